@@ -13,9 +13,13 @@ export default defineConfig({
     outDir: from("../web/pkg/cli"),
     emptyOutDir: true,
     rolldownOptions: {
-      input: { splitbrain: from("src/cli/main.ts"), worker: from("src/cli/worker.ts") },
+      input: {
+        splitbrain: from("src/cli/main.ts"),
+        worker: from("src/cli/worker.ts"),
+        "check-worker": from("src/cli/check-worker.ts"),
+      },
       external: /^splitbrain\//,
-      output: { entryFileNames: "[name].js", chunkFileNames: "shared.js" },
+      output: { entryFileNames: "[name].js", chunkFileNames: "[name].js" },
     },
   },
 });

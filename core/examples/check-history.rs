@@ -4,9 +4,8 @@
 //! cargo run --release -p splitbrain --example check-history -- --model register FILE
 //! ```
 
-use splitbrain::check::history::{self, History, porcupine, record};
-use splitbrain::check::linearizable::{Failure, Judge, Model, Part};
-use std::fmt::Write as _;
+use splitbrain::check::history::{self, File, porcupine};
+use splitbrain::check::linearizable::{Judge, Model};
 use std::path::PathBuf;
 use std::process::ExitCode;
 
@@ -80,61 +79,17 @@ fn check(args: &Args) -> Result<(String, u8), String> {
         return Err(format!("{shown} has {length} bytes: at most {} are read", history::LONGEST));
     }
     let bytes = std::fs::read(&args.file).map_err(|why| format!("{shown}: {why}"))?;
-    let text = String::from_utf8(bytes).map_err(|why| {
-        format!("{shown}: byte {} is not UTF-8: histories are text", why.utf8_error().valid_up_to() + 1)
-    })?;
-    let (model, read, clients) = read(&text, args.model).map_err(|why| format!("{shown}: {why}"))?;
-    let mut judge = Judge::new(&read.operations, model);
+    let file = File::read(&bytes, args.model).map_err(|why| format!("{shown}: {why}"))?;
+    let mut judge = Judge::new(&file.history.operations, file.model);
     judge.advance(args.steps);
     if let Some(out) = &args.porcupine {
-        let drawing = porcupine::write(&read.operations, &judge);
+        let drawing = porcupine::write(&file.history.operations, &judge);
         std::fs::write(out, drawing).map_err(|why| format!("{}: {why}", out.display()))?;
     }
-    let (operations, keys, steps) = (read.operations.len(), judge.parts().len(), judge.steps());
-    let size = format!("operations: {operations}, keys: {keys}, steps: {steps}");
-    Ok(match (judge.is_linearizable(), judge.failed()) {
-        (_, Some((part, failure))) => {
-            (format!("not linearizable ({size})\n{}", told(&read, &clients, part, failure)), 1)
-        }
-        (Some(_), None) => (format!("linearizable ({size})\n"), 0),
-        (None, None) => (format!("undecided ({size}): give more with --steps\n"), 2),
-    })
-}
-
-/// Reads a history, and its model if the file tells it. The record of a test also has numbers of its own for the clients.
-fn read(text: &str, model: Model) -> Result<(Model, History, Vec<i64>), String> {
-    if !record::is_one(text) {
-        return Ok((model, history::read(text, model).map_err(|why| why.to_string())?, Vec::new()));
-    }
-    let record = record::read(text).map_err(|why| why.to_string())?;
-    let (model, operations) = record.history.map_err(|unclear| unclear.to_string())?;
-    if operations.is_empty() {
-        return Err("this record of a test has no operations of clients, so there is nothing to judge".into());
-    }
-    Ok((model, History { operations, lines: Vec::new() }, record.clients))
-}
-
-/// Explains a failure: the operation that no order can explain, and the longest order that was found before it.
-fn told(history: &History, clients: &[i64], part: &Part, failure: &Failure) -> String {
-    let line = |place: u32| {
-        let operation = &history.operations[place as usize];
-        // The record of a test has all operations on one line.
-        let line = history.lines.get(place as usize).map(|line| format!("line {line}: ")).unwrap_or_default();
-        match clients.get(operation.process as usize) {
-            Some(client) => format!("{line}client {client}: {operation}"),
-            None => format!("{line}process {}: {operation}", operation.process),
-        }
+    let code = match judge.is_linearizable() {
+        Some(true) => 0,
+        Some(false) => 1,
+        None => 2,
     };
-    let mut text = String::new();
-    // Writing to a string cannot fail.
-    let _ = writeln!(text, "nothing explains {}", line(failure.blamed));
-    let rest = failure.unplaced.iter().filter(|&&place| place != failure.blamed);
-    rest.for_each(|&place| _ = writeln!(text, "  nor, with it, {}", line(place)));
-    let longest = failure.partial.first().map_or(&[][..], |order| order);
-    let (explained, of) = (longest.len(), part.operations.len());
-    let _ = writeln!(text, "explained before it: {explained} of {of} operations, the last of them");
-    for &place in longest.iter().skip(explained.saturating_sub(5)) {
-        let _ = writeln!(text, "  {}", line(place));
-    }
-    text
+    Ok((file.report(&judge), code))
 }

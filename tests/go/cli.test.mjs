@@ -38,7 +38,7 @@ test("a correct Raft passes", () => {
   assert.equal(status, 0, stdout);
   assert.match(stdout, /^Test \(3A\): initial election \.\.\.\n {2}\.\.\. Passed -- {3}3\.\d {2}3 /);
   assert.match(stdout, /\n6 runs, 0 failed\./);
-  assert.equal(stderr, "");
+  assert.match(stderr, /^(\d of 6 runs.*\n)*$/);
 });
 
 test("a broken Raft fails, and its run opens at the failure", async () => {
@@ -90,13 +90,19 @@ test("a wrong use and a wrong file are refused with a sentence", () => {
   }
 });
 
-test("Ctrl+C ends it with the summary so far", async () => {
-  const running = spawn(process.execPath, [COMMAND, "test", program("raft"), "--suite", "3A", "--seeds", "100000"]);
-  setTimeout(() => running.kill("SIGINT"), 5_000);
-  let said = "";
-  running.stdout.on("data", (text) => {
-    said += text;
+for (const [signal, code] of [
+  ["SIGINT", 130],
+  ["SIGTERM", 143],
+])
+  test(`it tells its progress into a pipe, and ${signal} ends it with the summary so far`, async () => {
+    const running = spawn(process.execPath, [COMMAND, "test", program("raft"), "--suite", "3A", "--seeds", "100000"]);
+    running.stderr.on("data", (text) => {
+      if (/^[1-9]\d* of 300,000 runs/.test(text)) running.kill(signal);
+    });
+    let said = "";
+    running.stdout.on("data", (text) => {
+      said += text;
+    });
+    assert.deepEqual(await once(running, "close"), [code, null]);
+    assert.match(said, /\nInterrupted\. [1-9]\d* runs?, 0 failed\./);
   });
-  assert.deepEqual(await once(running, "close"), [130, null]);
-  assert.match(said, /\nInterrupted\. \d+ runs?, 0 failed\./);
-});

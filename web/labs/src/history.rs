@@ -146,8 +146,7 @@ impl History {
         text: &str,
         #[wasm_bindgen(unchecked_param_type = "HistoryModel")] model: &str,
     ) -> Result<History, JsError> {
-        let model = history::model_named(model)
-            .ok_or_else(|| JsError::new("a history is of a register, a kv or a queue"))?;
+        let model = model_named(model)?;
         if record::is_one(text) {
             let mut record = record::read(text).map_err(|error| JsError::new(&error.to_string()))?;
             let (model, operations) = match &mut record.history {
@@ -196,11 +195,7 @@ impl History {
     ) -> Result<JsValue, JsValue> {
         let judge = self.judged(steps, progress)?;
         let answer = Judged {
-            verdict: match judge.is_linearizable() {
-                Some(true) => "yes",
-                Some(false) => "no",
-                None => "undecided",
-            },
+            verdict: verdict(&judge),
             steps: judge.steps(),
             keys: judge.parts().iter().map(|part| key(&judge, part)).collect(),
         };
@@ -228,23 +223,14 @@ impl History {
 }
 
 impl History {
-    /// Checks the history in slices and reports progress after each. To stop the check early, the page terminates the worker
-    /// that runs it.
     fn judged(&self, steps: f64, progress: &Function) -> Result<Judge<'_>, JsValue> {
         if let Source::Record(record) = &self.source
             && let Err(unclear) = &record.history
         {
             return Err(JsError::new(&unclear.to_string()).into());
         }
-        // A value that is not a number becomes zero, and a value that is too large becomes the largest possible number.
-        let most = steps as u64;
         let mut judge = Judge::new(&self.operations, self.model);
-        while !judge.advance(SLICE.min(most.saturating_sub(judge.steps()))) && judge.steps() < most {
-            let of = judge.parts().len();
-            let decided = judge.parts().iter().filter(|part| part.verdict != Verdict::Undecided).count();
-            let [steps, decided, of] = [judge.steps() as f64, decided as f64, of as f64].map(JsValue::from);
-            progress.call3(&JsValue::NULL, &steps, &decided, &of)?;
-        }
+        advance(&mut judge, steps, progress)?;
         Ok(judge)
     }
 
@@ -276,6 +262,34 @@ impl History {
             }
         }
         drawn
+    }
+}
+
+pub(crate) fn model_named(name: &str) -> Result<Model, JsError> {
+    let unknown =
+        || JsError::new(&format!("there is no model `{name}`: there are register, kv, queue and versions"));
+    history::model_named(name).ok_or_else(unknown)
+}
+
+/// Checks the history in slices and reports progress after each. To stop the check early, the page terminates the worker
+/// that runs it.
+pub(crate) fn advance(judge: &mut Judge<'_>, steps: f64, progress: &Function) -> Result<(), JsValue> {
+    // A value that is not a number becomes zero, and a value that is too large becomes the largest possible number.
+    let most = steps as u64;
+    while !judge.advance(SLICE.min(most.saturating_sub(judge.steps()))) && judge.steps() < most {
+        let of = judge.parts().len();
+        let decided = judge.parts().iter().filter(|part| part.verdict != Verdict::Undecided).count();
+        let [steps, decided, of] = [judge.steps() as f64, decided as f64, of as f64].map(JsValue::from);
+        progress.call3(&JsValue::NULL, &steps, &decided, &of)?;
+    }
+    Ok(())
+}
+
+pub(crate) fn verdict(judge: &Judge<'_>) -> &'static str {
+    match judge.is_linearizable() {
+        Some(true) => "yes",
+        Some(false) => "no",
+        None => "undecided",
     }
 }
 

@@ -4,6 +4,7 @@
 //! A test or a story produces a script, which is the recorded run. The page opens it like any other script. So this module
 //! neither draws nor steps through runs. It also reads, checks and writes histories, and lists the events of a run for its diagram.
 
+mod check;
 mod difference;
 mod futures;
 mod diagram;
@@ -22,6 +23,7 @@ mod trial;
 use serde::Serialize;
 use wasm_bindgen::{JsError, JsValue};
 
+pub use check::check_history;
 pub use diagram::Diagram;
 pub use difference::difference;
 pub use futures::{future, futures, shares};

@@ -76,6 +76,8 @@ export interface Story {
     /** The sentence to take along. */
     take: string | null;
     goal: Goal | null;
+    /** What goes another way than in an earlier release because a mistake was corrected, as a sentence. */
+    corrected: string | null;
 }
 
 /** A part of the language of scenarios, with examples of what can be written. */
@@ -166,6 +168,7 @@ struct Story {
     questions: Vec<Question>,
     take: Option<String>,
     goal: Option<Goal>,
+    corrected: Option<String>,
 }
 
 #[derive(Serialize)]
@@ -206,6 +209,9 @@ pub fn story(text: &str) -> Result<JsValue, JsError> {
         script: telling.timeline.script().to_json()?,
         questions: telling.questions.into_iter().map(question).collect(),
         take,
+        corrected: telling.corrected.map(|line| {
+            format!("Line {line} of this story waits for a new answer. Before version 1.0.0 it took the earlier one.")
+        }),
         goal: goal.map(|(asked, played)| self::goal(End { at: at.0, step }, asked, &played)).transpose()?,
     })
 }

@@ -2,17 +2,22 @@
 
 import { DEFAULT } from "./options.js";
 
-const BUILD = "GOOS=js GOARCH=wasm go test -c -o raft.wasm";
+export const BUILD = "GOOS=js GOARCH=wasm go test -c -o raft.wasm";
 
 export const OVERVIEW = `Splitbrain: a distributed-systems laboratory
 
-  splitbrain test raft.wasm   judge your own Raft in Go (MIT 6.5840, formerly 6.824)
-  splitbrain file             write splitbrain_test.go, which your Raft needs for that
-  splitbrain test --help      all options
+  splitbrain play               serve the laboratory on this machine; it needs no network
+  splitbrain test raft.wasm     judge your own Raft in Go (MIT 6.5840, formerly 6.824)
+  splitbrain file               write splitbrain_test.go, which your Raft needs for that
+  splitbrain check history.edn  judge whether a history of operations is linearizable
+  splitbrain story lesson.txt   run a story, and print its beats and its link
+
+  splitbrain <command> --help   the options of a command
+  splitbrain --version
 
 The npm package is a library too: see its README.`;
 
-export const HELP = `Usage: splitbrain test <program> [options]
+const TEST = `Usage: splitbrain test <program> [options]
 
 Judges your Raft in Go: it runs the servers of a simulated cluster, in which the seed decides every delay, loss and crash.
 The same seed gives the same run. In the directory of your raft.go, type:
@@ -35,5 +40,38 @@ How
   --out <folder>     where the runs that failed are kept (default: ${DEFAULT.out})
   --json             print the result as JSON
 
-To see a failure, open your program on Splitbrain's page, and then the file of the failure.
-Exit codes: 0 all passed, 1 something failed, 2 wrong use or not a suitable program, 130 interrupted.`;
+To see a failure, type “splitbrain play”, open your program in the page, and then the file of the failure.
+Exit codes: 0 all passed, 1 something failed, 2 wrong use or not a suitable program, 130 or 143 interrupted.`;
+
+const PLAY = `Usage: splitbrain play [options]
+
+Serves the laboratory and its tutorials, and prints the address to open. It needs no network.
+
+  --port <n>         default: 8080; 0 takes any free port
+  --host <address>   default: 127.0.0.1, for this machine only; with 0.0.0.0 other machines can open the page too`;
+
+const FILE = `Usage: splitbrain file
+
+Writes splitbrain_test.go into this folder, which should be that of your raft.go. Your normal tests never see the file.`;
+
+const CHECK = `Usage: splitbrain check <history> [options]
+
+Judges whether a history is linearizable: Jepsen's EDN or log, a line of JSON for each operation, or the page
+porcupine-*.html that a failed test of MIT 6.5840 writes.
+
+  --model <name>       what it is a history of: register (default), kv, queue or versions
+  --steps <n>          give up after so many steps (default: 100000000); each tries one operation in one place
+  --porcupine <file>   write what Porcupine's page draws to this file
+
+Exit codes: 0 linearizable, 1 not linearizable, 2 undecided, 3 wrong use or no history, 130 or 143 interrupted.`;
+
+const STORY = `Usage: splitbrain story <file> [options]
+
+Runs a story, and prints what its reader is told and its link. The tab Stories of the page has the language.
+
+  --base <address>   the address of the page, to get a whole link; without it, the part from # is printed
+  --watch            run it again whenever the file is saved
+
+Exit codes: 0 the story holds, 1 it has a mistake or the run goes another way, 2 wrong use.`;
+
+export const HELP = { play: PLAY, test: TEST, file: FILE, check: CHECK, story: STORY };

@@ -1,39 +1,46 @@
 #!/usr/bin/env node
 // The command `splitbrain`.
 
-import { existsSync, writeFileSync } from "node:fs";
-import goFile from "../../go/splitbrain_test.go?raw";
+import { readFileSync } from "node:fs";
 import { NotAProgram } from "../go/program.js";
+import { Misuse, type Outcome } from "./command.js";
 import { HELP, OVERVIEW } from "./help.js";
-import { Misuse } from "./misuse.js";
-import { type Outcome, test } from "./test.js";
 
-const GO_FILE = "splitbrain_test.go";
-const MISUSE = 2;
+type Name = keyof typeof HELP;
 
+/** Each command is loaded when it is used. */
+const COMMANDS: Record<Name, () => Promise<{ run: (words: readonly string[]) => Outcome | Promise<Outcome> }>> = {
+  play: () => import("./play.js"),
+  test: () => import("./test.js"),
+  file: () => import("./file.js"),
+  check: () => import("./check.js"),
+  story: () => import("./story.js"),
+};
+
+const isCommand = (word = ""): word is Name => Object.hasOwn(COMMANDS, word);
 const says = (text: string): Outcome => ({ text, exitCode: 0 });
+const version = (): string => JSON.parse(readFileSync(new URL("../package.json", import.meta.url), "utf8")).version;
 
-async function run([command, ...words]: readonly string[]): Promise<Outcome> {
-  const wantsHelp = [command, ...words].some((word) => word === "--help" || word === "-h");
-  if (command === "test") return wantsHelp ? says(HELP) : test(words);
-  if (command === undefined || command === "help" || wantsHelp) return says(OVERVIEW);
-  if (command === "file") return says(writeGoFile());
-  throw new Misuse(`There is no command “${command}”. “splitbrain” alone lists the commands.`);
-}
-
-function writeGoFile(): string {
-  if (existsSync(GO_FILE)) throw new Misuse(`There is a file ${GO_FILE} here already. Delete it to get a new one.`);
-  writeFileSync(GO_FILE, goFile);
-  return `${GO_FILE} is written. Now type:\n\n  GOOS=js GOARCH=wasm go test -c -o raft.wasm`;
+async function run(all: readonly string[]): Promise<Outcome> {
+  const [command, ...words] = all;
+  if (command === undefined || command === "help" || all.includes("--help") || all.includes("-h")) {
+    const about = command === "help" ? words[0] : command;
+    return says(isCommand(about) ? HELP[about] : OVERVIEW);
+  }
+  if (command === "--version" || command === "-v") return says(version());
+  if (!isCommand(command)) throw new Misuse(`There is no command “${command}”. “splitbrain” alone lists the commands.`);
+  return (await COMMANDS[command]()).run(words);
 }
 
 /** Ends the process, and with it all workers, once the text is written. */
 const end = (stream: NodeJS.WriteStream, { text, exitCode }: Outcome) =>
   stream.write(`${text}\n`, () => process.exit(exitCode));
 
+const words = process.argv.slice(2);
 try {
-  end(process.stdout, await run(process.argv.slice(2)));
+  end(process.stdout, await run(words));
 } catch (error) {
   if (!(error instanceof Misuse || error instanceof NotAProgram)) throw error;
-  end(process.stderr, { text: error.message, exitCode: MISUSE });
+  // For a history, 2 means “undecided”.
+  end(process.stderr, { text: error.message, exitCode: words[0] === "check" ? 3 : 2 });
 }

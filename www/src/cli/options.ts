@@ -1,9 +1,8 @@
 // What the words behind `splitbrain test` ask for.
 
 import { availableParallelism } from "node:os";
-import { parseArgs } from "node:util";
 import { errorText } from "../model/format.js";
-import { Misuse } from "./misuse.js";
+import { flag, Misuse, oneFile, parsed, text } from "./command.js";
 import { LABS, labOf } from "./years.js";
 
 export interface Seeds {
@@ -33,8 +32,6 @@ export interface Options {
 /** The values of options that are not given. */
 export const DEFAULT = { suite: LABS.join(","), year: "2026", seeds: "10", timeout: "300", out: "splitbrain-failures" };
 
-const text = { type: "string" } as const;
-const flag = { type: "boolean", default: false } as const;
 const KNOWN = {
   own: flag,
   suite: { ...text, default: DEFAULT.suite },
@@ -49,10 +46,8 @@ const KNOWN = {
 } as const;
 
 export function optionsOf(words: readonly string[]): Options {
-  const { values, positionals } = parsed(words);
-  const [file, ...others] = positionals;
-  if (file === undefined) throw new Misuse("Which program? Name its file, as in “splitbrain test raft.wasm”.");
-  if (others.length > 0) throw new Misuse(`One program at a time: “${others.join(" ")}” is too much.`);
+  const { values, positionals } = parsed(words, KNOWN);
+  const file = oneFile(positionals, "program", "test raft.wasm");
   const year = whole("year", values.year);
   return {
     file,
@@ -67,15 +62,6 @@ export function optionsOf(words: readonly string[]): Options {
     out: values.out,
     json: values.json,
   };
-}
-
-function parsed(words: readonly string[]) {
-  try {
-    return parseArgs({ args: [...words], options: KNOWN, allowPositionals: true });
-  } catch (error) {
-    // Node's first sentence says what is wrong. The others are about its own rules.
-    throw new Misuse(`${errorText(error).split(". ")[0]}.`);
-  }
 }
 
 function whole(option: string, given: string): number {

@@ -1,34 +1,34 @@
-// One line on a terminal that says how far the runs are.
+// How far a command is, on the standard error.
 
 import { count } from "../model/format.js";
 
 const CLEAR = "\r\x1b[K";
+/** The milliseconds between two lines in a file, a pipe or the log of a CI system. */
+const PAUSE = 5_000;
 
-/** Writes nothing if nobody watches: into a file or a pipe, or on a server that builds. */
+/** On a terminal this is one line that changes. Elsewhere it is a new line every few seconds. */
 export class Progress {
-  readonly #isWatched = process.stderr.isTTY && !process.env.CI;
-  readonly #start = performance.now();
-  readonly #total: number;
-  #done = 0;
-  #failed = 0;
+  readonly #isTerminal = process.stderr.isTTY && !process.env.CI;
+  readonly #timer = this.#isTerminal ? undefined : setInterval(() => this.note(this.line), PAUSE);
+  line = "";
 
-  constructor(total: number) {
-    this.#total = total;
-    this.#write(line(0, total, 0, 0));
+  constructor(line: string) {
+    this.show(line);
   }
 
-  add(isFailure: boolean): void {
-    this.#done++;
-    if (isFailure) this.#failed++;
-    this.#write(line(this.#done, this.#total, this.#failed, performance.now() - this.#start));
+  show(line: string): void {
+    this.line = line;
+    if (this.#isTerminal) process.stderr.write(`${CLEAR}${line}`);
   }
 
-  clear(): void {
-    this.#write("");
+  /** Writes a line that stays. */
+  note(text: string): void {
+    process.stderr.write(this.#isTerminal ? `${CLEAR}${text}\n${this.line}` : `${text}\n`);
   }
 
-  #write(text: string): void {
-    if (this.#isWatched) process.stderr.write(`${CLEAR}${text}`);
+  end(): void {
+    clearInterval(this.#timer);
+    if (this.#isTerminal) process.stderr.write(CLEAR);
   }
 }
 

@@ -1,67 +1,53 @@
 // `splitbrain test`: judges a student's program.
 
-import { readFileSync } from "node:fs";
 import { basename } from "node:path";
 import { Worker } from "node:worker_threads";
 import init, { tests as courseOf, type LabTest } from "splitbrain/labs";
-import { type OwnRaft, ownRaft } from "../engine/own.js";
+import { ownRaft } from "../engine/own.js";
 import { Program } from "../go/program.js";
 import { testsIn } from "../go/suite.js";
-import { errorText } from "../model/format.js";
+import { bytesOf, interruption, Misuse, type Outcome } from "./command.js";
 import { performAll } from "./crew.js";
 import { keep } from "./keep.js";
-import { Misuse } from "./misuse.js";
 import { type Options, optionsOf } from "./options.js";
-import { Progress } from "./progress.js";
+import { line, Progress } from "./progress.js";
 import { summary } from "./summary.js";
 import { Tally } from "./tally.js";
 import { courseTests, ownTests, runsOf, type Test } from "./tests.js";
 
 const WORKER = new URL("./worker.js", import.meta.url);
 
-export interface Outcome {
-  readonly text: string;
-  readonly exitCode: number;
-}
-
 const PASSED = 0;
 const FAILED = 1;
-/** What shells expect of a program that Ctrl+C has ended. */
-const INTERRUPTED = 130;
 
-export async function test(words: readonly string[]): Promise<Outcome> {
+export async function run(words: readonly string[]): Promise<Outcome> {
   const options = optionsOf(words);
   const { file, seeds, json, out, jobs, timeout } = options;
-  const raft = await read(file);
+  const raft = await ownRaft(basename(file), bytesOf(file));
   const tests = await chosen(raft.bytes, options);
   const tallies = new Map(tests.map((test) => [test, new Tally(test)]));
   const total = tests.length * (seeds.to - seeds.from + 1);
-  const progress = new Progress(total);
+  const progress = new Progress(line(0, total, 0, 0));
   const crew = { size: Math.min(jobs, total), timeout, hire: () => new Worker(WORKER, { workerData: raft }) };
 
+  const start = performance.now();
+  let [done, failed] = [0, 0];
   const all = performAll(runsOf(tests, seeds), crew, (run, result) => {
     const isFailure = result.verdict === "failed";
-    tallies.get(run.test)?.add(run.seed, result, isFailure ? keep(run, result.failure, out) : null);
-    progress.add(isFailure);
+    const tally = tallies.get(run.test);
+    tally?.add(run.seed, result, isFailure ? keep(run, result.failure, out) : null);
+    if (isFailure) failed++;
+    if (isFailure && tally?.failures.length === 1)
+      progress.note(`${run.test.title} fails with seed ${run.seed}: ${result.failure?.why}`);
+    progress.show(line(++done, total, failed, performance.now() - start));
   });
-  const interruption = new Promise<true>((resolve) => process.once("SIGINT", () => resolve(true)));
-  const isInterrupted = await Promise.race([all.then(() => false), interruption]);
-  progress.clear();
+  const interrupted = await Promise.race([all.then(() => null), interruption()]).finally(() => progress.end());
 
   const results = [...tallies.values()];
-  const hasFailed = results.some(({ failures }) => failures.length > 0);
   return {
-    text: json ? asJson(results, raft.hash, options) : summary(results, raft.name, isInterrupted),
-    exitCode: isInterrupted ? INTERRUPTED : hasFailed ? FAILED : PASSED,
+    text: json ? asJson(results, raft.hash, options) : summary(results, raft.name, interrupted !== null),
+    exitCode: interrupted ?? (failed > 0 ? FAILED : PASSED),
   };
-}
-
-function read(file: string): Promise<OwnRaft> {
-  try {
-    return ownRaft(basename(file), new Uint8Array(readFileSync(file)));
-  } catch (error) {
-    throw new Misuse(`${file} cannot be read: ${errorText(error)}.`);
-  }
 }
 
 async function chosen(bytes: Uint8Array, options: Options): Promise<Test[]> {

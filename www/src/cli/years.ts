@@ -1,7 +1,7 @@
 // The names of the course's labs on Raft in a year. The engine has those that they had until 2023.
 
 import { inYears } from "../model/years.js";
-import { Misuse } from "./misuse.js";
+import { Misuse } from "./command.js";
 
 const RENAMED = 2024;
 

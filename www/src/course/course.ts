@@ -54,6 +54,8 @@ export async function openStory(lab: Lab, listed: Listed, from: "beginning" | "t
   watch(lab);
   if (at >= 0) keep({ last: listed.name });
   await lab.openStory(open, story.script, (from === "task" ? story.goal : open.scenes[0]) ?? story.end);
+  if (story.corrected && isLaboratory() && !list.stories.some(({ name }) => name === listed.name))
+    lab.say(story.corrected);
 }
 
 /** Opens the lesson at which the visitor stopped. */

@@ -241,7 +241,7 @@ export class OpenStory {
   async seek(number: number): Promise<void> {
     const scene = this.scenes[number - 1];
     const { view } = this.#lab;
-    if (!scene || !view) throw new Error(`This story has ${this.scenes.length} beats. Choose one from 1.`);
+    if (!scene || !view) throw new Error(`This story has no such beat. Choose one from 1 to ${this.scenes.length}.`);
     // A question that the user jumps over is skipped. It is asked when the user goes back.
     for (const question of this.questions) {
       if (!isReached(scene, answeredAt(question))) this.#answers.delete(question);

@@ -8,6 +8,7 @@ pub mod jepsen;
 pub mod lines;
 pub mod porcupine;
 pub mod record;
+mod report;
 mod told;
 mod clock;
 mod events;
@@ -19,6 +20,7 @@ mod tests;
 mod record_tests;
 
 pub use place::Malformed;
+pub use report::File;
 
 use crate::check::linearizable::{Model, Operation};
 use alloc::vec::Vec;

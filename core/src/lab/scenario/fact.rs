@@ -279,11 +279,7 @@ impl Scene<'_> {
                 {
                     false
                 }
-                Some(View::Client(view)) => view
-                    .history
-                    .recent()
-                    .last()
-                    .is_some_and(|last| crate::lab::member::client::reply(&last.reply) == *answer),
+                Some(View::Client(_)) => self.was_answered(client, answer),
                 _ => return Err(format!("{} is not a running client", client.0)),
             },
             Fact::BusyWorker => busy_worker(self.world).is_some(),
@@ -301,6 +297,16 @@ impl Scene<'_> {
             }
             Fact::AllHold => self.watch.verdicts().all_hold(),
         })
+    }
+
+    /// Whether this is the last answer that a client has got, even if it waits for another one by now.
+    pub(super) fn was_answered(&self, client: &Word, answer: &str) -> bool {
+        let view = (self.resolve)(client).ok().and_then(|client| self.world.view(client));
+        let Some(View::Client(view)) = view else { return false };
+        view.history
+            .recent()
+            .last()
+            .is_some_and(|last| crate::lab::member::client::reply(&last.reply) == answer)
     }
 
     /// What is the case instead, for an error.

@@ -41,6 +41,8 @@ pub struct Telling {
     pub notes: Vec<Note>,
     /// Every rule that was off for a while.
     pub rules_off: Vec<AnyRule>,
+    /// The first line that goes another way than in an earlier release, because a mistake was corrected.
+    pub corrected: Option<u32>,
     /// The names given so far.
     names: BTreeMap<String, NodeId>,
 }
@@ -81,6 +83,7 @@ pub(super) struct Runner {
     /// Every reason given so far, once.
     notes: Vec<Note>,
     rules_off: Vec<AnyRule>,
+    corrected: Option<u32>,
     text: String,
     said: Vec<(Moment, String)>,
     /// Whether the line before was said too.
@@ -104,9 +107,9 @@ pub(super) fn run(scenario: &Scenario) -> Result<Telling, Failure> {
         let last = scenario.goal.as_ref().map_or(&scenario.lines, |goal| &goal.solution).last();
         return Err(Failure { line: last.map_or(1, |line| line.number), why });
     }
-    let Runner { text, said, notes, rules_off, answered: questions, .. } = runner;
+    let Runner { text, said, notes, rules_off, corrected, answered: questions, .. } = runner;
     let Stage { timeline, names, .. } = begin;
-    Ok(Telling { text, said, questions, timeline, solution, notes, rules_off, names })
+    Ok(Telling { text, said, questions, timeline, solution, notes, rules_off, corrected, names })
 }
 
 /// Runs a scenario as far as the person is told, and no further.
@@ -130,6 +133,7 @@ impl Runner {
             tells_notes: false,
             notes: Vec::new(),
             rules_off: Vec::new(),
+            corrected: None,
             text: format!("{} ({})\n", scenario.title, scenario.paper),
             said: Vec::new(),
             saying: false,
@@ -141,6 +145,9 @@ impl Runner {
     fn run(&mut self, lines: &[Line], scenario: &Scenario) -> Result<(), Failure> {
         for line in lines {
             let failed = |why| Failure { line: line.number, why };
+            if matches!(&line.beat, Beat::Until(fact, _) if self.stage.was_mistaken(fact)) {
+                self.corrected.get_or_insert(line.number);
+            }
             self.beat(&line.beat).map_err(failed)?;
             self.look_at_rules();
             let verdicts = self.stage.timeline.subject().verdicts();

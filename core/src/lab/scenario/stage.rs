@@ -50,6 +50,17 @@ impl Stage {
         self.scene(|scene| scene.is(fact))
     }
 
+    /// Whether version 0.1.0 took this fact for true by mistake: it counted a client's answer to the operation before.
+    pub(super) fn was_mistaken(&self, fact: &Fact) -> bool {
+        let is = |fact| self.is(fact) == Ok(true);
+        let was = match fact {
+            Fact::Answer { client, answer } => self.scene(|scene| scene.was_answered(client, answer)),
+            Fact::All(facts) => facts.iter().all(|fact| is(fact) || self.was_mistaken(fact)),
+            _ => false,
+        };
+        was && !is(fact)
+    }
+
     pub(super) fn scene<T>(&self, look: impl FnOnce(Scene<'_>) -> T) -> T {
         let resolve = |word: &Word| self.node(word);
         let (world, watch) = (self.timeline.world(), self.timeline.subject());

@@ -1,0 +1,51 @@
+// What all commands share: how their words are read, and how they end.
+
+import { readFileSync } from "node:fs";
+import { constants } from "node:os";
+import { type ParseArgsConfig, parseArgs } from "node:util";
+import { errorText } from "../model/format.js";
+
+/** What a command prints at its end, and the code with which it ends. */
+export interface Outcome {
+  readonly text: string;
+  readonly exitCode: number;
+}
+
+/** A wrong use of the command line. The message says in a sentence what is wrong, and what to do. */
+export class Misuse extends Error {}
+
+export const text = { type: "string" } as const;
+export const flag = { type: "boolean", default: false } as const;
+
+export function parsed<Known extends ParseArgsConfig["options"]>(words: readonly string[], options: Known) {
+  try {
+    return parseArgs({ args: [...words], options, allowPositionals: true });
+  } catch (error) {
+    // Node's first sentence says what is wrong. The others are about its own rules.
+    throw new Misuse(`${errorText(error).split(". ")[0]}.`);
+  }
+}
+
+/** Returns the one file that a command is about. `example` is a whole command that names one. */
+export function oneFile([file, ...others]: readonly string[], what: string, example: string): string {
+  if (file === undefined) throw new Misuse(`Which ${what}? Name its file, as in “splitbrain ${example}”.`);
+  if (others.length > 0) throw new Misuse(`One ${what} at a time: “${others.join(" ")}” is too much.`);
+  return file;
+}
+
+export function bytesOf(file: string): Uint8Array<ArrayBuffer> {
+  try {
+    return new Uint8Array(readFileSync(file));
+  } catch (error) {
+    const reasons: Record<string, string> = { ENOENT: "there is no such file", EISDIR: "it is a folder" };
+    const why = reasons[(error as NodeJS.ErrnoException).code ?? ""] ?? errorText(error);
+    throw new Misuse(`${file} cannot be read: ${why}.`);
+  }
+}
+
+/** Waits for Ctrl+C, or for the signal with which a CI system stops a job. Returns the exit code that shells expect then. */
+export const interruption = (): Promise<number> =>
+  new Promise((resolve) => {
+    for (const signal of ["SIGINT", "SIGTERM"] as const)
+      process.once(signal, () => resolve(128 + constants.signals[signal]));
+  });

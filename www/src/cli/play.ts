@@ -1,0 +1,18 @@
+// `splitbrain play`: serves the page that is in the package.
+
+import { fileURLToPath } from "node:url";
+import { announce } from "../../../tools/serve.mjs";
+import { errorText } from "../model/format.js";
+import { interruption, Misuse, type Outcome, parsed, text } from "./command.js";
+
+const PAGE = fileURLToPath(new URL("../page", import.meta.url));
+
+export async function run(words: readonly string[]): Promise<Outcome> {
+  const { values, positionals } = parsed(words, { port: text, host: text });
+  if (positionals.length > 0) throw new Misuse(`“splitbrain play” takes no file. Open ${positionals[0]} in the page.`);
+  const { port = "8080", host = "127.0.0.1" } = values;
+  await announce(PAGE, port, host, (name, value) => `--${name} ${value}`).catch((error: unknown) => {
+    throw new Misuse(errorText(error));
+  });
+  return { text: "", exitCode: await interruption() };
+}

@@ -1,0 +1,62 @@
+// `splitbrain story`: runs a story, and prints what its reader is told and its link.
+
+import { watchFile } from "node:fs";
+import init, { type Story, story } from "splitbrain/labs";
+import { decodeText } from "../model/decode.js";
+import { count, errorText, seconds } from "../model/format.js";
+import { encode, STORY } from "../model/share.js";
+import { bytesOf, flag, interruption, Misuse, type Outcome, oneFile, parsed, text } from "./command.js";
+
+export async function run(words: readonly string[]): Promise<Outcome> {
+  const { values, positionals } = parsed(words, { base: text, watch: flag });
+  const file = oneFile(positionals, "story", "story lost-leader.txt");
+  const base = values.base === undefined ? "" : address(values.base);
+  await init();
+  const first = await judge(file, base);
+  if (!values.watch) return first;
+
+  const show = (text: string) => console.log(`${text}\n\nWaiting for ${file} to change. Ctrl+C ends it.\n`);
+  // The path is watched, not the file, because many editors save by putting a new file in the place of the old one.
+  watchFile(file, { interval: 200 }, async () => show(await judge(file, base).then(({ text }) => text, errorText)));
+  show(first.text);
+  return { text: "", exitCode: await interruption() };
+}
+
+function address(given: string): string {
+  if (!/^https?:\/\//i.test(given) || !URL.canParse(given))
+    throw new Misuse(`--base is the address of the page, such as http://127.0.0.1:8080/, not “${given}”.`);
+  return new URL(given).href.replace(/#.*/, "");
+}
+
+async function judge(file: string, base: string): Promise<Outcome> {
+  const bytes = bytesOf(file);
+  try {
+    const text = decodeText(bytes);
+    const lines = told(story(text));
+    const link = await encode(text).then(
+      (code) => `Its link:\n${base}${STORY}${code}`,
+      () => "It is too long for a link: put its file beside your page.",
+    );
+    return { text: [...lines, "", `The story holds. ${link}`].join("\n"), exitCode: 0 };
+  } catch (error) {
+    return { text: `${file}: ${errorText(error)}\n\nThe story does not hold.`, exitCode: 1 };
+  }
+}
+
+/** The beats and the questions in the order of the run, then the task. */
+function told({ title, beats, questions, take, goal, corrected }: Story): string[] {
+  const row = (label: string, text: string) => `${label.padStart(10)}  ${text}`;
+  const asked = questions.map(({ at, step, text, choices }) => ({
+    at,
+    step,
+    text: [text, ...choices.map(({ text, right }) => row("", `${right ? "✓" : "✗"} ${text}`))].join("\n"),
+  }));
+  const moments = [...beats, ...asked].sort((a, b) => a.step - b.step || a.at - b.at);
+  return [
+    title,
+    ...moments.map(({ at, text }) => row(seconds(at), text)),
+    ...(take ? [row("Take", take)] : []),
+    ...(goal ? [row("Task", `${goal.task} The solution needs ${count(goal.par, "act")}.`)] : []),
+    ...(corrected ? [row("Note", corrected)] : []),
+  ];
+}

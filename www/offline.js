@@ -23,7 +23,7 @@ self.addEventListener("message", (event) => {
 self.addEventListener("fetch", (event) => {
   const { request } = event;
   if (request.method !== "GET" || new URL(request.url).origin !== self.location.origin) return;
-  event.respondWith(fresh(request));
+  event.respondWith(fresh(event));
 });
 
 /** Caches the files that are missing, and anew those whose names have no hash of their contents. */
@@ -32,7 +32,24 @@ async function keep(files) {
   const missing = await Promise.all(
     files.map(async (file) => !/-[\w-]{8}\.\w+$/.test(file) || !(await cache.match(file))),
   );
-  await cache.addAll(files.filter((_, i) => missing[i]));
+  const add = async (file) => {
+    const response = await fetch(file);
+    if (!response.ok) throw new Error(`${file}: ${response.status}`);
+    await store(file, response);
+  };
+  await Promise.all(files.filter((_, i) => missing[i]).map(add));
+}
+
+/** The name of a file in the cache. Hosts serve `x.html` as `x` too, and `index.html` as its folder, so these have one name. */
+function keyOf(address) {
+  const { origin, pathname } = new URL(address, self.location.href);
+  return origin + pathname.replace(/\.html$/, "").replace(/\/index$/, "/");
+}
+
+/** A browser refuses to show a page from a response that was redirected, so only the contents of such a response are kept. */
+async function store(address, response) {
+  const cache = await caches.open(CACHE);
+  await cache.put(keyOf(address), response.redirected ? new Response(response.body, response) : response);
 }
 
 async function keepTheRest(everything = false) {
@@ -41,14 +58,15 @@ async function keepTheRest(everything = false) {
   await forgetOthers([...first, ...later, ...used]);
 }
 
-async function fresh(request) {
-  const cache = await caches.open(CACHE);
+async function fresh(event) {
+  const { request } = event;
   try {
     const response = await fetch(request);
-    if (response.ok) await cache.put(request, response.clone());
+    // A cache that is full or not allowed must not spoil a good answer.
+    if (response.ok) event.waitUntil(store(request.url, response.clone()).catch(() => {}));
     return response;
   } catch (error) {
-    const kept = await cache.match(request, { ignoreSearch: true, ignoreVary: true });
+    const kept = await caches.match(keyOf(request.url), { cacheName: CACHE, ignoreVary: true });
     if (kept) return kept;
     throw error;
   }
@@ -57,7 +75,7 @@ async function fresh(request) {
 /** Deletes the files of earlier builds from the cache. */
 async function forgetOthers(files) {
   const cache = await caches.open(CACHE);
-  const wanted = new Set(files.map((file) => new URL(file, self.location.href).href));
+  const wanted = new Set(files.map(keyOf));
   for (const request of await cache.keys()) {
     if (!wanted.has(request.url) && !request.url.includes("/texts/")) await cache.delete(request);
   }

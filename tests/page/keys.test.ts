@@ -100,12 +100,15 @@ test("space plays and pauses, arrows step, and letters open what they name", asy
 
 test("a character is a key however a keyboard types it, and Ctrl leaves it to the browser", async ({ arrive }) => {
   const { page } = await Lab.at(await arrive());
-  const type = (key: string, how: KeyboardEventInit) =>
-    page.evaluate(([key, how]) => {
-      let at = document.activeElement;
-      while (at?.shadowRoot?.activeElement) at = at.shadowRoot.activeElement;
-      at?.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true, composed: true, ...how }));
-    }, [key, how] as const);
+  const type = (key: string, how: Omit<KeyboardEventInit, "view">) =>
+    page.evaluate(
+      ([key, how]) => {
+        let at = document.activeElement;
+        while (at?.shadowRoot?.activeElement) at = at.shadowRoot.activeElement;
+        at?.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true, composed: true, ...how }));
+      },
+      [key, how] as const,
+    );
   // As in France and, with AltGr on Windows, in Switzerland.
   await type("6", { shiftKey: true });
   await page.getByRole("tab", { name: "Steps", selected: true }).waitFor();

@@ -70,7 +70,7 @@ test("after the first visit a tutorial needs no network", async ({ arrive }) => 
   // All files are kept, the stories and their engine too.
   await until(
     () => page.evaluate(async () => (await (await caches.open("splitbrain")).keys()).map(({ url }) => url).join()),
-    (kept) => [/labs_bg/, /stories\.json/, /raft\.html/].every((file) => file.test(kept)),
+    (kept) => [/labs_bg/, /stories\.json/, /learn\/raft/].every((file) => file.test(kept)),
     "the files are kept",
   );
   await page.context().setOffline(true);

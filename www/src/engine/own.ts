@@ -24,6 +24,9 @@ export const own: { raft: OwnRaft | null; can: Abilities } = {
 };
 
 export async function ownRaft(name: string, bytes: Uint8Array<ArrayBuffer>): Promise<OwnRaft> {
-  const hash = new Uint8Array(await crypto.subtle.digest("SHA-256", bytes));
+  // A page that comes by plain HTTP from another machine has no `crypto.subtle`.
+  const hash = crypto.subtle
+    ? new Uint8Array(await crypto.subtle.digest("SHA-256", bytes))
+    : (await import("@noble/hashes/sha2.js")).sha256(bytes);
   return { name, bytes, hash: Array.from(hash.subarray(0, 8), (byte) => byte.toString(16).padStart(2, "0")).join("") };
 }

@@ -6,6 +6,7 @@ import type { Forms } from "splitbrain/labs";
 import { draft } from "../course/draft.js";
 import { loadEditor } from "../editor/load.js";
 import { labs } from "../engine/labs.js";
+import { decodeText } from "../model/decode.js";
 import { encode, LARGEST_SCRIPT, STORY } from "../model/share.js";
 import { snippet } from "../model/snippet.js";
 import { download, fileOf, textOf } from "../parts/dom.js";
@@ -119,9 +120,11 @@ export class OwnStory extends Panel {
       const fragment = STORY + (await encode(draft.text));
       const title = /^\s*title (.+)$/m.exec(draft.text)?.[1] ?? "A story";
       const text = what === "link" ? location.href.replace(/#.*$/, "") + fragment : snippet(fragment, title);
-      await navigator.clipboard.writeText(text).catch(() => {
+      try {
+        await navigator.clipboard.writeText(text);
+      } catch {
         throw new Error(`The browser does not let the page copy the ${what}. Save the story as a file instead.`);
-      });
+      }
       this.lab.say(`The ${what} to your story is copied. Nothing is sent anywhere: the text travels inside it.`);
     });
   }
@@ -129,8 +132,14 @@ export class OwnStory extends Panel {
   async #opened(event: Event) {
     const file = fileOf(event);
     if (!file) return;
-    const text = file.size > LARGEST_SCRIPT ? null : await file.text().catch(() => null);
-    if (text === null) draft.fail("The file could not be read. Choose a text of at most 4 MB.");
+    const text =
+      file.size > LARGEST_SCRIPT
+        ? null
+        : await file
+            .arrayBuffer()
+            .then((bytes) => decodeText(new Uint8Array(bytes)))
+            .catch(() => null);
+    if (text === null) draft.fail("The file could not be read. Choose a text of at most 4 MB, saved as UTF-8.");
     else draft.replace(text, this.lab);
   }
 }

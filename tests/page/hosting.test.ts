@@ -1,0 +1,78 @@
+// The page on hosts and in browsers that are less kind than ours.
+
+import { once } from "node:events";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { join } from "node:path";
+import { chromium } from "playwright-core";
+import { expect, inject, onTestFinished } from "vitest";
+import { Lab, until } from "./support/lab.js";
+import { test } from "./support/visit.js";
+
+/** A visitor at a host that can be switched off. If it `redirects`, it sends `x.html` to `x`, as `npx serve` does. */
+async function hosted(redirects: boolean) {
+  const headers: Record<string, string> = { "cache-control": "no-store" };
+  const server = createServer(async ({ url = "/" }, response) => {
+    if (redirects && url.endsWith(".html"))
+      return response.writeHead(301, { ...headers, location: url.replace(/(index)?\.html$/, "") }).end();
+    const file = await fetch(new URL(/\/[\w-]+$/.test(url) ? `${url}.html` : url, inject("address")));
+    response.writeHead(file.status, { ...headers, "content-type": file.headers.get("content-type") ?? "" });
+    response.end(new Uint8Array(await file.arrayBuffer()));
+  }).listen(0, "127.0.0.1");
+  await once(server, "listening");
+  const address = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
+  const switchOff = () => server.close().closeAllConnections();
+  const browser = await chromium.connect(inject("browser"));
+  onTestFinished(() => browser.close().finally(switchOff));
+  const page = await browser.newPage();
+  page.setDefaultTimeout(45_000);
+  return { page, address, headers, switchOff };
+}
+
+const LEADER = { name: /^S\d, leader/ };
+
+for (const redirects of [false, true])
+  test(`offline, the frame and the tutorials open, and lead to the laboratory (${redirects ? "with" : "without"} redirects)`, async () => {
+    const { page, address, switchOff } = await hosted(redirects);
+    await page.goto(`${address}learn/raft.html`);
+    const missing = async () => {
+      const { later, used } = await (await fetch("../offline.json")).json();
+      const kept = (await (await caches.open("splitbrain")).keys()).map(({ url }) => url).join();
+      return [...later, ...used].filter((file: string) => !kept.includes(file.replace(".html", "")));
+    };
+    await until(
+      () => page.evaluate(missing),
+      (files) => files.length === 0,
+      "all files are kept",
+    );
+    switchOff();
+    await page.reload();
+    await page.getByRole("link", { name: "Test your own Raft" }).first().click();
+    await page.getByRole("heading", { name: "Three steps" }).waitFor();
+    await page.getByRole("link", { name: "Splitbrain, the laboratory" }).click();
+    await page.getByRole("button", LEADER).waitFor();
+    await page.goto(`${address}embed.html`);
+    await page.getByRole("button", LEADER).waitFor();
+  });
+
+test("a cache that refuses a file does not keep the file from the page", async () => {
+  const { page, address, headers } = await hosted(false);
+  await page.goto(address);
+  await until(
+    () => page.evaluate(() => navigator.serviceWorker.controller !== null),
+    Boolean,
+    "the service worker answers",
+  );
+  // `Cache.put` rejects such a response, as it rejects any when the disk is full.
+  headers.vary = "*";
+  const response = await page.goto(`${address}learn/your-raft.html`);
+  expect([response?.fromServiceWorker(), response?.status()]).toEqual([true, 200]);
+});
+
+test("a user's Raft opens in a page that came by plain HTTP from another machine", async ({ arrive }) => {
+  const page = await arrive({ hash: "#your-raft" });
+  await page.evaluate(() => Reflect.deleteProperty(Crypto.prototype, "subtle"));
+  await page.getByLabel("Choose raft.wasm").setInputFiles(join(import.meta.dirname, "../../target/go/raft.wasm"));
+  await page.getByRole("button", { name: "Look for trouble" }).waitFor();
+  await (await Lab.at(page)).leader();
+});

@@ -148,6 +148,8 @@ export class Present extends LitElement {
         .picture {
           grid-template: minmax(0, 1fr) auto / 1fr;
           justify-items: center;
+          /* The label of the first server stands below the marks of the beats. */
+          padding-top: calc(2 * var(--u));
         }
       }
       sb-stage {

@@ -53,8 +53,8 @@ $(ELEMENT): $(WASM) $(PAGE_SETUP) $(PAGE_SOURCES)
 	@$(BIN)/vite build www --config www/package.config.ts --mode widget
 	@touch $@
 
-# The command that judges a student's program, for Node.
-$(CLI): $(PAGE_SETUP) $(PAGE_SOURCES)
+# The command `splitbrain`, for Node.
+$(CLI): $(PAGE_SETUP) $(PAGE_SOURCES) tools/serve.mjs
 	@echo "▸ the command line"
 	@$(BIN)/vite build www --config www/cli.config.ts
 
@@ -104,12 +104,12 @@ clean: ## forget all that was built; tools and npm packages stay
 # ---- make test -----------------------------------------------------------------------------------------------------------------
 # One stage, one mark. A stage whose files have not changed since it passed is not run again; `make clean` forgets that.
 
-STAGES := fmt clippy clippy-wasm native processes sweep prove browser lint types unit tools script go packages page first-load
+STAGES := fmt clippy clippy-wasm native processes sweep prove browser lint types unit tools script go packages promises page first-load
 
 test: ## install what is missing (a browser included) and run everything
-	@tools/setup.sh rust wasm-target clang wasm-bindgen wasm-pack node browser firefox
+	@tools/setup.sh rust wasm-target clang wasm-bindgen wasm-pack semver-checks node browser firefox
 	@# vitest keeps its cache there: made now, or its folder would look changed after the first run.
-	@mkdir -p $(OUT) tests/page/node_modules && touch $(OUT)/started
+	@mkdir -p $(OUT) tests/{page,released,installed}/node_modules && touch $(OUT)/started
 	@$(MAKE) --keep-going --no-print-directory $(STAGES:%=$(OUT)/%.ok); status=$$?; \
 	tools/summary.sh $(STAGES) && exit $$status
 
@@ -148,10 +148,10 @@ $(OUT)/browser.ok: $(RUST) tools/wasm-pack.sh
 $(OUT)/lint.ok: biome.json $(EVERYTHING) $(NPM)
 	@$(stage) "TypeScript is formatted and linted" $(BIN)/biome check --error-on-warnings
 
-$(OUT)/types.ok: $(WASM) $(PAGE_SETUP) $(PAGE_SOURCES) $(call files,tests/page)
+$(OUT)/types.ok: $(WASM) $(PAGE_SETUP) $(PAGE_SOURCES) $(call files,tests/page tests/released tests/installed)
 	@$(stage) "types" sh -ec 'for project in $(wildcard www/tsconfig.json tests/*/tsconfig.json); do $(BIN)/tsc --noEmit -p $$project; done'
 
-$(OUT)/unit.ok: $(WASM) $(GO) $(PAGE_SETUP) $(PAGE_SOURCES) $(call files,tests/released)
+$(OUT)/unit.ok: $(WASM) $(GO) $(PAGE_SETUP) $(PAGE_SOURCES)
 	@$(stage) "unit tests of the page" $(BIN)/vitest run --root www
 
 $(OUT)/tools.ok: $(call files,tools)
@@ -171,8 +171,13 @@ $(OUT)/packages.ok: $(RUST) $(ELEMENT) $(CLI) $(PAGE) $(wildcard web/pkg/*.json 
 		cargo package --package splitbrain --locked --allow-dirty; \
 		RUSTDOCFLAGS="--deny warnings" cargo doc --package splitbrain --no-deps --locked; \
 		CHROME="$$(tools/browser.sh)" FIREFOX="$$(tools/browser.sh --firefox)" node --test --test-reporter=spec tests/packages; \
+		CHROME="$$(tools/browser.sh)" $(BIN)/vitest run --root tests/installed; \
 		$(BIN)/publint run --strict web/pkg; \
 		$(BIN)/attw --pack web/pkg --profile esm-only'
+
+$(OUT)/promises.ok: $(RUST) $(ELEMENT) $(CLI) $(PAGE) $(wildcard web/pkg/*.json web/pkg/element.* web/pkg/widget.d.ts) CHANGELOG.md tools/semver.sh
+	@$(stage) "programs of earlier releases keep working, and what people stored opens whole" \
+		env CHROME="$$(tools/browser.sh)" $(BIN)/vitest run --root tests/released
 
 $(OUT)/page.ok: $(DIST) $(call files,tests/page) tools/serve.mjs
 	@$(stage) "the page in a real browser" env CHROME="$$(tools/browser.sh)" $(BIN)/vitest run --root tests/page
@@ -197,10 +202,11 @@ test-hosts: $(ELEMENT) $(HOSTS) ## the element in a notebook of JupyterLab and i
 
 # ---- make proofs ---------------------------------------------------------------------------------------------------------------
 
-proofs: $(GO) $(WASM) $(DIST) ## what takes longer than a test may: hundreds of seeds of our Raft in Go, every hostile program in the page
+proofs: $(GO) $(WASM) $(DIST) ## what takes longer than a test may: hundreds of seeds of our Raft in Go, every hostile program in the page, installing from git
 	@tools/setup.sh browser
 	@env CHROME="$$(tools/browser.sh)" node tests/go/proofs.mjs
 	@env CHROME="$$(tools/browser.sh)" PROOFS=1 $(BIN)/vitest run --root tests/page --disable-console-intercept
+	@env CHROME="$$(tools/browser.sh)" PROOFS=1 $(BIN)/vitest run --root tests/installed
 
 # ---- make bench ----------------------------------------------------------------------------------------------------------------
 

@@ -21,7 +21,8 @@ cargo run --locked --manifest-path tools/bindgen/Cargo.toml --target-dir target/
     "$built/splitbrain_web.wasm=splitbrain" "$built/splitbrain_labs.wasm=labs" "$built/splitbrain_script.wasm=script"
 # The types name Symbol.dispose, which not every user's compiler settings include.
 for name in splitbrain labs script; do
-    sed -i '1i /// <reference lib="esnext.disposable" />' "$bound/$name.d.ts"
+    types=$(cat "$bound/$name.d.ts")
+    printf '/// <reference lib="esnext.disposable" />\n%s\n' "$types" >"$bound/$name.d.ts"
 done
 for wasm in "$bound"/*.wasm; do
     printf '  %s: %d bytes, %d compressed\n' "${wasm/$bound/web/pkg}" "$(wc -c <"$wasm")" "$(gzip -9c "$wasm" | wc -c)"

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs missing programs for parts of the build. It takes almost no time if nothing is missing.
 #
-#   tools/setup.sh rust wasm-target clang wasm-bindgen wasm-pack node go browser firefox
+#   tools/setup.sh rust wasm-target clang wasm-bindgen wasm-pack semver-checks node go browser firefox
 #
 # Tools that are built here go to a folder with their version in the user's cache. So a second clone finds them, and
 # programs of the user are not changed. Programs from a package manager, such as a browser, are installed with apt if it
@@ -44,7 +44,9 @@ cargo_tool() {
     mkdir -p "$(dirname "$home")"
     local fresh
     fresh=$(mktemp -d "$home.XXXXXX")
-    if ! cargo install "$crate" --version "$version" --root "$fresh" --no-track "$@"; then
+    # These tools run for seconds, and to optimise them would take many minutes.
+    if ! CARGO_PROFILE_RELEASE_OPT_LEVEL=0 CARGO_PROFILE_RELEASE_DEBUG=0 CARGO_PROFILE_RELEASE_LTO=off CARGO_PROFILE_RELEASE_CODEGEN_UNITS=16 \
+        cargo install "$crate" --version "$version" --root "$fresh" --no-track "$@"; then
         rm -rf "$fresh"
         give_up "$crate $version could not be built; cargo's own words are above."
     fi
@@ -56,6 +58,7 @@ cargo_tool() {
 # No --locked here: the lock file in the published crate can name versions that no longer exist.
 wasm_bindgen() { cargo_tool "$WASM_BINDGEN_HOME" wasm-bindgen-cli "$WASM_BINDGEN_VERSION" --no-default-features; }
 wasm_pack() { cargo_tool "$WASM_PACK_HOME" wasm-pack "$WASM_PACK_VERSION" --locked; }
+semver_checks() { cargo_tool "$SEMVER_CHECKS_HOME" cargo-semver-checks "$SEMVER_CHECKS_VERSION" --locked; }
 
 node_js() {
     has node && has npm || give_up "Node.js with npm is missing: install Node $NODE_VERSION or newer (https://nodejs.org)."
@@ -135,10 +138,11 @@ for part in "$@"; do
         clang) c_for_wasm ;;
         wasm-bindgen) wasm_bindgen ;;
         wasm-pack) wasm_pack ;;
+        semver-checks) semver_checks ;;
         node) node_js ;;
         go) go_lang ;;
         browser) browser ;;
         firefox) firefox ;;
-        *) give_up "setup.sh does not know '$part'; it knows rust, wasm-target, clang, wasm-bindgen, wasm-pack, node, go, browser and firefox." ;;
+        *) give_up "setup.sh does not know '$part'; it knows rust, wasm-target, clang, wasm-bindgen, wasm-pack, semver-checks, node, go, browser and firefox." ;;
     esac
 done

@@ -5,6 +5,7 @@ RUST_VERSION=$(sed -n 's/^channel = "\(.*\)"/\1/p' rust-toolchain.toml)
 # The library and the command-line tool must have exactly the same version.
 WASM_BINDGEN_VERSION=$(sed -n '/^name = "wasm-bindgen"$/{n;s/^version = "\(.*\)"/\1/p;}' Cargo.lock)
 WASM_PACK_VERSION=0.15.1
+SEMVER_CHECKS_VERSION=0.51.0
 NODE_VERSION=20.19
 # Any clang from CLANG_OLDEST on works. If there is none, CLANG_VERSION is installed.
 CLANG_OLDEST=15
@@ -16,4 +17,5 @@ GO_VERSION=1.27.3
 TOOLS=${XDG_CACHE_HOME:-$HOME/.cache}/splitbrain
 WASM_BINDGEN_HOME=$TOOLS/wasm-bindgen-cli-$WASM_BINDGEN_VERSION
 WASM_PACK_HOME=$TOOLS/wasm-pack-$WASM_PACK_VERSION
+SEMVER_CHECKS_HOME=$TOOLS/cargo-semver-checks-$SEMVER_CHECKS_VERSION
 GO_HOME=$TOOLS/go-$GO_VERSION

@@ -207,7 +207,8 @@ fn the_page_knows_only_the_package() {
 #[test]
 fn a_file_has_one_subject_and_so_an_end() {
     for (name, path) in ["core", "web", "tests", "www", "tools"].into_iter().flat_map(files) {
-        let is_code = [".rs", ".ts", ".mjs", ".sh"].iter().any(|end| name.ends_with(end));
+        let is_code =
+            [".rs", ".ts", ".mjs", ".sh"].iter().any(|end| name.ends_with(end)) && !name.ends_with(".d.ts");
         let Some(text) = text(&path).filter(|_| is_code) else { continue };
         let lines = text.lines().count();
         assert!(lines <= LONGEST, "{name} has {lines} lines: look for the second idea in it");

@@ -71,6 +71,9 @@ wait 5 s
 
 Lines are read in order. A line that begins with `#` is a comment. Times are written `50 us`, `300 ms` or `2 s`, and servers, clients and
 workers are called `S1`, `C1` and `W1`. `leader` is the server that leads at that moment.
+
+`splitbrain story FILE` runs a story, prints its beats and its link, and ends with 1 if it does not hold. With `--watch` it does so at each save, and
+`--base URL` puts the address of your page before the link. [install.md](install.md) says how to get the command.
 ";
 
 fn reference() -> String {

@@ -1,0 +1,174 @@
+// What a user has after `npm install` in an empty folder: from the tarball, or with PROOFS=1 from the last commit of the repository.
+
+import { spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
+import { readFileSync, renameSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { chromium } from "playwright-core";
+import { afterAll, expect, onTestFinished, test } from "vitest";
+import { serve } from "../../tools/serve.mjs";
+import { installed, packed } from "../packages/support/packed.mjs";
+
+const ROOT = join(import.meta.dirname, "../..");
+const { folder, home } = process.env.PROOFS ? installed(`git+${pathToFileURL(ROOT)}`) : packed();
+const COMMAND = join(folder, "node_modules/.bin/splitbrain");
+
+// This browser finds no host by its name, and so has no network beyond this machine.
+const args = ["--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.*"];
+const browser = await chromium.launch({ executablePath: process.env.CHROME, args });
+afterAll(() => browser.close());
+
+const read = (...path: string[]) => readFileSync(join(...path), "utf8");
+const write = (name: string, contents: string | Uint8Array) => writeFileSync(join(folder, name), contents);
+const run = (program: string, ...words: string[]) => spawnSync(program, words, { cwd: folder, encoding: "utf8" });
+const blocks = (text: string, language: string) =>
+  [...text.matchAll(new RegExp(`\`\`\`${language}\n(.*?)\`\`\``, "gs"))].map(([, code = ""]) => code);
+
+/** Starts a command that goes on until it is stopped. */
+function start(...words: string[]) {
+  const child = spawn(COMMAND, words, { cwd: folder });
+  onTestFinished(() => void child.kill());
+  let said = "";
+  for (const stream of [child.stdout, child.stderr])
+    stream.on("data", (text) => {
+      said += text;
+    });
+  const says = async (what: RegExp) => {
+    await expect.poll(() => said).toMatch(what);
+    return what.exec(said)?.[0] ?? "";
+  };
+  return { child, says };
+}
+
+async function open(address: string) {
+  const page = await browser.newPage();
+  page.setDefaultTimeout(90_000);
+  onTestFinished(() => page.close());
+  await page.goto(address);
+  return page;
+}
+
+const LEADER = { name: /^S\d, leader/ };
+const [EXAMPLE = ""] = blocks(read(home, "README.md"), "js");
+const [, STORY = ""] = blocks(read(ROOT, "docs/scenarios.md"), "text");
+
+test("npx finds the command, which knows its version and has help for each of its commands", () => {
+  const { version } = JSON.parse(read(ROOT, "web/pkg/package.json"));
+  expect(run("npx", "--offline", "--", "splitbrain", "--version").stdout).toBe(`${version}\n`);
+  for (const name of ["play", "test", "file", "check", "story"]) {
+    expect(run(COMMAND).stdout).toContain(`splitbrain ${name}`);
+    expect(run(COMMAND, name, "--help").stdout).toContain(`Usage: splitbrain ${name}`);
+  }
+});
+
+test("play shows a leader without a network, and opens the link of a story", async () => {
+  const address = await start("play", "--port", "0").says(/http:\/\/127\.0\.0\.1:\d+\//);
+  await (await open(address)).getByRole("button", LEADER).waitFor();
+  expect(run(COMMAND, "play", "--port", new URL(address).port)).toMatchObject({
+    status: 2,
+    stderr: expect.stringMatching(/is taken.*--port/),
+  });
+
+  write("story.txt", STORY);
+  const link = run(COMMAND, "story", "story.txt", "--base", address).stdout.trim().split("\n").at(-1) ?? "";
+  await (await open(link)).getByRole("region", { name: "Story" }).getByText("Who can still elect a leader?").waitFor();
+});
+
+test("play listens at another address only when asked to", async () => {
+  const usual = await start("play", "--port", "0").says(/http:\S+/);
+  await expect(fetch(usual.replace("127.0.0.1", "127.0.0.2"))).rejects.toThrow();
+  const asked = await start("play", "--port", "0", "--host", "127.0.0.2").says(/http:\/\/127\.0\.0\.2\S+/);
+  expect((await fetch(asked)).ok).toBe(true);
+});
+
+test("story prints the beats and the question, however the file was saved, and says whether it holds", () => {
+  write("story.txt", STORY);
+  const { status, stdout } = run(COMMAND, "story", "story.txt");
+  expect(status).toBe(0);
+  expect(stdout).toMatch(/ s {2}S\d led, and has just crashed.*✗ No.*✓ Yes.*Task.*\n#story=[\w-]+\n$/s);
+  for (const encoding of ["utf8", "utf16le"] as const) {
+    write("windows.txt", Buffer.from(`\ufeff${STORY.replaceAll("\n", "\r\n")}`, encoding));
+    expect(run(COMMAND, "story", "windows.txt").stdout).toBe(stdout);
+  }
+  write("wrong.txt", "title Too soon\nexpect a leader\n");
+  expect(run(COMMAND, "story", "wrong.txt")).toMatchObject({
+    status: 1,
+    stdout: expect.stringMatching(/^wrong.txt: line 2/),
+  });
+  expect(run(COMMAND, "story", "missing.txt")).toMatchObject({
+    status: 2,
+    stderr: expect.stringMatching(/no such file/),
+  });
+});
+
+test("story --watch runs it again when an editor replaces the file", async () => {
+  write("draft.txt", "title Too soon\nexpect a leader\n");
+  const { says } = start("story", "draft.txt", "--watch");
+  await says(/does not hold/);
+  write("draft.new", STORY);
+  renameSync(join(folder, "draft.new"), join(folder, "draft.txt"));
+  await says(/The story holds/);
+});
+
+const event = (process: number, type: string, f: string, value: unknown) =>
+  `{:process ${process} :type :${type} :f :${f} :value ${value}}\n`;
+const done = (f: string, value: number) => event(0, "invoke", f, value) + event(0, "ok", f, value);
+
+test("check has an exit code for each verdict", () => {
+  write("good.edn", done("write", 1) + done("read", 1));
+  write("stale.edn", done("write", 1) + done("write", 2) + done("read", 1));
+  for (const [words, code, said] of [
+    ["good.edn --porcupine drawn.json", 0, /^linearizable \(operations: 2,/],
+    ["stale.edn", 1, /nothing explains line 6: process 0: read → 1/],
+    ["good.edn --steps 0", 2, /^undecided/],
+    ["good.edn --model queue", 3, /^good.edn: line 1.*:enqueue/],
+    ["good.edn --model tree", 3, /no model `tree`/],
+    ["--steps 1", 3, /Which history/],
+  ] as const) {
+    const { status, stdout, stderr } = run(COMMAND, "check", ...words.split(" "));
+    expect([status, stdout + stderr]).toEqual([code, expect.stringMatching(said)]);
+  }
+  expect(read(folder, "drawn.json")).toContain("PartialLinearizations");
+});
+
+test("check tells its progress into a pipe, and how far it came when it is stopped", async () => {
+  // Sixty calls that overlap can stand in too many orders, none of which explains the last read.
+  const all = (type: string) =>
+    Array.from({ length: 60 }, (_, i) => event(i + 1, type, "cas", `[${i % 3} ${(i + 1) % 3}]`)).join("");
+  write("hard.edn", done("write", 0) + all("invoke") + all("ok") + done("read", 1));
+  const { child, says } = start("check", "hard.edn", "--steps", "100000000000");
+  await says(/[\d,]+ steps, 0 of 1 key/);
+  child.kill("SIGTERM");
+  expect(await once(child, "close")).toEqual([143, null]);
+  await says(/undecided: interrupted \([\d,]+ steps/);
+});
+
+test("the README's example prints what the README says, and the licences are there", () => {
+  write("example.mjs", EXAMPLE);
+  expect(run(process.execPath, "example.mjs").stdout).toBe(blocks(read(home, "README.md"), "text")[0]);
+  for (const licence of ["LICENSE-APACHE", "LICENSE-MIT"]) expect(read(home, licence)).toMatch(/\S/);
+});
+
+test("the examples of the manuals are strict TypeScript, also for a compiler that checks the package's types", () => {
+  const examples = blocks(read(ROOT, "docs/embedding.md"), "js");
+  expect(examples).toHaveLength(2);
+  write("examples.ts", examples.join("").replaceAll(/(querySelector\(.*?\))/g, "$1!"));
+  write("library.ts", EXAMPLE + ["labs", "script", "widget"].map((name) => `import "splitbrain/${name}";\n`).join(""));
+  const options =
+    "--noEmit --strict --skipLibCheck false --target es2022 --module esnext --moduleResolution bundler --lib es2023,dom";
+  const compiled = run(join(ROOT, "node_modules/.bin/tsc"), ...options.split(" "), "examples.ts", "library.ts");
+  expect(compiled).toMatchObject({ status: 0, stdout: "" });
+});
+
+test("the element works in a plain page, and can be imported where there is no page", async () => {
+  write(
+    "index.html",
+    '<!doctype html><script type="module" src="node_modules/splitbrain/element/element.js"></script><split-brain></split-brain>',
+  );
+  const site = await serve(folder, 0);
+  onTestFinished(site.close);
+  await (await open(site.address)).getByRole("button", LEADER).waitFor();
+  write("render.mjs", 'import { SplitBrain, steer } from "splitbrain/element"; steer(SplitBrain);');
+  expect(run(process.execPath, "render.mjs").status).toBe(0);
+});

@@ -44,7 +44,7 @@ pub struct Telling {
     /// The first line that goes another way than in an earlier release, because a mistake was corrected.
     pub corrected: Option<u32>,
     /// The names given so far.
-    names: BTreeMap<String, NodeId>,
+    pub names: BTreeMap<String, NodeId>,
 }
 
 /// A solution that reached its goal.

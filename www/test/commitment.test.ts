@@ -23,7 +23,7 @@ test("of several entries the first counts", () => {
 test("an entry of an earlier term is not committed by counting", () => {
   const logs = [{ server: 0, entries: [{ index: 4, term: 2 }] }] as unknown as LogRow[];
   const way = onItsWay(leader({ commitIndex: 3 }, [4, 4, 0, 0]), logs, FIVE);
-  expect(way && inWords(way)).toBe("3 of 5, of an old term");
+  expect(way && inWords(way)).toBe("3 of 5 copies, of an old term");
 });
 
 test("nothing is on its way at a follower, at a crashed server, or when all is committed", () => {

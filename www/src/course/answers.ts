@@ -50,7 +50,7 @@ export const ANSWERS: readonly Asked[] = [
   {
     question: "A disk loses its last write. What can break?",
     answer:
-      "A server that forgets its vote can vote twice, and then a term has two leaders. A server that forgets entries can make a committed one disappear.",
+      "A server that forgets its vote can vote twice, and then a term has two leaders: election safety breaks. A server that forgets entries can make a committed one disappear: leader completeness breaks.",
     story: "raft/persistence-rule-off",
   },
   {

@@ -41,6 +41,7 @@ export function onItsWay({ id, status, server }: Node, logs: readonly LogRow[], 
 /** How far an entry has come: `2 of 5, needs 3`, or `2 of 3 old, 1 of 3 new` while the members change. */
 export function inWords({ groups, isOld }: OnItsWay): string {
   const counts = groups.map(({ held, of }) => `${held} of ${of}`);
-  if (isOld && groups.every(({ held, needs }) => held >= needs)) return `${counts.join(" and ")}, of an old term`;
+  if (isOld && groups.every(({ held, needs }) => held >= needs))
+    return `${counts.join(" and ")} copies, of an old term`;
   return counts.length > 1 ? `${counts[0]} old, ${counts[1]} new` : `${counts[0]}, needs ${groups[0]?.needs}`;
 }

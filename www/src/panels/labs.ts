@@ -186,7 +186,7 @@ export class LabsPanel extends Panel {
     const done = shown.flatMap((test) => outcomes.get(test.name) ?? []);
     const passed = done.filter(({ report }) => report.verdict.kind === "passed").length;
     return html`<section>
-        <h2>The course's tests, on the Raft of this page</h2>
+        <h2>The course's tests, on Splitbrain's built-in Raft</h2>
         ${askYear(() => {
           this.found = null;
           this.requestUpdate();

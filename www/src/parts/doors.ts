@@ -16,8 +16,8 @@ export function doors(view: View | null, { learn, test, play }: Ways) {
   return html`<div class="doors">
     <h1>Break a real Raft cluster, and see why it survives.</h1>
     <p>Raft keeps several servers in agreement while some of them crash. ${view ? `${view.config.servers} of them run in this tab. ${view.frame.headline}` : "A cluster is starting in this tab."}</p>
-    ${door("Learn Raft", "30 minutes: see, predict, do", learn)}
+    ${door("Learn Raft", "short lessons: see, predict, do", learn)}
     ${door("Test my own Raft", "the one from your MIT 6.5840 lab, in Go", test)}
-    ${door("Just play", "crash a server, or draw a line through the ring", play)}
+    ${door("Just play", "crash a server, or cut the network", play)}
   </div>`;
 }

@@ -46,6 +46,10 @@ export class Narrator extends Panel {
       :host([embedded]) {
         padding: 10px 14px 12px;
       }
+      sb-question {
+        display: block;
+        scroll-margin-bottom: 58px;
+      }
       .dots {
         display: flex;
         gap: 4px;
@@ -184,8 +188,10 @@ export class Narrator extends Panel {
     // The elements within the card draw themselves after it.
     requestAnimationFrame(() => {
       if (ends) this.scrollTop = this.scrollHeight;
+      // A question is about the cluster above it, so the page scrolls no further than to its end.
+      const news = this.renderRoot.querySelector("sb-question") ?? this;
       if (isBelow)
-        (playing ? this.previousElementSibling : this)?.scrollIntoView({ block: playing ? "start" : "nearest" });
+        (playing ? this.previousElementSibling : news)?.scrollIntoView({ block: playing ? "start" : "nearest" });
     });
   }
 
@@ -235,6 +241,12 @@ export class Narrator extends Panel {
       ${answered?.isKnown ? html`<footer><button class="primary" title="Let time go on" @click=${this.#playOn}>Play on</button></footer>` : nothing}</div>`;
   }
 
+  /** The inspector would hide the list. */
+  readonly #showCourse = () => {
+    send(this, "sb-select", null);
+    send(this, "sb-tab", "stories");
+  };
+
   readonly #playOn = () => {
     this.lab.endStory();
     this.lab.play();
@@ -245,7 +257,7 @@ export class Narrator extends Panel {
     const { done } = progress();
     const names = lesson?.chapter.lessons ?? [];
     return html`<header>
-      <span>${lesson ? html`<button class="link" title="All lessons" @click=${() => send(this, "sb-tab", "stories")}>${lesson.chapter.title} · ${lesson.number} of ${names.length}</button>` : paper}</span>
+      <span>${lesson ? html`<button class="link" title="All lessons" @click=${this.#showCourse}>☰ ${lesson.chapter.title} · ${lesson.number} of ${names.length}</button>` : paper}</span>
       ${
         lesson
           ? html`<span class="dots" role="img" aria-label="${names.filter((name) => done.has(name)).length} of ${names.length} done">${names.map(

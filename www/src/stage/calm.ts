@@ -117,13 +117,18 @@ function tail(context: Context, node: Node, at: Point) {
 }
 
 /** The term, and what a leader counts, on the outer side of a server, where there are no links. */
-function label({ layout: { at, timerR, narrow }, frame }: Context, node: Node, term: string, counted: string | null) {
+function label(
+  { layout: { at, timerR, narrow, width }, frame }: Context,
+  node: Node,
+  term: string,
+  counted: string | null,
+) {
   const { x, y } = at.get(node.id) as Point;
   const angle = angleOf(node.id, ringOf(frame).length);
   const away = timerR + 9;
   if (Math.cos(angle) > 0.9)
     return svg`<text class="term" x=${n(x)} y=${n(y - away)} text-anchor="middle">${term}${counted ? ` · ${counted}` : ""}</text>`;
-  if (narrow)
+  if (narrow && Math.min(x, width - x) < timerR + BESIDE)
     return svg`<text class="term" x=${n(x)} y=${n(y + away + 8)} text-anchor="middle">${counted ?? term}</text>`;
   const isRight = Math.sin(angle) > -1e-9;
   return svg`<text class="term" x=${n(x + (isRight ? away : -away))} y=${n(y)} text-anchor=${isRight ? "start" : "end"}>${term}</text>

@@ -171,14 +171,10 @@ export const smallStyle = css`
     :host([small]) .say {
       min-height: 104px;
     }
-    /* The first screen has room for the name, and for the whole ring below its ways in. */
+    /* The first screen has room for the name. */
     .layout:has(.doors) header .logo {
       display: block;
       margin-right: auto;
-    }
-    .main:has(.doors) sb-stage {
-      max-height: max(260px, 100dvh - 480px);
-      min-height: 0;
     }
     .doors h1 {
       font-size: 24px;

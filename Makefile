@@ -136,8 +136,9 @@ $(OUT)/processes.ok: $(RUST)
 		cargo run --locked --quiet --package splitbrain --example three-processes
 
 $(OUT)/sweep.ok: $(RUST)
-	@$(stage) "2,000 seeds of 20 simulated seconds under swarm faults, 500 with locks, and 15,000 jobs" \
-		sh -ec "cargo sweep --from 1 --count 2000 --seconds 20; cargo sweep --profile locks --from 1 --count 500 --seconds 20; cargo sweep --profile jobs --from 1 --count 1000 --seconds 20"
+	@$(stage) "seeds of 20 simulated seconds: 2,000 under swarm faults; locks, versions, members, hand-overs, two-phase commit; 15,000 jobs" \
+		sh -ec 'for sweep in swarm:2000 locks:500 versions:200 members:200 endings:200 transactions:200 jobs:1000; do \
+			cargo sweep --profile $${sweep%:*} --from 1 --count $${sweep#*:} --seconds 20; done'
 
 $(OUT)/prove.ok: $(RUST)
 	@$(stage) "every rule that is switched off is noticed" cargo sweep --prove
@@ -179,7 +180,7 @@ $(OUT)/promises.ok: $(RUST) $(ELEMENT) $(CLI) $(PAGE) $(wildcard web/pkg/*.json 
 	@$(stage) "programs of earlier releases keep working, and what people stored opens whole" \
 		env CHROME="$$(tools/browser.sh)" $(BIN)/vitest run --root tests/released
 
-$(OUT)/page.ok: $(DIST) $(call files,tests/page) tools/serve.mjs
+$(OUT)/page.ok: $(DIST) $(CLI) $(call files,tests/page) tools/serve.mjs
 	@$(stage) "the page in a real browser" env CHROME="$$(tools/browser.sh)" $(BIN)/vitest run --root tests/page
 
 $(OUT)/first-load.ok: $(DIST) tools/first-load.mjs tools/serve.mjs

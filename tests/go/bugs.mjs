@@ -1,6 +1,11 @@
-// Broken versions of src/raft/raft.go. Each is one edit: `find` must be there exactly once.
+// Versions of src/raft/raft.go. Each is an edit, perhaps with `more` of them: what it finds must be there exactly once.
 
-/** @type {Record<string, { what: string, find: string, replace: string }>} */
+/** @typedef {{ what: string, find: string, replace: string, more?: [string, string][] }} Version */
+
+/**
+ * The broken ones. A failure must match `says`, and name the line of the edited file that has the text `line`.
+ * @type {Record<string, Version & { says?: RegExp, line?: string }>}
+ */
 export const bugs = {
   "any-leader": {
     what: "Servers vote for candidates whose log lacks committed entries (§5.4.1).",
@@ -31,6 +36,8 @@ export const bugs = {
     what: "A server never leaves a loop after it has committed entry 5.",
     find: "rf.commitIndex = index\n",
     replace: "rf.commitIndex = index\n\t\tfor index >= 5 {\n\t\t}\n",
+    says: /a loop never waits/,
+    line: "for index >= 5",
   },
   memory: {
     what: "A server asks for a gigabyte of memory when it commits entry 3.",
@@ -42,10 +49,97 @@ export const bugs = {
     what: "A server writes to a map that was never made, when it commits the first entry.",
     find: "rf.commitIndex = index\n",
     replace: "rf.commitIndex = index\n\t\tvar since map[int]time.Time\n\t\tsince[index] = time.Now()\n",
+    says: /panic: assignment to entry in nil map/,
+    line: "since[index] =",
   },
   deadlock: {
     what: "Start calls GetState, which waits for the lock that Start already holds.",
     find: "if rf.role != Leader {\n\t\treturn -1",
     replace: "if _, leads := rf.GetState(); !leads {\n\t\treturn -1",
+    says: /waits for a lock in GetState/,
+    line: "rf.GetState(); !leads",
+  },
+  busy: {
+    what: "The applier asks for new entries again and again, and never waits.",
+    find: "for rf.lastApplied >= rf.commitIndex {\n\t\t\trf.committed.Wait()\n\t\t}",
+    replace:
+      "for rf.lastApplied >= rf.commitIndex { rf.mu.Unlock(); rf.snapshot = bytes.Repeat([]byte{1, 2}, 500); rf.mu.Lock() }",
+    says: /a loop never waits, in applier/,
+    line: "bytes.Repeat",
+  },
+  "locked-delivery": {
+    what: "The applier keeps the lock while it delivers, so the service waits for ever in Snapshot.",
+    find: "rf.mu.Unlock()\n\t\trf.applyCh <- message\n\t\trf.mu.Lock()",
+    replace: "rf.applyCh <- message",
+    says: /waits for a lock in Snapshot .* to send on a channel in applier/,
+    line: "rf.applyCh <- message",
+  },
+  "vote-reset": {
+    what: "A server forgets its vote each time that it follows, also within a term (§5.2).",
+    find: "rf.role = Follower\n\trf.resetElectionTimer()",
+    replace: "rf.role, rf.votedFor = Follower, -1\n\trf.resetElectionTimer()",
+    says: /voted for .* and then for/,
+  },
+  "conflict-term": {
+    what: "A follower names the term in the request as the one in conflict, so its leader asks the same for ever (§5.3).",
+    find: "reply.ConflictIndex = conflict",
+    replace: "reply.ConflictIndex, reply.ConflictTerm = conflict, args.PrevLogTerm",
+    more: [
+      ["ConflictIndex int //", "ConflictTerm int\n\tConflictIndex int //"],
+      [
+        "if reply.ConflictIndex > rf.matchIndex",
+        "if reply.ConflictTerm > 0 && reply.ConflictTerm == args.PrevLogTerm {\n\t\t\trf.nextIndex[peer] = previous + 1\n\t\t\treturn\n\t\t}\n\t\tif reply.ConflictIndex > rf.matchIndex",
+      ],
+    ],
+    says: /S\d is behind.* the same request \d+ times, and it has refused \d+ of them: AppendEntries .*PrevLogIndex/,
+  },
+  "same-command": {
+    what: "A follower keeps an entry of another term if it has the same command (§5.3).",
+    find: "rf.termAt(index) != entry.Term",
+    replace: "rf.log[index-rf.lastIncludedIndex].Command != entry.Command",
+  },
+  "old-snapshot": {
+    what: "A follower installs a snapshot that is older than what it has delivered (§7).",
+    find: "args.LastIncludedIndex <= rf.commitIndex",
+    replace: "args.LastIncludedIndex < rf.lastIncludedIndex",
+    more: [
+      [
+        "rf.commit(args.LastIncludedIndex)",
+        "rf.lastApplied, rf.commitIndex = 0, 0\n\trf.commit(args.LastIncludedIndex)",
+      ],
+    ],
+    says: /gave its service a snapshot up to index \d+ after it had delivered index/,
+  },
+};
+
+/** @returns {Version} */
+const seeded = (unit) => ({
+  what: `Chance is seeded with time.Now().${unit}().`,
+  find: "rand.Int63n(",
+  replace: "chance.Int63n(",
+  more: [["// A Role is", `var chance = rand.New(rand.NewSource(time.Now().${unit}()))\n\n// A Role is`]],
+});
+
+/**
+ * Correct ones, as students write them.
+ * @type {Record<string, Version>}
+ */
+export const habits = {
+  second: seeded("Unix"),
+  millisecond: seeded("UnixMilli"),
+  nanosecond: seeded("UnixNano"),
+  "snapshot-again": {
+    what: "A server delivers its snapshot after a restart.",
+    find: "rf.lastApplied = rf.lastIncludedIndex\n\trf.resetElectionTimer()",
+    replace: "rf.resetElectionTimer()",
+  },
+  2020: {
+    what: "Make has an optional parameter, there is no method Snapshot, and a leader prints.",
+    find: "applyCh chan ApplyMsg) *Raft {",
+    replace: "applyCh chan ApplyMsg, gid ...int) *Raft {",
+    more: [
+      ["Snapshot(index int, snapshot []byte) {", "Snapshot(index int, snapshot []byte, more ...int) {"],
+      ["rf.role = Leader\n", 'rf.role = Leader\n\tprintln("I lead term", rf.currentTerm)\n'],
+    ],
   },
 };

@@ -11,7 +11,7 @@ import { execFileSync } from "node:child_process";
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { bugs } from "./bugs.mjs";
+import { bugs, habits } from "./bugs.mjs";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 const source = join(root, "tests/go/src");
@@ -25,14 +25,24 @@ const programs = {
     find: "applyCh chan ApplyMsg) *Raft {",
     replace: "applyCh chan ApplyMsg) server {",
   },
+  unsuitable: {
+    find: "me int, persister *Persister, applyCh chan ApplyMsg) *Raft {",
+    replace: "id interface{}, persister *Persister, applyCh chan ApplyMsg) *Raft {\n\tme := id.(int)",
+  },
   ...bugs,
+  ...habits,
 };
 
-function edited({ find, replace }) {
-  const parts = readFileSync(raft, "utf8").split(find);
-  if (parts.length !== 2) throw new Error(`raft.go has ${parts.length - 1} places with ${JSON.stringify(find)}, not 1`);
-  return parts.join(replace);
-}
+const edited = ({ find, replace, more = [] }) =>
+  [[find, replace], ...more].reduce(
+    (text, [find, replace]) => {
+      const parts = text.split(find);
+      if (parts.length !== 2)
+        throw new Error(`raft.go has ${parts.length - 1} places with ${JSON.stringify(find)}, not 1`);
+      return parts.join(replace);
+    },
+    readFileSync(raft, "utf8"),
+  );
 
 function build(name) {
   const program = programs[name];

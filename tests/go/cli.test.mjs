@@ -70,6 +70,20 @@ test("a broken Raft fails, and its run opens at the failure", async () => {
   }
 });
 
+test("the trace of a panic stands beside the failure, and a Raft without snapshots is told so", () => {
+  assert.equal(
+    splitbrain("test", program("panic"), "--run", "basic agreement", "--seeds", "1", "--out", "traced").status,
+    1,
+  );
+  assert.match(
+    readFileSync(join(folder, "traced/3B-basic-agreement-1.log"), "utf8"),
+    /^S\d, step \d+, .* s: panic: .*raft\.go:\d+/s,
+  );
+  const { status, stdout, stderr } = splitbrain("test", program("2020"), "--run", "initial|snapshot", "--seeds", "1");
+  assert.equal(status, 0);
+  assert.match(stderr + stdout, /snapshots are not tested.*\n1 run, 0 failed/s);
+});
+
 test("the tests in a program run too", () => {
   const { status, stdout } = splitbrain("test", program("lost-log"), "--own", "--suite", "3B,3C", "--seeds", "1");
   assert.equal(status, 1);
@@ -80,6 +94,7 @@ test("the tests in a program run too", () => {
 test("a wrong use and a wrong file are refused with a sentence", () => {
   for (const [words, reason] of [
     [["tset"], /no command/],
+    [["test", program("unsuitable")], /^Splitbrain cannot run this Raft: your Make .*\n$/],
     [["test"], /Which program/],
     [["test", "missing.wasm"], /cannot be read/],
     [["test", join(home, "package.json")], /a text/],

@@ -1,10 +1,13 @@
 // Our Raft in Go as the servers of the cluster. It needs the programs of build.mjs and, in CHROME, a Chromium.
 
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { test } from "node:test";
-import { bugs } from "./bugs.mjs";
+import { printed } from "splitbrain/labs";
+import { bugs, habits } from "./bugs.mjs";
 import { fingerprintsInChromium } from "./support/browser.mjs";
-import { open, seat, seek, trial } from "./support/cluster.mjs";
+import { failures, open, programs, seat, seek, trial } from "./support/cluster.mjs";
 
 /** In how many seeds each mistake must be found. */
 const SEEDS = 40;
@@ -54,20 +57,51 @@ test("an act in the past starts another future, and the first one stays", () => 
 });
 
 for (const name of ["raft", "2026"])
-  test(`${name} has no mistake in 20 seeds`, () => {
+  test(`${name} has no mistake in a seed of each kind`, () => {
     seat(name);
-    for (let seed = 1; seed <= 20; seed++) assert.equal(trial(seed, 20).broken, null, `seed ${seed}`);
+    for (let seed = 1; seed <= 12; seed++) assert.equal(trial(seed, 20).broken, null, `seed ${seed}`);
   });
 
-for (const [name, { what }] of Object.entries(bugs))
+for (const [name, { what, says = /./, line }] of Object.entries(bugs))
   test(`found: ${what}`, () => {
     seat(name);
     for (let seed = 1; seed <= SEEDS; seed++) {
       const { broken, script } = trial(seed, 20);
       if (broken === null) continue;
-      const { saved } = JSON.parse(script);
+      const { saved, failure } = JSON.parse(script);
+      assert.match(broken.why, says);
+      assert.match(failure.why, says);
+      if (line) {
+        const source = readFileSync(join(programs, `${name}.go`), "utf8").split("\n");
+        const place = new RegExp(`raft\\.go:${source.findIndex((text) => text.includes(line)) + 1}\\b`);
+        assert.match(broken.why, place);
+        assert.match(failure.trace.join("\n"), place);
+      }
       assert.equal(saved.step, broken.step, "the run opens at the step that broke it");
       return;
     }
     assert.fail(`not in ${SEEDS} seeds`);
   });
+
+for (const [name, { what }] of Object.entries(habits))
+  test(`no alarm: ${what}`, () => {
+    seat(name);
+    assert.deepEqual(failures(/initial election/, 3), []);
+    assert.equal(trial(3, 20).broken, null);
+  });
+
+test("what a server prints is kept once, with its step, also over a crash", () => {
+  seat("2020");
+  const run = open(
+    JSON.stringify({ splitbrain: 2, config: { workers: 0, program: { name: "raft.wasm", hash: "2020" } } }),
+  );
+  seek(run, { at: 2_000_000 });
+  const { leader } = run.frame();
+  run.act({ do: "crash", node: leader });
+  const [{ at, step, text }, ...more] = printed(run, leader);
+  assert.deepEqual([text, more], ["I lead term 1\n", []]);
+  seek(run, { at, step });
+  assert.equal(run.frame().leader, leader);
+  run.stepBack();
+  assert.deepEqual([run.frame().leader, printed(run, leader)], [null, []]);
+});

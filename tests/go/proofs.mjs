@@ -4,7 +4,7 @@
 
 import assert from "node:assert/strict";
 import { fingerprintsInChromium } from "./support/browser.mjs";
-import { seat, trial } from "./support/cluster.mjs";
+import { failures, seat, trial } from "./support/cluster.mjs";
 
 const cpu = () => {
   const { user, system } = process.cpuUsage();
@@ -30,3 +30,8 @@ await proof("50 seeds of 10 s have the same fingerprints twice, and in Chromium"
 await proof("500 seeds of 20 s have no failure", () => {
   for (let seed = 1; seed <= 500; seed++) assert.equal(trial(seed, 20).broken, null, `seed ${seed}`);
 });
+for (const name of ["second", "millisecond", "nanosecond"])
+  await proof(`chance that is seeded by the ${name} raises no alarm on 100 seeds of the lab on elections`, () => {
+    seat(name);
+    assert.deepEqual(failures(/^Test \(2A\)/, 100), []);
+  });

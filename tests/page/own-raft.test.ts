@@ -1,6 +1,8 @@
-import { readFileSync, writeFileSync } from "node:fs";
+import { spawnSync } from "node:child_process";
+import { mkdtempSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import type { Page } from "playwright-core";
 import { expect } from "vitest";
 import { barriers } from "./support/barriers.js";
 import { Lab, until } from "./support/lab.js";
@@ -49,10 +51,7 @@ for (const size of EVERY_SIZE) {
 
     const running = (await lab.servers()).find((server) => server.role !== "crashed");
     await lab.server(running?.name ?? "").click();
-    // Where the window is low, the state of a server is folded.
-    const inside = page.getByText("Where it stands in your code");
-    if (!(await inside.isVisible())) await page.getByText(/^What S\d knows/).click();
-    await inside.click();
+    await page.getByText("Where it stands in your code").click();
     await page
       .getByRole("list", { name: "Goroutines" })
       .getByText(/raft\.go:\d+/)
@@ -92,6 +91,7 @@ test("a file that is no such program is refused with a sentence, and the cluster
   const whole = readFileSync(program("raft"));
   const cases: [string, Buffer, RegExp][] = [
     ["raft.go", Buffer.from("package raft\n\nfunc Make() {}\n"), /GOOS=js GOARCH=wasm go test -c/],
+    ["other.wasm", readFileSync(program("unsuitable")), /cannot run this Raft: your Make/],
     ["cut.wasm", whole.subarray(0, 3_000_000), /incomplete|cut|end/i],
     ["empty.wasm", Buffer.from([0, 0x61, 0x73, 0x6d, 1, 0, 0, 0]), /go test -c/],
   ];
@@ -109,4 +109,63 @@ test("a file that is no such program is refused with a sentence, and the cluster
   });
   await page.getByRole("group", { name: "Files" }).getByRole("button", { name: "3B.wasm" }).waitFor();
   expect((await lab.servers()).length).toBe(before.length);
+});
+
+/** Returns the file that the command line writes when a version of our Raft fails. */
+function failureOf(name: string): string {
+  const [out, command] = [
+    mkdtempSync(join(tmpdir(), "failures-")),
+    join(import.meta.dirname, "../../web/pkg/cli/splitbrain.js"),
+  ];
+  spawnSync(process.execPath, [
+    command,
+    "test",
+    program(name),
+    "--run",
+    "basic agreement",
+    "--seeds",
+    "1",
+    "--out",
+    out,
+  ]);
+  return join(out, "3B-basic-agreement-1.json");
+}
+
+/** Drops files on the ring, as from a folder. */
+async function drop(page: Page, ...files: string[]) {
+  const browser = await page.context().newCDPSession(page);
+  for (const type of ["dragEnter", "dragOver", "drop"] as const)
+    await browser.send("Input.dispatchDragEvent", {
+      type,
+      x: 700,
+      y: 400,
+      data: { items: [], files, dragOperationsMask: 1 },
+    });
+}
+
+test("a failure that is dropped on the first screen waits for its program, and then says why it failed", async ({
+  arrive,
+}) => {
+  const page = await arrive({ first: true });
+  await page.getByRole("button", { name: /^S\d, leader/ }).waitFor();
+  await drop(page, failureOf("deadlock"));
+  await page.getByText("This run needs deadlock.wasm").waitFor();
+  await drop(page, program("deadlock"));
+  await page
+    .getByText(/waits for a lock in GetState \(raft\.go:\d+\).* Step back/)
+    .first()
+    .waitFor();
+  expect(await page.getByRole("button", { name: "Just play" }).count()).toBe(0);
+});
+
+test("a panic has its line in the headline, and its whole trace at the server", async ({ arrive }) => {
+  const { page } = await Lab.at(await arrive());
+  await drop(page, failureOf("panic"), program("panic"));
+  await page.getByRole("heading", { name: /nil map, in commit \(raft\.go:\d+\)/ }).waitFor();
+  await page.getByRole("button", { name: /^S\d, crashed/ }).click();
+  await page
+    .getByRole("list", { name: "What it printed" })
+    .getByText(/goroutine \d+ \[running\]/)
+    .waitFor();
+  expect(await barriers(page)).toEqual([]);
 });

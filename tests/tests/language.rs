@@ -256,3 +256,52 @@ fn replayed(story: &str) -> u64 {
     let telling = scenario.run().unwrap_or_else(|failure| panic!("{failure}\n{story}"));
     telling.timeline.world().fingerprint()
 }
+
+/// Runs a story in which S1 of three servers leads.
+fn led(more: &str) -> Result<(), String> {
+    let text =
+        format!("title T\nservers 3\nelection-timeout 5 s to 6 s\nfire S1 election\nuntil S1 leads\n{more}");
+    Scenario::parse(&text).unwrap().run().map(drop).map_err(|failure| failure.why)
+}
+
+#[test]
+fn a_story_that_fails_is_told_the_reason_in_its_own_words() {
+    for (lines, reason) in [
+        ("fire S1 election", "S1 has no timer `election` running, because it leads"),
+        ("expect members of S2 are S1 S2", "members S1 S2 S3;"),
+        ("put C1 x 1\nuntil not C1 waits\nput C1 x 2\nexpect C1 has the answer done", "C1 waits;"),
+    ] {
+        let why = led(lines).unwrap_err();
+        assert!(why.contains(reason), "{why}");
+    }
+}
+
+#[test]
+fn the_timers_of_several_servers_are_postponed_in_one_line() {
+    assert_eq!(
+        led("crash S1\nwait 100 ms\npostpone S2 S3 election by 9 s\nwait 9 s\nexpect no leader"),
+        Ok(())
+    );
+}
+
+#[test]
+fn members_that_a_snapshot_has_lost_do_not_come_back_with_the_next_command() {
+    let text = "title T\nservers 3\nspares 1\nelection-timeout 20 s to 30 s\nsnapshot-near 600 bytes\nwithout members-in-snapshot\n\
+        fire S1 election\nuntil S1 leads\nisolate S2\nadd S4 by S1\nuntil members of S3 are S1 S2 S3 S4\n\
+        load C1 every 20 ms over 5 keys\nuntil snapshot of S1 is at least 10\nquiet C1\nuntil not C1 waits\n\
+        heal\nuntil all logs are equal\nput C1 x 1\nuntil x on S2 is 1\nexpect members of S2 are S1 S2 S3";
+    assert_eq!(Scenario::parse(text).unwrap().run().err(), None);
+}
+
+#[test]
+fn a_leader_without_a_majority_is_told_with_the_vote_that_did_not_count() {
+    let text = "title T\nservers 3\nelection-timeout 5 s to 6 s\nwithout one-vote-a-term\ncut S1 <-> S3\n\
+        fire S1 election\nuntil S1 leads\nfire S3 election\nuntil S3 leads";
+    let telling = Scenario::parse(text).unwrap().run().unwrap();
+    let why =
+        &telling.timeline.subject().verdicts().of(splitbrain::check::Property::RoleChanges).unwrap().why;
+    assert!(
+        why.starts_with("S3 leads term 1 without a majority") && why.contains("S2 had already voted for S1"),
+        "{why}"
+    );
+}

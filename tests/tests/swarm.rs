@@ -1,6 +1,7 @@
 //! Tests of swarm runs: a seed always gives the same run, and a saved run replays exactly.
 
 use splitbrain::base::rules::Promise;
+use splitbrain::check::Property;
 use splitbrain::lab::Watch;
 use splitbrain::lab::rules::AnyRule;
 use splitbrain::sim::timeline::{Script, Target, Timeline};
@@ -140,5 +141,26 @@ fn a_cost_rule_that_is_kept_keeps_its_budget() {
             let outcome = proof.with(seed);
             assert!(outcome.is_ok(), "{}, seed {seed}: {outcome:?}", rule.name());
         }
+    }
+}
+
+#[test]
+fn what_never_ends_and_what_is_not_on_a_disk_is_found_by_its_own_property() {
+    for (profile, rule, property) in [
+        (&profile::ENDINGS, "joint-change-ends", Property::ChangeInTime),
+        (&profile::ENDINGS, "hand-over-ends", Property::HandOverInTime),
+        (&profile::TRANSACTIONS, "vote-logged", Property::PromisesDurable),
+        (&profile::TRANSACTIONS, "decision-logged", Property::SameDecision),
+    ] {
+        let breaks = |seed| {
+            let mut plan = Plan::draw(seed, profile, 20);
+            plan.config.without = vec![rule.into()];
+            Run::new(plan)
+                .until(|broken| broken == property)
+                .violations
+                .iter()
+                .any(|one| one.property == property)
+        };
+        assert!((1..=20).any(breaks), "{rule}");
     }
 }

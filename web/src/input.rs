@@ -49,6 +49,11 @@ export interface Config {
     leaseDrift?: number;
     /** The user's program that takes the seats of the servers: see `setGuestProgram`. */
     program?: { name: string; hash: string };
+    /**
+     * How that program is run. Set both for a new run: the servers' dates differ by about an hour each, and `Snapshot` is called
+     * between two commands, as in the course.
+     */
+    seating?: { datesApart?: boolean; snapshotsBetween?: boolean };
     /** How long a MapReduce task may be in progress before another worker gets it. */
     taskTimeout?: Micros;
     /** How long a task must be in progress before an idle worker makes a backup attempt at it; null for none. */

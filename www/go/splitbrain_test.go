@@ -4,12 +4,15 @@
 //
 //	GOOS=js GOARCH=wasm go test -c -o raft.wasm
 //
+// The labs until 2020 have no go.mod: put GO111MODULE=off GOFLAGS=-vet=off GOPATH="$(cd ../.. && pwd)" before that command.
+//
 // Then open raft.wasm on Splitbrain's page. You change none of your own files, and your normal tests never see this
 // file: the line `go:build` below excludes it from them. It uses no network and no files. It calls your Make with the
 // peers, the persister and the applyCh that the course's tests would give it, and carries their messages to and from
 // the page.
 
 //go:build js && wasm
+// +build js,wasm
 
 package raft
 
@@ -23,6 +26,7 @@ import (
 	"runtime"
 	"strconv"
 	"strings"
+	"syscall"
 	"syscall/js"
 	"time"
 	"unsafe"
@@ -113,6 +117,9 @@ type splitbrain struct {
 	looks   chan bool
 	view    splitbrainView
 
+	// The snapshots for the goroutine that reads the applyCh; nil if another goroutine takes them.
+	snapshots chan splitbrainEvent
+
 	// The two fields of the persister, and what the page has already saved of them.
 	state, snapshot           *[]byte
 	savedState, savedSnapshot []byte
@@ -151,14 +158,15 @@ func (s *splitbrain) boot(event splitbrainEvent) {
 
 	create := reflect.ValueOf(Make) // If Make is undefined here, this file is not in the folder of your Raft.
 	t := create.Type()
-	if t.NumIn() != 4 || t.NumOut() != 1 || t.In(0).Kind() != reflect.Slice || t.In(1).Kind() != reflect.Int ||
+	if t.NumIn() != 4 && !(t.NumIn() == 5 && t.IsVariadic()) ||
+		t.NumOut() != 1 || t.In(0).Kind() != reflect.Slice || t.In(1).Kind() != reflect.Int ||
 		t.In(2).Kind() != reflect.Ptr || t.In(3).Kind() != reflect.Chan {
 		splitbrainStop("your Make is a %v. Give it the course's form again: "+
 			"Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan ApplyMsg).", t)
 	}
 	for _, name := range [...]string{"CommandValid", "Command", "CommandIndex"} {
 		if _, ok := t.In(3).Elem().FieldByName(name); !ok {
-			splitbrainStop("%v has no field %s. Give it the fields that it has in the course.", t.In(3).Elem(), name)
+			splitbrainStop("%v has no field %s. Give it the fields that it has in the course since 2018.", t.In(3).Elem(), name)
 		}
 	}
 
@@ -186,6 +194,11 @@ func (s *splitbrain) boot(event splitbrainEvent) {
 	}
 	s.view.find(raft.Elem(), len(state) == 0)
 	reflect.ValueOf(&s.raft).Elem().Set(raft)
+	if _, ok := s.raft.(splitbrainSnapshots); !ok {
+		s.send(splitbrainTold, 2, 0, 0, []byte("no method Snapshot"))
+	} else if _, between := syscall.Getenv("SPLITBRAIN_SNAPSHOTS"); between {
+		s.snapshots = make(chan splitbrainEvent)
+	}
 	go s.watch()
 	s.apply(applyCh)
 }
@@ -223,7 +236,11 @@ func (s *splitbrain) handle() {
 			s.send(splitbrainStarted, int64(index), int64(term), splitbrainBit(leads), nil)
 		})
 	case splitbrainEventSnapshot:
-		s.run(func() { s.takeSnapshot(int(event.a), event.data) })
+		if s.snapshots != nil {
+			s.run(func() { s.snapshots <- event })
+		} else {
+			s.run(func() { s.takeSnapshot(event) })
+		}
 	}
 }
 
@@ -281,10 +298,18 @@ func (s *splitbrain) flush() {
 	}
 }
 
-// apply reads the applyCh, as the course's tests do.
+// apply reads the applyCh. As in the course's tests, it reads nothing while it calls Snapshot.
 func (s *splitbrain) apply(applyCh reflect.Value) {
+	sources := []reflect.SelectCase{
+		{Dir: reflect.SelectRecv, Chan: applyCh},
+		{Dir: reflect.SelectRecv, Chan: reflect.ValueOf(s.snapshots)},
+	}
 	for {
-		message, open := applyCh.Recv()
+		source, message, open := reflect.Select(sources)
+		if source == 1 {
+			s.takeSnapshot(message.Interface().(splitbrainEvent))
+			continue
+		}
 		if !open {
 			select {}
 		}
@@ -292,6 +317,14 @@ func (s *splitbrain) apply(applyCh reflect.Value) {
 		if field("CommandValid").Bool() {
 			text, isString := splitbrainText(field("Command"))
 			s.send(splitbrainApplied, field("CommandIndex").Int(), splitbrainBit(isString), 0, []byte(text))
+			// The course takes a snapshot at these indexes. The page hears of a command only when all goroutines wait.
+			if s.snapshots != nil && (field("CommandIndex").Int()+1)%10 == 0 {
+				select {
+				case event := <-s.snapshots:
+					s.takeSnapshot(event)
+				case <-time.After(time.Millisecond):
+				}
+			}
 		} else if valid := field("SnapshotValid"); valid.IsValid() && valid.Bool() {
 			index, term := field("SnapshotIndex").Int(), field("SnapshotTerm").Int()
 			snapshot := field("Snapshot").Bytes()
@@ -307,16 +340,18 @@ func (s *splitbrain) apply(applyCh reflect.Value) {
 	}
 }
 
-func (s *splitbrain) takeSnapshot(index int, snapshot []byte) {
-	raft, ok := s.raft.(interface {
-		Snapshot(index int, snapshot []byte)
-	})
+type splitbrainSnapshots interface {
+	Snapshot(index int, snapshot []byte)
+}
+
+func (s *splitbrain) takeSnapshot(event splitbrainEvent) {
+	raft, ok := s.raft.(splitbrainSnapshots)
 	if !ok {
-		splitbrainStop("the page asked for a snapshot, but your Raft has no method " +
-			"Snapshot(index int, snapshot []byte). Add it, or switch snapshots off on the page.")
+		return // The labs until 2020 have no such method. The page was told at the start.
 	}
+	index := int(event.a)
 	before := s.view.length()
-	raft.Snapshot(index, snapshot)
+	raft.Snapshot(index, event.data)
 	if s.view.length() < before { // Otherwise yours does nothing yet.
 		s.view.snapshot = index
 	}

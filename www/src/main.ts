@@ -4,6 +4,7 @@ import "./embed/split-brain.js";
 import type { SplitBrain } from "./embed/split-brain.js";
 import "./page.js";
 import { isLink } from "./parts/address.js";
+import { takeDrops } from "./parts/drops.js";
 
 const cluster = document.querySelector("split-brain") as SplitBrain;
 const open = () => {
@@ -13,6 +14,7 @@ open();
 window.addEventListener("hashchange", open);
 
 const page = await cluster.start();
+takeDrops(page);
 page.focus({ preventScroll: true });
 const follow = () => {
   document.documentElement.dataset.theme = page.theme;

@@ -265,7 +265,7 @@ export class Page extends LitElement {
         : nothing
     }
       <div class="layout" ?inert=${this.presenting} @sb-select=${(event: CustomEvent<Selection>) => this.#select(event.detail)}
-        @sb-tab=${(event: CustomEvent<Tab>) => this.#openTab(event.detail)}
+        @sb-tab=${(event: CustomEvent<Tab>) => (this.doors ? this.#enter(event.detail) : this.#openTab(event.detail))}
         @sb-follow=${(event: CustomEvent<OperationRef | null>) => this.#follow(event.detail)}
         @sb-highlight=${(event: CustomEvent<Highlight | null>) => {
           this.highlight = event.detail;

@@ -46,3 +46,13 @@ test("a full disk is an error, and loses nothing", () => {
   expect(() => files.write(handle, new Uint8Array(40_000_000), null)).toThrow("ENOSPC");
   expect(read(files, "a")).toBe("kept");
 });
+
+test("a directory moves with what it holds, and goes only when it is empty", () => {
+  const files = new Files();
+  for (const name of ["/logs", "/logs/1"]) files.makeDirectory(name);
+  files.rename("/logs", "/old");
+  expect([files.list("/"), files.list("/old")]).toEqual([["old", "tmp"], ["1"]]);
+  expect(() => files.remove("/old")).toThrow();
+  for (const name of ["/old/1", "/old"]) files.remove(name);
+  expect(files.list("/")).toEqual(["tmp"]);
+});

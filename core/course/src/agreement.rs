@@ -67,18 +67,20 @@ impl One {
                     connected.filter_map(|server| tester.term(server)).any(|term| term > taken.term);
                 return tester.fail_perhaps_unlucky(overtaken, || {
                     let (index, term) = (taken.index, taken.term);
-                    alloc::format!(
+tester.stalled(&alloc::format!(
                         "{} was taken at index {index} in term {term} and is not delivered by {} servers after 2 s",
                         cut(&self.command),
                         self.servers
-                    )
+))
                 });
             }
             self.taken = None;
         }
         if now >= self.until {
-            return tester
-                .fail(|| alloc::format!("there was no agreement on {} within 10 s", cut(&self.command)));
+            return tester.fail(|| {
+                tester
+                    .stalled(&alloc::format!("there was no agreement on {} within 10 s", cut(&self.command)))
+            });
         }
         let servers = tester.servers();
         for _ in 0..servers {

@@ -31,15 +31,20 @@ impl Deliveries {
         Deliveries { agreed: Vec::new(), reached: zeros.clone(), last: zeros }
     }
 
-    /// Checks an output of a server. The error says what is wrong with it.
-    pub(super) fn handed(&mut self, server: usize, output: &Output<Command>) -> Result<(), String> {
+    /// Checks an output of a server, which `may_repeat` a snapshot of exactly what it has delivered. The error says what is wrong with it.
+    pub(super) fn handed(
+        &mut self,
+        server: usize,
+        output: &Output<Command>,
+        may_repeat: bool,
+    ) -> Result<(), String> {
         match output {
             Output::Apply { index, command, .. } => match command.op.value() {
                 Some(value) => self.command(server, *index, value),
                 None => Err(format!("S{} delivered what the tester never handed in", server + 1)),
             },
             Output::Snapshot { index, data, .. } => {
-                if *index <= self.last[server] {
+                if *index < self.last[server] || *index == self.last[server] && !may_repeat {
                     let last = self.last[server];
                     return Err(format!(
                         "S{} delivered a snapshot up to {index} after index {last}",

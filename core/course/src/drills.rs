@@ -1,5 +1,5 @@
-//! Tests that the course does not have: a failure that the paper draws, acted out step by step. Random faults need minutes to come
-//! across it, if they ever do.
+//! Tests that the course does not have: rare situations, acted out step by step. Random faults need minutes to come
+//! across them, if they ever do.
 
 use super::stage::Try;
 use super::tester::Tester;
@@ -70,4 +70,122 @@ fn figure_8(t: &mut Tester) -> Try<()> {
     t.connect(s1)?;
     t.connect(s2)?;
     t.one_random(5, true).map(drop)
+}
+
+/// Two leaders write the same command at the same index. Only the terms tell the two entries apart (§5.3).
+pub const SAME_COMMAND: Test = Test {
+    servers: 5,
+    ..Test::new(
+        "2C",
+        "The same command in two terms",
+        "SameCommand",
+        Program::Raft { snapshots: false, program: same_command },
+    )
+};
+
+fn same_command(t: &mut Tester) -> Try<()> {
+    t.one_random(5, true)?;
+    let (same, other) = (t.random_command(), t.random_command());
+    // Two leaders in turn take a command that reaches no follower.
+    let mut alone = |command| {
+        let leader = t.check_one_leader()?;
+        t.disconnect(leader)?;
+        t.start(leader, command)?;
+        t.sleep(Span::millis(20))?;
+        t.crash(leader).map(|()| leader)
+    };
+    let (first, second) = (alone(&same)?, alone(&other)?);
+    // A third one commits the first command in its own term, with the first leader as a part of its majority.
+    let third = t.check_one_leader()?;
+    let mut rest = (0..5).filter(|server| ![first, second, third].contains(server));
+    let (Some(helper), Some(unaware)) = (rest.next(), rest.next()) else { return Ok(()) };
+    t.crash(unaware)?;
+    t.start(third, &same)?;
+    t.sleep(REACH)?;
+    comes_back(t, &[first])?;
+    t.sleep(REACH + REACH)?;
+    t.interesting();
+    // If the first leader has kept its entry of the old term, it now votes for the second, which overwrites the committed one.
+    t.crash(third)?;
+    t.crash(helper)?;
+    comes_back(t, &[second, unaware])?;
+    t.one_random(3, true)?;
+    comes_back(t, &[third, helper])?;
+    t.one_random(5, true).map(drop)
+}
+
+/// A server with a long log of its own gets a snapshot that ends within that log, and then takes part in an election (§7).
+pub const LONG_LOG: Test = Test {
+    servers: 3,
+    ..Test::new(
+        "2D",
+        "A snapshot for a long log",
+        "LongLog",
+        Program::Raft { snapshots: true, program: long_log },
+    )
+};
+
+fn long_log(t: &mut Tester) -> Try<()> {
+    t.one_random(3, true)?;
+    let first = t.check_one_leader()?;
+    t.disconnect(first)?;
+    t.start_many(first, 40)?;
+    // The others commit several commands at once, and end with a snapshot. So no entry follows it that would repair the long log.
+    let second = t.check_one_leader()?;
+    t.start_many(second, 14)?;
+    while (t.one_random(2, true)? + 1) % 10 != 0 {}
+    t.connect(first)?;
+    t.sleep(REACH + REACH)?;
+    t.interesting();
+    // The third server restarts late, so that the one with the long log stands for election first.
+    let others = [1, 2].map(|by| t.after(first, by));
+    others.into_iter().try_for_each(|server| t.crash(server))?;
+    t.sleep(REACH + REACH)?;
+    comes_back(t, &others[..1])?;
+    t.one_random(2, true)?;
+    comes_back(t, &others[1..])?;
+    t.one_random(3, true).map(drop)
+}
+
+/// A new leader finds a follower whose log conflicts with its own in the leader's only entry of a term (end of §5.3).
+pub const CONFLICT: Test = Test {
+    servers: 3,
+    ..Test::new(
+        "2B",
+        "A conflict in one entry",
+        "Conflict",
+        Program::Raft { snapshots: false, program: conflict },
+    )
+};
+
+fn conflict(t: &mut Tester) -> Try<()> {
+    t.one_random(3, true)?;
+    let first = t.check_one_leader()?;
+    t.disconnect(first)?;
+    t.start_many(first, 3)?;
+    t.one_random(2, true)?;
+    // The third leader begins at the end of its own log, which is the entry in conflict.
+    let second = t.check_one_leader()?;
+    t.disconnect(second)?;
+    t.connect(first)?;
+    t.interesting();
+    t.one_random(2, true)?;
+    t.connect(second)?;
+    t.one_random(3, true).map(drop)
+}
+
+fn comes_back(t: &mut Tester, servers: &[usize]) -> Try<()> {
+    servers.iter().try_for_each(|&server| t.restart(server).and_then(|()| t.connect(server)))
+}
+
+#[cfg(test)]
+#[test]
+fn our_raft_passes_every_drill() {
+    for (drill, seed) in [FIGURE_8, SAME_COMMAND, LONG_LOG, CONFLICT]
+        .iter()
+        .flat_map(|drill| (1..=100).map(move |seed| (drill, seed)))
+    {
+        let report = drill.run(seed, &super::Options::default()).unwrap().report;
+        assert!(report.passed(), "{report:?}");
+    }
 }

@@ -355,7 +355,10 @@ impl Test {
         let verdict = match ended {
             Ok(()) => Verdict::Passed,
             Err(failure) if failure.unlucky => Verdict::Unlucky(failure),
-            Err(failure) => Verdict::Failed(failure),
+            Err(failure) => {
+                let trace = tester.watch().evidence().trace(tester.world(), tester.watch().roster());
+                Verdict::Failed(Failure { trace, ..failure })
+            }
         };
         let report = Report {
             name: self.name,

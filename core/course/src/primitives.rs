@@ -43,7 +43,7 @@ impl Tester {
                 return Ok(leader);
             }
         }
-        self.fail(|| "there was no leader for five seconds".into())
+        self.fail(|| self.stalled("there was no leader for five seconds"))
     }
 
     /// Checks that all connected servers are in the same term, and returns that term.
@@ -109,7 +109,9 @@ impl Tester {
             Some(command) if self.n_committed(index) >= servers => Ok(Waited::Delivered(command)),
             _ => self.fail(|| {
                 let reached = self.n_committed(index);
-                format!("only {reached} servers delivered index {index}; there should be {servers}")
+                self.stalled(&format!(
+                    "only {reached} servers delivered index {index}; there should be {servers}"
+                ))
             }),
         }
     }
@@ -118,7 +120,7 @@ impl Tester {
     pub(super) fn must_start(&mut self, server: usize, command: &str) -> Try<(Index, Term)> {
         match self.start(server, &command.into())? {
             Some(taken) => Ok(taken),
-            None => self.fail(|| format!("S{} leads and did not take a command", server + 1)),
+            None => self.fail(|| self.stalled(&format!("S{} leads and did not take a command", server + 1))),
         }
     }
 

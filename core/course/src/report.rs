@@ -64,6 +64,9 @@ pub struct Failure {
     /// The violation that a check found; none if a condition of the test did not hold.
     #[serde(skip)]
     pub violation: Option<Violation>,
+    /// Of a user's program: what its servers printed, and where they are stuck.
+    #[serde(skip)]
+    pub trace: Vec<String>,
 }
 
 /// The report on one run of a test.
@@ -112,6 +115,7 @@ impl Failure {
             step: violation.moment.step,
             unlucky: false,
             violation: Some(violation.clone()),
+            trace: Vec::new(),
         }
     }
 }

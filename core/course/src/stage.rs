@@ -112,7 +112,8 @@ impl<L: Lab> Stage<L> {
             ..config
         };
         let (program, guests) = given.program.cloned().unzip();
-        let config = Config { program, guests, ..config };
+        let seating = program.as_ref().map(|_| config.seating).unwrap_or_default();
+        let config = Config { program, seating, guests, ..config };
         let (watch, world) = Watch::open(&config)?;
         Ok(Stage {
             counts: Counts::new(config.roster().len()),
@@ -184,7 +185,19 @@ impl<L: Lab> Stage<L> {
 
     /// Makes the test fail. `unlucky` is true if a correct Raft may fail in this way too.
     pub(super) fn fail_perhaps_unlucky<T>(&self, unlucky: bool, why: impl FnOnce() -> String) -> Try<T> {
-        Err(Failure { why: why(), at: self.world.now(), step: self.world.steps(), unlucky, violation: None })
+        Err(Failure {
+            why: why(),
+            at: self.world.now(),
+            step: self.world.steps(),
+            unlucky,
+            violation: None,
+            trace: Vec::new(),
+        })
+    }
+
+    /// Adds to the reason for a lack of progress which server of a user's program is stuck or behind.
+    pub(super) fn stalled(&self, why: &str) -> String {
+        self.watch.evidence().explain(why, &self.world, self.watch.roster())
     }
 
     /// Makes the test fail if the condition is false.

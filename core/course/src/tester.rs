@@ -50,7 +50,9 @@ impl Lab for Lab2 {
         }
         for deed in &step.deeds {
             let Deed::Handed { node, output: Output::Server(output) } = deed else { continue };
-            self.deliveries.handed(node.index(), output)?;
+            // The course lets a Raft deliver the snapshot again at which its service stands, as many do after a restart.
+            let may_repeat = splitbrain::lab::evidence::guest(world, *node).is_some();
+            self.deliveries.handed(node.index(), output, may_repeat)?;
             if let raft::Output::Apply { index, .. } = output
                 && self.snapshots
                 && (index + 1) % 10 == 0
@@ -114,6 +116,7 @@ impl Tester {
             workers: 0,
             max_raft_state: None,
             host: Host::Tester,
+            seating: raft::guest::Seating::new(snapshots),
             ..Config::default()
         };
         let lab = Lab2 {

@@ -105,7 +105,13 @@ impl<C: Command> Checker<C> {
             }
         }
         let delivered = |view: &View<C>| view.delivered.as_ref().map_or(0, Log::last_index);
-        let last = delivered(after);
+        let (known, last) = (before.map_or(0, delivered), delivered(after));
+        if let Some(snapshot) = after.snapshot.as_ref().filter(|_| last < known) {
+            verdicts.broken(Property::InOrder, &[server], || {
+                let (name, index) = (Server(server), snapshot.index);
+                format!("{name} gave its service a snapshot up to index {index} after it had delivered index {known}.")
+            });
+        }
         if after.last_applied != last {
             verdicts.broken(Property::InOrder, &[server], || {
                 let (name, index) = (Server(server), after.last_applied);
@@ -115,7 +121,6 @@ impl<C: Command> Checker<C> {
             });
         }
         // After a restart, and after a snapshot, everything that it delivers counts anew.
-        let known = before.map_or(0, delivered);
         let entries =
             after.delivered.iter().flat_map(|log| log.range(if known < last { known } else { last }, last));
         for link in entries {
@@ -203,8 +208,7 @@ impl<C: Command> Checker<C> {
     /// Reports that a server's program ended by itself, for example by a panic.
     pub fn halted(&mut self, server: NodeId, why: &str, verdicts: &mut Verdicts) {
         verdicts.broken(Property::KeepsRunning, &[server], || {
-            let first = why.lines().find(|line| !line.trim().is_empty()).unwrap_or_default();
-            format!("The program of {} ended: {first}", Server(server))
+            format!("The program of {} ended: {}", Server(server), super::goroutines::ending(why))
         });
     }
 }

@@ -13,6 +13,7 @@
 
 pub mod raft;
 pub mod guest;
+pub mod goroutines;
 pub mod service;
 pub mod mapreduce;
 pub mod liveness;
@@ -95,7 +96,7 @@ properties! {
     CommittedStays "committed-stays" Always "Raft §5.3, §5.4"
         "A server never removes or replaces an entry that it knows is committed.";
     PromisesDurable "promises-durable" Always "Raft §5.1, Figure 2"
-        "What a message promises (a term, a vote, entries) is on its sender's disk before it leaves.";
+        "What a message promises (a term, a vote, entries, a decision) is on its sender's disk before it leaves.";
     TrueAcknowledgements "true-acknowledgements" Always "Raft §5.3"
         "A follower acknowledges only entries that it holds exactly as the leader of that term does.";
     UpToDateVotes "up-to-date-votes" Always "Raft §5.4.1"
@@ -152,6 +153,10 @@ properties! {
         "Nodes wait before they try again, so that a simulated second takes a limited number of steps.";
     KeepsRunning "keeps-running" Always "Raft §5.1"
         "A server that runs a user's program ends only by a crash that was ordered from outside.";
+    ChangeInTime "change-in-time" InTheCalm "Raft §6"
+        "Once faults have stopped, a change of the members that is in the leader's log soon ends.";
+    HandOverInTime "hand-over-in-time" InSweeps "Raft dissertation §3.10"
+        "A leader that hands over soon steps down or takes commands again, also while faults last.";
 }
 
 impl Property {

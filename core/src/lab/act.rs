@@ -131,6 +131,12 @@ impl Act {
             _ => true,
         };
         match self.clone() {
+            Act::Fault(Fault::Fire { node, timer } | Fault::Postpone { node, timer, .. })
+                if timer == "election"
+                    && matches!(world.view(node), Some(View::Server(view)) if matches!(view.raft.role, raft::Role::Leader { .. })) =>
+            {
+                Err(format!("{} has no timer `election` running, because it leads", roster.name(node)))
+            }
             Act::Fault(fault) => one(fault.into()),
             Act::Get { client: node, key } => client(node, asked(Op::Get { key })?),
             Act::Put { client: node, key, value } => client(node, asked(Op::Put { key, value })?),

@@ -6,6 +6,7 @@ use crate::protocols::kv::Guests;
 use crate::protocols::kv::server::{Host, Reads};
 use crate::protocols::kv::store::Service;
 use crate::protocols::mapreduce::{Disks, Engine};
+use crate::protocols::raft::guest::Seating;
 use crate::sim::{Quality, Settings};
 use alloc::collections::BTreeMap;
 use alloc::format;
@@ -75,6 +76,9 @@ pub struct Config {
     /// The user's program that takes the seats of the servers; left out if they run our Raft.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub program: Option<Program>,
+    /// How that program is run.
+    #[serde(skip_serializing_if = "Seating::is_default")]
+    pub seating: Seating,
     /// The names of rules that are off from the beginning.
     pub without: Vec<String>,
     /// Who runs the programs of MapReduce that users write: brought by whoever opens the run, and no part of it.
@@ -124,6 +128,7 @@ impl Default for Config {
             coordinator: Coordination::Plain,
             host: Host::Service,
             program: None,
+            seating: Seating::default(),
             without: Vec::new(),
             engine: Engine::default(),
             guests: None,

@@ -17,6 +17,7 @@ pub mod tester;
 pub mod watch;
 pub mod operations;
 pub mod losses;
+pub mod evidence;
 pub mod periods;
 pub mod tell;
 pub mod difference;

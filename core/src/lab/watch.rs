@@ -3,9 +3,11 @@
 use super::act::Act;
 use super::attempts::Attempts;
 use super::config::Config;
+use super::evidence::Evidence;
 use super::losses::Losses;
 use super::member::client::op;
 use super::member::coordinator::Coordinator;
+use super::member::two_phase_commit::promises;
 use super::member::{Content, File, Judges, Member, Message, Timer, View, Wrapped};
 use super::operations::Operations;
 use super::quorum::{durable, saved};
@@ -42,6 +44,7 @@ pub struct Watch {
     jobs: jobs::Checker,
     operations: Operations,
     losses: Losses,
+    evidence: Evidence,
     attempts: Attempts,
     judges: Judges,
     news: News,
@@ -114,6 +117,11 @@ impl Watch {
     /// What the logs of servers have lost.
     pub fn losses(&self) -> &Losses {
         &self.losses
+    }
+
+    /// What helps to find the cause of a failure in a user's program.
+    pub fn evidence(&self) -> &Evidence {
+        &self.evidence
     }
 
     /// The attempts at the tasks of the last job.
@@ -204,6 +212,8 @@ impl Watch {
                 }
                 let durable = durable(world, *from);
                 self.raft.departed(*from, *to, message, durable, verdicts);
+            } else if let Deed::Departed { from, body: Message::TwoPhaseCommit(message), .. } = deed {
+                promises::departed(*from, *message, world, self.config.roster(), verdicts);
             }
         }
     }
@@ -346,6 +356,7 @@ impl Subject for Watch {
             jobs: jobs::Checker::new(config.engine.clone(), config.intermediate),
             operations: Operations::default(),
             losses: Losses::default(),
+            evidence: Evidence::default(),
             attempts: Attempts::default(),
             judges: Judges::default(),
             news: News::default(),
@@ -366,6 +377,8 @@ impl Subject for Watch {
         let answered = self.operations.observe(world);
         if self.config.program.is_none() {
             self.losses.observe(world);
+        } else {
+            self.evidence.observe(world);
         }
         self.attempts.observe(world);
         self.portable &= heard(world.last_step()).is_none_or(ends_alike_everywhere);

@@ -6,9 +6,9 @@ use super::moment::{self, Moment};
 use super::plan::{Plan, purpose};
 use super::strike::Strike;
 use crate::base::time::{Span, Time};
-use crate::lab::Member;
 use crate::lab::act::Act;
 use crate::lab::member::View;
+use crate::lab::{Kind as NodeKind, Member};
 use crate::node::NodeId;
 use crate::protocols::kv::{Mix, Text};
 use crate::protocols::mapreduce::Seat;
@@ -41,6 +41,8 @@ enum Planned {
     Loaded,
     /// A fault.
     Strike(Kind, Option<NodeId>, u32),
+    /// The next transaction of two-phase commit.
+    Transaction,
     /// All faults stop.
     Calm,
 }
@@ -58,6 +60,9 @@ impl Adversary {
             calm: plan.kinds.is_empty(),
         };
         adversary.reload(plan, now);
+        if plan.has_transactions {
+            adversary.at(now, Planned::Transaction);
+        }
         if let Some(at) = plan.calm_from {
             adversary.at(at, Planned::Calm);
         }
@@ -121,6 +126,7 @@ impl Adversary {
                 }
                 Planned::Loaded => self.aim(plan, now),
                 Planned::Strike(kind, actor, looks) => self.strike(plan, world, kind, actor, looks),
+                Planned::Transaction => self.transact(plan, now),
                 Planned::Calm => self.calm_down(plan, world),
             }
         }
@@ -130,6 +136,21 @@ impl Adversary {
     fn at(&mut self, at: Time, planned: Planned) {
         self.tickets += 1;
         self.agenda.insert((at, self.tickets), planned);
+    }
+
+    /// Begins a transaction, which a participant refuses now and then, and plans the next one.
+    fn transact(&mut self, plan: &Plan, now: Time) {
+        for (kind, what, per_mille) in
+            [(NodeKind::Participant, "refuse", 50), (NodeKind::Manager, "begin", 1_000)]
+        {
+            for node in plan.config.roster().all(kind) {
+                if self.dice.happens(per_mille) {
+                    self.at(now, Planned::Do(Act::Ask { node, what: what.into() }, None));
+                }
+            }
+        }
+        let pause = self.dice.within(Span::millis(1), Span::millis(300));
+        self.at(now + pause, Planned::Transaction);
     }
 
     /// Plans the next fault after a pause.
@@ -208,7 +229,7 @@ impl Adversary {
     fn calm_down(&mut self, plan: &Plan, world: &World<Member>) {
         self.calm = true;
         self.waits = None;
-        self.agenda.retain(|_, planned| matches!(planned, Planned::Do(_, None)));
+        self.agenda.retain(|_, planned| matches!(planned, Planned::Do(_, None) | Planned::Transaction));
         let config = &plan.config;
         let mut acts: Vec<Act> = vec![
             Fault::Heal.into(),

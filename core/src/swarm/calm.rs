@@ -1,5 +1,6 @@
 //! The checks of the calm, that is, of the time after all faults, when progress must happen within time limits.
 
+use super::endings::Changes;
 use super::kind::Kind;
 use super::plan::Plan;
 use crate::base::time::{Span, Time};
@@ -24,6 +25,7 @@ use alloc::rc::Rc;
 pub struct Calm {
     liveness: Liveness,
     together: Together,
+    changes: Changes,
     /// The first step after the faults, and the time when no timer is left that a fault has postponed.
     from: (u64, Time),
     /// The members in force, if they have ever changed.
@@ -53,8 +55,8 @@ pub fn bounds(plan: &Plan) -> Bounds {
         Coordination::Replicated => Span::secs(4) + times(answer, 4),
     };
     let job = times(config.task_timeout, 3) + Span::secs(3) + taking_over;
-    // A user's program is not held to it: no sweep has shown yet that a correct one passes.
-    let follower = if config.program.is_some() { Span::secs(86_400) } else { answer };
+    // The course's tests give a user's program ten seconds.
+    let follower = if config.program.is_some() { Span::secs(10) } else { answer };
     Bounds { leader, answer, follower, job }
 }
 
@@ -74,18 +76,14 @@ impl Calm {
     /// Creates the checker at the moment when faults have stopped.
     pub fn new(plan: &Plan, world: &World<Member>) -> Calm {
         let since = settled(plan, world);
-        // Whether a correct program of a user passes the check of `together` was not tried yet, so it never begins there.
-        let is_guest = plan.config.program.is_some();
         let quorum = Quorum::of(world, plan.config.roster());
         let members = quorum.members().all();
         let reached = |server: &NodeId| !plan.absent.contains(server);
         let mut calm = Calm {
             liveness: Liveness::new(since, bounds(plan)),
             together: Together::new(members.into_iter().filter(reached)),
-            from: (
-                world.steps(),
-                if is_guest { Time(u64::MAX) } else { since + plan.config.election_timeout.1 },
-            ),
+            from: (world.steps(), since + plan.config.election_timeout.1),
+            changes: Changes::new(since, bounds(plan).answer),
             members: None,
         };
         for node in world.ids() {
@@ -121,6 +119,7 @@ impl Calm {
     pub fn judge(&mut self, world: &World<Member>, verdicts: &mut Verdicts) {
         verdicts.begin_step(Moment { step: world.steps(), at: world.now() });
         self.liveness.judge(verdicts);
+        self.changes.judge(verdicts);
     }
 
     /// Removed servers need not come to anything. A change that began before the calm can end in it.
@@ -138,6 +137,7 @@ impl Calm {
             View::Server(view) => {
                 if matches!(view.raft.role, Role::Leader { .. }) {
                     self.follow(view.raft.log.members());
+                    self.changes.see(world.now(), node, &view.raft);
                 }
                 if !self.together.has(node) {
                     return;

@@ -6,6 +6,7 @@
 use super::members::{Way, changed};
 use super::strike::{Acts, Strike};
 use crate::base::time::Span;
+use crate::lab::member::View;
 use crate::lab::{Kind as NodeKind, Member};
 use crate::sim::{Deed, Disk, Fault, FlightAction, Gate, Step, World};
 use alloc::vec;
@@ -203,6 +204,15 @@ kinds! {
         }),
         when |step, world| step.deeds.iter().any(|deed| {
             matches!(deed, Deed::LostWrites { node, .. } if world.disk(*node).is_some_and(Disk::is_lying))
+        });
+    CrashTransaction "crash-transaction"
+        "The manager or a participant of two-phase commit lost its volatile state."
+        |strike| {
+            let kind = if strike.dice.happens(400) { NodeKind::Manager } else { NodeKind::Participant };
+            strike.crash(kind)
+        },
+        when |step, _| step.change.as_ref().is_some_and(|change| {
+            matches!(change.views(), (Some(View::Manager(_) | View::Participant(_)), None))
         });
 }
 

@@ -28,6 +28,7 @@ pub mod tally;
 pub mod run;
 pub mod calm;
 mod pace;
+mod endings;
 mod plain;
 pub mod proof;
 mod text;

@@ -13,6 +13,7 @@ use crate::protocols::kv::server::Reads;
 use crate::protocols::kv::store::Service;
 use crate::protocols::kv::{Guests, Mix};
 use crate::protocols::mapreduce::{Disks, Job};
+use crate::protocols::raft::guest::Seating;
 use alloc::vec::Vec;
 
 /// The purposes of random draws. Each has its own source.
@@ -60,6 +61,8 @@ pub struct Plan {
     pub loads: Vec<(Span, Mix)>,
     /// Whether one job is submitted after another.
     pub has_jobs: bool,
+    /// Whether one transaction of two-phase commit begins after another.
+    pub has_transactions: bool,
     /// The slowest and the fastest speed of a slow worker, in per cent.
     pub speeds: (u32, u32),
     /// The longest text of a job, in bytes.
@@ -144,6 +147,9 @@ impl Plan {
         // The largest drift of clocks that a lease allows for.
         config.lease_drift = dice.between(10_000, 200_000);
         config.service = profile.service;
+        config
+            .others
+            .extend((profile.participants > 0).then(|| ("participant".into(), profile.participants)));
         let apart = &mut Dice::new(seed, purpose::LOCKS);
         let end = Time(u64::from(seconds) * 1_000_000);
         let calm = dice.happens(profile.calm);
@@ -178,6 +184,7 @@ impl Plan {
                 })
                 .collect(),
             has_jobs: has_mapreduce,
+            has_transactions: profile.participants > 0,
             speeds: profile.speeds,
             longest_text: profile.longest_text,
             kinds,
@@ -199,10 +206,12 @@ impl Plan {
         ranges.into_iter().for_each(|(least, most)| [least, most].into_iter().for_each(stretch));
         self.loads.iter_mut().for_each(|(think, _)| stretch(think));
         stretch(&mut self.gap);
-        // Where progress is judged, messages are as fast as in the course's tests, for which the program's time-outs are made.
+        // Where progress is judged, messages and writes are about as fast as in the course's tests, for which the program's time-outs are made.
         if self.calm_from.is_some() {
-            for (least, most) in [&mut config.latency, &mut config.disk_latency] {
-                (*least, *most) = ((*least).min(Span::millis(25)), (*most).min(Span::millis(25)));
+            for ((least, most), limit) in
+                [(&mut config.latency, Span::millis(25)), (&mut config.disk_latency, Span(200))]
+            {
+                (*least, *most) = ((*least).min(limit), (*most).min(limit));
             }
         }
         // The course never has a single server, and few students think of one.
@@ -212,6 +221,7 @@ impl Plan {
         config.heartbeat = Span::millis(100);
         (config.pre_vote, config.check_quorum, config.reads) = (false, false, Reads::Log);
         (config.program, config.guests) = (Some(program), Some(guests));
+        config.seating = Seating::new(config.max_raft_state.is_some());
         // No sweep has shown yet that a correct program passes with a minority away.
         self.absent.clear();
         self.spans = spans(&self.config);

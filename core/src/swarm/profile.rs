@@ -2,10 +2,12 @@
 
 mod jobs;
 mod members;
+mod transactions;
 mod versions;
 
 pub use jobs::{JOBS, STANDBYS, STRAGGLERS};
-pub use members::{HASTY_CHANGES, MEMBERS};
+pub use members::{ENDINGS, HASTY_CHANGES, MEMBERS};
+pub use transactions::TRANSACTIONS;
 pub use versions::{LOCKS, VERSIONS};
 
 use super::kind::Kind;
@@ -28,6 +30,8 @@ pub struct Profile {
     pub locks: (u32, u32),
     /// The fewest and the most clients.
     pub clients: (u32, u32),
+    /// The number of participants of two-phase commit.
+    pub participants: u16,
     /// In how many of a thousand seeds the cluster has MapReduce.
     pub mapreduce: u32,
     /// The fewest and the most workers in a cluster with MapReduce.
@@ -120,6 +124,8 @@ pub const ALL: &[&Profile] = &[
     &STEADY,
     &STORMS,
     &DEPOSED,
+    &ENDINGS,
+    &TRANSACTIONS,
 ];
 
 /// Latencies from those in a rack to those in a city. The election time-outs are proportional to them, so that much
@@ -137,6 +143,7 @@ pub const SWARM: Profile = Profile {
     service: Service::Sessions,
     locks: (0, 0),
     clients: (1, 5),
+    participants: 0,
     mapreduce: 500,
     workers: (2, 5),
     local: 500,
@@ -207,6 +214,7 @@ const SERVERS: Profile = Profile {
     service: Service::Sessions,
     locks: (0, 0),
     clients: (1, 2),
+    participants: 0,
     mapreduce: 0,
     workers: (2, 2),
     local: 0,

@@ -111,6 +111,7 @@ impl Proof {
                 raft::Rule::BothMajorities | raft::Rule::OneChangeAtATime | raft::Rule::MembersInSnapshot,
             ) => &profile::MEMBERS,
             AnyRule::Raft(raft::Rule::ChangeAfterOwnCommit) => &profile::HASTY_CHANGES,
+            AnyRule::Raft(raft::Rule::JointChangeEnds | raft::Rule::HandOverEnds) => &profile::ENDINGS,
             AnyRule::Raft(raft::Rule::FastBackup) => &profile::LAGGARDS,
             AnyRule::Kv(kv::Rule::AskLastLeader | kv::Rule::SnapshotNearLimit) => &profile::STEADY,
             AnyRule::Kv(kv::Rule::PauseBetweenRounds) => &profile::STORMS,

@@ -2,6 +2,7 @@
 
 use super::calm::{Calm, Standing};
 use super::effect::{Counts, Effects};
+use super::endings::HandOvers;
 use super::kind::Kind;
 use super::pace::Pace;
 use super::plain::Plain;
@@ -14,6 +15,7 @@ use crate::lab::act::Act;
 use crate::lab::{Member, Watch};
 use crate::sim::World;
 use crate::sim::timeline::{Script, Subject};
+use alloc::string::String;
 use alloc::vec::Vec;
 
 /// A run at one moment.
@@ -32,6 +34,7 @@ struct Seen {
     standing: Option<Standing>,
     plain: Plain,
     pace: Pace,
+    hand_overs: HandOvers,
     /// What the checkers of this room have found. The others report to `watch`.
     overdue: Verdicts,
 }
@@ -57,6 +60,8 @@ pub struct Outcome {
     pub led_after: Option<u64>,
     /// The violations, oldest first.
     pub violations: Vec<Violation>,
+    /// If a user's program broke a property: what its servers printed, and where they are stuck.
+    pub trace: Vec<String>,
 }
 
 impl Run {
@@ -76,6 +81,7 @@ impl Run {
             standing: Standing::new(&plan),
             plain: Plain::default(),
             pace: Pace::default(),
+            hand_overs: HandOvers::new(&plan.config),
             overdue: Verdicts::new(),
         };
         Run { play: Play::new(plan, watch, world, Vec::new()), seen }
@@ -129,7 +135,14 @@ impl Run {
     fn outcome(self) -> Outcome {
         let mut violations: Vec<Violation> = self.violations().cloned().collect();
         violations.sort_by_key(|violation| violation.moment);
-        let (Play { plan, world, .. }, Seen { counter, effects, calm, .. }) = (&self.play, &self.seen);
+        let (Play { plan, world, watch, .. }, Seen { counter, effects, calm, .. }) = (&self.play, &self.seen);
+        let mut trace = Vec::new();
+        if let Some(first) = violations.first_mut().filter(|_| plan.config.program.is_some()) {
+            trace = watch.evidence().trace(world, watch.roster());
+            if first.property.is_liveness() {
+                first.why = watch.evidence().explain(&first.why, world, watch.roster());
+            }
+        }
         Outcome {
             seed: plan.seed,
             steps: world.steps(),
@@ -140,6 +153,7 @@ impl Run {
             faults: effects.counts().clone(),
             led_after: calm.as_ref().and_then(|calm| calm.led_after(plan)),
             violations,
+            trace,
         }
     }
 
@@ -176,6 +190,7 @@ impl Onlooker for Seen {
         self.overdue.begin_step(Moment { step: world.steps(), at: world.now() });
         self.pace.see(&mut self.overdue);
         self.plain.see(world, watch.applied_log(), &mut self.overdue);
+        self.hand_overs.see(world, &mut self.overdue);
         self.effects.see(world);
         self.counter.see(world.last_step());
         if let Some(standing) = &mut self.standing {

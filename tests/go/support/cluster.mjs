@@ -30,6 +30,14 @@ export function seat(name) {
 /** A run under the faults of a seed. */
 export const trial = (seed, seconds) => labs.trial(seed, "raft.wasm", seconds);
 
+/** Runs the course's tests whose names match, on so many seeds, and returns the reports of those that did not pass. */
+export const failures = (names, seeds) =>
+  labs
+    .tests()
+    .filter(({ name }) => names.test(name))
+    .flatMap(({ name }) => Array.from({ length: seeds }, (_, i) => labs.run(name, i + 1, [], [], "raft.wasm").report))
+    .filter(({ verdict }) => verdict.kind !== "passed");
+
 /** Opens a run at its beginning. */
 export const open = (script) => labs.Playground.fromScript(script, undefined, false);
 

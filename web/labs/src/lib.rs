@@ -30,7 +30,7 @@ pub use futures::{future, futures, shares};
 pub use guest::set_guest_program;
 pub use history::History;
 pub use hunt::Hunt;
-pub use inside::inside;
+pub use inside::{inside, printed};
 pub use orders::Orders;
 pub use smaller::Smaller;
 pub use story::{acts, judge, language, story, write_story};

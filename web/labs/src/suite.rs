@@ -3,7 +3,7 @@
 use crate::give;
 use crate::trial::seated;
 use serde::Serialize;
-use splitbrain_course::{self as course, Figures, Options, Report};
+use splitbrain_course::{self as course, Figures, Options, Outcome, Report, Verdict};
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
 
@@ -122,6 +122,16 @@ pub fn run(
         None => test.run(seed, &options),
     };
     let outcome = outcome.map_err(|why| JsError::new(&why))?;
-    let script = outcome.script.to_json().map_err(|error| JsError::new(&error.0))?;
+    let script = script_of(&outcome)?;
     give(&Ran { report: outcome.report, script })
+}
+
+/// Writes the run of a test. If a user's program failed, the script also says why.
+pub(crate) fn script_of(Outcome { report, script, .. }: &Outcome) -> Result<String, JsError> {
+    Ok(match &report.verdict {
+        Verdict::Failed(failure) if script.config.program.is_some() => {
+            script.to_json_failed(&failure.why, &failure.trace)?
+        }
+        _ => script.to_json()?,
+    })
 }

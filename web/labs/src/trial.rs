@@ -2,15 +2,14 @@
 
 use crate::give;
 use crate::guest::guests;
-use crate::suite::whole;
+use crate::suite::{script_of, whole};
 use serde::Serialize;
 use splitbrain::check::Violation;
 use splitbrain::lab::config::Program;
 use splitbrain::protocols::kv::Guests;
 use splitbrain::swarm::profile::{LATE_SNAPSHOTS, RAFT, VOTES};
 use splitbrain::swarm::{Kind, Plan, Profile, Run};
-use splitbrain_course::drills::FIGURE_8 as DRAWN;
-use splitbrain_course::{Failure, Options, Verdict};
+use splitbrain_course::{Failure, Options, Test, Verdict, drills};
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
 
@@ -21,17 +20,29 @@ const LATE_VOTES: Profile = Profile {
     ..VOTES
 };
 
-/// What the seeds are drawn from, in turn; none acts out Figure 8, which no random fault finds soon. Elections need little time, so
-/// more seeds are about them.
-const PROFILES: [Option<&Profile>; 8] = [
-    Some(&VOTES),
-    None,
-    Some(&LATE_VOTES),
-    Some(&RAFT),
-    Some(&VOTES),
-    Some(&LATE_VOTES),
-    Some(&LATE_SNAPSHOTS),
-    Some(&LATE_VOTES),
+/// Like [`RAFT`], but the faults always stop, so that progress is judged.
+const CALMS: Profile = Profile { name: "calms", calm: 1_000, ..RAFT };
+
+/// Random faults, or a situation that these do not find soon.
+enum Source {
+    Faults(&'static Profile),
+    Drill(&'static Test),
+}
+
+/// What the seeds are drawn from, in turn. Elections need little time, so more seeds are about them.
+const SOURCES: [Source; 12] = [
+    Source::Faults(&VOTES),
+    Source::Drill(&drills::FIGURE_8),
+    Source::Faults(&LATE_VOTES),
+    Source::Drill(&drills::LONG_LOG),
+    Source::Faults(&VOTES),
+    Source::Drill(&drills::CONFLICT),
+    Source::Faults(&LATE_SNAPSHOTS),
+    Source::Faults(&LATE_VOTES),
+    Source::Drill(&drills::SAME_COMMAND),
+    Source::Faults(&CALMS),
+    Source::Faults(&LATE_VOTES),
+    Source::Faults(&RAFT),
 ];
 
 #[wasm_bindgen(typescript_custom_section)]
@@ -105,23 +116,27 @@ pub(crate) fn seated(name: String) -> Result<(Program, Guests), JsError> {
 pub fn trial(seed: f64, program: String, seconds: u32) -> Result<JsValue, JsError> {
     let seed = whole(seed)?;
     let (program, guests) = seated(program)?;
-    let Some(profile) = PROFILES[(seed % PROFILES.len() as u64) as usize] else {
-        return drill(seed, &(program, guests));
+    let profile = match SOURCES[(seed % SOURCES.len() as u64) as usize] {
+        Source::Faults(profile) => profile,
+        Source::Drill(test) => return drill(test, seed, &(program, guests)),
     };
     let plan = Plan::draw(seed, profile, seconds.clamp(1, 3_600)).with_program(program, guests);
     let (outcome, script) = Run::new(plan).trial();
-    let script = script.to_json().map_err(|error| JsError::new(&error.0))?;
     let broken = outcome.violations.first().map(Broken::of);
+    let script = match &broken {
+        Some(broken) => script.to_json_failed(&broken.why, &outcome.trace)?,
+        None => script.to_json()?,
+    };
     give(&Trial { seed, broken, took: outcome.at.0, script })
 }
 
-fn drill(seed: u64, program: &(Program, Guests)) -> Result<JsValue, JsError> {
-    let outcome = DRAWN.run_program(seed, &Options::default(), program).map_err(|why| JsError::new(&why))?;
+fn drill(test: &Test, seed: u64, program: &(Program, Guests)) -> Result<JsValue, JsError> {
+    let outcome = test.run_program(seed, &Options::default(), program).map_err(|why| JsError::new(&why))?;
+    let script = script_of(&outcome)?;
     let broken = match outcome.report.verdict {
         Verdict::Failed(Failure { violation: Some(violation), .. }) => Some(Broken::of(&violation)),
         Verdict::Failed(Failure { why, at, step, .. }) => Some(Broken { rule: None, why, at: at.0, step }),
         Verdict::Passed | Verdict::Unlucky(_) => None,
     };
-    let script = outcome.script.to_json().map_err(|error| JsError::new(&error.0))?;
     give(&Trial { seed, broken, took: outcome.report.figures.took.0, script })
 }

@@ -26,6 +26,8 @@ The same seed gives the same run. In the directory of your raft.go, type:
   ${BUILD}
   splitbrain test raft.wasm
 
+The labs until 2020 have no go.mod: put GO111MODULE=off GOFLAGS=-vet=off GOPATH="$(cd ../.. && pwd)" before the second line.
+
 What to run
   --suite 3A,3B      the labs: 3A election, 3B log, 3C persistence, 3D snapshots (until 2023: 2A to 2D); default: all four
   --run <regex>      only the tests whose name matches, in upper or lower case
@@ -41,6 +43,7 @@ How
   --json             print the result as JSON
 
 To see a failure, type “splitbrain play”, open your program in the page, and then the file of the failure.
+A file .log beside it has what the servers printed last, and the whole trace of a panic, a loop or a deadlock.
 Exit codes: 0 all passed, 1 something failed, 2 wrong use or not a suitable program, 130 or 143 interrupted.`;
 
 const PLAY = `Usage: splitbrain play [options]

@@ -2,6 +2,7 @@
 
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { failureIn } from "../model/saved.js";
 import type { Failure } from "./perform.js";
 import type { Run } from "./tests.js";
 
@@ -12,6 +13,9 @@ export function keep({ test, seed }: Run, failure: Failure | null, folder: strin
   const path = join(folder, `${plain(test.title)}-${seed}.${ending}`);
   mkdirSync(folder, { recursive: true });
   writeFileSync(path, text);
+  const trace = ending === "json" ? (failureIn(text)?.trace ?? []) : [];
+  // For an editor, or for grep.
+  if (trace.length > 0) writeFileSync(path.replace(/json$/, "log"), `${trace.join("\n")}\n`);
   return path;
 }
 

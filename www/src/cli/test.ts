@@ -4,8 +4,10 @@ import { basename } from "node:path";
 import { Worker } from "node:worker_threads";
 import init, { tests as courseOf, type LabTest } from "splitbrain/labs";
 import { ownRaft } from "../engine/own.js";
+import { probe } from "../go/probe.js";
 import { Program } from "../go/program.js";
 import { testsIn } from "../go/suite.js";
+import { refusalIn, WITHOUT_SNAPSHOTS } from "../model/unsuitable.js";
 import { bytesOf, interruption, Misuse, type Outcome } from "./command.js";
 import { performAll } from "./crew.js";
 import { keep } from "./keep.js";
@@ -33,6 +35,8 @@ export async function run(words: readonly string[]): Promise<Outcome> {
   const start = performance.now();
   let [done, failed] = [0, 0];
   const all = performAll(runsOf(tests, seeds), crew, (run, result) => {
+    const refusal = refusalIn(result.failure?.why ?? "");
+    if (refusal) throw new Misuse(refusal);
     const isFailure = result.verdict === "failed";
     const tally = tallies.get(run.test);
     tally?.add(run.seed, result, isFailure ? keep(run, result.failure, out) : null);
@@ -71,8 +75,10 @@ async function known(program: Program): Promise<LabTest[]> {
     throw new Misuse(
       "This program cannot be a server, because the file “splitbrain_test.go” is not in it. “splitbrain file” writes that file. Or run your own tests, with --own.",
     );
+  const { snapshots } = probe(program);
+  if (!snapshots) console.error(WITHOUT_SNAPSHOTS);
   await init();
-  return courseOf();
+  return courseOf().filter(({ suite }) => snapshots || suite !== "2D");
 }
 
 function asJson(tallies: readonly Tally[], hash: string, { file, seeds }: Options): string {

@@ -3,7 +3,7 @@
 import type { ProxyMarked } from "comlink";
 import type { Ahead, Config, Frame, Mark, Micros, NodeId, ToldStep } from "splitbrain";
 import { freshSeed, Playground, setInterpreter } from "splitbrain";
-import type { Inside } from "splitbrain/labs";
+import type { Inside, Printed } from "splitbrain/labs";
 import { errorText } from "../model/format.js";
 import { loadEngine, loadInterpreter, loadLabs } from "./modules.js";
 import { offer } from "./seat.js";
@@ -107,6 +107,11 @@ export class Host {
   async inside(node: NodeId): Promise<Inside | null> {
     const { inside } = await loadLabs();
     return guarded(() => inside(this.#engine(), node));
+  }
+
+  async printed(node: NodeId): Promise<Printed[]> {
+    const { printed } = await loadLabs();
+    return guarded(() => printed(this.#engine(), node));
   }
 
   /** Fetches the interpreter of user programs. */

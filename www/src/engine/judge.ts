@@ -1,6 +1,7 @@
 // Judges the visitor's own Raft: the course's tests, and runs under faults, on many seeds, in as many workers as there are cores.
 
 import { errorText } from "../model/format.js";
+import { refusalIn } from "../model/unsuitable.js";
 import { Crew } from "./crew.js";
 import { type Engine, EngineLost, GivenUp } from "./watchdog.js";
 
@@ -50,6 +51,7 @@ class Judge {
   async run(program: string, tasks: readonly Task[]): Promise<void> {
     this.cancel();
     this.tallies.clear();
+    this.problem = null;
     const waiting = [...tasks];
     let done = 0;
     let isFirst = true;
@@ -61,6 +63,8 @@ class Judge {
         this.changed();
         const finding = await judged(engine, program, task);
         if (isOver()) return;
+        const refusal = refusalIn(finding?.why ?? "");
+        if (refusal) throw new Error(refusal);
         this.#count(task, finding);
         this.running = { done: ++done, of: tasks.length, name: task.name };
         if (finding && isFirst) {

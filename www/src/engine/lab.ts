@@ -12,11 +12,11 @@ import type {
   StoredFile,
   ToldStep,
 } from "splitbrain";
-import type { Inside } from "splitbrain/labs";
+import type { Inside, Printed } from "splitbrain/labs";
 import type { OpenStory } from "../course/open-story.js";
-import { errorText, span } from "../model/format.js";
+import { errorText, sentence, span } from "../model/format.js";
 import type { Place } from "../model/narration.js";
-import { collectionsIn, type Program, programsIn, savedMoment } from "../model/saved.js";
+import { collectionsIn, failureIn, type Program, programsIn, savedMoment } from "../model/saved.js";
 import type { Answer } from "./host.js";
 import type { Left } from "./kept.js";
 import { LONG_CALL_MS, Player, type Run } from "./player.js";
@@ -150,6 +150,9 @@ export class Lab extends Player {
       const saved = consent === "refuse" ? null : savedMoment(json);
       if (saved !== null) await this.seekNow(saved.at, saved.step, "Replaying the run");
       this.pause();
+      // The headline tells of a broken property by itself, but not of a test that waited in vain.
+      const failure = this.view?.checks.every(({ holds }) => holds) && !this.notice ? failureIn(json) : null;
+      if (failure) this.say(`${sentence(failure.why)} Step back to see how it came to that.`);
     });
   }
 
@@ -348,6 +351,10 @@ export class Lab extends Player {
   /** What the program of a server says of itself, if the servers run the visitor's own Raft. */
   inside(node: NodeId): Promise<Inside | null> {
     return this.exclusive("looking into a program", () => this.engine.call((host) => host.inside(node)));
+  }
+
+  printed(node: NodeId): Promise<Printed[]> {
+    return this.exclusive("reading what a program printed", () => this.engine.call((host) => host.printed(node)));
   }
 
   why(step: number): Promise<ToldStep[]> {

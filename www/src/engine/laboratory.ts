@@ -93,7 +93,8 @@ export const laboratory = {
     const own = await program();
     const { serves, startsProcesses } = own;
     const tests = own.tests && !startsProcesses ? (await import("../go/suite.js")).testsIn(own) : [];
-    return { serves, tests, startsProcesses };
+    const lacksSnapshots = serves && !(await import("../go/probe.js")).probe(own).snapshots;
+    return { serves, tests, startsProcesses, lacksSnapshots };
   },
   /** Runs one of the visitor's own tests in virtual time. */
   runOwnTest: async (test: string, seed: number) => {

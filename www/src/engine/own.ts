@@ -7,6 +7,9 @@ export interface OwnRaft {
   readonly bytes: Uint8Array<ArrayBuffer>;
 }
 
+/** How a program is run in a new run. */
+export const SEATING = { datesApart: true, snapshotsBetween: true };
+
 /** What a program can do here. */
 export interface Abilities {
   /** Whether it can be a server of the cluster, because it has our file in it. */
@@ -15,6 +18,8 @@ export interface Abilities {
   readonly tests: readonly string[];
   /** Whether its tests start processes, so that they cannot run here. */
   readonly startsProcesses: boolean;
+  /** Whether its Raft is of a year without the lab on snapshots. */
+  readonly lacksSnapshots?: boolean;
 }
 
 /** The program that was opened last, and what it can do. Workers get it before their next call. */

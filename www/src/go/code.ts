@@ -23,10 +23,13 @@ export interface Additions {
   readonly pages: Uint8Array;
   /** The function that grows the memory. */
   readonly grow: Uint8Array;
+  /** The function that decides whether a program without work left stops at a place. */
+  readonly stops: Uint8Array;
 }
 
-/** Writes the rewritten body of a function: its local variables, then its code. */
-export function rewriteBody(code: Reader, { work, pages, grow }: Additions, out: Writer): void {
+/** Writes the rewritten body of the function with this number: its local variables, then its code. */
+export function rewriteBody(code: Reader, number: number, additions: Additions, out: Writer): void {
+  const { pages, grow } = additions;
   let copied = code.at;
   /** Copies what lies before a place, writes something, and goes on copying at a later place. */
   const insert = (before: number, bytes: readonly number[], after: number) => {
@@ -46,7 +49,11 @@ export function rewriteBody(code: Reader, { work, pages, grow }: Additions, out:
   /** Uses up work before a branch that leads back. The scheduler is the only such loop that is not one of jumps and calls indirectly. */
   const spendBefore = (branch: number, target: number) => {
     const isScheduler = !nesting.hasJumps && indirectCall > target;
-    insert(branch, spend(work, branch - target + (isScheduler ? GOROUTINE : PASS)), branch);
+    insert(
+      branch,
+      spend(additions, branch - target + (isScheduler ? GOROUTINE : PASS), ((number & 0x7fff) << 16) | nesting.block),
+      branch,
+    );
   };
   while (!code.isAtEnd) {
     const start = code.at;
@@ -106,9 +113,10 @@ export function rewriteBody(code: Reader, { work, pages, grow }: Additions, out:
 }
 
 /** Uses up work, and traps if too little is left. */
-const spend = (work: Uint8Array, amount: number): readonly number[] => [
+const spend = ({ work, stops }: Additions, amount: number, place: number): readonly number[] => [
   ...[OP.globalGet, ...work, OP.i64Const, ...signed(amount), OP.i64Sub, OP.globalSet, ...work],
-  ...[OP.globalGet, ...work, OP.i64Const, 0, OP.i64LtS, OP.if, EMPTY, OP.unreachable, OP.end],
+  ...[OP.globalGet, ...work, OP.i64Const, 0, OP.i64LtS, OP.if, EMPTY],
+  ...[OP.i32Const, ...signed(place), OP.call, ...stops, OP.if, EMPTY, OP.unreachable, OP.end, OP.end],
 ];
 
 /** A number that is not negative, as an instruction wants its constant: the highest bit of the last byte is the sign. */

@@ -152,14 +152,22 @@ export class Files {
 
   remove(name: string): void {
     const path = resolve(name);
+    if (this.list(path).length > 0) throw new HostError("ENOTEMPTY");
     if (!this.#files.delete(path) && !this.#directories.delete(path)) throw new HostError("ENOENT");
   }
 
   rename(from: string, to: string): void {
-    const file = this.#files.get(resolve(from));
-    if (file === undefined) throw new HostError("ENOENT");
-    this.#files.delete(resolve(from));
-    this.#files.set(resolve(to), file);
+    const [old, now] = [resolve(from), resolve(to)];
+    if (!this.#files.has(old) && !this.#directories.has(old)) throw new HostError("ENOENT");
+    const moves = (path: string) => path === old || path.startsWith(`${old}/`);
+    for (const [path, file] of [...this.#files].filter(([path]) => moves(path))) {
+      this.#files.delete(path);
+      this.#files.set(now + path.slice(old.length), file);
+    }
+    for (const path of [...this.#directories].filter(moves)) {
+      this.#directories.delete(path);
+      this.#directories.add(now + path.slice(old.length));
+    }
   }
 
   #file(handle: number): Opened & { readonly file: File } {

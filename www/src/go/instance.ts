@@ -12,12 +12,19 @@ import { Records } from "./records.js";
  */
 const MOST_WORK = 2_000_000_000;
 
+/** The one event that is for the host. It comes before the start, and says how the program is run: `Seating` in the engine. */
+const SEAT = 200;
+
+/** The environment variables of a process; null in a run that has no seating. Such a run must replay to the letter. */
+type Environment = Readonly<Record<string, string>> | null;
+
 type Phase = "new" | "running" | "over";
 
 export interface Saved {
   /** The bytes that this save added to the one before it. */
   readonly bytes: number;
   readonly phase: Phase;
+  readonly environment: Environment;
   readonly process: SavedProcess;
 }
 
@@ -26,6 +33,7 @@ export class Instance {
   readonly #records: Records;
   readonly #process: Process;
   #phase: Phase;
+  #environment: Environment = null;
   /** The last known contents of the memory, with which the next save shares pages. */
   #saved: Contents;
 
@@ -36,10 +44,12 @@ export class Instance {
     return new Instance(program, records, Process.create(machine, seed, records), "new", program.birth);
   }
 
-  static restore(program: Program, { process, phase }: Saved): Instance {
+  static restore(program: Program, { process, phase, environment }: Saved): Instance {
     const records = new Records();
     const restored = Process.restore(program.takeMachine(), process, records);
-    return new Instance(program, records, restored, phase, process.contents);
+    const instance = new Instance(program, records, restored, phase, process.contents);
+    instance.#seat(environment);
+    return instance;
   }
 
   private constructor(program: Program, records: Records, process: Process, phase: Phase, saved: Contents) {
@@ -62,6 +72,12 @@ export class Instance {
   feed(at: number, event: Uint8Array): Uint8Array<ArrayBuffer> {
     if (this.#phase === "over") return new Uint8Array();
     const process = this.#process;
+    if (event[0] === SEAT) {
+      const numbers = new DataView(event.buffer, event.byteOffset + 1);
+      process.advanceDate(Number(numbers.getBigInt64(0, true)));
+      this.#seat(numbers.getBigInt64(8, true) === 1n ? { SPLITBRAIN_SNAPSHOTS: "between" } : {});
+      return new Uint8Array();
+    }
     process.now = at;
     process.workLeft = MOST_WORK;
     try {
@@ -85,7 +101,7 @@ export class Instance {
   save(): Saved {
     const process = this.#process.save(this.#saved);
     this.#saved = process.contents;
-    return { bytes: process.contents.image.added, phase: this.#phase, process };
+    return { bytes: process.contents.image.added, phase: this.#phase, environment: this.#environment, process };
   }
 
   /** Frees the memory for another instance. This one must not be used any more. */
@@ -94,11 +110,16 @@ export class Instance {
     this.#program.giveBack(this.#process.machine);
   }
 
+  #seat(environment: Environment): void {
+    this.#environment = environment;
+    if (environment && this.#program.lines) this.#process.machine.stopWithin(this.#program.lines.own);
+  }
+
   #deliver(event: Uint8Array): void {
     if (event.length > 0) this.#process.inbox = event;
     if (this.#phase === "new") {
       this.#phase = "running";
-      this.#process.start(["raft"]);
+      this.#process.start(["raft"], this.#environment ?? {});
     } else if (event.length > 0) this.#process.look();
     else this.#process.wake();
   }
@@ -106,7 +127,8 @@ export class Instance {
   #tellCrash(error: unknown): void {
     const { isSpent, reason, functions } = crashOf(error, this.#process, this.#program.names);
     this.#phase = "over";
-    if (isSpent) this.#records.add("spent", 0, functions.join("\n"));
+    const lines = this.#environment && this.#program.lines;
+    if (isSpent) this.#records.add("spent", 0, lines?.trace(this.#process.machine) ?? functions.join("\n"));
     else this.#records.add("broken", 0, [reason, ...functions].join("\n"));
   }
 }

@@ -24,10 +24,12 @@ export const OP = {
   i32Const: 0x41,
   i64Const: 0x42,
   i32Eq: 0x46,
+  i32LtU: 0x49,
   i32GtU: 0x4b,
   i64LtS: 0x53,
   i32Add: 0x6a,
   i32Sub: 0x6b,
+  i32Or: 0x72,
   i64Sub: 0x7d,
 } as const;
 

@@ -31,8 +31,9 @@ export class Machine {
   /** The size of the memory as the program sees it, in pages. Beyond it all bytes are zero. It is the last one of the globals. */
   readonly #pages: WebAssembly.Global;
   readonly #work: WebAssembly.Global;
+  readonly #stop: Record<keyof Rewritten["stop"], WebAssembly.Global>;
 
-  constructor(module: WebAssembly.Module, { globals, work }: Pick<Rewritten, "globals" | "work">) {
+  constructor(module: WebAssembly.Module, { globals, work, stop }: Omit<Rewritten, "bytes">) {
     const { exports } = new WebAssembly.Instance(module, callsFor(this));
     const find = <T>(name: string, isRight: (value: unknown) => value is T): T => {
       const value: unknown = exports[name];
@@ -46,6 +47,7 @@ export class Machine {
     this.#globals = globals.map((name) => find(name, isGlobal));
     this.#pages = find(globals.at(-1) ?? "", isGlobal);
     this.#work = find(work, isGlobal);
+    this.#stop = { from: find(stop.from, isGlobal), places: find(stop.places, isGlobal), at: find(stop.at, isGlobal) };
     this.renewViews();
   }
 
@@ -68,6 +70,17 @@ export class Machine {
     this.#work.value = BigInt(bytes);
   }
 
+  /** Chooses the places in the code at which a program is stopped when it has no work left. After `load` these are all. */
+  stopWithin({ from, to }: { readonly from: number; readonly to: number }): void {
+    this.#stop.from.value = from;
+    this.#stop.places.value = to - from;
+  }
+
+  /** The place at which the program was stopped. */
+  get stoppedAt(): number {
+    return this.#stop.at.value;
+  }
+
   save(before: Image = EMPTY): Contents {
     return {
       image: takeImage(this.#memory.buffer, this.size, before),
@@ -76,6 +89,7 @@ export class Machine {
   }
 
   load({ image, globals }: Contents): void {
+    this.stopWithin({ from: 0, to: 2 ** 31 });
     const used = this.size;
     const size = sizeOf(image);
     const missing = size - this.#memory.buffer.byteLength;

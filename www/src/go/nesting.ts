@@ -39,6 +39,11 @@ export class Nesting {
     return this.#jumps !== null;
   }
 
+  /** The block that the branch which follows now leads to; 0 if that is not known. */
+  get block(): number {
+    return Math.max(0, this.#set);
+  }
+
   open(): void {
     this.#starts.push(BLOCK);
   }

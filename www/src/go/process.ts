@@ -31,10 +31,7 @@ interface State {
   now: number;
   /** Nanoseconds that a unit of work takes. Zero is a computer that is infinitely fast. */
   readonly pace: number;
-  /**
-   * Nanoseconds by which this process's date is ahead. Students seed their generator with the date. With the same date everywhere, all servers
-   * would draw the same election time-outs, and no leader would ever be elected.
-   */
+  /** Nanoseconds by which this process's date is ahead. */
   skew: number;
   chance: number;
   /** Go keeps one time-out at a time. */
@@ -120,6 +117,11 @@ export class Process implements Caller {
   /** Sets the clock. A process that was busy for long may be ahead already. */
   set now(micros: number) {
     this.#state.now = Math.max(this.#state.now, micros * MICROSECOND);
+  }
+
+  /** Puts the date ahead by so many microseconds. The clock of timers stays. */
+  advanceDate(micros: number): void {
+    this.#state.skew += micros * MICROSECOND;
   }
 
   /** Sets the work that the program may do until it is stopped. */

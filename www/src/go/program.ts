@@ -3,6 +3,7 @@
 import { sectionsOf } from "./binary.js";
 import { nameSection } from "./crash.js";
 import { Instance, type Saved } from "./instance.js";
+import { Lines } from "./lines.js";
 import { type Contents, Machine } from "./machine.js";
 import { BUILD, cutShort, NotAProgram, refuseForeign, refuseOthers } from "./refusal.js";
 import { importsOf, type Rewritten, rewrite } from "./rewrite.js";
@@ -27,9 +28,10 @@ export class Program {
   /** What a new process finds in its memory. */
   readonly birth: Contents;
   readonly names: Uint8Array | null;
+  readonly lines: Lines | null;
 
   readonly #module: WebAssembly.Module;
-  readonly #exports: Pick<Rewritten, "globals" | "work">;
+  readonly #exports: Omit<Rewritten, "bytes">;
   /** Machines that no process uses. */
   readonly #idle: Machine[] = [];
 
@@ -63,12 +65,13 @@ export class Program {
       throw new NotAProgram(
         `This Go program has neither the file “splitbrain_test.go” nor tests in it. Save that file in the directory of your Raft, and build there with “${BUILD}”.`,
       );
-    const { bytes: rewritten, globals, work } = rewrite(bytes);
+    const { bytes: rewritten, ...exports } = rewrite(bytes);
     this.#module = new WebAssembly.Module(rewritten);
-    this.#exports = { globals, work };
+    this.#exports = exports;
     this.names = nameSection(sections);
     const first = this.takeMachine();
     this.birth = first.save();
+    this.lines = Lines.of(first);
     this.giveBack(first);
   }
 

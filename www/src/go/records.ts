@@ -17,7 +17,8 @@ export const RECORD = {
   broken: 204,
 } as const;
 
-const HEADER = 25;
+/** The length of a record or an event without its data. */
+export const HEADER = 25;
 
 export class Records implements Listener {
   readonly #all = new Writer(1024);

@@ -11,6 +11,9 @@ import { EMPTY, I32, I64, OP, skipOperands } from "./instructions.js";
 export const PAGE = 65_536;
 const MOST_PAGES = (256 * 1024 * 1024) / PAGE;
 
+/** The work that a program gets beyond its limit, to come back to a loop of the user. */
+const GRACE = 200_000_000;
+
 const FUNCTION = 0;
 const GLOBAL = 3;
 
@@ -24,6 +27,8 @@ export interface Rewritten {
   /** The export names of the program's mutable globals, with that of the memory's size. */
   readonly globals: readonly string[];
   readonly work: string;
+  /** The globals that say in how many places from which one on the program is stopped at once, and the one that says where it was stopped. */
+  readonly stop: { readonly from: string; readonly places: string; readonly at: string };
 }
 
 /** The name under which a global is exported. Go has no names with a space, so it is free. */
@@ -59,26 +64,31 @@ export function rewrite(bytes: Uint8Array): Rewritten {
   const initialPages = firstPages(body(SECTION.memory));
   const mutable = mutableGlobals(body(SECTION.global));
   const pages = body(SECTION.global).number();
-  const work = pages + 1;
+  const [work, from, places, at] = [pages + 1, pages + 2, pages + 3, pages + 4];
 
   const changed = new Map<number, Uint8Array>([
     [SECTION.type, extended(body(SECTION.type), 1, [0x60, 1, I32, 1, I32])],
-    [SECTION.function, extended(body(SECTION.function), 1, written(types))],
+    [SECTION.function, extended(body(SECTION.function), 2, [...written(types), ...written(types)])],
     [SECTION.memory, new Writer().append([1, 1]).number(initialPages).number(MOST_PAGES).written],
     [
       SECTION.global,
       extended(
         body(SECTION.global),
-        2,
+        5,
         new Writer()
           .append([I32, 1, OP.i32Const, ...signed(initialPages), OP.end])
-          .append([I64, 1, OP.i64Const, 0, OP.end]).written,
+          .append([I64, 1, OP.i64Const, 0, OP.end])
+          .append([from, places, at].flatMap(() => [I32, 1, OP.i32Const, 0, OP.end])).written,
       ),
     ],
-    [SECTION.export, exportAll(body(SECTION.export), [...mutable, pages, work])],
+    [SECTION.export, exportAll(body(SECTION.export), [...mutable, pages, work, from, places, at])],
     [
       SECTION.code,
-      rewriteCode(body(SECTION.code), { work: written(work), pages: written(pages), grow: written(functions) }),
+      rewriteCode(
+        body(SECTION.code),
+        { work: written(work), pages: written(pages), grow: written(functions), stops: written(functions + 1) },
+        [growFunction(written(pages)), stopsFunction(work, from, places, at)],
+      ),
     ],
   ]);
 
@@ -88,6 +98,7 @@ export function rewrite(bytes: Uint8Array): Rewritten {
     bytes: new Uint8Array(out.written),
     globals: [...mutable, pages].map(exportName),
     work: exportName(work),
+    stop: { from: exportName(from), places: exportName(places), at: exportName(at) },
   };
 }
 
@@ -132,16 +143,30 @@ function mutableGlobals(section: Reader): number[] {
   return mutable;
 }
 
-function rewriteCode(section: Reader, additions: Additions): Uint8Array {
+function rewriteCode(section: Reader, additions: Additions, more: readonly (readonly number[])[]): Uint8Array {
   const count = section.number();
-  const out = new Writer(section.end + (section.end >> 3)).number(count + 1);
+  const out = new Writer(section.end + (section.end >> 3)).number(count + more.length);
   const body = new Writer(1 << 16);
   for (let i = 0; i < count; i++) {
     body.length = 0;
-    rewriteBody(section.part(section.number()), additions, body);
+    rewriteBody(section.part(section.number()), i, additions, body);
     out.sized(body.written);
   }
-  return out.sized(new Uint8Array(growFunction(additions.pages))).written;
+  for (const added of more) out.sized(new Uint8Array(added));
+  return out.written;
+}
+
+/**
+ * A function that says whether a program without work left stops at a place, and notes that place. Outside the chosen places it gets
+ * a little more work: an endless loop of the user spends most of its time in Go's own loops, whose lines say nothing.
+ */
+function stopsFunction(work: number, from: number, places: number, at: number): readonly number[] {
+  const get = (global: number) => [OP.globalGet, ...written(global)];
+  return [
+    ...[0, OP.localGet, 0, OP.globalSet, ...written(at)],
+    ...[OP.localGet, 0, ...get(from), OP.i32Sub, ...get(places), OP.i32LtU],
+    ...[...get(work), OP.i64Const, 0, OP.i64Const, ...signed(GRACE), OP.i64Sub, OP.i64LtS, OP.i32Or, OP.end],
+  ];
 }
 
 /**

@@ -2,17 +2,29 @@
 
 import { count, list, seconds } from "./format.js";
 
-/** The moment at which a script was saved; null if it names none. If the script is broken, the engine reports that. */
-export function savedMoment(json: string): { at: number; step: number } | null {
+/** The fields of a script. If it is broken there are none, and the engine reports that. */
+function fieldsOf(json: string): Record<string, Record<string, unknown> | null | undefined> {
   try {
-    const saved: unknown = (JSON.parse(json) as { saved?: unknown }).saved;
-    if (typeof saved !== "object" || saved === null) return null;
-    const { at, step } = saved as { at?: unknown; step?: unknown };
-    return typeof at === "number" && typeof step === "number" ? { at, step } : null;
+    return JSON.parse(json) ?? {};
   } catch {
-    return null;
+    return {};
   }
 }
+
+/** The moment at which a script was saved; null if it names none. */
+export function savedMoment(json: string): { at: number; step: number } | null {
+  const { at, step } = fieldsOf(json).saved ?? {};
+  return typeof at === "number" && typeof step === "number" ? { at, step } : null;
+}
+
+/** Why a test of a user's Raft failed in this run, and what its servers printed; null if the script does not say. */
+export function failureIn(json: string): { why: string; trace: string[] } | null {
+  const { why, trace } = fieldsOf(json).failure ?? {};
+  return typeof why === "string" && Array.isArray(trace) ? { why, trace } : null;
+}
+
+/** The user's Raft that runs as the servers of this run, if there is one. */
+export const raftIn = (json: string) => fieldsOf(json).config?.program as { name: string; hash: string } | undefined;
 
 /** A user program in a run, and the times at which jobs with it are submitted. */
 export interface Program {

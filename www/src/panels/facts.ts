@@ -8,7 +8,6 @@ import { driftName, rangeName } from "../model/faults.js";
 import { bytes, span } from "../model/format.js";
 import { timersOf } from "../model/toggles.js";
 import { send } from "../parts/dom.js";
-import "../parts/inside.js";
 import { controls } from "../style/controls.js";
 import { Panel } from "./panel.js";
 
@@ -124,8 +123,7 @@ export class Facts extends Panel {
       ${server.role === "candidate" ? fact("votes", (s) => `${s.votes.filter((one) => one.vote === "granted").length} granted`) : fact("waiting", (s) => (s.waiting.length === 0 ? "nobody" : s.waiting.map((one) => `${nameIn(frame, one.client)} #${one.number}`).join(", ")))}
       ${server.base > 0 ? fact("snapshot", (s) => `${bytes(s.snapshotBytes)}, of term ${s.baseTerm}`) : nothing}
       ${server.receiving === null ? nothing : fact("receiving", (s) => `${bytes(s.receiving ?? 0)} so far`)}
-      ${this.#common(node)}</dl>
-      ${view.config.program ? html`<sb-inside .lab=${this.lab} .node=${node.id} .step=${frame.moment.step} ?playing=${this.playing}></sb-inside>` : nothing}`;
+      ${this.#common(node)}</dl>`;
   }
 
   /** The state of a crashed server: only its disk is left. */

@@ -16,6 +16,7 @@ import { crashInWrite } from "../parts/mid-write.js";
 import type { Selection } from "../stage/context.js";
 import { fate } from "../stage/flights.js";
 import { controls } from "../style/controls.js";
+import "../parts/inside.js";
 import "./facts.js";
 import { Panel } from "./panel.js";
 
@@ -110,7 +111,12 @@ export class Inspector extends Panel {
 
   #deed({ name, title, key, actions, why }: Deed) {
     const no = why ?? this.#allowed?.refusal(actions) ?? null;
-    return html`<button class=${this.#allowed && !no ? "primary" : ""} ?disabled=${no !== null} title=${no ?? (key ? `${title} (${key})` : title)} @click=${() => this.#act(...actions)}>${name}${key ? html` <kbd aria-hidden="true">${key}</kbd>` : nothing}</button>`;
+    const act = () => {
+      this.#act(...actions);
+      // On a phone the inspector covers the task, which says how to go on.
+      if (this.#allowed && isNarrow()) this.#choose(null);
+    };
+    return html`<button class=${this.#allowed && !no ? "primary" : ""} ?disabled=${no !== null} title=${no ?? (key ? `${title} (${key})` : title)} @click=${act}>${name}${key ? html` <kbd aria-hidden="true">${key}</kbd>` : nothing}</button>`;
   }
 
   /** The deeds that the open task allows, with a sentence if there are none or if they must wait. */
@@ -139,9 +145,14 @@ export class Inspector extends Panel {
         ${allowed?.some("wipe") ? this.#wipe(node) : nothing}
         ${may("cut", "open", "hold") ? this.#links(node) : nothing}
         ${may("drop", "duplicate", "deliver", "release", "delay") ? this.#messages(node, allowed !== null) : nothing}
+        ${this.view.config.program && node.kind === "server" ? this.#inside(node) : nothing}
         <details ?open=${hasRoom}><summary>What ${node.name} knows</summary>
           <sb-facts .lab=${this.lab} .view=${this.view} .node=${node} ?playing=${this.playing}></sb-facts></details>`,
     );
+  }
+
+  #inside({ id, status }: Node) {
+    return html`<sb-inside .lab=${this.lab} .node=${id} .step=${this.view.frame.moment.step} ?down=${status === "down"} ?playing=${this.playing}></sb-inside>`;
   }
 
   #free(node: Node) {

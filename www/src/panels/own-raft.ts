@@ -7,18 +7,20 @@ import type { LabTest } from "splitbrain/labs";
 import { type Finding, judge, type Task } from "../engine/judge.js";
 import type { Lab } from "../engine/lab.js";
 import { labs } from "../engine/labs.js";
-import { own, ownRaft } from "../engine/own.js";
+import { own, ownRaft, SEATING } from "../engine/own.js";
 import { keepRaft, lastRaft } from "../engine/own-kept.js";
 import { Engine } from "../engine/watchdog.js";
-import { bytes, count } from "../model/format.js";
+import { bytes, count, sentence } from "../model/format.js";
+import { raftIn } from "../model/saved.js";
+import { WITHOUT_SNAPSHOTS } from "../model/unsuitable.js";
 import { inYears, type Years } from "../model/years.js";
 import { textOf } from "../parts/dom.js";
+import { dropped } from "../parts/drops.js";
 import { controls } from "../style/controls.js";
 
 /** The name of the runs under faults among the results. */
 const TRIALS = "Faults at the worst moments";
 const COMMAND = "GOOS=js GOARCH=wasm go test -c -o raft.wasm";
-const DRAGS = ["dragover", "dragleave", "drop"] as const;
 /** How much of a run is played before its failure, in microseconds. */
 const BEFORE = 300_000;
 /** A larger file is no Go program of a student. */
@@ -37,6 +39,8 @@ const HELP: Readonly<Record<string, string>> = {
   "leader-in-time": "never-settles",
   "answer-in-time": "no-commit",
 };
+
+const isRun = ({ name }: File) => /\.json$/i.test(name);
 
 @customElement("sb-own-raft")
 export class OwnRaftView extends LitElement {
@@ -64,7 +68,7 @@ export class OwnRaftView extends LitElement {
       .drop .row + p {
         margin: 8px 0 0;
       }
-      .row + .row {
+      .row + :is(.row, p) {
         margin-top: 10px;
       }
       code {
@@ -104,10 +108,6 @@ export class OwnRaftView extends LitElement {
       .drop label:focus-within {
         outline: 2px solid var(--accent);
         outline-offset: 1px;
-      }
-      .drop.over {
-        border-color: var(--accent);
-        background: var(--sunk);
       }
       .row {
         flex-wrap: wrap;
@@ -154,20 +154,22 @@ export class OwnRaftView extends LitElement {
   /** What failed in the program before this one. */
   @state() private failed: readonly Task[] = [];
   @state() private servers = 5;
-  @state() private over = false;
   @state() private problem: string | null = null;
   @state() private reading = false;
   /** The files that were chosen together, such as the test programs of all labs. */
   @state() private files: readonly File[] = [];
   @state() private shim: string | undefined;
   @state() private example: string | undefined;
-  /** The element that holds the whole page. */
-  #page: HTMLElement = this;
+  /** A failure that was opened before its program. */
+  #waiting: string | null = null;
 
   override connectedCallback() {
     super.connectedCallback();
-    this.#page = outermost(this);
-    for (const name of DRAGS) this.#page.addEventListener(name, this.#drag);
+    dropped.arrived = () => {
+      void this.#takeAll(dropped.files);
+      dropped.files = [];
+    };
+    dropped.arrived();
     judge.changed = () => this.requestUpdate();
     judge.found = (finding) => void this.#open(finding);
     void Promise.all([labs.list(), lastRaft()]).then(() => this.requestUpdate());
@@ -179,7 +181,7 @@ export class OwnRaftView extends LitElement {
 
   override disconnectedCallback() {
     super.disconnectedCallback();
-    for (const name of DRAGS) this.#page.removeEventListener(name, this.#drag);
+    dropped.arrived = () => {};
     judge.changed = () => {};
   }
 
@@ -198,7 +200,8 @@ export class OwnRaftView extends LitElement {
       <h2>Test your own Raft</h2>
       <p>It finds the crash, the split or the lost message that breaks the Raft that you wrote for the course's labs, in Go. Nothing leaves this computer.</p>
       <ol>
-        <li>Save ${this.shim ? html`<a href=${this.shim} download="splitbrain_test.go" title="The file through which this page runs your Raft">splitbrain_test.go</a>` : html`splitbrain_test.go`} beside your <code>raft.go</code>. In that folder, type <code>${COMMAND}</code></li>
+        <li>Save ${this.shim ? html`<a href=${this.shim} download="splitbrain_test.go" title="The file through which this page runs your Raft">splitbrain_test.go</a>` : html`splitbrain_test.go`} beside your <code>raft.go</code>. In that folder, type <code>${COMMAND}</code>
+          (<a href="learn/your-raft.html#year" target="_blank">labs until 2020</a>)</li>
         <li>Drop <code>raft.wasm</code> on this page, or choose it.
           ${this.#dropZone(
             "Choose raft.wasm",
@@ -213,33 +216,35 @@ export class OwnRaftView extends LitElement {
   }
 
   #dropZone(choose: string, beside: unknown = nothing) {
-    return html`<div class=${this.over ? "drop over" : "drop"}>
+    return html`<div class="drop">
       <div class="row"><label>${choose}<input class="hidden-text" type="file" accept=".wasm,.json" multiple @change=${(event: Event) => void this.#takeAll((event.target as HTMLInputElement).files)} /></label>${beside}</div>
-      ${this.files.length > 1 ? html`<div class="row" role="group" aria-label="Files">${this.files.map((file) => html`<button aria-pressed=${own.raft?.name === file.name} title="Open this program" @click=${() => void this.#take(file)}>${file.name}</button>`)}</div>` : nothing}
+      ${this.files.length > 1 ? html`<div class="row" role="group" aria-label="Files">${this.files.map((file) => html`<button aria-pressed=${own.raft?.name === file.name} title="Open this file" @click=${() => void this.#take(file)}>${file.name}</button>`)}</div>` : nothing}
       ${this.reading ? html`<p role="status">Reading the program…</p>` : nothing}
       ${this.problem ? html`<p role="alert" class="broken">${this.problem}</p>` : nothing}
     </div>`;
   }
 
-  /** A file that is dropped beside the panel is taken too: else the browser would leave the page and open it. */
-  readonly #drag = (event: DragEvent) => {
-    if (!event.dataTransfer?.types.includes("Files")) return;
-    event.preventDefault();
-    this.over = event.type === "dragover";
-    if (event.type === "drop") void this.#takeAll(event.dataTransfer.files);
-  };
+  /** Opens the first program, and then the first failure, which the command line has saved as a run. */
+  async #takeAll(chosen: Iterable<File> | null) {
+    const files = [...(chosen ?? [])];
+    if (files.length === 0) return;
+    this.files = files;
+    await lastRaft();
+    for (const file of [files.find((one) => !isRun(one)), files.find(isRun)]) if (file) await this.#take(file);
+  }
 
-  async #takeAll(files: FileList | null | undefined) {
-    this.files = [...(files ?? [])];
-    if (this.files[0]) await this.#take(this.files[0]);
+  async #openRun(json: string) {
+    const wanted = raftIn(json);
+    const isMissing = wanted && wanted.hash !== own.raft?.hash;
+    this.#waiting = isMissing ? json : null;
+    this.problem = isMissing
+      ? `This run needs ${wanted.name}, as it was built when it failed. Drop that file too, and the run opens.`
+      : null;
+    if (!isMissing) await this.lab.openScript(json).catch(() => {});
   }
 
   async #take(file: File) {
-    // The command line saves a failure as a run.
-    if (/\.json$/i.test(file.name)) {
-      await this.lab.openScript(await file.text()).catch(() => {});
-      return;
-    }
+    if (isRun(file)) return this.#openRun(await file.text());
     if (file.size > LARGEST) {
       this.problem = `${file.name} has ${bytes(file.size)}, which is too much for a Raft. Build it with “${COMMAND}”.`;
       return;
@@ -265,7 +270,8 @@ export class OwnRaftView extends LitElement {
       this.failed = [...judge.tallies.values()].flatMap((tally) => tally.findings.map((finding) => finding.task));
       judge.clear();
       void keepRaft();
-      if (own.can.serves) await this.#seat();
+      if (this.#waiting && raftIn(this.#waiting)?.hash === own.raft.hash) await this.#openRun(this.#waiting);
+      else if (own.can.serves) await this.#seat();
     } catch (error) {
       own.raft = before;
       this.problem = error instanceof Error ? error.message : String(error);
@@ -279,7 +285,13 @@ export class OwnRaftView extends LitElement {
   readonly #seat = async () => {
     if (!own.raft) return;
     const { name, hash } = own.raft;
-    const config = { ...(await this.lab.defaults()), servers: this.servers, workers: 0, program: { name, hash } };
+    const config = {
+      ...(await this.lab.defaults()),
+      servers: this.servers,
+      workers: 0,
+      program: { name, hash },
+      seating: SEATING,
+    };
     await this.lab.open(config).catch(() => {});
   };
 
@@ -287,11 +299,11 @@ export class OwnRaftView extends LitElement {
 
   #opened(name: string, size: number) {
     const { running, problem } = judge;
-    const { serves, startsProcesses, tests: ownTests } = own.can;
-    const tests = labs.tests.filter(({ suite }) => /^2[A-D]$/.test(suite));
+    const { serves, startsProcesses, lacksSnapshots, tests: ownTests } = own.can;
+    const tests = labs.tests.filter(({ suite }) => (lacksSnapshots ? /^2[A-C]$/ : /^2[A-D]$/).test(suite));
     return html`<section>
         <h2>${name} <span class="soft">${bytes(size)}</span></h2>
-        <p>${serves ? "Your program runs as the servers of the cluster. Is it right?" : "It cannot be a server, because the file “splitbrain_test.go” was not beside it when it was built. Its own tests can run."}</p>
+        <p>${serves ? "Your program runs as the servers of the cluster. Is it right? Each seed tries it under other faults." : "It cannot be a server, because the file “splitbrain_test.go” was not beside it when it was built. Its own tests can run."}</p>
         <div class="row">
           ${
             serves
@@ -307,6 +319,7 @@ export class OwnRaftView extends LitElement {
             this.seeds = Math.max(1, Math.min(10_000, Math.round(Number(textOf(event))) || 1));
           }} /></label>
         </div>
+        ${lacksSnapshots ? html`<p class="soft">${WITHOUT_SNAPSHOTS}</p>` : nothing}
         ${startsProcesses ? html`<p class="soft">The tests in your folder cannot run here: since 2026 they start each server as a process.</p>` : nothing}
         ${
           running
@@ -351,7 +364,7 @@ export class OwnRaftView extends LitElement {
     const title = (name: string) => (tests.some((test) => test.name === name) ? this.#named(name) : name);
     const runs = [...judge.tallies.values()].reduce((sum, tally) => sum + tally.passed, 0);
     return html`
-      ${findings.length === 0 && !judge.running ? html`<p role="status"><strong>No failure in ${count(runs, "run")}.</strong> That is a good sign, and no proof: more seeds find rarer mistakes.</p>` : nothing}
+      ${findings.length === 0 && !judge.running && !judge.problem ? html`<p role="status"><strong>No failure in ${count(runs, "run")}.</strong> That is a good sign, and no proof: more seeds find rarer mistakes.</p>` : nothing}
       ${findings.slice(0, 3).map((finding) => this.#finding(finding, title(finding.task.name)))}
       <table class="small" aria-label="Results">
         <thead><tr><th scope="col">test</th><th scope="col">passed</th><th scope="col">failed on seed</th></tr></thead>
@@ -369,7 +382,7 @@ export class OwnRaftView extends LitElement {
     const { why, rule, script, output, task } = finding;
     const help = rule && HELP[rule.name];
     return html`<div class="finding" role="group" aria-label="A failure">
-      <p><strong>${why}</strong></p>
+      <p><strong>${sentence(why)}</strong></p>
       ${rule ? html`<p class="soft">${rule.sentence} (${rule.citation})</p>` : nothing}
       <p class="soft">${title}, seed ${task.seed}. ${script ? html`<button class="link" title="Open the run, and play the moments before the failure" @click=${() => void this.#replay(finding)}>See how it came to that</button>` : nothing}</p>
       ${help ? html`<p class="soft"><a href="learn/lost-entry.html#${help}" target="_blank">What usually causes this, and which lines to check</a></p>` : nothing}
@@ -385,11 +398,8 @@ export class OwnRaftView extends LitElement {
     this.lab.playTo(at, step);
   }
 
-  async #open({ script, why, rule }: Finding) {
-    if (!script) return;
-    await this.lab.openFound(script).catch(() => {});
-    // The headline tells of a broken rule by itself.
-    if (!rule && this.lab.notice === null) this.lab.say(`${why} Step back to see how it came to that.`);
+  async #open({ script }: Finding) {
+    if (script) await this.lab.openFound(script).catch(() => {});
   }
 
   readonly #close = () => {
@@ -398,10 +408,4 @@ export class OwnRaftView extends LitElement {
     judge.clear();
     this.requestUpdate();
   };
-}
-
-/** The element in whose shadow roots an element stands. */
-function outermost(element: HTMLElement): HTMLElement {
-  const root = element.getRootNode();
-  return root instanceof ShadowRoot ? outermost(root.host as HTMLElement) : element;
 }

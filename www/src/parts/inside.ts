@@ -1,11 +1,11 @@
-// Inside a server that runs the visitor's own Raft: where it stands in the source code, and its state as Go prints it.
+// Inside a server that runs the visitor's own Raft: what it printed, where it stands in the source code, and its state as Go prints it.
 
 import { css, html, LitElement, nothing, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { NodeId } from "splitbrain";
-import type { Inside } from "splitbrain/labs";
+import type { Inside, Printed } from "splitbrain/labs";
 import type { Lab } from "../engine/lab.js";
-import { goroutinesOf } from "../model/goroutines.js";
+import { seconds } from "../model/format.js";
 import { controls } from "../style/controls.js";
 
 @customElement("sb-inside")
@@ -31,6 +31,15 @@ export class InsideView extends LitElement {
         overflow: auto;
         white-space: pre-wrap;
       }
+      .printed {
+        max-height: 260px;
+        overflow: auto;
+      }
+      .printed pre {
+        margin: 0;
+        max-height: none;
+        tab-size: 2;
+      }
       .frame {
         display: block;
       }
@@ -43,23 +52,40 @@ export class InsideView extends LitElement {
   @property({ type: Number }) step = 0;
   @property({ type: Boolean }) playing = false;
   @state() private inside: Inside | null = null;
+  @property({ type: Boolean }) down = false;
+  @state() private printed: readonly Printed[] = [];
   @state() private open = false;
 
   protected override updated(changed: PropertyValues<this>) {
     const asked: ReadonlySet<PropertyKey> = new Set(["node", "step", "playing", "open"]);
     const isElsewhere = [...changed.keys()].some((name) => asked.has(name));
     // While time passes, the answer would be old before it could be read.
-    if (this.open && !this.playing && isElsewhere) void this.#ask();
+    if (!this.playing && isElsewhere) void this.#ask();
   }
 
   async #ask() {
     const { node, step } = this;
-    const inside = await this.lab.inside(node).catch(() => null);
-    if (node === this.node && step === this.step) this.inside = inside;
+    const printed = await this.lab.printed(node).catch(() => []);
+    const inside = this.open ? await this.lab.inside(node).catch(() => null) : null;
+    if (node === this.node && step === this.step) Object.assign(this, { inside, printed });
   }
 
   override render() {
-    return html`<details @toggle=${(event: Event) => {
+    return html`<details ?open=${this.down}>
+      <summary>What it printed</summary>
+      ${this.playing ? html`<p class="soft">Pause to see it.</p>` : this.#prints()}
+    </details>${this.#stands()}`;
+  }
+
+  #prints() {
+    if (this.printed.length === 0) return html`<p class="soft">Nothing until this step.</p>`;
+    const one = ({ at, step, text }: Printed) =>
+      html`<li><button class="link" title="Go to this step" @click=${() => void this.lab.seek(at, step)}>step ${step}, ${seconds(at)}</button><pre>${text.trimEnd()}</pre></li>`;
+    return html`<ul class="printed" aria-label="What it printed, the latest first">${this.printed.toReversed().map(one)}</ul>`;
+  }
+
+  #stands() {
+    return html`<details ?hidden=${this.down} @toggle=${(event: Event) => {
       this.open = (event.target as HTMLDetailsElement).open;
     }}>
       <summary>Where it stands in your code</summary>
@@ -67,8 +93,7 @@ export class InsideView extends LitElement {
     </details>`;
   }
 
-  #told({ state, goroutines }: Inside) {
-    const all = goroutinesOf(goroutines);
+  #told({ state, goroutines, stacks: all }: Inside) {
     return html`
       <ul aria-label="Goroutines">${all.map(
         ({ waits, frames }) =>
@@ -77,6 +102,7 @@ export class InsideView extends LitElement {
           )}</li>`,
       )}</ul>
       ${all.length === 0 ? html`<p class="soft">None of its goroutines is in your code now.</p>` : nothing}
+      <details><summary>All goroutines, as Go prints them</summary><pre tabindex="0">${goroutines}</pre></details>
       <details><summary>Its state, as Go prints it</summary><pre tabindex="0">${state}</pre></details>`;
   }
 }

@@ -3,6 +3,7 @@
 import { html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import type { Config } from "splitbrain";
+import { SEATING } from "../engine/own.js";
 import { Dialog } from "./dialog.js";
 import { textOf } from "./dom.js";
 
@@ -121,7 +122,7 @@ function settings(usual: Config, last: Config | null): Config {
     const value = last[name as keyof Config];
     return value !== undefined && !(typeof value === "number" && max !== undefined && value > max);
   });
-  const own = last.program ? { program: last.program, host: last.host } : {};
+  const own = last.program ? { program: last.program, host: last.host, seating: SEATING } : {};
   return { ...first, ...Object.fromEntries(kept.map(([name]) => [name, last[name as keyof Config]])), ...own };
 }
 

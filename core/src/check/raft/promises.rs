@@ -40,6 +40,18 @@ impl Promises {
         decide(members, &voters)
     }
 
+    /// Says whom each member has voted for first in this term.
+    pub(super) fn ballot(&self, candidate: NodeId, term: Term, members: &Members) -> String {
+        let vote = |voter: NodeId| match self.votes.get(&(term, voter)) {
+            Some(&chosen) if chosen == voter => format!("{} voted for itself", Server(voter)),
+            Some(&chosen) if chosen == candidate => format!("{} voted for it", Server(voter)),
+            Some(&other) => format!("{} had already voted for {}", Server(voter), Server(other)),
+            None => format!("{} has not voted", Server(voter)),
+        };
+        let outside = (!members.contain(candidate)).then(|| "it is no member".into());
+        outside.into_iter().chain(members.all().into_iter().map(vote)).collect::<Vec<_>>().join(", ")
+    }
+
     /// Judges a message that leaves its sender.
     #[expect(clippy::too_many_arguments, reason = "they are what there is to know of one departure")]
     pub(super) fn departed<C: Command>(

@@ -135,6 +135,12 @@ impl<C: Command> Court<'_, '_, C> {
         };
         if !allowed {
             self.broken(Property::RoleChanges, || {
+                if matches!(before.role, Role::Candidate { .. }) && leads(after) && is == was {
+                    return format!(
+                        "leads term {is} without a majority: {}",
+                        promises.ballot(server, is, members)
+                    );
+                }
                 let names = (name(&before.role), name(&after.role));
                 format!(
                     "went from {} in term {was} to {} in term {is}, which nothing allows",
@@ -230,11 +236,20 @@ impl<C: Command> Court<'_, '_, C> {
             Cause::Heard(_, &Message::PreVoteReply { term, asked_in, .. }) => Some(asked_in.max(term)),
             _ => self.heard(),
         };
-        if about.is_some_and(|term| term < before.current_term) {
+        if about.is_some_and(|term| term < before.current_term) && !self.only_compacted(before) {
             self.broken(Property::StaleChangesNothing, || {
                 format!("is in term {}, and a message from before that term changed it", before.current_term)
             });
         }
+    }
+
+    /// Returns true if the only change is a snapshot of applied entries. The service takes one after any input if it is due.
+    fn only_compacted(&self, before: &View<C>) -> bool {
+        let View { log, snapshot, .. } = self.turn.after;
+        !matches!(self.turn.cause, Cause::Heard(_, Message::InstallSnapshot { last_included_index, .. }) if *last_included_index == log.base_index())
+            && log.base_index() == before.last_applied
+            && log.chain() == before.log.chain()
+            && *self.turn.after == View { log: log.clone(), snapshot: snapshot.clone(), ..before.clone() }
     }
 
     /// Checks a removal of entries: "If an existing entry conflicts with a new one (same index but different terms),

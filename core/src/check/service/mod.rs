@@ -284,7 +284,14 @@ impl Checker {
             return;
         }
         let Some(returned) = after.history.last() else { return };
-        if !pending.op.is_read() {
+        if returned.reply == Reply::Maybe && pending.attempt <= 1 {
+            verdicts.broken(Property::ExactlyOnce, &[clerk], || {
+                format!(
+                    "the client says “maybe” of {}, but it sent that only once, so the answer was certain.",
+                    told(&pending.op)
+                )
+            });
+        } else if !pending.op.is_read() {
             let executed = self.model.last(before.session, pending.number);
             if let Some(executed) = executed.filter(|executed| executed.op == pending.op) {
                 if !agree(&executed.reply, &returned.reply) {

@@ -7,6 +7,8 @@
 //!
 //! Left out: what the transactions do, and participants that ask each other for the decision (§7.4).
 
+pub(crate) mod promises;
+
 use super::part::{Ask, Called, Part, Setup, Shown};
 use super::turn::Turn;
 use super::words::{Names, Phrase, Sentence, Topic, one};

@@ -150,6 +150,16 @@ pub enum Fact {
     AllHold,
 }
 
+impl Fact {
+    fn is_about_members(&self) -> bool {
+        match self {
+            Fact::Not(fact) => fact.is_about_members(),
+            Fact::All(facts) => facts.iter().any(Fact::is_about_members),
+            other => matches!(other, Fact::Members { .. }),
+        }
+    }
+}
+
 /// The numbers in a server's state that a fact can be about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Many {
@@ -310,8 +320,11 @@ impl Scene<'_> {
     }
 
     /// What is the case instead, for an error.
-    pub(super) fn seen(&self) -> String {
+    pub(super) fn seen(&self, instead_of: &Fact) -> String {
         let roster: Roster = self.watch.roster();
+        let (first, with_members) = (roster.first_members(), instead_of.is_about_members());
+        let names =
+            |nodes: &[NodeId]| nodes.iter().map(|&node| roster.name(node)).collect::<Vec<_>>().join(" ");
         let mut seen = format!("At {}:", self.world.now());
         for node in roster.servers() {
             let told = match server(self.world, node) {
@@ -319,11 +332,10 @@ impl Scene<'_> {
                     let role = crate::lab::member::server::raft::role(&view.raft.role);
                     let (term, last) = (view.raft.current_term, view.raft.log.last_index());
                     let terms: Vec<String> = terms_of(view).take(16).map(|term| format!("{term}")).collect();
-                    // Members are news only once they have changed.
-                    let members = view.raft.log.members().map(|members| {
-                        let names: Vec<_> = members.all().into_iter().map(|node| roster.name(node)).collect();
-                        format!(" members {}", names.join(" "))
-                    });
+                    let Members { voters, next } = view.raft.log.members().map_or(&first, |members| members);
+                    let next =
+                        next.as_ref().map(|next| format!(" changing to {}", names(next))).unwrap_or_default();
+                    let members = with_members.then(|| format!(" members {}{next}", names(voters)));
                     format!(
                         " {} {role} term {term} log {last} ({}) commit {}{};",
                         roster.name(node),
@@ -335,6 +347,11 @@ impl Scene<'_> {
                 _ => format!(" {} down;", roster.name(node)),
             };
             seen.push_str(&told);
+        }
+        for client in roster.clients() {
+            if matches!(self.world.view(client), Some(View::Client(view)) if view.pending.is_some()) {
+                seen.push_str(&format!(" {} waits;", roster.name(client)));
+            }
         }
         if let Some(job) = self.job() {
             let (maps, reduces) = (job.maps_completed, job.reduces_completed);

@@ -109,7 +109,7 @@ pub fn language() -> Vec<Chapter> {
         chapter(
             "Deeds",
             Written::Lines,
-            "What is done to the cluster. Several nodes may be named where the example has only one at its end.",
+            "What is done to the cluster. Several nodes may be named where the example has only one at its end, and before a timer.",
             plain.chain(DEEDS.iter().map(|form| entry(form.example, form.means))).collect(),
         ),
         chapter(

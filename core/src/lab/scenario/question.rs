@@ -99,7 +99,9 @@ impl Open {
                 let told: Vec<&str> =
                     right.into_iter().map(|place| self.question.choices[place].text.as_str()).collect();
                 let told = if told.is_empty() { "none is".into() } else { told.join("; ") };
-                let seen = stage.scene(|scene| scene.seen());
+                let facts =
+                    Fact::All(self.question.choices.iter().map(|choice| choice.fact.clone()).collect());
+                let seen = stage.scene(|scene| scene.seen(&facts));
                 Err(format!("exactly one answer must be true here, and true are: {told}. {seen}"))
             }
         }

@@ -244,7 +244,7 @@ impl Runner {
                         return Ok(());
                     }
                     if !self.stage.timeline.step(until) {
-                        let seen = self.stage.scene(|scene| scene.seen());
+                        let seen = self.stage.scene(|scene| scene.seen(fact));
                         return Err(format!("this was not so within {patience}. {seen}"));
                     }
                     self.tell_new();
@@ -254,7 +254,7 @@ impl Runner {
                 if self.stage.is(fact)? {
                     Ok(())
                 } else {
-                    Err(format!("this is not so. {}", self.stage.scene(|scene| scene.seen())))
+                    Err(format!("this is not so. {}", self.stage.scene(|scene| scene.seen(fact))))
                 }
             }
             Beat::Text { name, text } => {

@@ -4,9 +4,10 @@ use super::seat::{Guest, Program};
 use super::session::Command;
 use crate::base::time::Time;
 use crate::node::{Effect, Input};
-use crate::protocols::raft::guest::{self, Hosted};
+use crate::protocols::raft::guest::{self, Hosted, Seating};
 use crate::protocols::raft::{Config, HardState, Raft, View};
 use alloc::boxed::Box;
+use alloc::rc::Rc;
 use alloc::string::String;
 use alloc::vec::Vec;
 
@@ -35,6 +36,14 @@ impl Guest for Hosted<Command> {
 
     fn tell(&self, at: Time) -> [String; 2] {
         self.tell(at)
+    }
+
+    fn seat(&mut self, seating: Seating) {
+        self.seating = seating;
+    }
+
+    fn printed(&self) -> &[(u64, Rc<str>)] {
+        &self.printed
     }
 
     fn copy(&self) -> Box<dyn Guest> {

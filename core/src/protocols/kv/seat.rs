@@ -6,6 +6,7 @@
 use super::session::Command;
 use crate::base::time::Time;
 use crate::node::{Effect, Files, Input, Node as _, NodeId, Outbox};
+use crate::protocols::raft::guest::Seating;
 use crate::protocols::raft::log::Term;
 use crate::protocols::raft::{self, File, HardState, Raft, Role, Snapshot, View};
 use alloc::boxed::Box;
@@ -28,6 +29,12 @@ pub trait Guest: Debug {
     fn copy(&self) -> Box<dyn Guest>;
     /// Returns a hash of the program and of all that has happened to it.
     fn chain(&self) -> u64;
+    /// Says how it is to be run, before its start.
+    fn seat(&mut self, _seating: Seating) {}
+    /// Returns the last two texts that it printed, each with its [`chain`](Guest::chain) after that.
+    fn printed(&self) -> &[(u64, Rc<str>)] {
+        &[]
+    }
 }
 
 /// A user's program, with what runs it.
@@ -43,18 +50,25 @@ pub trait Program {
 pub struct Guests {
     program: Rc<dyn Program>,
     seed: u64,
+    seating: Seating,
 }
 
 impl Guests {
     /// Lets this program take the seats.
     pub fn new(program: Rc<dyn Program>) -> Guests {
-        Guests { program, seed: 0 }
+        Guests { program, seed: 0, seating: Seating::default() }
     }
 
     /// The same for a run with this seed.
     #[must_use]
     pub fn with_seed(&self, seed: u64) -> Guests {
         Guests { seed, ..self.clone() }
+    }
+
+    /// The same for a run with this seating.
+    #[must_use]
+    pub fn with_seating(self, seating: Seating) -> Guests {
+        Guests { seating, ..self }
     }
 
     /// Returns the hash of the program's file.
@@ -65,7 +79,7 @@ impl Guests {
 
 impl PartialEq for Guests {
     fn eq(&self, other: &Guests) -> bool {
-        (self.program(), self.seed) == (other.program(), other.seed)
+        (self.program(), self.seed, self.seating) == (other.program(), other.seed, other.seating)
     }
 }
 
@@ -109,8 +123,10 @@ impl Seat {
         durable: &Files<Raft<Command>>,
     ) -> Seat {
         match guests {
-            Some(Guests { program, seed }) => {
-                Seat::Guest(program.boot(config, *seed, durable.get(&File::State)))
+            Some(Guests { program, seed, seating }) => {
+                let mut guest = program.boot(config, *seed, durable.get(&File::State));
+                guest.seat(*seating);
+                Seat::Guest(guest)
             }
             None => Seat::Ours(Raft::boot(config, durable)),
         }

@@ -75,7 +75,9 @@ impl<C: Command> Raft<C> {
         let log = &self.hard.log;
         let is_committed = log.members_at(self.commit_index) == log.members();
         let next = match (&self.standing.change, &self.members.next) {
-            (None, Some(next)) if is_committed => Members::new(next.iter().copied()),
+            (None, Some(next)) if is_committed && self.keeps(Rule::JointChangeEnds) => {
+                Members::new(next.iter().copied())
+            }
             (None, _) if is_committed => return,
             (Some(new), _) if !self.lacks_own_commit() => {
                 if !self.have_caught_up(new) && self.keeps(Rule::NewcomersCatchUp) {

@@ -362,8 +362,12 @@ impl<C: Command> Log<C> {
     pub fn extend(&mut self, tail: &Log<C>) {
         let last = self.last_index();
         // Logs with different roots cannot share links: the links of `tail` could keep entries in memory that this log
-        // has dropped, or lack entries that this log still has.
-        if tail.root == self.root && tail.chain_at(last) == Some(self.chain()) && tail.last.is_some() {
+        // has dropped, or lack entries that this log still has. A link also has the members so far, which this log may have lost.
+        let agree = tail.root == self.root && tail.chain_at(last) == Some(self.chain());
+        if agree
+            && tail.last.is_some()
+            && tail.members().and_then(|_| tail.members_at(last)) == self.members()
+        {
             self.last = tail.last.clone();
         } else {
             for link in tail.range(last, tail.last_index()) {

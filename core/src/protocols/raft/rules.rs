@@ -91,4 +91,8 @@ crate::base::rules::rules! {
         "A server that hears from a leader ignores vote requests from servers that may have been removed.";
     FastBackup "fast-backup" Cost "§5.3"
         "A refusal says where the follower's log parts, so that each conflicting term costs one request, not each entry.";
+    JointChangeEnds "joint-change-ends" Liveness "§6"
+        "When the entry with the old and the new members is committed, a leader adds one with the new members alone.";
+    HandOverEnds "hand-over-ends" Liveness "dissertation §3.10"
+        "A leader gives a hand-over up after an election time-out, and takes commands again.";
 }

@@ -9,6 +9,7 @@ use super::log::{Command, Term};
 use super::message::Message;
 use super::node::Raft;
 use super::note::Note;
+use super::rules::Rule;
 use super::view::Role;
 use crate::node::{NodeId, Outbox};
 
@@ -24,7 +25,9 @@ impl<C: Command> Raft<C> {
         };
         self.standing.transfer = Some(to);
         let (_, longest) = self.config.election_timeout;
-        out.set_timer(Timer::Transfer, (longest, longest));
+        if self.keeps(Rule::HandOverEnds) {
+            out.set_timer(Timer::Transfer, (longest, longest));
+        }
         self.send_unless_probing(place, out);
         self.hand_over_if_ready(place, out);
     }

@@ -108,6 +108,15 @@ struct Written<S: Subject> {
     /// If it is missing, the run is opened after its last act.
     saved: Option<Place>,
     fingerprint: Option<Hash>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    failure: Option<Failure>,
+}
+
+/// Why a test failed in this run. It is for people, and does not change the replay.
+#[derive(Serialize, Deserialize)]
+struct Failure {
+    why: String,
+    trace: Vec<String>,
 }
 
 /// The version alone, which is read first because it decides how to read the rest.
@@ -119,6 +128,15 @@ struct Version {
 impl<S: Subject> Script<S> {
     /// Writes the script as JSON.
     pub fn to_json(&self) -> Result<String, ScriptError> {
+        self.write(None)
+    }
+
+    /// Writes the script of a run in which a test failed, with the reason and the lines that help to find its cause.
+    pub fn to_json_failed(&self, why: &str, trace: &[String]) -> Result<String, ScriptError> {
+        self.write(Some(Failure { why: why.into(), trace: trace.into() }))
+    }
+
+    fn write(&self, failure: Option<Failure>) -> Result<String, ScriptError> {
         let written = Written::<S> {
             splitbrain: FORMAT,
             engine: self.engine.clone(),
@@ -126,6 +144,7 @@ impl<S: Subject> Script<S> {
             acts: self.acts.clone(),
             saved: Some(self.saved),
             fingerprint: self.fingerprint.map(Hash),
+            failure,
         };
         let text = serde_json::to_string(&written)
             .map_err(|error| ScriptError(format!("this run cannot be written down: {error}")))?;

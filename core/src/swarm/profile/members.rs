@@ -43,3 +43,22 @@ pub const HASTY_CHANGES: Profile = Profile {
     ],
     ..MEMBERS
 };
+
+/// Changes of the members and hand-overs to servers that may be away, and then a calm in which each must end.
+pub const ENDINGS: Profile = Profile {
+    name: "endings",
+    calm: 1_000,
+    elections: &[((100, 20), 1)],
+    think: (20_000, 100_000),
+    gap: (20, 200),
+    kinds: &[
+        (Kind::AddMember, 700, 3),
+        (Kind::RemoveMember, 700, 3),
+        (Kind::ReplaceMembers, 900, 6),
+        (Kind::Transfer, 900, 6),
+        (Kind::Isolate, 800, 4),
+        (Kind::Partition, 500, 2),
+        (Kind::CrashServer, 800, 4),
+    ],
+    ..MEMBERS
+};

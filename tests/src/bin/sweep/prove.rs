@@ -26,7 +26,7 @@ struct Proved {
 
 /// Tries to prove every rule, and prints the results.
 pub(crate) fn prove(args: &Args) -> io::Result<ExitCode> {
-    // No cluster of a sweep has nodes of two-phase commit. A test beside that protocol shows what its rules are for.
+    // Random faults seldom turn a lost vote of two-phase commit into harm. A test beside that protocol shows what its rules are for.
     let swept = AnyRule::all().filter(|rule| !matches!(rule, AnyRule::TwoPhaseCommit(_)));
     let rules: Vec<AnyRule> =
         swept.filter(|rule| args.only.as_deref().is_none_or(|only| only == rule.name())).collect();

@@ -264,6 +264,14 @@ fn a_message_of_an_earlier_term_that_changes_anything_is_noticed() {
     let (log, stale) = (log(&[1]), append(3, &log(&[1])));
     let turn = |after| told(Cause::Heard(S2, &stale), follower(4, &log, 0), after);
     assert_eq!(turn(follower(4, &log, 0)).breaks(), []);
+    let applied = View { last_applied: 1, ..follower(4, &log, 1) };
+    let mut compacted = applied.clone();
+    compacted.log.compact(1);
+    assert_eq!(
+        told(Cause::Heard(S2, &stale), applied, compacted).breaks(),
+        [],
+        "the service took a snapshot"
+    );
     let believes = View { leader: Some(S2), ..follower(4, &log, 0) };
     assert_eq!(turn(believes).breaks(), [Property::StaleChangesNothing]);
 }

@@ -12,7 +12,13 @@ fn a_put_that_names_a_version_is_executed_as_often_as_it_is_in_the_log() {
     let told = |reply| {
         let mut run = Run::of(Service::Versions, Rules::default());
         run.calls(C1, 1, put_at("x", "1", 0)).commits(C1, 1, put_at("x", "1", 0));
-        run.commits(C1, 1, put_at("x", "1", 0)).applies(S1, 0).applies(S1, 2).returns(C1, reply);
+        let mut again = run.clerks[&C1].clone();
+        again.pending.as_mut().unwrap().attempt = 2;
+        run.clerk(C1, again)
+            .commits(C1, 1, put_at("x", "1", 0))
+            .applies(S1, 0)
+            .applies(S1, 2)
+            .returns(C1, reply);
         run
     };
     told(Reply::Done).all_is_well();
@@ -31,6 +37,13 @@ fn a_put_that_names_a_version_is_executed_as_often_as_it_is_in_the_log() {
         .applies(S1, 3)
         .returns(C1, Reply::Done)
         .all_is_well();
+}
+
+#[test]
+fn a_put_that_was_sent_once_is_never_in_doubt() {
+    let mut run = Run::of(Service::Versions, Rules::default());
+    run.calls(C1, 1, put_at("x", "1", 7)).commits(C1, 1, put_at("x", "1", 7)).applies(S1, 0).applies(S1, 1);
+    run.returns(C1, Reply::Maybe).breaks(Property::ExactlyOnce, &[C1]);
 }
 
 #[test]

@@ -41,8 +41,11 @@ impl Part for Server {
             rules: setup.rules(),
         };
         let (max_raft_state, reads, host) = (config.max_raft_state, config.reads, config.host);
-        let guests =
-            config.program.as_ref().and(config.guests.as_ref()).map(|guests| guests.with_seed(config.seed));
+        let guests = config
+            .program
+            .as_ref()
+            .and(config.guests.as_ref())
+            .map(|guests| guests.with_seed(config.seed).with_seating(config.seating));
         ServerConfig {
             raft,
             max_raft_state,

@@ -140,6 +140,8 @@ fn each_write_before_a_message_is_needed() {
             faults(&mut run, nodes);
             run_for(&mut run, Span::secs(5));
             assert_eq!(run.subject().verdicts().of(Property::SameDecision).is_some(), is_off, "{rule:?}");
+            let first = run.subject().verdicts().violations().first().map(|violation| violation.property);
+            assert_eq!(first, is_off.then_some(Property::PromisesDurable), "{rule:?}");
         }
     }
 }

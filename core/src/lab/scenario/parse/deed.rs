@@ -34,13 +34,12 @@ pub(in crate::lab::scenario) const DEEDS: &[Form<Reader<Deed>>] = &[
         })
     }),
     Form::new("fire S1 election", "a timer of S1 runs out now", |rest| {
-        fault(rest, |more| Ok(Fault::Fire { node: ANY, timer: more.into() }))
+        timers(rest, |timer| Fault::Fire { node: ANY, timer })
     }),
     Form::new("postpone S1 election by 2 s", "a timer of S1 runs out this much later", |rest| {
-        fault(rest, |more| {
-            let (timer, more) = split(more);
-            Ok(Fault::Postpone { node: ANY, timer: timer.into(), by: after("by ", more)? })
-        })
+        let (which, more) = rest.split_at(rest.rfind("by ").ok_or(Wrong::Form)?);
+        let by = after("by ", more)?;
+        timers(which, |timer| Fault::Postpone { node: ANY, timer, by })
     }),
     Form::new("disk S1 takes 20 ms to 30 ms", "writes of S1 take this long", |rest| {
         fault(rest, |more| {
@@ -254,6 +253,13 @@ fn node(rest: &str, read: impl FnOnce(&str) -> Result<NodeDeed, Wrong>) -> Done 
 
 fn fault(rest: &str, read: impl FnOnce(&str) -> Result<Fault, Wrong>) -> Done {
     node(rest, |more| read(more).map(NodeDeed::Fault))
+}
+
+/// What is done to a timer of one or more nodes: `S2 S3 election`.
+fn timers(rest: &str, fault: impl FnOnce(String) -> Fault) -> Done {
+    let (names, timer) = rest.trim().rsplit_once(char::is_whitespace).ok_or(Wrong::Form)?;
+    let names = names.split_whitespace().map(word).collect::<Result<_, _>>()?;
+    Ok(Deed::Node(names, NodeDeed::Fault(fault(timer.into()))))
 }
 
 fn ask(rest: &str, read: impl FnOnce(&str) -> Result<Op, Wrong>) -> Done {

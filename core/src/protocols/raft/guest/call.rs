@@ -114,7 +114,28 @@ impl Call {
 
     /// The fields of the message, in the program's own names.
     pub fn describe(&self) -> String {
-        let fields = self.fields.iter().map(|(name, value)| alloc::format!("{name}={value}"));
+        self.with(self.fields.iter())
+    }
+
+    /// The method, and the fields that say where in the log the request begins.
+    pub fn outline(&self) -> String {
+        self.with(self.places())
+    }
+
+    /// Returns true if this request begins at the same place as another one. It may carry more entries.
+    pub fn repeats(&self, other: &Call) -> bool {
+        self.method == other.method && self.places().eq(other.places())
+    }
+
+    fn places(&self) -> impl Iterator<Item = &Field> {
+        self.fields.iter().filter(|(name, _)| {
+            let name = plain(name);
+            ["term", "index", "idx"].iter().any(|end| name.ends_with(end)) && !name.contains("commit")
+        })
+    }
+
+    fn with<'a>(&self, fields: impl Iterator<Item = &'a Field>) -> String {
+        let fields = fields.map(|(name, value)| alloc::format!("{name}={value}"));
         let method = self.method.rsplit('.').next().unwrap_or_default();
         core::iter::once(method.into()).chain(fields).collect::<Vec<String>>().join(" ")
     }

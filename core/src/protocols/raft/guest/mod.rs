@@ -37,6 +37,31 @@ use alloc::vec;
 use alloc::vec::Vec;
 use process::Process;
 use record::{Record, deed, encode, event};
+use serde::{Deserialize, Serialize};
+
+/// How a user's program is run. The default is that of runs which do not say it; new runs take [`Seating::new`].
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct Seating {
+    /// Whether the dates of the servers differ by about an hour each. Students seed their generator with the date in seconds. In
+    /// the course all servers share one generator; here equal dates would give all of them the same election time-outs.
+    pub dates_apart: bool,
+    /// Whether `Snapshot` is called by the goroutine that reads the `applyCh`, between two commands, as in the course.
+    pub snapshots_between: bool,
+}
+
+impl Seating {
+    /// The seating for a new run, in which the service takes snapshots or not.
+    pub fn new(snapshots: bool) -> Seating {
+        Seating { dates_apart: true, snapshots_between: snapshots }
+    }
+
+    /// Returns true if a saved run need not mention it.
+    pub fn is_default(&self) -> bool {
+        *self == Seating::default()
+    }
+}
 
 /// A server that runs a user's program.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -58,6 +83,9 @@ pub struct Hosted<C: Command> {
     handles: i64,
     /// The indexes that it gave to commands, with their terms, as long as they are not applied.
     started: Vec<(Index, Term)>,
+    pub(crate) seating: Seating,
+    /// The last two texts that it printed, each with the hash of the process after it. A step has at most two events.
+    pub(crate) printed: Vec<(u64, Rc<str>)>,
 }
 
 /// What a program has given to the course's `Persister`.
@@ -129,6 +157,8 @@ impl<C: Command> Hosted<C> {
             open: Vec::new(),
             handles: 0,
             started: Vec::new(),
+            seating: Seating::default(),
+            printed: Vec::new(),
         }
     }
 
@@ -198,14 +228,26 @@ impl<C: Command> Hosted<C> {
         if !wakes {
             out.cancel_timer(Timer::Wake);
         }
-        if let Some(why) = ending(&answer) {
+        let printed = answer.iter().filter(|record| record.op == deed::TEXT);
+        let printed: String = printed.map(|record| record.data.text()).collect();
+        if let Some(why) = ending(&answer, &printed) {
             out.effect(Effect::Halt(why.into()));
+        } else if !printed.is_empty() {
+            self.printed.drain(..self.printed.len().saturating_sub(1));
+            self.printed.push((self.chain(), printed.into()));
         }
     }
 
     fn start(&mut self, at: Time) -> Bytes {
         let seed = fingerprint(&(self.seed, self.id, at)) as u32;
         (self.process, self.life) = (Process::new(self.process.program(), seed), seed.into());
+        if !self.seating.is_default() {
+            const HOUR: u64 = 3_600_000_000;
+            let ahead = u64::from(self.id.0) * HOUR + fingerprint(&(self.seed, self.id)) % (HOUR / 2);
+            let ahead = if self.seating.dates_apart { ahead as i64 } else { 0 };
+            self.process
+                .feed(at, encode(event::SEAT, [ahead, self.seating.snapshots_between.into(), 0], &[]));
+        }
         let Saved { state, snapshot } = &self.saved;
         let numbers = [i64::from(self.id.0), self.peers.len() as i64, state.len() as i64];
         encode(event::BOOT, numbers, &[state.as_slice(), snapshot.as_slice()])
@@ -285,10 +327,8 @@ impl<C: Command> Hosted<C> {
 }
 
 /// Why a process ended, if it did: what it printed, or where it was.
-fn ending(answer: &[Record]) -> Option<String> {
+fn ending(answer: &[Record], printed: &str) -> Option<String> {
     let end = answer.iter().find(|record| record.is_the_end())?;
-    let printed = answer.iter().filter(|record| record.op == deed::TEXT);
-    let printed: String = printed.map(|record| record.data.text().into_owned()).collect();
     Some(match end.op {
         deed::EXIT if printed.trim().is_empty() => alloc::format!("the program ended with code {}", end.a),
         deed::EXIT => printed.trim().into(),

@@ -36,6 +36,8 @@ pub(super) mod event {
     pub(crate) const SNAPSHOT: u8 = 5;
     /// Say what your state is, and where each goroutine stands. Only copies are asked.
     pub(crate) const TELL: u8 = 6;
+    /// For the host, before the start: the date is `a` microseconds ahead, and snapshots come between two commands if `b` is 1.
+    pub(crate) const SEAT: u8 = 200;
 }
 
 /// What a program tells the engine. From 200 on, the host speaks for it.

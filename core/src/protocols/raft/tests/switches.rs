@@ -196,6 +196,19 @@ fn goes_wrong(without: Rule, rules: Rules) -> bool {
             }
             follows(&[]).hears(S2, sent).hears(S3, request_vote(4, 9, 3)).term() == 4
         }
+        Rule::JointChangeEnds => {
+            let mut s1 = leads(&[]);
+            s1.commits_one()
+                .is_asked(Request::Change { voters: [S1, S2].into(), joint: true })
+                .heartbeat_is_due();
+            s1.hears(S2, matched(4, 1, 2)).heartbeat_is_due().raft.members.next.is_some()
+        }
+        Rule::HandOverEnds => {
+            let mut effects = Vec::new();
+            let input = Input::Call { request: Request::Transfer { to: S2 }, key: 0 };
+            leads(&[]).raft.handle(Time::ZERO, input, &mut effects);
+            !effects.iter().any(|effect| matches!(effect, Effect::SetTimer { which: Timer::Transfer, .. }))
+        }
         Rule::FastBackup => {
             let mut s1 = leads(&[1, 1, 1, 1, 1]);
             s1.hears(S2, too_short(4, 5, 0)).progress_of(S2).next_index == 5

@@ -1,0 +1,133 @@
+//! Reads what Go prints of its goroutines, so that a sentence about a user's program can name a line of the user's code.
+
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+use serde::Serialize;
+
+/// A goroutine that stands in the user's code.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Goroutine<'a> {
+    /// What it waits for, in Go's words: `sleep`, `chan send`, `sync.Mutex.Lock`.
+    pub waits: &'a str,
+    /// The user's functions on its stack, the innermost first. There is at least one.
+    pub frames: Vec<Frame<'a>>,
+    /// True if the service or another server has called it; false if the program started it.
+    #[serde(skip)]
+    is_called: bool,
+}
+
+/// A place in the user's code.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+pub struct Frame<'a> {
+    /// The function, without its package and its receiver: `ticker`.
+    pub name: &'a str,
+    /// The file and the line: `raft.go:210`.
+    pub place: &'a str,
+}
+
+/// The beginning of the text about a program that was stopped in a loop.
+const SPENT: &str = "the program went on without a pause";
+const OUR_FILE: &str = "splitbrain_test.go";
+
+/// The packages of Go that can stand between a Raft's code and a panic or a wait.
+const STANDARD: &str = "bufio bytes cmp container context crypto encoding errors fmt internal io log main maps math os panic reflect \
+    runtime slices sort strconv strings sync syscall testing time";
+
+/// Returns the goroutines in a text that stand in the user's code.
+pub fn read(text: &str) -> Vec<Goroutine<'_>> {
+    text.split("\n\n").filter_map(goroutine).collect()
+}
+
+fn goroutine(block: &str) -> Option<Goroutine<'_>> {
+    let mut lines = block.lines().skip_while(|line| !line.starts_with("goroutine "));
+    let waits = lines.next()?.split_once('[')?.1.split([',', ']']).next()?;
+    // A function stands above its place: `6.5840/raft.(*Raft).ticker(0xc0000)`, then a tab and `/src/raft/raft.go:210 +0x4`.
+    let frames: Vec<_> =
+        lines.clone().zip(lines.skip(1)).filter_map(|(call, place)| frame(call, place)).collect();
+    (!frames.is_empty()).then(|| Goroutine { waits, frames, is_called: block.contains(OUR_FILE) })
+}
+
+fn frame<'a>(call: &'a str, place: &'a str) -> Option<Frame<'a>> {
+    let place = place.strip_prefix('\t')?.rsplit('/').next()?.split(' ').next()?;
+    let function = call.strip_suffix(')')?.rsplit_once('(')?.0;
+    let root = function.split(['/', '.']).next()?;
+    let (package, name) = function.rsplit('/').next()?.split_once('.')?;
+    let is_foreign = STANDARD.split(' ').any(|one| one == root) || matches!(package, "labrpc" | "labgob");
+    let is_theirs = !is_foreign && !place.starts_with(OUR_FILE) && place.contains(".go:");
+    is_theirs.then_some(Frame { name: name.rsplit(").").next()?, place })
+}
+
+impl Goroutine<'_> {
+    /// `termAt (raft.go:101), called from replicate (raft.go:280)`.
+    fn whereabouts(&self) -> String {
+        let told = self.frames.iter().take(2).map(|Frame { name, place }| format!("{name} ({place})"));
+        told.collect::<Vec<_>>().join(", called from ")
+    }
+}
+
+/// Says why and where a program ended. `text` is all that it printed in its last step.
+pub fn ending(text: &str) -> String {
+    let is_crash = |line: &&str| line.starts_with("panic: ") || line.starts_with("fatal error: ");
+    let crash = text.lines().find(is_crash);
+    let trace = crash.and_then(|crash| text.split_once(crash)).map_or(text, |(_, after)| after);
+    let place =
+        read(trace).first().map(|goroutine| format!(", in {}", goroutine.whereabouts())).unwrap_or_default();
+    if text.starts_with(SPENT) {
+        return format!(
+            "a loop never waits{place}. At home it keeps a core busy, and here it stops the clock. Let it sleep, or wait for a channel."
+        );
+    }
+    // `log.Fatal` prints its reason last. Names of functions have no space.
+    let reason =
+        crash.or_else(|| text.lines().rfind(|line| line.contains(' '))).or_else(|| text.lines().next());
+    format!("{}{place}.", reason.unwrap_or_default().trim_end_matches('.'))
+}
+
+/// Says who waits for a lock in a program that does nothing, and who may hold it; none if no goroutine waits for one.
+pub fn blocked(text: &str) -> Option<String> {
+    let all = read(text);
+    // Go does not record who holds a lock. A call from outside that waits deep in the code tells most: it may hold the lock itself.
+    let waiting = all.iter().rev().filter(|one| one.waits.contains("Mutex") || one.waits == "semacquire");
+    let first = waiting.max_by_key(|one| (one.is_called, one.frames.len()))?;
+    let sender = all.iter().find(|one| one.waits.starts_with("chan send"));
+    let sends = sender.map(|one| format!(", while it waits to send on a channel in {}", one.whereabouts()));
+    Some(format!("waits for a lock in {}{}", first.whereabouts(), sends.unwrap_or_default()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const PANIC: &str = "S1 commits\npanic: index out of range [-1]\n\ngoroutine 9 [running]:\n\
+        panic({0x1, 0x2})\n\truntime/panic.go:8 +0x1\n\
+        sort.Slice({0x1}, 0x2)\n\t/opt/go/src/sort/slice.go:3 +0x1\n\
+        6.5840/raft.(*Raft).termAt(...)\n\tD:/my labs/raft/log.go:12\n\
+        _/labs/src/raft.(*Raft).lead.func1(0x1)\n\t/labs/src/raft/raft.go:70 +0x4\n\
+        created by 6.5840/raft.(*Raft).lead in goroutine 1\n\t/labs/src/raft/raft.go:66 +0x2";
+
+    #[test]
+    fn an_ending_has_the_reason_and_the_lines_of_the_user() {
+        let said =
+            "panic: index out of range [-1], in termAt (log.go:12), called from lead.func1 (raft.go:70).";
+        assert_eq!(ending(PANIC), said);
+        assert_eq!(read(PANIC)[0].frames.len(), 2, "where a goroutine was started is not where it stands");
+        assert_eq!(ending("S1 starts\n12:00 cannot decode"), "12:00 cannot decode.");
+        assert_eq!(ending("unreachable\nraft.Make"), "unreachable.");
+    }
+
+    #[test]
+    fn a_wait_for_a_lock_is_told_with_the_send_that_may_hold_it() {
+        let sends = "goroutine 7 [chan send, 2 minutes]:\nraft.(*Raft).applier(0x1)\n\traft/raft.go:40 +0x1";
+        let ticks = "goroutine 6 [sync.Mutex.Lock]:\nraft.(*Raft).ticker(0x1)\n\traft/raft.go:20 +0x1";
+        let called = "goroutine 1 [sync.Mutex.Lock]:\nraft.(*Raft).Snapshot(0x1)\n\traft/raft.go:50 +0x1\n\
+            raft.(*splitbrain).apply(0x1)\n\traft/splitbrain_test.go:9 +0x1";
+        assert_eq!(blocked(sends), None);
+        assert_eq!(
+            blocked(&[ticks, sends, called].join("\n\n")).as_deref(),
+            Some(
+                "waits for a lock in Snapshot (raft.go:50), while it waits to send on a channel in applier (raft.go:40)"
+            )
+        );
+    }
+}

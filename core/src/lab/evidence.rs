@@ -1,0 +1,174 @@
+//! What helps a user to find the cause of a failure in their own Raft: what its servers printed, which of them wait for a lock,
+//! and which request a leader repeats in vain. None of it changes a run or a verdict.
+
+use super::member::{Member, Message};
+use super::quorum::Quorum;
+use super::roster::{Roster, leader, server};
+use crate::check::{Moment, goroutines};
+use crate::node::{Effect, NodeId};
+use crate::protocols::kv::{self, seat::Guest};
+use crate::protocols::raft;
+use crate::protocols::raft::guest::{Call, Sort};
+use crate::sim::{Deed, World};
+use alloc::collections::{BTreeMap, VecDeque};
+use alloc::format;
+use alloc::rc::Rc;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+/// Of each server, the last texts are kept up to this number, and up to about this many bytes. Going back in the run shows earlier ones.
+const KEPT: (usize, usize) = (200, 32 << 10);
+
+/// A request that was sent this often in a row is worth telling.
+const AGAIN: u32 = 5;
+
+/// The evidence of one run. It is cheap to clone.
+#[derive(Clone, Debug, Default)]
+pub struct Evidence {
+    printed: BTreeMap<NodeId, Rc<VecDeque<Printed>>>,
+    /// By leader and follower.
+    requests: BTreeMap<(NodeId, NodeId), Repeated>,
+}
+
+/// What a program printed in one step.
+#[derive(Clone, Debug)]
+pub struct Printed {
+    /// The step.
+    pub moment: Moment,
+    /// The text.
+    pub text: Rc<str>,
+    /// The hash of the process after it.
+    chain: u64,
+}
+
+/// A leader's last request to a follower.
+#[derive(Clone, Debug)]
+struct Repeated {
+    call: Rc<Call>,
+    sent: u32,
+    refused: u32,
+}
+
+/// Returns the user's program that runs as this server.
+pub fn guest(world: &World<Member>, node: NodeId) -> Option<&dyn Guest> {
+    if let Member::Server(server) = world.node(node)? { server.guest() } else { None }
+}
+
+impl Evidence {
+    /// Observes the step just taken.
+    pub(super) fn observe(&mut self, world: &World<Member>) {
+        let step = world.last_step();
+        let Some(node) = step.node() else { return };
+        let moment = Moment { step: step.number, at: step.at };
+        for (chain, text) in guest(world, node).map_or(&[][..], Guest::printed) {
+            if !self.printed(node).rev().take(2).any(|known| known.chain == *chain) {
+                self.print(node, Printed { moment, text: text.clone(), chain: *chain });
+            }
+        }
+        for effect in &step.effects {
+            if let Effect::Halt(why) = effect {
+                self.print(node, Printed { moment, text: (**why).into(), chain: 0 });
+            }
+        }
+        for deed in &step.deeds {
+            if let Deed::Departed {
+                from,
+                to,
+                body: Message::Kv(kv::Message::Raft(raft::Message::Guest(call))),
+                ..
+            } = deed
+            {
+                self.departed(*from, *to, call);
+            }
+        }
+    }
+
+    /// Returns the last texts that a server printed, oldest first, also before a crash.
+    pub fn printed(&self, node: NodeId) -> impl DoubleEndedIterator<Item = &Printed> {
+        self.printed.get(&node).into_iter().flat_map(|all| all.iter())
+    }
+
+    fn print(&mut self, node: NodeId, printed: Printed) {
+        let all = Rc::make_mut(self.printed.entry(node).or_default());
+        all.push_back(printed);
+        // The last two stay, because the program still shows them.
+        while all.len() > KEPT.0
+            || all.len() > 2 && all.iter().map(|one| one.text.len()).sum::<usize>() > KEPT.1
+        {
+            all.pop_front();
+        }
+    }
+
+    fn departed(&mut self, from: NodeId, to: NodeId, call: &Rc<Call>) {
+        match call.sort {
+            Sort::Heartbeat | Sort::Entries | Sort::Snapshot => {
+                let same = self.requests.get(&(from, to)).filter(|last| call.repeats(&last.call));
+                let (sent, refused) = same.map_or((1, 0), |last| (last.sent + 1, last.refused));
+                self.requests.insert((from, to), Repeated { call: call.clone(), sent, refused });
+            }
+            Sort::Refusal => {
+                self.requests
+                    .entry((to, from))
+                    .and_modify(|last| last.refused = last.sent.min(last.refused + 1));
+            }
+            _ => {}
+        }
+    }
+
+    /// Adds to the sentence about a lack of progress which server is stuck or behind.
+    pub fn explain(&self, why: &str, world: &World<Member>, roster: Roster) -> String {
+        let stuck = roster.servers().find_map(|node| {
+            let [_, stacks] = guest(world, node)?.tell(world.now());
+            Some(format!("{} {}", roster.name(node), goroutines::blocked(&stacks)?))
+        });
+        match stuck.or_else(|| self.behind(world, roster)) {
+            Some(cause) => format!("{}. {cause}.", why.trim_end_matches('.')),
+            None => why.into(),
+        }
+    }
+
+    /// Names the follower that the leader reaches and that has come least far.
+    fn behind(&self, world: &World<Member>, roster: Roster) -> Option<String> {
+        let leader = leader(world)?;
+        let end = server(world, leader)?.raft.log.last_index();
+        let followers = Quorum::of(world, roster).reached(leader).into_iter().filter_map(|node| {
+            Some((node, server(world, node)?.raft.last_applied, self.requests.get(&(leader, node))?))
+        });
+        let (node, applied, Repeated { call, sent, refused }) = followers
+            .filter(|(_, applied, last)| *applied < end || last.refused >= AGAIN)
+            .min_by_key(|(_, applied, last)| (last.refused < AGAIN, *applied))?;
+        let (name, leader, call) = (roster.name(node), roster.name(leader), call.outline());
+        let what = match (*sent >= AGAIN, *refused) {
+            (false, _) => format!("last sent it {call}"),
+            (true, 0) => format!("has sent it the same request {sent} times: {call}"),
+            (true, _) => format!(
+                "has sent it the same request {sent} times, and it has refused {refused} of them: {call}"
+            ),
+        };
+        Some(format!("{name} is behind: it has delivered up to index {applied}. Its leader {leader} {what}"))
+    }
+
+    /// Returns what the servers printed last, by step, and then the goroutines of each server that waits for a lock.
+    pub fn trace(&self, world: &World<Member>, roster: Roster) -> Vec<String> {
+        let mut all: Vec<_> =
+            roster.servers().flat_map(|node| self.printed(node).map(move |one| (node, one))).collect();
+        all.sort_by_key(|(_, one)| one.moment);
+        let mut lines = Vec::new();
+        for (node, Printed { moment: Moment { step, at }, text, .. }) in all {
+            lines
+                .extend(text.lines().map(|line| format!("{}, step {step}, {at}: {line}", roster.name(node))));
+        }
+        for (node, guest) in roster.servers().filter_map(|node| Some((node, guest(world, node)?))) {
+            let [_, stacks] = guest.tell(world.now());
+            if goroutines::blocked(&stacks).is_some() {
+                lines.extend(
+                    stacks
+                        .lines()
+                        .take(2_000)
+                        .map(|line| format!("{}, at the end: {line}", roster.name(node))),
+                );
+            }
+        }
+        lines
+    }
+}

@@ -1,0 +1,103 @@
+//! Checks that what a leader begins also ends: a change of the members, and a hand-over of its leadership.
+//!
+//! The other checks of progress miss both. A cluster answers its clients during a change that never ends, and a hand-over without
+//! a time limit succeeds as soon as the faults stop.
+
+use crate::base::time::{Span, Time};
+use crate::check::{Property, Verdicts};
+use crate::lab::member::{Request, Timer};
+use crate::lab::roster::server;
+use crate::lab::{Config, Member, Roster};
+use crate::node::NodeId;
+use crate::protocols::kv::Command;
+use crate::protocols::raft::log::Term;
+use crate::protocols::raft::{self, View};
+use crate::sim::{Action, Cause, Fault, World};
+use alloc::collections::BTreeMap;
+use alloc::format;
+
+/// Follows the change of the members that is under way after the faults have stopped.
+#[derive(Clone, Debug)]
+pub(super) struct Changes {
+    /// When the after-effects of the faults were over.
+    calm: Time,
+    limit: Span,
+    /// The highest term that has had a leader.
+    term: Term,
+    /// Since when each leader has had a change to finish, and the last of these leaders.
+    open: Option<(Time, NodeId)>,
+}
+
+impl Changes {
+    pub(super) fn new(calm: Time, limit: Span) -> Changes {
+        Changes { calm, limit, term: Term(0), open: None }
+    }
+
+    /// Reports the view of a server that leads.
+    pub(super) fn see(&mut self, now: Time, leader: NodeId, view: &View<Command>) {
+        if view.current_term < self.term {
+            return;
+        }
+        self.term = view.current_term;
+        let members = view.log.members();
+        let is_open = members.is_some_and(|members| members.next.is_some() || !members.contain(leader))
+            || view.log.members_at(view.commit_index) != members;
+        self.open = is_open.then(|| (self.open.map_or(now.max(self.calm), |(since, _)| since), leader));
+    }
+
+    pub(super) fn judge(&self, verdicts: &mut Verdicts) {
+        if let Some((since, leader)) = self.open.filter(|&(since, _)| verdicts.now().at > since + self.limit)
+        {
+            verdicts.broken(Property::ChangeInTime, &[leader], || {
+                format!("faults have stopped, but the change of the members that was under way at {since} has not ended {} later.", self.limit)
+            });
+        }
+    }
+}
+
+/// Follows the hand-overs of a run, also under faults. It counts heartbeats instead of time, because a leader can be paused.
+#[derive(Clone, Debug)]
+pub(super) struct HandOvers {
+    /// The heartbeats in three of the longest election time-outs. A hand-over is given up after one.
+    most: u64,
+    /// The heartbeats of each leader since it was asked to hand over.
+    beats: BTreeMap<NodeId, u64>,
+    roster: Roster,
+}
+
+impl HandOvers {
+    pub(super) fn new(config: &Config) -> HandOvers {
+        let most = 3 * config.election_timeout.1.0.div_ceil(config.heartbeat.0);
+        HandOvers { most, beats: BTreeMap::new(), roster: config.roster() }
+    }
+
+    /// Observes the step just taken.
+    pub(super) fn see(&mut self, world: &World<Member>, verdicts: &mut Verdicts) {
+        match &world.last_step().cause {
+            // A request that is refused while an earlier hand-over goes on does not start the timer again.
+            Cause::Action(Action::Call(node, Request::Server(raft::Request::Transfer { .. })))
+                if world.last_step().notes().next().is_none() =>
+            {
+                self.beats.insert(*node, 0);
+            }
+            // A leader whose timers are tampered with cannot keep a time limit.
+            Cause::Action(Action::Fault(
+                Fault::Postpone { node, .. } | Fault::Fire { node, .. } | Fault::Slow { node, .. },
+            )) => {
+                self.beats.remove(node);
+            }
+            Cause::Alarm { node, timer: Timer::Server(raft::Timer::Heartbeat), .. } => {
+                let Some(beats) = self.beats.get_mut(node) else { return };
+                let Some(to) = server(world, *node).and_then(|view| view.raft.transfer) else { return };
+                *beats += 1;
+                if *beats > self.most {
+                    verdicts.broken(Property::HandOverInTime, &[*node, to], || {
+                        let (leader, to) = (self.roster.name(*node), self.roster.name(to));
+                        format!("{leader} has refused commands for {beats} heartbeats, because it still waits for {to} to take over.")
+                    });
+                }
+            }
+            _ => {}
+        }
+    }
+}

@@ -1,0 +1,107 @@
+// The lines of the source code in which a stopped program stands. Go keeps a table of them in every program's memory, for its own traces
+// (`pcHeader` and `_func` in its runtime; the form is that of Go 1.20 and later).
+//
+// A place in the code is the number of a function in the upper 16 bits, and the number of a block within it in the lower ones.
+
+import { Reader } from "./binary.js";
+import type { Machine } from "./machine.js";
+
+/** The first bytes of the table: its version, and the sizes of an instruction and of an address. */
+const MARK = 0x0801_0000_ffff_fff1n;
+/** Go counts its functions from this place on, in the return addresses on its stacks. */
+const FIRST = 0x1000 << 16;
+const MOST_FRAMES = 20;
+
+/** Where the header has the number of functions and the start of each part. */
+const HEADER = { count: 8, names: 32, units: 40, files: 48, values: 56, functions: 64 };
+/** Where the record of a function has its name, its tables of values by block, and its list of files. */
+const FUNCTION = { name: 4, frameSize: 16, file: 20, line: 24, unit: 32 };
+
+const folderOf = (file: string) => file.slice(0, file.lastIndexOf("/"));
+
+export class Lines {
+  /** The places of the user's own package. Go puts the functions of a package together. */
+  readonly own: { readonly from: number; readonly to: number };
+  readonly #bytes: Uint8Array;
+  readonly #view: DataView;
+  /** The address of each function's record, by the function's number. */
+  readonly #records = new Map<number, number>();
+
+  /** Reads the table from a machine in which the program has not started; null if it has none of a known form. */
+  static of({ bytes, view, size }: Machine): Lines | null {
+    for (let at = 0; at + 8 <= size; at += 8)
+      if (bytes[at] === 0xf1 && view.getBigUint64(at, true) === MARK)
+        try {
+          return new Lines(bytes.slice(at, size));
+        } catch {
+          // Other data begins with the same bytes.
+        }
+    return null;
+  }
+
+  private constructor(bytes: Uint8Array) {
+    this.#bytes = bytes;
+    this.#view = new DataView(bytes.buffer);
+    const [count, table] = [this.#word(HEADER.count), this.#word(HEADER.functions)];
+    // Older versions of Go list places here, and newer ones the numbers of functions.
+    const shift = this.#word(table + 8 * (count - 1)) > 0xffff ? 16 : 0;
+    for (let at = table; at < table + 8 * count; at += 8)
+      this.#records.set(this.#word(at) >>> shift, table + this.#word(at + 4));
+    const files = [...this.#records].map(([number, record]) => ({ number, file: this.#file(record, 0) }));
+    const ours = files.find(({ file }) => file.endsWith("/splitbrain_test.go"));
+    const numbers = files
+      .filter(({ file }) => ours && folderOf(file) === folderOf(ours.file))
+      .map(({ number }) => number);
+    this.own = { from: (numbers[0] ?? 0) << 16, to: ((numbers.at(-1) ?? 0x7ffe) + 1) << 16 };
+  }
+
+  /** The stack of the goroutine that was stopped in a loop, in the form in which Go prints it. */
+  trace({ view, size, stoppedAt, stackPointer }: Machine): string {
+    const lines = ["goroutine 0 [running]:"];
+    let [place, frame] = [stoppedAt, stackPointer()];
+    for (
+      let record = this.#records.get(place >>> 16);
+      record && lines.length <= MOST_FRAMES;
+      record = this.#records.get(place >>> 16)
+    ) {
+      const name = this.#text(this.#word(HEADER.names) + this.#word(record + FUNCTION.name));
+      if (name === "runtime.goexit") break;
+      lines.push(`${name}(...)\n\t${this.#source(record, place & 0xffff)}`);
+      // The return address follows the frame, and is the block after the call.
+      frame += this.#value(record + FUNCTION.frameSize, place & 0xffff) + 8;
+      if (frame < 8 || frame > size) break;
+      place = view.getUint32(frame - 8, true) - FIRST - 1;
+    }
+    return lines.join("\n");
+  }
+
+  /** The file and the line of a block. Code of another package that was inlined counts as the line before it. */
+  #source(record: number, block: number): string {
+    const file = this.#file(record, block);
+    if (block > 0 && folderOf(file) !== folderOf(this.#file(record, 0))) return this.#source(record, block - 1);
+    return `${file}:${this.#value(record + FUNCTION.line, block)}`;
+  }
+
+  #file(record: number, block: number): string {
+    const number = this.#value(record + FUNCTION.file, block);
+    if (number < 0) return "";
+    const listed = this.#word(HEADER.units) + 4 * (this.#word(record + FUNCTION.unit) + number);
+    return this.#text(this.#word(HEADER.files) + this.#word(listed));
+  }
+
+  /** A table of values is a list of pairs: a change of the value, with the sign in its lowest bit, and the blocks for which it holds. */
+  #value(field: number, block: number): number {
+    if (this.#word(field) === 0) return -1;
+    const reader = new Reader(this.#bytes, this.#word(HEADER.values) + this.#word(field));
+    let value = -1;
+    for (let end = 0; end <= block; end += reader.number()) {
+      const change = reader.number();
+      if (change === 0 && end > 0) break;
+      value += -(change & 1) ^ (change >>> 1);
+    }
+    return value;
+  }
+
+  #word = (at: number): number => this.#view.getUint32(at, true);
+  #text = (at: number): string => new TextDecoder().decode(this.#bytes.subarray(at, this.#bytes.indexOf(0, at)));
+}

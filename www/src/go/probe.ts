@@ -1,0 +1,21 @@
+// Starts a program as a server once before it is judged, so that an unsuitable one is refused once and not by every run.
+
+import { refusalIn } from "../model/unsuitable.js";
+import type { Program } from "./program.js";
+import { HEADER } from "./records.js";
+import { NotAProgram } from "./refusal.js";
+
+/** The event “start as the first of three servers, with an empty disk”. */
+const BOOT = Object.assign(new Uint8Array(HEADER), { 0: 1, 9: 3 });
+/** What splitbrain_test.go tells at its start if the Raft is of a year without the lab on snapshots. */
+const NO_SNAPSHOTS = "no method Snapshot";
+
+/** Returns whether the Raft can take snapshots. Throws a `NotAProgram` if it cannot be a server. */
+export function probe(program: Program): { readonly snapshots: boolean } {
+  const instance = program.boot(1);
+  const said = new TextDecoder().decode(instance.feed(0, BOOT));
+  instance.release();
+  const refusal = refusalIn(said);
+  if (refusal) throw new NotAProgram(refusal);
+  return { snapshots: !said.includes(NO_SNAPSHOTS) };
+}

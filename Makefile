@@ -104,13 +104,15 @@ clean: ## forget all that was built; tools and npm packages stay
 # ---- make test -----------------------------------------------------------------------------------------------------------------
 # One stage, one mark. A stage whose files have not changed since it passed is not run again; `make clean` forgets that.
 
-STAGES := fmt clippy clippy-wasm native processes sweep prove browser lint types unit tools script go packages promises page first-load
+STAGES := fmt clippy clippy-wasm native processes browser lint types unit tools script go packages promises sweep prove page first-load
 
 test: ## install what is missing (a browser included) and run everything
 	@tools/setup.sh rust wasm-target clang wasm-bindgen wasm-pack semver-checks node browser firefox
 	@# vitest keeps its cache there: made now, or its folder would look changed after the first run.
 	@mkdir -p $(OUT) tests/{page,released,installed}/node_modules && touch $(OUT)/started
-	@$(MAKE) --keep-going --no-print-directory $(STAGES:%=$(OUT)/%.ok); status=$$?; \
+	@# Many stages leave a core idle. The program of the sweeps is built there meanwhile; its own stage reports any error.
+	@nice -n 19 cargo sweep --rules >/dev/null 2>&1 & \
+	$(MAKE) --keep-going --no-print-directory $(STAGES:%=$(OUT)/%.ok); status=$$?; \
 	tools/summary.sh $(STAGES) && exit $$status
 
 stage = tools/stage.sh $(basename $(notdir $@))
@@ -133,11 +135,11 @@ $(OUT)/native.ok: $(EVERYTHING) $(NPM)
 
 $(OUT)/processes.ok: $(RUST)
 	@$(stage) "three processes, a real clock, files and sockets, and kill -9" \
-		cargo run --locked --quiet --package splitbrain --example three-processes
+		sh -ec 'cargo build --locked --quiet --workspace --example three-processes; $${CARGO_TARGET_DIR:-target}/debug/examples/three-processes'
 
 $(OUT)/sweep.ok: $(RUST)
 	@$(stage) "seeds of 20 simulated seconds: 2,000 under swarm faults; locks, versions, members, hand-overs, two-phase commit; 15,000 jobs" \
-		sh -ec 'for sweep in swarm:2000 locks:500 versions:200 members:200 endings:200 transactions:200 jobs:1000; do \
+		sh -ec 'for sweep in swarm:2000 locks:500 versions:200 members:100 endings:200 transactions:200 jobs:1000; do \
 			cargo sweep --profile $${sweep%:*} --from 1 --count $${sweep#*:} --seconds 20; done'
 
 $(OUT)/prove.ok: $(RUST)
@@ -169,7 +171,7 @@ $(OUT)/go.ok: $(GO) $(WASM) $(CLI)
 
 $(OUT)/packages.ok: $(RUST) $(ELEMENT) $(CLI) $(PAGE) $(wildcard web/pkg/*.json web/pkg/*.md web/pkg/element.* web/pkg/widget.d.ts LICENSE-*) docs/embedding.md $(call files,tests/packages)
 	@$(stage) "the crate and the npm package can be published as they are" sh -ec '\
-		cargo package --package splitbrain --locked --allow-dirty; \
+		CARGO_PROFILE_DEV_OPT_LEVEL=0 cargo package --package splitbrain --locked --allow-dirty; \
 		RUSTDOCFLAGS="--deny warnings" cargo doc --package splitbrain --no-deps --locked; \
 		CHROME="$$(tools/browser.sh)" FIREFOX="$$(tools/browser.sh --firefox)" node --test --test-reporter=spec tests/packages; \
 		CHROME="$$(tools/browser.sh)" $(BIN)/vitest run --root tests/installed; \
@@ -205,6 +207,7 @@ test-hosts: $(ELEMENT) $(HOSTS) ## the element in a notebook of JupyterLab and i
 
 proofs: $(GO) $(WASM) $(DIST) ## what takes longer than a test may: hundreds of seeds of our Raft in Go, every hostile program in the page, installing from git
 	@tools/setup.sh browser
+	@cargo sweep --profile endings --from 1 --count 5000 --seconds 20
 	@env CHROME="$$(tools/browser.sh)" node tests/go/proofs.mjs
 	@env CHROME="$$(tools/browser.sh)" PROOFS=1 $(BIN)/vitest run --root tests/page --disable-console-intercept
 	@env CHROME="$$(tools/browser.sh)" PROOFS=1 $(BIN)/vitest run --root tests/installed

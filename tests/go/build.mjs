@@ -49,6 +49,8 @@ function build(name) {
   const wasm = join(out, `${name}.wasm`);
   const replace = {
     ...program.files,
+    // An empty path removes a file. The tests beside the Raft need all of its methods.
+    ...(name === "2020" && { [join(source, "raft/raft_test.go")]: "" }),
     [join(source, "raft/splitbrain_test.go")]: join(root, "www/go/splitbrain_test.go"),
   };
   if (program.find) {

@@ -105,7 +105,7 @@ Test (3B): two ...
 
 Interrupted. 7 runs, 5 failed.
 The numbers are seconds, servers, requests, bytes and commands, on average.
-To see a failure, type “splitbrain play”, open raft.wasm in the page, and then the failure's file.`);
+To see a failure, type “splitbrain play”, and drop raft.wasm and the failure's file on the page.`);
 });
 
 test("bad luck is told, and is no failure", () => {

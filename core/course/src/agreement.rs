@@ -74,6 +74,12 @@ tester.stalled(&alloc::format!(
 ))
                 });
             }
+            // A leader that asks again at once sends more with each heartbeat. The remaining seconds would take a minute.
+            if tester.watch().evidence().is_livelocked(tester.world()) {
+                return tester.fail(|| {
+                    tester.stalled(&alloc::format!("there was no agreement on {}", cut(&self.command)))
+                });
+            }
             self.taken = None;
         }
         if now >= self.until {

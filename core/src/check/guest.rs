@@ -115,9 +115,8 @@ impl<C: Command> Checker<C> {
         if after.last_applied != last {
             verdicts.broken(Property::InOrder, &[server], || {
                 let (name, index) = (Server(server), after.last_applied);
-                format!(
-                    "{name} delivered index {index} after index {last}: each must come once and in order."
-                )
+                let hint = if last == 0 { " After a restart, delivery begins anew: at 1, or after a saved snapshot." } else { "" };
+                format!("{name} delivered index {index} after index {last}: each must come once and in order.{hint}")
             });
         }
         // After a restart, and after a snapshot, everything that it delivers counts anew.

@@ -1,5 +1,5 @@
 //! What helps a user to find the cause of a failure in their own Raft: what its servers printed, which of them wait for a lock,
-//! and which request a leader repeats in vain. None of it changes a run or a verdict.
+//! and which request a leader repeats in vain. None of it changes a run.
 
 use super::member::{Member, Message};
 use super::quorum::Quorum;
@@ -21,6 +21,9 @@ const KEPT: (usize, usize) = (200, 32 << 10);
 
 /// A request that was sent this often in a row is worth telling.
 const AGAIN: u32 = 5;
+
+/// A request that was refused this often in a row will not be accepted later.
+const LIVELOCK: u32 = 1_000;
 
 /// The evidence of one run. It is cheap to clone.
 #[derive(Clone, Debug, Default)]
@@ -113,6 +116,11 @@ impl Evidence {
             }
             _ => {}
         }
+    }
+
+    /// Returns true if the leader repeats a request that was refused far more often than a slow network could explain.
+    pub fn is_livelocked(&self, world: &World<Member>) -> bool {
+        self.requests.iter().any(|(&(from, _), last)| last.refused >= LIVELOCK && leader(world) == Some(from))
     }
 
     /// Adds to the sentence about a lack of progress which server is stuck or behind.

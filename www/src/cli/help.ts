@@ -42,7 +42,7 @@ How
   --out <folder>     where the runs that failed are kept (default: ${DEFAULT.out})
   --json             print the result as JSON
 
-To see a failure, type “splitbrain play”, open your program in the page, and then the file of the failure.
+To see a failure, type “splitbrain play”, and drop your program and the file of the failure on the page.
 A file .log beside it has what the servers printed last, and the whole trace of a panic, a loop or a deadlock.
 Exit codes: 0 all passed, 1 something failed, 2 wrong use or not a suitable program, 130 or 143 interrupted.`;
 

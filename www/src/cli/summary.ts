@@ -32,7 +32,7 @@ export function summary(tallies: readonly Tally[], program: string, isInterrupte
   if (begun.some(({ unlucky }) => unlucky.length > 0))
     lines.push("A run is unlucky if it fails as a correct Raft can fail too. It does not count as a failure.");
   if (begun.some(({ failures }) => failures.some(({ file }) => file?.endsWith(".json"))))
-    lines.push(`To see a failure, type “splitbrain play”, open ${program} in the page, and then the failure's file.`);
+    lines.push(`To see a failure, type “splitbrain play”, and drop ${program} and the failure's file on the page.`);
   return lines.join("\n");
 }
 

@@ -44,7 +44,15 @@ export function ownTests(names: readonly string[], { labs, run }: Options): Test
   return names.filter(isWanted).map((name) => ({ kind: "own", name, title: name }));
 }
 
-/** All tests with the first seed, then all with the next one, so that a test that fails often is known soon. */
+/**
+ * All tests with the first seed, then all with the next one, so that a test that fails often is known soon. The runs under faults find most
+ * for their time, and each seed is another situation, so they take turns with the other runs from the beginning.
+ */
 export function* runsOf(tests: readonly Test[], { from, to }: Seeds): Generator<Run, undefined> {
-  for (let seed = from; seed <= to; seed++) for (const test of tests) yield { test, seed };
+  let faulty = tests.includes(FAULTS) ? from : to + 1;
+  for (let seed = from; seed <= to; seed++)
+    for (const test of tests) {
+      if (test !== FAULTS) yield { test, seed };
+      if (faulty <= to) yield { test: FAULTS, seed: faulty++ };
+    }
 }

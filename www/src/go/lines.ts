@@ -8,7 +8,7 @@ import type { Machine } from "./machine.js";
 
 /** The first bytes of the table: its version, and the sizes of an instruction and of an address. */
 const MARK = 0x0801_0000_ffff_fff1n;
-/** Go counts its functions from this place on, in the return addresses on its stacks. */
+/** Go counts its functions from this place on, in the table and in the return addresses on its stacks. */
 const FIRST = 0x1000 << 16;
 const MOST_FRAMES = 20;
 
@@ -46,7 +46,7 @@ export class Lines {
     // Older versions of Go list places here, and newer ones the numbers of functions.
     const shift = this.#word(table + 8 * (count - 1)) > 0xffff ? 16 : 0;
     for (let at = table; at < table + 8 * count; at += 8)
-      this.#records.set(this.#word(at) >>> shift, table + this.#word(at + 4));
+      this.#records.set((this.#word(at) >>> shift) - (FIRST >>> 16), table + this.#word(at + 4));
     const files = [...this.#records].map(([number, record]) => ({ number, file: this.#file(record, 0) }));
     const ours = files.find(({ file }) => file.endsWith("/splitbrain_test.go"));
     const numbers = files
@@ -65,7 +65,8 @@ export class Lines {
       record = this.#records.get(place >>> 16)
     ) {
       const name = this.#text(this.#word(HEADER.names) + this.#word(record + FUNCTION.name));
-      if (name === "runtime.goexit") break;
+      // The goroutine began in a function that the compiler has made.
+      if (/^runtime\.goexit$|\.gowrap\d+$/.test(name)) break;
       lines.push(`${name}(...)\n\t${this.#source(record, place & 0xffff)}`);
       // The return address follows the frame, and is the block after the call.
       frame += this.#value(record + FUNCTION.frameSize, place & 0xffff) + 8;

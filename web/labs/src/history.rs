@@ -2,12 +2,12 @@
 //! several formats.
 
 use crate::give;
+use crate::own_model::{OwnModel, Scripted};
 use crate::record::drawn_record;
 use js_sys::Function;
-use serde::Serialize;
-use splitbrain::check::history::record::{self, Record};
-use splitbrain::check::history::{self, jepsen, lines, porcupine};
-use splitbrain::check::linearizable::{Judge, Model, Operation, Value, Verdict};
+use serde::{Deserialize, Serialize};
+use splitbrain::check::history::{self, File, Options, jepsen, lines, porcupine};
+use splitbrain::check::linearizable::{Judge, Model, Operation, Specification, Value, Verdict};
 use splitbrain::protocols::kv::Session;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
@@ -15,7 +15,21 @@ use wasm_bindgen::{JsError, JsValue};
 #[wasm_bindgen(typescript_custom_section)]
 const TYPES: &str = r#"
 /** What a history is one of. */
-export type HistoryModel = "register" | "kv" | "queue" | "versions";
+export type HistoryModel = "register" | "kv" | "queue" | "versions" | "stack" | "set" | "priority-queue" | "max-priority-queue" | "lock" | "etcd";
+
+/** How a history is read and judged. */
+export interface HistoryOptions {
+    /** Without it, the calls in the file decide. */
+    model?: HistoryModel | undefined;
+    /** What a register, or each key of a store, holds at first, written as in EDN. */
+    initial?: string | undefined;
+    /** Whether a read of nil fits any value, as in Jepsen. */
+    nilIsUnknown?: boolean | undefined;
+    /** The field that says which object a call is about, if that is not `key`. */
+    key?: string | undefined;
+    /** The MiB for the states of the search: 1024, and at most 3072. */
+    memory?: number | undefined;
+}
 
 /** An operation of a history. */
 export interface HistoryOperation {
@@ -57,6 +71,13 @@ export interface JudgedHistory {
     verdict: "yes" | "no" | "undecided";
     steps: number;
     keys: JudgedKey[];
+    model: HistoryModel | "own";
+    /** What was assumed or passed over when the file was read. Show it with the verdict. */
+    notes: string[];
+    /** An assumption on which a “no” may rest. It is removed by this `initial`, or by `nilIsUnknown` if that is null. */
+    doubt: { text: string; initial: string | null } | null;
+    /** Set if the search reached its limit of memory. If it is stuck, more steps do not help. */
+    shortage: { text: string; stuck: boolean } | null;
 }
 
 /** Called now and then: steps taken, keys decided, keys in all. */
@@ -66,25 +87,32 @@ export type HistoryProgress = (steps: number, decided: number, of: number) => vo
 /// The number of steps between two reports of progress.
 const SLICE: u64 = 50_000;
 
+/// The usual and the largest limit for the states of a search, in MiB. WebAssembly has 4 GiB for everything.
+const MEMORY: u64 = 1024;
+const MOST_MEMORY: u64 = 3072;
+
 /// The largest number of characters that are shown of a text.
 const SHOWN: usize = 120;
 
 /// A history of operations.
 #[wasm_bindgen]
 pub struct History {
-    pub(crate) model: Model,
-    pub(crate) operations: Vec<Operation>,
-    pub(crate) source: Source,
+    pub(crate) file: File,
+    /// In the history of a run, the origin of each operation.
+    origins: Option<Vec<Origin>>,
+    own: Option<Scripted>,
+    /// The limit for the states of the search, in MiB.
+    memory: u64,
 }
 
-/// The origin of a history.
-pub(crate) enum Source {
-    /// A file, with the line of each operation.
-    File(Vec<u32>),
-    /// A run, with the origin of each operation.
-    Run(Vec<Origin>),
-    /// The record of a test that the course's tester wrote.
-    Record(Box<Record>),
+#[derive(Default, Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields, default)]
+struct Asked {
+    model: Option<String>,
+    initial: Option<String>,
+    nil_is_unknown: bool,
+    key: Option<String>,
+    memory: Option<u64>,
 }
 
 /// The identity of an operation in a run, and when it was called and returned.
@@ -97,12 +125,12 @@ pub(crate) struct Origin {
 
 #[derive(Serialize)]
 pub(crate) struct Drawn {
-    pub(crate) process: u64,
+    pub(crate) process: f64,
     pub(crate) key: Option<String>,
     pub(crate) text: String,
     pub(crate) reads: bool,
-    pub(crate) called: u64,
-    pub(crate) returned: Option<u64>,
+    pub(crate) called: f64,
+    pub(crate) returned: Option<f64>,
     pub(crate) line: Option<u32>,
     pub(crate) origin: Option<DrawnOrigin>,
 }
@@ -122,6 +150,22 @@ struct Judged {
     verdict: &'static str,
     steps: u64,
     keys: Vec<JudgedKey>,
+    model: &'static str,
+    notes: Vec<String>,
+    doubt: Option<Doubt>,
+    shortage: Option<Shortage>,
+}
+
+#[derive(Serialize)]
+struct Doubt {
+    text: String,
+    initial: Option<String>,
+}
+
+#[derive(Serialize)]
+struct Shortage {
+    text: String,
+    stuck: bool,
 }
 
 #[derive(Serialize)]
@@ -146,18 +190,22 @@ impl History {
         text: &str,
         #[wasm_bindgen(unchecked_param_type = "HistoryModel")] model: &str,
     ) -> Result<History, JsError> {
-        let model = model_named(model)?;
-        if record::is_one(text) {
-            let mut record = record::read(text).map_err(|error| JsError::new(&error.to_string()))?;
-            let (model, operations) = match &mut record.history {
-                Ok((model, operations)) => (*model, core::mem::take(operations)),
-                Err(_) => (model, Vec::new()),
-            };
-            return Ok(History { model, operations, source: Source::Record(Box::new(record)) });
-        }
-        let history::History { operations, lines } =
-            history::read(text, model).map_err(|error| JsError::new(&error.to_string()))?;
-        Ok(History { model, operations, source: Source::File(lines) })
+        History::of_bytes(text.as_bytes(), Asked { model: Some(model.into()), ..Asked::default() }, None)
+    }
+
+    /// Reads the bytes of a history file in any known form and encoding. With `own`, it is judged by that model.
+    ///
+    /// # Errors
+    /// If the file is not a history, or an option does not fit it.
+    pub fn open(
+        bytes: &[u8],
+        #[wasm_bindgen(unchecked_param_type = "HistoryOptions")] options: &JsValue,
+        own: Option<OwnModel>,
+    ) -> Result<History, JsValue> {
+        let json = js_sys::JSON::stringify(options)?.as_string().unwrap_or_else(|| "{}".into());
+        let asked = splitbrain::base::json::read(&json)
+            .map_err(|why| JsError::new(&format!("the options: {why}")))?;
+        Ok(History::of_bytes(bytes, asked, own)?)
     }
 
     /// Returns the operations in the order of their calls.
@@ -166,11 +214,11 @@ impl History {
     /// None that a caller could cause.
     #[wasm_bindgen(unchecked_return_type = "HistoryOperation[]")]
     pub fn operations(&self) -> Result<JsValue, JsError> {
-        if let Source::Record(record) = &self.source {
-            return give(&crate::record::operations(record, &self.operations));
+        if let Some(record) = &self.file.record {
+            return give(&crate::record::operations(record, &self.file.history.operations));
         }
         let drawn = |(place, operation): (usize, &Operation)| self.drawn(place, operation);
-        give(&self.operations.iter().enumerate().map(drawn).collect::<Vec<_>>())
+        give(&self.file.history.operations.iter().enumerate().map(drawn).collect::<Vec<_>>())
     }
 
     /// Returns what the record of a test tells besides its operations; null for any other history.
@@ -179,8 +227,8 @@ impl History {
     /// None that a caller could cause.
     #[wasm_bindgen(unchecked_return_type = "TestRecord | null")]
     pub fn record(&self) -> Result<JsValue, JsError> {
-        let Source::Record(record) = &self.source else { return Ok(JsValue::NULL) };
-        give(&drawn_record(record, self.model))
+        let Some(record) = &self.file.record else { return Ok(JsValue::NULL) };
+        give(&drawn_record(record, self.file.model))
     }
 
     /// Checks if the history is linearizable, in at most `steps` steps.
@@ -198,6 +246,15 @@ impl History {
             verdict: verdict(&judge),
             steps: judge.steps(),
             keys: judge.parts().iter().map(|part| key(&judge, part)).collect(),
+            model: history::name_of(self.file.model),
+            notes: self.file.notes.clone(),
+            doubt: self
+                .file
+                .doubt(&judge)
+                .map(|doubt| Doubt { text: doubt.to_string(), initial: doubt.initial() }),
+            shortage: judge
+                .shortage()
+                .map(|shortage| Shortage { text: shortage.to_string(), stuck: shortage.is_stuck }),
         };
         Ok(give(&answer)?)
     }
@@ -214,75 +271,93 @@ impl History {
         #[wasm_bindgen(unchecked_param_type = "HistoryProgress")] progress: &Function,
     ) -> Result<String, JsValue> {
         match form {
-            "edn" => Ok(jepsen::write(&self.operations)),
-            "lines" => Ok(lines::write(&self.operations)),
-            "porcupine" => Ok(porcupine::write(&self.operations, &self.judged(steps, progress)?)),
+            "edn" => Ok(jepsen::write(&self.file.history.operations)),
+            "lines" => Ok(lines::write(&self.file.history.operations)),
+            "porcupine" => {
+                Ok(porcupine::write(&self.file.history.operations, &self.judged(steps, progress)?))
+            }
             _ => Err(JsError::new("a history is written as edn, lines or porcupine").into()),
         }
     }
 }
 
 impl History {
-    fn judged(&self, steps: f64, progress: &Function) -> Result<Judge<'_>, JsValue> {
-        if let Source::Record(record) = &self.source
-            && let Err(unclear) = &record.history
-        {
-            return Err(JsError::new(&unclear.to_string()).into());
+    pub(crate) fn with_origins(model: Model, operations: Vec<Operation>, origins: Vec<Origin>) -> History {
+        let file = File::of(model, history::History { operations, lines: Vec::new() });
+        History { file, origins: Some(origins), own: None, memory: MEMORY }
+    }
+
+    fn of_bytes(bytes: &[u8], asked: Asked, own: Option<OwnModel>) -> Result<History, JsError> {
+        let Asked { model, initial, nil_is_unknown, key, memory } = asked;
+        if memory > Some(MOST_MEMORY) {
+            return Err(JsError::new(&format!(
+                "a search can have at most {MOST_MEMORY} MiB here; the program check-history takes more"
+            )));
         }
-        let mut judge = Judge::new(&self.operations, self.model);
-        advance(&mut judge, steps, progress)?;
-        Ok(judge)
+        let model =
+            if own.is_some() { Some(Model::Own) } else { model.as_deref().map(model_named).transpose()? };
+        let file = File::open(bytes, &Options { model, initial, nil_is_unknown, key })
+            .map_err(|why| JsError::new(&why))?;
+        Ok(History { file, origins: None, own: own.map(Scripted::new), memory: memory.unwrap_or(MEMORY) })
+    }
+
+    /// Checks the history in slices and reports progress after each. To stop the check early, the page terminates the worker
+    /// that runs it.
+    pub(crate) fn judged(&self, steps: f64, progress: &Function) -> Result<Judge<'_>, JsValue> {
+        if let Some(why) = self.file.obstacle().filter(|_| self.origins.is_none()) {
+            return Err(JsError::new(&why).into());
+        }
+        let judge = self
+            .own
+            .as_ref()
+            .map_or_else(|| self.file.judge(), |own| Judge::with(&self.file.history.operations, own));
+        let mut judge = judge.within(self.memory << 20);
+        // A value that is not a number becomes zero, and a value that is too large becomes the largest possible number.
+        let most = steps as u64;
+        loop {
+            let is_over = judge.advance(SLICE.min(most.saturating_sub(judge.steps())));
+            self.own.iter().try_for_each(Scripted::check)?;
+            if is_over || judge.steps() >= most {
+                return Ok(judge);
+            }
+            let of = judge.parts().len();
+            let decided = judge.parts().iter().filter(|part| part.verdict != Verdict::Undecided).count();
+            let [steps, decided, of] = [judge.steps() as f64, decided as f64, of as f64].map(JsValue::from);
+            progress.call3(&JsValue::NULL, &steps, &decided, &of)?;
+        }
     }
 
     fn drawn(&self, place: usize, operation: &Operation) -> Drawn {
         let mut drawn = Drawn {
-            process: operation.process,
+            process: operation.process as f64,
             key: operation.key.as_ref().map(|key| cut(key.as_str())),
             text: cut(&operation.to_string()),
-            reads: operation.call.is_read(),
-            called: operation.called,
-            returned: operation.returned.as_ref().map(|&(at, _)| at),
-            line: None,
+            reads: self.own.as_ref().map_or(operation.call.is_read(), |own| own.reads(operation)),
+            called: operation.called as f64,
+            returned: operation.returned.as_ref().map(|&(at, _)| at as f64),
+            line: self.file.history.lines.get(place).copied(),
             origin: None,
         };
-        match &self.source {
-            Source::File(lines) => drawn.line = lines.get(place).copied(),
-            Source::Record(_) => {}
-            Source::Run(origins) => {
-                if let Some(Origin { session, number, called, returned }) = origins.get(place) {
-                    (drawn.called, drawn.returned) = (called.at.0, returned.map(|moment| moment.at.0));
-                    drawn.origin = Some(DrawnOrigin {
-                        client: session.client.0,
-                        life: session.incarnation,
-                        number: *number,
-                        called_step: called.step,
-                        returned_step: returned.map(|moment| moment.step),
-                    });
-                }
-            }
+        if let Some(Origin { session, number, called, returned }) =
+            self.origins.as_ref().and_then(|origins| origins.get(place))
+        {
+            (drawn.called, drawn.returned) = (called.at.0 as f64, returned.map(|moment| moment.at.0 as f64));
+            drawn.origin = Some(DrawnOrigin {
+                client: session.client.0,
+                life: session.incarnation,
+                number: *number,
+                called_step: called.step,
+                returned_step: returned.map(|moment| moment.step),
+            });
         }
         drawn
     }
 }
 
-pub(crate) fn model_named(name: &str) -> Result<Model, JsError> {
+fn model_named(name: &str) -> Result<Model, JsError> {
     let unknown =
-        || JsError::new(&format!("there is no model `{name}`: there are register, kv, queue and versions"));
+        || JsError::new(&format!("there is no model `{name}`: there are {}", history::model_names()));
     history::model_named(name).ok_or_else(unknown)
-}
-
-/// Checks the history in slices and reports progress after each. To stop the check early, the page terminates the worker
-/// that runs it.
-pub(crate) fn advance(judge: &mut Judge<'_>, steps: f64, progress: &Function) -> Result<(), JsValue> {
-    // A value that is not a number becomes zero, and a value that is too large becomes the largest possible number.
-    let most = steps as u64;
-    while !judge.advance(SLICE.min(most.saturating_sub(judge.steps()))) && judge.steps() < most {
-        let of = judge.parts().len();
-        let decided = judge.parts().iter().filter(|part| part.verdict != Verdict::Undecided).count();
-        let [steps, decided, of] = [judge.steps() as f64, decided as f64, of as f64].map(JsValue::from);
-        progress.call3(&JsValue::NULL, &steps, &decided, &of)?;
-    }
-    Ok(())
 }
 
 pub(crate) fn verdict(judge: &Judge<'_>) -> &'static str {
@@ -314,8 +389,8 @@ fn key(judge: &Judge<'_>, part: &splitbrain::check::linearizable::Part) -> Judge
             key.orders.sort_by_key(|order| core::cmp::Reverse(order.len()));
             key.blamed = Some(failure.blamed);
             key.unplaced.clone_from(&failure.unplaced);
-            let longest = key.orders.first().map(|order| judge.held_after(order));
-            let held = longest.and_then(|mut held| held.pop()).unwrap_or_default();
+            let (longest, mut held) = (key.orders.first().map_or(&[][..], |order| order), Vec::new());
+            judge.glimpses(longest, longest.len(), |last| held = last);
             key.held = Some(if held.is_empty() { "nil".to_owned() } else { told(&held) });
         }
         Verdict::Undecided => {}

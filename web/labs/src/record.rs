@@ -76,12 +76,12 @@ pub(crate) fn operations(record: &Record, understood: &[Operation]) -> Vec<Drawn
     let drawn = |(place, bar): (usize, &splitbrain::check::history::record::Bar)| {
         let operation = understood.get(place);
         Drawn {
-            process: bar.client,
+            process: bar.client as f64,
             key: operation.and_then(|operation| operation.key.as_ref()).map(|key| cut(key.as_str())),
             text: cut(&operation.map_or_else(|| bar.description.clone(), ToString::to_string)),
             reads: operation.is_some_and(|operation| operation.call.is_read()),
-            called: bar.called / unit,
-            returned: Some(bar.returned / unit),
+            called: (bar.called / unit) as f64,
+            returned: Some((bar.returned / unit) as f64),
             line: None,
             origin: None,
         }

@@ -1,7 +1,7 @@
 //! The history of a run. A run keeps only its latest operations, so the run is repeated from its beginning and all operations
 //! are recorded.
 
-use crate::history::{History, Origin, Source};
+use crate::history::{History, Origin};
 use js_sys::Function;
 use splitbrain::check::linearizable::Model;
 use splitbrain::lab::operations::Operations;
@@ -62,7 +62,7 @@ impl History {
         let (operations, origins) = seen.unzip();
         let has_versions = timeline.config().service == Service::Versions;
         let model = if has_versions { Model::Versions } else { Model::KeyValue };
-        Ok(History { model, operations, source: Source::Run(origins) })
+        Ok(History::with_origins(model, operations, origins))
     }
 }
 

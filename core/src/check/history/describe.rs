@@ -17,6 +17,19 @@ impl Display for Operation {
             Call::Enqueue(value) => write!(f, "enqueue {}", Shown(value))?,
             Call::Dequeue => f.write_str("dequeue")?,
             Call::Put(value, version) => write!(f, "put {} at version {version}", Shown(value))?,
+            Call::Push(value) => write!(f, "push {}", Shown(value))?,
+            Call::Insert(value) => write!(f, "insert {}", Shown(value))?,
+            Call::Add(value) => write!(f, "add {}", Shown(value))?,
+            Call::Remove(value) => write!(f, "remove {}", Shown(value))?,
+            Call::Contains(value) => write!(f, "contains {}", Shown(value))?,
+            Call::Pop => f.write_str("pop")?,
+            Call::Poll => f.write_str("poll")?,
+            Call::Peek => f.write_str("peek")?,
+            Call::Acquire => f.write_str("acquire")?,
+            Call::Release => f.write_str("release")?,
+            Call::Etcd(request) => request.fmt(f)?,
+            Call::Own(name, argument) if argument.as_str() == "null" => name.fmt(f)?,
+            Call::Own(name, argument) => write!(f, "{name} {argument}")?,
         }
         match self.reply() {
             None => f.write_str(" → ?"),
@@ -27,6 +40,16 @@ impl Display for Operation {
             Some(Reply::Versioned(value, version)) => {
                 write!(f, " → {} (version {version})", Shown(&Some(value.clone())))
             }
+            Some(Reply::Whether(answer)) => write!(f, " → {answer}"),
+            Some(Reply::Values(values)) => {
+                f.write_str(" → {")?;
+                for (n, value) in values.iter().enumerate() {
+                    write!(f, "{}{}", if n == 0 { "" } else { " " }, Shown(value))?;
+                }
+                f.write_str("}")
+            }
+            Some(Reply::Etcd(response)) => write!(f, " → {response}"),
+            Some(Reply::Own(answer)) => write!(f, " → {answer}"),
             Some(Reply::Done) => Ok(()),
             Some(Reply::Refused) => f.write_str(" → refused"),
             Some(Reply::Value(value)) => write!(f, " → {}", Shown(value)),

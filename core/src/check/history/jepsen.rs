@@ -1,4 +1,4 @@
-//! Jepsen's forms: events in EDN, as a vector of maps or one map after the other, and the lines of its log.
+//! Jepsen's forms: events in EDN or JSON, as a list of maps or one map after the other; a table of them; and the lines of its log.
 //!
 //! ```text
 //! {:process 0, :type :invoke, :f :write, :value 1}
@@ -13,165 +13,141 @@
 //!
 //! `:ok` was done, `:fail` did not happen, `:info` may have happened or may yet; so may what has no completion at all. Where a
 //! history is about many keys, the field `:key` has the key, or values are `[key value]`. Calls are `:read`, `:write`,
-//! `:cas [old new]`, and, of a store, `:append` and `:delete`, of a queue `:enqueue` and `:dequeue`.
+//! `:cas [old new]`, and, of a store, `:append` and `:delete`, of a queue `:enqueue` and `:dequeue`; `models` has all.
 //!
 //! `:get` and `:put` are the calls of a store in which a missing key reads as the empty string: where they occur, `""` and `nil`
 //! are the same value.
 //!
-//! Events of the nemesis are skipped, and so are fields that cannot change the verdict (`IRRELEVANT`). Any other field is an
-//! error, because it might say which object an event is about.
+//! Events of the nemesis are skipped. A read of `nil` says that there was no value; Knossos takes it as unknown, and
+//! [`Options`](super::Options) can do so too.
 //!
 //! Events happen in the order in which they stand; `:index`, where it is given, must go up with it. Values are numbers, strings,
 //! keywords, symbols, `true`, `false` and `nil`. A number and the string of its digits are taken for the same.
 
-use super::events::{Event, Events, Wrong, shown};
+use super::datum::{Datum, Wrong, quoted, shown};
+use super::events::{Event, Events};
+use super::reading::{FORMS, Reading};
+use super::syntax::Reader;
+use super::table::Table;
 use super::{History, Malformed};
 use crate::check::linearizable::{Call, Model, Operation, Reply, Value};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
-use clojure_reader::edn::{self, Edn};
-use clojure_reader::error::Code;
 use core::fmt::Write;
-
-/// Fields of an event that are read.
-const READ: [&str; 6] = ["process", "type", "f", "key", "value", "index"];
-
-/// Fields of an event that are skipped: they say nothing about what was asked of which object.
-const IRRELEVANT: [&str; 8] =
-    ["time", "error", "exception", "node", "debug", "final?", "latency", "duration"];
-
-static NIL: Edn<'static> = Edn::Nil;
 
 /// Reads a history for an object of this kind.
 ///
 /// # Errors
 /// The first event that is none, and why.
 pub fn read(text: &str, model: Model) -> Result<History, Malformed> {
-    let mut events = Events::new(model);
-    let begin = skipped(text);
-    if begin.is_empty() || begin.starts_with(['{', '[', '#', '(']) {
-        read_maps(text, &mut events)?;
+    Reading::new(text, model).strictly(read_into)
+}
+
+pub(super) fn read_into(reading: &mut Reading<'_>) -> Result<(), Malformed> {
+    let (mut events, mut last_index, mut has_values) = (Events::default(), None, false);
+    let mut take = |reading: &mut Reading<'_>, map: &Datum<'_>, offset: usize| {
+        in_order(map, &mut last_index)?;
+        let Some(event) = event_of(reading, map)? else { return Ok(()) };
+        has_values |= *event.value != Datum::Nil;
+        reading.pass_over(
+            map,
+            &["process", "type", "f", "value", "index"],
+            (event.kind == "invoke").then_some(offset),
+        );
+        events.add(reading, &event, offset)
+    };
+    if let Some(reader) = Reader::of_records(reading.text) {
+        reading.records(
+            if reader.is_json { "an event as a JSON object" } else { "an event as an EDN map" },
+            &mut take,
+        )?;
+    } else if let Some(table) = Table::of(reading.text) {
+        table.read(reading, take)?;
     } else {
-        read_log(text, &mut events)?;
+        has_values = true;
+        read_log(reading, &mut events)?;
     }
-    Ok(events.history(text))
+    // If the values are in a field of another name, everything would be nil, and so linearizable.
+    if !has_values
+        && !matches!(reading.model, Model::Lock | Model::Own)
+        && let Some(other) = reading.passed_over()
+        && reading.operations.iter().any(|(one, _)| !one.call.is_read())
+    {
+        return Err(Malformed::at(
+            reading.text,
+            0,
+            "events with a :value",
+            format!("none: if `{other}` or another field has the values, rename it"),
+        ));
+    }
+    events.finish(reading)
 }
 
-fn read_maps(text: &str, events: &mut Events) -> Result<(), Malformed> {
-    let mut rest = skipped(text);
-    let mut last_index = None;
-    let in_vector = rest.starts_with('[');
-    if in_vector {
-        rest = skipped(&rest[1..]);
-    }
-    let offset = |rest: &str| text.len() - rest.len();
-    while !(rest.is_empty() || in_vector && rest.starts_with(']')) {
-        let start = offset(rest);
-        let (map, after) = edn::read(rest).map_err(|error| {
-            let at = start + error.ptr.unwrap_or(0);
-            Malformed::at(text, at, "an event as an EDN map", in_words(&error.code))
-        })?;
-        event_of(&map, &mut last_index)
-            .and_then(|event| event.map_or(Ok(()), |event| events.add(&event, start)))
-            .map_err(|(expected, found)| Malformed::at(text, start, expected, found))?;
-        rest = skipped(after);
-    }
-    if in_vector {
-        let end = rest.strip_prefix(']').map(skipped);
-        if end != Some("") {
-            let found = if end.is_some() { "more after it" } else { "the end of the text" };
-            return Err(Malformed::at(
-                text,
-                offset(end.unwrap_or("")),
-                "`]` at the end of the history",
-                found,
-            ));
-        }
-    }
-    Ok(())
-}
-
-/// What an EDN reader stumbles over.
-fn in_words(code: &Code) -> String {
-    match code {
-        Code::UnexpectedEOF => "the end of the text".into(),
-        Code::InvalidNumber => "a number that is not whole, or too large".into(),
-        Code::UnmatchedDelimiter(delimiter) => format!("a `{delimiter}` that closes nothing"),
-        Code::InvalidEscape => "a backslash before a character that needs none".into(),
-        other => format!("{other:?}"),
-    }
-}
-
-/// Without the white space and comments at its beginning.
-fn skipped(mut text: &str) -> &str {
-    loop {
-        text = text.trim_start_matches(|c: char| c.is_whitespace() || c == ',' || c == '\u{feff}');
-        let Some(comment) = text.strip_prefix(';') else { return text };
-        text = comment.find('\n').map_or("", |end| &comment[end..]);
+fn in_order(map: &Datum<'_>, last_index: &mut Option<u64>) -> Result<(), Wrong> {
+    // Jepsen writes -1 for an event that has no index yet.
+    let Some(index) = map.field("index").filter(|index| !matches!(index, Datum::Nil | Datum::Word("-1")))
+    else {
+        return Ok(());
+    };
+    let index = index.whole().ok_or_else(|| index.is_not("a number as :index"))?;
+    match last_index.replace(index) {
+        Some(last) if index <= last => Err((format!("an :index above {last}"), index.to_string())),
+        _ => Ok(()),
     }
 }
 
 /// The event that a map tells; none if it is of a nemesis, which is no client.
-fn event_of<'a>(map: &'a Edn<'a>, last_index: &mut Option<i64>) -> Result<Option<Event<'a>>, Wrong> {
-    let map = match map {
-        Edn::Tagged(_, inside) => inside,
-        plain => plain,
-    };
-    let Edn::Map(fields) = map else {
-        return Err(("an event as a map".into(), shown(map)));
-    };
-    let field = |name: &str| {
-        let named = |key: &Edn<'_>| matches!(key, Edn::Key(key) if *key == name);
-        fields.iter().find(|(key, _)| named(key)).map(|(_, value)| value)
-    };
-    if let Some(index) = field("index") {
-        let Edn::Int(index) = index else { return Err(("a number as :index".into(), shown(index))) };
-        if let Some(last) = last_index.replace(*index).filter(|last| index <= last) {
-            return Err((format!("an :index above {last}"), index.to_string()));
-        }
+fn event_of<'a>(reading: &mut Reading<'_>, map: &'a Datum<'a>) -> Result<Option<Event<'a>>, Wrong> {
+    if !matches!(map, Datum::Map(_)) {
+        return Err(map.is_not("an event as a map"));
     }
-    let process = match field("process") {
-        Some(Edn::Int(process)) if *process >= 0 => *process as u64,
-        Some(Edn::Key(_)) => return Ok(None),
-        Some(other) => return Err(("a number or a keyword as :process".into(), shown(other))),
-        None => return Err(("an event with a :process".into(), shown(map))),
+    let word = |name: &str, missing: &str| {
+        let found = map.field(name).ok_or_else(|| map.is_not(missing))?;
+        found.name().ok_or_else(|| found.is_not(format!("a keyword as :{name}")))
     };
-    let keyword = |name: &str, missing: &str| match field(name) {
-        Some(Edn::Key(word)) => Ok(&**word),
-        Some(other) => Err((format!("a keyword as :{name}"), shown(other))),
-        None => Err((missing.into(), shown(map))),
+    let process = map.field("process").ok_or_else(|| map.is_not("an event with a :process"))?;
+    let Some(process) = process.whole() else {
+        return match process {
+            _ if process.name() == Some("nemesis") => Ok(None),
+            Datum::Word(word) if word.starts_with(':') && reading.notes.len() < 100 => {
+                reading.note(&format!(
+                    "Passed over: the events of {}. Only a process with a number is a client.",
+                    shown(word)
+                ));
+                Ok(None)
+            }
+            _ => Err(process.is_not("a client's number or :nemesis as :process")),
+        };
     };
-    let f = keyword("f", "an event with an :f")?;
-    let kind = keyword("type", "an event with a :type")?;
-    let is_known = |key: &Edn<'_>| matches!(key, Edn::Key(key) if READ.iter().chain(&IRRELEVANT).any(|name| key == name));
-    if let Some(unknown) = fields.keys().find(|key| !is_known(key)) {
-        let known =
-            READ.iter().chain(&IRRELEVANT).map(|name| format!(":{name}")).collect::<Vec<_>>().join(", ");
-        return Err((
-            format!("only fields that are known ({known})"),
-            format!("{}: call it :key if it says which object is meant, or else remove it", shown(unknown)),
-        ));
-    }
-    Ok(Some(Event { process, kind, f, key: field("key"), value: field("value").unwrap_or(&NIL) }))
+    let value = map.field("value").unwrap_or(&Datum::Nil);
+    // Elle's histories may leave out the name of their only call.
+    let is_transaction = matches!(value, Datum::List(steps) if matches!(steps.first(), Some(Datum::List(_))));
+    let f =
+        if is_transaction && map.field("f").is_none() { "txn" } else { word("f", "an event with an :f")? };
+    let kind = word("type", "an event with a :type")?;
+    Ok(Some(Event { process, kind, f, key: map.field(reading.key), value }))
 }
 
 /// Reads the lines that tell an event. A log has others as well.
-fn read_log(text: &str, events: &mut Events) -> Result<(), Malformed> {
-    let mut offset = 0;
+fn read_log(reading: &mut Reading<'_>, events: &mut Events) -> Result<(), Malformed> {
+    let (text, mut offset) = (reading.text, 0);
     for line in text.split_inclusive('\n') {
         let start = offset;
         offset += line.len();
-        let Some((process, kind, f, value)) = columns_of(line) else { continue };
-        let (value, _) = edn::read(value)
-            .map_err(|error| Malformed::at(text, start, "a value in EDN", in_words(&error.code)))?;
+        let Some((process, kind, f, value)) = columns_of(line.trim_start_matches('\u{feff}')) else {
+            continue;
+        };
+        let value = Reader::new(value)
+            .datum(1)
+            .map_err(|found| Malformed::at(text, start, "a value in EDN", found))?;
+        reading.has_events = true;
         events
-            .add(&Event { process, kind, f, key: None, value: &value }, start)
-            .map_err(|(expected, found)| Malformed::at(text, start, expected, found))?;
+            .add(reading, &Event { process, kind, f, key: None, value: &value }, start)
+            .map_err(|wrong| reading.at(start, wrong))?;
     }
-    if events.is_empty() {
-        let first = text.trim().lines().next().unwrap_or("");
-        return Err(Malformed::at(text, 0, "events as EDN maps, or lines of Jepsen's log", shown(&first)));
+    if !reading.has_events {
+        return Err(Malformed::at(text, 0, FORMS, shown(&text.trim().lines().next().unwrap_or(""))));
     }
     Ok(())
 }
@@ -197,16 +173,8 @@ fn word(text: &str) -> (&str, &str) {
     text.split_at(text.find(char::is_whitespace).unwrap_or(text.len()))
 }
 
-pub(super) fn name_of(model: Model) -> &'static str {
-    match model {
-        Model::Register => "register",
-        Model::KeyValue => "store",
-        Model::Queue => "queue",
-        Model::Versions => "store with versions",
-    }
-}
-
-/// Writes a history: one event a line, in the order in which they happened.
+/// Writes a history: one event a line, in the order in which they happened. Puts with versions, and calls of etcd or of a
+/// user's model, can be read again only from [`lines`](super::lines).
 pub fn write(operations: &[Operation]) -> String {
     let keyed = operations.iter().any(|operation| operation.key.is_some());
     let mut events: Vec<(u64, bool, usize)> = Vec::new();
@@ -221,7 +189,7 @@ pub fn write(operations: &[Operation]) -> String {
         let operation = &operations[place];
         let kind = match operation.reply() {
             _ if !is_end => "invoke",
-            Some(Reply::Refused) => "fail",
+            Some(Reply::Refused) if !Model::Lock.has(&operation.call) => "fail",
             Some(Reply::Value(None)) if matches!(operation.call, Call::Put(..)) => "fail",
             Some(Reply::Maybe) => "info",
             _ => "ok",
@@ -238,13 +206,23 @@ pub fn write(operations: &[Operation]) -> String {
     text
 }
 
-fn f_and_value(operation: &Operation, is_end: bool) -> (&'static str, String) {
+fn f_and_value(operation: &Operation, is_end: bool) -> (&str, String) {
     let answer = match operation.reply() {
         Some(Reply::Value(value)) if is_end => written(value),
         Some(Reply::Versioned(value, version)) if is_end => {
             format!("[{} {version}]", written(&Some(value.clone())))
         }
+        Some(Reply::Values(values)) if is_end => {
+            format!("[{}]", values.iter().map(written).collect::<Vec<_>>().join(" "))
+        }
+        Some(Reply::Refused) if is_end => "false".into(),
+        Some(Reply::Etcd(response)) if is_end => quoted(&response.to_string()),
+        Some(Reply::Own(answer)) if is_end => quoted(answer.as_str()),
         _ => "nil".into(),
+    };
+    let of_set = |value: &Value| match operation.reply() {
+        Some(Reply::Whether(answer)) if is_end => format!("[{} {answer}]", written(value)),
+        _ => written(value),
     };
     match &operation.call {
         Call::Read => ("read", answer),
@@ -254,13 +232,25 @@ fn f_and_value(operation: &Operation, is_end: bool) -> (&'static str, String) {
         Call::Delete => ("delete", "nil".into()),
         Call::Enqueue(value) => ("enqueue", written(value)),
         Call::Dequeue => ("dequeue", answer),
+        Call::Push(value) => ("push", written(value)),
+        Call::Insert(value) => ("insert", written(value)),
+        Call::Add(value) => ("add", of_set(value)),
+        Call::Remove(value) => ("remove", of_set(value)),
+        Call::Contains(value) => ("contains", of_set(value)),
+        Call::Pop => ("pop", answer),
+        Call::Poll => ("poll", answer),
+        Call::Peek => ("peek", answer),
+        Call::Acquire => ("acquire", answer),
+        Call::Release => ("release", answer),
+        Call::Etcd(request) => ("etcd", if is_end { answer } else { quoted(&request.to_string()) }),
+        Call::Own(name, argument) => (name.as_str(), if is_end { answer } else { quoted(argument.as_str()) }),
         Call::Put(value, version) => ("put", format!("[{} {version}]", written(value))),
     }
 }
 
 /// A value in EDN: a number where it looks like one, or else a string.
-fn written(value: &Value) -> String {
+pub(super) fn written(value: &Value) -> String {
     let Some(text) = value else { return "nil".into() };
     let number = text.as_str().parse::<i64>().ok().filter(|number| number.to_string() == text.as_str());
-    number.map_or_else(|| format!("{}", Edn::string(text.as_str())), |number| number.to_string())
+    number.map_or_else(|| quoted(text.as_str()), |number| number.to_string())
 }

@@ -6,13 +6,14 @@
 //! {"process":2,"key":"x","call":{"append":"2"},"called":4,"returned":null}
 //! ```
 //!
-//! Times are whole numbers in any unit. `returned` is null if the client never learned the outcome.
+//! The lines may also be the items of an array. Times are numbers in any unit. `returned` is null if the client never learned the outcome.
 
-use super::{History, MOST, Malformed};
-use crate::base::json;
+use super::datum::{Datum, Wrong};
+use super::reading::Reading;
+use super::{History, Malformed, etcd, models, number};
 use crate::check::linearizable::{Call, Model, Operation, Reply};
 use alloc::format;
-use alloc::string::{String, ToString};
+use alloc::string::String;
 use alloc::vec::Vec;
 
 /// Reads a history of an object of this kind.
@@ -20,28 +21,124 @@ use alloc::vec::Vec;
 /// # Errors
 /// The first line that is not a valid operation, and why.
 pub fn read(text: &str, model: Model) -> Result<History, Malformed> {
-    let mut read: Vec<(Operation, u32)> = Vec::new();
-    let mut offset = 0;
-    for (number, line) in text.split('\n').enumerate() {
-        let at = offset + line.len() - line.trim_start().len();
-        offset += line.len() + 1;
-        if line.trim().is_empty() {
-            continue;
+    Reading::new(text, model).strictly(read_into)
+}
+
+/// A time: its whole part, and the digits after its point without zeros at their end.
+type Time = (u64, String);
+
+pub(super) fn read_into(reading: &mut Reading<'_>) -> Result<(), Malformed> {
+    let mut times: Vec<Time> = Vec::new();
+    reading.records("an operation as a line of JSON", &mut |reading, record, offset| {
+        reading.pass_over(record, &["process", "call", "called", "returned"], Some(offset));
+        let (operation, [called, returned]) = operation(reading, record)?;
+        let in_order =
+            if returned < called { Err("an answer that comes after the call".into()) } else { Ok(()) };
+        in_order
+            .and_then(|()| fits(&operation, reading.model))
+            .map_err(|expected| (expected, format!("`{operation}`")))?;
+        if reading.add(operation, offset)? {
+            times.extend([called, returned]);
         }
-        let wrong = |expected: &str, found: String| Malformed::at(text, at, expected, found);
-        let operation: Operation = json::read(line.trim())
-            .map_err(|error| wrong("an operation as a line of JSON", error.to_string()))?;
-        if let Err(expected) = fits(&operation, model) {
-            return Err(wrong(&expected, format!("`{operation}`")));
-        }
-        if read.len() == MOST {
-            return Err(wrong("at most 1,000,000 operations", "one more".into()));
-        }
-        read.push((operation, number as u32 + 1));
+        Ok(())
+    })?;
+    // If the answers are in a field of another name, nothing would need an explanation.
+    if let Some(other) = reading.passed_over()
+        && reading.operations.iter().all(|(one, _)| one.returned.is_none())
+    {
+        return Err(Malformed::at(
+            reading.text,
+            0,
+            "operations with `returned`",
+            format!("none: if `{other}` or another field has the answers, rename it"),
+        ));
     }
-    read.sort_by_key(|(operation, _)| operation.called);
-    let (operations, lines) = read.into_iter().unzip();
-    Ok(History { operations, lines })
+    if times.iter().any(|(_, fraction)| !fraction.is_empty()) {
+        reading.note("Times with a decimal point are replaced by their ranks, which keeps their order.");
+        let mut sorted: Vec<&Time> = times.iter().collect();
+        sorted.sort_unstable();
+        let rank = |time: &Time| sorted.partition_point(|&other| other < time) as u64;
+        for ((operation, _), both) in reading.operations.iter_mut().zip(times.chunks(2)) {
+            operation.called = rank(&both[0]);
+            operation.returned.iter_mut().for_each(|(at, _)| *at = rank(&both[1]));
+        }
+    }
+    Ok(())
+}
+
+fn operation(reading: &mut Reading<'_>, record: &Datum<'_>) -> Result<(Operation, [Time; 2]), Wrong> {
+    let field =
+        |name: &str| record.field(name).ok_or_else(|| record.is_not(format!("an operation with `{name}`")));
+    let process = field("process")?;
+    let process = process.whole().ok_or_else(|| process.is_not("a whole number as `process`"))?;
+    let key = record.field(reading.key).map_or(Ok(None), Datum::scalar)?;
+    let (call, called) = (call(reading.model, field("call")?)?, time(reading, field("called")?)?);
+    let (end, reply) = match record.field("returned") {
+        None | Some(Datum::Nil) => (called.clone(), None),
+        Some(returned) => {
+            let [at, answer] =
+                returned.pair().ok_or_else(|| returned.is_not("[time, answer] or null as `returned`"))?;
+            (time(reading, at)?, reply(reading.model, answer)?)
+        }
+    };
+    Ok((
+        Operation { process, key, call, called: called.0, returned: reply.map(|reply| (end.0, reply)) },
+        [called, end],
+    ))
+}
+
+fn time(reading: &mut Reading<'_>, datum: &Datum<'_>) -> Result<Time, Wrong> {
+    let written = datum.name().unwrap_or_default();
+    if written.contains(['e', 'E']) {
+        reading.note("Some times have an exponent. If they were rounded, operations seem to overlap, which can hide an error.");
+    }
+    let plain = number::plain(written).unwrap_or_default();
+    let (whole, fraction) = plain.split_once('.').unwrap_or((&plain, ""));
+    Ok((
+        whole.parse().map_err(|_| datum.is_not("a time from 0 to 2^64, such as 1200 or 1.25"))?,
+        fraction.into(),
+    ))
+}
+
+/// Divides `"name"` or `{"name": content}`.
+fn named<'a>(datum: &'a Datum<'a>) -> Option<(&'a str, &'a Datum<'a>)> {
+    match datum.fields() {
+        [(name, content)] => Some((name.name()?, content)),
+        _ => Some((datum.name()?, &Datum::Nil)),
+    }
+}
+
+fn call(model: Model, datum: &Datum<'_>) -> Result<Call, Wrong> {
+    let (name, argument) =
+        named(datum).ok_or_else(|| datum.is_not("a call such as \"read\" or {\"write\": 1}"))?;
+    match (name, model, argument.pair()) {
+        ("etcd", Model::Etcd, _) => etcd::call(argument),
+        ("own", Model::Own, Some([Datum::Text(name), Datum::Text(json)])) => {
+            Ok(Call::Own((&**name).into(), (&**json).into()))
+        }
+        _ => models::call(model, name, argument),
+    }
+}
+
+fn reply(model: Model, datum: &Datum<'_>) -> Result<Option<Reply>, Wrong> {
+    let wrong = || datum.is_not("an answer such as \"done\", \"refused\" or {\"value\": 1}");
+    Ok(Some(match (named(datum), model) {
+        (Some(("own", Datum::Text(json))), Model::Own) => Reply::Own((&**json).into()),
+        (Some(("value", value)), Model::Own) => Reply::Own(value.json().into()),
+        (_, Model::Own) => Reply::Own(datum.json().into()),
+        (Some(("etcd", response)), _) => return etcd::reply(response),
+        (Some(("done", Datum::Nil)), _) => Reply::Done,
+        (Some(("refused", Datum::Nil)), _) => Reply::Refused,
+        (Some(("maybe", Datum::Nil)), _) => Reply::Maybe,
+        (Some(("value", value)), _) => Reply::Value(value.scalar()?),
+        (Some(("values", values)), _) => Reply::Values(values.scalars()?),
+        (Some(("whether", truth)), _) => Reply::Whether(truth.truth().ok_or_else(wrong)?),
+        (Some(("versioned", both)), _) => {
+            let [value, version] = both.pair().ok_or_else(wrong)?;
+            Reply::Versioned(value.scalar()?.ok_or_else(wrong)?, version.whole().ok_or_else(wrong)?)
+        }
+        _ => return Err(wrong()),
+    }))
 }
 
 /// Writes a history.
@@ -57,27 +154,29 @@ pub fn write(operations: &[Operation]) -> String {
 
 /// Returns an error with what is expected if an operation is not valid for the model.
 fn fits(operation: &Operation, model: Model) -> Result<(), String> {
-    if !model.has(&operation.call) {
-        return Err(format!("a call of a {}", super::jepsen::name_of(model)));
-    }
-    if operation.returned_at() < operation.called {
-        return Err("an answer that comes after the call".into());
-    }
-    match (&operation.call, operation.reply()) {
-        (Call::Read, Some(Reply::Versioned(..) | Reply::Value(None))) if model == Model::Versions => Ok(()),
-        (Call::Read, Some(_)) if model == Model::Versions => {
-            Err("a value with its version, or null, as the answer".into())
+    let Some(reply) = operation.reply() else { return Ok(()) };
+    let (fits, expected) = match &operation.call {
+        Call::Read if model == Model::Versions => {
+            (matches!(reply, Reply::Versioned(..) | Reply::Value(None)), "a value with its version, or null,")
         }
-        (Call::Put(..), Some(Reply::Done | Reply::Refused | Reply::Maybe | Reply::Value(None))) => Ok(()),
-        (Call::Put(..), Some(_)) => {
-            Err("`done`, `refused`, `maybe` or {\"value\":null} as the answer".into())
+        Call::Read if model == Model::Set => (matches!(reply, Reply::Values(_)), "{\"values\": […]}"),
+        Call::Read | Call::Dequeue | Call::Pop | Call::Poll | Call::Peek => {
+            (matches!(reply, Reply::Value(_)), "a value")
         }
-        (_, None)
-        | (Call::Read | Call::Dequeue, Some(Reply::Value(_)))
-        | (Call::CompareAndSet(..), Some(Reply::Done | Reply::Refused)) => Ok(()),
-        (Call::Read | Call::Dequeue, _) => Err("a value as the answer".into()),
-        (Call::CompareAndSet(..), _) => Err("`done` or `refused` as the answer".into()),
-        (_, Some(Reply::Done)) => Ok(()),
-        _ => Err("`done` as the answer".into()),
-    }
+        Call::Put(..) => (
+            matches!(reply, Reply::Done | Reply::Refused | Reply::Maybe | Reply::Value(None)),
+            "`done`, `refused`, `maybe` or {\"value\":null}",
+        ),
+        Call::CompareAndSet(..) | Call::Acquire | Call::Release => {
+            (matches!(reply, Reply::Done | Reply::Refused), "`done` or `refused`")
+        }
+        Call::Add(_) | Call::Remove(_) => {
+            (matches!(reply, Reply::Done | Reply::Whether(_)), "`done` or {\"whether\": …}")
+        }
+        Call::Contains(_) => (matches!(reply, Reply::Whether(_)), "{\"whether\": …}"),
+        Call::Etcd(_) => (matches!(reply, Reply::Etcd(_)), "a response of etcd"),
+        Call::Own(..) => return Ok(()),
+        _ => (*reply == Reply::Done, "`done`"),
+    };
+    if fits { Ok(()) } else { Err(format!("{expected} as the answer")) }
 }

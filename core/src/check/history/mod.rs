@@ -2,13 +2,23 @@
 //!
 //! Two formats are read: Jepsen's, in EDN or as its log ([`jepsen`]), and this project's own, a line of JSON for each operation
 //! ([`lines`]). Both are written as well, and a judged history can be written as the data that Porcupine's page draws
-//! ([`porcupine`]). The pages that the course's tests write with Porcupine are read too ([`record`]).
+//! ([`porcupine`]). The pages that the course's tests write with Porcupine are read too ([`record`]), and so are the
+//! reports of etcd's tests. [`File`] takes the bytes of any of them, and tells what it assumed or passed over.
 
 pub mod jepsen;
 pub mod lines;
 pub mod porcupine;
 pub mod record;
+mod file;
 mod report;
+mod encoding;
+mod reading;
+mod syntax;
+mod datum;
+mod number;
+mod models;
+mod table;
+mod etcd;
 mod told;
 mod clock;
 mod events;
@@ -18,15 +28,19 @@ mod place;
 mod tests;
 #[cfg(test)]
 mod record_tests;
+#[cfg(test)]
+mod file_tests;
 
+pub use file::{File, Options};
+pub use models::{model_named, model_names, name_of};
 pub use place::Malformed;
-pub use report::File;
+pub use report::Doubt;
 
 use crate::check::linearizable::{Model, Operation};
 use alloc::vec::Vec;
 
-/// The size limit of a file, in bytes.
-pub const LONGEST: usize = 64 << 20;
+/// The size limit of a file, in bytes. A million operations take about 230 MB as Jepsen writes them.
+pub const LONGEST: usize = 512 << 20;
 
 /// The limit for the number of operations in a file.
 pub const MOST: usize = 1_000_000;
@@ -43,23 +57,11 @@ pub struct History {
 /// Reads a history of an object of this kind. The format is recognised by the beginning of the text.
 ///
 /// # Errors
-/// The place where the text is not a valid history, and what is expected there.
+/// The place where the text is not a valid history, and what is expected there. An unknown field that could be a key is
+/// an error here; [`File::read`] passes it over with a note.
 pub fn read(text: &str, model: Model) -> Result<History, Malformed> {
     if text.len() > LONGEST {
-        return Err(Malformed::at(text, 0, "a file of at most 64 MiB", "one that is longer"));
+        return Err(Malformed::too_long());
     }
-    let first = text.trim_start_matches(['[', ' ', '\t', '\r', '\n', '\u{feff}']);
-    let is_json = first.strip_prefix('{').is_some_and(|inside| inside.trim_start().starts_with(['"', '}']));
-    if is_json { lines::read(text, model) } else { jepsen::read(text, model) }
-}
-
-/// Returns the model with this name, as users type it.
-pub fn model_named(name: &str) -> Option<Model> {
-    match name {
-        "register" => Some(Model::Register),
-        "kv" => Some(Model::KeyValue),
-        "queue" => Some(Model::Queue),
-        "versions" => Some(Model::Versions),
-        _ => None,
-    }
+    reading::Reading::new(text, model).strictly(reading::Reading::any_form)
 }

@@ -17,6 +17,10 @@ pub struct Malformed {
 }
 
 impl Malformed {
+    pub(super) fn too_long() -> Malformed {
+        Malformed::at("", 0, "a file of at most 512 MiB", "one that is longer")
+    }
+
     /// Creates the error for this byte of the text.
     pub(super) fn at(
         text: &str,
@@ -29,8 +33,28 @@ impl Malformed {
     }
 }
 
+/// Rewrites an error of the JSON reader without the names of Rust's types.
+pub(super) fn in_plain_words(error: &str) -> String {
+    let error = error.split(" at line ").next().unwrap_or_default();
+    let error = error
+        .replace("invalid type: ", "")
+        .replace("invalid value: ", "")
+        .replace("unknown variant", "unknown kind");
+    let Some((found, expected)) = error.rsplit_once(", expected ") else {
+        return error.replace("EOF while parsing", "the text ends inside");
+    };
+    let expected = match expected {
+        "i64" | "u64" | "u32" => "a whole number",
+        "a sequence" => "a list",
+        _ if expected.starts_with("struct ") => "an object",
+        _ if expected.starts_with("enum ") => "a name",
+        _ => expected,
+    };
+    [found, " in place of ", expected].concat()
+}
+
 /// Cuts off what a file repeats at length: a person reads the sentence.
-fn short(mut text: String) -> String {
+pub(super) fn short(mut text: String) -> String {
     const LONGEST: usize = 200;
     if let Some((end, _)) = text.char_indices().nth(LONGEST) {
         text.truncate(end);

@@ -1,5 +1,8 @@
 //! Writes a judged history as the data that Porcupine's page draws. Put it where Porcupine's `visualization/index.html`
 //! has its data.
+//!
+//! Since version 1.0.2 that page expects ranks times 100 as `Start` and `End`, and the times as texts beside them. It has a row
+//! for each number up to the highest client's, so clients are numbered by rank too.
 
 use super::describe::Shown;
 use crate::check::linearizable::{Judge, Operation, Part, Value, Verdict};
@@ -29,8 +32,11 @@ struct Partition {
 struct Bar {
     client_id: u64,
     start: u64,
+    original_start: String,
     end: u64,
+    original_end: String,
     description: String,
+    metadata: String,
 }
 
 #[derive(Serialize)]
@@ -46,18 +52,41 @@ pub fn write(history: &[Operation], judge: &Judge<'_>) -> String {
         .iter()
         .flat_map(|operation| [operation.called, operation.returned.as_ref().map_or(0, |&(at, _)| at)]);
     // If the end of an operation is unknown, its bar reaches past all others.
-    let end = ends.max().unwrap_or_default().saturating_add(1);
-    let partitions = judge.parts().iter().map(|part| partition(history, judge, part, end)).collect();
+    let end = ends.clone().max().unwrap_or_default().saturating_add(1);
+    let ranks = [ranked(ends.chain([end])), ranked(history.iter().map(|operation| operation.process))];
+    let partitions = judge.parts().iter().map(|part| partition(history, judge, part, end, &ranks)).collect();
     serde_json::to_string(&Drawing { partitions, annotations: [] }).unwrap_or_default()
 }
 
-fn partition(history: &[Operation], judge: &Judge<'_>, part: &Part, end: u64) -> Partition {
+fn ranked(numbers: impl Iterator<Item = u64>) -> Vec<u64> {
+    let mut numbers: Vec<u64> = numbers.collect();
+    numbers.sort_unstable();
+    numbers.dedup();
+    numbers
+}
+
+fn partition(
+    history: &[Operation],
+    judge: &Judge<'_>,
+    part: &Part,
+    end: u64,
+    [times, clients]: &[Vec<u64>; 2],
+) -> Partition {
+    let rank = |all: &[u64], number: u64| all.partition_point(|&other| other < number) as u64;
     let bar = |&place: &u32| {
         let operation = &history[place as usize];
+        let (client_id, end) = (rank(clients, operation.process), operation.returned_at().min(end));
         Bar {
-            client_id: operation.process,
-            start: operation.called,
-            end: operation.returned.as_ref().map_or(end, |&(at, _)| at),
+            client_id,
+            start: 100 * rank(times, operation.called),
+            original_start: operation.called.to_string(),
+            end: 100 * rank(times, end),
+            original_end: end.to_string(),
+            metadata: if client_id == operation.process {
+                String::new()
+            } else {
+                alloc::format!("process {}", operation.process)
+            },
             description: operation.to_string(),
         }
     };
@@ -75,7 +104,9 @@ fn partition(history: &[Operation], judge: &Judge<'_>, part: &Part, end: u64) ->
             let held: Vec<String> = held.iter().map(|value| Shown(value).to_string()).collect();
             Point { index, state_description: held.join(" ") }
         };
-        order.iter().zip(judge.held_after(order)).map(point).collect()
+        let mut states = Vec::new();
+        judge.glimpses(order, 1, |held| states.push(held));
+        order.iter().zip(states).map(point).collect()
     };
     Partition {
         history: part.operations.iter().map(bar).collect(),

@@ -1,7 +1,8 @@
 //! Records of tests: the pages `porcupine-*.html` that the course's tester writes since 2025 when a test fails. They have
 //! the operations of the clients, the faults, the results of the tester's checks, and the student's own notes.
 //!
-//! The page may come from anywhere, so its HTML and scripts never run. Only the JSON in `const data = {…}` is read.
+//! The page may come from anywhere, so its HTML and scripts never run. Only the JSON in `const data = {…}` is read. The pages
+//! of 2021 to 2024 have only the list of partitions there.
 //!
 //! Since Porcupine 1.0.2, `Start` and `End` are not times but ranks: 0 for the earliest moment of the page, 100 for the next.
 //! Operations keep their times in other fields, notes do not. So the time of a note is estimated from the operations before
@@ -158,8 +159,11 @@ struct Annotation {
 /// Returns true if a text is a page, or the data of one, and not a history in another format.
 pub fn is_one(text: &str) -> bool {
     let text = text.trim_start_matches('\u{feff}').trim_start();
-    let inside = text.strip_prefix('{').map(str::trim_start);
-    text.starts_with('<') || inside.is_some_and(|inside| inside.starts_with("\"Partitions\""))
+    let inside = text.strip_prefix('[').unwrap_or(text).trim_start().strip_prefix('{').map(str::trim_start);
+    text.starts_with('<')
+        || inside.is_some_and(|inside| {
+            ["\"Partitions\"", "\"Annotations\"", "\"History\""].iter().any(|name| inside.starts_with(name))
+        })
 }
 
 /// Reads a page.
@@ -168,7 +172,7 @@ pub fn is_one(text: &str) -> bool {
 /// The place where the data is not what Porcupine writes, and what is expected there.
 pub fn read(text: &str) -> Result<Record, Malformed> {
     if text.len() > super::LONGEST {
-        return Err(Malformed::at(text, 0, "a file of at most 64 MiB", "one that is longer"));
+        return Err(Malformed::too_long());
     }
     let (data, begin) = data_of(text)?;
     let mut elements = Vec::new();
@@ -216,22 +220,35 @@ pub fn read(text: &str) -> Result<Record, Malformed> {
 fn data_of(text: &str) -> Result<(Data, usize), Malformed> {
     let after = |(place, name): (usize, &str)| {
         let rest = text[place + name.len()..].trim_start().strip_prefix('=')?.trim_start();
-        rest.starts_with('{').then_some(text.len() - rest.len())
+        rest.starts_with(['{', '[']).then_some(text.len() - rest.len())
     };
     let is_plain = !text.trim_start_matches('\u{feff}').trim_start().starts_with('<');
-    let begin = if is_plain { text.find('{') } else { text.match_indices("const data").find_map(after) };
+    let begin =
+        if is_plain { text.find(['{', '[']) } else { text.match_indices("const data").find_map(after) };
     let begin = begin.ok_or_else(|| {
         let expected = "`const data = {…}`, as in the pages porcupine-*.html that the course's tests write";
-        Malformed::at(text, 0, expected, "a page without it")
+        Malformed::at(
+            text,
+            0,
+            expected,
+            if text.contains("class=\"ops\"") {
+                "Jepsen's timeline.html: take the history.edn beside it"
+            } else {
+                "a page without it"
+            },
+        )
     })?;
     let mut reader = serde_json::Deserializer::from_str(&text[begin..]);
-    let data = serde_path_to_error::deserialize(&mut reader).map_err(|error| {
+    let data = if text[begin..].starts_with('[') {
+        serde_path_to_error::deserialize(&mut reader).map(|partitions| Data { partitions, annotations: None })
+    } else {
+        serde_path_to_error::deserialize(&mut reader)
+    };
+    let data = data.map_err(|error| {
         let inner: &serde_json::Error = error.inner();
         let lines = text[begin..].split_inclusive('\n').take(inner.line().saturating_sub(1));
         let at = begin + lines.map(str::len).sum::<usize>() + inner.column().saturating_sub(1);
-        // The reader adds its own place to its words, which counts from the beginning of the data.
-        let words = inner.to_string();
-        let words = words.split(" at line ").next().unwrap_or_default();
+        let words = super::place::in_plain_words(&inner.to_string());
         Malformed::at(text, at, "the data of Porcupine's page", format!("in `{}`: {words}", error.path()))
     })?;
     Ok((data, begin))

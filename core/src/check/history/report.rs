@@ -1,62 +1,109 @@
-//! A file of any known form, and its verdict as a text for a terminal.
+//! The verdict on a file, as a text for a terminal.
 
-use super::{History, record};
-use crate::check::linearizable::{Failure, Judge, Model, Part};
+use super::File;
+use super::place::short;
+use super::reading::reads_nil;
+use crate::check::linearizable::{Call, Failure, Judge, Operation, Part, Reply, Shortage};
+use crate::protocols::kv::text::Text;
 use alloc::format;
 use alloc::string::{String, ToString};
-use alloc::vec::Vec;
+use core::fmt::{self, Display};
 
-/// A history that was read from a file, with all that is needed to judge it and to tell the verdict.
-#[non_exhaustive]
-pub struct File {
-    /// What it is a history of.
-    pub model: Model,
-    /// Its operations.
-    pub history: History,
-    /// The numbers that the record of a test has for its clients.
-    clients: Vec<i64>,
+/// The number of operations that are listed beside the blamed one.
+const OTHERS: usize = 20;
+
+/// An assumption on which the verdict “not linearizable” may rest.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Doubt {
+    /// The blamed operation read nil, which Jepsen takes as unknown.
+    Nil,
+    /// The blamed operation saw this value before any write was answered.
+    Initial(Text),
+}
+
+impl Doubt {
+    /// Returns the value of [`Options::initial`](super::Options::initial) that would remove the doubt.
+    pub fn initial(&self) -> Option<String> {
+        let Doubt::Initial(value) = self else { return None };
+        Some(super::jepsen::written(&Some(value.clone())))
+    }
+}
+
+impl Display for Doubt {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Doubt::Nil => "A read of nil is taken as “there was no value”. Jepsen's checker takes it as “unknown”, which fits any value.",
+            Doubt::Initial(_) => "The object is taken as empty at first, but this operation saw a value before any write was answered.",
+        })
+    }
+}
+
+impl Display for Shortage {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let what = if self.is_stuck { "cannot go on" } else { "had to forget what it had tried" };
+        write!(
+            f,
+            "The search reached its limit of memory and {what}. Its states so far take {} MiB.",
+            self.needed.div_ceil(1 << 20)
+        )
+    }
 }
 
 impl File {
-    /// Reads a history. The record of a test tells its model itself.
-    ///
-    /// # Errors
-    /// Why there is no history to judge.
-    pub fn read(bytes: &[u8], model: Model) -> Result<File, String> {
-        let text = str::from_utf8(bytes)
-            .map_err(|why| format!("byte {} is not UTF-8: histories are text", why.valid_up_to() + 1))?;
-        if !record::is_one(text) {
-            let history = super::read(text, model).map_err(|why| why.to_string())?;
-            return Ok(File { model, history, clients: Vec::new() });
-        }
-        let record = record::read(text).map_err(|why| why.to_string())?;
-        let (model, operations) = record.history.map_err(|unclear| unclear.to_string())?;
-        if operations.is_empty() {
-            return Err(
-                "this record of a test has no operations of clients, so there is nothing to judge".into()
-            );
-        }
-        Ok(File { model, history: History { operations, lines: Vec::new() }, clients: record.clients })
-    }
-
     /// Returns the verdict of a judge of this history, as lines of text.
     pub fn report(&self, judge: &Judge<'_>) -> String {
         let (operations, keys, steps) = (self.history.operations.len(), judge.parts().len(), judge.steps());
         let size = format!("operations: {operations}, keys: {keys}, steps: {steps}");
-        match (judge.is_linearizable(), judge.failed()) {
-            (_, Some((part, failure))) => {
+        let mut text = match (judge.failed(), judge.shortage()) {
+            (Some((part, failure)), _) => {
                 format!("not linearizable ({size})\n{}", self.explain(part, failure))
             }
-            (Some(_), None) => format!("linearizable ({size})\n"),
-            (None, None) => format!("undecided ({size}): give more with --steps\n"),
+            _ if judge.is_linearizable().is_some() => format!("linearizable ({size})\n"),
+            (_, Some(shortage)) if shortage.is_stuck => {
+                format!("undecided ({size}): give more with --memory\n{shortage}\n")
+            }
+            (_, Some(shortage)) => {
+                format!("undecided ({size}): give more with --steps and --memory\n{shortage}\n")
+            }
+            (_, None) => format!("undecided ({size}): give more with --steps\n"),
+        };
+        if let Some(doubt) = self.doubt(judge) {
+            let option = doubt
+                .initial()
+                .map_or("--nil unknown".into(), |value| format!("--initial='{}'", short(value)));
+            text += &format!("note: {doubt} To read it the other way, add {option}\n");
+        }
+        self.notes.iter().fold(text, |text, note| text + "note: " + note + "\n")
+    }
+
+    /// Returns the assumption that the user should check before believing a failure.
+    pub fn doubt(&self, judge: &Judge<'_>) -> Option<Doubt> {
+        let (part, failure) =
+            judge.failed().filter(|_| self.is_of_values() && !self.history.lines.is_empty())?;
+        let at = |&place: &u32| &self.history.operations[place as usize];
+        let blamed = at(&failure.blamed);
+        let wrote_before = |other: &Operation| !other.call.is_read() && other.returned_at() < blamed.called;
+        match (&blamed.call, blamed.reply()?) {
+            _ if reads_nil(blamed) => (!self.empty_is_nil).then_some(Doubt::Nil),
+            _ if self.initial.is_some() || part.operations.iter().map(at).any(wrote_before) => None,
+            (Call::CompareAndSet(seen, _), Reply::Done) | (_, Reply::Value(seen)) => {
+                seen.clone().map(Doubt::Initial)
+            }
+            _ => None,
         }
     }
 
     /// Names the operation that no order can explain, and the end of the longest order that was found before it.
     fn explain(&self, part: &Part, failure: &Failure) -> String {
         let mut text = format!("nothing explains {}\n", self.operation(failure.blamed));
-        for &place in failure.unplaced.iter().filter(|&&place| place != failure.blamed) {
-            text += &format!("  nor, with it, {}\n", self.operation(place));
+        let at = |place: u32| self.history.operations[place as usize].returned_at();
+        for &place in failure.unplaced.iter().filter(|&&place| place != failure.blamed).take(OTHERS) {
+            let how =
+                if at(place) < at(failure.blamed) { "perhaps wrong before it:" } else { "nor, with it," };
+            text += &format!("  {how} {}\n", self.operation(place));
+        }
+        if failure.unplaced.len() > OTHERS + 1 {
+            text += &format!("  and {} more\n", failure.unplaced.len() - OTHERS - 1);
         }
         let longest = failure.partial.first().map_or(&[][..], |order| order);
         let (explained, of) = (longest.len(), part.operations.len());
@@ -72,9 +119,10 @@ impl File {
         // The record of a test has all operations on one line.
         let line =
             self.history.lines.get(place as usize).map(|line| format!("line {line}: ")).unwrap_or_default();
-        match self.clients.get(operation.process as usize) {
-            Some(client) => format!("{line}client {client}: {operation}"),
-            None => format!("{line}process {}: {operation}", operation.process),
+        let told = short(operation.to_string());
+        match self.record.as_ref().and_then(|record| record.clients.get(operation.process as usize)) {
+            Some(client) => format!("{line}client {client}: {told}"),
+            None => format!("{line}process {}: {told}", operation.process),
         }
     }
 }

@@ -174,9 +174,8 @@ fn a_history_is_written_event_by_event() {
 
 #[test]
 fn a_file_that_is_too_long_is_not_read() {
-    let text = " ".repeat(LONGEST + 1);
-    let wrong = read(&text, Model::Register).expect_err("it is too long");
-    assert_eq!(wrong.expected, "a file of at most 64 MiB");
+    let wrong = File::read(&alloc::vec![0; LONGEST + 1], &Options::default()).expect_err("it is too long");
+    assert!(wrong.contains("a file of at most 512 MiB"));
 }
 
 #[test]
@@ -209,7 +208,7 @@ fn what_is_no_history_is_refused_with_its_place_and_what_was_expected() {
     let ok = "{:process 0 :type :invoke :f :write :value 1}\n";
     for (text, place, expected) in [
         (format!("{ok}  {{:process 0 :type :invoke"), (2, 28), "an event as an EDN map"),
-        (format!("{ok}{{:process 0 :type :ok :f :write :value 1.5}}"), (2, 40), "an event as an EDN map"),
+        (format!("{ok}{{:process 0 :type :ok :f :write :value ]}}"), (2, 40), "an event as an EDN map"),
         (format!("{ok} 17"), (2, 2), "an event as a map"),
         ("{:type :invoke :f :read}".into(), (1, 1), "an event with a :process"),
         ("{:process 0 :f :read}".into(), (1, 1), "an event with a :type"),
@@ -228,9 +227,7 @@ fn what_is_no_history_is_refused_with_its_place_and_what_was_expected() {
             "a value without a key",
         ),
         (
-            "{:process 0 :type :invoke :f :read :table 1}".into(),
-            (1, 1),
-            "only fields that are known (:process",
+            "{:process 0 :type :invoke :f :read :table 1}\n{:process 1 :type :invoke :f :read :table 2}".into(), (2, 1), "no unknown field that differs",
         ),
         (
             "{:process 0 :type :invoke :f :read :key 1}\n{:process 1 :type :invoke :f :read}".into(),
@@ -242,7 +239,7 @@ fn what_is_no_history_is_refused_with_its_place_and_what_was_expected() {
             (2, 1),
             "the key of the call",
         ),
-        ("once upon a time\n".into(), (1, 1), "events as EDN maps, or lines of Jepsen's log"),
+        ("once upon a time\n".into(), (1, 1), "Jepsen's events (EDN, JSON"),
         (format!("[{ok}"), (2, 1), "`]` at the end"),
         (format!("[{ok}] {{}}"), (2, 3), "`]` at the end"),
         (
@@ -253,8 +250,8 @@ fn what_is_no_history_is_refused_with_its_place_and_what_was_expected() {
         ),
         (
             "\n {\"process\":0,\"call\":\"read\",\"called\":0,".into(),
-            (2, 2),
-            "an operation as a line of JSON",
+            (2, 40),
+"an operation as a line of JSON",
         ),
         ("{\"process\":0,\"call\":\"delete\",\"called\":0}".into(), (1, 1), "a call of a register"),
         (
@@ -340,6 +337,11 @@ fn a_drawing_has_a_bar_for_each_operation_and_the_orders_that_were_found() {
     let part = &drawing["Partitions"][0];
     assert_eq!(part["History"].as_array().map(Vec::len), Some(4));
     assert_eq!(part["History"][1]["Description"], "read → 7");
+    let first = &part["History"][0];
+    assert_eq!(
+        [&first["End"], &first["OriginalEnd"], &first["Metadata"]].map(ToString::to_string),
+        ["300", "\"3\"", "\"\""]
+    );
     // The end of the last operation is unknown, so its bar ends after everything else.
     assert_eq!(part["History"][3]["End"], part["History"][2]["End"]);
     assert_eq!(part["PartialLinearizations"][0][0]["StateDescription"], "1");

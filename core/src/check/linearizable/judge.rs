@@ -1,12 +1,14 @@
 //! The judge of a whole history: it searches all keys in turn.
 
-use super::model::{Cell, Model, Object, Queue};
+use super::collection::Collection;
+use super::model::{Cell, Lock, Model, Object};
 use super::operation::{Operation, Value};
-use super::search::{Failure, Found, Search};
-use super::traceable::Traceable;
+use super::own::{Own, Specification};
+use super::search::{Advance, Failure, Found, Search};
 use super::versions::Versions;
+use super::{direct, etcd, traceable};
 use alloc::boxed::Box;
-use alloc::collections::BTreeMap;
+use alloc::collections::{BTreeMap, VecDeque};
 use alloc::vec::Vec;
 
 /// The number of steps for one key before the next key has its turn.
@@ -34,30 +36,39 @@ pub struct Part {
     pub verdict: Verdict,
 }
 
+/// What a search lacked when it reached its limit of memory.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Shortage {
+    /// The bytes of all states that it has tried so far.
+    pub needed: u64,
+    /// True if it cannot go on. Otherwise it forgets what it has tried, and may need more steps.
+    pub is_stuck: bool,
+}
+
 /// A judge of one history, which can be stopped and continued.
 pub struct Judge<'a> {
     history: &'a [Operation],
-    model: Model,
+    initial: Box<dyn Replay + 'a>,
     parts: Vec<Part>,
-    searches: Vec<Option<Box<dyn Advance + 'a>>>,
+    /// The checks of the undecided parts, in the order of their next turns.
+    checks: VecDeque<(usize, Check<'a>)>,
+    failed: Option<usize>,
     steps: u64,
+    /// The bytes that the checks may hold, that they hold, and that they had to forget.
+    memory: usize,
+    held: usize,
+    forgotten: u64,
+    is_stuck: bool,
 }
 
-trait Advance {
-    fn advance(&mut self, budget: &mut u64) -> Found;
-}
+type Check<'a> = Box<dyn Advance + 'a>;
 
-impl<S: Object> Advance for Search<'_, S> {
-    fn advance(&mut self, budget: &mut u64) -> Found {
-        Search::advance(self, budget)
-    }
-}
-
-impl Advance for Traceable<'_> {
-    fn advance(&mut self, budget: &mut u64) -> Found {
+/// A verdict that needed no search counts as one step.
+impl Advance for Found {
+    fn advance(&mut self, budget: &mut u64, _: usize) -> Found {
         let Some(left) = budget.checked_sub(1) else { return Found::NotYet };
         *budget = left;
-        self.judge()
+        core::mem::replace(self, Found::NotYet)
     }
 }
 
@@ -71,76 +82,126 @@ pub fn judge(history: &[Operation], model: Model, budget: u64) -> Judge<'_> {
 impl<'a> Judge<'a> {
     /// Creates a judge that has not started.
     pub fn new(history: &'a [Operation], model: Model) -> Judge<'a> {
-        let mut keys: BTreeMap<&Value, Vec<u32>> = BTreeMap::new();
-        for (place, operation) in (0..).zip(history) {
-            keys.entry(&operation.key).or_default().push(place);
-        }
-        let search = |of_key: &Vec<u32>| -> Option<Box<dyn Advance + 'a>> {
-            let places = in_order_of_calls(history, of_key);
-            Some(match model {
-                Model::Queue => Box::new(Search::<Queue>::new(history, places)),
-                Model::Versions => Box::new(Search::<Versions>::new(history, places)),
-                Model::Register | Model::KeyValue => match Traceable::new(history, places.clone()) {
-                    Some(traceable) => Box::new(traceable),
-                    None => Box::new(Search::<Cell>::new(history, places)),
-                },
-            })
-        };
-        Judge {
-            history,
-            model,
-            searches: keys.values().map(search).collect(),
-            parts: (keys.into_iter())
-                .map(|(key, operations)| Part { key: key.clone(), operations, verdict: Verdict::Undecided })
-                .collect(),
-            steps: 0,
+        let direct = |places: &[u32]| direct::check(history, places, model);
+        match model {
+            Model::Register | Model::KeyValue => Judge::starting_at(history, &None),
+            Model::Versions => Judge::of(history, Versions::new(), |_| None),
+            Model::Lock => Judge::of(history, Lock(false), direct),
+            Model::Etcd => Judge::of(history, etcd::Store::default(), |places| {
+                Some(Box::new(etcd::Check::new(history, places)))
+            }),
+            Model::Own => Judge { is_stuck: true, ..Judge::of(history, Cell::Unseen, |_| None) },
+            _ => Judge::of(history, Collection::new(model), direct),
         }
     }
 
+    /// Creates a judge for a register or a key/value store in which every key holds this value at first.
+    pub fn starting_at(history: &'a [Operation], initial: &Value) -> Judge<'a> {
+        Judge::of(history, Cell::Holds(initial.clone()), |places| {
+            Some(Box::new(traceable::judge(history, places, initial)?))
+        })
+    }
+
+    /// Creates a judge that searches by a user's own model. Each key has an object of its own.
+    pub fn with<S: Specification>(history: &'a [Operation], specification: &'a S) -> Judge<'a> {
+        Judge::of(history, Own::new(specification), |_| None)
+    }
+
+    /// Creates a judge that searches each key for which `special` has no better check.
+    fn of<S: Object + 'a>(
+        history: &'a [Operation],
+        initial: S,
+        special: impl Fn(&[u32]) -> Option<Check<'a>>,
+    ) -> Judge<'a> {
+        let parts = parts_of(history);
+        let check = |part: &Part| {
+            let places =
+                in_order_of_calls(history, &part.operations, &|operation| initial.only_looked(operation));
+            special(&places).unwrap_or_else(|| Box::new(Search::new(history, places, initial.clone())))
+        };
+        Judge {
+            history,
+            checks: parts.iter().map(check).enumerate().collect(),
+            initial: Box::new(initial),
+            parts,
+            failed: None,
+            steps: 0,
+            memory: usize::MAX,
+            held: 0,
+            forgotten: 0,
+            is_stuck: false,
+        }
+    }
+
+    /// Limits the memory for the states of the search, of all keys together. The history itself is not counted.
+    #[must_use]
+    pub fn within(self, bytes: u64) -> Judge<'a> {
+        Judge { memory: usize::try_from(bytes).unwrap_or(usize::MAX), ..self }
+    }
+
     /// Continues for at most `budget` steps, or until everything is decided or one key is found not to be linearizable.
-    /// Returns true if there is nothing left to do.
+    /// Returns true if there is nothing left to do, or if the limit of memory allows no further step.
     pub fn advance(&mut self, budget: u64) -> bool {
         let mut left = budget;
-        while !self.is_over() {
-            for place in 0..self.parts.len() {
-                let Some(search) = &mut self.searches[place] else { continue };
-                let turn = left.min(TURN);
-                let mut unused = turn;
-                let found = search.advance(&mut unused);
-                left -= turn - unused;
-                self.steps += turn - unused;
-                self.parts[place].verdict = match found {
-                    Found::Order(order) => Verdict::Yes(order),
-                    Found::None(failure) => Verdict::No(failure),
-                    Found::NotYet => continue,
-                };
-                self.searches[place] = None;
-                if self.is_over() {
-                    return true;
+        while !self.is_over()
+            && let Some((part, mut check)) = self.checks.pop_front()
+        {
+            let turn = left.min(TURN);
+            let mut unused = turn;
+            self.held -= check.bytes();
+            match check.advance(&mut unused, self.memory.saturating_sub(self.held)) {
+                Found::Order(order) => self.parts[part].verdict = Verdict::Yes(order),
+                Found::None(failure) => {
+                    self.parts[part].verdict = Verdict::No(failure);
+                    self.failed = Some(part);
+                }
+                Found::NotYet => {
+                    self.held += check.bytes();
+                    // A key that got no step keeps its turn.
+                    if left == 0 {
+                        self.checks.push_front((part, check));
+                    } else {
+                        self.checks.push_back((part, check));
+                    }
+                    if self.held > self.memory {
+                        self.forget();
+                    }
+                    if left == 0 {
+                        break;
+                    }
                 }
             }
-            if left == 0 {
-                return self.is_over();
-            }
+            left -= turn - unused;
+            self.steps += turn - unused;
         }
-        true
+        self.is_over()
+    }
+
+    fn forget(&mut self) {
+        self.checks.iter_mut().for_each(|(_, check)| check.forget());
+        let kept = self.checks.iter().map(|(_, check)| check.bytes()).sum();
+        self.forgotten += (self.held - kept) as u64;
+        self.held = kept;
+        // With less room than this, the search would do little else than forget.
+        self.is_stuck = kept >= self.memory / 8 * 7;
+    }
+
+    /// Returns what the search lacked, if it has reached its limit of memory.
+    pub fn shortage(&self) -> Option<Shortage> {
+        (self.forgotten > 0)
+            .then_some(Shortage { needed: self.forgotten + self.held as u64, is_stuck: self.is_stuck })
     }
 
     /// Returns whether the history is linearizable; none if that is not decided yet.
     pub fn is_linearizable(&self) -> Option<bool> {
-        if self.failed().is_some() {
-            Some(false)
-        } else {
-            self.searches.iter().all(Option::is_none).then_some(true)
-        }
+        if self.failed.is_some() { Some(false) } else { self.checks.is_empty().then_some(true) }
     }
 
     /// Returns the key that is not linearizable, and why.
     pub fn failed(&self) -> Option<(&Part, &Failure)> {
-        self.parts.iter().find_map(|part| match &part.verdict {
-            Verdict::No(failure) => Some((part, failure)),
-            _ => None,
-        })
+        let part = &self.parts[self.failed?];
+        let Verdict::No(failure) = &part.verdict else { return None };
+        Some((part, failure))
     }
 
     /// Returns the verdict on each key, in the order of the keys.
@@ -150,40 +211,80 @@ impl<'a> Judge<'a> {
 
     /// Returns what a key holds after each operation of an order, such as an order in a verdict.
     pub fn held_after(&self, order: &[u32]) -> Vec<Vec<Value>> {
-        match self.model {
-            Model::Register | Model::KeyValue => held_after::<Cell>(self.history, order),
-            Model::Queue => held_after::<Queue>(self.history, order),
-            Model::Versions => held_after::<Versions>(self.history, order),
-        }
+        let mut all = Vec::new();
+        self.initial.replay(self.history, order, 1, true, &mut |held| all.push(held));
+        all
     }
 
-    /// Returns the number of steps taken. The check of a traceable key counts as one step.
+    /// Tells `look` what a key holds after `from` operations of an order, and after each further one. Of a large collection it
+    /// tells only the first values and `…`.
+    pub fn glimpses(&self, order: &[u32], from: usize, mut look: impl FnMut(Vec<Value>)) {
+        self.initial.replay(self.history, order, from, false, &mut look);
+    }
+
+    /// Returns the number of steps taken. The check of a key without a search counts as one step.
     pub fn steps(&self) -> u64 {
         self.steps
     }
 
     fn is_over(&self) -> bool {
-        self.is_linearizable().is_some()
+        self.is_stuck || self.is_linearizable().is_some()
     }
 }
 
 /// Returns the operations of a key in the order of their calls. Reads without an answer are left out, because they fit
 /// everywhere.
-fn in_order_of_calls(history: &[Operation], of_key: &[u32]) -> Vec<u32> {
+fn in_order_of_calls(history: &[Operation], of_key: &[u32], reads: &dyn Fn(&Operation) -> bool) -> Vec<u32> {
     let says = |&place: &u32| {
         let operation = &history[place as usize];
-        operation.returned.is_some() || !operation.call.is_read()
+        operation.returned.is_some() || !reads(operation)
     };
     let mut places: Vec<u32> = of_key.iter().copied().filter(says).collect();
     places.sort_by_key(|&place| (history[place as usize].called, place));
     places
 }
 
-fn held_after<S: Object>(history: &[Operation], order: &[u32]) -> Vec<Vec<Value>> {
-    let step = |object: &mut S, &place: &u32| {
-        let operation = &history[place as usize];
-        *object = object.after(&operation.call, operation.reply())?;
-        Some(object.held())
-    };
-    order.iter().scan(S::new(), step).collect()
+fn parts_of(history: &[Operation]) -> Vec<Part> {
+    let mut keys: BTreeMap<&Value, Vec<u32>> = BTreeMap::new();
+    for (place, operation) in (0..).zip(history) {
+        keys.entry(&operation.key).or_default().push(place);
+    }
+    keys.into_iter()
+        .map(|(key, operations)| Part { key: key.clone(), operations, verdict: Verdict::Undecided })
+        .collect()
+}
+
+/// The initial state of an object of any kind, on which an order can be executed.
+trait Replay {
+    fn replay(
+        &self,
+        history: &[Operation],
+        order: &[u32],
+        from: usize,
+        whole: bool,
+        look: &mut dyn FnMut(Vec<Value>),
+    );
+}
+
+impl<S: Object> Replay for S {
+    fn replay(
+        &self,
+        history: &[Operation],
+        order: &[u32],
+        from: usize,
+        whole: bool,
+        look: &mut dyn FnMut(Vec<Value>),
+    ) {
+        let mut object = self.clone();
+        for done in 0.. {
+            if done >= from {
+                look(if whole { object.held() } else { object.glimpse() });
+            }
+            let Some(next) = order.get(done).and_then(|&place| object.into_next(&history[place as usize]))
+            else {
+                return;
+            };
+            object = next;
+        }
+    }
 }

@@ -59,6 +59,11 @@ impl<S: Eq> Memo<S> {
         true
     }
 
+    /// Returns the bytes that the table takes at most, also while it grows. What the states allocate is not included.
+    pub(super) fn bytes(&self) -> usize {
+        2 * (size_of_val(&self.pairs[..]) + size_of_val(&self.words[..])) + 40 * self.pairs.len()
+    }
+
     fn first_slot(&self, hash: u64) -> usize {
         (hash ^ hash >> 32) as usize & (self.slots.len() - 1)
     }

@@ -2,7 +2,8 @@
 //! executes one operation at a time, each between its call and its answer (Herlihy and Wing, "Linearizability", 1990)?
 //!
 //! If every written text is unique, a read shows which writes produced its value. Then there is only one order to check,
-//! and no search is needed; see `traceable`. All other histories are searched.
+//! and no search is needed; see `traceable`. Locks, and queues, stacks and sets whose values are new each time, need none
+//! either; see `direct`. All other histories are searched, also those of a user's own [`Specification`].
 //!
 //! The search is Wing and Gong's, with Lowe's memory of what was tried ("Testing for linearizability", 2017). It executes
 //! one operation after the other, choosing only operations that no remaining operation has to precede, and goes back if
@@ -27,16 +28,22 @@
 mod operation;
 mod model;
 mod versions;
+mod collection;
+pub mod etcd;
+mod own;
 mod questions;
 mod memo;
 mod search;
 mod traceable;
+mod blame;
+mod direct;
 mod judge;
 pub mod witness;
 #[cfg(test)]
 mod tests;
 
-pub use judge::{Judge, Part, Verdict, judge};
+pub use judge::{Judge, Part, Shortage, Verdict, judge};
 pub use model::Model;
 pub use operation::{Call, Operation, Reply, Value};
+pub use own::Specification;
 pub use search::Failure;

@@ -1,10 +1,8 @@
 //! The models by which histories are judged: what an object does with a call if it handles one at a time.
 
-use super::operation::{Call, Reply, Value};
+use super::operation::{Call, Operation, Reply, Value};
 use super::questions::Questions;
-use crate::base::fingerprint::Fingerprint;
 use crate::protocols::kv::text::Text;
-use alloc::rc::Rc;
 use alloc::vec::Vec;
 
 /// A kind of object. Each key has its own object, which is empty at first.
@@ -19,20 +17,53 @@ pub enum Model {
     Queue,
     /// A value in a key/value store with versions, as in the course since 2025. A put names the version that it replaces.
     Versions,
+    /// A stack: last in, first out.
+    Stack,
+    /// A set with add, remove, contains, and a read of all its values.
+    Set,
+    /// A priority queue that gives out its smallest value. Numbers are compared as numbers, and come before other texts.
+    PriorityQueue,
+    /// A priority queue that gives out its largest value.
+    MaxPriorityQueue,
+    /// A lock that any client may release.
+    Lock,
+    /// etcd: one revision for all keys, ranges, transactions, leases and compaction.
+    Etcd,
+    /// A user's [`Specification`](super::Specification). Only [`Judge::with`](super::Judge::with) can decide such a history.
+    Own,
 }
 
 /// The state of an object.
 pub(super) trait Object: Clone + Eq {
-    /// Creates an empty object.
-    fn new() -> Self;
+    /// The number of passes in which the search tries the operations that may come next.
+    const PASSES: usize = 1;
 
-    /// Returns the state after a call with this answer, or none if the answer does not fit the state. A call without a
-    /// known answer always fits.
-    fn after(&self, call: &Call, reply: Option<&Reply>) -> Option<Self>;
+    /// Returns the state after a call with this answer, or none if the answer does not fit the state.
+    fn step(&self, operation: &Operation) -> Option<Self>;
+
+    /// Like [`Object::step`], but a large state need not be copied.
+    fn into_next(self, operation: &Operation) -> Option<Self> {
+        self.step(operation)
+    }
+
+    /// Returns true if an operation with this answer changes no state at all.
+    fn only_looked(&self, operation: &Operation) -> bool {
+        operation.only_looked()
+    }
+
+    /// Returns true if an operation fits neither this state nor any later one.
+    fn is_past(&self, _: &Operation) -> bool {
+        false
+    }
+
+    /// Returns about how many bytes the state has allocated.
+    fn bytes(&self) -> usize;
 
     /// Returns this state, or a common state for all values that no remaining operation can tell apart, neither now nor
     /// after more calls.
-    fn seen_by(self, questions: &Questions) -> Self;
+    fn seen_by(self, _: &Questions) -> Self {
+        self
+    }
 
     /// Returns true if no remaining operation can see the value until a call replaces it.
     fn is_unseen(&self) -> bool {
@@ -44,17 +75,29 @@ pub(super) trait Object: Clone + Eq {
 
     /// Returns the contents: one value of a register, any number of a queue, first in first.
     fn held(&self) -> Vec<Value>;
+
+    /// Returns as much of the contents as a person reads.
+    fn glimpse(&self) -> Vec<Value> {
+        self.held()
+    }
 }
 
 impl Model {
     /// Returns true if the object has this call.
     pub fn has(self, call: &Call) -> bool {
         match call {
-            Call::Read => self != Model::Queue,
+            Call::Read => matches!(self, Model::Register | Model::KeyValue | Model::Versions | Model::Set),
             Call::Write(_) | Call::CompareAndSet(..) => matches!(self, Model::Register | Model::KeyValue),
             Call::Append(_) | Call::Delete => self == Model::KeyValue,
             Call::Enqueue(_) | Call::Dequeue => self == Model::Queue,
             Call::Put(..) => self == Model::Versions,
+            Call::Push(_) | Call::Pop => self == Model::Stack,
+            Call::Insert(_) | Call::Poll => matches!(self, Model::PriorityQueue | Model::MaxPriorityQueue),
+            Call::Peek => matches!(self, Model::Queue | Model::Stack) || self.has(&Call::Poll),
+            Call::Add(_) | Call::Remove(_) | Call::Contains(_) => self == Model::Set,
+            Call::Acquire | Call::Release => self == Model::Lock,
+            Call::Etcd(_) => self == Model::Etcd,
+            Call::Own(..) => self == Model::Own,
         }
     }
 }
@@ -71,11 +114,17 @@ pub(super) enum Cell {
 }
 
 impl Object for Cell {
-    fn new() -> Self {
-        Cell::Holds(None)
+    const PASSES: usize = 3;
+
+    fn bytes(&self) -> usize {
+        match self {
+            Cell::Holds(Some(held)) => held.as_str().len(),
+            _ => 0,
+        }
     }
 
-    fn after(&self, call: &Call, reply: Option<&Reply>) -> Option<Self> {
+    fn step(&self, operation: &Operation) -> Option<Self> {
+        let (call, reply) = (&operation.call, operation.reply());
         let next = match call {
             Call::Read => match reply {
                 Some(Reply::Value(value)) => return self.reads_as(value).then(|| self.clone()),
@@ -94,7 +143,7 @@ impl Object for Cell {
             },
             Call::Write(value) => value.clone(),
             Call::Delete => None,
-            Call::Enqueue(_) | Call::Dequeue | Call::Put(..) => return None,
+            _ => return None,
         };
         Some(Cell::Holds(next))
     }
@@ -136,42 +185,27 @@ impl Cell {
     }
 }
 
-/// The contents of a queue, first in first.
+/// A lock: true while it is held.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Queue(Rc<Vec<Value>>);
+pub(super) struct Lock(pub(super) bool);
 
-impl Object for Queue {
-    fn new() -> Self {
-        Queue(Rc::new(Vec::new()))
+impl Object for Lock {
+    fn step(&self, operation: &Operation) -> Option<Self> {
+        let wanted = operation.call == Call::Acquire;
+        let is_refused = operation.reply() == Some(&Reply::Refused);
+        let fits = operation.returned.is_none() || is_refused == (self.0 == wanted);
+        (fits && Model::Lock.has(&operation.call)).then_some(Lock(wanted))
     }
 
-    fn after(&self, call: &Call, reply: Option<&Reply>) -> Option<Self> {
-        match (call, reply) {
-            (Call::Enqueue(value), _) => {
-                let mut held = Vec::with_capacity(self.0.len() + 1);
-                held.extend(self.0.iter().cloned());
-                held.push(value.clone());
-                Some(Queue(Rc::new(held)))
-            }
-            (Call::Dequeue, Some(Reply::Value(value))) if self.0.first().cloned().flatten() != *value => None,
-            (Call::Dequeue, _) => Some(Queue(Rc::new(self.0.iter().skip(1).cloned().collect()))),
-            _ => None,
-        }
+    fn bytes(&self) -> usize {
+        0
     }
 
     fn hash(&self) -> u64 {
-        let mut hash = Fingerprint::default();
-        for value in self.0.iter() {
-            hash.word(Cell::Holds(value.clone()).hash());
-        }
-        hash.value()
-    }
-
-    fn seen_by(self, _: &Questions) -> Self {
-        self
+        self.0.into()
     }
 
     fn held(&self) -> Vec<Value> {
-        self.0.to_vec()
+        [Some(if self.0 { "locked" } else { "free" }.into())].into()
     }
 }

@@ -1,6 +1,9 @@
 //! An operation on an object: what the client asked, and the answer it got.
 
+use super::etcd::{Request, Response};
 use crate::protocols::kv::text::Text;
+use alloc::rc::Rc;
+use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
 
 /// A value in an object or in an answer: a text, or nothing.
@@ -43,6 +46,30 @@ pub enum Call {
     Dequeue,
     /// Write a value if the key has this version. A key without a value has version 0.
     Put(Value, u64),
+    /// Put a value on top of a stack.
+    Push(Value),
+    /// Take the top value from a stack.
+    Pop,
+    /// Add a value to a priority queue. The value is its own priority.
+    Insert(Value),
+    /// Take the first value from a priority queue.
+    Poll,
+    /// Read the value that a queue, a stack or a priority queue would give out next.
+    Peek,
+    /// Add a value to a set. The answer is [`Reply::Done`], or whether the value was new.
+    Add(Value),
+    /// Remove a value from a set. The answer is [`Reply::Done`], or whether the value was there.
+    Remove(Value),
+    /// Ask whether a set has a value.
+    Contains(Value),
+    /// Take a lock that is free. It is refused if the lock is held.
+    Acquire,
+    /// Free a lock that is held. It is refused if the lock is free.
+    Release,
+    /// A request to etcd.
+    Etcd(Rc<Request>),
+    /// A call of a user's own model: its name, and its argument as JSON.
+    Own(Text, Text),
 }
 
 /// The answer to a call.
@@ -60,12 +87,23 @@ pub enum Reply {
     Versioned(Text, u64),
     /// The put was done or not done, and the client cannot know which.
     Maybe,
+    /// A set's answer about one value.
+    Whether(bool),
+    /// All values of a set, in any order.
+    Values(Vec<Value>),
+    /// A response of etcd.
+    Etcd(Rc<Response>),
+    /// The answer to a call of a user's own model, as JSON.
+    Own(Text),
 }
 
 impl Call {
     /// Returns true if the call never changes the object.
     pub fn is_read(&self) -> bool {
-        matches!(self, Call::Read)
+        match self {
+            Call::Etcd(request) => request.is_read(),
+            _ => matches!(self, Call::Read | Call::Peek | Call::Contains(_)),
+        }
     }
 
     /// Returns true if the value after the call does not depend on the value before it.
@@ -80,10 +118,20 @@ impl Operation {
         self.returned.as_ref().map(|(_, reply)| reply)
     }
 
-    /// Returns true if the operation certainly changed nothing: it is a read, or a put that was refused.
+    /// Returns true if the operation certainly changed nothing: it is a read, or its answer says so.
     pub(super) fn only_looked(&self) -> bool {
-        let refused = matches!(self.reply(), Some(Reply::Refused | Reply::Value(None)));
-        self.call.is_read() || refused && matches!(self.call, Call::Put(..))
+        match (&self.call, self.reply()) {
+            (Call::Put(..), Some(Reply::Refused | Reply::Value(None))) | (_, Some(Reply::Whether(false))) => {
+                true
+            }
+            (Call::Etcd(request), Some(Reply::Etcd(response))) => request.only_looked(response),
+            (call, _) => call.is_read(),
+        }
+    }
+
+    /// Returns true if the answer came at this time or before.
+    pub(super) fn is_answered_by(&self, time: u64) -> bool {
+        self.returned.is_some() && self.returned_at() <= time
     }
 
     /// Returns the time of the answer, or the latest possible time if there was none.

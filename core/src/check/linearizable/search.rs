@@ -12,7 +12,8 @@ use core::ops::Range;
 /// The explanation why there is no order.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Failure {
-    /// The operation whose answer cannot be explained. All answers before it can be.
+    /// The operation whose answer cannot be explained. All answers before it can be, unless they are in `unplaced`: of those
+    /// it was too hard to tell.
     pub blamed: u32,
     /// A few of the longest orders that explain all answers before it.
     pub partial: Vec<Vec<u32>>,
@@ -48,14 +49,20 @@ pub(super) struct Search<'a, S> {
     questions: Questions,
     /// The furthest point that the search reached before it had to go back.
     furthest: Option<Furthest>,
-    begun: bool,
+    /// The first state, until the search begins.
+    initial: Option<S>,
+    /// Operations that were answered after this time need not be placed.
+    until: u64,
+    /// The bytes that the states in the memo have allocated, and those in the frames.
+    remembered: usize,
+    framed: usize,
 }
 
 /// A state to which the search may return.
 struct Frame<S> {
     state: S,
     trail: usize,
-    /// The place of its first candidate, and the number of attempts so far. Candidates are tried in three passes; see
+    /// The place of its first candidate, and the number of attempts so far. Candidates are tried in passes; see
     /// [`pass`].
     first: usize,
     tried: usize,
@@ -79,9 +86,23 @@ pub(super) enum Found {
     NotYet,
 }
 
+/// A check of the operations on one key, which can be stopped and continued.
+pub(super) trait Advance {
+    /// Continues, and takes the steps used from the budget. Stops early when it holds more than `room` bytes.
+    fn advance(&mut self, budget: &mut u64, room: usize) -> Found;
+
+    /// Returns about how many bytes the states of the search take.
+    fn bytes(&self) -> usize {
+        0
+    }
+
+    /// Frees the memory of what was tried. The verdict stays the same, but may take more steps.
+    fn forget(&mut self) {}
+}
+
 impl<'a, S: Object> Search<'a, S> {
     /// Creates a search over the operations in these places, which are in the order of their calls.
-    pub(super) fn new(history: &'a [Operation], places: Vec<u32>) -> Search<'a, S> {
+    pub(super) fn new(history: &'a [Operation], places: Vec<u32>, initial: S) -> Search<'a, S> {
         let ops: Vec<&Operation> = places.iter().map(|&place| &history[place as usize]).collect();
         let len = ops.len() as u32;
         Search {
@@ -97,36 +118,59 @@ impl<'a, S: Object> Search<'a, S> {
             memo: Memo::new(),
             questions: Questions::new(&ops),
             furthest: None,
-            begun: false,
+            initial: Some(initial),
+            until: u64::MAX,
+            remembered: 0,
+            framed: 0,
             ops,
             places,
         }
     }
 
-    /// Continues the search as long as the budget allows, and takes the steps used from the budget.
-    pub(super) fn advance(&mut self, budget: &mut u64) -> Found {
-        if !self.begun {
-            self.begun = true;
-            if self.enter(S::new()) {
-                return self.found();
-            }
+    /// Makes a search that has not begun explain only the answers up to this time.
+    pub(super) fn until(self, until: u64) -> Self {
+        Search { until, left: self.ops.iter().filter(|op| op.is_answered_by(until)).count(), ..self }
+    }
+}
+
+impl<S: Object> Advance for Search<'_, S> {
+    fn bytes(&self) -> usize {
+        let path = size_of_val(&self.frames[..]) + size_of_val(&self.candidates[..]);
+        self.memo.bytes() + self.remembered + self.framed + 2 * path
+    }
+
+    fn forget(&mut self) {
+        (self.memo, self.remembered) = (Memo::new(), 0);
+    }
+
+    fn advance(&mut self, budget: &mut u64, room: usize) -> Found {
+        if let Some(initial) = self.initial.take()
+            && self.enter(initial)
+        {
+            return self.found();
         }
-        while *budget > 0 {
+        while *budget > 0 && self.bytes() <= room {
             *budget -= 1;
             let Some(frame) = self.frames.last_mut() else { return Found::None(self.failure()) };
             let candidates = &self.candidates[frame.first..];
-            if frame.tried == PASSES * candidates.len() {
+            if frame.tried == S::PASSES * candidates.len() {
                 self.leave();
                 continue;
             }
             let (op, now) = (candidates[frame.tried % candidates.len()], frame.tried / candidates.len());
             frame.tried += 1;
             let operation = self.ops[op as usize];
-            let state = frame.state.after(&operation.call, operation.reply());
+            let state = frame.state.step(operation);
             self.questions.executed(op, true);
             let state = state.map(|state| state.seen_by(&self.questions));
             self.questions.executed(op, false);
-            let Some(state) = state.filter(|state| pass(operation, state) == now) else { continue };
+            let Some(state) = state.filter(|state| S::PASSES == 1 || pass(operation, state) == now) else {
+                continue;
+            };
+            // An operation without an answer may be left out, so it is only placed where it changes something.
+            if operation.returned.is_none() && state == frame.state {
+                continue;
+            }
             let trail = frame.trail;
             self.execute(op);
             if self.enter(state) {
@@ -139,7 +183,9 @@ impl<'a, S: Object> Search<'a, S> {
         }
         Found::NotYet
     }
+}
 
+impl<S: Object> Search<'_, S> {
     /// Enters a new state: places the operations that can be placed at once, and adds a frame unless this state was tried
     /// before. Returns true if no answered operation remains.
     fn enter(&mut self, mut state: S) -> bool {
@@ -171,6 +217,12 @@ impl<'a, S: Object> Search<'a, S> {
             deadline = stuck;
             self.candidates.truncate(first);
         }
+        if self.ops.get(deadline as usize).is_some_and(|urgent| state.is_past(urgent)) {
+            self.candidates.truncate(first);
+        }
+        let bytes = state.bytes();
+        self.remembered += bytes;
+        self.framed += bytes;
         self.frames.push(Frame { state, trail: self.trail.len(), first, tried: 0, deadline });
         false
     }
@@ -180,8 +232,8 @@ impl<'a, S: Object> Search<'a, S> {
     /// which only reads look at the value, because a compare-and-set may be refused for a value that no operation reads.
     fn goes_without_saying(&self, op: u32, state: &S) -> bool {
         let operation = self.ops[op as usize];
-        let after = || state.after(&operation.call, operation.reply());
-        if operation.only_looked() {
+        let after = || state.step(operation);
+        if state.only_looked(operation) {
             return after().is_some_and(|after| after == *state);
         }
         let nobody_minds = state.is_unseen() && self.questions.only_read();
@@ -203,7 +255,7 @@ impl<'a, S: Object> Search<'a, S> {
             if operation.call.replaces() {
                 return None;
             }
-            if operation.returned_at() < until && unseen.after(&operation.call, operation.reply()).is_none() {
+            if operation.returned_at() < until && unseen.step(operation).is_none() {
                 (stuck, until) = (Some(op), operation.returned_at());
             }
             op = self.next[op as usize];
@@ -219,7 +271,7 @@ impl<'a, S: Object> Search<'a, S> {
         let mut op = self.next[ring as usize];
         while op != ring && self.ops[op as usize].called <= until {
             let returned = self.ops[op as usize].returned_at();
-            if returned < until {
+            if returned < until || deadline == ring {
                 (deadline, until) = (op, returned);
             }
             self.candidates.push(op);
@@ -239,10 +291,6 @@ impl<'a, S: Object> Search<'a, S> {
         deadline
     }
 
-    fn is_executed(&self, op: u32) -> bool {
-        self.set[op as usize / 64] & 1 << (op % 64) != 0
-    }
-
     fn execute(&mut self, op: u32) {
         let (next, before) = (self.next[op as usize], self.before[op as usize]);
         self.next[before as usize] = next;
@@ -252,7 +300,7 @@ impl<'a, S: Object> Search<'a, S> {
         self.hash = self.hash.wrapping_add(scattered(op));
         self.trail.push((op, self.high));
         self.high = self.high.max(op);
-        self.left -= usize::from(self.ops[op as usize].returned.is_some());
+        self.left -= usize::from(self.ops[op as usize].is_answered_by(self.until));
     }
 
     /// Undoes operations until the trail has this length again.
@@ -266,13 +314,14 @@ impl<'a, S: Object> Search<'a, S> {
             self.questions.executed(op, false);
             self.hash = self.hash.wrapping_sub(scattered(op));
             self.high = high;
-            self.left += usize::from(self.ops[op as usize].returned.is_some());
+            self.left += usize::from(self.ops[op as usize].is_answered_by(self.until));
         }
     }
 
     /// Leaves a frame that has nothing left to try.
     fn leave(&mut self) {
         let Some(frame) = self.frames.pop() else { return };
+        self.framed = self.framed.saturating_sub(frame.state.bytes());
         self.candidates.truncate(frame.first);
         self.undo(frame.trail);
         let reached = (self.ops[frame.deadline as usize].returned_at(), frame.trail);
@@ -294,7 +343,10 @@ impl<'a, S: Object> Search<'a, S> {
         let mut order: Vec<u32> = self.trail.iter().map(|&(op, _)| op).collect();
         let executed = order.len();
         let at = |op: u32| self.ops[op as usize].returned_at();
-        order.extend((0..self.ops.len() as u32).filter(|&op| at(op) < until && !self.is_executed(op)));
+        let ring = self.ops.len() as u32;
+        let remaining = core::iter::successors(Some(ring), |&op| Some(self.next[op as usize])).skip(1);
+        let called = remaining.take_while(|&op| op != ring && self.ops[op as usize].called < until);
+        order.extend(called.filter(|&op| at(op) < until));
         order[executed..].sort_by_key(|&op| at(op));
         order
     }
@@ -307,9 +359,10 @@ impl<'a, S: Object> Search<'a, S> {
         let furthest = self.furthest.as_ref();
         let Furthest { blamed, partial, .. } = furthest.expect("a search that ends has left its first frame");
         let until = self.ops[*blamed as usize].returned_at();
-        let unplaced = (0..self.ops.len() as u32).filter(|&op| {
-            self.ops[op as usize].returned_at() <= until && !partial.iter().any(|order| order.contains(&op))
-        });
+        let mut is_placed = vec![false; self.ops.len()];
+        partial.iter().flatten().for_each(|&op| is_placed[op as usize] = true);
+        let unplaced = (0..self.ops.len() as u32)
+            .filter(|&op| self.ops[op as usize].returned_at() <= until && !is_placed[op as usize]);
         let place = |op: u32| self.places[op as usize];
         Failure {
             blamed: place(*blamed),
@@ -318,8 +371,6 @@ impl<'a, S: Object> Search<'a, S> {
         }
     }
 }
-
-const PASSES: usize = 3;
 
 /// Returns the pass in which an operation is tried: first those whose result a remaining operation will see, then those
 /// that replace the value, and last those whose result is never seen.

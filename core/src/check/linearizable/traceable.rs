@@ -14,13 +14,35 @@
 //! - So it is enough to check this one order: if the times contradict it, they contradict every order.
 //! - The answer to blame is the first one for which there is no order. The answers before it still have one.
 
-use super::operation::{Call, Operation, Reply};
+use super::operation::{Call, Operation, Reply, Value};
 use super::search::{Failure, Found};
 use alloc::vec;
 use alloc::vec::Vec;
 
+/// Judges the operations in these places, of an object that holds `initial` at first. Returns none if they are not traceable.
+pub(super) fn judge(history: &[Operation], places: &[u32], initial: &Value) -> Option<Found> {
+    if initial.is_none() {
+        return Some(Traceable::new(history, places.to_vec())?.judge());
+    }
+    // The initial value is a write before everything else, which the verdict does not mention.
+    let call = Call::Write(initial.clone());
+    let mut longer =
+        vec![Operation { process: 0, key: None, call, called: 0, returned: Some((0, Reply::Done)) }];
+    for &place in places {
+        let mut operation = history[place as usize].clone();
+        operation.called = operation.called.checked_add(1)?;
+        if let Some((at, _)) = &mut operation.returned {
+            *at = at.checked_add(1)?;
+        }
+        longer.push(operation);
+    }
+    let mut traceable = Traceable::new(&longer, (0..longer.len() as u32).collect())?;
+    traceable.places = [&[NEVER], places].concat();
+    Some(traceable.judge())
+}
+
 /// A traceable history of one key.
-pub(super) struct Traceable<'a> {
+struct Traceable<'a> {
     /// The operations in the order of their calls.
     ops: Vec<&'a Operation>,
     /// The place of each in the history.
@@ -44,7 +66,7 @@ const NEVER: u32 = u32::MAX;
 impl<'a> Traceable<'a> {
     /// Returns none if a text may have been built in more than one way, or if there are other calls than read, write and
     /// append.
-    pub(super) fn new(history: &'a [Operation], places: Vec<u32>) -> Option<Traceable<'a>> {
+    fn new(history: &'a [Operation], places: Vec<u32>) -> Option<Traceable<'a>> {
         let ops: Vec<&Operation> = places.iter().map(|&place| &history[place as usize]).collect();
         let texts = Texts::of(&ops)?;
         let mut answered: Vec<u32> = (0..ops.len() as u32).collect();
@@ -162,8 +184,10 @@ impl<'a> Traceable<'a> {
     }
 
     /// Returns an order, or the operation to blame if there is none.
-    pub(super) fn judge(&self) -> Found {
-        let in_history = |order: Vec<u32>| order.into_iter().map(|op| self.places[op as usize]).collect();
+    fn judge(&self) -> Found {
+        let in_history = |order: Vec<u32>| {
+            order.into_iter().map(|op| self.places[op as usize]).filter(|&place| place != NEVER).collect()
+        };
         if let Some(order) = self.order(self.answered.len() as u32) {
             return Found::Order(in_history(order));
         }

@@ -8,8 +8,7 @@
 //! the key gets that version.
 
 use super::model::Object;
-use super::operation::{Call, Reply, Value};
-use super::questions::Questions;
+use super::operation::{Call, Operation, Reply, Value};
 use crate::base::fingerprint::Fingerprint;
 use alloc::format;
 use alloc::vec::Vec;
@@ -68,12 +67,15 @@ impl Held {
     }
 }
 
-impl Object for Versions {
-    fn new() -> Self {
+impl Versions {
+    pub(super) fn new() -> Self {
         Versions([Held { version: 0, value: None, late: Vec::new() }].into())
     }
+}
 
-    fn after(&self, call: &Call, reply: Option<&Reply>) -> Option<Self> {
+impl Object for Versions {
+    fn step(&self, operation: &Operation) -> Option<Self> {
+        let (call, reply) = (&operation.call, operation.reply());
         let mut after: Vec<Held> = self.0.iter().flat_map(|held| held.after(call, reply)).flatten().collect();
         let mut place = 0;
         while let Some(held) = after.get(place) {
@@ -92,8 +94,9 @@ impl Object for Versions {
         (!after.is_empty()).then_some(Versions(after))
     }
 
-    fn seen_by(self, _: &Questions) -> Self {
-        self
+    fn bytes(&self) -> usize {
+        self.0.capacity() * size_of::<Held>()
+            + self.0.iter().map(|held| size_of_val(&held.late[..])).sum::<usize>()
     }
 
     fn hash(&self) -> u64 {

@@ -3,7 +3,9 @@
 //! It needs no search: each operation is executed once, and one comparison of times shows if it comes too late in the
 //! order.
 
-use super::model::{Cell, Model, Object, Queue};
+use super::collection::Collection;
+use super::etcd::Store;
+use super::model::{Cell, Lock, Model, Object};
 use super::operation::{Operation, Value};
 use super::versions::Versions;
 use alloc::collections::{BTreeMap, BTreeSet};
@@ -27,14 +29,16 @@ pub enum Flaw {
 /// The first flaw.
 pub fn explains(history: &[Operation], model: Model, order: &[u32]) -> Result<(), Flaw> {
     match model {
-        Model::Register | Model::KeyValue => look::<Cell>(history, order),
-        Model::Queue => look::<Queue>(history, order),
-        Model::Versions => look::<Versions>(history, order),
+        Model::Register | Model::KeyValue | Model::Own => look(&Cell::Holds(None), history, order),
+        Model::Versions => look(&Versions::new(), history, order),
+        Model::Lock => look(&Lock(false), history, order),
+        Model::Etcd => look(&Store::new(history.iter(), u64::MAX), history, order),
+        _ => look(&Collection::new(model), history, order),
     }
 }
 
-fn look<S: Object>(history: &[Operation], order: &[u32]) -> Result<(), Flaw> {
-    let mut objects: BTreeMap<&Value, S> = BTreeMap::new();
+fn look<S: Object>(initial: &S, history: &[Operation], order: &[u32]) -> Result<(), Flaw> {
+    let mut objects: BTreeMap<&Value, Option<S>> = BTreeMap::new();
     let mut seen = BTreeSet::new();
     let mut last_call = 0;
     for &place in order {
@@ -44,8 +48,9 @@ fn look<S: Object>(history: &[Operation], order: &[u32]) -> Result<(), Flaw> {
         if operation.returned_at() < last_call {
             return Err(Flaw::TooLate(place));
         }
-        let object = objects.entry(&operation.key).or_insert_with(S::new);
-        *object = object.after(&operation.call, operation.reply()).ok_or(Flaw::Answer(place))?;
+        let object = objects.entry(&operation.key).or_default();
+        let before = object.take().unwrap_or_else(|| initial.clone());
+        *object = Some(before.into_next(operation).ok_or(Flaw::Answer(place))?);
     }
     let missing =
         |(place, operation): &(u32, &Operation)| operation.returned.is_some() && !seen.contains(place);

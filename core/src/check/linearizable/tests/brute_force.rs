@@ -2,21 +2,26 @@
 
 use super::*;
 use crate::base::chance::Chance;
-use crate::check::linearizable::model::{Cell, Object, Queue};
+use crate::check::linearizable::collection::Collection;
+use crate::check::linearizable::model::{Cell, Object};
 
 /// Returns true if an order explains the history. It tries all orders.
-fn explained<S: Object>(history: &[Operation], done: &mut Vec<usize>, object: &S) -> bool {
+pub(super) fn explained<S: Object>(history: &[Operation], done: &mut Vec<usize>, object: &S) -> bool {
+    explained_until(history, u64::MAX, done, object)
+}
+
+fn explained_until<S: Object>(history: &[Operation], until: u64, done: &mut Vec<usize>, object: &S) -> bool {
     let left = || (0..history.len()).filter(|place| !done.contains(place));
-    if left().all(|place| history[place].returned.is_none()) {
+    if left().all(|place| !history[place].is_answered_by(until)) {
         return true;
     }
     let choices: Vec<usize> = left()
         .filter(|&place| left().all(|other| history[other].returned_at() >= history[place].called))
         .collect();
     choices.into_iter().any(|place| {
-        let Some(after) = object.after(&history[place].call, history[place].reply()) else { return false };
+        let Some(after) = object.step(&history[place]) else { return false };
         done.push(place);
-        let explained = explained(history, done, &after);
+        let explained = explained_until(history, until, done, &after);
         done.pop();
         explained
     })
@@ -24,7 +29,7 @@ fn explained<S: Object>(history: &[Operation], done: &mut Vec<usize>, object: &S
 
 /// Draws up to eight operations of three clients. Most answers are those that a single object would have given at a
 /// moment between the call and the answer; the others are random.
-fn drawn<S: Object>(model: Model, seed: u64) -> Vec<Operation> {
+fn drawn<S: Object>(mut object: S, model: Model, seed: u64) -> Vec<Operation> {
     let chance = Chance::new(seed);
     let mut draws = 0;
     let mut below = |n: u32| {
@@ -53,7 +58,6 @@ fn drawn<S: Object>(model: Model, seed: u64) -> Vec<Operation> {
         history.push((effect, Operation { process: process as u64, key: None, call, called, returned }));
     }
     history.sort_by_key(|(effect, _)| *effect);
-    let mut object = S::new();
     for (_, operation) in &mut history {
         let replies = [
             Reply::Done,
@@ -88,6 +92,18 @@ fn answered_before(history: &[Operation], moment: u64) -> Vec<Operation> {
     called.map(|operation| known_before(operation, moment)).collect()
 }
 
+/// Returns true if a value may be kept for an operation under way that will return it, while one without an answer could take
+/// it. A check without a search may then blame an earlier answer than the search does.
+pub(super) fn is_reserved(history: &[Operation], moment: u64) -> bool {
+    let takes = || {
+        history
+            .iter()
+            .filter(|one| matches!(one.call, Call::Dequeue | Call::Pop | Call::Poll) && one.called <= moment)
+    };
+    takes().any(|one| one.returned.is_none())
+        && takes().any(|one| one.returned_at() > moment && matches!(one.reply(), Some(Reply::Value(Some(_)))))
+}
+
 fn known_before(operation: &Operation, moment: u64) -> Operation {
     if operation.returned_at() < moment { operation.clone() } else { unknown(operation.clone()) }
 }
@@ -95,6 +111,7 @@ fn known_before(operation: &Operation, moment: u64) -> Operation {
 /// Asserts that the judge gives the same verdict on each history as trying every order, and that it blames the first
 /// answer that cannot be explained.
 pub(super) fn agrees<S: Object>(
+    initial: &S,
     model: Model,
     seeds: core::ops::Range<u64>,
     drawn: impl Fn(u64) -> Vec<Operation>,
@@ -103,7 +120,7 @@ pub(super) fn agrees<S: Object>(
     let count = seeds.end - seeds.start;
     for seed in seeds {
         let history = drawn(seed);
-        let expected = explained(&history, &mut Vec::new(), &S::new());
+        let expected = explained(&history, &mut Vec::new(), initial);
         let judge = judge(&history, model, ENOUGH);
         assert_eq!(judge.is_linearizable(), Some(expected), "seed {seed}: {history:#?}");
         if let Verdict::Yes(order) = &judge.parts()[0].verdict {
@@ -112,7 +129,7 @@ pub(super) fn agrees<S: Object>(
         if let Verdict::No(failure) = &judge.parts()[0].verdict {
             let moment = history[failure.blamed as usize].returned_at();
             let explained_before =
-                |moment| explained(&answered_before(&history, moment), &mut Vec::new(), &S::new());
+                |moment| explained(&answered_before(&history, moment), &mut Vec::new(), initial);
             assert!(explained_before(moment), "seed {seed}: {failure:?} of {history:#?}");
             for order in &failure.partial {
                 let before: Vec<Operation> =
@@ -123,13 +140,11 @@ pub(super) fn agrees<S: Object>(
                     "seed {seed}: {failure:?} of {history:#?}"
                 );
             }
-            // Only a later answer may show whether such an operation took effect.
-            let tells_later = |operation: &Operation| {
-                matches!(operation.call, Call::CompareAndSet(..) | Call::Dequeue | Call::Put(..))
-            };
-            if !history.iter().any(tells_later) {
-                assert!(!explained_before(moment + 1), "seed {seed}: {failure:?} of {history:#?}");
-            }
+            // Operations that are under way keep their answers, since only these may show whether they took effect.
+            assert!(
+                is_reserved(&history, moment) || !explained_until(&history, moment, &mut Vec::new(), initial),
+                "seed {seed}: {failure:?} of {history:#?}"
+            );
         }
         linearizable += u64::from(expected);
     }
@@ -139,15 +154,20 @@ pub(super) fn agrees<S: Object>(
 
 #[test]
 fn forty_thousand_histories_of_a_register_are_judged_as_by_trying_every_order() {
-    agrees::<Cell>(Model::Register, 0..40_000, |seed| drawn::<Cell>(Model::Register, seed));
+    agrees(&Cell::Holds(None), Model::Register, 0..40_000, |seed| {
+        drawn(Cell::Holds(None), Model::Register, seed)
+    });
 }
 
 #[test]
 fn forty_thousand_histories_of_a_value_are_judged_as_by_trying_every_order() {
-    agrees::<Cell>(Model::KeyValue, 40_000..80_000, |seed| drawn::<Cell>(Model::KeyValue, seed));
+    agrees(&Cell::Holds(None), Model::KeyValue, 40_000..80_000, |seed| {
+        drawn(Cell::Holds(None), Model::KeyValue, seed)
+    });
 }
 
 #[test]
 fn forty_thousand_histories_of_a_queue_are_judged_as_by_trying_every_order() {
-    agrees::<Queue>(Model::Queue, 80_000..120_000, |seed| drawn::<Queue>(Model::Queue, seed));
+    let queue = Collection::new(Model::Queue);
+    agrees(&queue, Model::Queue, 80_000..120_000, |seed| drawn(queue.clone(), Model::Queue, seed));
 }

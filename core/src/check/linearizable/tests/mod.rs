@@ -1,6 +1,8 @@
 //! Tests with histories that are written by hand or drawn at random, and a simple judge to compare with.
 
 mod brute_force;
+mod direct;
+mod etcd;
 mod search;
 mod traceable;
 mod versions;
@@ -11,6 +13,30 @@ use alloc::vec;
 use alloc::vec::Vec;
 
 pub(super) const ENOUGH: u64 = 1_000_000;
+
+/// Executes a call that belongs to no history.
+trait After: model::Object {
+    fn after(&self, call: &Call, reply: Option<&Reply>) -> Option<Self> {
+        self.step(&Operation {
+            process: 0,
+            key: None,
+            call: call.clone(),
+            called: 0,
+            returned: reply.map(|reply| (0, reply.clone())),
+        })
+    }
+}
+
+impl<S: model::Object> After for S {}
+
+/// Returns a function that draws numbers below its argument.
+fn dice(seed: u64) -> impl FnMut(u32) -> u64 {
+    let (chance, mut draws) = (crate::base::chance::Chance::new(seed), 0);
+    move |n| {
+        draws += 1;
+        chance.key(draws).below(n).into()
+    }
+}
 
 fn value(text: &str) -> Value {
     (!text.is_empty()).then(|| text.into())
@@ -94,12 +120,12 @@ fn keys_are_judged_one_by_one_and_the_one_that_fails_is_named() {
     assert_eq!(failure.partial, [[1]]);
 }
 
-/// Creates a hard history: things are added to a queue at the same time, and one that was never added is taken out, so
+/// Creates a hard history: things are added to a queue at the same time, and one that was never added is seen, so
 /// every order has to be tried.
 fn hard(key: &str, things: u64) -> Vec<Operation> {
     let mut history: Vec<Operation> =
         (0..things).map(|n| at(key, enqueue(n, &alloc::format!("{n}"), (n, 1_000)))).collect();
-    history.push(at(key, dequeue(things, "never", (500, 600))));
+    history.push(at(key, operation(things, Call::Peek, (500, 600), Reply::Value(value("never")))));
     history
 }
 
@@ -147,4 +173,20 @@ fn a_history_without_operations_is_linearizable() {
     assert_eq!(judge(&[], Model::Queue, 0).is_linearizable(), Some(true));
     let nobody_knows = [unknown(read(0, "", (0, 0))), unknown(write(1, "1", (0, 0)))];
     assert_eq!(judge(&nobody_knows, Model::Register, 10).is_linearizable(), Some(true));
+}
+
+#[test]
+fn a_search_that_lacks_memory_forgets_and_comes_to_the_same_verdict_or_says_that_it_is_stuck() {
+    let history = hard("x", 6);
+    for (bytes, verdict, is_stuck) in
+        [(1 << 30, Some(false), None), (20_000, Some(false), Some(false)), (500, None, Some(true))]
+    {
+        let mut judge = Judge::new(&history, Model::Queue).within(bytes);
+        assert!(judge.advance(ENOUGH));
+        assert_eq!(
+            (judge.is_linearizable(), judge.shortage().map(|shortage| shortage.is_stuck)),
+            (verdict, is_stuck)
+        );
+        assert!(judge.shortage().is_none_or(|shortage| shortage.needed > bytes));
+    }
 }

@@ -1,7 +1,8 @@
 //! Tests of how many steps a search takes on histories with far too many orders to try.
 
 use super::*;
-use crate::check::linearizable::model::{Cell, Object, Queue};
+use crate::check::linearizable::collection::Collection;
+use crate::check::linearizable::model::{Cell, Object};
 use alloc::format;
 use alloc::string::String;
 use core::ops::RangeInclusive;
@@ -143,11 +144,12 @@ fn what_is_not_the_same_hardly_ever_hashes_alike() {
     let mut cells = texts.clone().map(Cell::Holds).to_vec();
     cells.push(Cell::Unseen);
     hash_apart(&cells);
-    let with =
-        |queue: &Queue, text: &Value| queue.after(&Call::Enqueue(text.clone()), None).expect("it has room");
-    let mut queues = vec![Queue::new()];
+    let with = |queue: &Collection, text: &Value| {
+        queue.after(&Call::Enqueue(text.clone()), None).expect("it has room")
+    };
+    let mut queues = vec![Collection::new(Model::Queue)];
     for text in &texts {
-        let one = with(&Queue::new(), text);
+        let one = with(&Collection::new(Model::Queue), text);
         queues.extend(texts.iter().map(|other| with(&one, other)));
         queues.push(one);
     }

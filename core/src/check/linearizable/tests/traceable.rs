@@ -158,7 +158,7 @@ fn drawn(model: Model, seed: u64) -> Vec<Operation> {
         history.push((effect, Operation { process: process as u64, key: None, call, called, returned }));
     }
     history.sort_by_key(|(effect, _)| *effect);
-    let mut object = Cell::new();
+    let mut object = Cell::Holds(None);
     let mut held = vec![None];
     for (_, operation) in &mut history {
         let any = held[below(held.len() as u32) as usize].clone();
@@ -179,7 +179,7 @@ fn drawn(model: Model, seed: u64) -> Vec<Operation> {
 }
 
 fn agrees(model: Model, seeds: core::ops::Range<u64>) {
-    brute_force::agrees::<Cell>(model, seeds.clone(), |seed| drawn(model, seed));
+    brute_force::agrees(&Cell::Holds(None), model, seeds.clone(), |seed| drawn(model, seed));
     let traceable = seeds.clone().filter(|&seed| is_traceable(model, &drawn(model, seed))).count() as u64;
     let count = seeds.end - seeds.start;
     assert!((count / 2..count * 99 / 100).contains(&traceable), "{traceable} of {count}");
@@ -193,4 +193,21 @@ fn twenty_thousand_histories_of_a_register_with_texts_of_their_own_are_judged_as
 #[test]
 fn thirty_thousand_histories_of_a_value_with_texts_of_their_own_are_judged_as_by_trying_every_order() {
     agrees(Model::KeyValue, 20_000..50_000);
+}
+
+#[test]
+fn histories_with_an_initial_value_are_judged_as_by_trying_every_order() {
+    for seed in 0..5_000 {
+        let (history, initial) = (drawn(Model::KeyValue, seed), value(["a", "c", "z"][seed as usize % 3]));
+        let mut judge = Judge::starting_at(&history, &initial);
+        judge.advance(ENOUGH);
+        assert_eq!(
+            judge.is_linearizable(),
+            Some(brute_force::explained(&history, &mut Vec::new(), &Cell::Holds(initial))),
+            "seed {seed}"
+        );
+        if let Verdict::Yes(order) = &judge.parts()[0].verdict {
+            assert_eq!(judge.held_after(order).len(), order.len());
+        }
+    }
 }

@@ -183,5 +183,5 @@ fn forty_thousand_histories_with_versions_are_judged_as_by_trying_every_order_an
 
 #[test]
 fn the_operation_to_blame_is_the_first_that_cannot_be_explained_with_versions_too() {
-    agrees::<Versions>(Model::Versions, 40_000..60_000, drawn);
+    agrees(&Versions::new(), Model::Versions, 40_000..60_000, drawn);
 }

@@ -1,0 +1,147 @@
+//! Plain data, whether it was written as EDN, as JSON or in a table.
+
+use super::number;
+use crate::check::linearizable::Value;
+use alloc::borrow::Cow;
+use alloc::format;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+use core::fmt::{self, Display};
+
+/// What a file says wrongly: what was expected and what was found.
+pub(super) type Wrong = (String, String);
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Datum<'a> {
+    Nil,
+    /// A number, a keyword, a symbol, `true` or `false`, as it was written.
+    Word(&'a str),
+    Text(Cow<'a, str>),
+    /// A vector, a list or an array.
+    List(Vec<Datum<'a>>),
+    Set(Vec<Datum<'a>>),
+    Map(Vec<(Datum<'a>, Datum<'a>)>),
+}
+
+impl<'a> Datum<'a> {
+    /// Returns a word or a string without the colon of a keyword.
+    pub(super) fn name(&self) -> Option<&str> {
+        let text: &str = match self {
+            Datum::Word(word) => word,
+            Datum::Text(text) => text,
+            _ => return None,
+        };
+        Some(text.strip_prefix(':').unwrap_or(text))
+    }
+
+    pub(super) fn fields(&self) -> &[(Datum<'a>, Datum<'a>)] {
+        if let Datum::Map(fields) = self { fields } else { &[] }
+    }
+
+    pub(super) fn field(&self, name: &str) -> Option<&Datum<'a>> {
+        self.fields().iter().find(|(key, _)| key.name() == Some(name)).map(|(_, value)| value)
+    }
+
+    pub(super) fn pair(&self) -> Option<&[Datum<'a>; 2]> {
+        if let Datum::List(items) = self { items[..].try_into().ok() } else { None }
+    }
+
+    /// Returns a whole number that is not negative, also if it is written as `1.0` or in quotes.
+    pub(super) fn whole(&self) -> Option<u64> {
+        number::plain(self.name()?)?.parse().ok()
+    }
+
+    pub(super) fn truth(&self) -> Option<bool> {
+        self.name()?.to_ascii_lowercase().parse().ok()
+    }
+
+    /// Returns a single value as text. All spellings of a number give the same text.
+    pub(super) fn scalar(&self) -> Result<Value, Wrong> {
+        match self {
+            Datum::Nil => Ok(None),
+            Datum::Text(text) => Ok(Some((&**text).into())),
+            Datum::Word(word) => Ok(Some(number::plain(word).as_deref().unwrap_or(word).into())),
+            _ => Err(self.is_not("a number, a string, a keyword or nil")),
+        }
+    }
+
+    /// Returns the values of a set.
+    pub(super) fn scalars(&self) -> Result<Vec<Value>, Wrong> {
+        match self {
+            Datum::List(items) | Datum::Set(items) => items.iter().map(Datum::scalar).collect(),
+            Datum::Nil => Ok(Vec::new()),
+            _ => Err(self.is_not("a list of values")),
+        }
+    }
+
+    /// Returns the datum as JSON. Keywords become strings, and so do whole numbers that JavaScript would round.
+    pub(super) fn json(&self) -> String {
+        match self {
+            Datum::Nil => "null".into(),
+            Datum::Text(text) => quoted(text),
+            Datum::Word(word @ ("true" | "false")) => (*word).into(),
+            Datum::Word(word) => match number::plain(word) {
+                Some(plain)
+                    if plain.contains('.')
+                        || plain.parse::<i64>().is_ok_and(|whole| whole.unsigned_abs() < 1 << 53) =>
+                {
+                    plain.into()
+                }
+                Some(plain) => quoted(&plain),
+                None => quoted(self.name().unwrap_or(word)),
+            },
+            Datum::List(items) | Datum::Set(items) => {
+                format!("[{}]", items.iter().map(Datum::json).collect::<Vec<_>>().join(","))
+            }
+            Datum::Map(fields) => {
+                let field = |(key, value): &(Datum<'_>, Datum<'_>)| {
+                    format!(
+                        "{}:{}",
+                        key.name().map_or_else(|| quoted(&key.to_string()), quoted),
+                        value.json()
+                    )
+                };
+                format!("{{{}}}", fields.iter().map(field).collect::<Vec<_>>().join(","))
+            }
+        }
+    }
+
+    /// Returns the error that something else was expected in its place.
+    pub(super) fn is_not(&self, expected: impl Into<String>) -> Wrong {
+        (expected.into(), shown(self))
+    }
+}
+
+impl Display for Datum<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let spaced =
+            |items: &[Datum<'_>]| items.iter().map(ToString::to_string).collect::<Vec<_>>().join(" ");
+        match self {
+            Datum::Nil => f.write_str("nil"),
+            Datum::Word(word) => f.write_str(word),
+            Datum::Text(text) => f.write_str(&quoted(text)),
+            Datum::List(items) => write!(f, "[{}]", spaced(items)),
+            Datum::Set(items) => write!(f, "#{{{}}}", spaced(items)),
+            Datum::Map(fields) => write!(
+                f,
+                "{{{}}}",
+                fields.iter().map(|(key, value)| format!("{key} {value}")).collect::<Vec<_>>().join(", ")
+            ),
+        }
+    }
+}
+
+/// Returns a string as both JSON and EDN write it.
+pub(super) fn quoted(text: &str) -> String {
+    serde_json::to_string(text).unwrap_or_default()
+}
+
+/// Returns the beginning of what was found, for an error.
+pub(super) fn shown(value: &impl ToString) -> String {
+    const LONGEST: usize = 60;
+    let text = value.to_string();
+    match text.char_indices().nth(LONGEST) {
+        Some((end, _)) => format!("`{}…`", &text[..end]),
+        None => format!("`{text}`"),
+    }
+}

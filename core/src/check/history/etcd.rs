@@ -1,0 +1,100 @@
+//! The files `operations.json` of etcd's robustness tests. A report has one for each client; they are read joined.
+
+use super::Malformed;
+use super::datum::{Datum, Wrong};
+use super::place::in_plain_words;
+use super::reading::Reading;
+use super::syntax::Reader;
+use crate::base::json;
+use crate::check::linearizable::etcd::{Request, Response};
+use crate::check::linearizable::{Call, Model, Operation, Reply};
+use alloc::format;
+use alloc::rc::Rc;
+use alloc::string::ToString;
+use serde::de::DeserializeOwned;
+use serde_json::Value;
+
+/// Returns true if a text begins with an operation as etcd writes it.
+pub(super) fn is_one(text: &str) -> bool {
+    let first = Reader::of_records(text).and_then(|mut reader| reader.record("").ok()?);
+    first.is_some_and(|first| first.datum.field("Input").is_some() && first.datum.field("Call").is_some())
+}
+
+pub(super) fn read_into(reading: &mut Reading<'_>) -> Result<(), Malformed> {
+    if reading.model != Model::Etcd {
+        return Err(Malformed::at(
+            reading.text,
+            0,
+            "a history for the chosen model",
+            "etcd's operations.json: choose the model etcd",
+        ));
+    }
+    reading.records("an operation of etcd as JSON", &mut |reading, record, offset| {
+        reading.pass_over(record, &["ClientId", "Input", "Call", "Output", "Return", "Metadata"], None);
+        let field = |name: &str| {
+            record.field(name).ok_or_else(|| record.is_not(format!("an operation with `{name}`")))
+        };
+        let number = |name: &str| {
+            field(name).and_then(|found| {
+                found.whole().ok_or_else(|| found.is_not(format!("a whole number as `{name}`")))
+            })
+        };
+        let (call, called) = (call(field("Input")?)?, number("Call")?);
+        let returned = match reply(field("Output")?)? {
+            Some(_) if number("Return")? < called => {
+                return Err(record.is_not("an answer that comes after the call"));
+            }
+            Some(reply) => Some((number("Return")?, reply)),
+            None => None,
+        };
+        reading
+            .add(Operation { process: number("ClientId")?, key: None, call, called, returned }, offset)
+            .map(drop)
+    })?;
+    if reading.operations.windows(2).all(|two| two[0].0.process == two[1].0.process) {
+        reading.note("These are the operations of one client. If etcd had others, the verdict needs their files too: give the folder of the report.");
+    }
+    Ok(())
+}
+
+pub(super) fn call(input: &Datum<'_>) -> Result<Call, Wrong> {
+    let request: Request = typed(input, "a request to etcd")?;
+    let expected = "a request to etcd: range, txn, leaseGrant, leaseRevoke, compact or defragment";
+    request.is_whole().then(|| Call::Etcd(Rc::new(request))).ok_or_else(|| input.is_not(expected))
+}
+
+/// Returns none if the client did not learn the outcome.
+pub(super) fn reply(output: &Datum<'_>) -> Result<Option<Reply>, Wrong> {
+    let response: Response = typed(output, "a response of etcd")?;
+    if response.is_patched() {
+        return Err((
+            "a response that a client saw".into(),
+            "one that etcd's checker has patched: take the clients' own files".into(),
+        ));
+    }
+    Ok((!response.is_unknown()).then(|| Reply::Etcd(Rc::new(response))))
+}
+
+fn typed<T: DeserializeOwned>(datum: &Datum<'_>, expected: &str) -> Result<T, Wrong> {
+    json::understand(plain(datum)).map_err(|error| (expected.into(), in_plain_words(&error.to_string())))
+}
+
+/// Converts a datum. Fields that are null are left out, since Go writes that for what is absent.
+fn plain(datum: &Datum<'_>) -> Value {
+    match datum {
+        Datum::Nil => Value::Null,
+        Datum::Text(text) => (&**text).into(),
+        Datum::Word(word) => {
+            let number = super::number::plain(word).and_then(|plain| plain.parse::<i64>().ok());
+            number
+                .map(Value::from)
+                .or_else(|| datum.truth().map(Value::from))
+                .unwrap_or_else(|| (*word).into())
+        }
+        Datum::List(items) | Datum::Set(items) => items.iter().map(plain).collect(),
+        Datum::Map(fields) => {
+            let present = fields.iter().filter(|(_, value)| *value != Datum::Nil);
+            present.map(|(name, value)| (name.name().unwrap_or("?"), plain(value))).collect()
+        }
+    }
+}

@@ -1,0 +1,184 @@
+//! A file of any known form, read with the user's options.
+
+use super::models::MODELS;
+use super::reading::{FORMS, Reading};
+use super::record::{self, Record};
+use super::syntax::Reader;
+use super::{History, LONGEST, Malformed, encoding};
+use crate::check::linearizable::{Judge, Model, Value};
+use alloc::format;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+
+/// How a file is to be read.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Options {
+    /// What it is a history of. Without it, the calls in the file decide.
+    pub model: Option<Model>,
+    /// What a register, or each key of a store, holds at first, written as in EDN: `0`, `:empty`, `"007"`.
+    pub initial: Option<String>,
+    /// True if a read of nil says nothing about the value, as in Jepsen. Otherwise it says that there was no value.
+    pub nil_is_unknown: bool,
+    /// The field that says which object a call is about, if that is not `key`.
+    pub key: Option<String>,
+}
+
+/// A history that was read from a file, with all that is needed to judge it and to tell the verdict.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct File {
+    /// What it is a history of.
+    pub model: Model,
+    /// Its operations.
+    pub history: History,
+    /// What each key holds at first.
+    pub initial: Value,
+    /// What was assumed or passed over, as sentences. Show them with the verdict.
+    pub notes: Vec<String>,
+    /// What a page of Porcupine tells besides the operations.
+    pub record: Option<Record>,
+    has_events: bool,
+    pub(super) empty_is_nil: bool,
+}
+
+impl File {
+    /// Creates a file of operations that were not read from a text.
+    pub fn of(model: Model, history: History) -> File {
+        File {
+            model,
+            has_events: !history.operations.is_empty(),
+            history,
+            initial: None,
+            notes: Vec::new(),
+            record: None,
+            empty_is_nil: false,
+        }
+    }
+
+    /// Reads a history that can be judged.
+    ///
+    /// # Errors
+    /// Why there is no history to judge.
+    pub fn read(bytes: &[u8], options: &Options) -> Result<File, String> {
+        let file = File::open(bytes, options)?;
+        file.obstacle().map_or(Ok(file), Err)
+    }
+
+    /// Reads a file, also if it can only be looked at; see [`File::obstacle`].
+    ///
+    /// # Errors
+    /// Why the file cannot be read.
+    pub fn open(bytes: &[u8], options: &Options) -> Result<File, String> {
+        if bytes.len() > LONGEST {
+            return Err(Malformed::too_long().to_string());
+        }
+        let mut notes = Vec::new();
+        let text = encoding::text_of(bytes, &mut notes)?;
+        let read = if record::is_one(&text) { File::of_record } else { File::of_text };
+        let mut file = read(&text, options).map_err(|why| why.to_string())?;
+        file.notes.append(&mut notes);
+        if file.record.is_some() && options.model == Some(Model::Own) {
+            return Err("a page of Porcupine is judged by the model of its test, not by your own".into());
+        }
+        let operations = &file.history.operations;
+        if let Some(key) = options
+            .key
+            .as_ref()
+            .filter(|_| !operations.is_empty() && operations.iter().all(|one| one.key.is_none()))
+        {
+            return Err(format!("no call has a field `{key}` that could be its key"));
+        }
+        if file.has_events && operations.iter().all(|one| one.returned.is_none()) {
+            file.notes.push("No operation succeeded, so the verdict says nothing about the system.".into());
+        }
+        if let Some(initial) = &options.initial {
+            if !file.is_of_values() {
+                return Err("only a register or a key/value store has an initial value".into());
+            }
+            file.initial = Reader::only(initial)
+                .and_then(|datum| datum.scalar().ok())
+                .unwrap_or_else(|| Some(initial.as_str().into()));
+            file.initial.take_if(|text| text.is_empty() && file.empty_is_nil);
+        }
+        Ok(file)
+    }
+
+    /// Returns why there can be no verdict: the file is empty, or has operations that are not understood.
+    pub fn obstacle(&self) -> Option<String> {
+        match &self.record {
+            Some(Record { history: Err(unclear), .. }) => Some(unclear.to_string()),
+            _ if self.has_events => None,
+            Some(_) => Some(
+                "this record of a test has no operations of clients, so there is nothing to judge".into(),
+            ),
+            None => {
+                Some(format!("the history is empty, so there is nothing to judge. These are read: {FORMS}"))
+            }
+        }
+    }
+
+    /// Creates the judge of this history, by a built-in model.
+    pub fn judge(&self) -> Judge<'_> {
+        let operations = &self.history.operations;
+        if self.is_of_values() {
+            Judge::starting_at(operations, &self.initial)
+        } else {
+            Judge::new(operations, self.model)
+        }
+    }
+
+    pub(super) fn is_of_values(&self) -> bool {
+        matches!(self.model, Model::Register | Model::KeyValue)
+    }
+
+    fn of_record(text: &str, options: &Options) -> Result<File, Malformed> {
+        let mut record = record::read(text)?;
+        let (model, operations) = match &mut record.history {
+            Ok((model, operations)) => (*model, core::mem::take(operations)),
+            Err(_) => (Model::KeyValue, Vec::new()),
+        };
+        let mut file =
+            File { record: Some(record), ..File::of(model, History { operations, lines: Vec::new() }) };
+        if options.nil_is_unknown || options.key.is_some() {
+            file.notes
+                .push("The options for nil and for the key do not apply to a page of Porcupine.".into());
+        }
+        Ok(file)
+    }
+
+    /// Reads by the chosen model, or by the first that fits. If none fits, the error is of the one that came furthest.
+    fn of_text(text: &str, options: &Options) -> Result<File, Malformed> {
+        let read = |model: Model| -> Result<File, Malformed> {
+            let mut reading = Reading::new(text, model);
+            reading.key = options.key.as_deref().map_or("key", |key| key.trim_start_matches(':'));
+            reading.nil_is_unknown = options.nil_is_unknown;
+            reading.any_form()?;
+            let Reading { has_events, empty_is_nil, .. } = reading;
+            let (history, notes) = reading.finish();
+            Ok(File { notes, has_events, empty_is_nil, ..File::of(model, history) })
+        };
+        if let Some(model) = options.model {
+            return read(model);
+        }
+        if super::etcd::is_one(text) {
+            return read(Model::Etcd);
+        }
+        let mut furthest = match read(Model::Register) {
+            Ok(file) => return Ok(file),
+            Err(wrong) => wrong,
+        };
+        for &(model, _, what, _) in &MODELS[1..] {
+            match read(model) {
+                Ok(mut file) => {
+                    file.notes.insert(0, format!("By its calls, this is a history of {what}."));
+                    return Ok(file);
+                }
+                Err(wrong) if (wrong.line, wrong.column) > (furthest.line, furthest.column) => {
+                    furthest = wrong
+                }
+                Err(_) => {}
+            }
+        }
+        Err(furthest)
+    }
+}

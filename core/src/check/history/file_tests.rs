@@ -1,0 +1,158 @@
+//! Tests of files as people have them.
+
+use super::*;
+use alloc::format;
+use alloc::string::{String, ToString};
+
+const EDN: &str = "\
+{:process 0, :type :invoke, :f :write, :value 10}
+{:process 0, :type :ok, :f :write, :value 10}
+{:process 1, :type :invoke, :f :read, :value nil}
+{:process 1, :type :ok, :f :read, :value 10 }
+";
+
+const JSON: &str = r#"[{"process":0,"type":"invoke","f":"write","value":10},
+{"process":"0","type":"ok","f":"write","value":10}, {"process":"nemesis","type":"info"},
+{"process":1.0,"type":"invoke","f":"read","value":null},
+{"process":1,"type":"ok","f":"read","value":1.0E+1}]"#;
+
+const LINES: &str = r#"{"process":0,"call":{"write":10},"called":0.25,"returned":[0.3,"done"]}
+{"process":1,"call":"read","called":"0.31","returned":[1e1,{"value":"10"}]}"#;
+
+const ETCD: &str = r#"{"ClientId":3,"Input":{"Type":"range","Range":{"Start":"a"},"Txn":null},"Call":1,"Output":{"Range":{"KVs":null},"Revision":1},"Return":2}"#;
+
+/// Returns the report, or the error.
+fn said(text: impl AsRef<[u8]>, options: &Options) -> String {
+    File::read(text.as_ref(), options).map_or_else(
+        |why| why,
+        |file| {
+            let mut judge = file.judge();
+            judge.advance(1_000);
+            file.report(&judge)
+        },
+    )
+}
+
+fn told(bytes: &[u8]) -> Vec<String> {
+    File::read(bytes, &Options::default())
+        .unwrap()
+        .history
+        .operations
+        .iter()
+        .map(ToString::to_string)
+        .collect()
+}
+
+#[test]
+fn a_history_is_the_same_however_it_was_saved() {
+    let nemesis = r#"{:process :nemesis, :offsets {"n1" -0.0012}, :e #object[a.B 0x1f "c"], :r [#"\d" ##Inf \( 1/2 #_ 3]}"#;
+    for text in [
+        format!("({EDN})"), format!("```edn\n{nemesis}\n{EDN}```"), EDN.replace("10 }", "10.0M :tstag 7}"),
+JSON.into(), JSON.replace("invoke", "Invoke").replace("read", "READ"), JSON.replace('"', "'").replace("null", "None"), LINES.into(), format!("[\n{}\n]", LINES.replace('\n', ",\n")),
+        "Run 7\nProcess;Type;f;Value\n0;invoke;write;10\n0;ok;write;10\n;;;\n1;invoke;read;\n1;ok;read;\"10.00\"\n".into(),
+        "0\t:invoke\t:write\t10\n0\t:ok\t:write\t10\n1\t:invoke\t:read\tnil\n1\t:ok\t:read\t10\n".into(),
+    ] {
+        let windows = format!("\u{feff}{}", text.replace('\n', "\r\n"));
+        let [little, big] = [u16::to_le_bytes, u16::to_be_bytes].map(|unit| windows.encode_utf16().flat_map(unit).collect::<Vec<u8>>());
+        for bytes in [text.as_bytes(), windows.as_bytes(), text.replace('\n', "\r").as_bytes(), &little, &big] {
+            assert_eq!(told(bytes), ["write 10", "read → 10"], "{text}");
+        }
+        // A file that is cut off anywhere gets a verdict or an error.
+        (0..windows.len()).for_each(|end| _ = said(&windows.as_bytes()[..end], &Options::default()));
+    }
+    assert_eq!(told(b"process;type;f;value\n0;invoke;write;1.000"), ["write 1.000 → ?"]);
+    assert_eq!(told(b"0 :invoke :write \"caf\xe9\\ud83d\\ude00\""), ["write café😀 → ?"]);
+    assert!(
+        said(LINES.replace("\"10\"", "null"), &Options::default()).starts_with("not linearizable"),
+        "0.3 is before 0.31"
+    );
+}
+
+#[test]
+fn numbers_keep_every_digit() {
+    for (written, plain) in [
+        ("-0.0", "0"),
+        ("+.50", "0.5"),
+        ("12e-3", "0.012"),
+        ("0xff", "255"),
+        ("9007199254740993.0", "9007199254740993"),
+    ] {
+        assert_eq!(number::plain(written).as_deref(), Some(plain));
+    }
+    assert!(["", "-", ".", "e1", "1.2.3", "1,5", "1e999"].iter().all(|word| number::plain(word).is_none()));
+}
+
+#[test]
+fn what_a_verdict_rests_on_is_said_and_can_be_changed() {
+    let usual = Options::default;
+    let tables = EDN
+        .replace("10 }", "nil}")
+        .replace("process 0", "process 0 :table a")
+        .replace("process 1", "process 1 :table b");
+    for (text, note, options) in [
+        (tables.as_str(), "add --nil unknown", Options { nil_is_unknown: true, ..usual() }),
+        (
+            &tables,
+            "Passed over: `table`. If such a field says which object",
+            Options { key: Some("table".into()), ..usual() },
+        ),
+        (
+            "0 :invoke :read nil\n0 :ok :read 0",
+            "add --initial='0'",
+            Options { initial: Some("0.0".into()), ..usual() },
+        ),
+    ] {
+        let before = said(text, &usual());
+        assert!(before.starts_with("not linearizable") && before.contains(note), "{before}");
+        assert!(said(text, &options).starts_with("linearizable"));
+    }
+    assert!(said("0 :invoke :read nil\n0 :fail :read nil", &usual()).contains("No operation succeeded"));
+}
+
+#[test]
+fn what_cannot_be_judged_is_named() {
+    for (text, why) in [
+        ("", "the history is empty"),
+        ("0 :invoke :enqueue 1\n1 :invoke :drain", "a :drain that tells its values"),
+        ("[] ; nothing", "the history is empty"),
+        ("{:valid? true}", "Jepsen's results.edn"),
+        ("JEPSEN\0\0", "Jepsen's test.jepsen"),
+        (r#"{"caller":"raft.go:1"}"#, "a trace of etcd's Raft"),
+        ("{:process 1 :type :invoke :value [[:append 4 1]]}", "found :txn"),
+        (&EDN.replace(":value", ":val"), "if `val` or another field has the values"),
+        (&LINES.replace("returned", "return"), "if `return` or another field has the answers"),
+        (&ETCD.replace("\"Start\"", "\"Prefix\""), "unknown field `Prefix`"),
+        (&ETCD.replace("\"Revision\":1", "\"Revision\":[]"), "a list in place of a whole number"),
+    ] {
+        let error = File::read(text.as_bytes(), &Options::default()).expect_err(text);
+        assert!(error.contains(why), "{error}");
+    }
+}
+
+#[test]
+fn each_model_is_recognised_by_its_calls_and_read_again_as_it_is_written() {
+    let log = |calls: &[[&str; 3]]| {
+        calls
+            .iter()
+            .map(|[f, asked, got]| format!("0 :invoke :{f} {asked}\n0 :ok :{f} {got}\n"))
+            .collect::<String>()
+    };
+    for (model, text) in [
+(Model::Queue, log(&[["enqueue", "1", "1"], ["drain", "", "[1]"], ["dequeue", "", "nil"]])),
+        (Model::Stack, log(&[["push", "1", "1"], ["push", "2", "2"], ["peek", "", "2"], ["pop", "", "2"]])),
+        (Model::PriorityQueue, log(&[["insert", "10", ""], ["insert", "9", ""], ["poll", "", "9"]])),
+        (Model::Set, log(&[["add", "1", "1"], ["remove", "2", "false"], ["contains", "1", "[1 true]"], ["read", "", "#{1}"]])),
+        (Model::Lock, log(&[["acquire", "", ""], ["acquire", "", "false"], ["release", "", ""]])),
+        (Model::Etcd, ETCD.into()),
+        (Model::KeyValue, r#"<script>const data = [{"History":[{"ClientId":0,"Start":1,"End":2,"Description":"put('x', 'a')"}]}]"#.into()),
+    ] {
+        let file = File::read(text.as_bytes(), &Options::default()).unwrap();
+        assert!(file.model == model && said(&text, &Options::default()).starts_with("linearizable"), "{text}");
+        let operations = file.history.operations;
+        assert_eq!(read(&lines::write(&operations), model).unwrap().operations, operations);
+        assert!(model == Model::Etcd || told(jepsen::write(&operations).as_bytes()) == told(text.as_bytes()));
+    }
+    let own = read(&log(&[["move", "{:to :b}", "[1.50 9007199254740993]"]]), Model::Own).unwrap().operations;
+    assert_eq!(own[0].to_string(), r#"move {"to":"b"} → [1.5,"9007199254740993"]"#);
+    assert_eq!(read(&lines::write(&own), Model::Own).unwrap().operations, own);
+}

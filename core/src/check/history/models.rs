@@ -1,0 +1,100 @@
+//! The models by the names that users type, and the names of their calls.
+
+use super::datum::{Datum, Wrong};
+use crate::check::linearizable::{Call, Model};
+use alloc::borrow::Cow;
+use alloc::format;
+use alloc::string::String;
+
+/// Each model with its name, what it is, and its calls. A file's model is the first one here that has all its calls.
+pub(super) const MODELS: [(Model, &str, &str, &str); 10] = [
+    (Model::Register, "register", "a register", ":read, :write or :cas"),
+    (Model::KeyValue, "kv", "a store", ":read or :get, :write or :put, :cas, :append or :delete"),
+    (Model::Queue, "queue", "a queue", ":enqueue, :dequeue, :peek or :drain"),
+    (Model::Stack, "stack", "a stack", ":push, :pop or :peek"),
+    (Model::Set, "set", "a set", ":add, :remove, :contains or :read"),
+    (Model::PriorityQueue, "priority-queue", "a priority queue, smallest first", ":insert, :poll or :peek"),
+    (
+        Model::MaxPriorityQueue,
+        "max-priority-queue",
+        "a priority queue, largest first",
+        ":insert, :poll or :peek",
+    ),
+    (Model::Lock, "lock", "a lock", ":acquire or :release"),
+    (Model::Versions, "versions", "a store with versions", "read or put, as lines of JSON"),
+    (Model::Etcd, "etcd", "etcd", "a request in its operations.json"),
+];
+
+/// Returns the model with this name, as users type it.
+pub fn model_named(name: &str) -> Option<Model> {
+    MODELS.iter().find(|row| row.1 == name).map(|row| row.0)
+}
+
+/// Returns the name of a model; `own` for a user's own.
+pub fn name_of(model: Model) -> &'static str {
+    MODELS.iter().find(|row| row.0 == model).map_or("own", |row| row.1)
+}
+
+/// Returns the names of the built-in models, as a list for people.
+pub fn model_names() -> String {
+    MODELS.map(|row| row.1).join(", ")
+}
+
+/// Returns the error for a call that a model does not have.
+pub(super) fn foreign(model: Model, name: &str) -> Wrong {
+    let (what, calls) =
+        MODELS.iter().find(|row| row.0 == model).map_or(("your model", "a name"), |row| (row.2, row.3));
+    let advice = match name {
+        "txn" => "transactions need a model of your own, or Elle",
+        _ => "choose another model, or write your own",
+    };
+    (format!("a call of {what}: {calls}"), format!(":{name} ({advice})"))
+}
+
+/// Returns the call with this name and argument. A priority queue also takes the names that queues and stacks use.
+pub(super) fn call(model: Model, name: &str, argument: &Datum<'_>) -> Result<Call, Wrong> {
+    let pair = |expected: &str| argument.pair().ok_or_else(|| argument.is_not(expected));
+    let call = match (&*lower(name), model) {
+        (_, Model::Own) => Call::Own(name.into(), argument.json().into()),
+        ("read" | "get", _) => Call::Read,
+        ("put", Model::Versions) => {
+            let [value, version] = pair("[value version] as the value of a put")?;
+            Call::Put(
+                value.scalar()?,
+                version.whole().ok_or_else(|| version.is_not("a whole number as the version"))?,
+            )
+        }
+        ("write" | "put", _) => Call::Write(argument.scalar()?),
+        ("cas" | "compare-and-set", _) => {
+            let [old, new] = pair("[old new] as the :value of a :cas")?;
+            Call::CompareAndSet(old.scalar()?, new.scalar()?)
+        }
+        ("append", _) => {
+            Call::Append(argument.scalar()?.ok_or_else(|| argument.is_not("something to append"))?)
+        }
+        ("add", _) => Call::Add(argument.scalar()?),
+        ("remove", _) => Call::Remove(argument.scalar()?),
+        ("contains" | "contains?", _) => Call::Contains(argument.scalar()?),
+        ("delete", _) => Call::Delete,
+        ("enqueue" | "enq", Model::Queue) => Call::Enqueue(argument.scalar()?),
+        ("dequeue" | "deq", Model::Queue) => Call::Dequeue,
+        ("push", Model::Stack) => Call::Push(argument.scalar()?),
+        ("pop", Model::Stack) => Call::Pop,
+        ("insert" | "enqueue" | "push", _) => Call::Insert(argument.scalar()?),
+        ("poll" | "dequeue" | "pop", _) => Call::Poll,
+        ("peek", _) => Call::Peek,
+        ("acquire" | "lock", _) => Call::Acquire,
+        ("release" | "unlock", _) => Call::Release,
+        _ => return Err(foreign(model, name)),
+    };
+    if model.has(&call) { Ok(call) } else { Err(foreign(model, name)) }
+}
+
+/// Returns a name in lower case, since other languages write `Read` or `READ`.
+pub(super) fn lower(name: &str) -> Cow<'_, str> {
+    if name.bytes().any(|byte| byte.is_ascii_uppercase()) {
+        name.to_ascii_lowercase().into()
+    } else {
+        name.into()
+    }
+}

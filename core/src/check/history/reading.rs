@@ -1,0 +1,202 @@
+//! One attempt to read a text by a model: what the reader was told, and what it passed over.
+
+use super::datum::{Datum, Wrong, shown};
+use super::syntax::Reader;
+use super::{History, MOST, Malformed, etcd, jepsen, lines};
+use crate::check::linearizable::{Call, Model, Operation, Reply};
+use alloc::collections::{BTreeMap, BTreeSet};
+use alloc::format;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+
+/// The forms that are read, for an error.
+pub(super) const FORMS: &str = "Jepsen's events (EDN, JSON, CSV or its log), a line of JSON for each operation, etcd's operations.json, or a page of Porcupine";
+
+/// Files that people take for histories: a field of their first record, and what they are.
+const OTHERS: [(&str, &str); 6] = [
+    ("valid?", "Jepsen's results.edn: take the history.edn beside it"),
+    ("Responses", "etcd's watch.json: take the files operations.json"),
+    ("caller", "a server's log or a trace of etcd's Raft, which has no operations of clients"),
+    ("acts", "a saved run: open it in the laboratory, and choose “This run” under History"),
+    ("traceEvents", "a trace for Perfetto"),
+    ("src", "Maelstrom's messages: take the history.edn of the run"),
+];
+
+/// Jepsen's usual fields, which say nothing about what was asked of which object.
+const IRRELEVANT: [&str; 8] =
+    ["time", "error", "exception", "node", "debug", "final?", "latency", "duration"];
+
+pub(super) struct Reading<'a> {
+    pub(super) text: &'a str,
+    pub(super) model: Model,
+    /// The name of the field that has the key.
+    pub(super) key: &'a str,
+    pub(super) nil_is_unknown: bool,
+    /// True if the file has any event or operation, even one that failed.
+    pub(super) has_events: bool,
+    /// True if calls are `:get` and `:put`, as of a store in which a missing key reads as the empty string.
+    pub(super) empty_is_nil: bool,
+    pub(super) notes: BTreeSet<String>,
+    fields: BTreeMap<String, Field>,
+    /// The operations, each with the offset of its answer, or of its call if it has none.
+    pub(super) operations: Vec<(Operation, usize)>,
+}
+
+/// A field that was passed over.
+#[derive(Default)]
+struct Field {
+    first: Option<String>,
+    /// The offset of the first call in which it has another value. Then it could be a key.
+    differs: Option<usize>,
+}
+
+impl<'a> Reading<'a> {
+    pub(super) fn new(text: &'a str, model: Model) -> Reading<'a> {
+        let (notes, fields, operations) = Default::default();
+        Reading {
+            text,
+            model,
+            key: "key",
+            nil_is_unknown: false,
+            has_events: false,
+            empty_is_nil: false,
+            notes,
+            fields,
+            operations,
+        }
+    }
+
+    /// Reads the text in the form that its first record has.
+    pub(super) fn any_form(&mut self) -> Result<(), Malformed> {
+        let Some(mut reader) = Reader::of_records(self.text) else { return jepsen::read_into(self) };
+        let Ok(Some(first)) = reader.record("") else {
+            return if reader.is_json { lines::read_into(self) } else { jepsen::read_into(self) };
+        };
+        let has = |name: &str| first.datum.field(name).is_some();
+        if etcd::is_one(self.text) {
+            etcd::read_into(self)
+        } else if (has("call") || has("called")) && !has("f") {
+            lines::read_into(self)
+        } else if has("process") || has("f") {
+            jepsen::read_into(self)
+        } else {
+            let other = OTHERS.iter().find(|(field, _)| has(field));
+            Err(Malformed::at(
+                self.text,
+                first.offset,
+                FORMS,
+                other.map_or_else(|| shown(&first.datum), |other| other.1.into()),
+            ))
+        }
+    }
+
+    /// Gives each record with its offset to `take`.
+    pub(super) fn records(
+        &mut self,
+        expected: &str,
+        take: &mut dyn FnMut(&mut Self, &Datum<'a>, usize) -> Result<(), Wrong>,
+    ) -> Result<(), Malformed> {
+        let mut reader = Reader::of_records(self.text).unwrap_or(Reader::new(self.text));
+        while let Some(record) = reader.record(expected)? {
+            self.has_events = true;
+            take(self, &record.datum, record.offset).map_err(|wrong| self.at(record.offset, wrong))?;
+        }
+        Ok(())
+    }
+
+    pub(super) fn at(&self, offset: usize, (expected, found): Wrong) -> Malformed {
+        Malformed::at(self.text, offset, expected, found)
+    }
+
+    pub(super) fn note(&mut self, note: &str) {
+        if !self.notes.contains(note) {
+            self.notes.insert(note.into());
+        }
+    }
+
+    /// Adds an operation. Returns false if it is left out.
+    pub(super) fn add(&mut self, operation: Operation, offset: usize) -> Result<bool, Wrong> {
+        if self.nil_is_unknown && reads_nil(&operation) {
+            self.note("Reads of nil are taken as unknown, as Jepsen takes them, and are left out.");
+            return Ok(false);
+        }
+        if self.operations.len() == MOST {
+            return Err(("at most 1,000,000 operations".into(), "one more".into()));
+        }
+        self.operations.push((operation, offset));
+        Ok(true)
+    }
+
+    /// Remembers the fields of a record that are not read. `call` is its offset if it tells a call.
+    pub(super) fn pass_over(&mut self, record: &Datum<'_>, read: &[&str], call: Option<usize>) {
+        for (name, value) in record.fields() {
+            let name = name.name().unwrap_or("?");
+            if name == self.key || read.contains(&name) || IRRELEVANT.contains(&name) {
+                continue;
+            }
+            let field = self.fields.entry(name.into()).or_default();
+            if call.is_some() && field.differs.is_none() {
+                let value = value.to_string();
+                field.differs = call.filter(|_| *field.first.get_or_insert_with(|| value.clone()) != value);
+            }
+        }
+    }
+
+    /// Returns the name of a field that was passed over.
+    pub(super) fn passed_over(&self) -> Option<&String> {
+        self.fields.keys().next()
+    }
+
+    /// Returns the history to a caller that gets no notes. So a field that could be a key is an error.
+    pub(super) fn strictly(
+        mut self,
+        read: fn(&mut Self) -> Result<(), Malformed>,
+    ) -> Result<History, Malformed> {
+        read(&mut self)?;
+        if let Some((name, offset)) =
+            self.fields.iter().find_map(|(name, field)| Some((name, field.differs?)))
+        {
+            let found = format!("`{name}`: call it :key if it says which object is meant, or else remove it");
+            return Err(Malformed::at(
+                self.text,
+                offset,
+                "no unknown field that differs between calls",
+                found,
+            ));
+        }
+        Ok(self.finish().0)
+    }
+
+    /// Returns the history and the notes.
+    pub(super) fn finish(mut self) -> (History, Vec<String>) {
+        for (differs, why) in [
+            (false, "What is the same in all calls, or only in answers, cannot be a key."),
+            (
+                true,
+                "If such a field says which object a call is about, name it as the key: the verdict depends on that.",
+            ),
+        ] {
+            let mut fields = self.fields.iter().filter(|(_, field)| field.differs.is_some() == differs);
+            let names: Vec<String> = fields.by_ref().take(12).map(|(name, _)| shown(name)).collect();
+            let more = if fields.next().is_some() { " and more" } else { "" };
+            self.notes.extend(
+                (!names.is_empty()).then(|| format!("Passed over: {}{more}. {why}", names.join(", "))),
+            );
+        }
+        self.operations.sort_unstable_by_key(|(operation, offset)| (operation.called, *offset));
+        let mut offsets: Vec<(usize, usize)> =
+            self.operations.iter().map(|&(_, offset)| offset).zip(0..).collect();
+        offsets.sort_unstable();
+        let (mut lines, mut line, mut counted) = (alloc::vec![0; offsets.len()], 1, 0);
+        for (offset, place) in offsets {
+            line += self.text[counted..offset].matches('\n').count() as u32;
+            (lines[place], counted) = (line, offset);
+        }
+        let operations = self.operations.into_iter().map(|(operation, _)| operation).collect();
+        (History { operations, lines }, self.notes.into_iter().collect())
+    }
+}
+
+pub(super) fn reads_nil(operation: &Operation) -> bool {
+    operation.call == Call::Read && operation.reply() == Some(&Reply::Value(None))
+}

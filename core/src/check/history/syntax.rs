@@ -1,0 +1,245 @@
+//! The reader of EDN and JSON, one record at a time.
+//!
+//! It is not a library's, because a judge needs each number's own digits: 64-bit values and times in nanoseconds do not survive
+//! floating point. It also takes comments, trailing commas, Python's literals and the fences of Markdown.
+
+use super::Malformed;
+use super::datum::{Datum, shown};
+use alloc::borrow::Cow;
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+/// The most levels of brackets.
+const DEEPEST: u32 = 100;
+
+/// A place in a text.
+#[derive(Clone)]
+pub(super) struct Reader<'a> {
+    text: &'a str,
+    pub(super) at: usize,
+    pub(super) is_json: bool,
+    /// The bracket that ends the list of records, while the reader is in one.
+    closing: Option<char>,
+}
+
+/// A map at the top of a file, or in a list there.
+pub(super) struct Record<'a> {
+    pub(super) datum: Datum<'a>,
+    pub(super) offset: usize,
+}
+
+impl<'a> Reader<'a> {
+    /// Creates a reader of EDN.
+    pub(super) fn new(text: &'a str) -> Reader<'a> {
+        Reader { text, at: 0, is_json: false, closing: None }
+    }
+
+    /// Creates a reader of records, in the notation of the first one. Returns none if the text begins with something else.
+    pub(super) fn of_records(text: &'a str) -> Option<Reader<'a>> {
+        let mut look = Reader::new(text);
+        if matches!(look.peek_at_top(), Some('[' | '(')) {
+            look.at += 1;
+        }
+        let is_json = match look.peek_at_top() {
+            Some('{') => {
+                look.at += 1;
+                matches!(look.peek(), Some('"' | '\'' | '}' | 'a'..='z' | '/'))
+            }
+            None | Some('#' | ']' | ')') => false,
+            _ => return None,
+        };
+        Some(Reader { is_json, ..Reader::new(text) })
+    }
+
+    /// Reads the next record. `expected` is what an error calls it.
+    pub(super) fn record(&mut self, expected: &str) -> Result<Option<Record<'a>>, Malformed> {
+        let is_first = self.at == 0;
+        if let Some(open @ ('[' | '(')) = self.peek_at_top().filter(|_| is_first) {
+            self.closing = Some(if open == '[' { ']' } else { ')' });
+            self.at += 1;
+        }
+        let next = self.peek_at_top();
+        if let Some(closing) = self.closing.filter(|&closing| next.is_none_or(|next| next == closing)) {
+            self.at += usize::from(next.is_some());
+            let found = match (next, self.peek_at_top()) {
+                (None, _) => "the end of the text",
+                (_, Some(_)) => "more after it",
+                (_, None) => return Ok(None),
+            };
+            return Err(Malformed::at(
+                self.text,
+                self.at,
+                format!("`{closing}` at the end of the history"),
+                found,
+            ));
+        }
+        let offset = self.at;
+        let datum = next
+            .map(|_| self.datum(0))
+            .transpose()
+            .map_err(|found| Malformed::at(self.text, self.at, expected, found))?;
+        Ok(datum.map(|datum| Record { datum, offset }))
+    }
+
+    /// Reads a text that is one value of EDN and nothing else.
+    pub(super) fn only(text: &'a str) -> Option<Datum<'a>> {
+        let mut reader = Reader::new(text);
+        reader.datum(0).ok().filter(|_| reader.peek().is_none())
+    }
+
+    /// Reads the next value. The error says what was found.
+    pub(super) fn datum(&mut self, depth: u32) -> Result<Datum<'a>, String> {
+        if depth > DEEPEST {
+            return Err(format!("more than {DEEPEST} brackets inside each other"));
+        }
+        match self.peek().ok_or("the end of the text")? {
+            '[' => self.items(']', depth).map(Datum::List),
+            '(' => self.items(')', depth).map(Datum::List),
+            '{' => self.map(depth),
+            '"' => self.string('"'),
+            '\'' if self.is_json => self.string('\''),
+            closing @ (']' | ')' | '}') => Err(format!("a `{closing}` that closes nothing")),
+            '“' | '”' | '‘' | '’' => {
+                Err("a curly quotation mark: replace these by straight ones".into())
+            }
+            '#' if !self.rest().starts_with("##") => self.tagged(depth),
+            _ => Ok(match (self.word(), self.is_json) {
+                ("nil", _) | ("null" | "None", true) => Datum::Nil,
+                ("True", true) => Datum::Word("true"),
+                ("False", true) => Datum::Word("false"),
+                (word, _) => Datum::Word(word),
+            }),
+        }
+    }
+
+    /// Reads what follows a `#`: a set, a regular expression, a variable, or a value whose tag is left out.
+    fn tagged(&mut self, depth: u32) -> Result<Datum<'a>, String> {
+        self.at += 1;
+        match self.rest().chars().next() {
+            Some('{') => self.items('}', depth).map(Datum::Set),
+            Some('"' | '\'') => self.datum(depth + 1),
+            _ => {
+                self.word();
+                self.datum(depth + 1)
+            }
+        }
+    }
+
+    fn items(&mut self, closing: char, depth: u32) -> Result<Vec<Datum<'a>>, String> {
+        self.at += 1;
+        let mut items = Vec::with_capacity(if depth == 0 { 16 } else { 0 });
+        while self.peek() != Some(closing) {
+            let is_discarded = self.rest().starts_with("#_");
+            self.at += if is_discarded { 2 } else { 0 };
+            items.extend(Some(self.datum(depth + 1)?).filter(|_| !is_discarded));
+            if self.is_json && closing == '}' && items.len() % 2 == 1 {
+                if self.peek().ok_or("the end of the text")? != ':' {
+                    return Err(format!("no `:` after {}", shown(&items[items.len() - 1])));
+                }
+                self.at += 1;
+            }
+        }
+        self.at += 1;
+        Ok(items)
+    }
+
+    fn map(&mut self, depth: u32) -> Result<Datum<'a>, String> {
+        let mut items = self.items('}', depth)?.into_iter();
+        let mut fields: Vec<(Datum<'a>, Datum<'a>)> = Vec::with_capacity(items.len() / 2);
+        while let Some(key) = items.next() {
+            let value = items.next().ok_or_else(|| format!("{} without a value", shown(&key)))?;
+            // Records have few fields. A large map must not take quadratic time.
+            if fields.iter().take(32).any(|(other, _)| *other == key) {
+                return Err(format!("{} twice", shown(&key)));
+            }
+            fields.push((key, value));
+        }
+        Ok(Datum::Map(fields))
+    }
+
+    fn string(&mut self, quote: char) -> Result<Datum<'a>, String> {
+        let (mut rest, mut text) = (&self.rest()[1..], Cow::Borrowed(""));
+        loop {
+            let (plain, after) = rest.split_at(rest.find([quote, '\\']).ok_or("a string that does not end")?);
+            text += plain;
+            if after.starts_with(quote) {
+                self.at = self.text.len() - after.len() + 1;
+                return Ok(Datum::Text(text));
+            }
+            // An escape that means nothing, as in a regular expression, stays as it is.
+            let (character, length) = escaped(after).unwrap_or(('\\', 1));
+            text.to_mut().push(character);
+            rest = &after[length..];
+        }
+    }
+
+    fn word(&mut self) -> &'a str {
+        let rest = self.rest();
+        let ends = |c: char| {
+            c.is_whitespace()
+                || matches!(c, ',' | '[' | ']' | '(' | ')' | '{' | '}' | '"' | ';')
+                || c == ':' && self.is_json
+        };
+        // `\(` is a character.
+        let mut after = rest.char_indices().skip(if rest.starts_with('\\') { 2 } else { 1 });
+        let length = after.find(|&(_, c)| ends(c)).map_or(rest.len(), |(at, _)| at);
+        self.at += length;
+        &rest[..length]
+    }
+
+    fn rest(&self) -> &'a str {
+        &self.text[self.at..]
+    }
+
+    /// Skips white space and comments, and returns the next character.
+    fn peek(&mut self) -> Option<char> {
+        loop {
+            match self.rest().chars().next()? {
+                ';' => self.skip_line(),
+                '/' if self.is_json && self.rest().starts_with("//") => self.skip_line(),
+                next if next.is_whitespace() || matches!(next, ',' | '\u{feff}' | '\u{1a}') => {
+                    self.at += next.len_utf8()
+                }
+                next => return Some(next),
+            }
+        }
+    }
+
+    /// Like [`Reader::peek`], but also skips what may stand between records.
+    fn peek_at_top(&mut self) -> Option<char> {
+        loop {
+            let next = self.peek()?;
+            let mut discarded = Reader { at: self.at + 2, ..*self };
+            if self.rest().starts_with("#_") && discarded.datum(0).is_ok() {
+                self.at = discarded.at;
+            } else if ["```", "# ", "//"].iter().any(|mark| self.rest().starts_with(mark)) {
+                self.skip_line();
+            } else {
+                return Some(next);
+            }
+        }
+    }
+
+    fn skip_line(&mut self) {
+        self.at += self.rest().find(['\n', '\r']).unwrap_or(self.rest().len());
+    }
+}
+
+/// Returns the character that the escape at the beginning of a text stands for, and the length of the escape.
+fn escaped(text: &str) -> Option<(char, usize)> {
+    let character = match text.as_bytes().get(1)? {
+        b'n' => '\n',
+        b't' => '\t',
+        b'r' => '\r',
+        b'b' => '\u{8}',
+        b'f' => '\u{c}',
+        &same @ (b'"' | b'\'' | b'\\' | b'/') => same.into(),
+        _ => {
+            let unit = |at: usize| u16::from_str_radix(text.get(at..at + 6)?.strip_prefix("\\u")?, 16).ok();
+            let character = char::decode_utf16([0, 6].into_iter().map_while(unit)).next()?.ok()?;
+            return Some((character, 6 * character.len_utf16()));
+        }
+    };
+    Some((character, 2))
+}

@@ -1,0 +1,33 @@
+//! The operation to blame, for checks that only tell whether the answers up to some time have an order.
+//!
+//! An order for the answers up to one time also serves for each earlier time. So bisection finds the first time without one.
+
+use super::operation::Operation;
+use super::search::Failure;
+use alloc::vec::Vec;
+
+/// Returns the times of the answers, in order and without repetitions.
+pub(super) fn times(history: &[Operation], places: &[u32]) -> Vec<u64> {
+    let mut times: Vec<u64> =
+        places.iter().filter_map(|&place| Some(history[place as usize].returned.as_ref()?.0)).collect();
+    times.sort_unstable();
+    times.dedup();
+    times
+}
+
+/// Returns the failure at the time of an answer, given an order for earlier answers.
+pub(super) fn failure(history: &[Operation], places: &[u32], time: u64, mut order: Vec<u32>) -> Failure {
+    let at = |place: u32| history[place as usize].returned_at();
+    // What follows the last earlier answer explains nothing.
+    order.truncate(order.iter().rposition(|&place| at(place) < time).map_or(0, |last| last + 1));
+    let mut placed = order.clone();
+    placed.sort_unstable();
+    let is_placed = |place: &u32| placed.binary_search(place).is_ok();
+    let due = || places.iter().copied().filter(|&place| history[place as usize].is_answered_by(time));
+    let blamed = due()
+        .filter(|&place| at(place) == time)
+        .min_by_key(is_placed)
+        .expect("the time is that of an answer");
+    let unplaced = due().filter(|place| *place == blamed || !is_placed(place)).collect();
+    Failure { blamed, unplaced, partial: [order].into() }
+}

@@ -1,0 +1,122 @@
+//! The models of queues, stacks, priority queues and sets.
+
+use super::model::{Cell, Model, Object};
+use super::operation::{Call, Operation, Reply, Value};
+use crate::base::fingerprint::Fingerprint;
+use alloc::collections::{BTreeSet, VecDeque};
+use alloc::rc::Rc;
+use alloc::vec::Vec;
+use core::cmp::Ordering;
+
+/// The number of values that are shown of a large state.
+const SHOWN: usize = 12;
+
+/// The contents of a collection, in the order in which it would give them out. Those of a set are sorted.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Collection {
+    model: Model,
+    held: Rc<VecDeque<Value>>,
+}
+
+impl Collection {
+    pub(super) fn new(model: Model) -> Collection {
+        Collection { model, held: Rc::default() }
+    }
+
+    fn find(&self, value: &Value) -> Result<usize, usize> {
+        self.held.binary_search_by(|held| priority(self.model, held, value))
+    }
+
+    fn fits(&self, operation: &Operation) -> bool {
+        match (&operation.call, operation.reply()) {
+            (call, _) if !self.model.has(call) => false,
+            (Call::Dequeue | Call::Pop | Call::Poll | Call::Peek, Some(Reply::Value(value))) => {
+                self.held.front().unwrap_or(&None) == value
+            }
+            (Call::Add(value), Some(Reply::Whether(was_new))) => self.find(value).is_err() == *was_new,
+            (Call::Remove(value) | Call::Contains(value), Some(Reply::Whether(was_there))) => {
+                self.find(value).is_ok() == *was_there
+            }
+            (Call::Read, Some(Reply::Values(values))) => {
+                values.len() == self.held.len()
+                    && values.iter().filter_map(|value| self.find(value).ok()).collect::<BTreeSet<_>>().len()
+                        == values.len()
+            }
+            (call, reply) => reply.is_none() || !call.is_read(),
+        }
+    }
+}
+
+impl Object for Collection {
+    fn step(&self, operation: &Operation) -> Option<Self> {
+        self.clone().into_next(operation)
+    }
+
+    fn into_next(mut self, operation: &Operation) -> Option<Self> {
+        if !self.fits(operation) {
+            return None;
+        }
+        let (place, added) = match &operation.call {
+            Call::Enqueue(value) => (Some(self.held.len()), Some(value)),
+            Call::Push(value) => (Some(0), Some(value)),
+            Call::Insert(value) => (Some(self.find(value).unwrap_or_else(|place| place)), Some(value)),
+            Call::Add(value) => (self.find(value).err(), Some(value)),
+            Call::Dequeue | Call::Pop | Call::Poll => (Some(0), None),
+            Call::Remove(value) => (self.find(value).ok(), None),
+            _ => (None, None),
+        };
+        match (place, added) {
+            (Some(place), Some(value)) => Rc::make_mut(&mut self.held).insert(place, value.clone()),
+            (Some(place), None) => _ = Rc::make_mut(&mut self.held).remove(place),
+            (None, _) => {}
+        }
+        Some(self)
+    }
+
+    fn bytes(&self) -> usize {
+        80 + self.held.capacity() * size_of::<Value>()
+    }
+
+    fn hash(&self) -> u64 {
+        let mut hash = Fingerprint::default();
+        self.held.iter().for_each(|value| hash.word(Cell::Holds(value.clone()).hash()));
+        hash.value()
+    }
+
+    fn held(&self) -> Vec<Value> {
+        self.held.iter().cloned().collect()
+    }
+
+    fn glimpse(&self) -> Vec<Value> {
+        first_of(self.held.iter().cloned())
+    }
+}
+
+/// Returns the first few values, followed by `…` if there are more.
+pub(super) fn first_of(mut values: impl Iterator<Item = Value>) -> Vec<Value> {
+    let mut first: Vec<Value> = values.by_ref().take(SHOWN).collect();
+    first.extend(values.next().map(|_| Some("…".into())));
+    first
+}
+
+/// Compares two values: a priority queue gives out the lesser first. Only the same text has the same priority.
+pub(super) fn priority(model: Model, one: &Value, other: &Value) -> Ordering {
+    let by_number = match (number(one), number(other)) {
+        (Some((true, one)), Some((true, other))) => one.cmp(&other),
+        (Some((false, one)), Some((false, other))) => other.cmp(&one),
+        (Some((one, _)), Some((other, _))) => one.cmp(&other),
+        (one, other) => one.is_none().cmp(&other.is_none()),
+    };
+    let rising = by_number.then_with(|| one.cmp(other));
+    if model == Model::MaxPriorityQueue { rising.reverse() } else { rising }
+}
+
+/// Returns whether a decimal number is positive, and a key that sorts by its magnitude.
+fn number(value: &Value) -> Option<(bool, (usize, &str))> {
+    let text = value.as_ref()?.as_str();
+    let digits = text.strip_prefix('-').unwrap_or(text);
+    let is_number = !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.');
+    let digits = digits.trim_start_matches('0');
+    is_number
+        .then(|| (!text.starts_with('-'), (digits.bytes().take_while(u8::is_ascii_digit).count(), digits)))
+}

@@ -1,0 +1,94 @@
+//! Lost values: no answer shows them taken, but an operation without an answer may have taken them.
+//!
+//! The most urgent value goes to the earliest such operation. In a queue that is the value that was surely added first, and no
+//! other choice is better. In a stack or a priority queue each value gets a deadline that every order must keep. There the
+//! choice is only a good guess: if it fails although all deadlines are kept, the history may have to be searched.
+
+use super::values::{Free, Item, Span, sorted};
+use crate::check::linearizable::Model;
+use alloc::collections::BTreeMap;
+use alloc::vec;
+use alloc::vec::Vec;
+
+/// Returns the lost items with their deadlines, most urgent first; none if the other items have no order.
+pub(super) fn by_deadline(
+    model: Model,
+    items: &[Item],
+    empty: &[Span],
+    end: u32,
+) -> Option<Vec<(u32, usize)>> {
+    let mut lost = sorted(items, |item| item.add.last);
+    lost.retain(|&(_, item)| items[item].is_lost());
+    if model == Model::Queue {
+        return Some(lost);
+    }
+    let mut deadlines = before_takes(model, items, empty, end)?;
+    if model == Model::Stack {
+        before_those_below(items, &lost, end, &mut deadlines);
+    }
+    lost.iter_mut().for_each(|(point, item)| *point = deadlines[*item]);
+    lost.sort_by_key(|&(deadline, _)| deadline);
+    Some(lost)
+}
+
+/// A value must be gone when the collection is empty, and when a priority queue gives out a value that comes after it.
+fn before_takes(model: Model, items: &[Item], empty: &[Span], end: u32) -> Option<Vec<u32>> {
+    let mut free = Free::new(end);
+    let mut earliest = vec![0; items.len()];
+    for (item, Item { add, take }) in items.iter().enumerate().filter(|(_, item)| !item.is_lost()) {
+        if model != Model::Stack {
+            earliest[item] = free.first_in(take)?;
+        }
+        free.block(add.last, take.first, |_| {});
+    }
+    let mut takes = Takes::default();
+    for span in empty {
+        takes.add(free.first_in(span)?, span.last);
+    }
+    let mut deadlines = vec![end; items.len()];
+    for (item, Item { add, take }) in items.iter().enumerate().rev() {
+        deadlines[item] = takes.first_end(add.last + 1).unwrap_or(end);
+        takes.add(earliest[item], take.last);
+    }
+    Some(deadlines)
+}
+
+/// The first and last points of operations, without those that enclose another.
+#[derive(Default)]
+struct Takes(BTreeMap<u32, u32>);
+
+impl Takes {
+    /// Returns the first end of an operation that begins at this point or later.
+    fn first_end(&self, from: u32) -> Option<u32> {
+        self.0.range(from..).next().map(|(_, &last)| last)
+    }
+
+    fn add(&mut self, first: u32, last: u32) {
+        if self.first_end(first).is_some_and(|other| other <= last) {
+            return;
+        }
+        while let Some((&wider, _)) = self.0.range(..first).next_back().filter(|(_, other)| **other >= last) {
+            self.0.remove(&wider);
+        }
+        self.0.insert(first, last);
+    }
+}
+
+/// A value on a stack must be gone before each value that is surely inside at its push. The push is where that is latest.
+fn before_those_below(items: &[Item], lost: &[(u32, usize)], end: u32, deadlines: &mut [u32]) {
+    let (mut free, mut if_pushed_at) = (Free::new(end), vec![end; end as usize]);
+    for (last, item) in sorted(items, |item| item.take.last) {
+        free.block(items[item].add.last, items[item].take.first, |point| if_pushed_at[point as usize] = last);
+    }
+    // The points so far that are better than all after them.
+    let mut best: Vec<(u32, u32)> = Vec::new();
+    let mut points = (0..).zip(if_pushed_at).peekable();
+    for &(last, item) in lost {
+        while let Some((point, deadline)) = points.next_if(|&(point, _)| point <= last) {
+            while best.pop_if(|(_, other)| *other <= deadline).is_some() {}
+            best.push((point, deadline));
+        }
+        let (_, deadline) = best[best.partition_point(|&(point, _)| point < items[item].add.first)];
+        deadlines[item] = deadlines[item].min(deadline);
+    }
+}

@@ -1,0 +1,86 @@
+//! Checks that build an order directly, in O(n log n): for locks, and for collections whose values are new each time.
+//!
+//! The idea is to find a value that can be placed whatever the others do, remove it, and repeat (Lee and Mathur, "Efficient
+//! decrease-and-conquer linearizability monitoring", arXiv 2410.04581; Abdulla and others, "Efficient linearizability
+//! monitoring", arXiv 2509.17795).
+//!
+//! Each check explains the answers up to a given time, and may use or leave out the operations that are under way then. To name
+//! the first answer that has no order, it runs log n times.
+
+mod values;
+mod queues;
+mod stack;
+mod lost;
+mod set;
+mod lock;
+
+use super::blame;
+use super::collection::Collection;
+use super::model::Model;
+use super::operation::{Call, Operation};
+use super::search::{Advance, Found, Search};
+use alloc::boxed::Box;
+use alloc::vec::Vec;
+
+/// Why a check has no order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum NoOrder {
+    /// There is none.
+    Impossible,
+    /// Only a search can tell.
+    Unknown,
+}
+
+/// Returns the check for the operations in these places, which are in the order of their calls; none if they must be searched.
+pub(super) fn check<'a>(
+    history: &'a [Operation],
+    places: &[u32],
+    model: Model,
+) -> Option<Box<dyn Advance + 'a>> {
+    let mut calls = places.iter().map(|&place| &history[place as usize].call);
+    if !calls.clone().all(|call| model.has(call)) {
+        return None;
+    }
+    let judged = |order: &dyn Fn(u64) -> Result<Vec<u32>, NoOrder>| judge(history, places, model, order);
+    Some(Box::new(match model {
+        Model::Lock => judged(&|until| lock::order(history, places, until))?,
+        Model::Set if calls.any(|call| *call == Call::Read) => {
+            let set = set::Growing::new(history, places)?;
+            judged(&|until| set.order(until))?
+        }
+        Model::Set => return Some(Box::new(set::ByValue::new(history, places))),
+        _ => {
+            let values = values::Values::new(history, places, model)?;
+            judged(&|until| values.order(until))?
+        }
+    }))
+}
+
+fn judge(
+    history: &[Operation],
+    places: &[u32],
+    model: Model,
+    order: &dyn Fn(u64) -> Result<Vec<u32>, NoOrder>,
+) -> Option<Found> {
+    match order(u64::MAX) {
+        Ok(order) => return Some(Found::Order(order)),
+        Err(NoOrder::Unknown) => return None,
+        Err(NoOrder::Impossible) => {}
+    }
+    let times = blame::times(history, places);
+    let first = times.partition_point(|&time| order(time) != Err(NoOrder::Impossible)).min(times.len() - 1);
+    let before = |end: usize| times[..end].last().map_or(Ok(Vec::new()), |&time| order(time));
+    let partial = match before(first) {
+        Ok(order) => order,
+        // The verdict is certain, but an earlier answer may be wrong as well. A short search may tell.
+        Err(_) => match Search::new(history, places.to_vec(), Collection::new(model))
+            .advance(&mut 10_000, 1 << 20)
+        {
+            Found::NotYet => {
+                before(times[..first].partition_point(|&time| order(time).is_ok())).unwrap_or_default()
+            }
+            found => return Some(found),
+        },
+    };
+    Some(Found::None(blame::failure(history, places, times[first], partial)))
+}

@@ -1,0 +1,156 @@
+//! The orders of a set: value by value, or, if it is read whole and only grows, read by read.
+
+use super::NoOrder;
+use crate::check::linearizable::blame;
+use crate::check::linearizable::collection::Collection;
+use crate::check::linearizable::search::{Advance, Found, Search};
+use crate::check::linearizable::{Call, Model, Operation, Reply, Value};
+use alloc::collections::BTreeMap;
+use alloc::vec;
+use alloc::vec::Vec;
+
+/// A set that is never read whole. Each value is an object of its own with two states, whose search has next to no choice if
+/// the value is added once.
+pub(super) struct ByValue<'a> {
+    history: &'a [Operation],
+    places: Vec<u32>,
+    waiting: Vec<Vec<u32>>,
+    search: Option<Search<'a, Collection>>,
+    /// The operations of the values that are done, each with the time at which it takes effect.
+    placed: Vec<(u64, u32)>,
+    /// The time of the first answer that has no order.
+    failed: Option<u64>,
+}
+
+impl<'a> ByValue<'a> {
+    pub(super) fn new(history: &'a [Operation], places: &[u32]) -> ByValue<'a> {
+        let mut values: BTreeMap<&Value, Vec<u32>> = BTreeMap::new();
+        for &place in places {
+            if let Call::Add(value) | Call::Remove(value) | Call::Contains(value) =
+                &history[place as usize].call
+            {
+                values.entry(value).or_default().push(place);
+            }
+        }
+        let waiting = values.into_values().collect();
+        ByValue { history, places: places.to_vec(), waiting, search: None, placed: Vec::new(), failed: None }
+    }
+
+    fn merged(&mut self) -> Found {
+        self.placed.sort_by_key(|&(time, _)| time);
+        let until = self.failed.unwrap_or(u64::MAX);
+        let order: Vec<u32> =
+            self.placed.iter().filter(|&&(time, _)| time <= until).map(|&(_, place)| place).collect();
+        match self.failed {
+            None => Found::Order(order),
+            Some(time) => Found::None(blame::failure(self.history, &self.places, time, order)),
+        }
+    }
+}
+
+impl Advance for ByValue<'_> {
+    fn advance(&mut self, budget: &mut u64, room: usize) -> Found {
+        loop {
+            if self.search.is_none() {
+                self.search = self
+                    .waiting
+                    .pop()
+                    .map(|places| Search::new(self.history, places, Collection::new(Model::Set)));
+            }
+            let Some(search) = &mut self.search else { return self.merged() };
+            let order = match search.advance(budget, room) {
+                Found::NotYet => return Found::NotYet,
+                Found::Order(order) => order,
+                Found::None(mut failure) => {
+                    let time = self.history[failure.blamed as usize].returned_at();
+                    self.failed = Some(time.min(self.failed.unwrap_or(time)));
+                    failure.partial.swap_remove(0)
+                }
+            };
+            let mut time = 0;
+            for place in order {
+                time = self.history[place as usize].called.max(time);
+                self.placed.push((time, place));
+            }
+            self.search = None;
+        }
+    }
+
+    fn bytes(&self) -> usize {
+        self.search.as_ref().map_or(0, Advance::bytes)
+    }
+
+    fn forget(&mut self) {
+        self.search.iter_mut().for_each(Advance::forget);
+    }
+}
+
+/// A set with only reads and additions of new values. The reads are in the order of their sizes, and each value is added just
+/// before the first read that has it.
+pub(super) struct Growing<'a> {
+    history: &'a [Operation],
+    /// The additions in the order of their calls.
+    adds: Vec<u32>,
+    /// The reads by size and call, each with the numbers of the additions that it saw; none for a value that was never added.
+    reads: Vec<(u32, Vec<Option<u32>>)>,
+}
+
+impl<'a> Growing<'a> {
+    /// Returns none if the set has other operations.
+    pub(super) fn new(history: &'a [Operation], places: &[u32]) -> Option<Growing<'a>> {
+        let (mut adds, mut reads, mut numbers) = (Vec::new(), Vec::new(), BTreeMap::new());
+        for &place in places {
+            match (&history[place as usize].call, history[place as usize].reply()) {
+                (Call::Add(value), None | Some(Reply::Done | Reply::Whether(true)))
+                    if !numbers.contains_key(value) =>
+                {
+                    numbers.insert(value, adds.len() as u32);
+                    adds.push(place);
+                }
+                (Call::Read, Some(Reply::Values(values))) => reads.push((place, values)),
+                _ => return None,
+            }
+        }
+        reads.sort_by_key(|(_, values)| values.len());
+        let seen = |values: &[Value]| {
+            let mut seen: Vec<Option<u32>> = values.iter().map(|value| numbers.get(value).copied()).collect();
+            seen.sort_unstable();
+            seen
+        };
+        Some(Growing {
+            history,
+            adds,
+            reads: reads.into_iter().map(|(place, values)| (place, seen(values))).collect(),
+        })
+    }
+
+    pub(super) fn order(&self, until: u64) -> Result<Vec<u32>, NoOrder> {
+        let at = |place: u32| &self.history[place as usize];
+        let (mut is_added, mut size, mut order) = (vec![false; self.adds.len()], 0, Vec::new());
+        for (read, seen) in self.reads.iter().filter(|(read, _)| at(*read).is_answered_by(until)) {
+            for add in seen {
+                let add = add.ok_or(NoOrder::Impossible)? as usize;
+                if !core::mem::replace(&mut is_added[add], true) {
+                    order.push(self.adds[add]);
+                    size += 1;
+                }
+            }
+            if size != seen.len() || seen.windows(2).any(|two| two[0] == two[1]) {
+                return Err(NoOrder::Impossible);
+            }
+            order.push(*read);
+        }
+        let unseen = self
+            .adds
+            .iter()
+            .zip(is_added)
+            .filter(|&(&add, is_added)| !is_added && at(add).is_answered_by(until));
+        order.extend(unseen.map(|(add, _)| add));
+        let mut last_call = 0;
+        let in_time = |&place: &u32| {
+            last_call = at(place).called.max(last_call);
+            at(place).returned_at() >= last_call
+        };
+        order.iter().all(in_time).then_some(order).ok_or(NoOrder::Impossible)
+    }
+}

@@ -1,0 +1,221 @@
+//! What queues, stacks and priority queues share: each value is added once, and taken at most once.
+//!
+//! Times are replaced by their ranks, called *points*. Operations at one point may be in any order. A value is *surely inside* at
+//! the points after the answer to its addition and before the call that takes it.
+//!
+//! The answer “empty” needs a point at which no value is surely inside. Any such point will do: each value can lie wholly
+//! before it or wholly after it, and a part of the values has an order if all of them have one.
+
+use super::{NoOrder, lost, queues, stack};
+use crate::check::linearizable::collection::priority;
+use crate::check::linearizable::{Call, Model, Operation, Reply, Value};
+use alloc::vec::Vec;
+
+/// The place of the operation that takes a value which stays to the end.
+const NOBODY: u32 = u32::MAX;
+
+/// An operation: its place in the history, and the first and last point at which it can take effect.
+#[derive(Clone, Copy)]
+pub(super) struct Span {
+    pub(super) place: u32,
+    pub(super) first: u32,
+    pub(super) last: u32,
+}
+
+/// The two operations of a value.
+#[derive(Clone, Copy)]
+pub(super) struct Item {
+    pub(super) add: Span,
+    pub(super) take: Span,
+}
+
+impl Item {
+    fn new(add: Span, take: Span) -> Item {
+        Item {
+            add: Span { last: add.last.min(take.last), ..add },
+            take: Span { first: take.first.max(add.first), ..take },
+        }
+    }
+
+    /// Returns true if no answer shows that the value was taken.
+    pub(super) fn is_lost(&self) -> bool {
+        self.take.place == NOBODY
+    }
+}
+
+/// An operation in an order.
+#[derive(Clone, Copy)]
+pub(super) struct Step {
+    pub(super) point: u32,
+    pub(super) item: usize,
+    pub(super) takes: bool,
+}
+
+/// The operations on a collection, by value.
+pub(super) struct Values {
+    model: Model,
+    /// The time of each point. One more point, the end, comes after all of them.
+    times: Vec<u64>,
+    /// For each value, by priority: its addition, and the operations that returned it in the order of their calls.
+    values: Vec<(Option<Span>, Vec<Span>)>,
+    /// The operations that found the collection empty.
+    empty: Vec<Span>,
+    /// The operations that take a value and have no answer, in the order of their calls.
+    unanswered: Vec<Span>,
+}
+
+impl Values {
+    /// Returns none if a value is added twice, if nil is added, or if there is a peek.
+    pub(super) fn new(history: &[Operation], places: &[u32], model: Model) -> Option<Values> {
+        let operations = || places.iter().map(|&place| (place, &history[place as usize]));
+        let mut times: Vec<u64> = operations().flat_map(|(_, one)| [one.called, one.returned_at()]).collect();
+        times.sort_unstable();
+        times.dedup();
+        let point = |time: u64| times.partition_point(|&other| other < time) as u32;
+        let mut named: Vec<(&Value, bool, Span)> = Vec::new();
+        let (mut empty, mut unanswered) = (Vec::new(), Vec::new());
+        for (place, operation) in operations() {
+            let last = operation.returned.as_ref().map_or(times.len() as u32, |&(at, _)| point(at));
+            let span = Span { place, first: point(operation.called), last };
+            match (&operation.call, operation.reply()) {
+                _ if span.last < span.first => return None,
+                (Call::Enqueue(None) | Call::Push(None) | Call::Insert(None) | Call::Peek, _) => return None,
+                (Call::Enqueue(value) | Call::Push(value) | Call::Insert(value), _) => {
+                    named.push((value, true, span))
+                }
+                (_, Some(Reply::Value(None))) => empty.push(span),
+                (_, Some(Reply::Value(value))) => named.push((value, false, span)),
+                (_, None) => unanswered.push(span),
+                _ => return None,
+            }
+        }
+        let has_priorities = model.has(&Call::Poll);
+        named.sort_by(
+            |one, other| if has_priorities { priority(model, one.0, other.0) } else { one.0.cmp(other.0) },
+        );
+        let mut values = Vec::new();
+        for same in named.chunk_by(|one, other| one.0 == other.0) {
+            let spans = |adds: bool| same.iter().filter(move |one| one.1 == adds).map(|one| one.2);
+            if spans(true).count() > 1 {
+                return None;
+            }
+            values.push((spans(true).next(), spans(false).collect()));
+        }
+        Some(Values { model, times, values, empty, unanswered })
+    }
+
+    /// Returns an order that explains the answers up to a time.
+    pub(super) fn order(&self, until: u64) -> Result<Vec<u32>, NoOrder> {
+        let end = self.times.partition_point(|&time| time <= until) as u32;
+        let items = self.items(end).ok_or(NoOrder::Impossible)?;
+        let empty: Vec<Span> = self.empty.iter().copied().filter(|span| span.last < end).collect();
+        let takers: Vec<Span> = self.unanswered.iter().filter_map(|span| cut(span, end)).collect();
+        if takers.is_empty() {
+            return self.complete(&items, &empty, end).ok_or(NoOrder::Impossible);
+        }
+        let lost = lost::by_deadline(self.model, &items, &empty, end).ok_or(NoOrder::Impossible)?;
+        let taken_by = |takers: &mut dyn Iterator<Item = &Span>| {
+            let mut items = items.clone();
+            lost.iter()
+                .zip(takers)
+                .for_each(|(&(_, item), &take)| items[item] = Item::new(items[item].add, take));
+            self.complete(&items, &empty, end)
+        };
+        taken_by(&mut takers.iter()).ok_or_else(|| {
+            let is_late = |(n, &(deadline, _)): (usize, &(u32, usize))| {
+                deadline < takers.get(n).map_or(end, |take| take.first)
+            };
+            // No choice of takers can do better than if the earliest of them took every lost value.
+            let is_certain = self.model == Model::Queue
+                || lost.iter().enumerate().any(is_late)
+                || taken_by(&mut core::iter::repeat(&takers[0])).is_none();
+            if is_certain { NoOrder::Impossible } else { NoOrder::Unknown }
+        })
+    }
+
+    /// Returns the values that an answer before `end` tells of; none if one is taken twice, or before it is added. A value
+    /// is kept for an operation under way that will return it.
+    fn items(&self, end: u32) -> Option<Vec<Item>> {
+        let mut items = Vec::new();
+        for (add, takes) in &self.values {
+            let mut answered = takes.iter().filter(|take| take.last < end);
+            let take = answered.next().or(takes.first()).and_then(|take| cut(take, end));
+            let take = take.unwrap_or(Span { place: NOBODY, first: end, last: end });
+            if take.last < end || add.is_some_and(|add| add.last < end) {
+                let add = add.filter(|add| add.first <= take.last && answered.next().is_none())?;
+                items.push(Item::new(add, take));
+            }
+        }
+        Some(items)
+    }
+
+    /// Returns an order in which each value is taken by the operation that its item names.
+    fn complete(&self, items: &[Item], empty: &[Span], end: u32) -> Option<Vec<u32>> {
+        let mut free = Free::new(end);
+        items.iter().for_each(|item| free.block(item.add.last, item.take.first, |_| {}));
+        let mut cuts: Vec<(u32, u32)> =
+            empty.iter().map(|span| Some((free.first_in(span)?, span.place))).collect::<Option<_>>()?;
+        cuts.sort_unstable();
+        let steps = match self.model {
+            Model::Queue => queues::first_in_first_out(items)?,
+            Model::Stack => stack::order(items)?,
+            _ => queues::by_priority(items, end)?,
+        };
+        let between_cuts = |step: &Step| {
+            let Item { add, take } = items[step.item];
+            (
+                cuts.partition_point(|&(point, _)| point <= add.last),
+                if step.takes { take.place } else { add.place },
+            )
+        };
+        let mut order: Vec<(usize, u32)> = steps.iter().map(between_cuts).collect();
+        order.extend(cuts.iter().map(|&(_, place)| place).enumerate());
+        order.sort_by_key(|&(cuts_before, _)| cuts_before);
+        Some(order.into_iter().map(|(_, place)| place).take_while(|&place| place != NOBODY).collect())
+    }
+}
+
+/// Returns what is known of an operation before a point.
+fn cut(span: &Span, end: u32) -> Option<Span> {
+    (span.first < end).then_some(Span { last: span.last.min(end), ..*span })
+}
+
+/// The points that are not blocked, as a union-find structure: a blocked point leads to a later one.
+pub(super) struct Free(Vec<u32>);
+
+impl Free {
+    pub(super) fn new(end: u32) -> Free {
+        Free((0..=end + 1).collect())
+    }
+
+    /// Returns the first free point of an operation.
+    pub(super) fn first_in(&mut self, span: &Span) -> Option<u32> {
+        Some(self.next(span.first)).filter(|&point| point <= span.last)
+    }
+
+    /// Blocks the points strictly between two, and tells each that was free.
+    pub(super) fn block(&mut self, after: u32, before: u32, mut tell: impl FnMut(u32)) {
+        let mut point = self.next(after + 1);
+        while point < before {
+            tell(point);
+            self.0[point as usize] = point + 1;
+            point = self.next(point);
+        }
+    }
+
+    fn next(&mut self, mut point: u32) -> u32 {
+        while self.0[point as usize] != point {
+            let further = self.0[self.0[point as usize] as usize];
+            self.0[point as usize] = further;
+            point = further;
+        }
+        point
+    }
+}
+
+/// Returns a point of each item with the item's number, earliest first.
+pub(super) fn sorted(items: &[Item], point: fn(&Item) -> u32) -> Vec<(u32, usize)> {
+    let mut sorted: Vec<(u32, usize)> = items.iter().map(point).zip(0..).collect();
+    sorted.sort_unstable();
+    sorted
+}

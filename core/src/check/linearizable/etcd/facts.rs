@@ -1,0 +1,113 @@
+//! What the answers of a history tell about each revision, whatever the order of the operations.
+//!
+//! The search checks these facts when it makes a revision. So it drops a wrong guess about a request without an answer at once,
+//! and judges reads of past revisions without keeping the past in its states.
+
+use super::messages::{Content, Kind, Outcome, Range, Request, Response, list};
+use super::store::{Store, revision_of};
+use crate::check::linearizable::{Call, Operation, Reply};
+use crate::protocols::kv::text::Text;
+use alloc::collections::BTreeMap;
+use alloc::rc::Rc;
+use alloc::vec::Vec;
+
+#[derive(Default)]
+pub(super) struct Facts {
+    revisions: BTreeMap<i64, Revision>,
+    /// For a key and a value: the number of puts of it, and a revision with which it was read.
+    values: BTreeMap<(Text, Content), (u32, Option<i64>)>,
+}
+
+#[derive(Default)]
+struct Revision {
+    /// True if a request that was answered made it.
+    is_claimed: bool,
+    /// The keys that it wrote, each with its value if that was read, and the last revision at which it was seen unchanged.
+    wrote: BTreeMap<Text, (Option<Content>, i64)>,
+    /// The reads of this revision.
+    reads: Vec<(Range, Rc<Response>)>,
+}
+
+impl Facts {
+    /// Gathers the facts of the answers up to a time.
+    pub(super) fn of<'a>(operations: impl Iterator<Item = &'a Operation>, until: u64) -> Facts {
+        let mut facts = Facts::default();
+        for operation in operations {
+            let Call::Etcd(request) = &operation.call else { continue };
+            let actions = request.txn.iter().flat_map(|txn| txn.branch(false).iter().chain(txn.branch(true)));
+            for put in actions.filter(|action| action.r#type == Kind::Put).map(|action| &action.put) {
+                facts.values.entry((put.key.clone(), put.value.clone())).or_default().0 += 1;
+            }
+            if let Some(Reply::Etcd(response)) = operation.reply()
+                && operation.is_answered_by(until)
+                && revision_of(operation) > Some(0)
+            {
+                facts.learn(request, response);
+            }
+        }
+        facts
+    }
+
+    fn learn(&mut self, request: &Request, response: &Rc<Response>) {
+        if let Some((range, result)) = request.range.as_ref().zip(response.range.as_ref()) {
+            let at = if range.revision > 0 { range.revision } else { response.revision };
+            self.revisions.entry(at).or_default().reads.push((range.clone(), Rc::clone(response)));
+            self.saw(range, result, at);
+        }
+        let Some((txn, done)) = request.txn.as_ref().zip(response.txn.as_ref()) else { return };
+        let before = response.revision - i64::from(!request.only_looked(response));
+        for (action, result) in txn.branch(done.failure).iter().zip(list(&done.results)) {
+            match action.r#type {
+                Kind::Range => self.saw(&action.range, result, before),
+                Kind::Put if action.put.lease != 0 => {}
+                Kind::Delete if result.deleted == 0 => {}
+                _ => self.revisions.entry(response.revision).or_default().is_claimed = true,
+            }
+        }
+        for condition in
+            list(&txn.conditions).iter().filter(|condition| !done.failure && condition.expected_version <= 0)
+        {
+            self.lasted(&condition.key, condition.expected_revision, before);
+        }
+    }
+
+    fn saw(&mut self, range: &Range, result: &Outcome, at: i64) {
+        for pair in list(&result.pairs).iter().filter(|pair| pair.mod_revision <= at && !range.keys_only) {
+            if self.lasted(&pair.key, pair.mod_revision, at).replace(pair.value.clone()).is_none() {
+                self.values.entry((pair.key.clone(), pair.value.clone())).or_default().1 =
+                    Some(pair.mod_revision);
+            }
+        }
+    }
+
+    /// Records that a key was written at one revision and unchanged at another. Returns the place for its value.
+    fn lasted(&mut self, key: &Text, from: i64, to: i64) -> &mut Option<Content> {
+        let (value, last) = self.revisions.entry(from).or_default().wrote.entry(key.clone()).or_default();
+        *last = to.max(*last);
+        value
+    }
+
+    /// Returns true if no fact contradicts a new revision that changed these keys.
+    pub(super) fn allow(&self, before: &Store, after: &Store, changed: &[Text], is_answered: bool) -> bool {
+        let may_change = |key: &Text| {
+            let old = before.pair(key).and_then(|old| self.revisions.get(&old.mod_revision)?.wrote.get(key));
+            let new = after.pair(key).and_then(|new| self.values.get(&(key.clone(), new.value.clone())));
+            old.is_none_or(|&(_, last)| last < after.revision)
+                && !matches!(new, Some(&(1, Some(seen))) if seen != after.revision)
+        };
+        let is_written = |(key, (value, _)): (&Text, &(Option<Content>, i64))| {
+            after.pair(key).is_some_and(|pair| {
+                pair.mod_revision == after.revision && value.as_ref().is_none_or(|value| *value == pair.value)
+            })
+        };
+        let fits = |revision: &Revision| {
+            (is_answered || !revision.is_claimed)
+                && revision.wrote.iter().all(is_written)
+                && revision
+                    .reads
+                    .iter()
+                    .all(|(range, response)| response.range.iter().all(|result| after.shows(range, result)))
+        };
+        self.revisions.get(&after.revision).is_none_or(fits) && changed.iter().all(may_change)
+    }
+}

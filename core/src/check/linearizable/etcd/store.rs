@@ -1,0 +1,235 @@
+//! The state of etcd, and what each request does to it.
+
+use super::facts::Facts;
+use super::messages::{Condition, Kind, Outcome, Pair, Put, Range, Request, Response, Txn, list};
+use crate::base::fingerprint::fingerprint;
+use crate::check::linearizable::collection::first_of;
+use crate::check::linearizable::model::Object;
+use crate::check::linearizable::{Call, Operation, Reply, Value};
+use crate::protocols::kv::text::Text;
+use alloc::format;
+use alloc::rc::Rc;
+use alloc::vec::Vec;
+use rpds::{RedBlackTreeMap, RedBlackTreeSet};
+
+#[derive(Clone)]
+pub(crate) struct Store {
+    pub(super) revision: i64,
+    compacted: i64,
+    /// Each key with its lease, or 0.
+    keys: RedBlackTreeMap<Text, (Pair, i64)>,
+    leases: RedBlackTreeSet<i64>,
+    /// The sum of the hashes of all keys.
+    hash: u64,
+    facts: Rc<Facts>,
+}
+
+impl Default for Store {
+    fn default() -> Store {
+        let (keys, leases, facts) = Default::default();
+        // etcd begins at revision 1, and lets revision 0 be compacted.
+        Store { revision: 1, compacted: -1, keys, leases, hash: 0, facts }
+    }
+}
+
+impl Store {
+    /// Creates an empty store that makes no revision which an answer up to this time contradicts.
+    pub(crate) fn new<'a>(operations: impl Iterator<Item = &'a Operation>, until: u64) -> Store {
+        Store { facts: Rc::new(Facts::of(operations, until)), ..Store::default() }
+    }
+
+    pub(super) fn pair(&self, key: &Text) -> Option<&Pair> {
+        self.keys.get(key).map(|(pair, _)| pair)
+    }
+
+    /// Returns true if a read of the current contents has this result.
+    pub(super) fn shows(&self, range: &Range, result: &Outcome) -> bool {
+        let is_inside = |pair: &&Pair| match range.end.as_str() {
+            "" => pair.key == range.start,
+            "\0" => true,
+            _ => pair.key < range.end,
+        };
+        let inside: Vec<&Pair> =
+            self.keys.range(range.start.clone()..).map(|(_, (pair, _))| pair).take_while(is_inside).collect();
+        let is_same = |(seen, held): (&Pair, &Pair)| {
+            (&seen.key, seen.mod_revision) == (&held.key, held.mod_revision)
+                && (range.keys_only || seen.value == held.value)
+                && (seen.version == 0 || seen.version == held.version)
+        };
+        let (count, seen) = (inside.len() as u64, list(&result.pairs));
+        result.count == count
+            && seen.len() as u64 == if range.limit == 0 { count } else { count.min(range.limit) }
+            && seen.iter().zip(inside).all(is_same)
+    }
+
+    /// Returns a word of the error with which etcd refuses a request now.
+    fn refusal(&self, request: &Request) -> Option<&'static str> {
+        let (revision, oldest) = match (&request.range, &request.compact) {
+            (Some(range), _) if range.revision > 0 => (range.revision, self.compacted),
+            (_, Some(compact)) => (compact.revision, self.compacted + 1),
+            _ => return None,
+        };
+        if revision < oldest { Some("compacted") } else { (revision > self.revision).then_some("future") }
+    }
+
+    fn read(&self, range: &Range, result: &Outcome) -> bool {
+        match range.revision {
+            ..=0 => self.shows(range, result),
+            1 => Store::default().shows(range, result),
+            // The facts had this result when that revision was made.
+            _ => true,
+        }
+    }
+
+    fn holds(&self, condition: &Condition) -> bool {
+        let (revision, version) =
+            self.pair(&condition.key).map_or((0, 0), |pair| (pair.mod_revision, pair.version));
+        if condition.expected_version > 0 {
+            version == condition.expected_version
+        } else {
+            revision == condition.expected_revision
+        }
+    }
+
+    /// Executes a transaction. Returns the keys that it changed, or none if the response does not fit.
+    fn transact(&mut self, txn: &Txn, response: Option<&Response>) -> Option<Vec<Text>> {
+        let failure = !list(&txn.conditions).iter().all(|condition| self.holds(condition));
+        let actions = txn.branch(failure);
+        let results = match response {
+            Some(response) => {
+                let done = response.txn.as_ref().filter(|done| done.failure == failure)?;
+                Some(list(&done.results)).filter(|results| results.len() == actions.len())?
+            }
+            None => &[],
+        };
+        let mut changed = Vec::new();
+        for (place, action) in actions.iter().enumerate() {
+            let fits =
+                |is_right: &dyn Fn(&Outcome) -> bool| results.get(place).is_none_or(is_right).then_some(());
+            match action.r#type {
+                Kind::Range => fits(&|result| self.shows(&action.range, result))?,
+                Kind::Put => changed.extend(self.put(&action.put)),
+                Kind::Delete => {
+                    let deleted = self.delete(&action.delete.key);
+                    fits(&|result| result.deleted == u64::from(deleted.is_some()))?;
+                    changed.extend(deleted);
+                }
+            }
+        }
+        Some(changed)
+    }
+
+    /// Returns the key if it is written, which it is not with a lease that does not exist.
+    fn put(&mut self, Put { key, value, lease }: &Put) -> Option<Text> {
+        if *lease != 0 && !self.leases.contains(lease) {
+            return None;
+        }
+        let version = self.pair(key).map_or(1, |pair| pair.version + 1);
+        self.delete(key);
+        let entry = (
+            Pair { key: key.clone(), value: value.clone(), mod_revision: self.revision + 1, version },
+            *lease,
+        );
+        self.hash = self.hash.wrapping_add(fingerprint(&entry));
+        self.keys.insert_mut(key.clone(), entry);
+        Some(key.clone())
+    }
+
+    /// Returns the key if it was there.
+    fn delete(&mut self, key: &Text) -> Option<Text> {
+        self.hash = self.hash.wrapping_sub(fingerprint(self.keys.get(key)?));
+        self.keys.remove_mut(key);
+        Some(key.clone())
+    }
+
+    fn contents(&self) -> impl Iterator<Item = Value> {
+        let pairs = self.keys.values().map(|(pair, _)| format!("{pair}"));
+        core::iter::once(format!("revision {}", self.revision)).chain(pairs).map(|text| Some(text.into()))
+    }
+}
+
+/// Returns the revision that an operation's answer names. Those of compaction and defragmentation are not ordered.
+pub(super) fn revision_of(operation: &Operation) -> Option<i64> {
+    let (Call::Etcd(request), Some(Reply::Etcd(response))) = (&operation.call, operation.reply()) else {
+        return None;
+    };
+    (request.compact.is_none() && request.defragment.is_none() && response.client_error.is_empty())
+        .then_some(response.revision)
+}
+
+impl Object for Store {
+    fn step(&self, operation: &Operation) -> Option<Store> {
+        let (request, response) = match (&operation.call, operation.reply()) {
+            (Call::Etcd(request), Some(Reply::Etcd(response))) => (&**request, Some(&**response)),
+            (Call::Etcd(request), None) => (&**request, None),
+            _ => return None,
+        };
+        let named = revision_of(operation);
+        if named.is_some_and(|named| named != self.revision && named != self.revision + 1) {
+            return None;
+        }
+        let (mut next, mut changed) = (self.clone(), Vec::new());
+        if let Some(word) = self.refusal(request) {
+            return response
+                .is_none_or(|response| response.client_error.as_str().contains(word))
+                .then_some(next);
+        }
+        match (request, response) {
+            (_, Some(response)) if !response.client_error.is_empty() => return None,
+            (Request { range: Some(range), .. }, Some(response))
+                if !self.read(range, response.range.as_ref()?) =>
+            {
+                return None;
+            }
+            (Request { txn: Some(txn), .. }, _) => changed = next.transact(txn, response)?,
+            (Request { compact: Some(compact), .. }, _) => next.compacted = compact.revision,
+            (Request { lease_grant: Some(lease), .. }, _) if lease.id != 0 => {
+                next.leases.insert_mut(lease.id)
+            }
+            (Request { lease_revoke: Some(lease), .. }, _) if self.leases.contains(&lease.id) => {
+                next.leases.remove_mut(&lease.id);
+                changed.extend(
+                    self.keys
+                        .iter()
+                        .filter(|(_, (_, of))| *of == lease.id)
+                        .filter_map(|(key, _)| next.delete(key)),
+                );
+            }
+            _ => {}
+        }
+        next.revision += i64::from(!changed.is_empty());
+        let fits = named.is_none_or(|named| named == next.revision);
+        (fits && (changed.is_empty() || self.facts.allow(self, &next, &changed, response.is_some())))
+            .then_some(next)
+    }
+
+    fn is_past(&self, operation: &Operation) -> bool {
+        revision_of(operation).is_some_and(|named| named < self.revision)
+    }
+
+    /// States share their trees, except for the paths to the keys that changed.
+    fn bytes(&self) -> usize {
+        256 + 128 * (self.keys.size() + 1).ilog2() as usize
+    }
+
+    fn hash(&self) -> u64 {
+        fingerprint(&(self.hash, self.revision, self.compacted))
+    }
+
+    fn held(&self) -> Vec<Value> {
+        self.contents().collect()
+    }
+
+    fn glimpse(&self) -> Vec<Value> {
+        first_of(self.contents())
+    }
+}
+
+impl PartialEq for Store {
+    fn eq(&self, other: &Store) -> bool {
+        (self.hash, self.revision, self.compacted, &self.leases, &self.keys)
+            == (other.hash, other.revision, other.compacted, &other.leases, &other.keys)
+    }
+}
+
+impl Eq for Store {}

@@ -1,0 +1,125 @@
+//! A user's model in JavaScript, as the judge of histories calls it.
+
+use crate::history::cut;
+use splitbrain::check::linearizable::{Call, Operation, Reply, Specification};
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+use wasm_bindgen::prelude::wasm_bindgen;
+use wasm_bindgen::{JsCast, JsValue};
+
+#[wasm_bindgen(typescript_custom_section)]
+const TYPES: &str = r#"
+/** A model of your own, such as `new Model(code)` of `splitbrain/script`. States and operations are JSON. */
+export interface OwnModel {
+    initial(): string;
+    /** The state after `{ f, input, output, pending, process, key }`; undefined if the answer is impossible. */
+    step(state: string, operation: string): string | undefined;
+    /** Whether the operation changes no state at all. */
+    reads(operation: string): boolean;
+}
+"#;
+
+#[wasm_bindgen]
+extern "C" {
+    /// A user's model.
+    #[wasm_bindgen(typescript_type = "OwnModel")]
+    pub type OwnModel;
+    #[wasm_bindgen(method, catch)]
+    fn initial(this: &OwnModel) -> Result<String, JsValue>;
+    #[wasm_bindgen(method, catch)]
+    fn step(this: &OwnModel, state: &str, operation: &str) -> Result<Option<String>, JsValue>;
+    #[wasm_bindgen(method, catch)]
+    fn reads(this: &OwnModel, operation: &str) -> Result<bool, JsValue>;
+}
+
+/// The cache of answers is cleared when it grows past this many bytes.
+const CACHE: usize = 8 << 20;
+
+/// A model with its first error. After an error, no verdict counts.
+pub(crate) struct Scripted {
+    model: OwnModel,
+    error: RefCell<Option<JsValue>>,
+    cache: RefCell<Cache>,
+}
+
+/// A search asks the same again and again, and a call of the interpreter costs much more than a look-up.
+#[derive(Default)]
+struct Cache {
+    answers: BTreeMap<String, Option<String>>,
+    bytes: usize,
+}
+
+impl Scripted {
+    pub(crate) fn new(model: OwnModel) -> Scripted {
+        Scripted { model, error: RefCell::default(), cache: RefCell::default() }
+    }
+
+    pub(crate) fn check(&self) -> Result<(), JsValue> {
+        self.error.borrow().clone().map_or(Ok(()), Err)
+    }
+
+    fn ask(
+        &self,
+        state: &str,
+        operation: &Operation,
+        ask: &dyn Fn(&str) -> Result<Option<String>, JsValue>,
+    ) -> Option<String> {
+        self.check().ok()?;
+        let json = json(operation)?;
+        let (question, mut cache) = ([state, "\n", &json].concat(), self.cache.borrow_mut());
+        if let Some(answer) = cache.answers.get(&question) {
+            return answer.clone();
+        }
+        let answer = ask(&json).unwrap_or_else(|thrown| {
+            if let Some(error) = thrown.dyn_ref::<js_sys::Error>() {
+                error.set_message(&format!(
+                    "{} (at `{}`)",
+                    String::from(error.message()),
+                    cut(&operation.to_string())
+                ));
+            }
+            self.error.replace(Some(thrown));
+            None
+        });
+        if cache.bytes > CACHE {
+            *cache = Cache::default();
+        }
+        cache.bytes += 64 + question.len() + answer.as_ref().map_or(0, String::len);
+        cache.answers.insert(question, answer.clone());
+        answer
+    }
+}
+
+impl Specification for Scripted {
+    type State = String;
+
+    fn initial(&self) -> String {
+        self.model.initial().map_err(|error| self.error.replace(Some(error))).unwrap_or_default()
+    }
+
+    fn step(&self, state: &String, operation: &Operation) -> Option<String> {
+        self.ask(state, operation, &|json| self.model.step(state, json))
+    }
+
+    fn reads(&self, operation: &Operation) -> bool {
+        self.ask("", operation, &|json| Ok(self.model.reads(json)?.then(String::new))).is_some()
+    }
+
+    fn describe(&self, state: &String) -> String {
+        cut(state)
+    }
+
+    fn bytes(&self, state: &String) -> usize {
+        state.capacity()
+    }
+}
+
+fn json(operation: &Operation) -> Option<String> {
+    let Operation { call: Call::Own(name, input), process, key, .. } = operation else { return None };
+    let (name, key) = (serde_json::to_string(name).ok()?, serde_json::to_string(key).ok()?);
+    let end = match operation.reply() {
+        Some(Reply::Own(output)) => format!(r#""output":{output},"pending":false"#),
+        _ => r#""pending":true"#.into(),
+    };
+    Some(format!(r#"{{"f":{name},"input":{input},{end},"process":{process},"key":{key}}}"#))
+}

@@ -1,4 +1,5 @@
 //! Runs *map* and *reduce* functions that users write in JavaScript. The interpreter is QuickJS, natively and in WebAssembly.
+//! It also runs their models for the judge of histories; see [`Model`].
 //!
 //! A program depends only on its input: it has no clock, no random numbers and no network, and everything it uses is limited.
 //! So a call always has the same answer, and MapReduce needs that to repeat tasks (§3.3). The modules are in reading order:
@@ -25,14 +26,16 @@ mod world;
 mod program;
 mod calls;
 mod request;
+mod model;
 #[cfg(target_arch = "wasm32")]
 mod web;
 
 use splitbrain::protocols::mapreduce::script::{Answer, Call, Failure, Interpreter};
 
+pub use model::Model;
 pub use request::answer;
 #[cfg(target_arch = "wasm32")]
-pub use web::run;
+pub use web::{Model as WebModel, run};
 
 /// The interpreter. It creates a new QuickJS runtime for each call.
 #[derive(Clone, Copy, Debug, Default)]

@@ -49,6 +49,11 @@ impl Meter {
         }
     }
 
+    /// Sets the steps that are left, for another call in the same engine.
+    pub(crate) fn refuel(&self, steps: u64) {
+        self.steps.set(steps);
+    }
+
     /// Charges for one tick. Returns true if the program may continue.
     pub(crate) fn tick(&self) -> bool {
         self.charge(STEPS_A_TICK)

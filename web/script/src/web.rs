@@ -1,6 +1,7 @@
-//! The only exported function of the WebAssembly module, and the only function that the engine needs from its host.
+//! The exports of the WebAssembly module, and the only function that the engine needs from its host.
 #![allow(unsafe_code)] // C finds a function by its name: it must be `no_mangle`.
 
+use wasm_bindgen::JsError;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 /// Answers a request. Both the request and the answer are JSON.
@@ -13,4 +14,36 @@ pub fn run(request: &str) -> String {
 #[unsafe(no_mangle)]
 extern "C" fn __rquickjs_host_now_us() -> f64 {
     0.0
+}
+
+/// A user's model of an object, for `History.open` in `splitbrain/labs`. States and operations are JSON.
+#[wasm_bindgen]
+pub struct Model(crate::Model);
+
+#[wasm_bindgen]
+impl Model {
+    /// Loads code that defines `initial` and `step(state, operation)`.
+    #[wasm_bindgen(constructor)]
+    pub fn new(code: &str) -> Result<Model, JsError> {
+        thrown(crate::Model::new(code).map(Model))
+    }
+
+    /// Returns the state before the first operation.
+    pub fn initial(&self) -> Result<String, JsError> {
+        thrown(self.0.initial())
+    }
+
+    /// Returns the state after an operation; nothing if its answer is impossible.
+    pub fn step(&self, state: &str, operation: &str) -> Result<Option<String>, JsError> {
+        thrown(self.0.step(state, operation))
+    }
+
+    /// Returns true if the model says that an operation changes no state.
+    pub fn reads(&self, operation: &str) -> Result<bool, JsError> {
+        thrown(self.0.reads(operation))
+    }
+}
+
+fn thrown<T>(result: Result<T, String>) -> Result<T, JsError> {
+    result.map_err(|why| JsError::new(&why))
 }

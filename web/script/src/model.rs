@@ -1,0 +1,96 @@
+//! A user's model for the judge of histories. A search calls it millions of times, so it keeps one engine. Each call has the full
+//! limit of steps.
+
+use std::rc::Rc;
+
+use rquickjs::{Context, Ctx, Function, Object, Persistent, Value};
+use splitbrain::protocols::mapreduce::script::{Call, Failure, FailureKind};
+
+use crate::failure::{failure, of_limit, of_thrown};
+use crate::ledger::Ledger;
+use crate::limits::Limits;
+use crate::meter::{Limit, Meter};
+use crate::world::{engine, furnish, program, script};
+
+const DRIVER: &str = include_str!("model.js");
+
+/// A model that was loaded. States and operations are JSON. An error is a sentence for the model's author.
+pub struct Model {
+    // Values of an engine must be dropped before it.
+    driver: Persistent<Object<'static>>,
+    tell: Persistent<Function<'static>>,
+    engine: Context,
+    ledger: Rc<Ledger>,
+    code: String,
+}
+
+impl Model {
+    /// Loads a model, and runs the code outside of its functions.
+    pub fn new(code: &str) -> Result<Model, String> {
+        let full = |_| sentence(&of_limit(Limit::Memory));
+        let meter = Rc::new(Meter::new(Limits::of(code, &Call::Check)));
+        let engine = engine(&meter).map_err(full)?;
+        let ledger = Rc::new(Ledger::new(meter));
+        let (driver, tell) = engine.with(|ctx| {
+            let asked = furnish(&ctx, &ledger).map_err(full)?;
+            let driver = ledger.meter.within(|| {
+                ctx.eval_with_options::<Value, _>(code, program())?;
+                ctx.eval_with_options::<Function, _>(DRIVER, script("splitbrain", true))?
+                    .call::<_, Object>((asked.write,))
+            });
+            let driver = settled(&ctx, driver, &asked.tell, code, &ledger)?;
+            Ok::<_, String>((Persistent::save(&ctx, driver), Persistent::save(&ctx, asked.tell)))
+        })?;
+        Ok(Model { driver, tell, engine, ledger, code: code.into() })
+    }
+
+    /// Returns the state before the first operation.
+    pub fn initial(&self) -> Result<String, String> {
+        self.call("initial", "", "").map(Option::unwrap_or_default)
+    }
+
+    /// Returns the state after an operation; none if its answer is impossible.
+    pub fn step(&self, state: &str, operation: &str) -> Result<Option<String>, String> {
+        self.call("step", state, operation)
+    }
+
+    /// Returns true if the model says that an operation changes no state.
+    pub fn reads(&self, operation: &str) -> Result<bool, String> {
+        self.call("reads", "", operation).map(|yes| yes.is_some())
+    }
+
+    fn call(&self, name: &str, state: &str, operation: &str) -> Result<Option<String>, String> {
+        let input = Call::Map { records: &[(state, operation)], skipping: false };
+        self.ledger.meter.refuel(Limits::of(&self.code, &input).steps);
+        self.engine.with(|ctx| {
+            let tell = self.tell.clone().restore(&ctx).expect("it is a value of this engine");
+            let driver = self.driver.clone().restore(&ctx);
+            let result = driver.and_then(|driver| driver.get::<_, Function>(name)?.call((state, operation)));
+            settled(&ctx, result, &tell, &self.code, &self.ledger)
+        })
+    }
+}
+
+/// Converts an exception, or a limit that was passed, into a sentence.
+fn settled<'js, T>(
+    ctx: &Ctx<'js>,
+    result: rquickjs::Result<T>,
+    tell: &Function<'js>,
+    code: &str,
+    ledger: &Ledger,
+) -> Result<T, String> {
+    let result = result.map_err(|error| match tell.call::<_, Vec<String>>((ctx.catch(),)).as_deref() {
+        Ok([said, stack]) if error.is_exception() => of_thrown(code, ledger, said, stack),
+        _ => failure(FailureKind::Program, "it cannot be read as JavaScript in UTF-8"),
+    });
+    match ledger.meter.passed() {
+        Some(limit) => {
+            Err(sentence(&Failure { line: result.err().and_then(|told| told.line), ..of_limit(limit) }))
+        }
+        None => result.map_err(|told| sentence(&told)),
+    }
+}
+
+fn sentence(Failure { line, message, .. }: &Failure) -> String {
+    format!("your model{}: {message}", line.map(|line| format!(", line {line}")).unwrap_or_default())
+}

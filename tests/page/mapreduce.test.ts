@@ -61,10 +61,24 @@ test("an inverted index of text pasted by hand names the inputs of every word", 
   await page.getByRole("combobox", { name: "Application" }).selectOption("Inverted index");
   await page.getByRole("combobox", { name: "Text" }).selectOption("My own…");
   await page.getByRole("textbox", { name: "Text to run on" }).fill("red green\n\ngreen blue");
+  const add = (name: string, buffer: Buffer) =>
+    page.getByLabel("Text files").setInputFiles({ name, mimeType: "text/plain", buffer });
+  await add("old.txt", Buffer.from("café", "latin1"));
+  await page.getByText("old.txt is not a text in UTF-8.").waitFor();
+  await add("wide.txt", Buffer.from("\ufeffcafe\u0301", "utf16le"));
+  await page
+    .getByText(/wide\.txt|1 file/)
+    .first()
+    .waitFor();
   await page.getByRole("button", { name: "Run", exact: true }).click();
   await page.getByText("✓ The output equals the sequential run's.").waitFor();
   const output = (await page.getByLabel("Output", { exact: true }).textContent()) ?? "";
-  expect(output.split("\n")).toEqual(["blue 1 pasted-002", "green 2 pasted-001,pasted-002", "red 1 pasted-001"]);
+  expect(output.split("\n")).toEqual([
+    "blue 1 pasted-002",
+    "café 1 wide.txt",
+    "green 2 pasted-001,pasted-002",
+    "red 1 pasted-001",
+  ]);
   const top = (label: string) =>
     page.getByLabel(label, { exact: true }).evaluate((one) => one.getBoundingClientRect().top);
   expect(await top("Output")).toBeLessThan(await top("Workers"));

@@ -42,11 +42,25 @@ async function read(files: readonly File[], beside: readonly Input[]): Promise<I
   return Promise.all(
     files.map(async (file) => ({
       name: file.name,
-      text: await file.text().catch(() => {
-        throw new Error(`${file.name} could not be read. If it is a folder, add the files in it instead.`);
-      }),
+      text: decoded(
+        file.name,
+        await file.arrayBuffer().catch(() => {
+          throw new Error(`${file.name} could not be read. If it is a folder, add the files in it instead.`);
+        }),
+      ),
     })),
   );
+}
+
+/** Decodes UTF-8, or UTF-16 with its mark. Accents are joined with their letters, or a word count would split words at them. */
+function decoded(name: string, data: ArrayBuffer): string {
+  const mark = data.byteLength < 2 ? 0 : new DataView(data).getUint16(0);
+  const encoding = mark === 0xfffe ? "utf-16le" : mark === 0xfeff ? "utf-16be" : "utf-8";
+  try {
+    return new TextDecoder(encoding, { fatal: true }).decode(data).normalize("NFC");
+  } catch {
+    throw new Error(`${name} is not a text in UTF-8. Save it as UTF-8, and add it again.`);
+  }
 }
 
 /** The field for the user's own text. */

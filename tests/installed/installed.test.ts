@@ -118,7 +118,18 @@ const done = (f: string, value: number) => event(0, "invoke", f, value) + event(
 test("check has an exit code for each verdict", () => {
   write("good.edn", done("write", 1) + done("read", 1));
   write("stale.edn", done("write", 1) + done("write", 2) + done("read", 1));
+  write("empty.edn", "");
+  write("zero.edn", done("read", 0));
+  write("sum.js", 'const initial = 0, step = (n, o) => (o.f === "read" ? [o.output === n, n] : [true, n + o.input]);');
+  write("endless.js", "const initial = 0;\nfunction step() { for (;;); }");
   for (const [words, code, said] of [
+    ["empty.edn", 3, /history is empty/],
+    ["zero.edn", 1, /add --initial='0'/],
+    ["zero.edn --initial 0", 0, /^linearizable/],
+    ["good.edn --model sum.js", 0, /^linearizable/],
+    ["stale.edn --model sum.js", 1, /nothing explains line 6/],
+    ["good.edn --model sum.js --memory 0", 2, /give more with --memory/],
+    ["good.edn --model endless.js", 3, /your model.*ran for too long.*write 1/],
     ["good.edn --porcupine drawn.json", 0, /^linearizable \(operations: 2,/],
     ["stale.edn", 1, /nothing explains line 6: process 0: read → 1/],
     ["good.edn --steps 0", 2, /^undecided/],

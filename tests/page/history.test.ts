@@ -26,8 +26,13 @@ async function drop(page: Page, name: string, text: string | number): Promise<vo
   const files = await page.evaluateHandle(
     ([called, content]) => {
       const transfer = new DataTransfer();
-      // A number stands for so many blanks: nobody wants to send them.
-      transfer.items.add(new File([typeof content === "number" ? " ".repeat(content) : content], called));
+      // A number stands for so many MiB of blanks: nobody wants to send them.
+      transfer.items.add(
+        new File(
+          typeof content === "number" ? new Array(content).fill(new Blob([" ".repeat(1 << 20)])) : [content],
+          called,
+        ),
+      );
       return transfer;
     },
     [name, text] as const,
@@ -154,6 +159,9 @@ test("what is no history is answered with line, column and what would be one", a
   await page.getByRole("alert").getByText("Line 2, column 1: expected the end of :write").waitFor();
   await paste('{"process":0,"call":"read","called":3,"returned":[1,{"value":"1"}]}');
   await page.getByRole("alert").getByText("Line 1, column 1: expected an answer that comes after the call").waitFor();
+  await paste("[]");
+  await page.getByRole("alert").getByText("The history is empty").waitFor();
+  await page.getByRole("combobox", { name: "Model" }).selectOption("register");
   await paste("{:process 0, :type :invoke, :f :enqueue, :value 1}");
   await page.getByRole("alert").getByText("expected a call of a register").waitFor();
   // The same text is one of a queue.
@@ -162,8 +170,39 @@ test("what is no history is answered with line, column and what would be one", a
 
   await page.getByRole("button", { name: "A healthy register" }).click();
   await verdict(page).waitFor();
-  await drop(page, "large.edn", (64 << 20) + 1);
-  await page.getByRole("alert").getByText("at most 64 MiB are read").waitFor();
+  await drop(page, "large.edn", 513);
+  await page.getByRole("alert").getByText("at most 512 MiB are read").waitFor();
+});
+
+test("a verdict names its assumptions, and a user's own model can judge", async ({ arrive }) => {
+  const lab = await Lab.at(await arrive());
+  const { page } = lab;
+  await lab.pause();
+  await lab.show("History");
+  const done = (f: string, value: string) =>
+    ["invoke", "ok"].map((type) => `{:process 0 :type :${type} :f :${f} :value ${value} :tag 1}\n`).join("");
+  await drop(page, "zero.edn", done("read", "0") + done("write", "1") + done("read", "nil"));
+  await verdict(page).getByText("Passed over: tag.").waitFor();
+  await verdict(page).getByRole("button", { name: "Begin with 0" }).click();
+  await verdict(page).getByRole("button", { name: "Take nil as unknown" }).click();
+  await verdict(page).getByText("✓ Linearizable.").waitFor();
+  await page.getByText("Options: at first 0, nil is unknown").click();
+  await page.getByLabel("Initial value").fill("");
+  await page.keyboard.press("Enter");
+  await verdict(page).getByText("Not linearizable.").waitFor();
+
+  await page.getByRole("combobox", { name: "Model" }).selectOption("own");
+  await drop(page, "counter.edn", done("add", "2") + done("add", "3") + done("read", "4"));
+  await verdict(page).getByText("the object holds 5").waitFor();
+  for (const [body, said] of [
+    ["return [true, new Set()]", "no undefined, NaN, Set or Map"],
+    ["return nothing", "Your model, line 2: ReferenceError"],
+    ["return [true, 0]", "✓ Linearizable."],
+  ] as const) {
+    await page.getByLabel("Your model in JavaScript").fill(`const initial = 0;\nfunction step() { ${body} }`);
+    await page.getByRole("button", { name: "Judge by this model" }).click();
+    await page.getByText(said).waitFor();
+  }
 });
 
 test("a search without end shows how far it is, and stops when it is told to", async ({ arrive }) => {

@@ -34,6 +34,10 @@ test("points lie within their operations and never go back along the order", () 
 test("who is placed, who is to blame and who was not looked at", () => {
   const operations = [0, 1, 2, 3, 4].map((i) => operation(i, i, i + 1));
   const judged: JudgedHistory = {
+    model: "register",
+    notes: [],
+    doubt: null,
+    shortage: null,
     verdict: "no",
     steps: 9,
     keys: [

@@ -1,11 +1,13 @@
 // The worker of `splitbrain check`: it judges one history.
 
 import { parentPort, workerData } from "node:worker_threads";
-import init, { checkHistory, type HistoryReport } from "splitbrain/labs";
+import init, { History, type HistoryOptions, type HistoryReport } from "splitbrain/labs";
 
 export interface Task {
   readonly bytes: Uint8Array<ArrayBuffer>;
-  readonly model: string;
+  readonly options: HistoryOptions;
+  /** The user's own model. */
+  readonly code: string | undefined;
   readonly steps: number;
   readonly draws: boolean;
 }
@@ -16,7 +18,13 @@ export type News = { readonly steps: number; readonly decided: number; readonly 
 const tell = (news: News) => parentPort?.postMessage(news);
 const task: Task = workerData;
 
+/** The model runs in the same interpreter as in the page, so that both give the same verdict. */
+async function modelOf(code: string) {
+  const script = await import("splitbrain/script");
+  await script.default();
+  return new script.Model(code);
+}
+
 await init();
-tell(
-  checkHistory(task.bytes, task.model, task.steps, task.draws, (steps, decided, of) => tell({ steps, decided, of })),
-);
+const history = History.open(task.bytes, task.options, task.code === undefined ? undefined : await modelOf(task.code));
+tell(history.report(task.steps, task.draws, (steps, decided, of) => tell({ steps, decided, of })));

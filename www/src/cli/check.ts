@@ -1,8 +1,9 @@
 // `splitbrain check`: judges whether a history is linearizable. A worker searches, so that this thread can tell the progress and take a signal.
 
-import { writeFileSync } from "node:fs";
+import { existsSync, readdirSync, statSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { Worker } from "node:worker_threads";
-import type { HistoryReport } from "splitbrain/labs";
+import type { HistoryModel, HistoryReport } from "splitbrain/labs";
 import { count, errorText } from "../model/format.js";
 import type { News, Task } from "./check-worker.js";
 import { bytesOf, interruption, Misuse, type Outcome, oneFile, parsed, text } from "./command.js";
@@ -12,11 +13,31 @@ const WORKER = new URL("./check-worker.js", import.meta.url);
 const EXIT_CODES = { yes: 0, no: 1, undecided: 2 };
 
 export async function run(words: readonly string[]): Promise<Outcome> {
-  const { values, positionals } = parsed(words, { model: text, steps: text, porcupine: text });
-  const { model = "register", steps = "100000000", porcupine } = values;
+  const { values, positionals } = parsed(words, {
+    model: text,
+    initial: text,
+    nil: text,
+    key: text,
+    memory: text,
+    steps: text,
+    porcupine: text,
+  });
+  const { model, initial, nil = "absent", key, memory = "1024", steps = "100000000", porcupine } = values;
   const file = oneFile(positionals, "history", "check history.edn");
-  if (!/^\d+$/.test(steps)) throw new Misuse(`--steps is a whole number, not “${steps}”.`);
-  const task: Task = { bytes: bytesOf(file), model, steps: Number(steps), draws: porcupine !== undefined };
+  if (nil !== "absent" && nil !== "unknown") throw new Misuse(`--nil is absent or unknown, not “${nil}”.`);
+  const task: Task = {
+    options: {
+      model: model as HistoryModel | undefined,
+      initial,
+      nilIsUnknown: nil === "unknown",
+      key,
+      memory: Math.min(whole("memory", memory), 2 ** 32),
+    },
+    code: model && /\.[cm]?js$/.test(model) ? new TextDecoder().decode(bytesOf(model)) : undefined,
+    steps: whole("steps", steps),
+    draws: porcupine !== undefined,
+    bytes: historyIn(file),
+  };
 
   const progress = new Progress(`reading ${file}`);
   const ended = await Promise.race([judge(task, progress), interruption()])
@@ -27,6 +48,23 @@ export async function run(words: readonly string[]): Promise<Outcome> {
   if (typeof ended === "number") return { text: `undecided: interrupted (${progress.line})`, exitCode: ended };
   if (porcupine !== undefined) save(porcupine, ended);
   return { text: ended.text.trimEnd(), exitCode: EXIT_CODES[ended.verdict] };
+}
+
+function whole(option: string, value: string): number {
+  if (!/^\d+$/.test(value)) throw new Misuse(`--${option} is a whole number, not “${value}”.`);
+  return Number(value);
+}
+
+/** Reads a file, or joins the files of all clients in the folder of a report of etcd. */
+function historyIn(path: string): Uint8Array<ArrayBuffer> {
+  if (!existsSync(path) || !statSync(path).isDirectory()) return bytesOf(path);
+  const files = readdirSync(path)
+    .sort()
+    .map((client) => join(path, client, "operations.json"))
+    .filter(existsSync);
+  if (files.length === 0)
+    throw new Misuse(`${path} is a folder without */operations.json, as a report of etcd has: name a file.`);
+  return new Uint8Array(Buffer.concat(files.map(bytesOf)));
 }
 
 const judge = (task: Task, progress: Progress): Promise<HistoryReport> =>

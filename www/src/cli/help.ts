@@ -59,10 +59,17 @@ Writes splitbrain_test.go into this folder, which should be that of your raft.go
 
 const CHECK = `Usage: splitbrain check <history> [options]
 
-Judges whether a history is linearizable: Jepsen's EDN or log, a line of JSON for each operation, or the page
-porcupine-*.html that a failed test of MIT 6.5840 writes.
+Judges whether a history is linearizable: Jepsen's events (EDN, JSON, CSV or its log), a line of JSON for each operation,
+etcd's operations.json or the folder of its report, or the page porcupine-*.html that a failed test of MIT 6.5840 writes.
 
-  --model <name>       what it is a history of: register (default), kv, queue or versions
+  --model <name>       register, kv, queue, stack, set, priority-queue, max-priority-queue, lock, versions or etcd
+                       (default: the calls in the file decide)
+  --model <file.js>    your own: it defines initial, and step(state, { f, input, output, pending }), which returns
+                       [whether the answer is possible, the next state]
+  --initial <value>    what a register, or each key of a store, holds at first (default: nil)
+  --nil <meaning>      what a read of nil says: absent (default: there was no value), or unknown as in Jepsen
+  --key <field>        the field that says which object a call is about (default: key)
+  --memory <MiB>       the memory for the states of the search (default: 1024, at most 3072)
   --steps <n>          give up after so many steps (default: 100000000); each tries one operation in one place
   --porcupine <file>   write what Porcupine's page draws to this file
 

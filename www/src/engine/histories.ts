@@ -3,8 +3,8 @@
 
 import { proxy, type Remote } from "comlink";
 import type {
-  HistoryModel,
   HistoryOperation,
+  HistoryOptions,
   HistoryProgress,
   JudgedHistory,
   LabTest,
@@ -19,7 +19,7 @@ import { Engine } from "./watchdog.js";
 import type { WorkerHost } from "./worker.js";
 
 /** The largest history that the engine reads, in bytes. */
-export const LONGEST = 64 << 20;
+export const LONGEST = 512 << 20;
 
 /** The steps of a search before the user is asked whether to continue. */
 const FIRST_STEPS = 5_000_000;
@@ -31,7 +31,14 @@ export type Form = "edn" | "lines" | "porcupine";
 export type Source =
   /** A run up to the moment at which its script was saved. `programs`: whether its programs may run. */
   | { readonly kind: "run"; readonly script: string; readonly step: number; readonly programs: boolean }
-  | { readonly kind: "text"; readonly name: string; readonly text: string; readonly model: HistoryModel };
+  /** A file, a sample, or what was pasted. `code`: the user's own model, if it is judged by that. */
+  | {
+      readonly kind: "text";
+      readonly name: string;
+      readonly file: Blob;
+      readonly options: HistoryOptions;
+      readonly code: string | null;
+    };
 
 class Histories {
   source: Source | null = null;
@@ -116,7 +123,10 @@ class Histories {
     this.#say("Reading the history", null);
     const read = async () => {
       if (source.kind === "text")
-        return this.#engine.call((host) => host.readHistory(source.text, source.model), AS_LONG_AS_IT_TAKES);
+        return this.#engine.call(
+          (host) => host.readHistory(source.file, source.options, source.code),
+          AS_LONG_AS_IT_TAKES,
+        );
       const texts = (await textsOf(collectionsIn(source.script))).map((one) => one.text);
       return this.#ask(
         (host, progress) => host.historyOfRun(source.script, texts, source.programs, progress),

@@ -3,7 +3,7 @@
 
 import type {
   History,
-  HistoryModel,
+  HistoryOptions,
   HistoryProgress,
   Hunt,
   OrderLimits,
@@ -11,6 +11,7 @@ import type {
   Playground,
   Terms,
 } from "splitbrain/labs";
+import type { Model } from "splitbrain/script";
 import type { Place } from "../model/narration.js";
 import type { DiagramAsk } from "./diagram-host.js";
 import type { Text } from "./host.js";
@@ -20,6 +21,15 @@ import { offer, program } from "./seat.js";
 
 /** The history that was opened last. */
 let open: History | undefined;
+
+/** The user's own model of that history. */
+let model: Model | undefined;
+
+async function modelOf(code: string): Promise<Model> {
+  await loadInterpreter();
+  const { Model } = await import("splitbrain/script");
+  return new Model(code);
+}
 
 /** Opens a history. If it is the record of a test, the list of our own tests comes with it. */
 async function replace(next: History) {
@@ -126,7 +136,17 @@ export const laboratory = {
     if (!orders) throw new Error("No search was begun.");
     return orders.advance(milliseconds);
   },
-  readHistory: async (text: string, model: HistoryModel) => replace((await loadLabs()).History.read(text, model)),
+  /** `code`: the user's own model, if the history is judged by that. */
+  readHistory: async (file: Blob, options: HistoryOptions, code: string | null) => {
+    const { History } = await loadLabs();
+    const bytes = await file.arrayBuffer().catch(() => {
+      throw new Error("It could not be read. If it has changed, open it again; a folder is opened under Options.");
+    });
+    const next = code === null ? undefined : await modelOf(code);
+    model?.free();
+    model = next;
+    return replace(History.open(new Uint8Array(bytes), options, model));
+  },
   /** `programs`: whether user programs in the run may run here, as they did in the run. */
   historyOfRun: async (script: string, texts: string[], programs: boolean, progress: HistoryProgress) => {
     const { History, setInterpreter } = await loadLabs();

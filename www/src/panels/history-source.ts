@@ -1,19 +1,30 @@
 // Where a history comes from: this run, a sample, a file, or what is pasted.
 
-import { css, html, LitElement, nothing } from "lit";
+import { css, html, LitElement, nothing, type PropertyValues } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
-import type { HistoryModel, TestRecord } from "splitbrain/labs";
+import type { HistoryModel, HistoryOptions, TestRecord } from "splitbrain/labs";
 import { LONGEST, type Source } from "../engine/histories.js";
-import { bytes, cut } from "../model/format.js";
-import { HEALTHY, STALE } from "../model/samples.js";
-import { fileOf, textOf } from "../parts/dom.js";
+import { bytes, count, cut } from "../model/format.js";
+import { COUNTER, HEALTHY, STALE } from "../model/samples.js";
+import { textOf } from "../parts/dom.js";
 import { controls } from "../style/controls.js";
+import { optionsOf, optionsStyle } from "./history-options.js";
 
-const MODELS: readonly { id: HistoryModel; name: string }[] = [
+type Choice = HistoryModel | "any" | "own";
+
+const MODELS: readonly { id: Choice; name: string }[] = [
+  { id: "any", name: "by its calls" },
   { id: "register", name: "register" },
   { id: "kv", name: "key/value store" },
   { id: "queue", name: "queue" },
   { id: "versions", name: "store with versions" },
+  { id: "stack", name: "stack" },
+  { id: "set", name: "set" },
+  { id: "priority-queue", name: "priority queue (min)" },
+  { id: "max-priority-queue", name: "priority queue (max)" },
+  { id: "lock", name: "lock" },
+  { id: "etcd", name: "etcd" },
+  { id: "own", name: "your own" },
 ];
 
 /** Sends `run` if this run is chosen, and `text` with any other source. */
@@ -21,6 +32,7 @@ const MODELS: readonly { id: HistoryModel; name: string }[] = [
 export class HistorySource extends LitElement {
   static override styles = [
     controls,
+    optionsStyle,
     css`
       .drop,
       .drop > :last-child,
@@ -41,16 +53,44 @@ export class HistorySource extends LitElement {
   @property({ attribute: false }) record: TestRecord | null = null;
   /** Whether a client of this run has sent anything. */
   @property({ attribute: false }) hasOperations = false;
-  @state() private model: HistoryModel = "register";
+  @state() private model: Choice = "any";
+  @state() private options: HistoryOptions = {};
+  @state() private code = COUNTER;
   @state() private over = false;
   @state() private wrong = "";
-  @query("textarea") private pasted!: HTMLTextAreaElement | null;
+  @query("#pasted") private pasted!: HTMLTextAreaElement | null;
+
+  #listening = new AbortController();
+
+  /** The whole panel takes a file that is dropped. */
+  override connectedCallback() {
+    super.connectedCallback();
+    this.#listening = new AbortController();
+    const { signal } = this.#listening;
+    const panel = (this.getRootNode() as ShadowRoot).host as HTMLElement;
+    panel.addEventListener("dragover", this.#dragover, { signal });
+    panel.addEventListener("dragleave", this.#dragover, { signal });
+    panel.addEventListener("drop", this.#dropped, { signal });
+  }
+
+  override disconnectedCallback() {
+    super.disconnectedCallback();
+    this.#listening.abort();
+  }
+
+  protected override willUpdate(changed: PropertyValues) {
+    const { source } = this;
+    if (!changed.has("source") || source?.kind !== "text") return;
+    this.options = source.options;
+    this.model = source.code === null ? (source.options.model ?? "any") : "own";
+    this.code = source.code ?? this.code;
+  }
 
   override render() {
     const { source, record } = this;
     const name = source?.kind === "text" ? source.name : null;
     const sample = (text: string, label: string, title: string) =>
-      html`<button aria-pressed=${name === label} title=${title} @click=${() => this.#openText(label, text, "register")}>${label}</button>`;
+      html`<button aria-pressed=${name === label} title=${title} @click=${() => this.#openSample(label, text)}>${label}</button>`;
     return html`<section>
       <h2>Is this history linearizable?</h2>
       <div class="row" role="group" aria-label="History">
@@ -65,73 +105,99 @@ export class HistorySource extends LitElement {
         ${sample(HEALTHY, "A healthy register", "A small history that is linearizable")}
         ${sample(STALE, "A stale read", "A small history that is not")}
       </div>
-      <div class=${this.over ? "drop over" : "drop"} @dragover=${this.#dragover} @dragleave=${() => {
-        this.over = false;
-      }} @drop=${this.#dropped}>
+      <div class=${this.over ? "drop over" : "drop"}>
         <div class="row">
           <button title="The file is read in this tab and sent nowhere" @click=${() => this.renderRoot.querySelector<HTMLInputElement>("#file")?.click()}>Open a file</button>
-          <input id="file" type="file" hidden aria-label="File of a history" @change=${this.#picked} />
-          <label class="row">of a <select aria-label="Model" title="The kind of object that the history belongs to" ?disabled=${record !== null} @change=${this.#remodel}>${MODELS.map(
+          <input id="file" type="file" multiple hidden aria-label="File of a history" @change=${this.#picked} />
+          <label class="row">model <select aria-label="Model" title="The kind of object that the history belongs to" ?disabled=${record !== null} @change=${this.#remodel}>${MODELS.map(
             ({ id, name }) =>
-              html`<option value=${id} ?selected=${id === (record?.model ?? this.model)}>${name}</option>`,
+              html`<option value=${id} .selected=${id === (record?.model ?? this.model)}>${name}</option>`,
           )}</select></label>
           <span class="soft">${name !== null && name !== "A healthy register" && name !== "A stale read" ? cut(name, 40) : "or drop one here"}</span>
         </div>
+        ${this.model === "own" ? this.#editor() : nothing}
+        ${optionsOf(this.options, this.#change, this.#picked)}
         <details><summary>Paste one</summary>
-          <textarea aria-label="History as text" placeholder='{:process 0, :type :invoke, :f :write, :value 1}' spellcheck="false"></textarea>
+          <textarea id="pasted" aria-label="History as text" placeholder='{:process 0, :type :invoke, :f :write, :value 1}' spellcheck="false"></textarea>
           <button title="Judge what is pasted" @click=${this.#paste}>Judge it</button></details>
-        <p class="fine">Jepsen's EDN or log, a line of JSON for each operation, or the page <span class="mono">porcupine-*.html</span> that a failed test of MIT 6.5840 writes. Up to 64 MiB and 1,000,000 operations. Nothing leaves this tab.</p>
+        <p class="fine">Jepsen's events (EDN, JSON, CSV or its log), a line of JSON for each operation, etcd's <span class="mono">operations.json</span>, or the page <span class="mono">porcupine-*.html</span> that a failed test of MIT 6.5840 writes. Up to 512 MiB and 1,000,000 operations. Nothing leaves this tab.</p>
       </div>
       ${this.wrong === "" ? nothing : html`<p class="hold" role="alert">${this.wrong}</p>`}
     </section>`;
   }
 
-  #openText(name: string, text: string, model = this.model) {
+  #editor() {
+    return html`<textarea aria-label="Your model in JavaScript" title="It runs in this tab, without a network or a clock" rows="14" wrap="off" spellcheck="false" .value=${this.code} @input=${(
+      event: Event,
+    ) => {
+      this.code = textOf(event);
+    }}></textarea>
+      <button title="Judge the open history by this model" ?disabled=${this.source?.kind !== "text"} @click=${() => this.#change({})}>Judge by this model</button>`;
+  }
+
+  #open(name: string, parts: readonly BlobPart[]) {
     this.wrong = "";
-    this.model = model;
-    const source: Source = { kind: "text", name, text, model };
+    const { model } = this;
+    const options = { ...this.options, model: model === "any" || model === "own" ? undefined : model };
+    const source: Source = {
+      kind: "text",
+      name,
+      file: new Blob([...parts]),
+      options,
+      code: model === "own" ? this.code : null,
+    };
     this.dispatchEvent(new CustomEvent("text", { detail: source }));
   }
 
+  #openSample(name: string, text: string) {
+    [this.model, this.options] = ["any", {}];
+    this.#open(name, [text]);
+  }
+
+  readonly #change = (change: HistoryOptions) => {
+    this.options = { ...this.options, ...change };
+    if (this.source?.kind === "text") this.#open(this.source.name, [this.source.file]);
+  };
+
   #remodel(event: Event) {
-    this.model = textOf(event) as HistoryModel;
-    const { source } = this;
-    if (source?.kind === "text") this.#openText(source.name, source.text);
+    this.model = textOf(event) as Choice;
+    this.#change({});
   }
 
   #paste() {
     const text = this.pasted?.value ?? "";
     if (text.trim() === "") this.wrong = "Paste a history first: Jepsen's EDN, or a line of JSON for each operation.";
-    else this.#openText("what was pasted", text);
+    else this.#open("what was pasted", [text]);
   }
 
   readonly #dragover = (event: DragEvent) => {
     event.preventDefault();
-    this.over = true;
+    this.over = event.type === "dragover";
   };
 
   readonly #dropped = (event: DragEvent) => {
     event.preventDefault();
     this.over = false;
-    const file = event.dataTransfer?.files[0];
-    if (file) void this.#openFile(file);
+    this.#openFiles([...(event.dataTransfer?.files ?? [])]);
   };
 
   readonly #picked = (event: Event) => {
-    const file = fileOf(event);
-    if (file) void this.#openFile(file);
+    const input = event.target as HTMLInputElement;
+    this.#openFiles([...(input.files ?? [])]);
+    input.value = "";
   };
 
-  async #openFile(file: File) {
-    if (file.size > LONGEST) {
-      this.wrong = `${file.name} is ${bytes(file.size)}; at most 64 MiB are read. Judge a part of it.`;
-      return;
-    }
-    try {
-      const text = new TextDecoder("utf-8", { fatal: true }).decode(await file.arrayBuffer());
-      this.#openText(file.name, text);
-    } catch {
-      this.wrong = `${file.name} is not a text file in UTF-8.`;
-    }
+  /** Several files are a report of etcd, which has one for each client. */
+  #openFiles(given: readonly File[]) {
+    if (given.length === 0) return;
+    const files = given.filter(({ name }) => given.length === 1 || /^operations.*\.json$/.test(name));
+    files.sort((one, other) => (one.webkitRelativePath < other.webkitRelativePath ? -1 : 1));
+    const reports = new Set(files.map((file) => file.webkitRelativePath.split("/").slice(0, -2).join("/")));
+    const name = files.length > 1 ? `${count(files.length, "file")} of etcd` : (files[0]?.name ?? "");
+    const size = files.reduce((sum, file) => sum + file.size, 0);
+    if (reports.size !== 1)
+      this.wrong = "Open one history at a time: one file, or the files operations.json of one report of etcd.";
+    else if (size > LONGEST) this.wrong = `${name}: ${bytes(size)}; at most 512 MiB are read. Judge a part of it.`;
+    else this.#open(name, files);
   }
 }

@@ -20,9 +20,10 @@ export function linearized(judged: JudgedHistory, operations: readonly HistoryOp
       const failed = judged.keys.find((key) => key.verdict === "no");
       const blamed = failed && operations[failed.blamed ?? -1];
       if (!failed || !blamed) return nothing;
+      const isFirst = failed.unplaced.every((place) => operations[place]?.returned === blamed.returned);
       const others = failed.unplaced.length - 1;
       return html`<p class="verdict broken">✕ Not linearizable.</p>
-        <p class="said">Nothing explains <b class="mono">${blamed.text}</b> of ${who(blamed, name)}. All earlier answers can be explained: the longest order has ${count(failed.orders[0]?.length ?? 0, "operation")}, and after it ${failed.key ?? "the object"} holds <span class="mono">${failed.held ?? "nil"}</span>.${others > 0 ? ` ${count(others, "other operation")} cannot be placed either.` : ""}</p>`;
+        <p class="said">Nothing explains <b class="mono">${blamed.text}</b> of ${who(blamed, name)}. ${isFirst ? "All earlier answers can be explained" : "An earlier answer may be wrong too"}: the longest order has ${count(failed.orders[0]?.length ?? 0, "operation")}, and after it ${failed.key ?? "the object"} holds <span class="mono">${failed.held ?? "nil"}</span>.${others > 0 ? ` ${count(others, "other operation")} cannot be placed either.` : ""}</p>`;
     }
   }
 }

@@ -16,6 +16,7 @@ import { controls } from "../style/controls.js";
 import "./history-chart.js";
 import "./history-source.js";
 import type { HistoryChart } from "./history-chart.js";
+import { remarksOn } from "./history-options.js";
 import { headOf, noteOf } from "./history-record.js";
 import { detailsOf, linearized, tableOf } from "./history-words.js";
 import { Panel } from "./panel.js";
@@ -61,6 +62,7 @@ export class HistoryPanel extends Panel {
       .said {
         text-wrap: pretty;
       }
+      .said,
       .hold {
         overflow-wrap: anywhere;
       }
@@ -229,7 +231,15 @@ export class HistoryPanel extends Panel {
   #sources() {
     const { source, record } = this.#histories;
     return html`<sb-history-source .source=${source} .record=${record} .hasOperations=${this.#hasOperations}
-      @run=${() => void this.#openRun()} @text=${(event: CustomEvent<Source>) => void this.#histories.open(event.detail)}></sb-history-source>`;
+      @run=${() => void this.#openRun()} @text=${(event: CustomEvent<Source>) => void this.#openText(event.detail)}></sb-history-source>`;
+  }
+
+  async #openText(source: Source) {
+    await this.#histories.open(source);
+    await this.updateComplete;
+    // The editor of a user's model can push the verdict out of sight.
+    if (source.kind === "text" && source.code !== null)
+      this.renderRoot.querySelector("section p")?.scrollIntoView({ block: "nearest" });
   }
 
   async #openRun(isLater = false) {
@@ -258,13 +268,14 @@ export class HistoryPanel extends Panel {
     const size = `${count(operations.length, "operation")}${judged.keys.length > 1 ? ` on ${judged.keys.length} keys` : ""}, ${count(judged.steps, "step")} of the search.`;
     return html`<section role="region" aria-label="Verdict">${linearized(judged, operations, this.#name)}
       <p class="soft said">${size} ${this.#later()}</p>
+      ${remarksOn(judged, source, (other) => void this.#histories.open(other))}
       ${
-        judged.verdict === "undecided"
+        judged.verdict === "undecided" && !judged.shortage?.stuck
           ? html`<p><button class="primary" title="Search on" @click=${() => void this.#histories.goOn()}>Search ten times longer</button></p>`
           : nothing
       }
       <div class="row" role="group" aria-label="Save it" ?hidden=${this.#isGuest}>${(Object.keys(FILES) as Form[])
-        .filter((form) => form !== "edn" || this.#histories.record?.model !== "versions")
+        .filter((form) => form !== "edn" || !["versions", "etcd", "own"].includes(judged.model))
         .map(
           (form) =>
             html`<button title=${FILES[form].title} @click=${() => void this.#save(form)}>${FILES[form].name}</button>`,

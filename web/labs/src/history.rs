@@ -390,7 +390,7 @@ fn key(judge: &Judge<'_>, part: &splitbrain::check::linearizable::Part) -> Judge
             key.blamed = Some(failure.blamed);
             key.unplaced.clone_from(&failure.unplaced);
             let (longest, mut held) = (key.orders.first().map_or(&[][..], |order| order), Vec::new());
-            judge.glimpses(longest, longest.len(), |last| held = last);
+            judge.glimpses(longest, longest.len() as u32, |last| held = last);
             key.held = Some(if held.is_empty() { "nil".to_owned() } else { told(&held) });
         }
         Verdict::Undecided => {}

@@ -218,7 +218,7 @@ impl<'a> Judge<'a> {
 
     /// Tells `look` what a key holds after `from` operations of an order, and after each further one. Of a large collection it
     /// tells only the first values and `…`.
-    pub fn glimpses(&self, order: &[u32], from: usize, mut look: impl FnMut(Vec<Value>)) {
+    pub fn glimpses(&self, order: &[u32], from: u32, mut look: impl FnMut(Vec<Value>)) {
         self.initial.replay(self.history, order, from, false, &mut look);
     }
 
@@ -260,7 +260,7 @@ trait Replay {
         &self,
         history: &[Operation],
         order: &[u32],
-        from: usize,
+        from: u32,
         whole: bool,
         look: &mut dyn FnMut(Vec<Value>),
     );
@@ -271,7 +271,7 @@ impl<S: Object> Replay for S {
         &self,
         history: &[Operation],
         order: &[u32],
-        from: usize,
+        from: u32,
         whole: bool,
         look: &mut dyn FnMut(Vec<Value>),
     ) {
@@ -280,7 +280,8 @@ impl<S: Object> Replay for S {
             if done >= from {
                 look(if whole { object.held() } else { object.glimpse() });
             }
-            let Some(next) = order.get(done).and_then(|&place| object.into_next(&history[place as usize]))
+            let Some(next) =
+                order.get(done as usize).and_then(|&place| object.into_next(&history[place as usize]))
             else {
                 return;
             };

@@ -355,10 +355,7 @@ impl Test {
         let verdict = match ended {
             Ok(()) => Verdict::Passed,
             Err(failure) if failure.unlucky => Verdict::Unlucky(failure),
-            Err(failure) => {
-                let trace = tester.watch().evidence().trace(tester.world(), tester.watch().roster());
-                Verdict::Failed(Failure { trace, ..failure })
-            }
+            Err(failure) => Verdict::Failed(failure),
         };
         let report = Report {
             name: self.name,
@@ -369,7 +366,10 @@ impl Test {
             handout: self.handout,
             steps: tester.steps(),
         };
+        let watch = tester.watch();
+        let trace =
+            if report.passed() { Vec::new() } else { watch.evidence().trace(tester.world(), watch.roster()) };
         let (script, history) = tester.into_run(!report.passed());
-        Outcome { report, script, history }
+        Outcome { report, script, history, trace }
     }
 }

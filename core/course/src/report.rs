@@ -64,9 +64,6 @@ pub struct Failure {
     /// The violation that a check found; none if a condition of the test did not hold.
     #[serde(skip)]
     pub violation: Option<Violation>,
-    /// Of a user's program: what its servers printed, and where they are stuck.
-    #[serde(skip)]
-    pub trace: Vec<String>,
 }
 
 /// The report on one run of a test.
@@ -97,6 +94,8 @@ pub struct Outcome {
     pub script: Script<Watch>,
     /// All operations of lab 3's clients, in the order in which they were called; empty in labs 1 and 2.
     pub history: Vec<Operation>,
+    /// If a user's program did not pass: what its servers printed, and where they are stuck.
+    pub trace: Vec<String>,
 }
 
 impl Report {
@@ -115,7 +114,6 @@ impl Failure {
             step: violation.moment.step,
             unlucky: false,
             violation: Some(violation.clone()),
-            trace: Vec::new(),
         }
     }
 }

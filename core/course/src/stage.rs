@@ -185,14 +185,7 @@ impl<L: Lab> Stage<L> {
 
     /// Makes the test fail. `unlucky` is true if a correct Raft may fail in this way too.
     pub(super) fn fail_perhaps_unlucky<T>(&self, unlucky: bool, why: impl FnOnce() -> String) -> Try<T> {
-        Err(Failure {
-            why: why(),
-            at: self.world.now(),
-            step: self.world.steps(),
-            unlucky,
-            violation: None,
-            trace: Vec::new(),
-        })
+        Err(Failure { why: why(), at: self.world.now(), step: self.world.steps(), unlucky, violation: None })
     }
 
     /// Adds to the reason for a lack of progress which server of a user's program is stuck or behind.

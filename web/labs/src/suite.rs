@@ -127,10 +127,10 @@ pub fn run(
 }
 
 /// Writes the run of a test. If a user's program failed, the script also says why.
-pub(crate) fn script_of(Outcome { report, script, .. }: &Outcome) -> Result<String, JsError> {
+pub(crate) fn script_of(Outcome { report, script, trace, .. }: &Outcome) -> Result<String, JsError> {
     Ok(match &report.verdict {
         Verdict::Failed(failure) if script.config.program.is_some() => {
-            script.to_json_failed(&failure.why, &failure.trace)?
+            script.to_json_failed(&failure.why, trace)?
         }
         _ => script.to_json()?,
     })

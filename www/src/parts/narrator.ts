@@ -55,7 +55,7 @@ export class Narrator extends Panel {
         gap: 4px;
       }
       .dots i {
-        width: 18px;
+        width: min(18px, 2.5vw);
         height: 5px;
         border-radius: 3px;
         background: var(--line);

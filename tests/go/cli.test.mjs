@@ -42,7 +42,7 @@ test("a correct Raft passes", () => {
 });
 
 test("a broken Raft fails, and its run opens at the failure", async () => {
-  const words = ["--run", "more persistence|faults", "--seeds", "2-3", "--json", "--out", "found"];
+  const words = ["--run", "more persistence|faults", "--seeds", "3-5", "--json", "--out", "found"];
   const { status, stdout } = splitbrain("test", program("any-leader"), ...words);
   assert.equal(status, 1);
   const { hash, tests } = JSON.parse(stdout);

@@ -164,3 +164,15 @@ fn what_never_ends_and_what_is_not_on_a_disk_is_found_by_its_own_property() {
         assert!((1..=20).any(breaks), "{rule}");
     }
 }
+
+#[test]
+fn a_leader_that_removes_itself_in_the_calm_need_not_stay() {
+    // The first one begins its removal after all follow it. The second one is elected with its removal in its log.
+    for seed in [1_932, 4_825] {
+        assert_eq!(
+            Run::new(Plan::draw(seed, &profile::ENDINGS, 20)).to_the_end().violations,
+            [],
+            "seed {seed}"
+        );
+    }
+}

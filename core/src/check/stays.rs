@@ -128,8 +128,11 @@ impl Together {
         Together { servers: servers.map(|server| (server, (Term(0), None))).collect(), since: None }
     }
 
-    /// Forgets all other servers.
+    /// Forgets all other servers. If the leader is one of those, it must step down (§6), so a later term is no violation.
     pub fn keep(&mut self, servers: impl Fn(NodeId) -> bool) {
+        if self.servers.values().any(|&(_, leader)| leader.is_some_and(|leader| !servers(leader))) {
+            self.since = None;
+        }
         self.servers.retain(|&server, _| servers(server));
     }
 

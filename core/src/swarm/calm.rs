@@ -144,7 +144,9 @@ impl Calm {
                 }
                 self.liveness.server(world.now(), node, &view.raft);
                 let (first, mended) = self.from;
-                let follows = (view.raft.current_term, view.raft.leader);
+                let stays =
+                    |&leader: &NodeId| self.members.as_ref().is_none_or(|members| members.contain(leader));
+                let follows = (view.raft.current_term, view.raft.leader.filter(stays));
                 let told = is_told_to(&world.last_step().cause);
                 let is_quiet = || {
                     // A message that was held by hand is never released after the faults.

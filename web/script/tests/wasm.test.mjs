@@ -30,8 +30,15 @@ test("every answer of the corpus is the native one", () => {
 });
 
 test("it asks nothing of its host but its own glue", () => {
-  const asked = WebAssembly.Module.imports(module).map(({ module, name }) => `${module} ${name}`);
-  assert.deepEqual(asked, ["./script_bg.js __wbindgen_init_externref_table"]);
+  const asked = WebAssembly.Module.imports(module).map(
+    ({ module, name }) => `${module} ${name.replace(/_[0-9a-f]{16}$/, "")}`,
+  );
+  // The first two make an error and throw it.
+  assert.deepEqual(asked.sort(), [
+    "./script_bg.js __wbg_Error",
+    "./script_bg.js __wbg___wbindgen_throw",
+    "./script_bg.js __wbindgen_init_externref_table",
+  ]);
 });
 
 test("what is no request is told", () => {

@@ -170,11 +170,12 @@ test("Firefox shows the plain page too", async () => {
   const wrong = [];
   tab.on("pageerror", (error) => wrong.push(String(error)));
   await tab.goto(`${await served(place)}plain.html`);
-  await (await tab.waitForSelector(">>> sb-narrator >>> button.primary")).click();
-  await tab.waitForSelector('>>> progress[title^="Beat 2 of"]');
-  await (await tab.waitForSelector("a")).click();
-  await tab.waitForSelector('>>> progress[title^="Beat 4 of"]');
-  await (await tab.waitForSelector("section > p > button")).click();
-  await tab.waitForSelector(">>> .server.down");
+  // Only with `visible` does Puppeteer look again when a shadow root changes.
+  await (await tab.waitForSelector(">>> sb-narrator >>> button.primary", { visible: true })).click();
+  await tab.waitForSelector('>>> progress[title^="Beat 2 of"]', { visible: true });
+  await (await tab.waitForSelector("a", { visible: true })).click();
+  await tab.waitForSelector('>>> progress[title^="Beat 4 of"]', { visible: true });
+  await (await tab.waitForSelector("section > p > button", { visible: true })).click();
+  await tab.waitForSelector(">>> .server.down", { visible: true });
   assert.deepEqual(wrong, []);
 });

@@ -117,7 +117,8 @@ for (const size of EVERY_SIZE)
     await lab.server("S5").click();
     const fire = page.getByRole("group", { name: "Do to S5" }).getByRole("button", { name: /^Let its election/ });
     await fire.click();
-    // The others have voted in this term, so it takes two elections.
+    // The others have voted in this term, so it takes two elections. On a phone the inspector has made room for the task.
+    if (size === "phone") await fire.waitFor({ state: "detached" }).then(() => lab.server("S5").click());
     await fire.click();
     await task.getByText("Well done.").waitFor();
     await comesIntoSight(story.locator("p.take"), "the sentence to take along");
@@ -149,9 +150,19 @@ test("a challenge fails with a reason, is solved at the next try, and stays solv
   const { name } = await lab.leader();
   const others = (await lab.servers()).filter((server) => server.name !== name);
   for (const server of [name, ...others.slice(0, 2).map((other) => other.name)]) await crash(server);
+  // The wait can be over before this test looks again, so the page notes all that the task says.
+  const said = await task.evaluateHandle((group) => {
+    const [root, texts] = [group.getRootNode(), [group.textContent]];
+    new MutationObserver(() => texts.push(root.textContent ?? "")).observe(root, {
+      subtree: true,
+      childList: true,
+      characterData: true,
+    });
+    return texts;
+  });
   await lab.play();
-  await task.getByText("You only need to wait, so time runs faster.").waitFor();
   await task.getByText("Well done.").waitFor();
+  expect((await said.jsonValue()).join()).toContain("You only need to wait, so time runs faster.");
   await task.getByText(/^You needed 3 acts/).waitFor();
   await task.getByRole("button", { name: "Share your solution" }).click();
   await until(

@@ -213,7 +213,7 @@ test("files that are too large or cannot be read are told of, before anything is
   const { page } = lab;
   await jobs.text("one");
   await page.evaluate(() => {
-    Blob.prototype.text = () => Promise.reject(new DOMException("It is a folder.", "NotFoundError"));
+    Blob.prototype.arrayBuffer = () => Promise.reject(new DOMException("It is a folder.", "NotFoundError"));
   });
   const add = (size: number) =>
     page.getByLabel("Text files").evaluate((input: HTMLInputElement, length) => {

@@ -172,7 +172,8 @@ test("a challenge fails with a reason, is solved at the next try, and stays solv
   );
 
   await page.reload();
-  await lab.leader();
+  // The run comes back as it was, without a leader.
+  await task.getByText("Well done.").waitFor();
   await lab.show("Stories");
   const listed = page.getByRole("button", { name: /Nobody leads/ });
   await listed.getByText("solved in 3 acts").waitFor({ state: "attached" });

@@ -156,6 +156,8 @@ async function theCourse(lab: Lab, look: (state: string) => Promise<void>) {
   await look("a solution");
   await story.getByRole("button", { name: "Free play" }).click();
   await lab.newRun({});
+  // The run before it has a leader too, and is paused.
+  await lab.playButton("Pause").waitFor();
   await lab.leader();
   await lab.pause();
 }

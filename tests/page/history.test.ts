@@ -26,7 +26,7 @@ async function drop(page: Page, name: string, text: string | number): Promise<vo
   const files = await page.evaluateHandle(
     ([called, content]) => {
       const transfer = new DataTransfer();
-      // A number stands for so many MiB of blanks: nobody wants to send them.
+      // A number stands for so many MiB of blanks, which are too large to send to the page.
       transfer.items.add(
         new File(
           typeof content === "number" ? new Array(content).fill(new Blob([" ".repeat(1 << 20)])) : [content],

@@ -12,13 +12,13 @@ rm -rf "$bound" && mkdir -p "$bound"
 
 # A single call builds all three, so that one is compiled while another is linked. Panic messages contain the paths of
 # source files. The path of cargo's folder is replaced, because the bytes must not depend on the machine.
-cargo build --locked --package splitbrain-web --package splitbrain-labs --package splitbrain-script --lib \
+cargo build --locked --package splitbrain-web --package splitbrain-extras --package splitbrain-script --lib \
     --target wasm32-unknown-unknown --profile wasm \
     --config "target.wasm32-unknown-unknown.rustflags=['--remap-path-prefix=${CARGO_HOME:-$HOME/.cargo}=cargo', '-Cllvm-args=-inline-threshold=40']"
 
 # Creates NAME.js, NAME.d.ts and NAME_bg.wasm of each.
 cargo run --locked --manifest-path tools/bindgen/Cargo.toml --target-dir target/bindgen -- "$bound" \
-    "$built/splitbrain_web.wasm=splitbrain" "$built/splitbrain_labs.wasm=labs" "$built/splitbrain_script.wasm=script"
+    "$built/splitbrain_web.wasm=splitbrain" "$built/splitbrain_extras.wasm=labs" "$built/splitbrain_script.wasm=script"
 # The types name Symbol.dispose, which not every user's compiler settings include.
 for name in splitbrain labs script; do
     types=$(cat "$bound/$name.d.ts")

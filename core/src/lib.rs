@@ -6,7 +6,7 @@
 //! what was done to the cluster. So it can be repeated exactly, rewound, branched and saved.
 //!
 //! ```
-//! use splitbrain::lab::{Config, Watch};
+//! use splitbrain::cluster::{Config, Watch};
 //! use splitbrain::sim::Fault;
 //! use splitbrain::node::NodeId;
 //! use splitbrain::base::time::Time;
@@ -100,7 +100,7 @@
 //! ```
 //!
 //! The modules are in reading order. [`base`] has the foundations, and [`node`] the interface between a protocol and the world that
-//! runs it. [`protocols`] has the protocols, [`sim`] the simulated world and its timeline, and [`check`] the checkers. [`lab`]
+//! runs it. [`protocols`] has the protocols, [`sim`] the simulated world and its timeline, and [`check`] the checkers. [`cluster`]
 //! combines them into the playground's cluster, [`swarm`] looks for trouble in it, and [`search`] looks through its futures and
 //! explains what was found.
 #![no_std]
@@ -111,6 +111,10 @@ pub mod node;
 pub mod protocols;
 pub mod sim;
 pub mod check;
-pub mod lab;
+pub mod cluster;
 pub mod swarm;
 pub mod search;
+
+/// The earlier name of [`cluster`].
+#[doc(no_inline)]
+pub use cluster as lab;

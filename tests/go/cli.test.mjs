@@ -54,7 +54,7 @@ test("a broken Raft fails, and its run opens at the failure", async () => {
   const { default: init, Playground, setGuestProgram } = await import(pathToFileURL(join(home, "labs.node.js")));
   // The package has this only inside the command.
   const host = join(folder, "program.mjs");
-  const source = fileURLToPath(new URL("../../www/src/go/program.ts", import.meta.url));
+  const source = fileURLToPath(new URL("../../www/src/go-runtime/program.ts", import.meta.url));
   await build({ entryPoints: [source], bundle: true, format: "esm", outfile: host });
   const { Program } = await import(pathToFileURL(host));
   await init();

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { printed } from "splitbrain/labs";
+import { printed } from "splitbrain/extras";
 import { bugs, habits } from "./bugs.mjs";
 import { fingerprintsInChromium } from "./support/browser.mjs";
 import { failures, open, programs, seat, seek, trial } from "./support/cluster.mjs";

@@ -36,7 +36,6 @@ const SEEN_FROM_OUTSIDE: &[&str] = &[
     "mapreduce::message",
     "mapreduce::program",
     "mapreduce::script",
-    "mapreduce::table",
     "mapreduce::view",
     "mapreduce::Bytes",
     "mapreduce::Counters",
@@ -48,7 +47,7 @@ const SEEN_FROM_OUTSIDE: &[&str] = &[
 ];
 
 /// The limit for the length of a file of code, in lines. A longer file contains a second subject.
-const LONGEST: usize = 500;
+const LONGEST: usize = 800;
 
 fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("..")

@@ -1,9 +1,9 @@
 //! Tests of the course: it names every scenario, and covers every section that a rule cites. Each question has one right answer by the
 //! run, and each goal is reached by its solution and not by itself.
 
-use splitbrain::lab::Watch;
-use splitbrain::lab::rules::AnyRule;
-use splitbrain::lab::scenario::{Beat, Judge, Scenario, Standing, Telling};
+use splitbrain::cluster::Watch;
+use splitbrain::cluster::rules::AnyRule;
+use splitbrain::cluster::scenario::{Beat, Judge, Scenario, Standing, Telling};
 use splitbrain::sim::timeline::{Place, Timeline};
 use std::collections::BTreeSet;
 use std::fs;

@@ -1,8 +1,8 @@
 //! Tests of the comparison of two runs: it names the act that one of them lacks, and what came of it.
 
 use splitbrain::base::time::{Span, Time};
-use splitbrain::lab::difference::{Difference, difference};
-use splitbrain::lab::{Act, Config, Watch};
+use splitbrain::cluster::difference::{Difference, difference};
+use splitbrain::cluster::{Act, Config, Watch};
 use splitbrain::node::NodeId;
 use splitbrain::sim::Fault;
 use splitbrain::sim::timeline::{Script, Target, Timeline};

@@ -1,10 +1,10 @@
 //! Tests of the feats of free play: each is recognised in the step in which it happens, once a run, and only if somebody did something.
 
 use splitbrain::base::time::{Span, Time};
-use splitbrain::lab::scenario::Scenario;
-use splitbrain::lab::tell::{FEATS, tell};
-use splitbrain::lab::watch::Lane;
-use splitbrain::lab::{Act, Config, MarkKind, Watch};
+use splitbrain::cluster::scenario::Scenario;
+use splitbrain::cluster::tell::{FEATS, tell};
+use splitbrain::cluster::watch::Lane;
+use splitbrain::cluster::{Act, Config, MarkKind, Watch};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::mapreduce::{Input, Job, Program};
 use splitbrain::sim::Fault;

@@ -1,7 +1,7 @@
 //! Tests of the search through the futures of a moment.
 
 use splitbrain::base::time::{Span, Time};
-use splitbrain::lab::{Config, Watch};
+use splitbrain::cluster::{Config, Watch};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::Service;
 use splitbrain::search::futures::{Here, Terms, Trouble};

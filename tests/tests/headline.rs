@@ -3,9 +3,9 @@
 //! What happened is read from the steps here, and not from what the lab remembers of them.
 
 use splitbrain::base::time::{Span, Time};
-use splitbrain::lab::member::View;
-use splitbrain::lab::tell::{Headline, headline};
-use splitbrain::lab::{Act, Config, Watch};
+use splitbrain::cluster::member::View;
+use splitbrain::cluster::tell::{Headline, headline};
+use splitbrain::cluster::{Act, Config, Watch};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::mapreduce::Program;
 use splitbrain::protocols::mapreduce::job::{Input, Job};

@@ -2,8 +2,8 @@
 
 use splitbrain::base::time::Time;
 use splitbrain::check::Property;
-use splitbrain::lab::scenario::Scenario;
-use splitbrain::lab::{Config, Watch};
+use splitbrain::cluster::scenario::Scenario;
+use splitbrain::cluster::{Config, Watch};
 use splitbrain::protocols::kv::{Reads, Service};
 use splitbrain::search::futures::Here;
 use splitbrain::search::hunt::Hunt;

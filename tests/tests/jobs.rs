@@ -2,8 +2,8 @@
 //! given to another worker.
 
 use splitbrain::base::time::{Span, Time};
-use splitbrain::lab::member::{Message, View};
-use splitbrain::lab::{Act, Config, Member, Watch};
+use splitbrain::cluster::member::{Message, View};
+use splitbrain::cluster::{Act, Config, Member, Watch};
 use splitbrain::node::{Effect, NodeId};
 use splitbrain::protocols::mapreduce::{
     Disks, Doing, Input, Job, JobId, JobView, Program, Records, Spec, Stage, TaskId,

@@ -2,8 +2,8 @@
 
 use splitbrain::base::chance::Chance;
 use splitbrain::base::time::{Span, Time};
-use splitbrain::lab::scenario::{Judge, Judged, Scenario, Standing};
-use splitbrain::lab::{Act, Watch};
+use splitbrain::cluster::scenario::{Judge, Judged, Scenario, Standing};
+use splitbrain::cluster::{Act, Watch};
 use splitbrain::node::NodeId;
 use splitbrain::sim::timeline::{Target, Timeline};
 use splitbrain::sim::{Fault, Gate};

@@ -1,13 +1,13 @@
 //! Runs the course's tests: those of Raft on fifty seeds, the others on ten or twenty. Also tests that they can fail, and the
 //! command `cargo labs`.
 
-use splitbrain_course::{self as course, Options, Test, Verdict};
+use splitbrain_mit::{self as mit, Options, Test, Verdict};
 use splitbrain_tests::chapters;
 use std::process::{Command, Output};
 use std::thread;
 
 fn of_suite(suite: &str) -> impl Iterator<Item = &'static Test> {
-    course::all().filter(move |test| test.suite == suite)
+    mit::all().filter(move |test| test.suite == suite)
 }
 
 /// Returns the options for the tests of a suite. Panics with a hint if the text that lab 1 reads is not installed.
@@ -171,9 +171,8 @@ const NOTICED: &[Noticed] = &[
 #[test]
 fn a_rule_that_is_off_is_noticed_by_the_test_that_is_about_it() {
     for Noticed { rule, test: name, by_the_course } in NOTICED {
-        let test = course::all()
-            .find(|test| [test.function, test.name].contains(name))
-            .expect("a test of that name");
+        let test =
+            mit::all().find(|test| [test.function, test.name].contains(name)).expect("a test of that name");
         let options =
             Options { without: vec![(*rule).into()], course_only: *by_the_course, ..options(test.suite) };
         let fails = |seed: u64| {
@@ -240,7 +239,7 @@ fn a_failure_ends_badly_and_says_where_it_was() {
 #[test]
 fn one_test_is_written_down_for_the_page() {
     let output = labs(&["--script", "--test", "TestBackup2B", "--from", "9"]);
-    let script = splitbrain::sim::timeline::Script::<splitbrain::lab::Watch>::from_json(&told(&output));
+    let script = splitbrain::sim::timeline::Script::<splitbrain::cluster::Watch>::from_json(&told(&output));
     let script = script.expect("it is a script");
     assert!(script.config.servers == 5 && script.acts.len() > 200 && script.fingerprint.is_some());
 }

@@ -2,9 +2,9 @@
 //! `UPDATE_GOLDEN=1 cargo test -p splitbrain-tests --test language`.
 
 use splitbrain::base::time::Time;
-use splitbrain::lab::roster::leader;
-use splitbrain::lab::scenario::{Many, Scenario, Written, acts, language, write};
-use splitbrain::lab::{Act, Config, Watch};
+use splitbrain::cluster::roster::leader;
+use splitbrain::cluster::scenario::{Many, Scenario, Written, acts, language, write};
+use splitbrain::cluster::{Act, Config, Watch};
 use splitbrain::node::NodeId;
 use splitbrain::sim::timeline::{Target, Timeline};
 use splitbrain::sim::{Fault, Gate};

@@ -3,9 +3,9 @@
 //! every sine.
 
 use splitbrain::base::time::{Span, Time};
-use splitbrain::lab::act::Act;
-use splitbrain::lab::member::View;
-use splitbrain::lab::{Config, Watch};
+use splitbrain::cluster::act::Act;
+use splitbrain::cluster::member::View;
+use splitbrain::cluster::{Config, Watch};
 use splitbrain::protocols::mapreduce::{Engine, Input, Job, JobId, Program};
 use splitbrain::sim::Fault;
 use splitbrain::sim::timeline::{Script, Target, Timeline};

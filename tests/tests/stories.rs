@@ -4,8 +4,8 @@
 //! the text, check the difference and run with `UPDATE_GOLDEN=1`. `STORY=figure-8` runs only the scenarios with that in
 //! their names, and also shows their text if `--nocapture` is given.
 
-use splitbrain::lab::member::Note;
-use splitbrain::lab::scenario::{Beat, Scenario, Telling, note_name};
+use splitbrain::cluster::member::Note;
+use splitbrain::cluster::scenario::{Beat, Scenario, Telling, note_name};
 use splitbrain::protocols::kv;
 use splitbrain::protocols::raft;
 use std::collections::BTreeSet;

@@ -2,8 +2,8 @@
 
 use splitbrain::base::rules::Promise;
 use splitbrain::check::Property;
-use splitbrain::lab::Watch;
-use splitbrain::lab::rules::AnyRule;
+use splitbrain::cluster::Watch;
+use splitbrain::cluster::rules::AnyRule;
 use splitbrain::sim::timeline::{Script, Target, Timeline};
 use splitbrain::swarm::proof::{Budget, Proof};
 use splitbrain::swarm::{self, Kind, Plan, Run, profile};

@@ -3,7 +3,7 @@
 //! course does: `UPDATE_GOLDEN=1 cargo test -p splitbrain-tests --test targets` writes them anew.
 
 use splitbrain::swarm::fingerprint;
-use splitbrain_course::{self as course, Options};
+use splitbrain_mit::{self as mit, Options};
 use std::fs;
 use std::thread;
 
@@ -38,8 +38,8 @@ fn the_fingerprints_that_the_browser_compares_with_are_the_native_ones() {
 /// Lab 1 reads a book, which the page hands over: its tests run there.
 #[test]
 fn the_reports_of_the_course_that_the_browser_compares_with_are_the_native_ones() {
-    let tests = course::all().filter(|test| test.suite != "1");
-    let report = |test: &course::Test| test.run(1, &Options::default()).expect("every rule is kept").report;
+    let tests = mit::all().filter(|test| test.suite != "1");
+    let report = |test: &mit::Test| test.run(1, &Options::default()).expect("every rule is kept").report;
     let lines = tests.map(|test| serde_json::to_string(&report(test)).expect("a plain value") + "\n");
     holds("native.reports", &lines.collect::<String>());
 }

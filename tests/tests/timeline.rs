@@ -2,7 +2,7 @@
 //! steps.
 
 use splitbrain::base::time::{Span, Time};
-use splitbrain::lab::{Act, Config, Mark, Watch};
+use splitbrain::cluster::{Act, Config, Mark, Watch};
 use splitbrain::node::NodeId;
 use splitbrain::sim::timeline::{Place, Recorded, Script, Target, Timeline};
 use splitbrain::sim::{Fault, Status};

@@ -3,8 +3,8 @@
 
 use crate::moment::Micros;
 use serde::Serialize;
-use splitbrain::lab::Roster;
-use splitbrain::lab::member::client::{locked, op};
+use splitbrain::cluster::Roster;
+use splitbrain::cluster::member::client::{locked, op};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::{ClerkView, Mix};
 use tsify::Tsify;

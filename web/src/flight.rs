@@ -2,7 +2,7 @@
 
 use crate::moment::Micros;
 use serde::Serialize;
-use splitbrain::lab::member::{Member, Message};
+use splitbrain::cluster::member::{Member, Message};
 use splitbrain::node::{Message as _, NodeId};
 use splitbrain::protocols::kv;
 use splitbrain::sim::World;

@@ -107,7 +107,7 @@ const FAULT: &str = splitbrain::sim::Fault::TYPESCRIPT;
 
 #[cfg(test)]
 mod tests {
-    use splitbrain::lab::{Act, Config};
+    use splitbrain::cluster::{Act, Config};
 
     /// One example of each action, as the page writes it.
     const ACTIONS: [&str; 46] = [

@@ -2,9 +2,9 @@
 
 use crate::moment::Micros;
 use serde::{Deserialize, Serialize};
-use splitbrain::lab::member::Member;
-use splitbrain::lab::roster::{coordinator, in_charge};
-use splitbrain::lab::{Roster, Watch};
+use splitbrain::cluster::member::Member;
+use splitbrain::cluster::roster::{coordinator, in_charge};
+use splitbrain::cluster::{Roster, Watch};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::mapreduce::script::FailureKind;
 use splitbrain::protocols::mapreduce::{

@@ -4,8 +4,8 @@ use crate::moment::Micros;
 use crate::run::Run;
 use serde::Serialize;
 use splitbrain::base::time::Time;
-use splitbrain::lab::watch::Lane;
-use splitbrain::lab::{Mark as Seen, MarkKind, Roster};
+use splitbrain::cluster::watch::Lane;
+use splitbrain::cluster::{Mark as Seen, MarkKind, Roster};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::mapreduce::Stage;
 use splitbrain::sim::timeline::LATEST;
@@ -101,7 +101,7 @@ fn mark(seen: &Seen, roster: Roster) -> Mark {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use splitbrain::lab::Config;
+    use splitbrain::cluster::Config;
 
     #[test]
     fn the_end_of_a_job_says_whether_it_failed() {

@@ -5,9 +5,9 @@ use crate::job::{self, Worker};
 use crate::moment::Micros;
 use crate::server::{self, Durable, Server};
 use serde::Serialize;
-use splitbrain::lab::member::words::Names;
-use splitbrain::lab::member::{self, Member, View, written};
-use splitbrain::lab::{Kind, Roster};
+use splitbrain::cluster::member::words::Names;
+use splitbrain::cluster::member::{self, Member, View, written};
+use splitbrain::cluster::{Kind, Roster};
 use splitbrain::node::{Batch, NodeId};
 use splitbrain::protocols::mapreduce::Seat;
 use splitbrain::sim::{Status, World};
@@ -192,7 +192,7 @@ fn coordinator(view: &View) -> Option<Coordinator> {
 }
 
 fn timers(world: &World<Member>, id: NodeId) -> Vec<Timer> {
-    let timer = |(timer, armed): (splitbrain::lab::member::Timer, splitbrain::sim::Armed)| Timer {
+    let timer = |(timer, armed): (splitbrain::cluster::member::Timer, splitbrain::sim::Armed)| Timer {
         name: timer.name(),
         armed_at: armed.set_at.0,
         fires_at: armed.due.0,

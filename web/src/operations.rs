@@ -5,8 +5,8 @@ use crate::run::Run;
 use crate::server::reply;
 use serde::Serialize;
 use splitbrain::check::Moment;
-use splitbrain::lab::member::client::op;
-use splitbrain::lab::operations;
+use splitbrain::cluster::member::client::op;
+use splitbrain::cluster::operations;
 use splitbrain::node::NodeId;
 use tsify::Tsify;
 

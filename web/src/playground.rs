@@ -11,7 +11,7 @@ use crate::run::Run;
 use crate::{checks, feats, frame, logs, marks, moment, operations, rules, told};
 use serde::Deserialize;
 use splitbrain::base::time::Time;
-use splitbrain::lab::Config;
+use splitbrain::cluster::Config;
 use splitbrain::sim::timeline::Target;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};

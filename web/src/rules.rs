@@ -3,7 +3,7 @@
 use crate::run::Run;
 use serde::Serialize;
 use splitbrain::base::rules::Promise;
-use splitbrain::lab::rules::{AllRules, AnyRule};
+use splitbrain::cluster::rules::{AllRules, AnyRule};
 use tsify::Tsify;
 
 /// A rule and its present state.

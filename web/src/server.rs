@@ -2,7 +2,7 @@
 //! state on disk that would survive a crash.
 
 use serde::Serialize;
-use splitbrain::lab::member::{Content, File, Member};
+use splitbrain::cluster::member::{Content, File, Member};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::{Command, Op, Reply, ServerView};
 use splitbrain::protocols::raft::{self, HardState, Sending, Vote};

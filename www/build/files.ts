@@ -11,7 +11,7 @@ import { addresses, chapters } from "./texts.js";
 export type Target = "site" | "package" | "widget";
 
 const PACKAGE = join(import.meta.dirname, "../../web/pkg");
-const WORKER = join(import.meta.dirname, "../src/engine/worker.ts");
+const WORKER = join(import.meta.dirname, "../src/worker/worker.ts");
 const ENGINES = ["splitbrain", "labs", "script"];
 
 const json = (make: () => unknown) => () => JSON.stringify(make());

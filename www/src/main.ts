@@ -3,8 +3,8 @@
 import "./embed/split-brain.js";
 import type { SplitBrain } from "./embed/split-brain.js";
 import "./page.js";
-import { isLink } from "./parts/address.js";
-import { takeDrops } from "./parts/drops.js";
+import { isLink } from "./shell/address.js";
+import { takeDrops } from "./shell/drops.js";
 
 const cluster = document.querySelector("split-brain") as SplitBrain;
 const open = () => {

@@ -3,9 +3,14 @@
 
 import { html, LitElement, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import type { OpenStory } from "./course/open-story.js";
-import { Lab } from "./engine/lab.js";
+import type { BreakMenu } from "./dialogs/break-menu.js";
+import type { Dialog } from "./dialogs/dialog.js";
+import { dialogs } from "./dialogs/dialogs.js";
+import { isNarrow } from "./dom/dom.js";
+import { isForControl, keys, takeFocusBack } from "./dom/focus.js";
+import { Connection } from "./engine/connection.js";
 import type { View } from "./engine/view.js";
+import type { OpenStory } from "./lessons/open-story.js";
 import type { Theme } from "./model/palette.js";
 import { ALL, NONE, type Parts, partsOf, SMALL, type Tab } from "./model/parts.js";
 import { toggles, whyNothing } from "./model/toggles.js";
@@ -13,26 +18,21 @@ import type { Highlight, OperationRef } from "./model/way.js";
 import type { KeyValue } from "./panels/key-value.js";
 import type { Steps } from "./panels/steps.js";
 import { panel } from "./panels/tabs.js";
-import { isLink, linkIn, linkOf, OWN_RAFT, openLink } from "./parts/address.js";
-import { Announcer } from "./parts/announcer.js";
-import type { BreakMenu } from "./parts/break-menu.js";
-import { card } from "./parts/card.js";
-import type { Dialog } from "./parts/dialog.js";
-import { dialogs } from "./parts/dialogs.js";
-import { isNarrow } from "./parts/dom.js";
-import { doors } from "./parts/doors.js";
-import { isForControl, keys, takeFocusBack } from "./parts/focus.js";
-import { type DialogName, header } from "./parts/header.js";
-import { drawHeadline } from "./parts/headline.js";
-import { loadLater, logsLoader, NOT_FETCHED } from "./parts/load-later.js";
-import { busy, notice } from "./parts/notices.js";
-import { isFirstVisit, keepDetails, noteVisit, wantsDetails } from "./parts/offer.js";
-import { labKeys, take } from "./parts/page-keys.js";
-import { bringBack, keepRun } from "./parts/reload.js";
-import { after, drawScene, loadScene, type Scene, sceneButtons } from "./parts/scene.js";
-import { drawSide, tabsOf } from "./parts/side.js";
-import { DARK, storedTheme, storeTheme, type ThemeChoice, themeAround, themeOf } from "./parts/theme.js";
-import { timeControls } from "./parts/time.js";
+import { isLink, linkIn, linkOf, OWN_RAFT, openLink } from "./shell/address.js";
+import { Announcer } from "./shell/announcer.js";
+import { card } from "./shell/card.js";
+import { doors } from "./shell/doors.js";
+import { type DialogName, header } from "./shell/header.js";
+import { drawHeadline } from "./shell/headline.js";
+import { loadLater, logsLoader, NOT_FETCHED } from "./shell/load-later.js";
+import { busy, notice } from "./shell/notices.js";
+import { isFirstVisit, keepDetails, noteVisit, wantsDetails } from "./shell/offer.js";
+import { labKeys, take } from "./shell/page-keys.js";
+import { bringBack, keepRun } from "./shell/reload.js";
+import { after, drawScene, loadScene, type Scene, sceneButtons } from "./shell/scene.js";
+import { drawSide, tabsOf } from "./shell/side.js";
+import { DARK, storedTheme, storeTheme, type ThemeChoice, themeAround, themeOf } from "./shell/theme.js";
+import { timeControls } from "./shell/time.js";
 import type { Selection } from "./stage/context.js";
 import "./stage/stage.js";
 import { controls } from "./style/controls.js";
@@ -75,7 +75,7 @@ export class Page extends LitElement {
   /** How the cluster is pictured. */
   @state() private scene: Scene = "ring";
 
-  readonly #lab = new Lab(() => this.#changed());
+  readonly #connection = new Connection(() => this.#changed());
   readonly #announcer = new Announcer(() => this.requestUpdate());
   #panelsAt = 0;
   /** The story that was open when the page last looked. */
@@ -113,7 +113,7 @@ export class Page extends LitElement {
 
   override disconnectedCallback() {
     super.disconnectedCallback();
-    this.#lab.pause();
+    this.#connection.pause();
     this.removeEventListener("keydown", this.#keys);
     this.removeEventListener("click", this.#clicked);
     this.removeEventListener("fullscreenchange", this.#fullscreen);
@@ -129,32 +129,32 @@ export class Page extends LitElement {
       this.parts = partsOf(host.getAttribute("controls"), host.getAttribute("panel"));
     } catch (error) {
       this.parts = NONE;
-      this.#lab.tellError(error);
+      this.#connection.tellError(error);
     }
     if (this.#started && !tabsOf(this.parts, this.tab).length) this.tab = this.parts.panels[0] ?? null;
   }
 
   /** Opens a story or a run, as the attribute `story` names them. */
   async open(story: string): Promise<void> {
-    await openLink(this.#lab, linkOf(story)).catch((error: unknown) => this.#lab.tellError(error));
+    await openLink(this.#connection, linkOf(story)).catch((error: unknown) => this.#connection.tellError(error));
     this.#hash = location.hash;
   }
 
   /** Lets something else follow the run. */
-  join<T extends { changed(): void }>(begin: (lab: Lab, started: Promise<void>) => T): T {
-    const companion = begin(this.#lab, this.started);
+  join<T extends { changed(): void }>(begin: (connection: Connection, started: Promise<void>) => T): T {
+    const companion = begin(this.#connection, this.started);
     this.#companion = companion;
     return companion;
   }
 
   /** Gives up the engine. The cluster is not shown again. */
   end(): void {
-    this.#lab.end();
+    this.#connection.end();
   }
 
   /** For tests only: makes the engine trap, so that the recovery can be tested. */
   async provokeTrap(): Promise<void> {
-    await this.#lab.provokeTrap().catch(() => {});
+    await this.#connection.provokeTrap().catch(() => {});
   }
 
   readonly #system = () => {
@@ -162,7 +162,7 @@ export class Page extends LitElement {
   };
 
   readonly #leave = () => {
-    if (this.parts.all) keepRun(this.#lab, this.#hash);
+    if (this.parts.all) keepRun(this.#connection, this.#hash);
   };
 
   async #begin() {
@@ -175,21 +175,21 @@ export class Page extends LitElement {
     this.tab = isOwnRaft ? "labs" : (panels[0] ?? null);
     // A text about Raft has no use for the workers of MapReduce.
     const usual = all || panels.includes("mapreduce") ? {} : { workers: 0 };
-    const isBack = all && (await bringBack(this.#lab));
+    const isBack = all && (await bringBack(this.#connection));
     // A visitor who opens a link came for that run.
     this.doors = all && !isBack && !isLink(this.link) && !isOwnRaft && isFirstVisit();
     try {
-      if (!isBack && isLink(this.link)) await openLink(this.#lab, this.link);
+      if (!isBack && isLink(this.link)) await openLink(this.#connection, this.link);
     } catch (error) {
-      this.#lab.tellError(error);
+      this.#connection.tellError(error);
     }
     // If a link does not open, the page still shows a running cluster.
-    if (!this.#lab.view)
-      await this.#lab
+    if (!this.#connection.view)
+      await this.#connection
         .start(usual)
-        .catch(() => this.#lab.start(usual))
+        .catch(() => this.#connection.start(usual))
         .catch(() => {});
-    if (!all && matchMedia("(prefers-reduced-motion: reduce)").matches) this.#lab.pause();
+    if (!all && matchMedia("(prefers-reduced-motion: reduce)").matches) this.#connection.pause();
     this.#begun();
     if (all) setTimeout(() => void this.#later(), LATER);
   }
@@ -197,12 +197,12 @@ export class Page extends LitElement {
   /** Loads what the first picture does not need, and offers a visitor who returns the next lesson. */
   async #later() {
     const later = await loadLater();
-    later?.watch(this.#lab);
-    if (later && !this.doors && !this.#lab.story) this.offered = await later.nextLesson().catch(() => null);
+    later?.watch(this.#connection);
+    if (later && !this.doors && !this.#connection.story) this.offered = await later.nextLesson().catch(() => null);
   }
 
   #changed() {
-    const [{ view, playing }, now] = [this.#lab, performance.now()];
+    const [{ view, playing }, now] = [this.#connection, performance.now()];
     if (playing && !this.#wasPlaying) this.#makeRoom();
     this.#wasPlaying = playing;
     if (view && (!playing || now - this.#panelsAt >= PANELS_EVERY_MS || this.panelView === null)) {
@@ -216,7 +216,7 @@ export class Page extends LitElement {
       this.around = themeAround(this);
       this.#announcer.look(view);
     }
-    if (this.#lab.story !== this.#story) this.#storyChanged(this.#lab.story);
+    if (this.#connection.story !== this.#story) this.#storyChanged(this.#connection.story);
     if (view) this.#loadLogs(view, this.parts.all);
     this.#companion?.changed();
     this.requestUpdate();
@@ -245,7 +245,7 @@ export class Page extends LitElement {
   protected override willUpdate() {
     this.toggleAttribute("embedded", !this.parts.all);
     this.toggleAttribute("small", this.parts.small);
-    const { foreign, story } = this.#lab;
+    const { foreign, story } = this.#connection;
     const shown = [this.tab !== "logs" && this.tab, this.selected, foreign, story].filter(Boolean).length;
     // Once for each thing that opens: without a network every attempt is an error in the console.
     if (shown > this.#shownLater) void loadLater();
@@ -255,12 +255,12 @@ export class Page extends LitElement {
   // ── Drawing ────────────────────────────────────────────────────────────────────────────────────────────────────
 
   override render() {
-    const { view, playing } = this.#lab;
+    const { view, playing } = this.#connection;
     // In the page of an author nothing here is a landmark.
     const { all, small } = this.parts;
     return html`${
       view && this.presenting
-        ? html`<sb-present .lab=${this.#lab} .view=${view} .selected=${this.selected} .theme=${this.#shown}
+        ? html`<sb-present .connection=${this.#connection} .view=${view} .selected=${this.selected} .theme=${this.#shown}
               @sb-select=${(event: CustomEvent<Selection>) => this.#select(event.detail)} @sb-close=${() => this.#present(false)}></sb-present>`
         : nothing
     }
@@ -274,7 +274,7 @@ export class Page extends LitElement {
         @sb-beside=${() => void this.#setScene("beside")} @sb-members=${() => this.#dialog("sb-members")} @sb-partition=${() => this.#dialog("sb-partition")} @sb-share=${() => this.#dialog("sb-share")}
         @sb-told=${(event: CustomEvent<string>) => this.#announcer.say(event.detail)}>
         ${header({
-          lab: this.#lab,
+          connection: this.#connection,
           view,
           parts: this.parts,
           theme: this.theme,
@@ -291,7 +291,7 @@ export class Page extends LitElement {
               ? doors(view, { learn: this.#learn, test: this.#testOwnRaft, play: () => this.#enter() })
               : drawHeadline(view, {
                   all,
-                  told: this.#lab.story !== null,
+                  told: this.#connection.story !== null,
                   showChecks: () => this.#show("checks"),
                   why: (step) => void this.#why(step),
                 })
@@ -299,39 +299,42 @@ export class Page extends LitElement {
           ${all && !small && view ? sceneButtons(this.scene, (scene) => void this.#setScene(scene)) : nothing}
           ${
             this.scene !== "ring"
-              ? drawScene(this.scene, this.#lab, this.panelView, this.#shown)
+              ? drawScene(this.scene, this.#connection, this.panelView, this.#shown)
               : view
-                ? html`<sb-stage .lab=${this.#lab} .view=${this.presenting ? null : view} .selected=${this.selected} .highlight=${this.highlight} .playing=${playing} .theme=${this.#shown} ?fits=${!all} ?small=${small}></sb-stage>`
+                ? html`<sb-stage .connection=${this.#connection} .view=${this.presenting ? null : view} .selected=${this.selected} .highlight=${this.highlight} .playing=${playing} .theme=${this.#shown} ?fits=${!all} ?small=${small}></sb-stage>`
                 : html`<div class="starting" role="status">Starting the engine…</div>`
           }
         </div>
-        ${view ? card(this.#lab, view, this.parts, this.offered, this.#learn, this.#decline) : nothing}
+        ${view ? card(this.#connection, view, this.parts, this.offered, this.#learn, this.#decline) : nothing}
         ${this.#side()}
         ${
           this.parts.controls.has("timeline")
-            ? html`<footer ?hidden=${!view}>${small ? timeControls(this.#lab, this.parts) : nothing}
-                <sb-timeline role="region" aria-label="Timeline" .lab=${this.#lab} .view=${this.panelView} .theme=${this.#shown} .shows=${small ? (this.#lab.story ? "lanes" : "slider") : "all"}></sb-timeline></footer>`
+            ? html`<footer ?hidden=${!view}>${small ? timeControls(this.#connection, this.parts) : nothing}
+                <sb-timeline role="region" aria-label="Timeline" .connection=${this.#connection} .view=${this.panelView} .theme=${this.#shown} .shows=${small ? (this.#connection.story ? "lanes" : "slider") : "all"}></sb-timeline></footer>`
             : nothing
         }
       </div>
-      ${notice(this.#lab)} ${busy(this.#lab)}
-      ${dialogs(this.#lab, this.panelView, (tab) => void this.#openTab(tab))}
+      ${notice(this.#connection)} ${busy(this.#connection)}
+      ${dialogs(this.#connection, this.panelView, (tab) => void this.#openTab(tab))}
       <div class="hidden-text" role="status" aria-live="polite" aria-label="Announcements">${this.#announcer.text}</div>
     `;
   }
 
   #side() {
     const { tab, panelView, selected, followed, highlight, parts } = this;
-    const lab = this.#lab;
+    const connection = this.#connection;
     return drawSide({
       parts,
       tab,
-      panel: panelView && tab ? panel(tab, { lab, view: panelView, theme: this.#shown, followed, highlight }) : nothing,
+      panel:
+        panelView && tab
+          ? panel(tab, { connection, view: panelView, theme: this.#shown, followed, highlight })
+          : nothing,
       inspector:
         panelView && selected
-          ? html`<sb-inspector .lab=${lab} .view=${panelView} .selected=${selected} .playing=${lab.playing}></sb-inspector>`
+          ? html`<sb-inspector .connection=${connection} .view=${panelView} .selected=${selected} .playing=${connection.playing}></sb-inspector>`
           : null,
-      one: parts.all && (parts.small || lab.story !== null),
+      one: parts.all && (parts.small || connection.story !== null),
       show: (id, byMouse) => {
         this.#show(id);
         // A finger would call up a keyboard that covers the panel.
@@ -346,7 +349,7 @@ export class Page extends LitElement {
     await loadLater();
     const dialog = this.renderRoot.querySelector<Dialog | BreakMenu>(name);
     if (dialog && "show" in dialog) dialog.show();
-    else this.#lab.say(NOT_FETCHED, "error");
+    else this.#connection.say(NOT_FETCHED, "error");
   }
 
   /** Shows a panel. One that the author has not chosen is closed by a second click on its tab. */
@@ -375,12 +378,12 @@ export class Page extends LitElement {
   #select(selection: Selection) {
     this.selected = selection;
     if (selection && this.doors) this.#enter();
-    if (selection) void loadLater().then((later) => later ?? this.#lab.say(NOT_FETCHED, "error"));
-    if (selection && "flight" in selection) this.#lab.pause();
+    if (selection) void loadLater().then((later) => later ?? this.#connection.say(NOT_FETCHED, "error"));
+    if (selection && "flight" in selection) this.#connection.pause();
   }
 
   async #why(step: number) {
-    this.#lab.pause();
+    this.#connection.pause();
     this.tab = "steps";
     await loadLater();
     await this.updateComplete;
@@ -389,13 +392,13 @@ export class Page extends LitElement {
 
   /** Starts or ends the presentation, on the whole screen if the browser allows it, else in the whole window. */
   #present(on: boolean) {
-    if (on === this.presenting || !this.#lab.view) return;
+    if (on === this.presenting || !this.#connection.view) return;
     this.presenting = on;
     if (on) {
       void this.requestFullscreen?.().catch(() => {});
-      import("./present/present.js").catch(() => {
+      import("./presentation/present.js").catch(() => {
         this.#present(false);
-        this.#lab.say("The presentation could not be fetched. Connect to the network and try again.", "error");
+        this.#connection.say("The presentation could not be fetched. Connect to the network and try again.", "error");
       });
     } else if (this.matches(":fullscreen")) void document.exitFullscreen();
   }
@@ -420,10 +423,10 @@ export class Page extends LitElement {
   /** Opens the first lesson that is not done. */
   readonly #learn = async () => {
     try {
-      await (await import("./panels/later.js")).goOn(this.#lab);
+      await (await import("./panels/later.js")).goOn(this.#connection);
       this.offered = null;
     } catch (error) {
-      this.#lab.tellError(error);
+      this.#connection.tellError(error);
     }
   };
 
@@ -447,23 +450,23 @@ export class Page extends LitElement {
 
   async #setScene(scene: Scene) {
     if (await loadScene(scene)) this.scene = scene;
-    else this.#lab.say(NOT_FETCHED, "error");
+    else this.#connection.say(NOT_FETCHED, "error");
   }
 
   #toSelected(deed: "crash" | "isolate" | "fire") {
-    const { view } = this.#lab;
+    const { view } = this.#connection;
     if (!view || !this.selected || !("node" in this.selected)) {
-      this.#lab.say("Select a node first: click it, or Tab to the stage and press Enter on it.");
+      this.#connection.say("Select a node first: click it, or Tab to the stage and press Enter on it.");
       return;
     }
     const { node } = this.selected;
     const why = whyNothing(view.frame, node, deed);
-    if (why) this.#lab.say(why);
-    else void this.#lab.act(...toggles(view.frame, node)[deed]);
+    if (why) this.#connection.say(why);
+    else void this.#connection.act(...toggles(view.frame, node)[deed]);
   }
 
   #escape() {
-    if (this.#lab.notice) this.#lab.dismiss();
+    if (this.#connection.notice) this.#connection.dismiss();
     else {
       this.selected = null;
       if (this.tab && !this.parts.panels.includes(this.tab)) this.#show(this.tab);
@@ -483,12 +486,12 @@ export class Page extends LitElement {
   };
 
   readonly #ownKeys = keys({
-    " ": (event) => take(event, () => this.#lab.toggle()),
+    " ": (event) => take(event, () => this.#connection.toggle()),
     Escape: () => this.#escape(),
   });
 
   readonly #labKeys = labKeys({
-    lab: this.#lab,
+    connection: this.#connection,
     open: (dialog) => void this.#dialog(dialog),
     show: (tab) => this.#show(tab),
     why: (step) => void this.#why(step),

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import type { Action, Frame, Node } from "splitbrain";
 import { describe, expect, test } from "vitest";
-import { Allowed, kindOf } from "../src/course/acts.js";
+import { Allowed, kindOf } from "../src/lessons/acts.js";
 import { deedsTo } from "../src/model/deeds.js";
 import { toggles, whyNothing } from "../src/model/toggles.js";
 

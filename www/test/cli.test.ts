@@ -2,7 +2,7 @@
 // The command line: what it understands, and what it says.
 
 import { Worker } from "node:worker_threads";
-import type { LabTest } from "splitbrain/labs";
+import type { LabTest } from "splitbrain/extras";
 import { expect, test } from "vitest";
 import { performAll } from "../src/cli/crew.js";
 import { plain } from "../src/cli/keep.js";
@@ -66,7 +66,7 @@ test.each([
   expect(courseTests(known, options(words)).map(({ title }) => title)).toEqual(titles);
 });
 
-test("the tests in a program are chosen by their lab, whatever the year", () => {
+test("the tests in a program are chosen by their connection, whatever the year", () => {
   const names = ["TestBasicAgree2B", "TestBasicAgree3B", "TestPersist13C", "TestMine"];
   const titles = (words: string) => ownTests(names, options(words)).map(({ title }) => title);
   expect(titles("")).toEqual(names);

@@ -1,4 +1,4 @@
-import type { DiagramEvents, DiagramWords } from "splitbrain/labs";
+import type { DiagramEvents, DiagramWords } from "splitbrain/extras";
 import { expect, test } from "vitest";
 import { Events } from "../src/diagram/events.js";
 import type { Excerpt } from "../src/diagram/export.js";

@@ -1,6 +1,6 @@
 import type { Feat } from "splitbrain";
 import { expect, test } from "vitest";
-import { doneAfter, managed, parse, remember } from "../src/course/feats.js";
+import { doneAfter, managed, parse, remember } from "../src/lessons/feats.js";
 
 const feat = (name: string, step?: number): Feat => ({
   name,

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { Files, OPEN } from "../src/go/files.js";
+import { Files, OPEN } from "../src/go-runtime/files.js";
 
 const LOG = OPEN.write | OPEN.create | OPEN.append;
 const utf8 = (text: string) => new TextEncoder().encode(text);

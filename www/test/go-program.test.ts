@@ -3,10 +3,10 @@
 
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import type { Instance } from "../src/go/instance.js";
-import { Program } from "../src/go/program.js";
-import { RECORD } from "../src/go/records.js";
-import { Suite, testsIn } from "../src/go/suite.js";
+import type { Instance } from "../src/go-runtime/instance.js";
+import { Program } from "../src/go-runtime/program.js";
+import { RECORD } from "../src/go-runtime/records.js";
+import { Suite, testsIn } from "../src/go-runtime/suite.js";
 
 const program = Program.read(new Uint8Array(readFileSync(new URL("../../target/go/raft.wasm", import.meta.url))));
 

@@ -1,11 +1,11 @@
 // The host of Go programs, tested with small WebAssembly modules that are made by hand in the form that Go gives to its own.
 
 import { expect, test } from "vitest";
-import { Writer } from "../src/go/binary.js";
-import type { Instance } from "../src/go/instance.js";
-import { EMPTY, I32, OP } from "../src/go/instructions.js";
-import { NotAProgram, Program } from "../src/go/program.js";
-import { RECORD } from "../src/go/records.js";
+import { Writer } from "../src/go-runtime/binary.js";
+import type { Instance } from "../src/go-runtime/instance.js";
+import { EMPTY, I32, OP } from "../src/go-runtime/instructions.js";
+import { NotAProgram, Program } from "../src/go-runtime/program.js";
+import { RECORD } from "../src/go-runtime/records.js";
 
 const utf8 = (text: string) => new TextEncoder().encode(text);
 

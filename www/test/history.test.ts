@@ -1,4 +1,4 @@
-import type { HistoryOperation, JudgedHistory } from "splitbrain/labs";
+import type { HistoryOperation, JudgedHistory } from "splitbrain/extras";
 import { expect, test } from "vitest";
 import { extentOf, pointsOf, standingsOf, windowAround } from "../src/model/history.js";
 

@@ -1,4 +1,4 @@
-import type { Future } from "splitbrain/labs";
+import type { Future } from "splitbrain/extras";
 import { expect, test } from "vitest";
 import { decisive, found, outcomes, turningPoint } from "../src/model/odds.js";
 

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
+import { codeOf } from "../src/dialogs/qr.js";
 import { distance } from "../src/model/geometry.js";
 import { isReachable } from "../src/model/share.js";
-import { codeOf } from "../src/parts/qr.js";
-import { layout } from "../src/present/layout.js";
+import { layout } from "../src/presentation/layout.js";
 import { read } from "./scanner.js";
 
 test("the code of a link is read back as that link, up to the longest that fits", () => {

@@ -1,4 +1,4 @@
-import type { LabTest, TestNote } from "splitbrain/labs";
+import type { LabTest, TestNote } from "splitbrain/extras";
 import { expect, test } from "vitest";
 import { noteLanes, ourTests, rowName, rowsOf } from "../src/model/record.js";
 

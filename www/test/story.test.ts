@@ -1,11 +1,11 @@
-import type { Question } from "splitbrain/labs";
+import type { Question } from "splitbrain/extras";
 import { describe, expect, test } from "vitest";
-import { current, isChallenge, type Lesson, lessons, minutes } from "../src/course/course.js";
-import { OpenStory } from "../src/course/open-story.js";
-import { parse } from "../src/course/progress.js";
-import type { Lab } from "../src/engine/lab.js";
+import type { Connection } from "../src/engine/connection.js";
 import type { Listed } from "../src/engine/stories.js";
 import type { View } from "../src/engine/view.js";
+import { current, isChallenge, type Lesson, lessons, minutes } from "../src/lessons/contents.js";
+import { OpenStory } from "../src/lessons/open-story.js";
+import { parse } from "../src/lessons/progress.js";
 import { nextPlace, sceneAt, scenes } from "../src/model/narration.js";
 
 const listed = (name: string, more: Partial<Listed> = {}): Listed => ({
@@ -71,22 +71,22 @@ describe("an open story", () => {
     end: { at: 50, step: 5 },
     script: "",
   };
-  /** A lab that goes where it is told to play to. */
+  /** A connection that goes where it is told to play to. */
   const opened = () => {
     const moments: number[] = [];
-    const lab = { playing: false } as unknown as Lab;
+    const connection = { playing: false } as unknown as Connection;
     const stand = (at: number, step: number) => {
       const moment = { at, step, branch: 0 };
-      const end = (lab.view?.frame.end.step ?? 0) > step ? lab.view?.frame.end : moment;
-      lab.view = { frame: { moment, end } } as View;
+      const end = (connection.view?.frame.end.step ?? 0) > step ? connection.view?.frame.end : moment;
+      connection.view = { frame: { moment, end } } as View;
     };
-    lab.playTo = (at, step) => {
+    connection.playTo = (at, step) => {
       moments.push(at);
       stand(at, step ?? 0);
     };
     stand(10, 1);
-    const story = new OpenStory(lab, told, { listed: listed("a"), lesson: null, next: null });
-    return { lab, story, moments, stand, view: () => lab.view as View };
+    const story = new OpenStory(connection, told, { listed: listed("a"), lesson: null, next: null });
+    return { connection, story, moments, stand, view: () => connection.view as View };
   };
 
   test("a right answer is followed by the words that explain it", () => {

@@ -2,9 +2,9 @@
 
 use crate::base::time::{Span, Time};
 use crate::check::Violation;
-use crate::lab::act::Act;
-use crate::lab::member::View;
-use crate::lab::{Config, Member, Watch};
+use crate::cluster::act::Act;
+use crate::cluster::member::View;
+use crate::cluster::{Config, Member, Watch};
 use crate::node::NodeId;
 use crate::protocols::kv::Service;
 use crate::protocols::kv::server::Reads;

@@ -11,7 +11,7 @@ mod situation;
 use super::futures::{Here, Terms, Trouble, worst};
 use crate::base::time::Span;
 use crate::check::Violation;
-use crate::lab::{Config, Member, Watch};
+use crate::cluster::{Config, Member, Watch};
 use crate::node::NodeId;
 use crate::sim::World;
 use crate::sim::timeline::Script;

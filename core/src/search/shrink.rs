@@ -13,8 +13,8 @@ mod story;
 mod tests;
 
 use crate::check::Property;
-use crate::lab::Watch;
-use crate::lab::scenario::{Said, write_test};
+use crate::cluster::Watch;
+use crate::cluster::scenario::{Said, write_test};
 use crate::sim::timeline::Script;
 use alloc::string::String;
 use alloc::vec::Vec;

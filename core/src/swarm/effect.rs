@@ -4,9 +4,9 @@
 use super::kind::Kind;
 use super::plan::Plan;
 use crate::base::time::Time;
-use crate::lab::act::Act;
-use crate::lab::member::{Message, Timer, View};
-use crate::lab::{Config, Member};
+use crate::cluster::act::Act;
+use crate::cluster::member::{Message, Timer, View};
+use crate::cluster::{Config, Member};
 use crate::node::NodeId;
 use crate::protocols::kv;
 use crate::protocols::mapreduce::{Doing, JobId, JobView, TaskState};

@@ -5,9 +5,9 @@
 
 use crate::base::time::{Span, Time};
 use crate::check::{Property, Verdicts};
-use crate::lab::member::{Request, Timer};
-use crate::lab::roster::server;
-use crate::lab::{Config, Member, Roster};
+use crate::cluster::member::{Request, Timer};
+use crate::cluster::roster::server;
+use crate::cluster::{Config, Member, Roster};
 use crate::node::NodeId;
 use crate::protocols::kv::Command;
 use crate::protocols::raft::log::Term;

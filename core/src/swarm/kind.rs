@@ -6,8 +6,8 @@
 use super::members::{Way, changed};
 use super::strike::{Acts, Strike};
 use crate::base::time::Span;
-use crate::lab::member::View;
-use crate::lab::{Kind as NodeKind, Member};
+use crate::cluster::member::View;
+use crate::cluster::{Kind as NodeKind, Member};
 use crate::sim::{Deed, Disk, Fault, FlightAction, Gate, Step, World};
 use alloc::vec;
 use serde::{Serialize, Serializer};

@@ -2,10 +2,10 @@
 
 use super::strike::{Acts, Strike};
 use crate::base::time::Span;
-use crate::lab::Member;
-use crate::lab::act::Act;
-use crate::lab::member::{MemberConfig, View};
-use crate::lab::roster::members_of;
+use crate::cluster::Member;
+use crate::cluster::act::Act;
+use crate::cluster::member::{MemberConfig, View};
+use crate::cluster::roster::members_of;
 use crate::node::NodeId;
 use crate::protocols::raft::Role;
 use crate::protocols::raft::members::Members;

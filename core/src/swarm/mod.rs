@@ -7,7 +7,7 @@
 //! soon after the interesting ones.
 //!
 //! In reading order: a [`kind`] is a kind of fault; a [`profile`] says how likely each is; a [`plan`] is drawn from a
-//! profile and a seed; the [`adversary`] carries it out, one [`act`](crate::lab::Act) after the other; a [`run`]
+//! profile and a seed; the [`adversary`] carries it out, one [`act`](crate::cluster::Act) after the other; a [`run`]
 //! combines all of this with every checker, and with two that only a sweep needs: a limit on steps, and a second key/value
 //! store; [`tally`] and [`effect`] count what happened. [`proof`] defines how a test
 //! shows that a rule is needed.

@@ -1,6 +1,6 @@
 //! Moments right after which a fault is likely to find a mistake.
 
-use crate::lab::member::{Member, View};
+use crate::cluster::member::{Member, View};
 use crate::node::NodeId;
 use crate::protocols::kv;
 use crate::protocols::mapreduce::Doing;

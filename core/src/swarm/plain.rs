@@ -2,8 +2,8 @@
 //! replicas, so it cannot see a mistake in that code. This store shares nothing with it.
 
 use crate::check::{Property, Verdicts};
-use crate::lab::Member;
-use crate::lab::member::View;
+use crate::cluster::Member;
+use crate::cluster::member::View;
 use crate::protocols::kv::session::{Command, Session};
 use crate::protocols::kv::store::{Op, Reply};
 use crate::protocols::kv::view::ServerView;

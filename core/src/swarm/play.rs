@@ -3,8 +3,8 @@
 use super::adversary::Adversary;
 use super::kind::Kind;
 use super::plan::Plan;
-use crate::lab::act::Act;
-use crate::lab::{Member, Watch};
+use crate::cluster::act::Act;
+use crate::cluster::{Member, Watch};
 use crate::node::NodeId;
 use crate::sim::World;
 use crate::sim::timeline::{Recorded, Script, Subject};

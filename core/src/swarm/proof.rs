@@ -10,7 +10,7 @@ use super::profile::{self, Profile};
 use super::run::{Outcome, Run};
 use crate::base::rules::Promise;
 use crate::check::{Property, Violation};
-use crate::lab::rules::AnyRule;
+use crate::cluster::rules::AnyRule;
 use crate::protocols::{kv, mapreduce, raft};
 use alloc::format;
 use alloc::string::String;

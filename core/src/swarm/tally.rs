@@ -1,8 +1,8 @@
 //! Counts of what the cluster did in a run. A swarm in which little happens would prove nothing.
 
 use crate::base::time::{Span, Time};
-use crate::lab::member::{Message, View};
-use crate::lab::{Config, Member};
+use crate::cluster::member::{Message, View};
+use crate::cluster::{Config, Member};
 use crate::node::NodeId;
 use crate::protocols::kv;
 use crate::protocols::mapreduce::{Counters, JobView, Stage};

@@ -5,14 +5,14 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { build } from "esbuild";
-import init, * as labs from "splitbrain/labs";
+import init, * as labs from "splitbrain/extras";
 
 const root = fileURLToPath(new URL("../../..", import.meta.url));
 
 /** A folder with what runs Go programs, as one JavaScript file, `go.js`. */
 export const folder = mkdtempSync(join(tmpdir(), "go-"));
 await build({
-  entryPoints: [join(root, "www/src/go/program.ts")],
+  entryPoints: [join(root, "www/src/go-runtime/program.ts")],
   bundle: true,
   format: "esm",
   outfile: join(folder, "go.js"),

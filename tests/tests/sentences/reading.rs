@@ -1,10 +1,10 @@
 //! The state of a cluster, read for the judgements: who reaches whom, who is a majority, what is on the disks.
 
 use splitbrain::base::time::Time;
-use splitbrain::lab::member::{MemberConfig, View};
-use splitbrain::lab::quorum::durable;
-use splitbrain::lab::roster::Roster;
-use splitbrain::lab::{Member, Watch};
+use splitbrain::cluster::member::{MemberConfig, View};
+use splitbrain::cluster::quorum::durable;
+use splitbrain::cluster::roster::Roster;
+use splitbrain::cluster::{Member, Watch};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::Command;
 use splitbrain::protocols::raft::members::Members;

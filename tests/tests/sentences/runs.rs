@@ -2,8 +2,8 @@
 
 use crate::reading::Committed;
 use splitbrain::base::time::{Span, Time};
-use splitbrain::lab::roster::leader;
-use splitbrain::lab::{Act, Config, Member, Watch};
+use splitbrain::cluster::roster::leader;
+use splitbrain::cluster::{Act, Config, Member, Watch};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::mapreduce::Program;
 use splitbrain::protocols::mapreduce::job::{Input, Job};

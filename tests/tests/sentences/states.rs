@@ -2,8 +2,8 @@
 
 use crate::reading::Reading;
 use splitbrain::base::time::{Span, Time};
-use splitbrain::lab::member::View;
-use splitbrain::lab::quorum::durable;
+use splitbrain::cluster::member::View;
+use splitbrain::cluster::quorum::durable;
 use splitbrain::node::NodeId;
 use splitbrain::protocols::mapreduce::JobView;
 use splitbrain::protocols::raft::Role;

@@ -2,9 +2,9 @@
 
 use crate::reading::Reading;
 use crate::states::Gaps;
-use splitbrain::lab::Member;
-use splitbrain::lab::member::{Message, View};
-use splitbrain::lab::quorum::durable;
+use splitbrain::cluster::Member;
+use splitbrain::cluster::member::{Message, View};
+use splitbrain::cluster::quorum::durable;
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::Command;
 use splitbrain::protocols::raft::{self, Role};

@@ -1,9 +1,9 @@
 //! What the headline says in the situations that are taught most.
 
 use splitbrain::base::time::Span;
-use splitbrain::lab::roster::leader;
-use splitbrain::lab::tell::{Headline, headline};
-use splitbrain::lab::{Act, Config, Watch};
+use splitbrain::cluster::roster::leader;
+use splitbrain::cluster::tell::{Headline, headline};
+use splitbrain::cluster::{Act, Config, Watch};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::server::Reads;
 use splitbrain::sim::Fault;

@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use splitbrain::base::time::{Span, Time};
-use splitbrain::lab::act::Act;
-use splitbrain::lab::{Config, Watch};
+use splitbrain::cluster::act::Act;
+use splitbrain::cluster::{Config, Watch};
 use splitbrain::protocols::mapreduce::{Engine, Input, Job, Program};
 use splitbrain::sim::timeline::{Target, Timeline};
 use splitbrain_script::QuickJs;

@@ -3,6 +3,7 @@
 
 import { css, html, LitElement } from "lit";
 import { property, query, state } from "lit/decorators.js";
+import { Resized } from "../dom/resized.js";
 import {
   across,
   beside,
@@ -15,7 +16,6 @@ import {
   zoomed,
 } from "../model/bars.js";
 import type { Theme } from "../model/palette.js";
-import { Resized } from "../parts/resized.js";
 import { AXIS, LABELS, LANE, type Scale, timeAt } from "./draw.js";
 
 /** A press this near to a bar chooses it, in pixels. */

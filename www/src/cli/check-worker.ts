@@ -1,7 +1,7 @@
 // The worker of `splitbrain check`: it judges one history.
 
 import { parentPort, workerData } from "node:worker_threads";
-import init, { History, type HistoryOptions, type HistoryReport } from "splitbrain/labs";
+import init, { History, type HistoryOptions, type HistoryReport } from "splitbrain/extras";
 
 export interface Task {
   readonly bytes: Uint8Array<ArrayBuffer>;

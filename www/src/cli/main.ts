@@ -2,7 +2,7 @@
 // The command `splitbrain`.
 
 import { readFileSync } from "node:fs";
-import { NotAProgram } from "../go/program.js";
+import { NotAProgram } from "../go-runtime/program.js";
 import { Misuse, type Outcome } from "./command.js";
 import { HELP, OVERVIEW } from "./help.js";
 

@@ -1,8 +1,8 @@
 // Performs one run, and says what came of it.
 
-import { run, trial } from "splitbrain/labs";
-import type { Program } from "../go/program.js";
-import { Suite } from "../go/suite.js";
+import { run, trial } from "splitbrain/extras";
+import type { Program } from "../go-runtime/program.js";
+import { Suite } from "../go-runtime/suite.js";
 import { inWords } from "../model/format.js";
 import type { Run, Test } from "./tests.js";
 

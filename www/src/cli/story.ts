@@ -1,7 +1,7 @@
 // `splitbrain story`: runs a story, and prints what its reader is told and its link.
 
 import { watchFile } from "node:fs";
-import init, { type Story, story } from "splitbrain/labs";
+import init, { type Story, story } from "splitbrain/extras";
 import { decodeText } from "../model/decode.js";
 import { count, errorText, seconds } from "../model/format.js";
 import { encode, STORY } from "../model/share.js";

@@ -1,9 +1,9 @@
 // A worker: it performs one run after another, each when it is asked to.
 
 import { parentPort, workerData } from "node:worker_threads";
-import init, { setGuestProgram } from "splitbrain/labs";
+import init, { setGuestProgram } from "splitbrain/extras";
 import type { OwnRaft } from "../engine/own.js";
-import { Program } from "../go/program.js";
+import { Program } from "../go-runtime/program.js";
 import { errorText } from "../model/format.js";
 import { perform } from "./perform.js";
 import type { Run } from "./tests.js";

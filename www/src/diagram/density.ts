@@ -1,6 +1,6 @@
 // Draws how much happened on each lane, when there are too many events to draw them one by one.
 
-import type { DiagramCounts } from "splitbrain/labs";
+import type { DiagramCounts } from "splitbrain/extras";
 import { plain } from "../model/palette.js";
 import type { Picture } from "./draw.js";
 import type { Events } from "./events.js";

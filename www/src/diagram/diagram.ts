@@ -3,12 +3,12 @@
 
 import { html, LitElement, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
-import type { DiagramTold } from "splitbrain/labs";
-import type { Lab } from "../engine/lab.js";
+import type { DiagramTold } from "splitbrain/extras";
+import { Resized } from "../dom/resized.js";
+import type { Connection } from "../engine/connection.js";
 import { isClaiming, shortName, type View } from "../engine/view.js";
 import { span } from "../model/format.js";
 import type { Theme } from "../model/palette.js";
-import { Resized } from "../parts/resized.js";
 import { blank } from "../style/canvas.js";
 import { controls } from "../style/controls.js";
 import { drawDiagram, type Picture } from "./draw.js";
@@ -37,7 +37,7 @@ interface Chosen {
 export class Diagram extends LitElement {
   static override styles = [controls, diagramStyle];
 
-  @property({ attribute: false }) lab!: Lab;
+  @property({ attribute: false }) connection!: Connection;
   @property({ attribute: false }) view!: View;
   @property() theme: Theme = "light";
   @state() private size = { width: 0, height: 0 };
@@ -107,7 +107,7 @@ export class Diagram extends LitElement {
 
   get #picture(): Picture {
     const { events, counts, outages } = this.#source;
-    const view = this.lab.view ?? this.view;
+    const view = this.connection.view ?? this.view;
     const place = this.#place;
     return {
       scale: this.#scale,
@@ -134,13 +134,13 @@ export class Diagram extends LitElement {
     if (this.size.width === 0) this.#measure();
     this.#follow();
     this.#draw();
-    if (this.stretch) this.#source.want(this.lab, this.view, this.stretch);
-    if (this.lab.playing && this.#frame === 0) this.#frame = requestAnimationFrame(this.#tick);
+    if (this.stretch) this.#source.want(this.connection, this.view, this.stretch);
+    if (this.connection.playing && this.#frame === 0) this.#frame = requestAnimationFrame(this.#tick);
   }
 
   /** While the run plays, the diagram is drawn in every animation frame. */
   readonly #tick = () => {
-    this.#frame = this.lab.playing ? requestAnimationFrame(this.#tick) : 0;
+    this.#frame = this.connection.playing ? requestAnimationFrame(this.#tick) : 0;
     // A new stretch is an update, which draws.
     if (!this.#follow()) this.#draw();
   };
@@ -148,7 +148,7 @@ export class Diagram extends LitElement {
   /** Keeps the moment that the page shows in view. Returns true if the stretch has changed for that. */
   #follow(): boolean {
     const { stretch } = this;
-    const now = this.lab.view?.now ?? this.#now;
+    const now = this.connection.view?.now ?? this.#now;
     if (stretch) this.stretch = followed(stretch, this.#now, now, this.#calm.matches);
     this.#now = now;
     return this.stretch !== stretch;
@@ -274,7 +274,7 @@ export class Diagram extends LitElement {
     const place = this.#place;
     if (!events || place === null) return;
     const { at, step, way } = events.event(place);
-    this.lab.goTo(events.isAstray(place) ? (way?.sent ?? at) : at, step);
+    this.connection.goTo(events.isAstray(place) ? (way?.sent ?? at) : at, step);
   }
 
   #press(x: number, y: number, by: "mouse" | "touch"): void {
@@ -285,7 +285,7 @@ export class Diagram extends LitElement {
     } else if (by === "mouse") {
       const scale = this.#scale;
       if (laneAt(scale, scale.down ? x : y) !== null)
-        this.lab.goTo(Math.max(0, Math.round(timeAt(scale, scale.down ? y : x))));
+        this.connection.goTo(Math.max(0, Math.round(timeAt(scale, scale.down ? y : x))));
     } else this.chosen = null;
   }
 
@@ -343,6 +343,6 @@ export class Diagram extends LitElement {
     const select = event.target as HTMLSelectElement;
     const form = select.value as Form;
     select.value = "";
-    save(form, this.#picture).catch((error: unknown) => this.lab.tellError(error));
+    save(form, this.#picture).catch((error: unknown) => this.connection.tellError(error));
   };
 }

@@ -1,7 +1,7 @@
 // Draws the space-time diagram: lanes, what is on them, the messages between them, and the time.
 
 import type { Mark } from "splitbrain";
-import type { DiagramCounts, DiagramOutage } from "splitbrain/labs";
+import type { DiagramCounts, DiagramOutage } from "splitbrain/extras";
 import { ticks, trim } from "../model/format.js";
 import { plain, type Theme } from "../model/palette.js";
 import { density, drawCounts } from "./density.js";

@@ -1,6 +1,6 @@
 // The events of a run as the engine lists them, in columns, and what can be found among them.
 
-import type { DiagramEvents, DiagramWords } from "splitbrain/labs";
+import type { DiagramEvents, DiagramWords } from "splitbrain/extras";
 
 export type What = DiagramWords["whats"][number];
 

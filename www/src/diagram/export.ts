@@ -1,7 +1,7 @@
 // Saves what the diagram shows as a file: a picture, or the events for another tool.
 
+import { download } from "../dom/dom.js";
 import { plain } from "../model/palette.js";
-import { download } from "../parts/dom.js";
 import { drawDiagram, type Picture } from "./draw.js";
 import type { Event } from "./events.js";
 import { SvgInk } from "./ink.js";

@@ -1,7 +1,7 @@
 // The events that the diagram shows. An engine of its own goes through the run again, so that the run on the page is never held up.
 
-import type { DiagramCounts, DiagramOutage, DiagramTold } from "splitbrain/labs";
-import type { Lab } from "../engine/lab.js";
+import type { DiagramCounts, DiagramOutage, DiagramTold } from "splitbrain/extras";
+import type { Connection } from "../engine/connection.js";
 import { textsOf } from "../engine/texts.js";
 import type { View } from "../engine/view.js";
 import { Engine, GivenUp } from "../engine/watchdog.js";
@@ -38,15 +38,15 @@ export class Source {
   #failed: string | null = null;
   #covered: Stretch & { readonly step: number } = { from: 0, to: 0, step: -1 };
   #isAsking = false;
-  #wanted: { lab: Lab; view: View; stretch: Stretch } | null = null;
+  #wanted: { connection: Connection; view: View; stretch: Stretch } | null = null;
 
   constructor(changed: () => void) {
     this.#changed = changed;
   }
 
   /** Makes sure that the events of a stretch are here, or fetches them. */
-  want(lab: Lab, view: View, stretch: Stretch): void {
-    this.#wanted = { lab, view, stretch };
+  want(connection: Connection, view: View, stretch: Stretch): void {
+    this.#wanted = { connection, view, stretch };
     if (!this.#isAsking) void this.#fetch();
   }
 
@@ -63,13 +63,13 @@ export class Source {
 
   async #fetch(): Promise<void> {
     this.#isAsking = true;
-    const run = this.#wanted?.lab.recorded ?? null;
+    const run = this.#wanted?.connection.recorded ?? null;
     try {
       while (this.#wanted) {
-        const { lab, view, stretch } = this.#wanted;
+        const { connection, view, stretch } = this.#wanted;
         this.#wanted = null;
         const began = performance.now();
-        if (await this.#ask(lab, view, stretch)) this.#changed();
+        if (await this.#ask(connection, view, stretch)) this.#changed();
         await new Promise((done) => setTimeout(done, Math.min(LONGEST_REST, REST * (performance.now() - began))));
       }
     } catch (error) {
@@ -85,14 +85,14 @@ export class Source {
   }
 
   /** Returns false if everything is here already. */
-  async #ask(lab: Lab, view: View, { from, to }: Stretch): Promise<boolean> {
-    const { recorded: script } = lab;
+  async #ask(connection: Connection, view: View, { from, to }: Stretch): Promise<boolean> {
+    const { recorded: script } = connection;
     const end = endOf(view);
     const isNew = script !== this.#run;
     const { step, ...covered } = this.#covered;
     const isCovered = covered.from <= Math.max(0, from) && (covered.to >= to || covered.to >= end.at);
     if (!script || script === this.#failed || (!isNew && isCovered && step === end.step)) return false;
-    const programs = lab.programs === "run";
+    const programs = connection.programs === "run";
     const texts = isNew ? (await textsOf(collectionsIn(script))).map(({ text }) => text) : [];
     const margin = Math.max(MARGIN, to - from);
     const wide = { from: Math.max(0, Math.floor(from - margin)), to: Math.ceil(to + margin) };

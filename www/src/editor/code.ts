@@ -9,7 +9,7 @@ import { EditorView, highlightActiveLine, highlightSpecialChars, keymap, lineNum
 import { css, LitElement, type PropertyValues } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import type { ScriptProblem } from "splitbrain";
-import type { Forms } from "splitbrain/labs";
+import type { Forms } from "splitbrain/extras";
 import { INVISIBLE } from "../model/invisible.js";
 import { colours, look } from "./look.js";
 import { story } from "./story.js";

@@ -2,7 +2,7 @@
 
 import { autocompletion, type CompletionContext, type CompletionResult } from "@codemirror/autocomplete";
 import { StreamLanguage } from "@codemirror/language";
-import type { Forms } from "splitbrain/labs";
+import type { Forms } from "splitbrain/extras";
 
 const lines = StreamLanguage.define({
   name: "story",

@@ -1,44 +1,44 @@
 // The commands of an author's text: `beat 3`, `crash leader`. What is not a word of time is a deed of the scenario language.
 
 import type { Action } from "splitbrain";
-import type { Lab } from "../engine/lab.js";
+import type { Connection } from "../engine/connection.js";
 import { labs } from "../engine/labs.js";
-import { linkOf, openLink } from "../parts/address.js";
+import { linkOf, openLink } from "../shell/address.js";
 
 /** Does what a command says. Throws an error that says what would be right. */
-export async function command(lab: Lab, text: string): Promise<void> {
+export async function command(connection: Connection, text: string): Promise<void> {
   const [, word = "", rest = ""] = /^(\S*)\s*(.*)$/s.exec(text.trim()) ?? [];
   switch (word) {
     case "play":
-      if (!lab.playing) lab.toggle();
+      if (!connection.playing) connection.toggle();
       return;
     case "pause":
-      return lab.pause();
+      return connection.pause();
     case "step":
-      return lab.step();
+      return connection.step();
     case "back":
-      return lab.stepBack();
+      return connection.stepBack();
     case "open":
       // In a link a space stands for a hyphen. A story's own text has several lines.
-      return openLink(lab, linkOf(rest.includes("\n") ? rest : rest.replaceAll(" ", "-")));
+      return openLink(connection, linkOf(rest.includes("\n") ? rest : rest.replaceAll(" ", "-")));
     case "beat":
-      if (!lab.story) throw new Error("No story is open here, so it has no beats.");
-      return lab.story.seek(Number(rest));
+      if (!connection.story) throw new Error("No story is open here, so it has no beats.");
+      return connection.story.seek(Number(rest));
     default:
-      await lab.arrive();
+      await connection.arrive();
       // A server that boots at this very moment has yet to set its timers.
-      if (word === "fire" || word === "postpone") await lab.seek(lab.view?.now ?? 0);
-      await lab.enact(...(await actsOf(lab, text, word)));
+      if (word === "fire" || word === "postpone") await connection.seek(connection.view?.now ?? 0);
+      await connection.enact(...(await actsOf(connection, text, word)));
       // What follows is worth seeing.
-      lab.play();
+      connection.play();
   }
 }
 
 const TIME = ["beat", "play", "pause", "step", "back", "open"];
 
-async function actsOf(lab: Lab, text: string, word: string): Promise<Action[]> {
+async function actsOf(connection: Connection, text: string, word: string): Promise<Action[]> {
   try {
-    return await labs.acts(await lab.script(), text);
+    return await labs.acts(await connection.script(), text);
   } catch (error) {
     const deeds = (await labs.language()).find(({ title }) => title === "Deeds")?.entries ?? [];
     const words = new Set(deeds.map(({ example }) => example.split(" ", 1)[0] ?? ""));

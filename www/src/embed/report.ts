@@ -1,13 +1,13 @@
 // Tells the author's page what happens in the cluster that it shows.
 
 import type { ClusterEvents } from "splitbrain/element";
-import type { Lab } from "../engine/lab.js";
+import type { Connection } from "../engine/connection.js";
 import { nameIn } from "../engine/view.js";
 
 export type Tell = <E extends keyof ClusterEvents>(name: E, detail: ClusterEvents[E]["detail"]) => void;
 
 /** Returns a function that looks at the cluster after each change, and tells what is new since the last time. */
-export function reporter(lab: Lab, tell: Tell): () => void {
+export function reporter(connection: Connection, tell: Tell): () => void {
   const told = new Map<keyof ClusterEvents, string>();
   const once = <E extends keyof ClusterEvents>(name: E, detail: ClusterEvents[E]["detail"] | null) => {
     const now = JSON.stringify(detail);
@@ -16,7 +16,7 @@ export function reporter(lab: Lab, tell: Tell): () => void {
     if (detail) tell(name, detail);
   };
   return () => {
-    const { view, story } = lab;
+    const { view, story } = connection;
     if (!view) return;
     const { frame, checks } = view;
     once("beat", story && { beat: story.sceneAt(view) + 1, of: story.scenes.length });

@@ -4,7 +4,7 @@
 import type { Cluster } from "splitbrain/element";
 import { declarations } from "../model/palette.js";
 import type { Page } from "../page.js";
-import type { Guest } from "./guest.js";
+import type { Embedded } from "./embedded.js";
 import { still } from "./still.js";
 
 /** A cluster that was removed for this many milliseconds is ended. Notebooks remove what is scrolled away, and put it back later. */
@@ -38,7 +38,7 @@ export class SplitBrain extends HTMLElement implements Cluster {
   readonly #root = this.attachShadow({ mode: "open" });
   /** What is shown, once its code is there. */
   #page: Page | null = null;
-  #guest: Guest | null = null;
+  #guest: Embedded | null = null;
   #coming: Promise<Page> | null = null;
   #isNear = false;
   #gone: ReturnType<typeof setTimeout> | undefined;
@@ -102,7 +102,7 @@ export class SplitBrain extends HTMLElement implements Cluster {
     // The laboratory stands for itself. A guest in the page of an author has more to do.
     const [{ Page }, visit] = await Promise.all([
       import("../page.js"),
-      this.#isLaboratory ? null : import("./guest.js"),
+      this.#isLaboratory ? null : import("./embedded.js"),
     ]);
     const page = new Page();
     page.setAttribute("exportparts", "stage, story, panel, controls");
@@ -110,7 +110,7 @@ export class SplitBrain extends HTMLElement implements Cluster {
     this.#root.replaceChildren(page);
     if (visit) {
       const tell = (name: string, detail: unknown) => this.dispatchEvent(new CustomEvent(name, { detail }));
-      this.#guest = page.join((lab, started) => new visit.Guest(lab, started, tell));
+      this.#guest = page.join((connection, started) => new visit.Embedded(connection, started, tell));
       this.#guest.rest(!this.#isNear);
       visit.dress(page);
     }

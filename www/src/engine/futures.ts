@@ -1,6 +1,6 @@
 // The search through the futures of a moment, in as many workers as there are cores. It goes on while another panel is shown.
 
-import type { Future, Share, Terms } from "splitbrain/labs";
+import type { Future, Share, Terms } from "splitbrain/extras";
 import { errorText } from "../model/format.js";
 import type { Place } from "../model/narration.js";
 import { type Found, found, type Outcome, outcomes, turningPoint } from "../model/odds.js";

@@ -9,14 +9,14 @@ import type {
   JudgedHistory,
   LabTest,
   TestRecord,
-} from "splitbrain/labs";
+} from "splitbrain/extras";
 import { count, errorText, sentence } from "../model/format.js";
 import { collectionsIn } from "../model/saved.js";
-import type { Lab } from "./lab.js";
+import type { WorkerHost } from "../worker/worker.js";
+import type { Connection } from "./connection.js";
 import { textsOf } from "./texts.js";
 import { isTrap } from "./trap.js";
 import { Engine } from "./watchdog.js";
-import type { WorkerHost } from "./worker.js";
 
 /** The largest history that the engine reads, in bytes. */
 export const LONGEST = 512 << 20;
@@ -208,11 +208,11 @@ class Histories {
   }
 }
 
-const known = new WeakMap<Lab, Histories>();
+const known = new WeakMap<Connection, Histories>();
 
 /** The history of a cluster. It is kept when another panel is shown. */
-export function historiesOf(lab: Lab): Histories {
-  const histories = known.get(lab) ?? new Histories();
-  known.set(lab, histories);
+export function historiesOf(connection: Connection): Histories {
+  const histories = known.get(connection) ?? new Histories();
+  known.set(connection, histories);
   return histories;
 }

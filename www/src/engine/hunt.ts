@@ -1,6 +1,6 @@
 // The search for a run that breaks a property, from the moment shown, in as many workers as there are cores.
 
-import type { HuntProgress } from "splitbrain/labs";
+import type { HuntProgress } from "splitbrain/extras";
 import { errorText } from "../model/format.js";
 import type { Place } from "../model/narration.js";
 import { Crew } from "./crew.js";

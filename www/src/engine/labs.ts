@@ -2,13 +2,13 @@
 
 import type { Remote } from "comlink";
 import type { Action } from "splitbrain";
-import type { Difference, Forms, Judged, LabOutcome, LabTest, Story } from "splitbrain/labs";
+import type { Difference, Forms, Judged, LabOutcome, LabTest, Story } from "splitbrain/extras";
 import { errorText } from "../model/format.js";
 import { collectionsIn } from "../model/saved.js";
 import { storedYears, type Years } from "../model/years.js";
+import type { WorkerHost } from "../worker/worker.js";
 import { bundledTexts, textsOf } from "./texts.js";
 import { Engine, EngineLost } from "./watchdog.js";
-import type { WorkerHost } from "./worker.js";
 
 /** The time-out of a test, which usually takes a fraction of a second. */
 const PATIENCE_MS = 60_000;

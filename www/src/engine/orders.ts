@@ -1,6 +1,6 @@
 // The search through every order of events. It has an engine of its own, so that it blocks nothing else and can be cancelled at any time.
 
-import type { OrderLimits, OrdersProgress } from "splitbrain/labs";
+import type { OrderLimits, OrdersProgress } from "splitbrain/extras";
 import { errorText, sentence } from "../model/format.js";
 import { collectionsIn } from "../model/saved.js";
 import { textsOf } from "./texts.js";

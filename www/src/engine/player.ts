@@ -4,10 +4,10 @@ import type { Remote } from "comlink";
 import type { Micros } from "splitbrain";
 import { calmPace, nearby, paced, slowStretches } from "../model/pace.js";
 import { DEFAULT_NOTCH, LONGEST_FRAME_MS, nearestNotch, virtualFor } from "../model/speed.js";
-import type { Answer, Ask } from "./host.js";
+import type { Answer, Ask } from "../worker/host.js";
+import type { WorkerHost } from "../worker/worker.js";
 import { SLOW_MS, Turns } from "./turns.js";
 import type { View } from "./view.js";
-import type { WorkerHost } from "./worker.js";
 
 /** The run in the engine's worker. */
 export type Run = Remote<WorkerHost>["run"];
@@ -30,7 +30,7 @@ const TWICE_AS_FAST_MS = 6_000;
 /** The time-out for opening a run or a job, which may have to read megabytes. */
 export const LONG_CALL_MS = 60_000;
 
-/** The part of `Lab` that moves through time. */
+/** The part of `Connection` that moves through time. */
 export abstract class Player extends Turns {
   /** The speed, as its number in the list of speeds in `speed.ts`. */
   notch = DEFAULT_NOTCH;

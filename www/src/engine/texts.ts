@@ -2,7 +2,7 @@
 
 import { address } from "virtual:files";
 import type { Collection } from "../model/saved.js";
-import type { Text } from "./host.js";
+import type { Text } from "../worker/host.js";
 
 /** The number of files if Moby Dick is wanted in few large ones. */
 const EIGHTHS = 8;

@@ -1,9 +1,9 @@
-// The base of `Lab`: it makes calls into the engine one after another, and turns each answer into the next view.
+// The base of `Connection`: it makes calls into the engine one after another, and turns each answer into the next view.
 
 import { errorText, sentence } from "../model/format.js";
 import { joinMarks, joinSteps, MOST } from "../model/join.js";
 import { WINDOW } from "../model/log-window.js";
-import type { Answer, Ask } from "./host.js";
+import type { Answer, Ask } from "../worker/host.js";
 import type { Busy, Notice, View } from "./view.js";
 import { Engine, EngineLost } from "./watchdog.js";
 
@@ -76,7 +76,7 @@ export abstract class Turns {
     this.changed();
   }
 
-  // ── For the lab ────────────────────────────────────────────────────────────────────────────────────────────────
+  // ── For the connection ────────────────────────────────────────────────────────────────────────────────────────────────
 
   /** Does some work with the engine after all earlier work is done. `label` says what it is in notices. */
   protected exclusive<T>(label: string, work: () => Promise<T>): Promise<T> {

@@ -1,6 +1,6 @@
 // The operations of a history: the time that they cover, when each took effect, and what the judge found about it.
 
-import type { HistoryOperation, JudgedHistory } from "splitbrain/labs";
+import type { HistoryOperation, JudgedHistory } from "splitbrain/extras";
 
 /**
  * What the judge found about an operation: it has a place in the order of its key; no order explains its answer (`blamed`); it

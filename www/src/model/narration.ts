@@ -1,6 +1,6 @@
 // The order of a story: its scenes and questions, and which of them belong to a moment.
 
-import type { Beat, Question, Story } from "splitbrain/labs";
+import type { Beat, Question, Story } from "splitbrain/extras";
 
 /** A moment of a run, without its branch. */
 export interface Place {

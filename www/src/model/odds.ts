@@ -1,6 +1,6 @@
 // Counts the futures that ended alike.
 
-import type { Future } from "splitbrain/labs";
+import type { Future } from "splitbrain/extras";
 
 /** Some futures that ended alike. */
 export interface Outcome {

@@ -1,6 +1,6 @@
 // The record of a test of the course: its notes as lanes of a chart, and our own test of the same name.
 
-import type { LabTest, TestNote } from "splitbrain/labs";
+import type { LabTest, TestNote } from "splitbrain/extras";
 import type { Lane } from "./bars.js";
 import { lanesOf } from "./bars.js";
 import { cut } from "./format.js";

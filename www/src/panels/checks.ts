@@ -2,8 +2,8 @@
 
 import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
+import { send } from "../dom/dom.js";
 import { inWords, seconds } from "../model/format.js";
-import { send } from "../parts/dom.js";
 import "../search/futures.js";
 import "../search/hunt.js";
 import "../search/orders.js";
@@ -64,7 +64,7 @@ export class Checks extends Panel {
     return html`<section class="row" role="group" aria-label="What is checked">
         ${choose(false, "This run", "The properties of the run so far")}${choose(true, "Its futures", "Search the futures of this moment for one that breaks a property")}
       </section>
-      ${this.searches ? html`<sb-hunt .lab=${this.lab} .view=${this.view}></sb-hunt><sb-futures .lab=${this.lab} .view=${this.view}></sb-futures><sb-orders .lab=${this.lab}></sb-orders>` : this.#properties()}`;
+      ${this.searches ? html`<sb-hunt .connection=${this.connection} .view=${this.view}></sb-hunt><sb-futures .connection=${this.connection} .view=${this.view}></sb-futures><sb-orders .connection=${this.connection}></sb-orders>` : this.#properties()}`;
   }
 
   #properties() {
@@ -81,8 +81,8 @@ export class Checks extends Panel {
               ${
                 check.violation
                   ? html`<p class="where">${seconds(check.violation.at)}, ${check.violation.where}: ${check.violation.why}</p>
-                    <button @click=${() => this.lab.goTo(check.violation?.at ?? 0, check.violation?.step)}>Go to where it broke</button>
-                    <sb-smaller .lab=${this.lab} broken=${check.name}></sb-smaller>`
+                    <button @click=${() => this.connection.goTo(check.violation?.at ?? 0, check.violation?.step)}>Go to where it broke</button>
+                    <sb-smaller .connection=${this.connection} broken=${check.name}></sb-smaller>`
                   : nothing
               }
             </div></li>`,

@@ -3,10 +3,10 @@
 import { css, html, LitElement, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import type { Node } from "splitbrain";
-import type { Lab } from "../engine/lab.js";
+import { textOf } from "../dom/dom.js";
+import type { Connection } from "../engine/connection.js";
 import { choicesFor, completed, examplesOf, parseOperation, type Service, warning } from "../model/command.js";
 import { cut } from "../model/format.js";
-import { textOf } from "../parts/dom.js";
 import { controls } from "../style/controls.js";
 
 /** The last lines, refused ones too, oldest first. They are kept for other runs. */
@@ -42,7 +42,7 @@ export class Console extends LitElement {
     `,
   ];
 
-  @property({ attribute: false }) lab!: Lab;
+  @property({ attribute: false }) connection!: Connection;
   @property({ attribute: false }) node!: Node;
   /** The known keys, for completion. */
   @property({ attribute: false }) keys: readonly string[] = [];
@@ -144,6 +144,6 @@ export class Console extends LitElement {
     }
     this.#write("");
     this.remark = warning(operation);
-    void this.lab.act({ ...operation, client: this.node.id });
+    void this.connection.act({ ...operation, client: this.node.id });
   }
 }

@@ -2,7 +2,7 @@
 
 import { css, html, type PropertyValues } from "lit";
 import { customElement, property } from "lit/decorators.js";
-import type { HistoryOperation, TestNote } from "splitbrain/labs";
+import type { HistoryOperation, TestNote } from "splitbrain/extras";
 import { BarChart, chartStyle } from "../chart/bar-chart.js";
 import type { Scale } from "../chart/draw.js";
 import { lanesOf } from "../model/bars.js";

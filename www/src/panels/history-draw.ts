@@ -1,6 +1,6 @@
 // How the bars of a history look, and the line through the order that the judge found.
 
-import type { HistoryOperation, TestNote } from "splitbrain/labs";
+import type { HistoryOperation, TestNote } from "splitbrain/extras";
 import { BAR, type Chart, drawChart, FONT, LABELS, outline, xOf, yOf } from "../chart/draw.js";
 import type { Bar } from "../model/bars.js";
 import { cut } from "../model/format.js";

@@ -1,10 +1,10 @@
 // The assumptions by which a history is read and judged: their controls, and what the verdict says of them.
 
 import { css, html, nothing } from "lit";
-import type { HistoryOptions, JudgedHistory } from "splitbrain/labs";
+import type { HistoryOptions, JudgedHistory } from "splitbrain/extras";
+import { textOf } from "../dom/dom.js";
 import type { Source } from "../engine/histories.js";
 import { cut } from "../model/format.js";
-import { textOf } from "../parts/dom.js";
 
 /** The limits of memory that are offered, in MiB. */
 const MEMORIES = [256, 1024, 3072];

@@ -3,11 +3,11 @@
 
 import { css, html, LitElement, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import type { LabTest, TestNote, TestRecord } from "splitbrain/labs";
+import type { LabTest, TestNote, TestRecord } from "splitbrain/extras";
+import { send } from "../dom/dom.js";
 import { labs } from "../engine/labs.js";
 import { cut } from "../model/format.js";
 import { ourTests } from "../model/record.js";
-import { send } from "../parts/dom.js";
 import { controls } from "../style/controls.js";
 
 /** The head of a record: which test it is, and what its tester found last. */

@@ -2,11 +2,11 @@
 
 import { css, html, LitElement, nothing, type PropertyValues } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
-import type { HistoryModel, HistoryOptions, TestRecord } from "splitbrain/labs";
+import type { HistoryModel, HistoryOptions, TestRecord } from "splitbrain/extras";
+import { textOf } from "../dom/dom.js";
 import { LONGEST, type Source } from "../engine/histories.js";
 import { bytes, count, cut } from "../model/format.js";
 import { COUNTER, HEALTHY, STALE } from "../model/samples.js";
-import { textOf } from "../parts/dom.js";
 import { controls } from "../style/controls.js";
 import { optionsOf, optionsStyle } from "./history-options.js";
 

@@ -1,7 +1,7 @@
 // The text of the history panel: the verdict, the details of an operation, and the table of all operations.
 
 import { html, nothing, type TemplateResult } from "lit";
-import type { HistoryOperation, JudgedHistory } from "splitbrain/labs";
+import type { HistoryOperation, JudgedHistory } from "splitbrain/extras";
 import { count } from "../model/format.js";
 import type { Standings } from "../model/history.js";
 

@@ -3,7 +3,8 @@
 import { css, html, nothing, type PropertyValues } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import type { Way } from "splitbrain";
-import type { JudgedKey, TestNote } from "splitbrain/labs";
+import type { JudgedKey, TestNote } from "splitbrain/extras";
+import { download, send, textOf } from "../dom/dom.js";
 import { type Form, historiesOf, type Source } from "../engine/histories.js";
 import { nameIn } from "../engine/view.js";
 import { count, cut, seconds, span, trim } from "../model/format.js";
@@ -11,7 +12,6 @@ import { type Standings, standingsOf } from "../model/history.js";
 import { toggled, USUAL } from "../model/load.js";
 import type { Theme } from "../model/palette.js";
 import { highlightOf, isOperation } from "../model/way.js";
-import { download, send, textOf } from "../parts/dom.js";
 import { controls } from "../style/controls.js";
 import "./history-chart.js";
 import "./history-source.js";
@@ -137,7 +137,7 @@ export class HistoryPanel extends Panel {
     super.disconnectedCallback();
     this.#histories.changed = () => {};
     if (this.#isGuest) this.#histories.rest();
-    this.lab.operations = 0;
+    this.connection.operations = 0;
   }
 
   protected override updated() {
@@ -155,9 +155,9 @@ export class HistoryPanel extends Panel {
   protected override willUpdate(_: PropertyValues) {
     // The panel may be in the page before its code is there, and has its properties only from now on.
     this.#histories.changed = () => this.requestUpdate();
-    if (this.#ofRun && this.lab.operations === 0) {
-      this.lab.operations = FOLLOWED;
-      void this.lab.refresh();
+    if (this.#ofRun && this.connection.operations === 0) {
+      this.connection.operations = FOLLOWED;
+      void this.connection.refresh();
     }
     const { operations, judged } = this.#histories;
     if (this.#drawn?.operations === operations && this.#drawn.judged === judged) return;
@@ -193,7 +193,7 @@ export class HistoryPanel extends Panel {
   }
 
   get #histories() {
-    return historiesOf(this.lab);
+    return historiesOf(this.connection);
   }
 
   get #hasOperations(): boolean {
@@ -244,8 +244,8 @@ export class HistoryPanel extends Panel {
 
   async #openRun(isLater = false) {
     const step = this.view.frame.moment.step;
-    const script = await this.lab.script().catch(() => null);
-    const programs = this.lab.programs === "run";
+    const script = await this.connection.script().catch(() => null);
+    const programs = this.connection.programs === "run";
     if (script !== null) await this.#histories.open({ kind: "run", script, step, programs }, isLater);
   }
 
@@ -286,8 +286,8 @@ export class HistoryPanel extends Panel {
   #unasked() {
     const clients = this.view.frame.nodes.filter((node) => node.client);
     const work = () => {
-      void this.lab.act(...clients.map((node) => toggled(node, USUAL)));
-      this.lab.play();
+      void this.connection.act(...clients.map((node) => toggled(node, USUAL)));
+      this.connection.play();
     };
     return html`<section><div class="empty"><p>No client has asked the servers for anything yet. When one does, its operations are shown here as bars over time.</p>
       ${clients.length > 0 ? html`<button title="Each client writes and reads a few keys, again and again" @click=${work}>Let the clients work</button>` : nothing}</div></section>`;
@@ -347,7 +347,7 @@ export class HistoryPanel extends Panel {
                     name: this.#name,
                     when,
                     length: this.#isTimed ? span : null,
-                    go: (at, step) => this.lab.goTo(at, step),
+                    go: (at, step) => this.connection.goTo(at, step),
                   })
             }${this.#way()}</section>`
       }
@@ -381,12 +381,12 @@ export class HistoryPanel extends Panel {
     const origin = operation?.origin;
     if (!origin || !this.#ofRun) return nothing;
     const way = this.#chosenWay;
-    if (way) return drawWay(way, this.lab, this.view);
+    if (way) return drawWay(way, this.connection, this.view);
     const [at, step] =
       operation.returned === null || origin.returnedStep === null
         ? [operation.called, origin.calledStep]
         : [operation.returned, origin.returnedStep];
-    return html`<p><button title="Go to this operation, to see its attempts, its log entry and its commit" @click=${() => this.lab.goTo(at, step)}>Follow its way</button></p>`;
+    return html`<p><button title="Go to this operation, to see its attempts, its log entry and its commit" @click=${() => this.connection.goTo(at, step)}>Follow its way</button></p>`;
   }
 
   #keys(keys: readonly JudgedKey[]) {

@@ -3,20 +3,20 @@
 import { css, html, nothing, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { Action, Flight, Frame, Node, NodeId } from "splitbrain";
-import type { Allowed } from "../course/acts.js";
+import { choose, linkTable, linkTableStyle } from "../dialogs/link-table.js";
+import { crashInWrite } from "../dialogs/mid-write.js";
+import { isNarrow, send } from "../dom/dom.js";
 import { nameIn, nodeOf } from "../engine/view.js";
+import type { Allowed } from "../lessons/acts.js";
 import { type Deed, deedsTo, deedsToFlight, moreDeedsTo } from "../model/deeds.js";
 import { DISKS, DRIFTS, driftName, peersOf, rangeName, SLOWNESS } from "../model/faults.js";
 import { span } from "../model/format.js";
 import { toggled, whyNot } from "../model/members.js";
 import { stateOf } from "../model/network.js";
-import { isNarrow, send } from "../parts/dom.js";
-import { choose, linkTable, linkTableStyle } from "../parts/link-table.js";
-import { crashInWrite } from "../parts/mid-write.js";
 import type { Selection } from "../stage/context.js";
 import { fate } from "../stage/flights.js";
 import { controls } from "../style/controls.js";
-import "../parts/inside.js";
+import "./inside.js";
 import "./facts.js";
 import { Panel } from "./panel.js";
 
@@ -101,12 +101,12 @@ export class Inspector extends Panel {
   }
 
   #act(...actions: readonly Action[]) {
-    void this.lab.act(...actions);
+    void this.connection.act(...actions);
   }
 
   /** What the open task allows; null if there is none, and everything can be done. */
   get #allowed(): Allowed | null {
-    return this.lab.story?.allowed(this.view) ?? null;
+    return this.connection.story?.allowed(this.view) ?? null;
   }
 
   #deed({ name, title, key, actions, why }: Deed) {
@@ -147,12 +147,12 @@ export class Inspector extends Panel {
         ${may("drop", "duplicate", "deliver", "release", "delay") ? this.#messages(node, allowed !== null) : nothing}
         ${this.view.config.program && node.kind === "server" ? this.#inside(node) : nothing}
         <details ?open=${hasRoom}><summary>What ${node.name} knows</summary>
-          <sb-facts .lab=${this.lab} .view=${this.view} .node=${node} ?playing=${this.playing}></sb-facts></details>`,
+          <sb-facts .connection=${this.connection} .view=${this.view} .node=${node} ?playing=${this.playing}></sb-facts></details>`,
     );
   }
 
   #inside({ id, status }: Node) {
-    return html`<sb-inside .lab=${this.lab} .node=${id} .step=${this.view.frame.moment.step} ?down=${status === "down"} ?playing=${this.playing}></sb-inside>`;
+    return html`<sb-inside .connection=${this.connection} .node=${id} .step=${this.view.frame.moment.step} ?down=${status === "down"} ?playing=${this.playing}></sb-inside>`;
   }
 
   #free(node: Node) {
@@ -164,7 +164,7 @@ export class Inspector extends Panel {
     const { id, name, kind } = node;
     return html`<div class="row small" role="group" aria-label="More to do to ${name}">
         ${moreDeedsTo(node).map((deed) => this.#deed(deed))}
-        ${kind === "client" ? nothing : html`<button ?disabled=${node.status === "down"} title="Waits for its next write and crashes it there: what is not on disk is lost, and a large file is only partly written" @click=${() => void crashInWrite(this.lab, (one) => one.id === id)}>Crash in mid-write</button>`}
+        ${kind === "client" ? nothing : html`<button ?disabled=${node.status === "down"} title="Waits for its next write and crashes it there: what is not on disk is lost, and a large file is only partly written" @click=${() => void crashInWrite(this.connection, (one) => one.id === id)}>Crash in mid-write</button>`}
         ${kind === "server" ? this.#membership(node) : nothing}
       </div>
       ${this.#pace(node, null)} ${this.#wipe(node)}`;
@@ -238,7 +238,7 @@ export class Inspector extends Panel {
       ${mine.map(
         (flight) =>
           html`<button @click=${() => {
-            this.lab.pause();
+            this.connection.pause();
             this.#choose({ flight: flight.id });
           }}>${nameIn(frame, flight.from)} → ${nameIn(frame, flight.to)}: ${flight.text}</button>`,
       )}</details>`;

@@ -5,11 +5,11 @@ import { customElement, property, query, state } from "lit/decorators.js";
 import { keyed } from "lit/directives/keyed.js";
 import { live } from "lit/directives/live.js";
 import type { Node, Way } from "splitbrain";
+import { send } from "../dom/dom.js";
 import { nameIn } from "../engine/view.js";
 import { cut, seconds, span } from "../model/format.js";
 import { toggled, USUAL } from "../model/load.js";
 import { type Highlight, highlightOf, isOperation, type OperationRef } from "../model/way.js";
-import { send } from "../parts/dom.js";
 import { controls } from "../style/controls.js";
 import type { Console } from "./console.js";
 import "./console.js";
@@ -100,13 +100,13 @@ export class KeyValue extends Panel {
 
   override disconnectedCallback() {
     super.disconnectedCallback();
-    this.lab.operations = 0;
+    this.connection.operations = 0;
   }
 
   protected override willUpdate(changed: PropertyValues) {
-    if (this.lab.operations !== this.#many) {
-      this.lab.operations = this.#many;
-      void this.lab.refresh();
+    if (this.connection.operations !== this.#many) {
+      this.connection.operations = this.#many;
+      void this.connection.refresh();
     }
     if (changed.has("followed") && this.followed && "client" in this.followed) this.chosen = this.followed.client;
     // If the operation is named by a log entry, its client is known only once the engine has reported the operation.
@@ -165,7 +165,7 @@ export class KeyValue extends Panel {
             }}>${client.name}</button>`,
         )}
         <label class="row"><input type="checkbox" role="switch" .checked=${live(loaded !== null)} ?disabled=${!node.client} aria-label="Steady load by ${node.name}" @change=${() =>
-          void this.lab.act(toggled(node, this.load?.mix ?? USUAL))} />
+          void this.connection.act(toggled(node, this.load?.mix ?? USUAL))} />
           steady load</label>
         <span class="soft">${node.client ? waits(node.client) : "crashed: operations are lost until it is restarted"}</span>
       </div>
@@ -176,8 +176,8 @@ export class KeyValue extends Panel {
       ${keyed(
         // Another run may have another service, which refuses what was chosen for this one.
         this.view.opened,
-        html`<sb-console .lab=${this.lab} .node=${node} .keys=${this.#keys} .versions=${this.#versions} .service=${this.#service}></sb-console>
-          <sb-load .lab=${this.lab} .clients=${this.#clients} .service=${this.#service}></sb-load>`,
+        html`<sb-console .connection=${this.connection} .node=${node} .keys=${this.#keys} .versions=${this.#versions} .service=${this.#service}></sb-console>
+          <sb-load .connection=${this.connection} .clients=${this.#clients} .service=${this.#service}></sb-load>`,
       )}
     </section>`;
   }
@@ -242,7 +242,7 @@ export class KeyValue extends Panel {
         <td class="number ${way.attempts.length > 1 ? "again" : ""}">${way.attempts.length}</td>
         <td class="number">${way.returned ? span(way.returned.at - way.called.at) : "…"}</td>
         <td class="number">${index ?? "–"}</td></tr>
-      ${open ? html`<tr class="follows"><td colspan="6">${drawWay(way, this.lab, this.view)}</td></tr>` : nothing}`;
+      ${open ? html`<tr class="follows"><td colspan="6">${drawWay(way, this.connection, this.view)}</td></tr>` : nothing}`;
   }
 
   /** What is highlighted while the mouse points at nothing: the operation whose way is shown. */
@@ -260,7 +260,7 @@ export class KeyValue extends Panel {
 
   /** Whether the engine has not reported the operations yet. */
   get #coming(): boolean {
-    return this.lab.operations === 0 || this.view.operations.length === 0;
+    return this.connection.operations === 0 || this.view.operations.length === 0;
   }
 
   #stores() {

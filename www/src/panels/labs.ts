@@ -2,13 +2,13 @@
 
 import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
-import type { Figures, LabOutcome, LabTest } from "splitbrain/labs";
+import type { Figures, LabOutcome, LabTest } from "splitbrain/extras";
+import { isChecked, showStage } from "../dom/dom.js";
 import { labs } from "../engine/labs.js";
 import { bytes, count, inWords, list, sentence } from "../model/format.js";
 import { labsOf, yearsWith } from "../model/years.js";
-import { isChecked, showStage } from "../parts/dom.js";
-import { askYear } from "../parts/year.js";
 import { controls } from "../style/controls.js";
+import { askYear } from "./year.js";
 import "./own-raft.js";
 import { Panel } from "./panel.js";
 
@@ -170,7 +170,7 @@ export class LabsPanel extends Panel {
   }
 
   override render() {
-    return html`<sb-own-raft .lab=${this.lab} .years=${labs.years ?? "since-2025"}></sb-own-raft>${this.#ours()}`;
+    return html`<sb-own-raft .connection=${this.connection} .years=${labs.years ?? "since-2025"}></sb-own-raft>${this.#ours()}`;
   }
 
   #ours() {
@@ -296,10 +296,10 @@ export class LabsPanel extends Panel {
   }
 
   async #open({ report, script }: LabOutcome) {
-    await this.lab.openFound(script).catch(() => {});
+    await this.connection.openFound(script).catch(() => {});
     showStage(this);
-    if (this.lab.notice === null)
-      this.lab.say(
+    if (this.connection.notice === null)
+      this.connection.say(
         `${short(report.name)}, seed ${report.seed}, at the moment that the test is about. It is a run like any other: play on, or go back to its beginning.`,
       );
   }

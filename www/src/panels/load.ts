@@ -3,11 +3,11 @@
 import { css, html, LitElement } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { Node } from "splitbrain";
-import type { Lab } from "../engine/lab.js";
+import { textOf } from "../dom/dom.js";
+import type { Connection } from "../engine/connection.js";
 import type { Service } from "../model/command.js";
 import { count, span } from "../model/format.js";
 import { changed, inBrief, loaded, type Mix, mixOf, notchOf, PAUSES, percent, renewed } from "../model/load.js";
-import { textOf } from "../parts/dom.js";
 import { controls } from "../style/controls.js";
 
 interface Slider {
@@ -43,7 +43,7 @@ export class LoadSliders extends LitElement {
     `,
   ];
 
-  @property({ attribute: false }) lab!: Lab;
+  @property({ attribute: false }) connection!: Connection;
   @property({ attribute: false }) clients: readonly Node[] = [];
   @property({ attribute: false }) service: Service = "sessions";
   /** The settings and the number of clients while a slider is moved; null once the run has them. */
@@ -160,7 +160,7 @@ export class LoadSliders extends LitElement {
 
   async #setClients(event: Event) {
     const actions = loaded(this.clients, numberOf(event), this.mix);
-    if (actions.length > 0) await this.lab.act(...actions).catch(() => {});
+    if (actions.length > 0) await this.connection.act(...actions).catch(() => {});
     this.wanted = null;
   }
 
@@ -168,7 +168,7 @@ export class LoadSliders extends LitElement {
   async #renew() {
     const actions = renewed(this.clients, this.mix);
     if (actions.length === 0) return;
-    await this.lab.act(...actions).catch(() => {});
+    await this.connection.act(...actions).catch(() => {});
     this.mine = null;
   }
 }

@@ -4,14 +4,14 @@
 import { css, html, nothing, svg } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { Entry, LogRow } from "splitbrain";
+import { send } from "../dom/dom.js";
+import { Resized } from "../dom/resized.js";
 import { nameIn, nodeOf } from "../engine/view.js";
 import { cut } from "../model/format.js";
 import { divergent, latest, shorthand, WINDOW } from "../model/log-window.js";
 import { lostBy, tellLosses } from "../model/lost.js";
 import { hue } from "../model/palette.js";
 import type { Highlight, OperationRef } from "../model/way.js";
-import { send } from "../parts/dom.js";
-import { Resized } from "../parts/resized.js";
 import { controls, hues } from "../style/controls.js";
 import { Panel } from "./panel.js";
 import { stepRow, stepStyle } from "./step-row.js";
@@ -228,8 +228,8 @@ export class Logs extends Panel {
           <h2 class=${gone.length > 0 ? "hidden-text" : ""}>Logs${commit > 0 ? html`<span>committed up to ${commit}</span>` : nothing}</h2>
           ${gone.length > 0 ? html`<p class="gone">${gone.join(" ")}</p>` : nothing}
           <button aria-label="Earlier entries" title="Earlier entries" ?disabled=${logs.from <= 1} @click=${() => this.#scroll(-6)}>◂</button>
-          <button aria-label="Later entries" title="Later entries" ?disabled=${this.lab.logsFrom === "latest"} @click=${() => this.#scroll(6)}>▸</button>
-          <button title="Follow the end of the logs" aria-pressed=${this.lab.logsFrom === "latest"} @click=${() => this.lab.showLogs("latest")}>Latest</button>
+          <button aria-label="Later entries" title="Later entries" ?disabled=${this.connection.logsFrom === "latest"} @click=${() => this.#scroll(6)}>▸</button>
+          <button title="Follow the end of the logs" aria-pressed=${this.connection.logsFrom === "latest"} @click=${() => this.connection.showLogs("latest")}>Latest</button>
         </div>
         ${logs.longest === 0 ? this.#empty() : this.#table()}
       </section>
@@ -239,7 +239,7 @@ export class Logs extends Panel {
           told.length === 0
             ? html`<p class="soft">Nothing new but heartbeats. Press Play, or Step for one step at a time.</p>`
             : html`<ol class="steps" aria-label="What just happened">${told.map((step) =>
-                stepRow(step, { go: (one) => this.lab.goTo(one.at, one.number) }),
+                stepRow(step, { go: (one) => this.connection.goTo(one.at, one.number) }),
               )}</ol>`
         }
       </section>`;
@@ -263,14 +263,15 @@ export class Logs extends Panel {
   #scroll(by: number) {
     const { longest } = this.view.logs;
     const from = Math.max(1, this.view.logs.from + by);
-    this.lab.showLogs(from >= latest(longest) ? "latest" : from);
+    this.connection.showLogs(from >= latest(longest) ? "latest" : from);
   }
 
   #table() {
     const { logs } = this.view;
     const columns = Math.max(4, Math.min(WINDOW, Math.floor((this.width - LABEL) / NARROWEST)));
     // There is one column more than entries, for the mark of nextIndex.
-    const first = this.lab.logsFrom === "latest" ? Math.max(logs.from, latest(logs.longest + 1, columns)) : logs.from;
+    const first =
+      this.connection.logsFrom === "latest" ? Math.max(logs.from, latest(logs.longest + 1, columns)) : logs.from;
     const pitch = Math.min(60, (this.width - LABEL) / columns);
     const height = TOP + logs.rows.length * ROW;
     const differing = divergent(logs.rows);

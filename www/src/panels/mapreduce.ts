@@ -4,19 +4,26 @@ import { css, html, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import type { Job, JobInput } from "splitbrain";
 import { isClaiming, isInCharge, type View } from "../engine/view.js";
-import { countersView } from "../jobs/counters.js";
-import { draft } from "../jobs/draft.js";
-import type { JobForm } from "../jobs/form.js";
-import { diedView, type JobActions, progressLook, progressView, type Wait, waitingView } from "../jobs/progress.js";
-import { workersLook, workersView } from "../jobs/workers.js";
+import { countersView } from "../mapreduce/counters.js";
+import { draft } from "../mapreduce/draft.js";
+import type { JobForm } from "../mapreduce/form.js";
+import {
+  diedView,
+  type JobActions,
+  progressLook,
+  progressView,
+  type Wait,
+  waitingView,
+} from "../mapreduce/progress.js";
+import { workersLook, workersView } from "../mapreduce/workers.js";
 import { keyOf, part } from "../model/jobs.js";
 import type { Theme } from "../model/palette.js";
 import { controls } from "../style/controls.js";
 import { inOrder, type Output, outputView } from "./output.js";
 import { Panel } from "./panel.js";
-import "../jobs/chart.js";
-import "../jobs/files.js";
-import "../jobs/form.js";
+import "../mapreduce/chart.js";
+import "../mapreduce/files.js";
+import "../mapreduce/form.js";
 
 /** “Run to the end” stops after this much virtual time, in microseconds. */
 const PATIENCE = 600_000_000;
@@ -67,33 +74,33 @@ export class MapReduce extends Panel {
 
   override disconnectedCallback() {
     super.disconnectedCallback();
-    this.lab.attempts = false;
+    this.connection.attempts = false;
   }
 
   protected override willUpdate() {
-    if (this.lab.attempts) return;
-    this.lab.attempts = true;
-    void this.lab.refresh();
+    if (this.connection.attempts) return;
+    this.connection.attempts = true;
+    void this.connection.refresh();
   }
 
   override render() {
-    const { lab, view } = this;
+    const { connection, view } = this;
     const { job, nodes } = view.frame;
     if (!nodes.some((node) => node.kind === "worker")) {
       return html`<section><div class="empty"><p>This cluster has no MapReduce workers. Start a new run (n) with some: four are enough to count the words of a book.</p></div></section>`;
     }
     const wait = waitsFor(view);
     return html`${wait ? waitingView(wait, this.#actions) : nothing}${job ? this.#job(job) : wait ? nothing : this.#died()}
-      <section><sb-job-form .lab=${lab} .job=${job} ?claiming=${wait === "number"} @submitted=${this.#watch}></sb-job-form></section>
-      ${job ? nothing : workersView(view, lab)}`;
+      <section><sb-job-form .connection=${connection} .job=${job} ?claiming=${wait === "number"} @submitted=${this.#watch}></sb-job-form></section>
+      ${job ? nothing : workersView(view, connection)}`;
   }
 
   #job(job: Job) {
-    const { lab, view, theme } = this;
+    const { connection, view, theme } = this;
     return html`${progressView(view, job, this.#actions)}${this.#output(job)}
-      <section><sb-job-chart .lab=${lab} .view=${view} .job=${job} .theme=${theme}></sb-job-chart></section>
-      ${workersView(view, lab)}${countersView(job)}
-      <section><sb-job-files .lab=${lab} .view=${view}></sb-job-files></section>`;
+      <section><sb-job-chart .connection=${connection} .view=${view} .job=${job} .theme=${theme}></sb-job-chart></section>
+      ${workersView(view, connection)}${countersView(job)}
+      <section><sb-job-files .connection=${connection} .view=${view}></sb-job-files></section>`;
   }
 
   #died() {
@@ -113,7 +120,7 @@ export class MapReduce extends Panel {
   get #actions(): JobActions {
     const { last } = draft;
     return {
-      refused: this.lab.programs === "refuse",
+      refused: this.connection.programs === "refuse",
       ahead: () => this.#ahead(),
       edit: (code) => void this.form?.edit(code),
       resubmit: last && (() => void this.#resubmit(last)),
@@ -123,7 +130,7 @@ export class MapReduce extends Panel {
   /** Submits the last job again. If a coordinator is down, it is restarted first. */
   async #resubmit(last: JobInput) {
     const down = this.view.frame.nodes.find(({ kind, status }) => kind === "coordinator" && status === "down");
-    if (down) await this.lab.act({ do: "restart", node: down.id }).catch(() => {});
+    if (down) await this.connection.act({ do: "restart", node: down.id }).catch(() => {});
     await this.form?.submit(last).catch(() => {});
   }
 
@@ -134,13 +141,13 @@ export class MapReduce extends Panel {
 
   /** Scrolls to the progress of a new job, which stands above the form. */
   protected override updated() {
-    if (!this.#submitted || !this.lab.view || keyOf(this.view) !== keyOf(this.lab.view)) return;
+    if (!this.#submitted || !this.connection.view || keyOf(this.view) !== keyOf(this.connection.view)) return;
     this.#submitted = false;
     this.renderRoot.querySelector("section")?.scrollIntoView({ block: "nearest" });
   }
 
   #ahead() {
-    void this.lab.runUntil(
+    void this.connection.runUntil(
       "Running the job",
       (view) => [null, "restart"].includes(waitsFor(view)) && isJudged(view.frame.job),
       PATIENCE,
@@ -165,9 +172,9 @@ export class MapReduce extends Panel {
     if (this.#asking) return;
     this.#asking = true;
     try {
-      const result = await this.lab.jobOutput();
+      const result = await this.connection.jobOutput();
       // The output belongs to the job that is in view when the answer arrives, which may be another one than before.
-      const of = this.lab.view ? keyOf(this.lab.view) : "";
+      const of = this.connection.view ? keyOf(this.connection.view) : "";
       if (result) this.output = { of, result: inOrder(result) };
       if (of !== wanted) this.requestUpdate();
     } catch {

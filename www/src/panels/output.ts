@@ -2,8 +2,8 @@
 
 import { html, type TemplateResult } from "lit";
 import type { JobOutput } from "splitbrain";
+import { download, textOf } from "../dom/dom.js";
 import { count } from "../model/format.js";
-import { download, textOf } from "../parts/dom.js";
 
 /** The number of lines shown. */
 const SHOWN = 200;

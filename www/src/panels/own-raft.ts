@@ -3,9 +3,10 @@
 import { address } from "virtual:files";
 import { css, html, LitElement, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import type { LabTest } from "splitbrain/labs";
+import type { LabTest } from "splitbrain/extras";
+import { textOf } from "../dom/dom.js";
+import type { Connection } from "../engine/connection.js";
 import { type Finding, judge, type Task } from "../engine/judge.js";
-import type { Lab } from "../engine/lab.js";
 import { labs } from "../engine/labs.js";
 import { own, ownRaft, SEATING } from "../engine/own.js";
 import { keepRaft, lastRaft } from "../engine/own-kept.js";
@@ -14,8 +15,7 @@ import { bytes, count, sentence } from "../model/format.js";
 import { raftIn } from "../model/saved.js";
 import { WITHOUT_SNAPSHOTS } from "../model/unsuitable.js";
 import { inYears, type Years } from "../model/years.js";
-import { textOf } from "../parts/dom.js";
-import { dropped } from "../parts/drops.js";
+import { dropped } from "../shell/drops.js";
 import { controls } from "../style/controls.js";
 
 /** The name of the runs under faults among the results. */
@@ -147,7 +147,7 @@ export class OwnRaftView extends LitElement {
     `,
   ];
 
-  @property({ attribute: false }) lab!: Lab;
+  @property({ attribute: false }) connection!: Connection;
   /** The visitor's year of the course, which names the tests. */
   @property() years: Years = "since-2025";
   @state() private seeds = 60;
@@ -240,7 +240,7 @@ export class OwnRaftView extends LitElement {
     this.problem = isMissing
       ? `This run needs ${wanted.name}, as it was built when it failed. Drop that file too, and the run opens.`
       : null;
-    if (!isMissing) await this.lab.openScript(json).catch(() => {});
+    if (!isMissing) await this.connection.openScript(json).catch(() => {});
   }
 
   async #take(file: File) {
@@ -286,13 +286,13 @@ export class OwnRaftView extends LitElement {
     if (!own.raft) return;
     const { name, hash } = own.raft;
     const config = {
-      ...(await this.lab.defaults()),
+      ...(await this.connection.defaults()),
       servers: this.servers,
       workers: 0,
       program: { name, hash },
       seating: SEATING,
     };
-    await this.lab.open(config).catch(() => {});
+    await this.connection.open(config).catch(() => {});
   };
 
   // ── Judging ────────────────────────────────────────────────────────────────────────────────────────────────────
@@ -393,13 +393,13 @@ export class OwnRaftView extends LitElement {
   /** Opens the run of a failure a little earlier, and plays to it. */
   async #replay(finding: Finding) {
     await this.#open(finding);
-    const { at, step } = this.lab.view?.frame.moment ?? { at: 0, step: 0 };
-    await this.lab.seek(Math.max(0, at - BEFORE));
-    this.lab.playTo(at, step);
+    const { at, step } = this.connection.view?.frame.moment ?? { at: 0, step: 0 };
+    await this.connection.seek(Math.max(0, at - BEFORE));
+    this.connection.playTo(at, step);
   }
 
   async #open({ script }: Finding) {
-    if (script) await this.lab.openFound(script).catch(() => {});
+    if (script) await this.connection.openFound(script).catch(() => {});
   }
 
   readonly #close = () => {

@@ -2,14 +2,14 @@
 
 import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
-import type { Forms } from "splitbrain/labs";
-import { draft } from "../course/draft.js";
+import type { Forms } from "splitbrain/extras";
+import { download, fileOf, textOf } from "../dom/dom.js";
 import { loadEditor } from "../editor/load.js";
 import { labs } from "../engine/labs.js";
+import { draft } from "../lessons/draft.js";
 import { decodeText } from "../model/decode.js";
 import { encode, LARGEST_SCRIPT, STORY } from "../model/share.js";
 import { snippet } from "../model/snippet.js";
-import { download, fileOf, textOf } from "../parts/dom.js";
 import { controls } from "../style/controls.js";
 import { Panel } from "./panel.js";
 
@@ -68,7 +68,7 @@ export class OwnStory extends Panel {
       <h2>Your own story</h2>
       <p class="soft">A story says how a cluster begins and what is done to it. Make one of the run on the stage, and put your words to it.</p>
       <div class="row">
-        <button title="Writes the cluster and all that was done to it, up to this moment" ?disabled=${busy} @click=${() => void draft.write(this.lab)}>Make this run a story</button>
+        <button title="Writes the cluster and all that was done to it, up to this moment" ?disabled=${busy} @click=${() => void draft.write(this.connection)}>Make this run a story</button>
         <button title="Opens a story that was saved as a file" @click=${() => this.renderRoot.querySelector<HTMLInputElement>("input[type=file]")?.click()}>Open a file…</button>
         <input type="file" accept="text/plain,.txt" hidden aria-label="Story file" @change=${this.#opened} />
       </div>
@@ -80,7 +80,7 @@ export class OwnStory extends Panel {
     const { busy } = draft;
     return html`${this.#editor()}
       <div class="row">
-        <button class="primary" title="Opens it as a run, with your words (Ctrl Enter)" aria-busy=${busy} ?disabled=${busy} @click=${() => void draft.run(this.lab)}>${busy ? "Running…" : "Run the story"}</button>
+        <button class="primary" title="Opens it as a run, with your words (Ctrl Enter)" aria-busy=${busy} ?disabled=${busy} @click=${() => void draft.run(this.connection)}>${busy ? "Running…" : "Run the story"}</button>
         ${busy ? html`<button title="Stops it. The text stays" @click=${() => labs.cancel()}>Cancel</button>` : nothing}
         <button title="Saves the text as a file" @click=${() => download("story.txt", [draft.text])}>Save as file</button>
         <button title="A link that opens the page with this story" ?disabled=${busy} @click=${() => void this.#copy("link")}>Copy link</button>
@@ -98,7 +98,7 @@ export class OwnStory extends Panel {
   #editor() {
     if (this.editor === "here" && this.forms)
       return html`<sb-code label="Story" .forms=${this.forms} .code=${draft.text} .problem=${draft.problem} @edit=${(event: CustomEvent<string>) => draft.set(event.detail)}
-        @run=${() => void draft.run(this.lab)}></sb-code>`;
+        @run=${() => void draft.run(this.connection)}></sb-code>`;
     if (this.editor !== "missing") return html`<p class="fine" role="status">Fetching the editor…</p>`;
     // If the editor could not be fetched, a plain text field replaces it.
     return html`<textarea class="mono" aria-label="Story" spellcheck="false" .value=${draft.text} @input=${(event: Event) => draft.set(textOf(event))}
@@ -109,7 +109,7 @@ export class OwnStory extends Panel {
     if (this.editor !== "none") return;
     this.editor = "coming";
     const forms = labs.language().catch(() => null);
-    const isHere = await loadEditor(this.lab);
+    const isHere = await loadEditor(this.connection);
     this.forms = await forms;
     this.editor = isHere && this.forms ? "here" : "missing";
   }
@@ -125,7 +125,7 @@ export class OwnStory extends Panel {
       } catch {
         throw new Error(`The browser does not let the page copy the ${what}. Save the story as a file instead.`);
       }
-      this.lab.say(`The ${what} to your story is copied. Nothing is sent anywhere: the text travels inside it.`);
+      this.connection.say(`The ${what} to your story is copied. Nothing is sent anywhere: the text travels inside it.`);
     });
   }
 
@@ -140,6 +140,6 @@ export class OwnStory extends Panel {
             .then((bytes) => decodeText(new Uint8Array(bytes)))
             .catch(() => null);
     if (text === null) draft.fail("The file could not be read. Choose a text of at most 4 MB, saved as UTF-8.");
-    else draft.replace(text, this.lab);
+    else draft.replace(text, this.connection);
   }
 }

@@ -2,10 +2,10 @@
 
 import { LitElement } from "lit";
 import { property } from "lit/decorators.js";
-import type { Lab } from "../engine/lab.js";
+import type { Connection } from "../engine/connection.js";
 import type { View } from "../engine/view.js";
 
 export abstract class Panel extends LitElement {
-  @property({ attribute: false }) lab!: Lab;
+  @property({ attribute: false }) connection!: Connection;
   @property({ attribute: false }) view!: View;
 }

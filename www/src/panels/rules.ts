@@ -3,8 +3,8 @@
 import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import type { Rule } from "splitbrain";
+import { isChecked, textOf } from "../dom/dom.js";
 import { count, inWords } from "../model/format.js";
-import { isChecked, textOf } from "../parts/dom.js";
 import type { HuntView } from "../search/hunt.js";
 import "../search/hunt.js";
 import { controls } from "../style/controls.js";
@@ -91,7 +91,7 @@ export class Rules extends Panel {
               : "All on. Switch one off, and let the page find a run that breaks without it."
           }</p>
           ${off > 0 ? html`<button title="Back to the real protocol" @click=${this.#allOn}>Switch all on</button>` : nothing}</div>
-        <sb-hunt brief .lab=${this.lab} .view=${this.view}></sb-hunt>
+        <sb-hunt brief .connection=${this.connection} .view=${this.view}></sb-hunt>
         <div class="row" role="group" aria-label="Find a rule">
           <input type="search" aria-label="Search the rules" placeholder="Search ${rules.length} rules" .value=${this.sought} @input=${(
             event: Event,
@@ -131,7 +131,7 @@ export class Rules extends Panel {
   #rule(rule: Rule) {
     return html`<label class=${rule.on ? "" : "off"}>
       <input type="checkbox" role="switch" .checked=${rule.on} aria-label=${inWords(rule.name)}
-        @change=${(event: Event) => void this.lab.act({ do: "rule", rule: rule.name, on: isChecked(event) })} />
+        @change=${(event: Event) => void this.connection.act({ do: "rule", rule: rule.name, on: isChecked(event) })} />
       <b>${inWords(rule.name)}${rule.on ? nothing : " (off)"}</b><span class="soft">${rule.section}</span>
       <span class="meaning fine">${rule.sentence}</span>
     </label>
@@ -147,6 +147,6 @@ export class Rules extends Panel {
 
   #allOn() {
     const off = this.view.rules.filter((rule) => !rule.on);
-    void this.lab.act(...off.map((rule) => ({ do: "rule" as const, rule: rule.name, on: true })));
+    void this.connection.act(...off.map((rule) => ({ do: "rule" as const, rule: rule.name, on: true })));
   }
 }

@@ -44,7 +44,7 @@ export class Steps extends Panel {
 
   /** Shows why a step happened: its cause, the cause of that, and so on. */
   async askWhy(step: number): Promise<void> {
-    this.causes = await this.lab.why(step).catch(() => null);
+    this.causes = await this.connection.why(step).catch(() => null);
     await this.updateComplete;
     this.renderRoot.querySelector<HTMLElement>(".why")?.scrollIntoView({ block: "nearest" });
   }
@@ -55,7 +55,7 @@ export class Steps extends Panel {
     const shown = told.slice(-SHOWN).reverse();
     const options = {
       why: (step: ToldStep) => void this.askWhy(step.number),
-      go: (step: ToldStep) => this.lab.goTo(step.at, step.number),
+      go: (step: ToldStep) => this.connection.goTo(step.at, step.number),
       detail: true,
     };
     return html`
@@ -87,7 +87,7 @@ export class Steps extends Panel {
       ${
         causes.length === 0
           ? html`<p class="soft">That step is too long ago: its causes are no longer known. Go back to a time near it and ask again.</p>`
-          : html`<ol class="steps" aria-label="Causes">${causes.map((step) => stepRow(step, { go: (one) => this.lab.goTo(one.at, one.number), detail: true }))}</ol>`
+          : html`<ol class="steps" aria-label="Causes">${causes.map((step) => stepRow(step, { go: (one) => this.connection.goTo(one.at, one.number), detail: true }))}</ol>`
       }</section>`;
   }
 

@@ -2,15 +2,15 @@
 
 import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
-import { ANSWERS } from "../course/answers.js";
-import { current, isChallenge, type Lesson, lessons, minutes, openStory } from "../course/course.js";
-import { managed } from "../course/feats.js";
-import { keep, progress } from "../course/progress.js";
-import { watch } from "../course/quiz.js";
-import { Handled } from "../engine/lab.js";
+import { isChecked, textOf } from "../dom/dom.js";
+import { Handled } from "../engine/connection.js";
 import { type Listed, type Listing, listing } from "../engine/stories.js";
+import { ANSWERS } from "../lessons/answers.js";
+import { current, isChallenge, type Lesson, lessons, minutes, openStory } from "../lessons/contents.js";
+import { managed } from "../lessons/feats.js";
+import { keep, progress } from "../lessons/progress.js";
+import { watch } from "../lessons/quiz.js";
 import { count, errorText, inWords } from "../model/format.js";
-import { isChecked, textOf } from "../parts/dom.js";
 import { controls } from "../style/controls.js";
 import "./own-story.js";
 import { Panel } from "./panel.js";
@@ -209,12 +209,12 @@ export class Stories extends Panel {
     if (!this.listing) return html`<section><p class="soft" role="status">Fetching the course…</p></section>`;
     const all = lessons(this.listing);
     return html`${this.#course(all, this.listing)} ${this.#feats()} ${this.#quiz()}
-      <sb-own-story .lab=${this.lab} .view=${this.view}></sb-own-story> ${this.#others(this.listing, all)}`;
+      <sb-own-story .connection=${this.connection} .view=${this.view}></sb-own-story> ${this.#others(this.listing, all)}`;
   }
 
   #course(all: readonly Lesson[], { course: chapters, stories }: Listing) {
     const { done, last } = progress();
-    const open = this.lab.story?.context.lesson ?? null;
+    const open = this.connection.story?.context.lesson ?? null;
     const next = current(all, progress());
     const begun = done.size > 0 || last !== null;
     return html`<section aria-label="Course">
@@ -272,7 +272,7 @@ export class Stories extends Panel {
       event: Event,
     ) => {
       keep({ quiz: isChecked(event) });
-      watch(this.lab);
+      watch(this.connection);
       this.requestUpdate();
     }} /><b>Quiz me in free play</b>
       <span>Before a crash, a cut or a heal plays out, the page asks what will happen.</span></label></section>`;
@@ -303,7 +303,7 @@ export class Stories extends Panel {
   }
 
   #other(story: Listed) {
-    const isOpen = this.lab.story?.context.listed === story;
+    const isOpen = this.connection.story?.context.listed === story;
     return html`<li><button title="Open this story as a run" aria-current=${isOpen ? "step" : nothing} aria-busy=${this.opening === story.name} @click=${() => void this.#open(story)}>
       <span class="mark">${isOpen ? "▸" : ""}</span><span>${story.title}</span>
       <span class="aside">${this.opening === story.name ? "opening…" : story.paper}</span><span class="claim">${story.claim}</span></button></li>`;
@@ -313,9 +313,9 @@ export class Stories extends Panel {
     if (this.opening !== null) return;
     this.opening = story.name;
     try {
-      await openStory(this.lab, story);
+      await openStory(this.connection, story);
     } catch (error) {
-      if (!(error instanceof Handled)) this.lab.say(errorText(error), "error");
+      if (!(error instanceof Handled)) this.connection.say(errorText(error), "error");
     } finally {
       this.opening = null;
     }

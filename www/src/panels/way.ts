@@ -2,11 +2,11 @@
 
 import { css, html, nothing, type TemplateResult } from "lit";
 import type { Way } from "splitbrain";
-import type { Lab } from "../engine/lab.js";
+import { send } from "../dom/dom.js";
+import type { Connection } from "../engine/connection.js";
 import { nameIn, type View } from "../engine/view.js";
 import { seconds, span } from "../model/format.js";
 import { highlightOf, partsOf } from "../model/way.js";
-import { send } from "../parts/dom.js";
 
 export const wayStyle = css`
   .way {
@@ -25,7 +25,7 @@ export const wayStyle = css`
 `;
 
 /** Draws a way. A station highlights its node and that node's entry while the mouse or the focus is on it; otherwise all of them are. */
-export function drawWay(way: Way, lab: Lab, view: View): TemplateResult {
+export function drawWay(way: Way, connection: Connection, view: View): TemplateResult {
   const name = (node: number) => nameIn(view.frame, node);
   const all = highlightOf(way);
   return html`<dl class="way small" aria-label="The way of ${way.text}">${partsOf(way, name).map(
@@ -39,7 +39,7 @@ export function drawWay(way: Way, lab: Lab, view: View): TemplateResult {
               const light = (event: Event) => send(event.currentTarget, "sb-highlight", mine);
               const dim = (event: Event) => send(event.currentTarget, "sb-highlight", all);
               return html`<button class=${stop.step === view.frame.moment.step ? "now" : ""} title="${stop.said}, at ${seconds(stop.at)}: go there"
-              @click=${() => lab.goTo(stop.at, stop.step)} @pointerenter=${light} @pointerleave=${dim} @focus=${light} @blur=${dim}>${name(stop.node)}${
+              @click=${() => connection.goTo(stop.at, stop.step)} @pointerenter=${light} @pointerleave=${dim} @focus=${light} @blur=${dim}>${name(stop.node)}${
                 stop.note === "" ? nothing : html`<span class="mono">${stop.note}</span>`
               }<span class="soft">${part.name === "called" ? seconds(stop.at) : later === 0 ? "at once" : `+${span(later)}`}</span></button>`;
             })

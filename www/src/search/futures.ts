@@ -2,13 +2,13 @@
 
 import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
-import type { Share, Terms } from "splitbrain/labs";
+import type { Share, Terms } from "splitbrain/extras";
+import { isChecked, textOf } from "../dom/dom.js";
 import { type Failure, futures, type Odds } from "../engine/futures.js";
 import { nameIn } from "../engine/view.js";
 import { count, inWords, seconds } from "../model/format.js";
 import { decisive, WAITS } from "../model/odds.js";
 import { Panel } from "../panels/panel.js";
-import { isChecked, textOf } from "../parts/dom.js";
 import { controls } from "../style/controls.js";
 
 type Trouble = Terms["troubles"][number];
@@ -165,16 +165,16 @@ export class FuturesView extends Panel {
   }
 
   async #goTo(step: number) {
-    const [told] = step > 0 ? await this.lab.why(step) : [];
-    this.lab.goTo(told?.at ?? 0, step);
+    const [told] = step > 0 ? await this.connection.why(step) : [];
+    this.connection.goTo(told?.at ?? 0, step);
   }
 
   async #trace(failure: Failure) {
-    this.lab.pause();
+    this.connection.pause();
     this.decided = null;
-    await futures.trace(await this.lab.script(), failure, this.lab.programs === "run");
+    await futures.trace(await this.connection.script(), failure, this.connection.programs === "run");
     const gap = decisive(futures.chances);
-    if (gap && gap.step > 0) this.decided = (await this.lab.why(gap.step))[0]?.text ?? null;
+    if (gap && gap.step > 0) this.decided = (await this.connection.why(gap.step))[0]?.text ?? null;
   }
 
   #choice(name: string, all: readonly number[], chosen: number, choose: (one: number) => void) {
@@ -190,11 +190,11 @@ export class FuturesView extends Panel {
   }
 
   readonly #search = async () => {
-    this.lab.pause();
-    const script = await this.lab.script();
+    this.connection.pause();
+    const script = await this.connection.script();
     const terms = { lasts: this.lasts * 1_000_000, troubles: [...this.troubles], busy: this.busy };
-    const { at, step } = this.lab.view?.frame.moment ?? this.view.frame.moment;
-    await futures.search(script, { at, step }, terms, this.many, this.lab.programs === "run");
+    const { at, step } = this.connection.view?.frame.moment ?? this.view.frame.moment;
+    await futures.search(script, { at, step }, terms, this.many, this.connection.programs === "run");
   };
 
   #results() {
@@ -234,10 +234,10 @@ export class FuturesView extends Panel {
 
   async #open(seed: number) {
     try {
-      const script = await futures.script(seed, this.lab.programs === "run");
-      await this.lab.branchAs(script, `Future ${seed} from ${seconds(futures.from?.place.at ?? 0)}`);
+      const script = await futures.script(seed, this.connection.programs === "run");
+      await this.connection.branchAs(script, `Future ${seed} from ${seconds(futures.from?.place.at ?? 0)}`);
     } catch (error) {
-      this.lab.tellError(error);
+      this.connection.tellError(error);
     }
   }
 }

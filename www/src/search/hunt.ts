@@ -74,16 +74,16 @@ export class HuntView extends Panel {
       ${
         hunt.isRunning
           ? html`<p class="soft">This is a promise among the servers. The search goes on for a run in which it matters to others.</p>`
-          : html`<sb-smaller .lab=${this.lab} broken=${property} .script=${script}></sb-smaller>`
+          : html`<sb-smaller .connection=${this.connection} broken=${property} .script=${script}></sb-smaller>`
       }
     </div>`;
   }
 
   readonly begin = async () => {
-    this.lab.pause();
-    const script = await this.lab.script();
-    const place = this.lab.view?.frame.moment ?? this.view.frame.moment;
-    await hunt.begin(script, { at: place.at, step: place.step }, this.lab.programs === "run");
+    this.connection.pause();
+    const script = await this.connection.script();
+    const place = this.connection.view?.frame.moment ?? this.view.frame.moment;
+    await hunt.begin(script, { at: place.at, step: place.step }, this.connection.programs === "run");
     if (hunt.found) await shrinking.begin(hunt.found.script, hunt.found.property);
   };
 }

@@ -2,11 +2,11 @@
 
 import { css, html, LitElement, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import type { OrderLimits, OrdersProgress } from "splitbrain/labs";
-import type { Lab } from "../engine/lab.js";
+import type { OrderLimits, OrdersProgress } from "splitbrain/extras";
+import { isChecked, textOf } from "../dom/dom.js";
+import type { Connection } from "../engine/connection.js";
 import { orders } from "../engine/orders.js";
 import { count, inWords, seconds } from "../model/format.js";
-import { isChecked, textOf } from "../parts/dom.js";
 import { controls } from "../style/controls.js";
 
 /** A million states take about 100 MB. */
@@ -48,7 +48,7 @@ export class OrdersView extends LitElement {
     `,
   ];
 
-  @property({ attribute: false }) lab!: Lab;
+  @property({ attribute: false }) connection!: Connection;
   @state() private quiet = true;
   @state() private limits: OrderLimits = { depth: 12, states: MOST_STATES, alarms: 2, losses: 0, crashes: 0 };
 
@@ -109,8 +109,8 @@ export class OrdersView extends LitElement {
   }
 
   readonly #start = async () => {
-    this.lab.pause();
-    const script = await this.lab.script();
+    this.connection.pause();
+    const script = await this.connection.script();
     await orders.search(script, this.quiet, this.limits);
   };
 
@@ -121,7 +121,7 @@ export class OrdersView extends LitElement {
       return html`<div class="finding" role="status">
         <p><strong>${found.why}</strong></p>
         <p class="soft">${inWords(found.property)} breaks after ${count(found.events, "event")} from ${seconds(from)}. There is no shorter way. ${all} searched.</p>
-        <button title="Open this run as a branch, where the property breaks" @click=${() => this.lab.branchAs(found.script, "Every order")}>See how it came to that</button>
+        <button title="Open this run as a branch, where the property breaks" @click=${() => this.connection.branchAs(found.script, "Every order")}>See how it came to that</button>
       </div>`;
     if (!done)
       return html`<p class="answer" role="status">Cancelled after ${all}. Every order of ${count(depth, "event")} was tried, and nothing broke.</p>`;

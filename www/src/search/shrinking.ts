@@ -1,6 +1,6 @@
 // The run that is being made smaller, in a worker of its own.
 
-import type { SmallRun } from "splitbrain/labs";
+import type { SmallRun } from "splitbrain/extras";
 import { Engine } from "../engine/watchdog.js";
 import { errorText } from "../model/format.js";
 

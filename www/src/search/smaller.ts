@@ -2,8 +2,8 @@
 
 import { css, html, LitElement, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import type { SmallRun } from "splitbrain/labs";
-import type { Lab } from "../engine/lab.js";
+import type { SmallRun } from "splitbrain/extras";
+import type { Connection } from "../engine/connection.js";
 import { count } from "../model/format.js";
 import { encode, PREFIX, ShareError } from "../model/share.js";
 import { controls } from "../style/controls.js";
@@ -43,7 +43,7 @@ export class SmallerRun extends LitElement {
     `,
   ];
 
-  @property({ attribute: false }) lab!: Lab;
+  @property({ attribute: false }) connection!: Connection;
   /** The name of the broken property. */
   @property() broken = "";
   /** The run; null for the one that is shown. */
@@ -98,13 +98,13 @@ export class SmallerRun extends LitElement {
   async #begin() {
     this.said = "";
     this.refused = "";
-    this.lab.pause();
-    await shrinking.begin(this.script ?? (await this.lab.script()), this.broken);
+    this.connection.pause();
+    await shrinking.begin(this.script ?? (await this.connection.script()), this.broken);
   }
 
   #open() {
     const small = shrinking.progress?.found?.script;
-    if (small) void this.lab.openFound(small).catch(() => {});
+    if (small) void this.connection.openFound(small).catch(() => {});
   }
 
   async #copyLink() {

@@ -4,7 +4,9 @@
 import { html, LitElement, nothing, svg } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import type { Node, NodeId } from "splitbrain";
-import type { Lab } from "../engine/lab.js";
+import { send } from "../dom/dom.js";
+import { Resized } from "../dom/resized.js";
+import type { Connection } from "../engine/connection.js";
 import { isClaiming, nameIn, ringOf, type View } from "../engine/view.js";
 import { distance, type Point } from "../model/geometry.js";
 import { isOver } from "../model/jobs.js";
@@ -12,9 +14,7 @@ import { type Layout, layout, NARROW, type Shape } from "../model/layout.js";
 import { type Pair, pairs } from "../model/network.js";
 import type { Theme } from "../model/palette.js";
 import type { Highlight } from "../model/way.js";
-import { send } from "../parts/dom.js";
-import { NOT_FETCHED } from "../parts/load-later.js";
-import { Resized } from "../parts/resized.js";
+import { NOT_FETCHED } from "../shell/load-later.js";
 import { controls, hues } from "../style/controls.js";
 import { CALM } from "./calm.js";
 import { drawCard, drawClient, drawWaiting } from "./cards.js";
@@ -48,7 +48,7 @@ const PAGE: Look = { layout, server: drawServer, client: drawClient };
 export class Stage extends LitElement {
   static override styles = [controls, hues, stageStyle];
 
-  @property({ attribute: false }) lab!: Lab;
+  @property({ attribute: false }) connection!: Connection;
   @property({ attribute: false }) view: View | null = null;
   @property({ attribute: false }) selected: Selection = null;
   @property({ attribute: false }) highlight: Highlight | null = null;
@@ -108,13 +108,13 @@ export class Stage extends LitElement {
       others,
       tasks,
       working: !isOver(frame.job),
-      low: this.lab.story !== null,
+      low: this.connection.story !== null,
     };
     const key = [this.width, height, this.small, ...Object.values(shape)].join();
     if (this.#layout?.key !== key) this.#layout = { key, value: this.#look.layout(this.width, height, shape) };
     return {
       frame,
-      asks: !!this.lab.story?.asked(view),
+      asks: !!this.connection.story?.asked(view),
       logs: view.logs.rows,
       now: view.now,
       layout: this.#layout.value,
@@ -155,7 +155,7 @@ export class Stage extends LitElement {
               this.focusLink,
               (pair, { x, y }) => {
                 // The menu comes with the later panels, or now. It fills as soon as its code is there.
-                void import("../parts/link-menu.js").catch(() => {});
+                void import("../dialogs/link-menu.js").catch(() => {});
                 this.menu = { pair, at: { x: x * this.#zoom, y: y * this.#zoom } };
               },
               (event, index) => this.#linkKey(event, index),
@@ -214,13 +214,13 @@ export class Stage extends LitElement {
     const frame = this.view?.frame;
     if (!frame || frame.links.length === 0) return nothing;
     return html`<div class="chip"><span>${cutInWords(frame)}</span>
-      <button title="Open all links (h)" @click=${() => void this.lab.act({ do: "heal" })}>Heal <kbd aria-hidden="true">h</kbd></button></div>`;
+      <button title="Open all links (h)" @click=${() => void this.connection.act({ do: "heal" })}>Heal <kbd aria-hidden="true">h</kbd></button></div>`;
   }
 
   #linkMenu() {
     const { menu, view } = this;
     if (!menu || !view) return nothing;
-    return html`<sb-link-menu .lab=${this.lab} .view=${view} .pair=${menu.pair} .at=${menu.at} @sb-close=${() => this.#closeMenu()}></sb-link-menu>`;
+    return html`<sb-link-menu .connection=${this.connection} .view=${view} .pair=${menu.pair} .at=${menu.at} @sb-close=${() => this.#closeMenu()}></sb-link-menu>`;
   }
 
   #closeMenu() {
@@ -283,9 +283,9 @@ export class Stage extends LitElement {
       path: [at],
       line,
       flight: flight?.id ?? null,
-      resumes: !!flight && this.lab.playing,
+      resumes: !!flight && this.connection.playing,
     };
-    if (flight) this.lab.pause();
+    if (flight) this.connection.pause();
   }
 
   /** Whether the next click is ignored, because its press selected a message or ended a stroke. */
@@ -325,16 +325,16 @@ export class Stage extends LitElement {
     this.#skipClick = true;
     await this.#loadHands();
     const meaning = this.#hands?.meaning(context, stroke);
-    if (!meaning) this.lab.say(NOT_FETCHED, "error");
+    if (!meaning) this.connection.say(NOT_FETCHED, "error");
     else if (meaning.actions.length > 0) {
-      void this.lab.act(...meaning.actions);
+      void this.connection.act(...meaning.actions);
       send(this, "sb-told", meaning.told);
-    } else if (stroke.flight === null) this.lab.say(`${meaning.told}.`);
-    if (stroke.resumes) this.lab.toggle();
+    } else if (stroke.flight === null) this.connection.say(`${meaning.told}.`);
+    if (stroke.resumes) this.connection.toggle();
   }
 
   #forget() {
-    if (this.stroke?.resumes) this.lab.toggle();
+    if (this.stroke?.resumes) this.connection.toggle();
     this.stroke = null;
     this.pointer = null;
   }

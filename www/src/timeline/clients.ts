@@ -2,7 +2,7 @@
 
 import { css, html, LitElement } from "lit";
 import { customElement, property, query } from "lit/decorators.js";
-import type { Lab } from "../engine/lab.js";
+import type { Connection } from "../engine/connection.js";
 import type { View } from "../engine/view.js";
 import { span } from "../model/format.js";
 import { plain, type Theme } from "../model/palette.js";
@@ -28,7 +28,7 @@ export class Clients extends LitElement {
     }
   `;
 
-  @property({ attribute: false }) lab!: Lab;
+  @property({ attribute: false }) connection!: Connection;
   @property({ attribute: false }) view!: View;
   @property({ attribute: false }) scale!: Scale;
   @property() theme: Theme = "light";
@@ -36,12 +36,12 @@ export class Clients extends LitElement {
 
   override disconnectedCallback() {
     super.disconnectedCallback();
-    this.lab.service = false;
+    this.connection.service = false;
   }
 
   protected override firstUpdated() {
-    this.lab.service = true;
-    void this.lab.refresh();
+    this.connection.service = true;
+    void this.connection.refresh();
   }
 
   override render() {

@@ -4,11 +4,11 @@
 import { css, html, LitElement, nothing, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { Micros } from "splitbrain";
-import type { Lab } from "../engine/lab.js";
+import { send } from "../dom/dom.js";
+import type { Connection } from "../engine/connection.js";
 import { nameIn, type View } from "../engine/view.js";
 import { count, seconds, span } from "../model/format.js";
 import { moved, type Period, type Place, periods, type Recorded } from "../model/track.js";
-import { send } from "../parts/dom.js";
 import { controls } from "../style/controls.js";
 import { FONT, type Scale, type Track, xOf } from "./draw.js";
 import { packed, type Row } from "./rows.js";
@@ -122,7 +122,7 @@ export class FaultTrack extends LitElement {
     `,
   ];
 
-  @property({ attribute: false }) lab!: Lab;
+  @property({ attribute: false }) connection!: Connection;
   @property({ attribute: false }) view!: View;
   @property({ attribute: false }) scale!: Scale;
   /** Where the bar that is being moved would go. */
@@ -140,7 +140,7 @@ export class FaultTrack extends LitElement {
   /** The faults up to the furthest moment of the branch. What a story has not told yet is not among them. */
   get #periods(): Period[] {
     const { frame, config } = this.view;
-    const script = this.lab.recorded;
+    const script = this.connection.recorded;
     if (script !== null && script !== this.#acts.script) this.#acts = { script, list: JSON.parse(script).acts };
     const { list: of } = this.#acts;
     // At the last moment a story may still have something to do.
@@ -193,7 +193,7 @@ export class FaultTrack extends LitElement {
     return html`<div class="menu small" role="dialog" aria-label=${chosen.text} @keydown=${this.#menuKey} @focusout=${this.#left}>
       <p>${chosen.text}, ${times(chosen)}</p>
       <div class="row">
-        <button title="Show the moment at which it began" @click=${() => this.lab.goTo(chosen.at)}>Go there</button>
+        <button title="Show the moment at which it began" @click=${() => this.connection.goTo(chosen.at)}>Go there</button>
         <button title="The same run without it, as a new branch (Delete)" @click=${() => this.#apply(chosen, null)}>Remove</button>
         <button title="Close (Escape)" @click=${() => this.#close()}>Done</button>
       </div></div>`;
@@ -355,11 +355,11 @@ export class FaultTrack extends LitElement {
     const told = change(period, to);
     const moment = (to?.at === period.at ? to.until : to?.at) ?? period.at;
     try {
-      const { json, from, left } = moved(await this.lab.script(), period, to, this.#end);
-      await this.lab.branchAs(json, told);
-      await this.lab.seek(moment);
+      const { json, from, left } = moved(await this.connection.script(), period, to, this.#end);
+      await this.connection.branchAs(json, told);
+      await this.connection.seek(moment);
       if (left > 0)
-        this.lab.say(
+        this.connection.say(
           `What you did to ${count(left, "message")} after ${seconds(from)} is left out: other messages are on their way now. The run as it was is still among the branches.`,
         );
       send(this, "sb-told", `${told}. The run goes another way from ${seconds(from)}, as a new branch`);

@@ -2,16 +2,16 @@
 
 import { css, html, LitElement, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
-import type { OpenStory } from "../course/open-story.js";
-import type { Lab } from "../engine/lab.js";
+import { textOf } from "../dom/dom.js";
+import { Resized } from "../dom/resized.js";
+import type { Connection } from "../engine/connection.js";
 import type { View } from "../engine/view.js";
+import type { OpenStory } from "../lessons/open-story.js";
 import { cut, seconds } from "../model/format.js";
 import { type Goal, jump } from "../model/lanes.js";
 import { isReached } from "../model/narration.js";
 import type { Theme } from "../model/palette.js";
 import { inWords } from "../model/served.js";
-import { textOf } from "../parts/dom.js";
-import { Resized } from "../parts/resized.js";
 import { controls } from "../style/controls.js";
 import { drawTimeline, type Scale, type Track, xOf } from "./draw.js";
 
@@ -130,7 +130,7 @@ export class Timeline extends LitElement {
     `,
   ];
 
-  @property({ attribute: false }) lab!: Lab;
+  @property({ attribute: false }) connection!: Connection;
   @property({ attribute: false }) view: View | null = null;
   @property() theme: Theme = "light";
   /** How much is shown: only the slider, also the lanes of the servers, or everything. */
@@ -159,7 +159,7 @@ export class Timeline extends LitElement {
 
   /** The open story, if a part of it is still to come. */
   get #untold(): OpenStory | null {
-    const { story } = this.lab;
+    const { story } = this.connection;
     const { view } = this;
     return view && story?.isFollowed(view) && !isReached(view.frame.end, story.end) ? story : null;
   }
@@ -171,7 +171,7 @@ export class Timeline extends LitElement {
     return html`
       ${this.shows === "all" ? this.#bar(view) : nothing}
       ${this.shows === "slider" ? nothing : html`<div class="picture"><canvas aria-hidden="true"></canvas>${this.shows === "all" ? this.#faults(view) : nothing}</div>`}
-      ${this.clients && this.canvas ? html`<sb-clients .lab=${this.lab} .view=${view} .scale=${this.#scale(this.canvas.clientWidth)} .theme=${this.theme}></sb-clients>` : nothing}
+      ${this.clients && this.canvas ? html`<sb-clients .connection=${this.connection} .view=${view} .scale=${this.#scale(this.canvas.clientWidth)} .theme=${this.theme}></sb-clients>` : nothing}
       <input type="range" min="0" max=${this.#end} step="1"
         aria-label="Time" aria-valuetext=${`${seconds(this.dragging ?? view.now)} of ${seconds(known)}`} title="Drag to any moment of this run"
         @input=${this.#drag} @change=${this.#drop} @keydown=${this.#keys} />
@@ -188,7 +188,7 @@ export class Timeline extends LitElement {
         ${
           view.branches.length > 1
             ? html`<label title="An action in the past starts a new branch; the others are kept">branch
-                <select aria-label="Branch" @change=${(event: Event) => void this.lab.switchBranch(Number(textOf(event)))}>
+                <select aria-label="Branch" @change=${(event: Event) => void this.connection.switchBranch(Number(textOf(event)))}>
                   ${view.branches.map(
                     (branch) => html`<option value=${branch.id} ?selected=${branch.current}>
                       ${cut(branch.label || `branch ${branch.id}`, 60)}</option>`,
@@ -205,7 +205,7 @@ export class Timeline extends LitElement {
   #faults(view: View) {
     if (!this.canvas || !(this.#loading || view.marks.some(({ kind }) => kind === "fault"))) return nothing;
     this.#loading ??= import("./fault-track.js").catch(() => {});
-    return html`<sb-fault-track .lab=${this.lab} .view=${view} .scale=${this.#scale(this.canvas.clientWidth)} @sb-track=${(
+    return html`<sb-fault-track .connection=${this.connection} .view=${view} .scale=${this.#scale(this.canvas.clientWidth)} @sb-track=${(
       event: CustomEvent<Track>,
     ) => {
       this.track = event.detail;
@@ -231,15 +231,15 @@ export class Timeline extends LitElement {
   #jump(goal: Goal) {
     const view = this.view;
     // What a story has brought about, the visitor has not managed.
-    if (!view || (goal === "feat" && this.lab.story)) return nothing;
+    if (!view || (goal === "feat" && this.connection.story)) return nothing;
     const step = view.frame.moment.step;
     const back = jump(view.marks, goal, step, -1);
     const on = jump(view.marks, goal, step, 1);
     if (!back && !on && (goal === "violation" || goal === "feat")) return nothing;
     return html`<span class="jump">
-      <button ?disabled=${!back} aria-label="Previous ${goal}" title="Previous ${goal}" @click=${() => back && this.lab.goTo(back.at, back.step)}>◂</button>
+      <button ?disabled=${!back} aria-label="Previous ${goal}" title="Previous ${goal}" @click=${() => back && this.connection.goTo(back.at, back.step)}>◂</button>
       ${goal}
-      <button ?disabled=${!on} aria-label="Next ${goal}" title="Next ${goal}" @click=${() => on && this.lab.goTo(on.at, on.step)}>▸</button>
+      <button ?disabled=${!on} aria-label="Next ${goal}" title="Next ${goal}" @click=${() => on && this.connection.goTo(on.at, on.step)}>▸</button>
     </span>`;
   }
 
@@ -248,7 +248,7 @@ export class Timeline extends LitElement {
     if (!view) return;
     const known = Math.max(view.frame.end.at, view.now);
     this.dragging = Math.min(known, Number(textOf(event)));
-    this.lab.goTo(this.dragging);
+    this.connection.goTo(this.dragging);
   }
 
   #drop() {
@@ -264,7 +264,7 @@ export class Timeline extends LitElement {
     event.preventDefault();
     event.stopPropagation();
     const known = Math.max(view.frame.end.at, view.now);
-    this.lab.goTo(Math.round(Math.min(known, Math.max(0, view.now + (way * this.#end) / 100))));
+    this.connection.goTo(Math.round(Math.min(known, Math.max(0, view.now + (way * this.#end) / 100))));
   }
 
   protected override updated() {
@@ -289,7 +289,7 @@ export class Timeline extends LitElement {
       known: Math.max(view.frame.end.at, view.now),
       hidden:
         this.#untold && `what comes next is not shown ${this.#untold.asked(view) ? "before you have answered" : "yet"}`,
-      feats: !this.lab.story,
+      feats: !this.connection.story,
       theme: this.theme,
     });
   }

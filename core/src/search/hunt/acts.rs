@@ -1,9 +1,9 @@
 //! What the search does to a cluster: the plain acts of a person, each with a random target.
 
 use crate::base::time::Span;
-use crate::lab::Member;
-use crate::lab::act::Act;
-use crate::lab::roster::{members_of, server};
+use crate::cluster::Member;
+use crate::cluster::act::Act;
+use crate::cluster::roster::{members_of, server};
 use crate::node::{Message as _, NodeId};
 use crate::protocols::kv::{Op, Service, Text};
 use crate::protocols::raft::Role;

@@ -1,8 +1,8 @@
 //! The situation of a cluster: how its servers differ from each other.
 
 use crate::base::fingerprint::Fingerprint;
-use crate::lab::member::View;
-use crate::lab::{Config, Member};
+use crate::cluster::member::View;
+use crate::cluster::{Config, Member};
 use crate::protocols::raft::Role;
 use crate::protocols::raft::log::Term;
 use crate::sim::{Gate, World};

@@ -2,7 +2,7 @@
 
 use super::event::Event;
 use crate::base::time::{Span, Time};
-use crate::lab::{Act, Member, Watch};
+use crate::cluster::{Act, Member, Watch};
 use crate::node::{Node, NodeId};
 use crate::sim::timeline::Timeline;
 use crate::sim::{Fault, FlightAction, FlightId};

@@ -5,7 +5,7 @@ extern crate std;
 use super::*;
 use crate::base::time::{Span, Time};
 use crate::check::Property;
-use crate::lab::{Act, Config, Member, Watch};
+use crate::cluster::{Act, Config, Member, Watch};
 use crate::sim::timeline::{Subject, Target, Timeline};
 use crate::sim::{Action, Fault, FlightAction};
 use alloc::collections::BTreeSet;

@@ -3,7 +3,7 @@
 use super::nodes::renumber;
 use crate::base::time::Time;
 use crate::check::Property;
-use crate::lab::{Act, Config, Kind, Member, Watch};
+use crate::cluster::{Act, Config, Kind, Member, Watch};
 use crate::node::{Message as _, NodeId};
 use crate::sim::timeline::{Recorded, Script, Subject};
 use crate::sim::{Cause, Fault, Flight, FlightAction, FlightId, Step, World};

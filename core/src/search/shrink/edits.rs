@@ -2,7 +2,7 @@
 
 use super::case::{Broken, Case, Planned};
 use crate::base::time::{Span, Time};
-use crate::lab::{Act, Config, Kind};
+use crate::cluster::{Act, Config, Kind};
 use alloc::vec::Vec;
 
 /// One way to make a run smaller.

@@ -1,7 +1,7 @@
 //! Other numbers for the nodes that an act names.
 
 use crate::base::tagged::Tagged as _;
-use crate::lab::Act;
+use crate::cluster::Act;
 use crate::node::NodeId;
 use alloc::vec::Vec;
 use core::any::Any;

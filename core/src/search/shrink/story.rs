@@ -1,11 +1,11 @@
 //! A short run in words: what was done, who was elected, what was committed and lost, and what broke in the end.
 
 use crate::check::Property;
-use crate::lab::member::View;
-use crate::lab::member::words::upper;
-use crate::lab::scenario::Said;
-use crate::lab::tell::tell;
-use crate::lab::{Member, Watch};
+use crate::cluster::member::View;
+use crate::cluster::member::words::upper;
+use crate::cluster::scenario::Said;
+use crate::cluster::tell::tell;
+use crate::cluster::{Member, Watch};
 use crate::protocols::raft::Role;
 use crate::sim::timeline::{Script, Timeline};
 use crate::sim::{Cause, Step};

@@ -2,8 +2,8 @@
 
 use super::Shrink;
 use crate::check::Property;
-use crate::lab::rules::AnyRule;
-use crate::lab::scenario::Scenario;
+use crate::cluster::rules::AnyRule;
+use crate::cluster::scenario::Scenario;
 use crate::swarm::proof::Proof;
 use alloc::string::String;
 use alloc::vec::Vec;

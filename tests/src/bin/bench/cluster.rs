@@ -5,7 +5,7 @@ use crate::median;
 use serde::Deserialize;
 use splitbrain::base::chance::Chance;
 use splitbrain::base::time::{Span, Time};
-use splitbrain::lab::{Act, Config, Watch};
+use splitbrain::cluster::{Act, Config, Watch};
 use splitbrain::sim::World;
 use splitbrain::sim::timeline::{Subject, Target, Timeline};
 use std::hint::black_box;
@@ -100,7 +100,7 @@ pub(crate) fn clones() -> Vec<Row> {
     let mut cost = |entries: u64| {
         let server = splitbrain::node::NodeId(0);
         run(&mut lab, HOUR, |world| match world.view(server) {
-            Some(splitbrain::lab::member::View::Server(view)) => view.raft.log.last_index() >= entries,
+            Some(splitbrain::cluster::member::View::Server(view)) => view.raft.log.last_index() >= entries,
             _ => false,
         });
         median(SAMPLES, || {

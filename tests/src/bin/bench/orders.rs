@@ -4,7 +4,7 @@
 use crate::measure::{Row, cpu_seconds};
 use serde::Serialize;
 use splitbrain::base::time::{Span, Time};
-use splitbrain::lab::{Config, Watch};
+use splitbrain::cluster::{Config, Watch};
 use splitbrain::node::{Content, Files, Input, Kind, Message, Node, NodeId, Outbox};
 use splitbrain::search::orders::{Limits, Orders, Part, Search};
 use splitbrain::sim::timeline::{Target, Timeline};

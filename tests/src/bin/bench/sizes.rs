@@ -7,8 +7,8 @@ use crate::cluster::Lab;
 use crate::measure::{Row, cpu_seconds};
 use crate::median;
 use serde::Deserialize;
-use splitbrain::lab::member::View;
-use splitbrain::lab::{Act, Config, Watch};
+use splitbrain::cluster::member::View;
+use splitbrain::cluster::{Act, Config, Watch};
 
 use splitbrain::base::time::{Span, Time};
 use splitbrain::node::NodeId;

@@ -2,7 +2,7 @@
 
 use crate::measure::{Row, cpu_seconds};
 use crate::median;
-use splitbrain_course::{self as course, Options, Test};
+use splitbrain_mit::{self as mit, Options, Test};
 
 /// The number of seeds. Each is a sample.
 const SEEDS: u64 = 5;
@@ -16,7 +16,7 @@ pub(crate) fn rows() -> Vec<Row> {
 }
 
 fn row(lab: char, parts: &str, peers: &str) -> Row {
-    let tests = || course::all().filter(|test| test.suite.len() == 2 && test.suite.starts_with(lab));
+    let tests = || mit::all().filter(|test| test.suite.len() == 2 && test.suite.starts_with(lab));
     let (mut seed, mut failed) = (0, 0);
     let value = median(SEEDS as usize, || {
         seed += 1;

@@ -2,8 +2,8 @@
 
 use lexopt::Parser;
 use lexopt::prelude::*;
-use splitbrain::lab::rules::AnyRule;
-use splitbrain_course::{self as course, Options, Test};
+use splitbrain::cluster::rules::AnyRule;
+use splitbrain_mit::{self as mit, Options, Test};
 
 /// The help text.
 pub(crate) const USAGE: &str = "\
@@ -43,7 +43,7 @@ pub(crate) enum Command {
 pub(crate) fn parse() -> Result<Args, String> {
     let mut args = Args {
         command: Command::Run,
-        tests: course::all().collect(),
+        tests: mit::all().collect(),
         from: 1,
         count: 1,
         options: Options::default(),
@@ -72,7 +72,7 @@ fn read(mut parser: Parser, args: &mut Args) -> Result<(), lexopt::Error> {
             }
             Long("test") => {
                 let name = parser.value()?.string()?;
-                args.tests.retain(|test| course::named(&name).any(|one| one.name == test.name));
+                args.tests.retain(|test| mit::named(&name).any(|one| one.name == test.name));
                 if args.tests.is_empty() {
                     return Err(
                         format!("no test has `{name}` in its name: cargo labs --list lists them").into()

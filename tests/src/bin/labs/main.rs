@@ -7,7 +7,7 @@ mod table;
 
 use args::{Args, Command};
 use cpu_time::ProcessTime;
-use splitbrain_course::{self as course, Report, Test};
+use splitbrain_mit::{self as mit, Report, Test};
 use splitbrain_tests::chapters;
 use std::io::{self, Write};
 use std::process::ExitCode;
@@ -96,11 +96,11 @@ fn script(args: &Args) -> Result<ExitCode, Failed> {
 fn of_suites(names: &str) -> Result<Vec<&'static Test>, String> {
     let mut tests = Vec::new();
     for name in names.split(',') {
-        let known = course::SUITES.iter().any(|suite| suite.eq_ignore_ascii_case(name));
+        let known = mit::SUITES.iter().any(|suite| suite.eq_ignore_ascii_case(name));
         if !known {
-            return Err(format!("there is no suite `{name}`: there are {}", course::SUITES.join(", ")));
+            return Err(format!("there is no suite `{name}`: there are {}", mit::SUITES.join(", ")));
         }
-        tests.extend(course::all().filter(|test| test.suite.eq_ignore_ascii_case(name)));
+        tests.extend(mit::all().filter(|test| test.suite.eq_ignore_ascii_case(name)));
     }
     Ok(tests)
 }

@@ -2,7 +2,7 @@
 
 use lexopt::Parser;
 use lexopt::prelude::*;
-use splitbrain::lab::rules::AnyRule;
+use splitbrain::cluster::rules::AnyRule;
 use splitbrain::swarm::{Profile, profile};
 use std::path::PathBuf;
 

@@ -10,7 +10,7 @@ mod shrink;
 
 use args::{Args, Command};
 use cpu_time::ProcessTime;
-use splitbrain::lab::rules::AnyRule;
+use splitbrain::cluster::rules::AnyRule;
 use splitbrain::swarm::{Plan, Run};
 use std::io::{self, Write};
 use std::process::ExitCode;

@@ -3,7 +3,7 @@
 use crate::args::Args;
 use crate::pool;
 use cpu_time::ThreadTime;
-use splitbrain::lab::rules::AnyRule;
+use splitbrain::cluster::rules::AnyRule;
 use splitbrain::swarm::proof::{Notice, Proof};
 use std::fmt::Write as _;
 use std::io::{self, Write as _};

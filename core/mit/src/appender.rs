@@ -1,0 +1,93 @@
+//! A user of the service with sessions: it appends to keys and reads them.
+
+use super::appends;
+use super::service::ServiceTester;
+use super::stage::Try;
+use super::user::{Next, Work, key, thought};
+use alloc::format;
+use alloc::string::String;
+use splitbrain::base::time::Span;
+use splitbrain::cluster::Act;
+use splitbrain::node::NodeId;
+use splitbrain::protocols::kv::{Op, Reply, Text};
+
+/// A user that appends.
+#[derive(Clone, Debug)]
+pub(super) struct Appender {
+    me: u32,
+    work: Work,
+    /// How many texts it has written.
+    pub(super) written: u32,
+    /// The value that its own key must have; `None` before the first operation.
+    known: Option<String>,
+    /// True if it has called an operation and has not handled the reply yet.
+    waits: bool,
+}
+
+impl Appender {
+    pub(super) fn new(me: u32, work: Work) -> Appender {
+        Appender { me, work, written: 0, known: None, waits: false }
+    }
+
+    pub(super) fn next(&mut self, tester: &mut ServiceTester, clerk: NodeId) -> Try<Next> {
+        if self.waits {
+            self.waits = false;
+            self.check(tester, clerk)?;
+            let is_quick = matches!(self.work, Work::Append(_));
+            return Ok(Next::Pause(if is_quick { Span::ZERO } else { thought(tester) }));
+        }
+        let Some(op) = self.operation(tester) else { return Ok(Next::End) };
+        self.waits = true;
+        Ok(Next::Ask(Act::ask(clerk, op)))
+    }
+
+    fn operation(&mut self, tester: &mut ServiceTester) -> Option<Op> {
+        match self.work {
+            Work::Append(times) => (self.written < times).then(|| self.append("k".into())),
+            _ if tester.clients_stop => None,
+            Work::AnyKey(keys) => {
+                let key = key(tester.draw(keys));
+                Some(match tester.draw(1_000) {
+                    0..500 => self.append(key),
+                    500..550 => Op::Put { key, value: self.write() },
+                    _ => Op::Get { key },
+                })
+            }
+            _ if self.known.is_none() => {
+                self.known = Some(String::new());
+                Some(Op::Put { key: key(self.me), value: Text::default() })
+            }
+            _ if tester.happens(500) => Some(self.append(key(self.me))),
+            _ => Some(Op::Get { key: key(self.me) }),
+        }
+    }
+
+    fn append(&mut self, key: Text) -> Op {
+        Op::Append { key, value: self.write() }
+    }
+
+    /// Returns the next text to write.
+    fn write(&mut self) -> Text {
+        let text = appends::text(self.me, self.written);
+        self.written += 1;
+        if let Some(known) = &mut self.known {
+            known.push_str(&text);
+        }
+        text.into()
+    }
+
+    /// Checks the value that the user has read from its own key. No other client writes to that key, so the user knows its
+    /// value.
+    fn check(&self, tester: &ServiceTester, clerk: NodeId) -> Try<()> {
+        let (Some(known), Some(Reply::Value(value))) = (&self.known, tester.answer(clerk)) else {
+            return Ok(());
+        };
+        let value = value.as_ref().map_or("", Text::as_str);
+        tester.expect(value == known, || {
+            let same = value.bytes().zip(known.bytes()).take_while(|(read, wrote)| read == wrote).count();
+            let then = |text: &str| text.chars().skip(same).take(20).collect::<String>();
+            let (me, read, wrote) = (self.me, then(value), then(known));
+            format!("client {me} reads its own key, and after {same} bytes it is {read:?} where it wrote {wrote:?}")
+        })
+    }
+}

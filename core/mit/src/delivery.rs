@@ -1,0 +1,131 @@
+//! The commands that the servers have delivered to the tester, and the checks on them.
+//!
+//! Like the course's tester, this one remembers what each server delivered, also across restarts. It checks that no two
+//! servers deliver different commands at the same index, and that no server skips an index. In the course, only the tests with
+//! snapshots check that a server delivers every index once and in order after each boot. Here all tests check that.
+
+use alloc::format;
+use alloc::string::String;
+use alloc::vec;
+use alloc::vec::Vec;
+use splitbrain::base::bytes::Bytes;
+use splitbrain::cluster::tester;
+use splitbrain::protocols::kv::{Command, Text};
+use splitbrain::protocols::raft::log::Index;
+use splitbrain::protocols::raft::{Output, Snapshot};
+
+/// Everything that has been delivered so far.
+#[derive(Clone, Debug)]
+pub(super) struct Deliveries {
+    /// The command at each index, from index 1, as the first server delivered it.
+    agreed: Vec<Text>,
+    /// The highest index that each server has ever delivered.
+    reached: Vec<Index>,
+    /// The index that each server delivered last since it booted.
+    last: Vec<Index>,
+}
+
+impl Deliveries {
+    pub(super) fn new(servers: u16) -> Deliveries {
+        let zeros = vec![0; usize::from(servers)];
+        Deliveries { agreed: Vec::new(), reached: zeros.clone(), last: zeros }
+    }
+
+    /// Checks an output of a server, which `may_repeat` a snapshot of exactly what it has delivered. The error says what is wrong with it.
+    pub(super) fn handed(
+        &mut self,
+        server: usize,
+        output: &Output<Command>,
+        may_repeat: bool,
+    ) -> Result<(), String> {
+        match output {
+            Output::Apply { index, command, .. } => match command.op.value() {
+                Some(value) => self.command(server, *index, value),
+                None => Err(format!("S{} delivered what the tester never handed in", server + 1)),
+            },
+            Output::Snapshot { index, data, .. } => {
+                if *index < self.last[server] || *index == self.last[server] && !may_repeat {
+                    let last = self.last[server];
+                    return Err(format!(
+                        "S{} delivered a snapshot up to {index} after index {last}",
+                        server + 1
+                    ));
+                }
+                self.snapshot(server, *index, data)
+            }
+            Output::Accepted { .. } | Output::NotLeader { .. } | Output::Members { .. } => Ok(()),
+            Output::CondInstall { .. } | Output::Read { .. } | Output::ReadLost { .. } => Ok(()),
+        }
+    }
+
+    /// Checks and records a command that a server delivers. The error says what is wrong with it.
+    fn command(&mut self, server: usize, index: Index, command: &Text) -> Result<(), String> {
+        let name = server + 1;
+        let expected = self.last[server] + 1;
+        if index != expected {
+            return Err(format!("S{name} delivered index {index}; its next was to be {expected}"));
+        }
+        match self.at(index) {
+            Some(agreed) if agreed != command => {
+                return Err(format!(
+                    "at index {index} S{name} delivered {command}, but another had delivered {agreed}"
+                ));
+            }
+            Some(_) => {}
+            None => self.agreed.push(command.clone()),
+        }
+        self.last[server] = index;
+        self.reached[server] = self.reached[server].max(index);
+        Ok(())
+    }
+
+    /// Records that a server boots. It continues after its snapshot, or begins with the first index if it has no snapshot.
+    pub(super) fn booted(&mut self, server: usize, snapshot: Option<&Snapshot>) -> Result<(), String> {
+        self.last[server] = 0;
+        snapshot.map_or(Ok(()), |snapshot| self.snapshot(server, snapshot.index, &snapshot.data))
+    }
+
+    /// Checks and records a snapshot, which replaces the commands that a server delivered. It must contain every command up to
+    /// its index.
+    fn snapshot(&mut self, server: usize, index: Index, data: &Bytes) -> Result<(), String> {
+        let name = server + 1;
+        let Some((upto, commands)) = tester::read(data) else {
+            return Err(format!("the snapshot of S{name} up to {index} is none that the tester took"));
+        };
+        if upto != index || commands.len() as u64 != index {
+            return Err(format!(
+                "the snapshot of S{name} up to {index} says {upto} and holds {} commands",
+                commands.len()
+            ));
+        }
+        for (index, command) in (1..).zip(commands) {
+            match self.at(index) {
+                Some(agreed) if *agreed != command => {
+                    return Err(format!(
+                        "the snapshot of S{name} has {command} at index {index}, where {agreed} was delivered"
+                    ));
+                }
+                Some(_) => {}
+                None => self.agreed.push(command),
+            }
+        }
+        self.last[server] = index;
+        self.reached[server] = self.reached[server].max(index);
+        Ok(())
+    }
+
+    /// Returns how many servers have delivered this index.
+    pub(super) fn committed(&self, index: Index) -> usize {
+        self.reached.iter().filter(|&&reached| reached >= index).count()
+    }
+
+    /// Returns the command that was delivered at this index.
+    pub(super) fn at(&self, index: Index) -> Option<&Text> {
+        self.agreed.get(usize::try_from(index.checked_sub(1)?).ok()?)
+    }
+
+    /// Returns all delivered commands, from index 1.
+    pub(super) fn all(&self) -> &[Text] {
+        &self.agreed
+    }
+}

@@ -1,0 +1,174 @@
+//! The history of all operations of a service's clients, and the check that it is linearizable.
+
+use alloc::collections::BTreeMap;
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+use serde::Serialize;
+use splitbrain::base::time::Time;
+use splitbrain::check::linearizable::{self, Model};
+use splitbrain::cluster::operations::seen;
+use splitbrain::node::NodeId;
+use splitbrain::protocols::kv::clerk::Output;
+use splitbrain::protocols::kv::{Op, Reply, Service};
+
+/// An operation of a client, with times of the simulated world. It took effect at some moment between the two times.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Operation {
+    /// The client that called it. A client calls one operation at a time.
+    pub client: NodeId,
+    /// The operation, with its key and the value that it writes.
+    pub op: Op,
+    /// When it was called.
+    pub called: Time,
+    /// The reply, and when it arrived. `None` if the client got no reply: the operation may or may not have taken effect, or
+    /// may still do so.
+    pub returned: Option<(Reply, Time)>,
+}
+
+/// All operations so far, in the order in which they were called.
+#[derive(Clone, Debug, Default)]
+pub(super) struct History {
+    operations: Vec<Operation>,
+    /// The index of each client's last operation.
+    last: BTreeMap<NodeId, usize>,
+    returned: u64,
+}
+
+impl History {
+    /// Records that a client calls an operation or receives its reply. The error says what is wrong with that.
+    pub(super) fn handed(&mut self, client: NodeId, output: &Output, at: Time) -> Result<(), String> {
+        match output {
+            Output::Called { op, .. } => self.called(client, op, at),
+            Output::Returned { op, reply, .. } => self.returned(client, op, reply, at),
+        }
+    }
+
+    fn called(&mut self, client: NodeId, op: &Op, at: Time) -> Result<(), String> {
+        if self.last(client).is_some_and(|last| last.returned.is_none()) {
+            return Err(format!("{client} calls an operation before its last has returned"));
+        }
+        self.last.insert(client, self.operations.len());
+        self.operations.push(Operation { client, op: op.clone(), called: at, returned: None });
+        Ok(())
+    }
+
+    fn returned(&mut self, client: NodeId, op: &Op, reply: &Reply, at: Time) -> Result<(), String> {
+        let last = self.last.get(&client).and_then(|&place| self.operations.get_mut(place));
+        match last.filter(|last| last.returned.is_none() && last.op == *op) {
+            Some(last) => last.returned = Some((reply.clone(), at)),
+            None => return Err(format!("{client} is answered and had not asked")),
+        }
+        self.returned += 1;
+        Ok(())
+    }
+
+    /// Records that a client has crashed. Its pending operation never returns.
+    pub(super) fn crashed(&mut self, client: NodeId) {
+        self.last.remove(&client);
+    }
+
+    /// Returns the last operation of a client, if it was called since the client's last crash.
+    pub(super) fn last(&self, client: NodeId) -> Option<&Operation> {
+        self.last.get(&client).and_then(|&place| self.operations.get(place))
+    }
+
+    /// Returns how many operations have returned.
+    pub(super) fn count(&self) -> u64 {
+        self.returned
+    }
+
+    /// Returns all operations.
+    pub(super) fn into_operations(self) -> Vec<Operation> {
+        self.operations
+    }
+}
+
+/// The largest number of steps for a linearizability check. This is more than a hundred times what any test has needed.
+const STEPS: u64 = 100_000_000;
+
+/// Checks that the history is linearizable: a single store that handles one operation after the other could have given all
+/// these replies. The course's tests also pass if their checker finds no answer within a second; here an unfinished check is
+/// an error.
+pub(super) fn judge_history(history: &History, service: Service) -> Result<(), String> {
+    let seen = |operation: &Operation| {
+        let returned = operation.returned.as_ref().map(|(reply, at)| (reply, at.0));
+        seen(operation.client.0.into(), &operation.op, operation.called.0, returned)
+    };
+    let operations: Vec<linearizable::Operation> = history.operations.iter().filter_map(seen).collect();
+    let model = if service == Service::Versions { Model::Versions } else { Model::KeyValue };
+    let judge = linearizable::judge(&operations, model, STEPS);
+    match (judge.is_linearizable(), judge.failed()) {
+        (_, Some((_, failure))) => {
+            let blamed = &operations[failure.blamed as usize];
+            Err(format!(
+                "{} is told \"{blamed}\", which no order of operations explains",
+                NodeId(blamed.process as u16)
+            ))
+        }
+        (Some(_), None) => Ok(()),
+        (None, None) => Err(format!("{} steps did not suffice to judge the history", judge.steps())),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use splitbrain::protocols::kv::Session;
+
+    const CLIENT: NodeId = NodeId(3);
+
+    fn get() -> Op {
+        Op::Get { key: "x".into() }
+    }
+
+    fn called() -> Output {
+        Output::Called { session: Session { client: CLIENT, incarnation: 1 }, number: 1, op: get() }
+    }
+
+    fn returned() -> Output {
+        let (session, reply) = (Session { client: CLIENT, incarnation: 1 }, Reply::Value(Some("1".into())));
+        Output::Returned { session, number: 1, op: get(), reply }
+    }
+
+    #[test]
+    fn a_read_that_no_order_explains_is_told_with_who_saw_it() {
+        let mut history = History::default();
+        let put = || Op::Put { key: "x".into(), value: "2".into() };
+        let session = Session { client: NodeId(4), incarnation: 1 };
+        history.handed(NodeId(4), &Output::Called { session, number: 1, op: put() }, Time(1)).unwrap();
+        let done = Output::Returned { session, number: 1, op: put(), reply: Reply::Done };
+        history.handed(NodeId(4), &done, Time(2)).unwrap();
+        assert_eq!(judge_history(&history, Service::Sessions), Ok(()));
+        history.handed(CLIENT, &called(), Time(3)).unwrap();
+        assert_eq!(judge_history(&history, Service::Sessions), Ok(()));
+        history.handed(CLIENT, &returned(), Time(5)).unwrap();
+        let why = judge_history(&history, Service::Sessions).unwrap_err();
+        assert!(why.contains("x: read → 1") && why.contains(&format!("{CLIENT}")), "{why}");
+    }
+
+    #[test]
+    fn an_operation_is_called_and_returns_and_only_then_another_is() {
+        let mut history = History::default();
+        history.handed(CLIENT, &called(), Time(1)).unwrap();
+        assert!(history.clone().handed(CLIENT, &called(), Time(2)).is_err());
+        assert_eq!(history.count(), 0);
+        history.handed(CLIENT, &returned(), Time(2)).unwrap();
+        assert!(history.clone().handed(CLIENT, &returned(), Time(3)).is_err());
+        history.handed(CLIENT, &called(), Time(3)).unwrap();
+        let operation = Operation {
+            client: CLIENT,
+            op: get(),
+            called: Time(1),
+            returned: Some((Reply::Value(Some("1".into())), Time(2))),
+        };
+        let open = Operation { called: Time(3), returned: None, ..operation.clone() };
+        assert_eq!(history.count(), 1);
+        assert_eq!(history.into_operations(), [operation, open]);
+    }
+
+    #[test]
+    fn nobody_is_answered_who_has_not_asked() {
+        assert!(History::default().handed(CLIENT, &returned(), Time(1)).is_err());
+    }
+}

@@ -1,0 +1,212 @@
+//! The tests of lab 2 since 2025: a key/value server whose keys have versions, and a lock that clients build on it. There is one
+//! server, which never crashes.
+
+use super::service::ServiceTester;
+use super::stage::Try;
+use super::user::{Work, Written};
+use super::{ServiceLab, Test, putter};
+use alloc::format;
+use splitbrain::base::time::Span;
+use splitbrain::protocols::kv::state_machine::StateMachine;
+use splitbrain::protocols::kv::{Op, Reply, Rules, snapshot};
+use splitbrain::sim::Fault;
+
+const LAB: ServiceLab = ServiceLab::of("2", None).versions();
+
+/// Returns a test with this number of clients.
+const fn test(
+    name: &'static str,
+    function: &'static str,
+    clients: u16,
+    program: fn(&mut ServiceTester) -> Try<()>,
+) -> Test {
+    LAB.test(name, function, clients, program).servers(1)
+}
+
+pub(super) const TESTS: &[Test] = &[
+    test("One client and reliable Put (reliable network)", "TestReliablePut", 1, reliable_put)
+        .handout_without_bytes(0, 5, 5),
+    test(
+        "Test: many clients racing to put values to the same key (reliable network)",
+        "TestPutConcurrentReliable",
+        11,
+        race,
+    )
+    .handout_without_bytes(63, 11_025, 22_050),
+    test(
+        "Test: memory use many put clients (reliable network)",
+        "TestMemPutManyClientsReliable",
+        20,
+        memory_of_many_clients,
+    )
+    .handout_without_bytes(290, 50_000, 50_000),
+    test("One client (unreliable network)", "TestUnreliableNet", 1, unreliable_puts)
+        .handout_without_bytes(40, 268, 422)
+        .unreliable(),
+    test("Test: a single Acquire and Release (reliable network)", "TestReliableBasic", 1, |t| {
+        locks(t, &[(true, "a"), (false, "a")])
+    })
+    .handout_without_bytes(0, 4, 4),
+    test("Test: one client, two locks (reliable network)", "TestReliableNested", 1, |t| locks(t, &NESTED))
+        .handout_without_bytes(1, 17, 17),
+    test("Test: 1 lock clients (reliable network)", "TestOneClientReliable", 1, users_of_locks)
+        .handout_without_bytes(20, 477, 477),
+    test("Test: 10 lock clients (reliable network)", "TestManyClientsReliable", 10, users_of_locks)
+        .handout_without_bytes(22, 5_704, 5_704),
+    test("Test: 1 lock clients (unreliable network)", "TestOneClientUnreliable", 1, users_of_locks)
+        .handout_without_bytes(21, 66, 57)
+        .unreliable(),
+    test("Test: 10 lock clients (unreliable network)", "TestManyClientsUnreliable", 10, users_of_locks)
+        .handout_without_bytes(41, 778, 617)
+        .unreliable(),
+];
+
+fn put(key: &str, value: &str, version: u64) -> Op {
+    Op::PutAt { key: key.into(), value: value.into(), version }
+}
+
+fn get(key: &str) -> Op {
+    Op::Get { key: key.into() }
+}
+
+/// Runs an operation and checks its reply.
+fn expect(t: &mut ServiceTester, op: Op, expected: &Reply) -> Try<()> {
+    let client = t.client(0);
+    let told = format!("{op:?}");
+    let reply = t.call(client, op)?;
+    t.expect(reply == *expected, || format!("{told} returned {reply:?}; it should return {expected:?}"))
+}
+
+fn reliable_put(t: &mut ServiceTester) -> Try<()> {
+    expect(t, put("k", "6.5840", 0), &Reply::Done)?;
+    expect(t, get("k"), &Reply::Versioned("6.5840".into(), 1))?;
+    t.interesting();
+    expect(t, put("k", "6.5840", 0), &Reply::NotEqual)?;
+    expect(t, put("y", "6.5840", 1), &Reply::Value(None))?;
+    expect(t, get("y"), &Reply::Value(None))
+}
+
+/// Ten clients put one key for a second. The key's version must then be the number of puts that were done.
+fn race(t: &mut ServiceTester) -> Try<()> {
+    const USERS: u32 = 10;
+    t.begin_users(USERS, Work::Put(1))?;
+    t.sleep(Span::millis(500))?;
+    t.interesting();
+    t.sleep(Span::millis(500))?;
+    t.clients_stop = true;
+    t.join_clients()?;
+    let mut written = Written::default();
+    t.written().iter().for_each(|user| written.add(user));
+    let reader = t.client(USERS);
+    let key = putter::key(0);
+    let reply = t.call(reader, Op::Get { key })?;
+    let version = if let Reply::Versioned(_, version) = reply { version } else { 0 };
+    t.expect(version == u64::from(written.done) && version > 0, || {
+        format!("the key has version {version} after {} puts", written.done)
+    })
+}
+
+/// A thousand clients put a long value, one after the other. The server must not remember them.
+fn memory_of_many_clients(t: &mut ServiceTester) -> Try<()> {
+    const LIVES: u64 = 1_000;
+    const VALUE: usize = 1_000;
+    // What the course allows for each client.
+    const ALLOWED: u64 = 200;
+    let value = "v".repeat(VALUE);
+    // The server leads once it answers this. Before that a put must be sent again, and may be done.
+    t.get(t.client(0), "k")?;
+    expect(t, put("k", "", 1), &Reply::Value(None))?;
+    for version in 0..LIVES {
+        let client = t.client((version % 20) as u32);
+        if version >= 20 {
+            t.act(Fault::Crash { node: client })?;
+            t.act(Fault::Restart { node: client })?;
+            t.settle()?;
+        }
+        let reply = t.call(client, put("k", &value, version))?;
+        t.expect(reply == Reply::Done, || format!("the put at version {version} returned {reply:?}"))?;
+        if version == LIVES / 2 {
+            t.interesting();
+        }
+    }
+    let kept = t.view(0).map_or(0, |view| {
+        let machine = StateMachine { store: view.store.clone(), sessions: view.sessions.clone() };
+        snapshot::encode(&machine, Rules::ALL).len()
+    });
+    t.expect(kept <= VALUE as u64 + ALLOWED, || {
+        format!("after {LIVES} clients the server keeps {kept} bytes; one value has {VALUE}")
+    })
+}
+
+/// A client puts a key a hundred times, each time until it knows that the put was done. Only it writes, so a “maybe” means
+/// that the put was done.
+fn unreliable_puts(t: &mut ServiceTester) -> Try<()> {
+    let client = t.client(0);
+    let mut maybes = 0;
+    for version in 0..100 {
+        if version == 50 {
+            t.interesting();
+        }
+        let mut tries = 0;
+        loop {
+            let reply = t.call(client, put("k", &format!("{tries}"), version))?;
+            if reply != Reply::Maybe {
+                let expected = if tries == 0 { Reply::Done } else { Reply::NotEqual };
+                t.expect(reply == expected, || {
+                    format!("try {tries} of the put at version {version} returned {reply:?}")
+                })?;
+                break;
+            }
+            tries += 1;
+            maybes += 1;
+        }
+        expect(t, get("k"), &Reply::Versioned("0".into(), version + 1))?;
+    }
+    t.expect(maybes > 0, || "no put returned “maybe”, although messages are lost".into())
+}
+
+/// Takes (true) and gives back (false) locks, one after the other.
+fn locks(t: &mut ServiceTester, program: &[(bool, &str)]) -> Try<()> {
+    use splitbrain::cluster::Act;
+    let client = t.client(0);
+    for &(takes, lock) in program {
+        let key = lock.into();
+        t.act(if takes { Act::Lock { client, key } } else { Act::Unlock { client, key } })?;
+        let expected = takes.then_some(true);
+        let latest = t.now() + Span::secs(10);
+        let done = t.wait_until(latest, |t| t.has_lock(client, lock) == expected)?;
+        t.expect(done, || {
+            format!("the lock {lock} is not {} after ten seconds", if takes { "taken" } else { "free" })
+        })?;
+        if takes {
+            t.interesting();
+        }
+    }
+    Ok(())
+}
+
+/// Two locks, each held while the other is taken and given back.
+const NESTED: [(bool, &str); 10] = [
+    (true, "a"),
+    (true, "b"),
+    (false, "b"),
+    (false, "a"),
+    (true, "b"),
+    (true, "a"),
+    (false, "a"),
+    (true, "a"),
+    (false, "b"),
+    (false, "a"),
+];
+
+/// Clients take a lock for two seconds. The course's condition is that its holder sees no other at work; the checks after every step
+/// also see if two clients hold it.
+fn users_of_locks(t: &mut ServiceTester) -> Try<()> {
+    let users = t.config().clients.into();
+    t.begin_users(users, Work::Lock)?;
+    t.sleep(Span::secs(1))?;
+    t.interesting();
+    t.sleep(Span::secs(1))?;
+    t.clients_stop = true;
+    t.join_clients()
+}

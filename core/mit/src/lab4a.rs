@@ -1,0 +1,221 @@
+//! The tests of lab 4A since 2025, the replicated state machine between service and Raft. Its state is a counter: the length of a
+//! text. A client that works alone counts from one number to the next, so the answer tells whether its command found the number before.
+//! Clients that work at once append.
+
+use super::primitives::RAFT_ELECTION_TIMEOUT;
+use super::service::ServiceTester;
+use super::stage::Try;
+use super::{ServiceLab, Test};
+use alloc::format;
+use alloc::vec::Vec;
+use splitbrain::base::time::Span;
+use splitbrain::cluster::member::Note;
+use splitbrain::node::NodeId;
+use splitbrain::protocols::kv::{self, Op, Text};
+use splitbrain::sim::Fault;
+
+const LAB: ServiceLab = ServiceLab::of("4A", None);
+
+/// The clients that work at once. Each does an equal share of what the course does in parallel.
+const CLIENTS: u32 = 25;
+
+/// Returns a test with three servers.
+pub(super) const fn test(
+    lab: ServiceLab,
+    name: &'static str,
+    function: &'static str,
+    program: fn(&mut ServiceTester) -> Try<()>,
+) -> Test {
+    lab.test(name, function, CLIENTS as u16 + 1, program).servers(3)
+}
+
+pub(super) const TESTS: &[Test] = &[
+    test(LAB, "Test RSM basic (reliable network)", "TestBasic4A", |t| increments(t, 10))
+        .handout_without_bytes(42, 50, 10),
+    test(LAB, "Test concurrent submit (reliable network)", "TestConcurrent4A", |t| {
+        at_once(t, 50, &increment())?;
+        t.join()?;
+        t.check_counter(50, 3)
+    })
+    .handout_without_bytes(10, 28, 50),
+    test(LAB, "Test Leader Failure (reliable network)", "TestLeaderFailure4A", leader_fails)
+        .handout_without_bytes(29, 32, 2),
+    test(LAB, "Test Leader Partition (reliable network)", "TestLeaderPartition4A", leader_is_cut_off)
+        .handout_without_bytes(36, 61, 2),
+    test(LAB, "Test Restart (reliable network)", "TestRestartReplay4A", |t| {
+        increments(t, 100)?;
+        restart_all(t)?;
+        t.interesting();
+        one_more(t, 101)
+    })
+    .handout_without_bytes(284, 467, 101),
+    test(LAB, "Test Shutdown (reliable network)", "TestShutdown4A", |t| {
+        increments(t, 1)?;
+        stop_while_clients_wait(t)?;
+        one_more(t, 2)
+    })
+    .handout_without_bytes(100, 0, 0),
+    test(LAB, "Test Restart and submit (reliable network)", "TestRestartSubmit4A", |t| {
+        increments(t, 100)?;
+        restart_all(t)?;
+        one_more(t, 101)?;
+        stop_while_clients_wait(t)?;
+        one_more(t, 102)
+    })
+    .handout_without_bytes(398, 463, 102),
+];
+
+fn increment() -> Op {
+    Op::Append { key: "counter".into(), value: counter(1) }
+}
+
+/// The value of the counter.
+fn counter(count: usize) -> Text {
+    "+".repeat(count).into()
+}
+
+/// The client that works alone.
+fn alone(t: &ServiceTester) -> NodeId {
+    t.client(CLIENTS)
+}
+
+impl ServiceTester {
+    /// Waits until all clients are answered.
+    fn join(&mut self) -> Try<()> {
+        let latest = self.now() + Span::secs(10);
+        let answered = self.wait_until(latest, |t| {
+            (0..=CLIENTS).all(|client| t.last(t.client(client)).is_none_or(|last| last.returned.is_some()))
+        })?;
+        self.expect(answered, || "a client is not answered after ten seconds".into())
+    }
+
+    /// Checks that so many servers count this far before long.
+    fn check_counter(&mut self, count: usize, servers: usize) -> Try<()> {
+        let text = counter(count);
+        let counts = |t: &ServiceTester| {
+            let holds = |&server: &usize| {
+                t.view(server).is_some_and(|view| view.store.get(&"counter".into()) == Some(&text))
+            };
+            (0..t.servers()).filter(holds).count()
+        };
+        let agree = self.wait_until(self.now() + Span::secs(10), |t| counts(t) >= servers)?;
+        self.expect(agree, || {
+            format!("{} servers have counted to {count}; it should be {servers}", counts(self))
+        })
+    }
+}
+
+/// Increments the counter this often. After each time all servers must have counted.
+pub(super) fn increments(t: &mut ServiceTester, times: usize) -> Try<()> {
+    for count in 1..=times {
+        one_more(t, count)?;
+        if count == times.div_ceil(2) {
+            t.interesting();
+        }
+    }
+    Ok(())
+}
+
+pub(super) fn one_more(t: &mut ServiceTester, count: usize) -> Try<()> {
+    count_to(t, count)?;
+    t.check_counter(count, t.servers())
+}
+
+/// A client counts from the number before to this one.
+fn count_to(t: &mut ServiceTester, count: usize) -> Try<()> {
+    let expected = (count > 1).then(|| counter(count - 1));
+    t.write(alone(t), Op::Cas { key: "counter".into(), expected, value: counter(count) })
+}
+
+/// Lets clients do this many operations in parallel.
+fn at_once(t: &mut ServiceTester, operations: u32, op: &Op) -> Try<()> {
+    for _ in 0..operations / CLIENTS {
+        for client in 0..CLIENTS {
+            let client = t.client(client);
+            t.begin(client, op.clone())?;
+        }
+    }
+    Ok(())
+}
+
+fn leader_fails(t: &mut ServiceTester) -> Try<()> {
+    increments(t, 1)?;
+    let leader = t.leader().unwrap_or_default();
+    let others: Vec<usize> = (0..t.servers()).filter(|&server| server != leader).collect();
+    t.partition(&[leader], &others)?;
+    let client = alone(t);
+    t.connect_client(client, &others)?;
+    t.interesting();
+    count_to(t, 2)?;
+    t.check_counter(2, 2)?;
+    t.connect_all()?;
+    t.check_counter(2, 3)
+}
+
+/// A leader that is cut off gets a hundred commands, which must never be executed.
+fn leader_is_cut_off(t: &mut ServiceTester) -> Try<()> {
+    increments(t, 1)?;
+    let leader = t.leader().unwrap_or_default();
+    let others: Vec<usize> = (0..t.servers()).filter(|&server| server != leader).collect();
+    t.partition(&[leader], &others)?;
+    let decrement = Op::Append { key: "counter".into(), value: "-".into() };
+    let clients: Vec<NodeId> = (0..CLIENTS).map(|client| t.client(client)).collect();
+    for &client in &clients {
+        t.connect_client(client, &[leader])?;
+    }
+    // A client that comes back sends a command of its own again, so the leader has four of each.
+    for round in 0..4 {
+        for &client in &clients {
+            if round > 0 {
+                t.act(Fault::Crash { node: client })?;
+                t.act(Fault::Restart { node: client })?;
+                t.settle()?;
+            }
+            t.begin(client, decrement.clone())?;
+        }
+        let taken = |t: &ServiceTester| t.view(leader).map_or(0, |view| view.waiting.len());
+        let all = clients.len() * (round + 1);
+        let took = t.wait_until(t.now() + Span::secs(10), |t| taken(t) == all)?;
+        t.expect(took, || {
+            format!("the leader that was cut off has taken {} commands; it should be {all}", taken(t))
+        })?;
+    }
+    let one = alone(t);
+    t.connect_client(one, &others)?;
+    count_to(t, 2)?;
+    t.sleep(Span::secs(1))?;
+    t.interesting();
+    let answered = clients.iter().filter(|client| t.answer(**client).is_some()).count();
+    t.expect(answered == 0, || format!("a minority has answered {answered} clients"))?;
+    t.connect_all()?;
+    // It learns of the new term in one step, and then tells them all.
+    let released = |t: &ServiceTester| {
+        let is_told = |note: &&Note| matches!(note, Note::Kv(kv::Note::TurnedAwayFromTerm));
+        t.world().last_step().notes().filter(is_told).count() == 4 * clients.len()
+    };
+    let soon = t.wait_until(t.now() + Span::secs(1), released)?;
+    t.expect(soon, || "the old leader lets clients wait for a second after the partition was healed".into())?;
+    t.check_counter(2, 3)
+}
+
+/// Stops all servers for a second.
+pub(super) fn restart_all(t: &mut ServiceTester) -> Try<()> {
+    t.shut_down_all()?;
+    t.sleep(RAFT_ELECTION_TIMEOUT)?;
+    t.start_all()
+}
+
+/// Stops all servers while a hundred reads are on their way. Once the servers are back, every client must be answered.
+fn stop_while_clients_wait(t: &mut ServiceTester) -> Try<()> {
+    at_once(t, 100, &Op::Get { key: "nothing".into() })?;
+    let half = |t: &ServiceTester| {
+        t.leader()
+            .and_then(|leader| t.view(leader))
+            .is_some_and(|view| view.waiting.len() > CLIENTS as usize / 2)
+    };
+    let wait = t.wait_until(t.now() + Span::secs(1), half)?;
+    t.expect(wait, || "the clients do not wait for the leader".into())?;
+    t.interesting();
+    restart_all(t)?;
+    t.join()
+}

@@ -1,0 +1,375 @@
+//! The tests that the course provides, in virtual time, under the names that it prints: MapReduce (lab 1), Raft (2A to 2D until
+//! 2023, 3A to 3D today) and the key/value service on it. That service was another one until 2024 (3A and 3B) than today (2, and
+//! 4A to 4C): today each key has a version.
+//!
+//! A [`Test`] is a program that controls a simulated cluster. For MapReduce it runs a job, and checks the behaviour of the workers
+//! and the output. For Raft it disconnects servers, crashes them, gives them commands, and checks what they deliver. For the
+//! service it does the same while clients use it, and checks what the clients read. All numbers are the course's.
+//!
+//! A test passes if every condition of the course holds and if no check of [`splitbrain::check`] fails after any step. The
+//! additional checks are needed because the course's tests alone miss a third of all broken Raft implementations. A run
+//! returns a [`Report`] and a script, which the page can open like any other script: the tester uses only actions that a
+//! script can contain.
+//!
+//! # The network
+//!
+//! The network behaves like the course's as far as possible ([`splitbrain::cluster::act::Course`]). Requests and replies are
+//! delayed and lost in different ways, no message is duplicated, and a disconnected server can neither send nor receive. There
+//! are some differences, partly because the course has remote calls and this project has one-way messages:
+//!
+//! - *A failed call does not return.* In the course the caller learns of the failure after up to seven seconds. Here it never
+//!   does, and it does not wait. The course's tester therefore detects a server that does nothing while it waits for an open
+//!   call; this one cannot.
+//! - *A message is lost if its link is cut at the time when it would arrive.* The course checks the link when a request is
+//!   sent and when it has been handled. If the course then delays the reply for two seconds, the reply arrives even if the
+//!   link was cut in the meantime.
+//! - *A reliable network needs up to 2 ms per message*, so that messages are visible on the page. In the course they take no
+//!   time.
+//! - *Writing to disk takes no time*, as in the course.
+//!
+//! # Clients
+//!
+//! The clients of the service are clerks of [`splitbrain::protocols::kv`], and each has its own link to each server. A partition
+//! separates only servers: a client reaches both sides, unless the test connects it to some servers only. In each round of the
+//! generic test the clients restart, so that the service treats them as new clients, as in the course. There are these
+//! differences:
+//!
+//! - *A client waits for 300 to 600 ms for a server that does not answer* before it asks the next one, because it does not
+//!   learn that a call has failed. In the course it learns this within 100 ms, and at once if the message was lost. So the two
+//!   clients of the minority have to find the leader before the partition begins. Otherwise they would not reach it in the
+//!   second for which the test waits.
+//! - *All clients try the servers in the same order.* In the course each client has a random order. In both cases a client
+//!   knows the leader after its first operation.
+//! - *Clients pause between operations* for 1 to 5 ms times their number. In the course they call the next operation at once,
+//!   and only the speed of the machine limits them.
+//! - *A read that was sent to a minority must return after the partition is healed*, like the write. In the course it may stay
+//!   unanswered.
+//!
+//! # The labs of today
+//!
+//! - *Lab 2 has one server*, whose Raft commits alone. It writes to a disk that takes no time, and is not crashed.
+//! - *Lab 4A is about the layer between service and Raft*, which the course calls `rsm`. The course submits increments to it. Here
+//!   clients append to a key of the service with sessions, and its length is the counter. In the course a submission ends with
+//!   its server's process; here the client asks another server, so the tests start the servers again and every client must be
+//!   answered.
+//! - *A client of a minority has ten seconds* to be answered after the partition is healed, where the course has three. Messages are
+//!   lost in this test, and the clients here notice that later: see above.
+//! - *The course has tens of thousands of clients* in its test of memory, this crate a thousand lives of clients. Their puts must leave
+//!   nothing behind in the server's state machine. The log keeps them, because this lab takes no snapshots.
+//!
+//! # Lab 1
+//!
+//! The jobs read Moby Dick in eight files, where the course's jobs read eight books, and write ten output files. The chapters
+//! are not part of this library, so the caller provides them ([`Options::chapters`]). The names of the input files end in a
+//! digit, so that the application `early_exit` has some reduces that take long. There are these differences:
+//!
+//! - *Files are in a store, which is a separate node* and is accessed over the network.
+//! - *A worker that is told that no job runs stays idle*, where the course's process exits. The coordinator is asked every
+//!   second whether it is done, and the test ends a second after it has said so.
+//! - *The tester observes directly which calls overlap.* The course's programs use marker files for that.
+//! - *A worker crashes or sleeps after it has read its input and before it computes.* This is decided at random for each call
+//!   of map and reduce, as in the course's application `crash`.
+//! - *A final file is checked each time it is written.* It must have the same contents as when it was first seen, so a file
+//!   can never be seen incomplete. Also, each task must be counted as completed exactly once.
+//!
+//! # Numbers
+//!
+//! Time limits are the course's, in virtual time; CPU time is not measured. The number of RPCs is the number of requests, as
+//! in the course.
+//!
+//! Bytes are counted in this project's encoding, in which a number takes eight bytes and a log entry about 54. This changes
+//! the meaning of some limits:
+//! - Lab 2B limits the bytes that are sent. Another check is added for the purpose of that limit: the leader sends each
+//!   command at most twice to each follower.
+//! - Lab 2D limits the log to 2000 bytes. That is 36 entries here, which is less than four snapshots' worth.
+//! - Lab 3 limits the log to 8000 bytes, eight times the size near which a server takes a snapshot, as in the course.
+//! - Lab 3 limits a snapshot with one key and one client to 500 bytes. Here the limit is 43 bytes, the exact size of this
+//!   data, because a snapshot must grow with the number of keys and clients and not with the number of operations.
+//!
+//! Operations are counted when they return, in every test. The course does not count the operations of its speed tests.
+
+#![no_std]
+extern crate alloc;
+
+mod report;
+mod wire;
+mod counts;
+mod stage;
+mod delivery;
+mod tester;
+mod agreement;
+mod primitives;
+mod churn;
+mod lab2a;
+mod lab2b;
+mod lab2c;
+mod lab2d;
+pub mod drills;
+mod history;
+mod appends;
+mod appender;
+mod putter;
+mod locker;
+mod user;
+mod service;
+mod generic;
+mod lab3a;
+mod lab3b;
+mod lab2;
+mod lab4a;
+mod lab4b;
+mod lab4c;
+mod jobs;
+mod lab1;
+#[cfg(test)]
+mod tests;
+
+pub use history::Operation;
+pub use report::{Failure, Figures, Outcome, Report, Verdict};
+
+use alloc::string::String;
+use alloc::vec::Vec;
+use generic::Generic;
+use jobs::JobTester;
+use service::ServiceTester;
+use splitbrain::base::time::{Span, Time};
+use splitbrain::cluster::act::Course;
+use splitbrain::cluster::config;
+use splitbrain::protocols::kv::{Guests, Service};
+use splitbrain::protocols::mapreduce;
+use stage::{Lab, Stage, Try};
+use tester::Tester;
+
+/// The heartbeat interval of an idle leader. The course allows ten heartbeats per second.
+const HEARTBEAT: Span = Span::millis(100);
+
+/// The servers' election time-out. The course requires a new leader within five seconds.
+const ELECTION_TIMEOUT: (Span, Span) = (Span::millis(300), Span::millis(600));
+
+/// The course stops a test after this time.
+const LIMIT: Span = Span::secs(120);
+
+/// The labs and parts of labs, in order. The first seven are those of the years until 2023, the others are new since 2025.
+pub const SUITES: [&str; 11] = ["1", "2A", "2B", "2C", "2D", "3A", "3B", "2", "4A", "4B", "4C"];
+
+/// Options for a test run.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Options {
+    /// The names of the rules that are switched off.
+    pub without: Vec<String>,
+    /// True if only the course's conditions decide, and failures of the additional checks are ignored.
+    pub course_only: bool,
+    /// The chapters of Moby Dick, in order. The jobs of lab 1 read them; the other labs do not need them.
+    pub chapters: Vec<String>,
+}
+
+/// What a tester is given: the options, and the user's program that takes the seats of the servers, if any.
+#[derive(Clone, Copy)]
+pub(crate) struct Given<'a> {
+    options: &'a Options,
+    program: Option<&'a (config::Program, Guests)>,
+}
+
+impl<'a> From<&'a Options> for Given<'a> {
+    fn from(options: &'a Options) -> Given<'a> {
+        Given { options, program: None }
+    }
+}
+
+/// A test of the course.
+pub struct Test {
+    /// The lab or the part of a lab to which the test belongs.
+    pub suite: &'static str,
+    /// The name that the course prints before it runs the test.
+    pub name: &'static str,
+    /// The name of the test's function in the course's code, or of the application in lab 1. One function of lab 3 contains
+    /// three tests.
+    pub function: &'static str,
+    /// The figures that the course's handout shows for this test. `None` if the handout of that year does not have the test.
+    pub handout: Option<Figures>,
+    servers: u16,
+    network: Course,
+    program: Program,
+}
+
+/// What kind of cluster a test controls, and the function that does it.
+enum Program {
+    /// A Raft cluster whose host is the tester, which takes a snapshot every ten entries or none at all.
+    Raft { snapshots: bool, program: fn(&mut Tester) -> Try<()> },
+    /// A key/value service with this number of clients.
+    Service { clients: u16, lab: ServiceLab, program: fn(&mut ServiceTester) -> Try<()> },
+    /// Such a service with clients that write while this happens to its servers.
+    Users { users: Generic, lab: ServiceLab },
+    /// A MapReduce cluster with this number of workers and a job that runs this application.
+    Jobs { workers: u16, app: fn() -> mapreduce::Program, program: fn(&mut JobTester) -> Try<()> },
+}
+
+impl Test {
+    /// Returns a test with three servers, a reliable network, and no figures from a handout.
+    const fn new(suite: &'static str, name: &'static str, function: &'static str, program: Program) -> Test {
+        Test { suite, name, function, handout: None, servers: 3, network: Course::Reliable, program }
+    }
+
+    /// Sets the figures that the handout shows: tenths of a second, RPCs, bytes and commits.
+    const fn handout(self, tenths: u64, rpcs: u64, bytes: u64, commits: u64) -> Test {
+        let figures = Figures { took: Span::millis(tenths * 100), rpcs, bytes: Some(bytes), commits };
+        Test { handout: Some(figures), ..self }
+    }
+
+    /// Sets the figures that the handout of lab 3 shows: tenths of a second, RPCs and operations.
+    const fn handout_without_bytes(self, tenths: u64, rpcs: u64, operations: u64) -> Test {
+        let figures = Figures { took: Span::millis(tenths * 100), rpcs, bytes: None, commits: operations };
+        Test { handout: Some(figures), ..self }
+    }
+
+    const fn servers(self, servers: u16) -> Test {
+        Test { servers, ..self }
+    }
+
+    const fn unreliable(self) -> Test {
+        Test { network: Course::Unreliable, ..self }
+    }
+}
+
+/// A lab, or a part of one, with a key/value service. Its tests have five servers, unless they say otherwise.
+#[derive(Clone, Copy)]
+struct ServiceLab {
+    suite: &'static str,
+    /// The size of a server's Raft state, in bytes, near which it takes a snapshot; none if it never takes one.
+    max_raft_state: Option<u64>,
+    service: Service,
+}
+
+impl ServiceLab {
+    const fn of(suite: &'static str, max_raft_state: Option<u64>) -> ServiceLab {
+        ServiceLab { suite, max_raft_state, service: Service::Sessions }
+    }
+
+    /// Keys have versions, as in the course since 2025.
+    const fn versions(self) -> ServiceLab {
+        ServiceLab { service: Service::Versions, ..self }
+    }
+
+    /// Returns a test with this number of clients.
+    const fn test(
+        self,
+        name: &'static str,
+        function: &'static str,
+        clients: u16,
+        program: fn(&mut ServiceTester) -> Try<()>,
+    ) -> Test {
+        let program = Program::Service { clients, lab: self, program };
+        Test { servers: 5, ..Test::new(self.suite, name, function, program) }
+    }
+
+    /// Returns a test with users that write all the time.
+    const fn users(self, name: &'static str, function: &'static str, users: Generic) -> Test {
+        let program = Program::Users { users, lab: self };
+        Test { servers: 5, ..Test::new(self.suite, name, function, program) }
+    }
+}
+
+/// Returns all tests in the course's order.
+pub fn all() -> impl Iterator<Item = &'static Test> {
+    lab1::TESTS.iter().chain(with_servers()).chain(of_today())
+}
+
+/// Returns the tests of labs 2 and 3 as they were until 2023. Those of lab 2 are lab 3 today, and have not changed.
+fn with_servers() -> impl Iterator<Item = &'static Test> {
+    [lab2a::TESTS, lab2b::TESTS, lab2c::TESTS, lab2d::TESTS, lab3a::TESTS, lab3b::TESTS].into_iter().flatten()
+}
+
+/// Returns the tests that are new since 2025.
+fn of_today() -> impl Iterator<Item = &'static Test> {
+    [lab2::TESTS, lab4a::TESTS, lab4b::TESTS, lab4c::TESTS].into_iter().flatten()
+}
+
+/// Finds tests by the name that the course prints or by the name of their function. Part of the name is enough, and upper and
+/// lower case do not matter.
+pub fn named(name: &str) -> impl Iterator<Item = &'static Test> {
+    let wanted = name.to_lowercase();
+    all().filter(move |test| {
+        [test.name, test.function].iter().any(|known| known.to_lowercase().contains(&wanted))
+    })
+}
+
+impl Test {
+    /// Runs the test with a seed.
+    ///
+    /// # Errors
+    /// If there is no rule with a name in `options.without`, or if this is a test of lab 1 and there are no chapters.
+    pub fn run(&self, seed: u64, options: &Options) -> Result<Outcome, String> {
+        self.run_given(seed, options.into())
+    }
+
+    /// Runs the test with a seed and with servers that run a user's program.
+    ///
+    /// # Errors
+    /// Like [`Test::run`].
+    pub fn run_program(
+        &self,
+        seed: u64,
+        options: &Options,
+        program: &(config::Program, Guests),
+    ) -> Result<Outcome, String> {
+        self.run_given(seed, Given { options, program: Some(program) })
+    }
+
+    fn run_given(&self, seed: u64, options: Given<'_>) -> Result<Outcome, String> {
+        // Random numbers depend on the test's position in this list. What was added later is put last here, so that each seed
+        // still gives the same run for the other tests.
+        let places = with_servers().chain(lab1::TESTS).chain(of_today());
+        let place = places.take_while(|test| test.name != self.name).count() as u64;
+        match self.program {
+            Program::Jobs { workers, app, program } => Ok(self.play(
+                seed,
+                JobTester::new(self, (workers, app()), place, seed, options.options)?,
+                program,
+            )),
+            Program::Raft { snapshots, program } => {
+                Ok(self.play(seed, Tester::new(self, snapshots, place, seed, options)?, program))
+            }
+            Program::Service { clients, lab, program } => {
+                let tester = ServiceTester::new(self, (clients, lab), place, seed, options)?;
+                Ok(self.play(seed, tester, program))
+            }
+            Program::Users { users, lab } => {
+                // One more client reads what the users have written.
+                let tester = ServiceTester::new(self, (users.users + 1, lab), place, seed, options)?;
+                Ok(self.play(seed, tester, |tester| users.run(tester)))
+            }
+        }
+    }
+
+    fn play<L: Lab>(
+        &self,
+        seed: u64,
+        mut tester: Stage<L>,
+        program: impl FnOnce(&mut Stage<L>) -> Try<()>,
+    ) -> Outcome {
+        let ended = tester.network(self.network).and_then(|()| program(&mut tester)).and_then(|()| {
+            tester.lab.judge().or_else(|why| tester.fail(|| why))?;
+            tester
+                .expect(tester.now().since(Time::ZERO) <= LIMIT, || "the test took longer than 120 s".into())
+        });
+        let verdict = match ended {
+            Ok(()) => Verdict::Passed,
+            Err(failure) if failure.unlucky => Verdict::Unlucky(failure),
+            Err(failure) => Verdict::Failed(failure),
+        };
+        let report = Report {
+            name: self.name,
+            suite: self.suite,
+            seed,
+            verdict,
+            figures: tester.figures(),
+            handout: self.handout,
+            steps: tester.steps(),
+        };
+        let watch = tester.watch();
+        let trace =
+            if report.passed() { Vec::new() } else { watch.evidence().trace(tester.world(), watch.roster()) };
+        let (script, history) = tester.into_run(!report.passed());
+        Outcome { report, script, history, trace }
+    }
+}

@@ -1,0 +1,96 @@
+//! A user of the service with versions: it puts keys that others put too, and reads them.
+
+use super::service::ServiceTester;
+use super::stage::Try;
+use super::user::{Next, Written, thought};
+use alloc::format;
+use alloc::vec;
+use alloc::vec::Vec;
+use splitbrain::cluster::Act;
+use splitbrain::node::NodeId;
+use splitbrain::protocols::kv::{Op, Reply, Text};
+
+/// A user that puts.
+#[derive(Clone, Debug)]
+pub(super) struct Putter {
+    me: u32,
+    /// The versions of the keys, as far as the user knows.
+    versions: Vec<u64>,
+    /// The number of the key that it puts.
+    key: usize,
+    /// What came of its last put; `None` before that.
+    put: Option<Reply>,
+    stage: Stage,
+    pub(super) written: Written,
+}
+
+#[derive(Clone, Copy, Debug)]
+enum Stage {
+    Thinks,
+    Puts,
+    Reads,
+}
+
+impl Putter {
+    pub(super) fn new(me: u32, keys: u32) -> Putter {
+        let versions = vec![0; keys as usize];
+        Putter { me, versions, key: 0, put: None, stage: Stage::Thinks, written: Written::default() }
+    }
+
+    pub(super) fn next(&mut self, tester: &mut ServiceTester, clerk: NodeId) -> Try<Next> {
+        match self.stage {
+            Stage::Thinks if tester.clients_stop => Ok(Next::End),
+            Stage::Thinks => {
+                self.key = tester.draw(self.versions.len() as u32) as usize;
+                Ok(self.put(clerk))
+            }
+            Stage::Puts => {
+                self.put = tester.answer(clerk).cloned();
+                self.stage = Stage::Reads;
+                Ok(Next::Ask(Act::Get { client: clerk, key: key(self.key) }))
+            }
+            Stage::Reads => {
+                self.check(tester, clerk)?;
+                match self.put {
+                    Some(Reply::Done) => self.written.done += 1,
+                    Some(Reply::Maybe) => self.written.maybe += 1,
+                    // Like the course's users it tries again until the put takes effect, or may have.
+                    _ => return Ok(self.put(clerk)),
+                }
+                self.stage = Stage::Thinks;
+                Ok(Next::Pause(thought(tester)))
+            }
+        }
+    }
+
+    fn put(&mut self, client: NodeId) -> Next {
+        self.stage = Stage::Puts;
+        let version = self.versions[self.key];
+        Next::Ask(Act::ask(client, Op::PutAt { key: key(self.key), value: self.text(), version }))
+    }
+
+    /// The text that the user puts at the version that it knows.
+    fn text(&self) -> Text {
+        format!("{} {}", self.me, self.versions[self.key]).into()
+    }
+
+    /// Checks the value that was read after a put, and learns the key's version.
+    fn check(&mut self, tester: &ServiceTester, clerk: NodeId) -> Try<()> {
+        let (me, before) = (self.me, self.versions[self.key]);
+        let Some(Reply::Versioned(value, version)) = tester.answer(clerk) else {
+            return tester.fail(|| format!("client {me} has put a key, and reads nothing there"));
+        };
+        // The first put at a version is the only one that takes effect.
+        let is_own = self.put == Some(Reply::Done) && *version == before + 1;
+        tester.expect(*version >= before && (!is_own || *value == self.text()), || {
+            format!("client {me} has put a key at version {before}, and reads {value:?} at version {version}")
+        })?;
+        self.versions[self.key] = *version;
+        Ok(())
+    }
+}
+
+/// Returns the key with this number, named as in the course.
+pub(super) fn key(number: usize) -> Text {
+    if number == 0 { "k".into() } else { format!("k{number}").into() }
+}

@@ -1,0 +1,320 @@
+//! The tester of the labs with a key/value service. It controls the clients of a key/value service and the servers behind it.
+//!
+//! A partition separates only servers: a client reaches every server on both sides, unless the test has connected it to some
+//! servers only ([`ServiceTester::client_of`]).
+
+use super::history::{History, Operation, judge_history};
+use super::stage::{Lab, Stage, Try, id};
+use super::user::{User, Work, Written};
+use super::{Given, LIMIT, ServiceLab, Test};
+use alloc::format;
+use alloc::string::String;
+use alloc::vec;
+use alloc::vec::Vec;
+use splitbrain::base::time::{Span, Time};
+use splitbrain::cluster::member::{Output, View};
+use splitbrain::cluster::{Act, Config, Member};
+use splitbrain::node::NodeId;
+use splitbrain::protocols::kv::{Op, Reply, Service, Text};
+use splitbrain::sim::{Deed, Fault, Gate, World};
+
+/// A running test of a key/value service.
+pub(super) type ServiceTester = Stage<Clients>;
+
+/// What the tester records besides the simulated world.
+pub(super) struct Clients {
+    service: Service,
+    history: History,
+    users: Vec<User>,
+    /// What each user has written; recorded when the user has finished.
+    written: Vec<Written>,
+    /// When the partitioner makes the next random partition. `None` if no partitioner is running.
+    partitioner: Option<Time>,
+}
+
+impl Lab for Clients {
+    fn see(&mut self, world: &World<Member>) -> Result<(), String> {
+        let step = world.last_step();
+        if let Some(change) = step.change.as_ref().filter(|change| change.after.is_none()) {
+            self.history.crashed(change.node);
+        }
+        for deed in &step.deeds {
+            let Deed::Handed { node, output: Output::Client(output) } = deed else { continue };
+            self.history.handed(*node, output, step.at)?;
+            if self.history.last(*node).is_some_and(|last| last.returned.is_some())
+                && let Some(user) = self.users.iter_mut().find(|user| user.clerk == *node)
+            {
+                user.due = Some(step.at);
+            }
+        }
+        Ok(())
+    }
+
+    fn next_client(&self) -> Option<Time> {
+        self.users.iter().filter_map(|user| user.due).chain(self.partitioner).min()
+    }
+
+    fn ask_client(stage: &mut ServiceTester) -> Try<()> {
+        let next = stage.lab.next_client();
+        if stage.lab.partitioner == next {
+            return stage.draw_sides();
+        }
+        let Some(place) = stage.lab.users.iter().position(|user| user.due == next) else { return Ok(()) };
+        let mut user = stage.lab.users.remove(place);
+        if user.look(stage)? {
+            stage.lab.users.insert(place, user);
+        } else {
+            stage.lab.written[user.me as usize] = user.written();
+        }
+        Ok(())
+    }
+
+    fn clients_have_ended(&self) -> bool {
+        self.users.is_empty() && self.partitioner.is_none()
+    }
+
+    fn commits(&self) -> u64 {
+        self.history.count()
+    }
+
+    fn judge(&self) -> Result<(), String> {
+        judge_history(&self.history, self.service)
+    }
+
+    fn history(self) -> Vec<Operation> {
+        self.history.into_operations()
+    }
+}
+
+impl ServiceTester {
+    /// Creates a world for this test of a lab, with this number of clients.
+    pub(super) fn new<'a>(
+        test: &Test,
+        (clients, lab): (u16, ServiceLab),
+        place: u64,
+        seed: u64,
+        given: impl Into<Given<'a>>,
+    ) -> Result<ServiceTester, String> {
+        let ServiceLab { max_raft_state, service, .. } = lab;
+        let config = Config {
+            servers: test.servers,
+            clients,
+            workers: 0,
+            max_raft_state,
+            service,
+            ..Config::default()
+        };
+        let (history, users, written) = (History::default(), Vec::new(), Vec::new());
+        let clients = Clients { service, history, users, written, partitioner: None };
+        Stage::open(config, place, seed, given.into(), clients)
+    }
+}
+
+/// Operations of clients.
+impl ServiceTester {
+    /// Returns the node of a client, by its number from 0.
+    pub(super) fn client(&self, number: u32) -> NodeId {
+        NodeId((self.servers() as u32 + number) as u16)
+    }
+
+    /// Returns the name of a client as users see it, for example C1.
+    pub(super) fn name(&self, client: NodeId) -> String {
+        self.config().roster().name(client)
+    }
+
+    /// Returns the node of a client, and connects the client to these servers only.
+    pub(super) fn client_of(&mut self, number: u32, servers: &[usize]) -> Try<NodeId> {
+        let client = self.client(number);
+        self.connect_client(client, servers)?;
+        Ok(client)
+    }
+
+    /// Connects a client to these servers and disconnects it from all others.
+    pub(super) fn connect_client(&mut self, client: NodeId, servers: &[usize]) -> Try<()> {
+        for server in 0..self.servers() {
+            let state = if servers.contains(&server) { Gate::Open } else { Gate::Cut };
+            for (from, to) in [(client, id(server)), (id(server), client)] {
+                if self.world().gate(from, to) != state {
+                    self.act(Fault::Link { from, to, state })?;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Starts an operation of a client.
+    pub(super) fn begin(&mut self, client: NodeId, op: Op) -> Try<()> {
+        self.act(Act::ask(client, op))
+    }
+
+    /// Returns a client's last operation.
+    pub(super) fn last(&self, client: NodeId) -> Option<&Operation> {
+        self.lab.history.last(client)
+    }
+
+    /// Returns the reply to a client's last operation, or `None` if it has not returned.
+    pub(super) fn answer(&self, client: NodeId) -> Option<&Reply> {
+        self.lab.history.last(client)?.returned.as_ref().map(|(reply, _)| reply)
+    }
+
+    /// Waits until a client's last operation has returned, but not longer than until `latest`. Returns true if it has
+    /// returned.
+    pub(super) fn returns_by(&mut self, client: NodeId, latest: Time) -> Try<bool> {
+        self.wait_until(latest, |stage| stage.answer(client).is_some())
+    }
+
+    /// Runs an operation and returns its reply.
+    pub(super) fn call(&mut self, client: NodeId, op: Op) -> Try<Reply> {
+        let told = format!("{op:?}");
+        self.begin(client, op)?;
+        self.returns_by(client, Time::ZERO + LIMIT)?;
+        match self.answer(client).cloned() {
+            Some(reply) => Ok(reply),
+            None => self.fail(|| format!("{told} has not returned after 120 s")),
+        }
+    }
+
+    /// Reads a key. Returns an empty text if the key does not exist, as in the course.
+    pub(super) fn get(&mut self, client: NodeId, key: impl Into<Text>) -> Try<Text> {
+        match self.call(client, Op::Get { key: key.into() })? {
+            Reply::Value(value) => Ok(value.unwrap_or_default()),
+            Reply::Versioned(value, _) => Ok(value),
+            reply => self.fail(|| format!("a read returned {reply:?}")),
+        }
+    }
+
+    /// Reads a key and checks its value.
+    pub(super) fn check(&mut self, client: NodeId, key: &str, expected: &str) -> Try<()> {
+        let value = self.get(client, key)?;
+        self.expect(value.as_str() == expected, || {
+            format!("key {key} reads {value:?}; it should be {expected:?}")
+        })
+    }
+
+    /// Sets the value of a key. With versions the client tries again until it reads its value there.
+    pub(super) fn put(&mut self, client: NodeId, key: &str, value: &str) -> Try<()> {
+        if self.lab.service == Service::Sessions {
+            return self.write(client, Op::Put { key: key.into(), value: value.into() });
+        }
+        loop {
+            let version = match self.call(client, Op::Get { key: key.into() })? {
+                Reply::Versioned(_, version) => version,
+                _ => 0,
+            };
+            let put = Op::PutAt { key: key.into(), value: value.into(), version };
+            if self.call(client, put)? == Reply::Done || self.get(client, key)?.as_str() == value {
+                return Ok(());
+            }
+        }
+    }
+
+    /// Returns whether a client holds a lock; `None` if it neither has the lock nor wants it.
+    pub(super) fn has_lock(&self, client: NodeId, key: &str) -> Option<bool> {
+        let Some(View::Client(view)) = self.world().view(client) else { return None };
+        view.locks.iter().find(|lock| lock.key.as_str() == key).map(|lock| lock.is_held())
+    }
+
+    /// Runs a write operation.
+    pub(super) fn write(&mut self, client: NodeId, op: Op) -> Try<()> {
+        match self.call(client, op)? {
+            Reply::Done => Ok(()),
+            reply => self.fail(|| format!("a write returned {reply:?}")),
+        }
+    }
+
+    /// Starts this number of users, which work in parallel with the test. A client that was used before restarts first, so
+    /// that each user is a new client to the service.
+    pub(super) fn begin_users(&mut self, users: u32, work: Work) -> Try<()> {
+        self.clients_stop = false;
+        self.lab.written = vec![Written::default(); users as usize];
+        for me in 0..users {
+            let node = self.client(me);
+            if self.lab.history.last(node).is_some() {
+                self.act(Fault::Crash { node })?;
+                self.act(Fault::Restart { node })?;
+                self.settle()?;
+            }
+            self.lab.users.push(User::new(me, node, work, self.now()));
+        }
+        Ok(())
+    }
+
+    /// Returns the number of users, including those that have finished.
+    pub(super) fn users(&self) -> u64 {
+        self.lab.written.len() as u64
+    }
+
+    /// Returns what each user has written, once all users have finished.
+    pub(super) fn written(&self) -> Vec<Written> {
+        self.lab.written.clone()
+    }
+}
+
+/// Control and observation of the servers.
+impl ServiceTester {
+    /// Partitions the servers into two groups.
+    pub(super) fn partition(&mut self, one: &[usize], other: &[usize]) -> Try<()> {
+        let group = |servers: &[usize]| servers.iter().copied().map(id).collect();
+        self.act(Fault::Partition { groups: vec![group(one), group(other)] })
+    }
+
+    /// Removes all partitions between the servers.
+    pub(super) fn connect_all(&mut self) -> Try<()> {
+        let all: Vec<usize> = (0..self.servers()).collect();
+        self.partition(&all, &[])
+    }
+
+    /// Starts the partitioner. It partitions the servers at random about once a second, until the clients are told to stop.
+    pub(super) fn begin_partitioner(&mut self) {
+        self.lab.partitioner = Some(self.now());
+    }
+
+    /// Waits until the partitioner has stopped.
+    pub(super) fn join_partitioner(&mut self) -> Try<()> {
+        self.wait_until(Time::ZERO + LIMIT, |stage| stage.lab.partitioner.is_none()).map(drop)
+    }
+
+    /// Makes a random partition: each server goes to one of two groups. All servers may go to the same group.
+    fn draw_sides(&mut self) -> Try<()> {
+        if self.clients_stop {
+            self.lab.partitioner = None;
+            return Ok(());
+        }
+        let (mut one, mut other) = (Vec::new(), Vec::new());
+        for server in 0..self.servers() {
+            if self.happens(500) { one.push(server) } else { other.push(server) }
+        }
+        self.partition(&one, &other)?;
+        let pause = Span::millis(1_000 + u64::from(self.draw(200)));
+        self.lab.partitioner = Some(self.now() + pause);
+        Ok(())
+    }
+
+    /// Stops every server.
+    pub(super) fn shut_down_all(&mut self) -> Try<()> {
+        self.settle()?;
+        (0..self.servers()).try_for_each(|server| self.end(server))
+    }
+
+    /// Starts every server with the state that it has persisted.
+    pub(super) fn start_all(&mut self) -> Try<()> {
+        (0..self.servers()).try_for_each(|server| self.act(Fault::Restart { node: id(server) }))
+    }
+
+    /// Returns the first server that considers itself the leader.
+    pub(super) fn leader(&self) -> Option<usize> {
+        (0..self.servers()).find(|&server| self.leads(server))
+    }
+
+    /// Returns the size of the largest snapshot of a running server in bytes; zero if there is none.
+    pub(super) fn largest_snapshot(&self) -> u64 {
+        let views = (0..self.servers()).filter_map(|server| self.view(server));
+        let snapshots = views.filter_map(|view| view.raft.snapshot.as_ref());
+        snapshots.map(|snapshot| snapshot.data.len()).max().unwrap_or_default()
+    }
+
+    /// Returns the size of the Raft state at which servers take a snapshot, or `None` if they take none.
+    pub(super) fn max_raft_state(&self) -> Option<u64> {
+        self.config().max_raft_state
+    }
+}

@@ -1,0 +1,392 @@
+//! The base of all testers: a simulated world, the actions on it, and the checks that observe it.
+//!
+//! The course's tester is a program with threads that sleeps in real time. This tester is also a program, but while it sleeps,
+//! the simulated world takes its steps and the test's clients do their work. Everything that the tester does is recorded as an
+//! [`Act`], so a test is an ordinary run that the page can open. The parts that differ between the labs implement [`Lab`].
+
+use super::counts::Counts;
+use super::history::Operation;
+use super::report::{Failure, Figures};
+use super::{Given, LIMIT};
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+use splitbrain::base::chance::Chance;
+use splitbrain::base::time::{Span, Time};
+use splitbrain::cluster::act::Course;
+use splitbrain::cluster::member::{Content, File, View};
+use splitbrain::cluster::{Act, Config, Mark, Member, Watch};
+use splitbrain::node::{Message as _, NodeId};
+use splitbrain::protocols::kv::ServerView;
+use splitbrain::protocols::raft;
+use splitbrain::protocols::raft::view::Role;
+use splitbrain::sim::timeline::{Place, Recorded, Script, Subject};
+use splitbrain::sim::{Fault, FlightAction, Status, World};
+
+/// The result of a part of a test, or the failure that ended the test.
+pub(super) type Try<T> = Result<T, Failure>;
+
+/// The state of one lab's tester besides the simulated world: what it has observed, and the clients that run in parallel with
+/// the test.
+pub(super) trait Lab: Sized {
+    /// Observes the last step. The error says what is wrong with it.
+    fn see(&mut self, world: &World<Member>) -> Result<(), String>;
+
+    /// Returns actions that must follow immediately from what was observed.
+    fn due(&mut self) -> Vec<Act> {
+        Vec::new()
+    }
+
+    /// Returns when the next client has something to do. `None` if there are no clients, or if all of them wait for the
+    /// simulated world.
+    fn next_client(&self) -> Option<Time>;
+
+    /// Lets the next client do its work.
+    fn ask_client(stage: &mut Stage<Self>) -> Try<()>;
+
+    /// Returns true if all clients have finished.
+    fn clients_have_ended(&self) -> bool;
+
+    /// Returns the number of committed commands, returned operations or completed tasks: see [`Figures::commits`].
+    fn commits(&self) -> u64;
+
+    /// Returns the number of bytes to report. `counted` is the number that was counted.
+    fn bytes(&self, counted: Option<u64>) -> Option<u64> {
+        counted
+    }
+
+    /// Checks the test as a whole at its end. The error says what is wrong.
+    fn judge(&self) -> Result<(), String> {
+        Ok(())
+    }
+
+    /// Returns all operations of clients.
+    fn history(self) -> Vec<Operation> {
+        Vec::new()
+    }
+}
+
+/// A running test.
+pub(super) struct Stage<L> {
+    config: Config,
+    world: World<Member>,
+    watch: Watch,
+    marks: Vec<Mark>,
+    acts: Vec<Recorded<Act>>,
+    chance: Chance,
+    draws: u64,
+    /// True if the clients must stop.
+    pub(super) clients_stop: bool,
+    pub(super) counts: Counts,
+    /// The moment at which the page opens this test, with the fingerprint of the run up to it.
+    interest: Option<(Place, u64)>,
+    /// The figures at the time when the actual test began.
+    before: Figures,
+    course_only: bool,
+    pub(super) lab: L,
+}
+
+impl<L: Lab> Stage<L> {
+    /// Creates a world with this configuration. All random numbers depend on the seed, and the rules in `options.without` are
+    /// off.
+    pub(super) fn open(
+        config: Config,
+        place: u64,
+        seed: u64,
+        given: Given<'_>,
+        lab: L,
+    ) -> Result<Stage<L>, String> {
+        let chance = Chance::new(seed).key(place);
+        let config = Config {
+            // JSON numbers are exact up to 53 bits.
+            seed: chance.draw() >> 11,
+            latency: (Span::ZERO, Span::millis(2)),
+            disk_latency: (Span::ZERO, Span::ZERO),
+            heartbeat: super::HEARTBEAT,
+            election_timeout: super::ELECTION_TIMEOUT,
+            // The Raft of the labs follows the paper, but sends a snapshot in one message.
+            snapshot_chunk: None,
+            pre_vote: false,
+            check_quorum: false,
+            without: given.options.without.clone(),
+            ..config
+        };
+        let (program, guests) = given.program.cloned().unzip();
+        let seating = program.as_ref().map(|_| config.seating).unwrap_or_default();
+        let config = Config { program, seating, guests, ..config };
+        let (watch, world) = Watch::open(&config)?;
+        Ok(Stage {
+            counts: Counts::new(config.roster().len()),
+            config,
+            world,
+            watch,
+            marks: Vec::new(),
+            acts: Vec::new(),
+            chance: chance.key(1),
+            draws: 0,
+            clients_stop: false,
+            interest: None,
+            before: Figures::default(),
+            course_only: given.options.course_only,
+            lab,
+        })
+    }
+
+    /// Returns the configuration with which the world began.
+    pub(super) fn config(&self) -> &Config {
+        &self.config
+    }
+
+    /// Returns the checks with their state so far.
+    pub(super) fn watch(&self) -> &Watch {
+        &self.watch
+    }
+
+    /// Returns the simulated world.
+    pub(super) fn world(&self) -> &World<Member> {
+        &self.world
+    }
+
+    /// Returns the current time of the world.
+    pub(super) fn now(&self) -> Time {
+        self.world.now()
+    }
+
+    /// Returns the number of steps so far.
+    pub(super) fn steps(&self) -> u64 {
+        self.world.steps()
+    }
+
+    /// Returns the number of servers.
+    pub(super) fn servers(&self) -> usize {
+        usize::from(self.config.servers)
+    }
+
+    /// Returns a random number below `n`; all numbers are equally likely.
+    pub(super) fn draw(&mut self, n: u32) -> u32 {
+        self.next_chance().below(n)
+    }
+
+    /// Returns a source of random numbers that was not used before.
+    pub(super) fn next_chance(&mut self) -> Chance {
+        self.draws += 1;
+        self.chance.key(self.draws)
+    }
+
+    /// Returns true with a probability of `per_mille` in a thousand.
+    pub(super) fn happens(&mut self, per_mille: u32) -> bool {
+        self.draw(1_000) < per_mille
+    }
+
+    /// Makes the test fail.
+    pub(super) fn fail<T>(&self, why: impl FnOnce() -> String) -> Try<T> {
+        self.fail_perhaps_unlucky(false, why)
+    }
+
+    /// Makes the test fail. `unlucky` is true if a correct Raft may fail in this way too.
+    pub(super) fn fail_perhaps_unlucky<T>(&self, unlucky: bool, why: impl FnOnce() -> String) -> Try<T> {
+        Err(Failure { why: why(), at: self.world.now(), step: self.world.steps(), unlucky, violation: None })
+    }
+
+    /// Adds to the reason for a lack of progress which server of a user's program is stuck or behind.
+    pub(super) fn stalled(&self, why: &str) -> String {
+        self.watch.evidence().explain(why, &self.world, self.watch.roster())
+    }
+
+    /// Makes the test fail if the condition is false.
+    pub(super) fn expect(&self, holds: bool, why: impl FnOnce() -> String) -> Try<()> {
+        if holds { Ok(()) } else { self.fail(why) }
+    }
+
+    /// Marks the present moment as the one at which the page opens this test. The last call counts.
+    pub(super) fn interesting(&mut self) {
+        self.interest = Some(self.place());
+    }
+
+    fn place(&self) -> (Place, u64) {
+        (Place { at: self.world.now(), step: self.world.steps() }, self.world.fingerprint())
+    }
+
+    /// Returns the run as a script, and all operations of clients. The script opens at the marked moment, or at the end of the
+    /// run if the test failed or marked no moment.
+    pub(super) fn into_run(self, failed: bool) -> (Script<Watch>, Vec<Operation>) {
+        let (saved, fingerprint) = self.interest.filter(|_| !failed).unwrap_or_else(|| self.place());
+        let script = Script {
+            engine: env!("CARGO_PKG_VERSION").into(),
+            config: self.config,
+            acts: self.acts,
+            saved,
+            fingerprint: Some(fingerprint),
+        };
+        (script, self.lab.history())
+    }
+
+    /// Marks the beginning of the actual test. Everything before it was preparation and is not counted in the figures.
+    pub(super) fn begins_here(&mut self) {
+        self.before = self.counted();
+    }
+
+    /// Returns the figures that the tester reports.
+    pub(super) fn figures(&self) -> Figures {
+        self.counted().since(&self.before)
+    }
+
+    fn counted(&self) -> Figures {
+        let counted = self.counts.figures();
+        Figures {
+            took: self.world.now().since(Time::ZERO),
+            commits: self.lab.commits(),
+            bytes: self.lab.bytes(counted.bytes),
+            ..counted
+        }
+    }
+}
+
+/// Passing of time, with all that happens in it.
+impl<L: Lab> Stage<L> {
+    /// Lets time pass while the clients do their work.
+    pub(super) fn sleep(&mut self, span: Span) -> Try<()> {
+        self.wait_until(self.now() + span, |_| false).map(drop)
+    }
+
+    /// Lets time pass while the clients do their work, until a condition is true, but not longer than until `latest`. Returns
+    /// whether the condition is true.
+    pub(super) fn wait_until(&mut self, latest: Time, is_so: impl Fn(&Self) -> bool) -> Try<bool> {
+        loop {
+            if is_so(self) {
+                return Ok(true);
+            }
+            let client = self.lab.next_client().filter(|&due| due <= latest);
+            if self.step_until(client.unwrap_or(latest))? {
+                continue;
+            }
+            if client.is_none() {
+                return Ok(false);
+            }
+            L::ask_client(self)?;
+        }
+    }
+
+    /// Waits until all clients have finished.
+    pub(super) fn join_clients(&mut self) -> Try<()> {
+        let ended = self.wait_until(Time::ZERO + LIMIT, |stage| stage.lab.clients_have_ended())?;
+        self.expect(ended, || "a client was not done after 120 s".into())
+    }
+
+    /// Takes all steps that are due at the present time.
+    pub(super) fn settle(&mut self) -> Try<()> {
+        while self.step_until(self.now())? {}
+        Ok(())
+    }
+
+    /// Takes the next step of the world, if there is one up to `latest`. Returns whether there was one.
+    fn step_until(&mut self, latest: Time) -> Try<bool> {
+        if self.world.step_until(latest).is_none() {
+            return Ok(false);
+        }
+        self.look()?;
+        self.do_what_is_due()?;
+        Ok(true)
+    }
+
+    /// Observes the last step: runs all checks, and counts what the course's tester counts.
+    fn look(&mut self) -> Try<()> {
+        self.watch.observe(&self.world, &mut self.marks);
+        self.marks.clear();
+        if let Some(violation) = self.watch.verdicts().violations().first()
+            && !self.course_only
+        {
+            return Err(Failure::found(violation));
+        }
+        self.counts.see(self.world.last_step());
+        self.lab.see(&self.world).or_else(|why| self.fail(|| why))
+    }
+
+    fn do_what_is_due(&mut self) -> Try<()> {
+        self.lab.due().into_iter().try_for_each(|act| self.act(act))
+    }
+
+    /// Does an action in the world, and records it.
+    pub(super) fn act(&mut self, act: impl Into<Act>) -> Try<()> {
+        let act = act.into();
+        let actions = match self.watch.translate(&act, &self.world) {
+            Ok(actions) => actions,
+            Err(why) => return self.fail(|| why),
+        };
+        self.acts.push(Recorded { at: self.world.now(), after: self.world.steps(), act });
+        for action in actions {
+            if let Err(why) = self.world.act(action).map(drop) {
+                return self.fail(|| format!("{why}"));
+            }
+            self.look()?;
+        }
+        self.do_what_is_due()
+    }
+}
+
+/// Control and observation of the network and the servers, for all labs.
+impl<L: Lab> Stage<L> {
+    /// Returns true if the network has never lost a message by itself.
+    pub(super) fn is_reliable(&self) -> bool {
+        let loses = |act: &Act| matches!(act, Act::Network { mode } if *mode != Course::Reliable);
+        !self.acts.iter().any(|one| loses(&one.act))
+    }
+
+    /// Changes how the network delays and loses messages.
+    pub(super) fn network(&mut self, mode: Course) -> Try<()> {
+        self.act(Act::Network { mode })
+    }
+
+    /// Returns true if a server is running.
+    pub(super) fn is_up(&self, server: usize) -> bool {
+        self.world.status(id(server)) == Status::Up
+    }
+
+    /// Stops a server. Everything that it has written is durable, because writing takes no time, as in the course. Messages on
+    /// their way to the server are lost, and so are its replies on their way to others.
+    pub(super) fn end(&mut self, server: usize) -> Try<()> {
+        let node = id(server);
+        let dies = self
+            .world
+            .flights()
+            .filter(|flight| !flight.lost)
+            .filter(|flight| flight.to == node || flight.from == node && flight.body.kind().is_reply);
+        let mut dies: Vec<_> = dies.map(|flight| flight.id).collect();
+        dies.sort_unstable();
+        for flight in dies {
+            self.act(Fault::Flight { flight, fate: FlightAction::Drop })?;
+        }
+        if self.is_up(server) {
+            self.act(Fault::Crash { node })?;
+        }
+        Ok(())
+    }
+
+    /// Returns the view of a running server.
+    pub(super) fn view(&self, server: usize) -> Option<&ServerView> {
+        match self.world.view(id(server)) {
+            Some(View::Server(view)) => Some(view),
+            _ => None,
+        }
+    }
+
+    /// Returns true if a server is running and considers itself the leader.
+    pub(super) fn leads(&self, server: usize) -> bool {
+        self.view(server).is_some_and(|view| matches!(view.raft.role, Role::Leader { .. }))
+    }
+
+    /// Returns the size of the longest log on a server's disk, in bytes.
+    pub(super) fn log_size(&self) -> u64 {
+        let files = (0..self.servers()).filter_map(|server| self.world.durable(id(server)));
+        let states = files.filter_map(|files| match files.get(&File::Server(raft::File::State)) {
+            Some(Content::Server(state)) => Some(state.log.bytes()),
+            _ => None,
+        });
+        states.max().unwrap_or_default()
+    }
+}
+
+/// Returns the node of a server.
+pub(super) fn id(server: usize) -> NodeId {
+    NodeId(server as u16)
+}

@@ -1,0 +1,264 @@
+//! The tester of lab 2. It controls and observes a Raft cluster, and acts as the host of its servers.
+
+use super::agreement::{Look, One};
+use super::churn::Churn;
+use super::delivery::Deliveries;
+use super::stage::{Lab, Stage, Try, id};
+use super::{Given, Test};
+use alloc::format;
+use alloc::string::String;
+use alloc::vec;
+use alloc::vec::Vec;
+use splitbrain::base::time::Time;
+use splitbrain::cluster::member::{Output, View};
+use splitbrain::cluster::{Act, Config, Member};
+use splitbrain::node::{Effect, NodeId};
+use splitbrain::protocols::kv::Text;
+use splitbrain::protocols::kv::server::Host;
+use splitbrain::protocols::raft;
+use splitbrain::protocols::raft::log::{Index, Term};
+use splitbrain::sim::{Cause, Deed, Fault, World};
+
+/// A running test of lab 2.
+pub(super) type Tester = Stage<Lab2>;
+
+/// What the tester records besides the simulated world.
+pub(super) struct Lab2 {
+    connected: Vec<bool>,
+    deliveries: Deliveries,
+    clients: Vec<(Time, Client)>,
+    seen_by_clients: Vec<Text>,
+    /// True if the tester takes a snapshot every ten entries.
+    snapshots: bool,
+    /// The snapshots to take after this step: of which server, and up to which index.
+    due: Vec<(NodeId, Index)>,
+}
+
+/// A client that runs in parallel with the test.
+enum Client {
+    One(One),
+    Churn(Churn),
+}
+
+impl Lab for Lab2 {
+    fn see(&mut self, world: &World<Member>) -> Result<(), String> {
+        let step = world.last_step();
+        if let Cause::Start { node, .. } = &step.cause
+            && let Some(View::Server(view)) = world.view(*node)
+        {
+            self.deliveries.booted(node.index(), view.raft.snapshot.as_deref())?;
+        }
+        for deed in &step.deeds {
+            let Deed::Handed { node, output: Output::Server(output) } = deed else { continue };
+            // The course lets a Raft deliver the snapshot again at which its service stands, as many do after a restart.
+            let may_repeat = splitbrain::cluster::evidence::guest(world, *node).is_some();
+            self.deliveries.handed(node.index(), output, may_repeat)?;
+            if let raft::Output::Apply { index, .. } = output
+                && self.snapshots
+                && (index + 1) % 10 == 0
+            {
+                self.due.push((*node, *index));
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns the snapshots to take as actions.
+    fn due(&mut self) -> Vec<Act> {
+        self.due.drain(..).map(|(node, index)| Act::Snapshot { node, index }).collect()
+    }
+
+    fn next_client(&self) -> Option<Time> {
+        self.clients.iter().map(|&(due, _)| due).min()
+    }
+
+    fn ask_client(stage: &mut Tester) -> Try<()> {
+        let clients = &mut stage.lab.clients;
+        let next = clients.iter().enumerate().map(|(place, &(due, _))| (due, place)).min();
+        let Some((_, place)) = next else { return Ok(()) };
+        let (_, mut client) = clients.remove(place);
+        let again = match &mut client {
+            Client::One(one) => match one.look(stage)? {
+                Look::Again(at) => Some(at),
+                Look::Done(_) => None,
+            },
+            Client::Churn(churn) => churn.look(stage)?,
+        };
+        match (again, client) {
+            (Some(at), client) => stage.lab.clients.insert(place, (at, client)),
+            (None, Client::Churn(churn)) => stage.lab.seen_by_clients.extend(churn.seen()),
+            (None, Client::One(_)) => {}
+        }
+        Ok(())
+    }
+
+    fn clients_have_ended(&self) -> bool {
+        self.clients.is_empty()
+    }
+
+    fn commits(&self) -> u64 {
+        self.deliveries.all().len() as u64
+    }
+}
+
+impl Tester {
+    /// Creates a world for this test. `snapshots` is true if the tester takes snapshots.
+    pub(super) fn new<'a>(
+        test: &Test,
+        snapshots: bool,
+        place: u64,
+        seed: u64,
+        given: impl Into<Given<'a>>,
+    ) -> Result<Tester, String> {
+        let config = Config {
+            servers: test.servers,
+            clients: 0,
+            workers: 0,
+            max_raft_state: None,
+            host: Host::Tester,
+            seating: raft::guest::Seating::new(snapshots),
+            ..Config::default()
+        };
+        let lab = Lab2 {
+            connected: vec![true; usize::from(test.servers)],
+            deliveries: Deliveries::new(test.servers),
+            clients: Vec::new(),
+            seen_by_clients: Vec::new(),
+            snapshots,
+            due: Vec::new(),
+        };
+        Stage::open(config, place, seed, given.into(), lab)
+    }
+
+    /// Returns a random server.
+    pub(super) fn any_server(&mut self) -> usize {
+        self.draw(self.servers() as u32) as usize
+    }
+
+    /// Returns a random number as a command. It is different each time.
+    pub(super) fn random_command(&mut self) -> Text {
+        // 63 bits, as in the course.
+        format!("{}", self.next_chance().draw() >> 1).into()
+    }
+}
+
+/// Control of the network and the servers.
+impl Tester {
+    /// Returns true if the tester has this server connected.
+    pub(super) fn is_connected(&self, server: usize) -> bool {
+        self.lab.connected[server]
+    }
+
+    /// Returns the number of connected servers.
+    pub(super) fn connected(&self) -> usize {
+        self.lab.connected.iter().filter(|&&connected| connected).count()
+    }
+
+    /// Disconnects a server from all others, in both directions.
+    pub(super) fn disconnect(&mut self, server: usize) -> Try<()> {
+        self.lab.connected[server] = false;
+        self.act(Fault::Isolate { node: id(server) })
+    }
+
+    /// Connects a server to all connected servers.
+    pub(super) fn connect(&mut self, server: usize) -> Try<()> {
+        self.lab.connected[server] = true;
+        let nodes = (0..self.servers()).filter(|&server| self.lab.connected[server]).map(id);
+        let group: Vec<NodeId> = nodes.collect();
+        self.act(if group.len() == self.servers() {
+            Fault::Heal
+        } else {
+            Fault::Partition { groups: vec![group] }
+        })
+    }
+
+    /// Returns the number of running servers.
+    pub(super) fn up(&self) -> usize {
+        (0..self.servers()).filter(|&server| self.is_up(server)).count()
+    }
+
+    /// Disconnects and stops a server.
+    pub(super) fn crash(&mut self, server: usize) -> Try<()> {
+        self.settle()?;
+        self.disconnect(server)?;
+        self.end(server)
+    }
+
+    /// Starts a server with the state that it has persisted, after stopping it if it is running. The server stays
+    /// disconnected.
+    pub(super) fn restart(&mut self, server: usize) -> Try<()> {
+        self.crash(server)?;
+        self.act(Fault::Restart { node: id(server) })
+    }
+
+    /// Gives a command to a server. Returns the command's index and the term if the server is a leader. A server that is not a
+    /// leader would refuse the command, so it is not asked.
+    pub(super) fn start(&mut self, server: usize, command: &Text) -> Try<Option<(Index, Term)>> {
+        if !self.leads(server) {
+            return Ok(None);
+        }
+        self.act(Act::Start { node: id(server), command: command.clone() })?;
+        let accepted = self.world().last_step().effects.iter().find_map(|effect| match effect {
+            Effect::Output(Output::Server(raft::Output::Accepted { index, term })) => Some((*index, *term)),
+            _ => None,
+        });
+        Ok(accepted)
+    }
+
+    /// Gives a command to every running server. Returns the last server that accepted it and for which `counts` is true, with
+    /// the command's index.
+    pub(super) fn start_everywhere(
+        &mut self,
+        command: &Text,
+        counts: impl Fn(&Tester, usize) -> bool,
+    ) -> Try<Option<(usize, Index)>> {
+        let mut taken = None;
+        for server in 0..self.servers() {
+            if let Some((index, _)) = self.start(server, command)?
+                && counts(self, server)
+            {
+                taken = Some((server, index));
+            }
+        }
+        Ok(taken)
+    }
+
+    /// Starts a client that reaches one agreement in parallel with the test.
+    pub(super) fn begin_one(&mut self, command: Text, servers: usize, retry: bool) {
+        let one = One::new(self, command, servers, retry);
+        self.lab.clients.push((self.now(), Client::One(one)));
+    }
+
+    /// Starts a client of the churn tests in parallel with the test.
+    pub(super) fn begin_churn(&mut self, me: u64) {
+        self.lab.clients.push((self.now(), Client::Churn(Churn::new(me))));
+    }
+
+    /// Returns the commands that finished clients saw delivered.
+    pub(super) fn seen_by_clients(&mut self) -> Vec<Text> {
+        core::mem::take(&mut self.lab.seen_by_clients)
+    }
+}
+
+/// Observation of the servers.
+impl Tester {
+    /// Returns the term of a running server.
+    pub(super) fn term(&self, server: usize) -> Option<Term> {
+        self.view(server).map(|view| view.raft.current_term)
+    }
+
+    /// Returns the terms of all running servers.
+    pub(super) fn terms(&self) -> impl Iterator<Item = Term> {
+        (0..self.servers()).filter_map(|server| self.term(server))
+    }
+
+    /// Returns how many servers have delivered this index.
+    pub(super) fn n_committed(&self, index: Index) -> usize {
+        self.lab.deliveries.committed(index)
+    }
+
+    /// Returns the command that was delivered at this index.
+    pub(super) fn delivered(&self, index: Index) -> Option<&Text> {
+        self.lab.deliveries.at(index)
+    }
+}

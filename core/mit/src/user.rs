@@ -1,0 +1,123 @@
+//! A user of the key/value service. It runs in parallel with a test and does its work through one client, with pauses in between.
+
+use super::appender::Appender;
+use super::locker::Locker;
+use super::putter::Putter;
+use super::service::ServiceTester;
+use super::stage::Try;
+use alloc::format;
+use splitbrain::base::time::{Span, Time};
+use splitbrain::cluster::Act;
+use splitbrain::node::NodeId;
+use splitbrain::protocols::kv::Text;
+
+/// A user of the key/value service.
+#[derive(Clone, Debug)]
+pub(super) struct User {
+    /// The user's number, from 0. Every text that it writes contains this number.
+    pub(super) me: u32,
+    /// The client node through which it uses the service.
+    pub(super) clerk: NodeId,
+    worker: Worker,
+    /// When it does its next work; `None` while it waits for its client.
+    pub(super) due: Option<Time>,
+}
+
+/// The work of a user.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Work {
+    /// Appends to its own key or reads it, and checks the value that it reads.
+    OwnKey,
+    /// Appends to one of this number of keys, replaces its value or reads it.
+    AnyKey(u32),
+    /// Appends this number of times to a single key.
+    Append(u32),
+    /// Puts one of this number of keys at its version, and reads it.
+    Put(u32),
+    /// Takes a lock that all users share, does something that only its holder may do, and gives it back.
+    Lock,
+}
+
+#[derive(Clone, Debug)]
+enum Worker {
+    Appends(Appender),
+    Puts(Putter),
+    Locks(Locker),
+}
+
+/// What a user does next.
+pub(super) enum Next {
+    /// It asks its client for something.
+    Ask(Act),
+    /// It pauses.
+    Pause(Span),
+    /// It waits until an operation of its client returns.
+    Wait,
+    /// It has finished.
+    End,
+}
+
+/// What a user has written.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) struct Written {
+    /// How many writes took effect for certain.
+    pub(super) done: u32,
+    /// How many may have.
+    pub(super) maybe: u32,
+}
+
+impl Written {
+    pub(super) fn add(&mut self, other: &Written) {
+        self.done += other.done;
+        self.maybe += other.maybe;
+    }
+}
+
+impl User {
+    pub(super) fn new(me: u32, clerk: NodeId, work: Work, now: Time) -> User {
+        let worker = match work {
+            Work::OwnKey | Work::AnyKey(_) | Work::Append(_) => Worker::Appends(Appender::new(me, work)),
+            Work::Put(keys) => Worker::Puts(Putter::new(me, keys)),
+            Work::Lock => Worker::Locks(Locker::new(me)),
+        };
+        User { me, clerk, worker, due: Some(now) }
+    }
+
+    /// Does the next work. Returns false if the user has finished.
+    pub(super) fn look(&mut self, tester: &mut ServiceTester) -> Try<bool> {
+        self.due = None;
+        let next = match &mut self.worker {
+            Worker::Appends(appender) => appender.next(tester, self.clerk)?,
+            Worker::Puts(putter) => putter.next(tester, self.clerk)?,
+            Worker::Locks(locker) => locker.next(tester, self.clerk)?,
+        };
+        match next {
+            Next::Ask(act) => tester.act(act)?,
+            Next::Pause(span) => self.due = Some(tester.now() + span),
+            Next::Wait => {}
+            Next::End => return Ok(false),
+        }
+        Ok(true)
+    }
+
+    /// Returns what it has written so far.
+    pub(super) fn written(&self) -> Written {
+        match &self.worker {
+            Worker::Appends(appender) => Written { done: appender.written, maybe: 0 },
+            Worker::Puts(putter) => putter.written,
+            Worker::Locks(locker) => Written { done: locker.held, maybe: 0 },
+        }
+    }
+}
+
+/// Returns how long a user pauses: 1 to 5 ms for each user of the test. The course's clients do not pause, because the speed of
+/// the service limits them. Here the simulated service would not limit them.
+pub(super) fn thought(tester: &mut ServiceTester) -> Span {
+    let users = tester.users();
+    tester.next_chance().within((Span::millis(users), Span::millis(5 * users)))
+}
+
+/// Returns the key with this number, named as in the course.
+pub(super) fn key(number: u32) -> Text {
+    format!("{number}").into()
+}

@@ -1,0 +1,327 @@
+//! What people do to a cluster, in their words: what a script holds and the page sends.
+//!
+//! An act is made of the world's own actions. It names nodes by number and rules by name, and it is checked against
+//! the cluster before anything is done.
+
+use super::config::Config;
+use super::member::{self, Kind, Member, MemberConfig, View};
+pub use super::mit::Course;
+use super::roster::in_charge;
+use super::rules::{AllRules, AnyRule};
+use super::tester;
+use crate::base::tagged::tagged;
+use crate::base::time::Span;
+use crate::node::NodeId;
+use crate::protocols::kv::clerk::Request;
+use crate::protocols::kv::server::Host;
+use crate::protocols::kv::store::Service;
+use crate::protocols::kv::{self, Mix, Op, Text};
+use crate::protocols::mapreduce::{self, job::Job};
+use crate::protocols::raft::{self, members::Members};
+use crate::sim::{Action, Fault, World};
+use alloc::format;
+use alloc::string::String;
+use alloc::vec;
+use alloc::vec::Vec;
+
+tagged! {
+    /// One thing a person does.
+    #[expect(missing_docs, reason = "each field is named in the sentence of its variant")]
+    pub enum Act by "do" {
+        /// A worker computes at this many per cent of the usual speed, from its next task on.
+        Speed "speed" { node: NodeId, percent: u32 }
+        /// A client reads a key.
+        Get "get" { client: NodeId, key: Text }
+        /// A client replaces a value.
+        Put "put" { client: NodeId, key: Text, value: Text }
+        /// A client appends to a value.
+        Append "append" { client: NodeId, key: Text, value: Text }
+        /// A client replaces a value if it is as expected; none expects that the key is not there.
+        Cas "cas" {
+            client: NodeId,
+            key: Text,
+            #[serde(skip_serializing_if = "Option::is_none")]
+            expected: Option<Text>,
+            value: Text,
+        }
+        /// A client removes a key.
+        Delete "delete" { client: NodeId, key: Text }
+        /// A client replaces a value if its key has this version; 0 if the key must not exist.
+        PutAt "put-at" { client: NodeId, key: Text, value: Text, version: u64 }
+        /// A client takes a lock as soon as it is free.
+        Lock "lock" { client: NodeId, key: Text }
+        /// A client gives a lock back.
+        Unlock "unlock" { client: NodeId, key: Text }
+        /// A client executes random operations over `keys` keys, with a pause of `every` between two. In a thousand operations
+        /// `hot` are on the first key and `writes` write; in a thousand of those, `cas` compare and set and `deletes` delete. In
+        /// place of `locks` in a thousand operations it takes a lock, or gives it back.
+        Load "load" {
+            client: NodeId,
+            every: Span,
+            keys: u32,
+            writes: u32,
+            #[serde(default, skip_serializing_if = "is_zero")]
+            hot: u32,
+            #[serde(default, skip_serializing_if = "is_zero")]
+            cas: u32,
+            #[serde(default, skip_serializing_if = "is_zero")]
+            deletes: u32,
+            #[serde(default, skip_serializing_if = "is_zero")]
+            locks: u32,
+        }
+        /// A client's load ends.
+        Quiet "quiet" { client: NodeId }
+        /// The tester, where there is one, hands a server a command to replicate: the labs' `Start`.
+        Start "start" { node: NodeId, command: Text }
+        /// The tester hands a server what it holds after an index: the labs' `Snapshot`.
+        Snapshot "snapshot" { node: NodeId, index: u64 }
+        /// A leader is asked to hand leadership to another server.
+        Transfer "transfer" { node: NodeId, to: NodeId }
+        /// A leader is asked to make these servers the members: by joint consensus, or one server at a time.
+        Members "members" {
+            node: NodeId,
+            voters: Vec<NodeId>,
+            #[serde(default, skip_serializing_if = "is_false")]
+            single: bool,
+        }
+        /// A node is asked for something that only its kind can do.
+        Ask "ask" { node: NodeId, what: String }
+        /// Every link works as those of the course's network do.
+        Network "network" { mode: Course }
+        /// A MapReduce job is submitted.
+        Submit "submit" { job: Job }
+        /// A rule is switched on or off, on every node.
+        Rule "rule" { rule: String, on: bool }
+    }
+    or
+    /// Something goes wrong, or is put right again.
+    Fault(Fault)
+}
+
+impl Act {
+    /// A client is asked for an operation.
+    pub fn ask(client: NodeId, op: Op) -> Act {
+        match op {
+            Op::Get { key } => Act::Get { client, key },
+            Op::Put { key, value } => Act::Put { client, key, value },
+            Op::Append { key, value } => Act::Append { client, key, value },
+            Op::Cas { key, expected, value } => Act::Cas { client, key, expected, value },
+            Op::Delete { key } => Act::Delete { client, key },
+            Op::PutAt { key, value, version } => Act::PutAt { client, key, value, version },
+        }
+    }
+
+    /// The world's actions that this act is made of, or why it cannot be done.
+    pub fn translate(&self, config: &Config, world: &World<Member>) -> Result<Vec<Action<Member>>, String> {
+        let roster = config.roster();
+        let client = |node: NodeId, request: Request| match roster.kind(node) {
+            Some(Kind::Client) => Ok(vec![Action::Call(node, member::Request::Client(request))]),
+            _ => Err(format!(
+                "{} is not a client: this cluster has {} of them",
+                roster.name(node),
+                config.clients
+            )),
+        };
+        let one = |action: Action<Member>| Ok(vec![action]);
+        let asked = |op: Op| asked(op, config.service);
+        let has_lock = |node, key: &Text| match world.view(node) {
+            // It may have a request for the lock in its queue.
+            Some(View::Client(view)) => view.queued > 0 || view.locks.iter().any(|lock| lock.key == *key),
+            // A node that is down, or is no client, takes no request.
+            _ => true,
+        };
+        match self.clone() {
+            Act::Fault(Fault::Fire { node, timer } | Fault::Postpone { node, timer, .. })
+                if timer == "election"
+                    && matches!(world.view(node), Some(View::Server(view)) if matches!(view.raft.role, raft::Role::Leader { .. })) =>
+            {
+                Err(format!("{} has no timer `election` running, because it leads", roster.name(node)))
+            }
+            Act::Fault(fault) => one(fault.into()),
+            Act::Get { client: node, key } => client(node, asked(Op::Get { key })?),
+            Act::Put { client: node, key, value } => client(node, asked(Op::Put { key, value })?),
+            Act::Append { client: node, key, value } => client(node, asked(Op::Append { key, value })?),
+            Act::Cas { client: node, key, expected, value } => {
+                client(node, asked(Op::Cas { key, expected, value })?)
+            }
+            Act::Delete { client: node, key } => client(node, asked(Op::Delete { key })?),
+            Act::PutAt { client: node, key, value, version } => {
+                client(node, asked(Op::PutAt { key, value, version })?)
+            }
+            Act::Lock { client: node, key } => {
+                // A lock is a key, and is taken with a put that names a version.
+                asked(Op::PutAt { key: key.clone(), value: Text::default(), version: 0 })?;
+                client(node, Request::Lock { key })
+            }
+            Act::Unlock { client: node, key } if !has_lock(node, &key) => {
+                Err(format!("{} has no lock “{key}”", roster.name(node)))
+            }
+            Act::Unlock { client: node, key } => client(node, Request::Unlock { key }),
+            Act::Load { client: node, every, keys, writes, hot, cas, deletes, locks } => {
+                let most = [writes, hot, locks, cas.saturating_add(deletes)].into_iter().max();
+                let versions = config.service == Service::Versions;
+                if versions && cas.max(deletes) > 0 || !versions && locks > 0 {
+                    return Err(match versions {
+                        true => "a service with versions has no compare-and-sets and no deletes: leave out `cas` and `deletes`".into(),
+                        false => "locks need a service with versions: leave out `locks`".into(),
+                    });
+                }
+                if keys == 0 || keys > 10_000 || most > Some(1_000) || every > Span::secs(3_600) {
+                    return Err(format!(
+                        "a load over {keys} keys with {writes} writes per mille, {hot} on the first key, {cas} of the writes compare-and-sets and {deletes} deletes, every {every}, cannot be: use 1 to 10000 keys, 0 to 1000 per mille and at most an hour"
+                    ));
+                }
+                client(
+                    node,
+                    Request::Load { every, mix: Mix { keys, hot, writes, cas, deletes, locks, versions } },
+                )
+            }
+            Act::Quiet { client: node } => client(node, Request::Quiet),
+            Act::Start { .. } | Act::Snapshot { .. } if config.host == Host::Service => {
+                Err("this cluster has no tester: its clients ask the servers".into())
+            }
+            Act::Start { node, command } => {
+                fits_value(&command)?;
+                let request = raft::Request::Propose(kv::Command::of_tester(command));
+                one(Action::Call(node, member::Request::Server(request)))
+            }
+            Act::Snapshot { node, index } => match world.view(node) {
+                Some(View::Server(view)) => match tester::written(&view.raft, index) {
+                    Some(data) => one(Action::Call(
+                        node,
+                        member::Request::Server(raft::Request::Snapshot { index, data }),
+                    )),
+                    None => Err(format!("{} has no entry {index} to write down", roster.name(node))),
+                },
+                _ => Err(format!("{} is no running server", roster.name(node))),
+            },
+            Act::Transfer { node, to } => match (roster.kind(node), roster.kind(to)) {
+                (Some(Kind::Server), Some(Kind::Server)) => {
+                    one(Action::Call(node, member::Request::Server(raft::Request::Transfer { to })))
+                }
+                _ => Err("leadership is handed from a server to a server".into()),
+            },
+            Act::Members { node, voters, single } => {
+                let is_server = |node: &NodeId| roster.kind(*node) == Some(Kind::Server);
+                if config.program.is_some() {
+                    return Err("a user's program has the members that it began with".into());
+                }
+                if voters.is_empty() || !voters.iter().chain([&node]).all(is_server) {
+                    return Err("the members of a cluster are one or more of its servers, and a server is asked to change them".into());
+                }
+                let request = raft::Request::Change { voters: Members::new(voters).voters, joint: !single };
+                one(Action::Call(node, member::Request::Server(request)))
+            }
+            Act::Ask { node, what } => {
+                let asks = roster.kind(node).map_or_else(Vec::new, Kind::asks);
+                let known = asks.iter().map(|ask| ask.name).collect::<Vec<_>>().join(", ");
+                let found =
+                    asks.into_iter().find(|ask| ask.name == what).map(|ask| Action::Call(node, ask.request));
+                found.map(|action| vec![action]).ok_or_else(|| match known.as_str() {
+                    "" => format!("{} cannot be asked for anything by name", roster.name(node)),
+                    known => format!("{} cannot be asked for this: it knows {known}", roster.name(node)),
+                })
+            }
+            Act::Speed { node, percent } => match world.config(node) {
+                Some(worker @ MemberConfig::Worker(_)) if (1..=1_000).contains(&percent) => {
+                    one(Action::Configure(node, worker.clone().at_speed(percent)))
+                }
+                Some(MemberConfig::Worker(_)) => Err(format!("a speed of {percent} %: use 1 to 1000")),
+                _ => Err(format!("{} is no worker: only these compute", roster.name(node))),
+            },
+            Act::Network { mode } => one(Action::Quality(None, mode.quality(config.program.is_some()))),
+            Act::Submit { job } => {
+                let coordinator = in_charge(world, roster)
+                    .ok_or("this cluster has no workers, so no job can run: open one with workers")?;
+                job.check(&config.engine).map_err(|error| format!("{error}"))?;
+                one(Action::Call(coordinator, member::Request::Coordinator(mapreduce::Request::Submit(job))))
+            }
+            Act::Rule { rule, on } => {
+                let rules = AllRules::of(world).switched(AnyRule::named(&rule)?, on);
+                let told = world.ids().zip(config.members(&rules)).map(|(node, member)| {
+                    let kept = world.config(node).map_or(100, MemberConfig::speed);
+                    (node, member.at_speed(kept))
+                });
+                let news = told.filter(|(node, member)| world.config(*node) != Some(member));
+                Ok(news.map(|(node, member)| Action::Configure(node, member)).collect())
+            }
+        }
+    }
+}
+
+impl From<Fault> for Act {
+    fn from(fault: Fault) -> Act {
+        Act::Fault(fault)
+    }
+}
+
+/// An operation that a client is asked for, if the service has it and its texts are as long as the store allows.
+fn asked(op: Op, service: Service) -> Result<Request, String> {
+    match (service, &op) {
+        (_, Op::Get { .. }) | (Service::Versions, Op::PutAt { .. }) => {}
+        (Service::Versions, _) => {
+            return Err("this service has versions: a client can only get, and put at a version".into());
+        }
+        (Service::Sessions, Op::PutAt { .. }) => {
+            return Err("this service has no versions: choose the one with versions for a new run".into());
+        }
+        (Service::Sessions, _) => {}
+    }
+    fits_key(op.key())?;
+    let expected = if let Op::Cas { expected, .. } = &op { expected.as_ref() } else { None };
+    for text in op.value().into_iter().chain(expected) {
+        fits_value(text)?;
+    }
+    Ok(Request::Do(op))
+}
+
+/// How a number that may be left out is left out.
+fn is_zero(number: &u32) -> bool {
+    *number == 0
+}
+
+fn is_false(flag: &bool) -> bool {
+    !*flag
+}
+
+fn fits_key(key: &Text) -> Result<(), String> {
+    match key.len() {
+        0 => Err("a key must not be empty: give it at least one character".into()),
+        len if len > kv::store::KEY_LIMIT => {
+            Err(format!("the key is {len} bytes long: at most {} are kept", kv::store::KEY_LIMIT))
+        }
+        _ => Ok(()),
+    }
+}
+
+fn fits_value(value: &Text) -> Result<(), String> {
+    if value.len() > kv::store::VALUE_LIMIT {
+        return Err(format!(
+            "the value is {} bytes long: at most {} are kept",
+            value.len(),
+            kv::store::VALUE_LIMIT
+        ));
+    }
+    Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::cluster::Watch;
+    use crate::sim::timeline::Timeline;
+    use alloc::string::ToString;
+
+    #[test]
+    fn a_lock_that_a_busy_client_was_asked_for_can_be_given_back_and_no_other() {
+        let config = Config { service: Service::Versions, ..Config::default() };
+        let client = config.roster().clients().next().unwrap();
+        let mut run = Timeline::<Watch>::open(config).unwrap();
+        let unlock = || Act::Unlock { client, key: "l".into() };
+        let refused = run.act(unlock()).unwrap_err();
+        assert!(refused.to_string().contains("C1 has no lock “l”"), "{refused}");
+        run.act(Act::Get { client, key: "x".into() }).unwrap();
+        run.act(Act::Lock { client, key: "l".into() }).unwrap();
+        run.act(unlock()).unwrap();
+    }
+}

@@ -1,0 +1,180 @@
+//! The events of a diagram: a row for each step, and one for each message that did not arrive.
+
+use crate::base::time::Time;
+use crate::cluster::member::{Member, Message};
+use crate::node::{Kind, Message as _, NodeId};
+use crate::protocols::kv;
+use crate::sim::{Action, Cause, Deed, Fate, Fault, Flight, FlightAction, FlightId, World};
+use alloc::collections::BTreeMap;
+use alloc::vec::Vec;
+
+/// Declares what can happen, with the names that the page uses.
+macro_rules! events {
+    ($($(#[$doc:meta])* $what:ident $name:literal;)+) => {
+        /// What happened.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        pub enum What { $($(#[$doc])* $what,)+ }
+
+        impl What {
+            /// The name of each, in order.
+            pub const NAMES: &'static [&'static str] = &[$($name),+];
+        }
+    };
+}
+
+events! {
+    /// A node started, for the first time or after a crash.
+    Start "start";
+    /// A node received a message.
+    Receive "receive";
+    /// A message reached its receiver's end of the link and was not received.
+    Miss "miss";
+    /// A timer ran out.
+    Alarm "alarm";
+    /// A write became durable.
+    Write "write";
+    /// A running node got a new configuration.
+    Configure "configure";
+    /// A node was asked for something.
+    Ask "ask";
+    /// Something was done to the cluster.
+    Fault "fault";
+    /// A node crashed.
+    Crash "crash";
+    /// A message was lost on the way. This is no step of its own.
+    Lose "lose";
+    /// A message is on its way. This is no step of its own.
+    Fly "fly";
+}
+
+/// An event of a diagram.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Event {
+    /// The step in which it happened, or in which the message was sent that did not arrive.
+    pub step: u64,
+    /// When it happened.
+    pub at: Time,
+    /// The step that caused it.
+    pub cause: Option<u64>,
+    /// What happened.
+    pub what: What,
+    /// Where; none if it concerns several nodes. A message that did not arrive belongs to its sender.
+    pub node: Option<NodeId>,
+    /// The message that it is about.
+    pub message: Option<Way>,
+}
+
+/// The way of a message from one lane to another.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Way {
+    /// The node at the other end.
+    pub other: NodeId,
+    /// When it was sent.
+    pub sent: Time,
+    /// When it arrives, or would arrive if it were not lost; none if its link was cut or holds it.
+    pub due: Option<Time>,
+    /// The place of its kind in [`Message::kinds`].
+    pub kind: u8,
+    /// The sender's term, for a message between Raft servers.
+    pub term: Option<u64>,
+}
+
+/// Makes the events of a run, from the worlds after its steps.
+#[derive(Clone, Debug)]
+pub(super) struct Observer {
+    kinds: Vec<&'static Kind>,
+    /// When each message in flight was sent, and from where to where.
+    flying: BTreeMap<FlightId, (Time, Event)>,
+}
+
+impl Observer {
+    pub(super) fn new(world: &World<Member>) -> Observer {
+        let mut observer = Observer { kinds: Message::kinds(), flying: BTreeMap::new() };
+        for flight in world.flights() {
+            let event = observer.fly(flight, flight.sent_at);
+            observer.flying.insert(flight.id, (flight.sent_at, event));
+        }
+        observer
+    }
+
+    /// Returns the events of the last step.
+    pub(super) fn observe(&mut self, world: &World<Member>, events: &mut Vec<Event>) {
+        let step = world.last_step();
+        let crashed = step.change.as_ref().is_some_and(|change| change.after.is_none());
+        let mut event = Event {
+            step: step.number,
+            at: step.at,
+            cause: step.caused_by(),
+            what: What::Fault,
+            node: step.node(),
+            message: None,
+        };
+        event.what = match &step.cause {
+            Cause::Start { .. } => What::Start,
+            Cause::Alarm { .. } => What::Alarm,
+            Cause::Durable { .. } => What::Write,
+            Cause::Configured { .. } => What::Configure,
+            Cause::Action(Action::Call(..)) => What::Ask,
+            Cause::Action(_) if crashed => What::Crash,
+            Cause::Action(Action::Fault(Fault::Flight { flight, fate: FlightAction::Drop })) => {
+                if let Some((_, lost)) = self.flying.remove(flight) {
+                    events.push(Event { at: step.at, what: What::Lose, ..lost });
+                }
+                What::Fault
+            }
+            Cause::Action(_) => What::Fault,
+            Cause::Arrival { flight, from, body, .. } | Cause::Missed { flight, from, body, .. } => {
+                let sent = self.flying.remove(flight).map_or(step.at, |(sent, _)| sent);
+                event.message = Some(self.way(*from, body, sent, Some(step.at)));
+                if matches!(step.cause, Cause::Arrival { .. }) { What::Receive } else { What::Miss }
+            }
+        };
+        events.push(event);
+        for deed in &step.deeds {
+            let Deed::Departed { flight, from, to, body, fate } = deed else { continue };
+            let due = match fate {
+                Fate::Arrives(at) | Fate::Copy(at) => Some(*at),
+                Fate::Lost => world.flights().find(|one| one.id == *flight).and_then(|one| one.arrives_at),
+                Fate::Cut | Fate::Held => None,
+            };
+            let lost = Event {
+                cause: Some(step.number),
+                what: What::Lose,
+                node: Some(*from),
+                message: Some(self.way(*to, body, step.at, due)),
+                ..event
+            };
+            if matches!(fate, Fate::Lost | Fate::Cut) {
+                events.push(lost);
+            } else {
+                self.flying.insert(*flight, (step.at, lost));
+            }
+        }
+    }
+
+    /// Returns the messages that are on their way.
+    pub(super) fn flying<'a>(&'a self, world: &'a World<Member>) -> impl Iterator<Item = Event> + 'a {
+        world.flights_in_order().filter(|flight| !flight.lost).map(|flight| self.fly(flight, world.now()))
+    }
+
+    fn fly(&self, flight: &Flight<Member>, at: Time) -> Event {
+        Event {
+            step: flight.sent_in,
+            at,
+            cause: Some(flight.sent_in),
+            what: What::Fly,
+            node: Some(flight.from),
+            message: Some(self.way(flight.to, &flight.body, flight.sent_at, flight.arrives_at)),
+        }
+    }
+
+    fn way(&self, other: NodeId, body: &Message, sent: Time, due: Option<Time>) -> Way {
+        let kind = body.kind();
+        let place = self.kinds.iter().position(|one| one.class == kind.class && *one == kind);
+        let term = match body {
+            Message::Kv(kv::Message::Raft(message)) => Some(message.term().0),
+            _ => None,
+        };
+        Way { other, sent, due, kind: place.map_or(u8::MAX, |place| place as u8), term }
+    }
+}

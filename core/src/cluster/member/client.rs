@@ -1,0 +1,287 @@
+//! A client of the key/value service.
+
+use super::part::{Called, Part, Setup, heard};
+use super::server::raft;
+use super::turn::Turn;
+use super::words::{Names, Phrase, Sentence, Topic, one};
+use crate::base::rules::Rule as _;
+use crate::cluster::config::Config;
+use crate::node::{FileOp, Input, NodeId};
+use crate::protocols::kv::clerk::{Config as ClerkConfig, File, Incarnation, Request, Timer};
+use crate::protocols::kv::lock::{Known, Lock};
+use crate::protocols::kv::message::Outcome;
+use crate::protocols::kv::view::Pending;
+use crate::protocols::kv::{Clerk, ClerkView, Message, Op, Reply, Server, Text};
+use alloc::collections::BTreeSet;
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+/// At most this many characters of a key or a value are told.
+const SHOWN: usize = 24;
+
+/// What is said of a key that is not there.
+const NOTHING: &str = "nothing";
+
+/// An operation as people type it: `put x 1`.
+pub fn op(op: &Op) -> String {
+    match op {
+        Op::Get { key } => format!("get {}", short(key.as_str())),
+        // No client writes under no name: this is a tester's command, which is all value.
+        Op::Put { key, value } if key.is_empty() => short(value.as_str()),
+        Op::Put { key, value } => format!("put {} {}", short(key.as_str()), short(value.as_str())),
+        Op::Append { key, value } => format!("append {} {}", short(key.as_str()), short(value.as_str())),
+        Op::Cas { key, expected, value } => {
+            let expected = expected.as_ref().map_or(NOTHING.into(), |expected| short(expected.as_str()));
+            format!("cas {} {expected} {}", short(key.as_str()), short(value.as_str()))
+        }
+        Op::Delete { key } => format!("delete {}", short(key.as_str())),
+        Op::PutAt { key, value, version } => {
+            let value = if value.is_empty() { "\"\"".into() } else { short(value.as_str()) };
+            format!("put {} {value} at {version}", short(key.as_str()))
+        }
+    }
+}
+
+/// An answer: what was read, or that it is done.
+pub fn reply(reply: &Reply) -> String {
+    match reply {
+        Reply::Done => "done".into(),
+        Reply::NotEqual => "not equal".into(),
+        Reply::Versioned(value, version) if value.is_empty() => format!("an empty text (version {version})"),
+        Reply::Versioned(value, version) => format!("{} (version {version})", short(value.as_str())),
+        Reply::Maybe => "maybe".into(),
+        Reply::Value(None) => NOTHING.into(),
+        Reply::Value(Some(value)) if value.is_empty() => "an empty text".into(),
+        Reply::Value(Some(value)) => short(value.as_str()),
+        Reply::TooLong => "refused: too long".into(),
+    }
+}
+
+/// The beginning of a text's first line, with an ellipsis if something is missing.
+pub fn short(text: &str) -> String {
+    match text.char_indices().enumerate().find(|&(place, (_, letter))| place == SHOWN || letter == '\n') {
+        Some((_, (cut, _))) => format!("{}…", &text[..cut]),
+        None => text.into(),
+    }
+}
+
+impl Phrase for Message {
+    fn phrase(&self) -> String {
+        match self {
+            Message::Raft(message) => one(message),
+            Message::Request { op: asked, number, .. } => format!("request {number}, “{}”,", op(asked)),
+            Message::Reply { number, outcome: Outcome::Done(_), .. } => {
+                format!("the answer to request {number}")
+            }
+            Message::Reply { number, .. } => format!("a redirection of request {number}"),
+        }
+    }
+
+    fn describe(&self) -> String {
+        match self {
+            Message::Raft(message) => raft::describe(message),
+            // Within a sentence a comma follows the quotation.
+            _ => self.phrase().trim_end_matches(',').into(),
+        }
+    }
+}
+
+impl Part for Clerk {
+    const CALLED: Called = Called::Letter('C');
+    type Judge = ();
+
+    fn count(config: &Config) -> u16 {
+        config.clients
+    }
+
+    fn config(id: NodeId, setup: &Setup<'_>) -> ClerkConfig {
+        // Long enough for a round through the log, short enough to find a new leader soon.
+        let patience = setup.config.election_timeout.0;
+        ClerkConfig {
+            id,
+            servers: setup.all::<Server>(),
+            retry: (patience, patience + patience),
+            pause: setup.config.heartbeat,
+            rules: setup.rules(),
+        }
+    }
+
+    fn rules_off(config: &ClerkConfig) -> Vec<&'static str> {
+        config.rules.off().map(|rule| rule.name()).collect()
+    }
+
+    fn written(_: &FileOp<File, Incarnation>, _: Names<'_>) -> String {
+        "which of its lives this is".into()
+    }
+
+    fn tell(turn: &Turn<'_, Clerk>, names: Names<'_>) -> Sentence {
+        match &turn.input {
+            Input::Message { from, body: Message::Reply { number, outcome, .. } } => {
+                answered(turn, names, &names.of(*from), &names.of(turn.node), *number, outcome)
+            }
+            Input::Message { from, .. } => heard(turn, names, *from),
+            Input::Timer(timer) => alarm(turn, names, *timer),
+            Input::Call { request, .. } => {
+                Sentence::plain(Topic::Client, called(&names.of(turn.node), request))
+            }
+            Input::Start | Input::Configure(_) => Sentence::plain(Topic::Quiet, String::new()),
+        }
+    }
+
+    fn changes(before: &ClerkView, after: &ClerkView, names: Names<'_>) -> Vec<String> {
+        let mut changes = Vec::new();
+        if before.leader != after.leader {
+            changes.push(format!("leader {} → {}", names.maybe(before.leader), names.maybe(after.leader)));
+        }
+        let pending =
+            |view: &ClerkView| view.pending.as_ref().map(|pending| (pending.number, pending.attempt));
+        let state = |view: &ClerkView, key: &Text| {
+            view.locks.iter().find(|lock| lock.key == *key).map_or("does not use it", locked)
+        };
+        let keys = before.locks.iter().chain(&after.locks).map(|lock| &lock.key);
+        for key in keys.collect::<BTreeSet<_>>() {
+            let (old, new) = (state(before, key), state(after, key));
+            if old != new {
+                changes.push(format!("lock {}: {old} → {new}", short(key.as_str())));
+            }
+        }
+        if pending(before) != pending(after) {
+            let told = |view: &ClerkView| {
+                view.pending.as_ref().map_or_else(
+                    || "nothing".into(),
+                    |pending| format!("“{}”, attempt {}", op(&pending.op), pending.attempt),
+                )
+            };
+            changes.push(format!("waits for {} → {}", told(before), told(after)));
+        }
+        changes
+    }
+}
+
+/// Why a put that names a version did nothing, or may have, with the course's name for the answer.
+fn refused(answer: &Reply) -> String {
+    match answer {
+        Reply::NotEqual => "did nothing: the key has another version (ErrVersion)".into(),
+        Reply::Value(None) => "did nothing: there is no such key (ErrNoKey)".into(),
+        Reply::Maybe => "was sent again and refused, so it may be done, or not (ErrMaybe)".into(),
+        _ => format!("did nothing: {}", reply(answer)),
+    }
+}
+
+/// The lock that a client has since this step, if any.
+fn taken<'a>(turn: &'a Turn<'_, Clerk>) -> Option<&'a Text> {
+    let held = |view: Option<&'a ClerkView>| {
+        view.into_iter().flat_map(|view| &view.locks).filter(|lock| lock.is_held()).map(|lock| &lock.key)
+    };
+    held(turn.after).find(|key| held(turn.before).all(|before| before != *key))
+}
+
+/// How far a client is with its lock.
+pub fn locked(lock: &Lock) -> &'static str {
+    match (lock.wanted, lock.known) {
+        (true, Known::Own(_)) => "has it",
+        (true, Known::Taken) => "waits until it is free",
+        (true, Known::Nothing) => "asks who has it",
+        (true, Known::Free(_)) => "takes it",
+        (false, _) => "gives it back",
+    }
+}
+
+fn called(name: &str, request: &Request) -> String {
+    match request {
+        Request::Lock { key } => format!("{name} was asked to take the lock “{}”.", short(key.as_str())),
+        Request::Unlock { key } => {
+            format!("{name} was asked to give the lock “{}” back.", short(key.as_str()))
+        }
+        Request::Do(asked) => format!("{name} was asked to “{}”.", op(asked)),
+        Request::Load { every, mix } => {
+            format!("{name} has steady work from now on: an operation over {} keys every {every}.", mix.keys)
+        }
+        Request::Quiet => format!("{name}'s steady work ended."),
+    }
+}
+
+fn alarm(turn: &Turn<'_, Clerk>, names: Names<'_>, timer: Timer) -> Sentence {
+    let name = names.of(turn.node);
+    let asked = turn.after.and_then(|view| view.pending.as_ref());
+    let before = turn.before.and_then(|view| view.pending.as_ref());
+    let is_new = |pending: &Pending| before.is_none_or(|before| before.number != pending.number);
+    match (timer, asked) {
+        (Timer::Retry, Some(pending)) if !pending.pausing => {
+            let (to, attempt) = (names.of(pending.to), pending.attempt);
+            let paused = before.is_some_and(|pending| pending.pausing);
+            let why = if paused { "has paused and asks" } else { "had no answer, so it asks" };
+            let text = format!("{name} {why} {to}: “{}”, attempt {attempt}.", op(&pending.op));
+            Sentence::new(Topic::Client, "§8", text)
+        }
+        (Timer::Retry, Some(_)) => {
+            Sentence::new(Topic::Client, "§8", format!("{name} has asked every server in vain and pauses."))
+        }
+        (Timer::Load | Timer::Lock, Some(pending)) if is_new(pending) => {
+            let text = format!("{name} asks {} to “{}”.", names.of(pending.to), op(&pending.op));
+            Sentence::plain(Topic::Client, text)
+        }
+        (Timer::Lock, Some(_)) => {
+            let text = format!("{name} will ask who has the lock when its operation is done.");
+            Sentence::plain(Topic::Quiet, text)
+        }
+        _ => Sentence::plain(Topic::Quiet, format!("{name}'s timer ran out, and nothing waits for it.")),
+    }
+}
+
+fn answered(
+    turn: &Turn<'_, Clerk>,
+    names: Names<'_>,
+    from: &str,
+    to: &str,
+    number: u64,
+    outcome: &Outcome,
+) -> Sentence {
+    let returned = match (turn.before.and_then(|view| view.pending.as_ref()), turn.after) {
+        (Some(pending), Some(after)) if pending.sent_as == number => {
+            let waits = after.pending.as_ref().is_some_and(|after| after.number == pending.number);
+            Some((pending, waits))
+        }
+        _ => None,
+    };
+    let text = match (outcome, returned) {
+        _ if let Some(lock) = taken(turn) => format!("{to} has the lock “{}” now.", short(lock.as_str())),
+        (Outcome::Done(answer), Some((pending, false))) => match &pending.op {
+            Op::Get { key } => format!("{to} read {}: {}.", short(key.as_str()), reply(answer)),
+            asked if *answer == Reply::Done => format!("{to}'s “{}” is done.", op(asked)),
+            asked @ Op::PutAt { .. } => {
+                // The client makes “maybe” of some refusals.
+                let last = turn.after.and_then(|view| view.history.last());
+                let answer = last.map_or(answer, |returned| &returned.reply);
+                format!("{to}'s “{}” {}.", op(asked), refused(answer))
+            }
+            asked => format!("{to}'s “{}” did nothing: {}.", op(asked), reply(answer)),
+        },
+        (Outcome::NotLeader { leader: Some(leader) }, Some(_)) => {
+            format!("{from} sent {to} on to {}.", names.of(*leader))
+        }
+        (Outcome::NotLeader { leader: None }, Some(_)) => format!("{from} could not help {to}."),
+        _ => {
+            let text = format!("{to} ignored an answer from {from}: it is no longer waiting for it.");
+            return Sentence::new(Topic::Quiet, "§8", text);
+        }
+    };
+    Sentence::new(Topic::Client, "§8", text)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_text_is_told_as_far_as_a_line_goes() {
+        let long = "a".repeat(SHOWN + 1);
+        let cut = format!("{}…", "a".repeat(SHOWN));
+        for (text, told) in
+            [("", ""), ("x", "x"), ("epoch 1\njobs 2", "epoch 1…"), (&long, &cut), (&long[1..], &long[1..])]
+        {
+            assert_eq!(short(text), told);
+        }
+    }
+}

@@ -1,0 +1,178 @@
+//! The coordinator's place in a cluster, and the words for what it does.
+
+use super::{Config, Content, Coordinator, File, Message, Timer};
+use crate::base::rules::Rule as _;
+use crate::cluster::config::{Config as Cluster, Coordination};
+use crate::cluster::member::job;
+use crate::cluster::member::part::{Called, Part, Setup, heard};
+use crate::cluster::member::turn::Turn;
+use crate::cluster::member::words::{Names, Sentence, Topic};
+use crate::node::{FileOp, Input, NodeId};
+use crate::protocols::kv::Clerk;
+use crate::protocols::mapreduce::message::{Answer, Ending};
+use crate::protocols::mapreduce::{self, Note, Request, Stage, TaskId, Worker};
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+impl Part for Coordinator {
+    const CALLED: Called = Called::Names(&["coordinator", "standby"]);
+    type Judge = ();
+
+    fn count(config: &Cluster) -> u16 {
+        match config.coordinator {
+            _ if config.workers == 0 => 0,
+            Coordination::Plain => 1,
+            Coordination::Replicated => 2,
+        }
+    }
+
+    fn config(id: NodeId, setup: &Setup<'_>) -> Config {
+        let coordinator = job::config(id, setup);
+        let clerk = coordinator.replicated.then(|| Clerk::config(id, setup));
+        Config { coordinator, clerk }
+    }
+
+    fn rules_off(config: &Config) -> Vec<&'static str> {
+        config.coordinator.rules.off().map(|rule| rule.name()).collect()
+    }
+
+    fn timer(timer: Timer) -> String {
+        match timer {
+            Timer::Kv(timer) => Clerk::timer(timer),
+            Timer::Job(timer) => Worker::timer(timer),
+        }
+    }
+
+    fn written(write: &FileOp<File, Content>, _: Names<'_>) -> String {
+        match write {
+            FileOp::Put(_, Content::Job(journal)) => format!("{} jobs accepted", journal.jobs),
+            _ => "which of its lives this is".into(),
+        }
+    }
+
+    fn tell(turn: &Turn<'_, Coordinator>, names: Names<'_>) -> Sentence {
+        let name = names.of(turn.node);
+        match &turn.input {
+            Input::Message { from, body: Message::MapReduce(message) } => {
+                heard_from(turn, names, *from, &name, message)
+            }
+            Input::Message { from, .. } => heard(turn, names, *from),
+            Input::Timer(Timer::Job(timer)) => alarm(turn, &name, *timer),
+            Input::Timer(Timer::Kv(_)) => job::asked_again(&name),
+            Input::Call { request: Request::Kept(_), .. } => {
+                Sentence::plain(Topic::Quiet, format!("{name} was told what is kept."))
+            }
+            Input::Call { request: Request::Submit(job), .. } => {
+                let app = &job.spec().app;
+                let app = if app.code().is_some() { "a user's program" } else { app.name() };
+                let (maps, reduces) = (job.map_tasks(), job.reduce_tasks());
+                let text =
+                    format!("A job was submitted, {app}: {maps} map tasks and {reduces} reduce tasks.");
+                Sentence::plain(Topic::Mapreduce, text)
+            }
+            Input::Start | Input::Configure(_) => Sentence::plain(Topic::Quiet, String::new()),
+        }
+    }
+}
+
+fn alarm(turn: &Turn<'_, Coordinator>, name: &str, timer: mapreduce::Timer) -> Sentence {
+    match timer {
+        mapreduce::Timer::Overdue if turn.noted(Note::Overdue.into()) => {
+            let text = format!("{name} has waited too long for a task: another worker will get it.");
+            Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text)
+        }
+        mapreduce::Timer::Overdue => {
+            Sentence::plain(Topic::Quiet, format!("{name} looked for overdue tasks."))
+        }
+        mapreduce::Timer::Alive => {
+            Sentence::plain(Topic::Quiet, format!("{name} says that it is in charge."))
+        }
+        mapreduce::Timer::TakeOver => {
+            let text = format!("{name} has heard nothing from the coordinator in charge: it takes over.");
+            Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text)
+        }
+        _ => job::asked_again(name),
+    }
+}
+
+fn heard_from(
+    turn: &Turn<'_, Coordinator>,
+    names: Names<'_>,
+    from: NodeId,
+    to: &str,
+    message: &mapreduce::Message,
+) -> Sentence {
+    let noted = |note: Note| turn.noted(note.into());
+    let sender = names.of(from);
+    match message {
+        mapreduce::Message::Ask { .. } => asked(turn, &sender, to),
+        mapreduce::Message::Report { task, attempt, ending: Ending::Failed(failure), .. } => {
+            let rest = if noted(Note::JobFailed) { " The job fails." } else { "" };
+            let text = format!("{sender} could not compute {task}, attempt {attempt}: {failure}.{rest}");
+            Sentence::new(Topic::Mapreduce, "MapReduce §4.6", text)
+        }
+        mapreduce::Message::Report { task, ending: Ending::Unread { map, .. }, .. } => {
+            let rest = if noted(Note::OutputLost) { " It runs again." } else { "" };
+            let text = format!("{sender} could not read what map {map} has left for {task}.{rest}");
+            Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text)
+        }
+        mapreduce::Message::Report { task, attempt, .. } => reported(turn, &sender, to, *task, *attempt),
+        mapreduce::Message::Alive { .. } if noted(Note::NotInCharge) => {
+            let text = format!(
+                "{to} refuses the job that waited with it, as {sender} is in charge: submit it again."
+            );
+            Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text)
+        }
+        mapreduce::Message::Alive { .. } => {
+            Sentence::plain(Topic::Quiet, format!("{to} knows that {sender} is in charge."))
+        }
+        _ => heard(turn, names, from),
+    }
+}
+
+/// A worker reported a completed task.
+fn reported(turn: &Turn<'_, Coordinator>, from: &str, to: &str, task: TaskId, attempt: u32) -> Sentence {
+    let noted = |note: Note| turn.noted(note.into());
+    if noted(Note::ReportLate) {
+        let text = format!("{from} reported {task}, attempt {attempt}, which was complete already.");
+        return Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text);
+    }
+    if noted(Note::NotInCharge) {
+        let text = format!("{to} is not in charge: it does not answer {from}'s report of {task}.");
+        return Sentence::plain(Topic::Quiet, text);
+    }
+    if noted(Note::ReportOfOtherJob) || noted(Note::ReportUnmatched) {
+        let text = format!("{to} ignores {from}'s report of {task}, attempt {attempt}.");
+        return Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text);
+    }
+    let Some((before, after)) = turn.both() else {
+        let text = format!("{to} has it written down that {from} completed {task}, before it counts.");
+        return Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text);
+    };
+    let stage = |view: &mapreduce::CoordinatorView| view.job.as_ref().map(|job| job.stage);
+    let rest = match stage(after).filter(|_| stage(before) != stage(after)) {
+        Some(Stage::Reduce) => " That was the last map: reduces can begin.",
+        Some(Stage::Done) => " That was the last one: the job is done.",
+        _ => "",
+    };
+    let text = format!("{to} counts {task} as completed by {from}.{rest}");
+    Sentence::new(Topic::Mapreduce, "MapReduce §3.2", text)
+}
+
+/// A worker asked for a task.
+fn asked(turn: &Turn<'_, Coordinator>, from: &str, to: &str) -> Sentence {
+    let run = turn.sent.iter().find_map(|(_, message)| match message {
+        Message::MapReduce(mapreduce::Message::Answer { answer: Answer::Run(run), .. }) => Some(run),
+        _ => None,
+    });
+    let Some(run) = run else {
+        return Sentence::plain(Topic::Quiet, format!("{to} has no task for {from} now."));
+    };
+    let (section, attempt) = match run {
+        run if run.backup => ("MapReduce §3.6", format!(" as a backup, attempt {}", run.attempt)),
+        run if run.attempt > 1 => ("MapReduce §3.3", format!(", attempt {}", run.attempt)),
+        _ => ("MapReduce §3.1", String::new()),
+    };
+    Sentence::new(Topic::Mapreduce, section, format!("{to} gave {} to {from}{attempt}.", run.task))
+}

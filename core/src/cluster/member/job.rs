@@ -1,0 +1,78 @@
+//! What the coordinator, the store and the workers of MapReduce have in common: their configuration, and the words for their
+//! messages and timers.
+
+use super::coordinator::Coordinator;
+use super::part::Setup;
+use super::words::{Phrase, Sentence, Topic, one};
+use crate::cluster::config::Coordination;
+use crate::node::NodeId;
+use crate::protocols::mapreduce::message::{Answer, Ending, FileRequest, Message};
+use crate::protocols::mapreduce::{Config, Store};
+use alloc::format;
+use alloc::string::String;
+
+/// What a node of MapReduce is told at boot.
+pub(super) fn config(id: NodeId, setup: &Setup<'_>) -> Config {
+    let coordinators = setup.all::<Coordinator>();
+    let store = setup.all::<Store>();
+    let first = |nodes: &[NodeId]| nodes.first().copied().unwrap_or(id);
+    let cluster = setup.config;
+    Config {
+        id,
+        replicated: cluster.coordinator == Coordination::Replicated,
+        timeout: cluster.task_timeout,
+        backup_after: cluster.backup_after,
+        disks: cluster.intermediate,
+        engine: cluster.engine.clone(),
+        rules: setup.rules(),
+        coordinators: coordinators.clone(),
+        ..Config::new(first(&coordinators), first(&store))
+    }
+}
+
+impl Phrase for Message {
+    fn phrase(&self) -> String {
+        match self {
+            Message::Answer { answer: Answer::Run(run), .. } => format!("the assignment of {}", run.task),
+            Message::Report { task, ending: Ending::Completed(_), .. } => format!("the report of {task}"),
+            Message::Report { task, .. } => format!("the report that {task} failed"),
+            Message::File { request: FileRequest::Append { file, .. }, .. } => format!("a piece of {file}"),
+            Message::File { request: FileRequest::Read { file, .. }, .. } => {
+                format!("a request to read {file}")
+            }
+            _ => one(self),
+        }
+    }
+}
+
+/// A timer that any of these nodes has ran out.
+pub(super) fn asked_again(name: &str) -> Sentence {
+    Sentence::plain(Topic::Quiet, format!("{name} had no answer and asks again."))
+}
+
+pub(super) fn filed(from: &str, to: &str, request: &FileRequest) -> Sentence {
+    match request {
+        FileRequest::Rename { moves } => {
+            let whose = if from == to { "its".into() } else { format!("{from}'s") };
+            let text = match moves.first() {
+                Some(first) if moves.len() == 1 => {
+                    format!("{to} gave {whose} file its final name, {}.", first.to)
+                }
+                _ => format!("{to} gave {whose} {} files their final names, all at once.", moves.len()),
+            };
+            Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text)
+        }
+        FileRequest::Create { files, .. } => {
+            Sentence::plain(Topic::Quiet, format!("{to} creates {} files for {from}.", files.len()))
+        }
+        FileRequest::Append { file, .. } => {
+            Sentence::plain(Topic::Quiet, format!("{to} takes a piece of {file} from {from}."))
+        }
+        FileRequest::Read { file, .. } => {
+            Sentence::plain(Topic::Quiet, format!("{to} reads {file} to {from}."))
+        }
+        FileRequest::RemoveTemporary { .. } => {
+            Sentence::plain(Topic::Quiet, format!("{to} clears up what abandoned attempts left."))
+        }
+    }
+}

@@ -1,0 +1,76 @@
+//! The nodes of the playground: Raft servers and their clients, and the nodes of MapReduce.
+//!
+//! A world has one type of node, [`Member`]. It is made from the list of kinds below. To add a kind, write a file with its node and
+//! what the lab needs to know of it ([`part::Part`]), and add a line to the list; a protocol of its own is a line of the second list.
+
+pub mod part;
+pub mod turn;
+pub mod words;
+pub mod server;
+pub mod client;
+pub mod coordinator;
+pub mod store;
+pub mod worker;
+pub mod job;
+pub mod two_phase_commit;
+mod wrap;
+
+use crate::base::time::Time;
+use crate::check::Verdicts;
+use crate::cluster::config::Config;
+use crate::node::{self, Effect, FileOp, Files, Input, Node, NodeId, Outbox};
+use crate::protocols::{kv, mapreduce};
+use crate::sim::{Change, Step};
+use alloc::string::String;
+use alloc::vec::Vec;
+use part::{Ask, Called, Part, Setup, Shown};
+use serde::{Deserialize, Serialize};
+use words::{Names, Phrase as _, Sentence};
+pub use wrap::Wrapped;
+use wrap::{kinds, protocols};
+
+kinds! {
+    /// A Raft server with its key/value store.
+    Server "server" (kv::Server);
+    /// A client of the key/value service.
+    Client "client" (kv::Clerk);
+    /// The MapReduce coordinator.
+    Coordinator "coordinator" (coordinator::Coordinator);
+    /// The shared file system of MapReduce.
+    Store "store" (mapreduce::Store);
+    /// A MapReduce worker.
+    Worker "worker" (mapreduce::Worker);
+    /// The manager of two-phase commit.
+    Manager "manager" (two_phase_commit::Manager);
+    /// A participant of two-phase commit.
+    Participant "participant" (two_phase_commit::Participant);
+}
+
+protocols! {
+    /// Of the servers and their clients.
+    Kv(kv::Message, kv::Note);
+    /// Of the coordinator, the store and the workers.
+    MapReduce(mapreduce::Message, mapreduce::Note);
+    /// Of the manager and the participants.
+    TwoPhaseCommit(two_phase_commit::Message, two_phase_commit::Note);
+}
+
+/// The error for an input that is meant for another kind of node.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+pub struct Misdirected;
+
+impl MemberConfig {
+    /// How fast this node computes, in per cent.
+    pub fn speed(&self) -> u32 {
+        if let MemberConfig::Worker(config) = self { config.speed } else { 100 }
+    }
+
+    /// The same configuration; a worker's has another speed.
+    #[must_use]
+    pub fn at_speed(self, speed: u32) -> MemberConfig {
+        match self {
+            MemberConfig::Worker(config) => MemberConfig::Worker(mapreduce::Config { speed, ..config }),
+            other => other,
+        }
+    }
+}

@@ -1,0 +1,85 @@
+//! The steps of a server that runs a user's program, in words. What the program does with an input is told by what shows: its
+//! state before and after, and what it sends.
+
+use crate::cluster::member::turn::Turn;
+use crate::cluster::member::words::{Names, Phrase as _, Sentence, Topic, entries};
+use crate::node::NodeId;
+use crate::protocols::kv::{self, Server};
+use crate::protocols::raft::guest::{Call, Sort};
+use crate::protocols::raft::{Message, Role};
+use alloc::format;
+use alloc::rc::Rc;
+use alloc::string::String;
+
+/// What a guest did, if it shows.
+fn shown(turn: &Turn<'_, Server>, name: &str) -> Option<Sentence> {
+    let (before, after) = turn.both()?;
+    let (was, is) = (&before.raft, &after.raft);
+    let (term, same_term) = (is.current_term, was.current_term == is.current_term);
+    let (topic, section, text) = match (&was.role, &is.role) {
+        (Role::Leader { .. }, Role::Leader { .. }) if same_term => {
+            match delivered(was.last_applied, is.last_applied) {
+                Some(what) => (Topic::Replication, "§5.3", format!("{name} committed and delivered {what}.")),
+                None if is.log.last_index() > was.log.last_index() => {
+                    let what = entries(was.log.last_index() + 1, is.log.last_index());
+                    (Topic::Replication, "§5.3", format!("{name} took {what} into its log."))
+                }
+                None => return None,
+            }
+        }
+        (_, Role::Leader { .. }) => {
+            (Topic::Election, "§5.2", format!("{name} won the election: it leads term {term}."))
+        }
+        (Role::Leader { .. }, _) => {
+            let old = was.current_term;
+            (Topic::Election, "§5.1", format!("{name} leads term {old} no more: it follows in term {term}."))
+        }
+        (_, Role::Candidate { .. }) if !same_term || !matches!(was.role, Role::Candidate { .. }) => (
+            Topic::Election,
+            "§5.2",
+            format!("{name} heard from no leader for too long, so it asks for votes in term {term}."),
+        ),
+        _ => match delivered(was.last_applied, is.last_applied) {
+            Some(what) => (Topic::Replication, "§5.3", format!("{name} delivered {what}.")),
+            None if was.log != is.log => (
+                Topic::Replication,
+                "§5.3",
+                format!("{name}'s log now ends at index {}.", is.log.last_index()),
+            ),
+            None => return None,
+        },
+    };
+    Some(Sentence::new(topic, section, text))
+}
+
+fn delivered(before: u64, after: u64) -> Option<String> {
+    (after > before).then(|| entries(before + 1, after))
+}
+
+/// The program went on because a timer of its own was due.
+pub(super) fn woke(turn: &Turn<'_, Server>, names: Names<'_>) -> Sentence {
+    let name = names.of(turn.node);
+    shown(turn, &name)
+        .unwrap_or_else(|| Sentence::plain(Topic::Quiet, format!("{name}'s program looked around.")))
+}
+
+/// A call or a reply arrived.
+pub(super) fn called(turn: &Turn<'_, Server>, names: Names<'_>, from: NodeId, call: &Rc<Call>) -> Sentence {
+    let (name, from_name) = (names.of(turn.node), names.of(from));
+    let vote = turn.sent.iter().find_map(|(_, message)| match message {
+        kv::Message::Raft(Message::Guest(call)) => Some(call.sort),
+        _ => None,
+    });
+    if let (Sort::VoteRequest, Some(vote @ (Sort::Vote | Sort::RefusedVote))) = (call.sort, vote) {
+        let (term, did) = (call.term, if vote == Sort::Vote { "granted" } else { "refused" });
+        let text = format!("{name} {did} {from_name} its vote for term {term}.");
+        return Sentence::new(Topic::Election, "§5.2", text);
+    }
+    shown(turn, &name).unwrap_or_else(|| {
+        let what = Message::<kv::Command>::Guest(call.clone());
+        Sentence::plain(
+            Topic::Quiet,
+            format!("{name} got {} from {from_name}.", kv::Message::Raft(what).phrase()),
+        )
+    })
+}

@@ -1,0 +1,112 @@
+//! Changes of the members in words.
+
+use crate::cluster::member::turn::Turn;
+use crate::cluster::member::words::{Names, Sentence, Topic};
+use crate::node::NodeId;
+use crate::protocols::kv::{Command, Server, ServerView};
+use crate::protocols::raft::members::Members;
+use crate::protocols::raft::{Content, Entry, Log, Role};
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+/// Servers by their names: `S1 S2 S3`.
+pub(super) fn list(servers: &[NodeId], names: Names<'_>) -> String {
+    servers.iter().map(|&server| names.of(server)).collect::<Vec<_>>().join(" ")
+}
+
+/// Members in few words: `members S1 S2 S3`, and while they change `members S1 S2 S3 → S3 S4 S5`.
+pub fn short(members: &Members, names: Names<'_>) -> String {
+    let next = members.next.as_ref().map_or_else(String::new, |next| format!(" → {}", list(next, names)));
+    format!("members {}{next}", list(&members.voters, names))
+}
+
+/// A leader has added new members to its log, if it has.
+pub(super) fn begun(turn: &Turn<'_, Server>, names: Names<'_>) -> Option<Sentence> {
+    let (before, after) = turn.both()?;
+    let (old, new) = (&before.raft.log, &after.raft.log);
+    let Entry { content: Content::Members(members), .. } = new.entry(new.last_index())? else { return None };
+    if new.last_index() == old.last_index() {
+        return None;
+    }
+    let (name, old) = (names.of(turn.node), old.members().map(|old| &**old));
+    let text = match &members.next {
+        Some(next) => format!(
+            "{name} begins to replace the members {} by {}. Until this is committed, it needs a majority of both.",
+            list(&members.voters, names),
+            list(next, names)
+        ),
+        None if old.is_some_and(|old| old.next.is_some()) => {
+            format!("{name} makes {} the only members.", list(&members.voters, names))
+        }
+        // This can be the members as they were: a leader changes them only after it has committed something in its term.
+        None => format!("{name} writes to its log that {} are the members.", list(&members.voters, names)),
+    };
+    Some(Sentence::new(Topic::Election, "§6", text))
+}
+
+/// Names the members, if the entries that were committed complete a change of them.
+pub(super) fn changed(log: &Log<Command>, first: u64, last: u64, names: Names<'_>) -> Option<String> {
+    let now =
+        log.members_at(last).filter(|now| now.next.is_none() && log.members_at(first - 1) != Some(now))?;
+    Some(list(&now.voters, names))
+}
+
+/// How many votes a candidate or leader needs: `3 of 5 votes, a majority`.
+pub(super) fn majority(view: &ServerView, all: usize) -> String {
+    match view.raft.log.members().map(|members| (members.voters.len(), &members.next)) {
+        Some((_, Some(_))) => "the votes of a majority of the old members and of the new ones".into(),
+        changed => {
+            let all = changed.map_or(all, |(voters, _)| voters);
+            format!("{} of {all} votes, a majority", all / 2 + 1)
+        }
+    }
+}
+
+/// Which members hold an entry that a leader has just committed: `with S2, 3 of 5 servers hold`.
+pub(super) fn holders(
+    turn: &Turn<'_, Server>,
+    before: &ServerView,
+    index: u64,
+    from: &str,
+) -> Option<String> {
+    let Role::Leader { progress } = &turn.after?.raft.role else { return None };
+    let holds = |server: &NodeId| {
+        *server == turn.node
+            || progress.iter().any(|(peer, known)| peer == server && known.match_index >= index)
+    };
+    let count = |servers: &[NodeId]| servers.iter().filter(|&server| holds(server)).count();
+    Some(match before.raft.log.members().map(|members| (&members.voters, &members.next)) {
+        Some((old, Some(new))) => {
+            format!(
+                "{} of {} old members and {} of {} new ones hold",
+                count(old),
+                old.len(),
+                count(new),
+                new.len()
+            )
+        }
+        Some((voters, None)) => format!("with {from}, {} of {} servers hold", count(voters), voters.len()),
+        None => {
+            let all: Vec<NodeId> = progress
+                .iter()
+                .map(|&(peer, _)| peer)
+                .filter(|&peer| peer != turn.node)
+                .chain([turn.node])
+                .collect();
+            match (count(&all), all.len()) {
+                // New servers that receive the log before they are members are among them.
+                (some, all) if 2 * some <= all => format!("with {from}, {some} servers hold"),
+                (some, all) => format!("with {from}, {some} of {all} servers hold"),
+            }
+        }
+    })
+}
+
+/// An entry as it is called in a sentence.
+pub(super) fn entry(entry: &Entry<Command>, names: Names<'_>) -> String {
+    match &entry.content {
+        Content::Command(command) => format!("“{}”", crate::cluster::member::client::op(&command.op)),
+        Content::Members(members) => format!("“{}”", short(members, names)),
+    }
+}

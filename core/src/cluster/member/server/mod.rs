@@ -1,0 +1,168 @@
+//! A Raft server with its key/value store.
+
+pub mod raft;
+mod guest;
+pub mod members;
+
+use super::client::op;
+use super::part::{Called, Part, Setup, heard};
+use super::turn::Turn;
+use super::words::{Names, Sentence, Topic};
+use crate::base::rules::Rule as _;
+use crate::cluster::config::Config;
+use crate::node::{FileOp, Input, NodeId};
+use crate::protocols::kv::message::Outcome;
+use crate::protocols::kv::server::{Config as ServerConfig, Reads};
+use crate::protocols::kv::{Command, Message, Note, Server, ServerView};
+use crate::protocols::raft::{File, HardState, Request};
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+impl Part for Server {
+    const CALLED: Called = Called::Letter('S');
+    type Judge = ();
+
+    fn count(config: &Config) -> u16 {
+        config.servers + config.spares
+    }
+
+    fn config(id: NodeId, setup: &Setup<'_>) -> ServerConfig {
+        let config = setup.config;
+        let raft = crate::protocols::raft::Config {
+            id,
+            peers: config.roster().first_members().voters,
+            heartbeat: config.heartbeat,
+            election_timeout: config.election_timeout,
+            snapshot_chunk: config.snapshot_chunk,
+            pre_vote: config.pre_vote,
+            check_quorum: config.check_quorum,
+            lease_drift: (config.reads == Reads::Lease).then_some(config.lease_drift),
+            rules: setup.rules(),
+        };
+        let (max_raft_state, reads, host) = (config.max_raft_state, config.reads, config.host);
+        let guests = config
+            .program
+            .as_ref()
+            .and(config.guests.as_ref())
+            .map(|guests| guests.with_seed(config.seed).with_seating(config.seating));
+        ServerConfig {
+            raft,
+            max_raft_state,
+            service: config.service,
+            reads,
+            rules: setup.rules(),
+            host,
+            guests,
+        }
+    }
+
+    fn rules_off(config: &ServerConfig) -> Vec<&'static str> {
+        let raft = config.raft.rules.off().map(|rule| rule.name());
+        raft.chain(config.rules.off().map(|rule| rule.name())).collect()
+    }
+
+    fn written(write: &FileOp<File, HardState<Command>>, names: Names<'_>) -> String {
+        let FileOp::Put(_, state) = write else { return "its state".into() };
+        if state.is_hosted() {
+            return "what its program saves".into();
+        }
+        let vote =
+            state.voted_for.map_or_else(|| "no vote".into(), |node| format!("vote for {}", names.of(node)));
+        format!("term {}, {vote}, log to {}", state.current_term, state.log.last_index())
+    }
+
+    fn tell(turn: &Turn<'_, Server>, names: Names<'_>) -> Sentence {
+        match &turn.input {
+            Input::Message { from, body: Message::Raft(message) } => {
+                raft::arrival(turn, names, *from, message)
+            }
+            Input::Message { from, body: Message::Request { op: asked, number, .. } } => {
+                requested(turn, names, &names.of(*from), &op(asked), *number)
+            }
+            Input::Message { from, .. } => heard(turn, names, *from),
+            Input::Timer(timer) => raft::alarm(turn, names, *timer),
+            Input::Call { request, .. } => called(turn, names, request),
+            Input::Start | Input::Configure(_) => Sentence::plain(Topic::Quiet, String::new()),
+        }
+    }
+
+    fn changes(before: &ServerView, after: &ServerView, names: Names<'_>) -> Vec<String> {
+        raft::changes(before, after, names)
+    }
+}
+
+/// A client's request reached a server.
+fn requested(turn: &Turn<'_, Server>, names: Names<'_>, from: &str, asked: &str, number: u64) -> Sentence {
+    let to = names.of(turn.node);
+    if let Some((before, after)) = turn.both()
+        && after.raft.log.last_index() > before.raft.log.last_index()
+    {
+        let (index, term) = (after.raft.log.last_index(), after.raft.current_term);
+        let text = format!("{to} put {from}'s “{asked}” into its log, as entry {index} of term {term}.");
+        return Sentence::new(Topic::Client, "§5.3", text);
+    }
+    let reply = turn.sent.iter().find_map(|(_, message)| match message {
+        Message::Reply { outcome, .. } => Some(outcome),
+        _ => None,
+    });
+    let note = turn.notes.first().copied();
+    let text = match (reply, note) {
+        (Some(Outcome::NotLeader { leader: Some(leader) }), _) => {
+            format!("{to} does not lead, so it sends {from} on to {}: “{asked}”.", names.of(*leader))
+        }
+        (Some(Outcome::NotLeader { leader: None }), _) => {
+            format!("{to} does not lead and knows nobody who does: {from} must look elsewhere.")
+        }
+        (_, Some(Note::AnsweredBefore)) => {
+            format!("{to} has executed {from}'s request {number} before: it answers again, and does nothing.")
+        }
+        (_, Some(Note::RequestOutlived)) => {
+            format!(
+                "{to} ignored {from}'s request {number}: it has executed a later one of the same session."
+            )
+        }
+        (_, Some(Note::AlreadyWaiting)) => format!("{to} has {from}'s request {number} in its log already."),
+        // A read that spares the log waits until a majority has confirmed that its leader still leads.
+        (None, _) => format!("{to} asks whether it still leads, before it answers {from}'s “{asked}”."),
+        _ => format!("{to} answered {from}'s “{asked}”."),
+    };
+    Sentence::new(Topic::Client, "§8", text)
+}
+
+/// Something was asked of a server from outside.
+fn called(turn: &Turn<'_, Server>, names: Names<'_>, request: &Request<Command>) -> Sentence {
+    let name = names.of(turn.node);
+    let asked = match request {
+        Request::Propose(command) => format!("put “{}” into its log", op(&command.op)),
+        Request::Snapshot { index, .. } => format!("replace its entries up to {index} by a snapshot"),
+        Request::Transfer { to } => format!("hand leadership to {}", names.of(*to)),
+        Request::Change { voters, .. } => {
+            format!("make {} the members of the cluster", members::list(voters, names))
+        }
+        Request::Read { .. } => "say whether it may read".into(),
+        Request::CondInstall { index, .. } => format!("install the snapshot up to {index}"),
+    };
+    let but = raft::note(turn).and_then(refused).map_or_else(String::new, |why| format!(", but {why}"));
+    Sentence::plain(Topic::Client, format!("{name} was asked to {asked}{but}."))
+}
+
+/// Why a server did not do what it was asked for.
+fn refused(note: raft::Note) -> Option<&'static str> {
+    use raft::Note;
+    Some(match note {
+        Note::ProposalWithoutLeading
+        | Note::TransferWithoutLeading
+        | Note::ChangeWithoutLeading
+        | Note::ReadWithoutLeading => "only a leader does that",
+        Note::ProposalWhileHandingOver => "it is handing over its leadership",
+        Note::TransferToNobody => "that is no other member of the cluster",
+        Note::ChangeOfNothing => "nothing would change by that",
+        Note::ChangeTooLarge => "one server at a time can be added or removed",
+        Note::ChangeUnderWay => "another change is not committed yet",
+        Note::ChangeWaitsForCommit => "it must commit an entry of its own term first",
+        Note::SnapshotOutdated => "it has a newer snapshot",
+        Note::SnapshotOfUnapplied => "it has not applied all of them yet",
+        _ => return None,
+    })
+}

@@ -1,0 +1,59 @@
+//! The file system that the nodes of MapReduce share.
+
+use super::job;
+use super::part::{Called, Part, Setup, heard};
+use super::turn::Turn;
+use super::words::{Names, Sentence, Topic};
+use crate::base::rules::Rule as _;
+use crate::cluster::config::Config;
+use crate::node::{FileOp, Input, NodeId};
+use crate::protocols::mapreduce::{self, Bytes, Chunk, Message, Store};
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+impl Part for Store {
+    const CALLED: Called = Called::Names(&["store"]);
+    type Judge = ();
+
+    fn count(config: &Config) -> u16 {
+        u16::from(config.workers > 0)
+    }
+
+    fn config(id: NodeId, setup: &Setup<'_>) -> mapreduce::Config {
+        job::config(id, setup)
+    }
+
+    fn rules_off(config: &mapreduce::Config) -> Vec<&'static str> {
+        config.rules.off().map(|rule| rule.name()).collect()
+    }
+
+    fn written(write: &FileOp<Chunk, Bytes>, _: Names<'_>) -> String {
+        written(write)
+    }
+
+    fn tell(turn: &Turn<'_, Store>, names: Names<'_>) -> Sentence {
+        let name = names.of(turn.node);
+        match &turn.input {
+            Input::Message { from, body: Message::File { request, .. } } => {
+                job::filed(&names.of(*from), &name, request)
+            }
+            Input::Message { from, .. } => heard(turn, names, *from),
+            Input::Timer(_) => job::asked_again(&name),
+            Input::Start | Input::Configure(_) | Input::Call { .. } => {
+                Sentence::plain(Topic::Quiet, String::new())
+            }
+        }
+    }
+}
+
+/// A write of a piece of a file, in a few words.
+pub(super) fn written(write: &FileOp<Chunk, Bytes>) -> String {
+    match write {
+        FileOp::Put(chunk, bytes) => {
+            format!("{}, piece {}, {} bytes", chunk.file, chunk.index + 1, bytes.len())
+        }
+        FileOp::Rename(_, to) => format!("rename to {}", to.file),
+        FileOp::Remove(chunk) => format!("remove {}", chunk.file),
+    }
+}

@@ -1,0 +1,495 @@
+//! Two-phase commit: a manager and its participants end each transaction in the same way, all committed or all aborted.
+//!
+//! The protocol is that of Bernstein, Hadzilacos and Goodman, *Concurrency Control and Recovery in Database Systems*, chapter 7.
+//! First the [`Manager`] asks every [`Participant`] for its vote. Then it tells them the decision: commit if all voted yes, abort
+//! otherwise. Each node has on its disk what it must know after a crash, before it speaks of it: a participant its vote, the manager
+//! its decision. A participant that voted yes may not decide alone, so it waits while the manager is down: two-phase commit *blocks*.
+//!
+//! Left out: what the transactions do, and participants that ask each other for the decision (§7.4).
+
+pub(crate) mod promises;
+
+use super::part::{Ask, Called, Part, Setup, Shown};
+use super::turn::Turn;
+use super::words::{Names, Phrase, Sentence, Topic, one};
+use crate::base::rules::Rule as _;
+use crate::base::time::{Span, Time};
+use crate::check::{Property, Verdicts};
+use crate::cluster::config::Config as Cluster;
+use crate::node::{self, FileOp, Files, Input, Node, NodeId, Outbox};
+use crate::protocols::mapreduce::Nothing;
+use alloc::collections::{BTreeMap, BTreeSet};
+use alloc::format;
+use alloc::rc::Rc;
+use alloc::string::String;
+use alloc::vec::Vec;
+use serde::{Deserialize, Serialize};
+
+/// A transaction's number, from 1.
+pub type Transaction = u64;
+
+/// Time-out after which a node asks again, and the manager gives up on missing votes.
+const PATIENCE: (Span, Span) = (Span::millis(400), Span::millis(600));
+
+/// A participant remembers this many ended transactions, so that a late copy of a message finds them ended.
+const REMEMBERED: usize = 64;
+
+crate::base::rules::rules! {
+    VoteLogged "vote-logged" Safety "Bernstein et al. §7.4"
+        "A participant saves its yes before it votes, so a crash cannot let it abort what the others commit.";
+    DecisionLogged "decision-logged" Safety "Bernstein et al. §7.4"
+        "The manager saves its decision before it tells the participants, so a crash cannot let it decide otherwise.";
+}
+
+/// What the nodes know of each other, and the rules that they keep.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Config {
+    manager: NodeId,
+    participants: Rc<[NodeId]>,
+    rules: Rules,
+}
+
+impl Config {
+    fn new(setup: &Setup<'_>) -> Config {
+        let manager = setup.all::<Manager>().first().copied().unwrap_or(NodeId(0));
+        Config { manager, participants: setup.all::<Participant>(), rules: setup.rules() }
+    }
+
+    fn rules_off(&self) -> Vec<&'static str> {
+        self.rules.off().map(|rule| rule.name()).collect()
+    }
+}
+
+/// A message between the manager and a participant.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+pub enum Message {
+    /// The manager asks for a vote.
+    Prepare(Transaction),
+    /// A participant votes; true for yes.
+    Vote(Transaction, bool),
+    /// The manager tells its decision; true for commit.
+    Decision(Transaction, bool),
+    /// A participant has the decision on its disk.
+    Done(Transaction),
+    /// A participant that voted yes asks for the decision.
+    Inquiry(Transaction),
+}
+
+crate::base::notes::notes! {
+    Undecided "Not answered: the votes are not all there.";
+    Late "Ignored: the transaction has gone on without this message.";
+}
+
+/// The timer of either node: an answer is missing.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename = "retry")]
+pub struct Retry;
+
+/// The file of either node.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+pub struct File;
+
+/// What a person can ask for: a new transaction of the manager, a no to the next one of a participant.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Please;
+
+impl Message {
+    fn transaction(self) -> Transaction {
+        match self {
+            Message::Prepare(number) | Message::Done(number) | Message::Inquiry(number) => number,
+            Message::Vote(number, _) | Message::Decision(number, _) => number,
+        }
+    }
+}
+
+impl node::Message for Message {
+    node::kinds! {
+        Message::Prepare(_) => request(0, "request for a vote", "P");
+        Message::Vote(_, true) => reply(1, "yes vote", "+");
+        Message::Vote(_, false) => reply(1, "no vote", "–");
+        Message::Decision(_, true) => request(2, "commit", "C");
+        Message::Decision(_, false) => request(2, "abort", "A");
+        Message::Done(_) => reply(3, "receipt", "+");
+        Message::Inquiry(_) => request(4, "inquiry", "I");
+    }
+}
+
+impl Phrase for Message {
+    fn phrase(&self) -> String {
+        format!("{} on transaction {}", one(self), self.transaction())
+    }
+}
+
+/// Where a transaction stands at one participant.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+pub enum State {
+    /// The participant voted yes and does not know the decision.
+    Prepared,
+    /// It aborted, by the decision or by its own no.
+    Aborted,
+    /// It committed.
+    Committed,
+}
+
+/// What a participant keeps on disk: where each transaction stands.
+pub type Records = BTreeMap<Transaction, State>;
+
+/// What the manager keeps on disk.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+pub struct Ledger {
+    /// The last transaction that began.
+    begun: Transaction,
+    /// The transactions that have not ended everywhere, each with the decision if there is one.
+    open: BTreeMap<Transaction, Option<bool>>,
+}
+
+impl node::Content for Ledger {}
+impl node::Content for Records {}
+
+/// The manager asks for votes and decides. An onlooker sees all of it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Manager {
+    config: Config,
+    ledger: Ledger,
+    /// Who has answered about each open transaction: with a yes before the decision, with a receipt after it.
+    answered: BTreeMap<Transaction, BTreeSet<NodeId>>,
+    /// The votes of later transactions are not overdue yet.
+    overdue: Transaction,
+}
+
+/// A participant votes, and does as the manager decides. An onlooker sees all of it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Participant {
+    config: Config,
+    records: Records,
+    /// Whether it votes no on the next transaction.
+    refuses: bool,
+}
+
+impl Manager {
+    /// Sends a message to each participant that has not answered yet, after the ledger is on the disk.
+    fn tell(&self, message: Message, out: &mut impl Outbox<Manager>) {
+        let answered = self.answered.get(&message.transaction());
+        let silent = |participant: &&NodeId| answered.is_none_or(|answered| !answered.contains(participant));
+        for &participant in self.config.participants.iter().filter(silent) {
+            out.send(participant, message);
+        }
+    }
+
+    fn decide(&mut self, transaction: Transaction, commit: bool, out: &mut impl Outbox<Manager>) {
+        self.answered.remove(&transaction);
+        self.ledger.open.insert(transaction, Some(commit));
+        if self.config.rules.has(Rule::DecisionLogged) {
+            out.write([FileOp::Put(File, self.ledger.clone())].into());
+        }
+        self.tell(Message::Decision(transaction, commit), out);
+    }
+
+    fn hear(&mut self, from: NodeId, message: Message, out: &mut impl Outbox<Manager>) {
+        let transaction = message.transaction();
+        let decision = self.ledger.open.get(&transaction).copied();
+        match (message, decision) {
+            (Message::Vote(_, false), Some(None)) => self.decide(transaction, false, out),
+            (Message::Vote(_, true), Some(None)) | (Message::Done(_), Some(Some(_))) => {
+                let answered = self.answered.entry(transaction).or_default();
+                answered.insert(from);
+                if answered.len() < self.config.participants.len() {
+                    return;
+                }
+                if decision == Some(None) {
+                    return self.decide(transaction, true, out);
+                }
+                self.answered.remove(&transaction);
+                self.ledger.open.remove(&transaction);
+                out.write([FileOp::Put(File, self.ledger.clone())].into());
+            }
+            (Message::Inquiry(_), Some(Some(yes))) => out.send(from, Message::Decision(transaction, yes)),
+            (Message::Inquiry(_), Some(None)) => out.note(Note::Undecided),
+            _ => out.note(Note::Late),
+        }
+    }
+
+    /// Missing votes count as no; a decision is told again to those that have not acknowledged it.
+    fn retry(&mut self, out: &mut impl Outbox<Manager>) {
+        for (transaction, decision) in self.ledger.open.clone() {
+            match decision {
+                None if transaction <= self.overdue => self.decide(transaction, false, out),
+                None => {}
+                Some(commit) => self.tell(Message::Decision(transaction, commit), out),
+            }
+        }
+        self.overdue = self.ledger.begun;
+        if !self.ledger.open.is_empty() {
+            out.set_timer(Retry, PATIENCE);
+        }
+    }
+}
+
+impl Node for Manager {
+    type Config = Config;
+    type Message = Message;
+    type Timer = Retry;
+    type Request = Please;
+    type Output = Nothing;
+    type File = File;
+    type Content = Ledger;
+    type View = Manager;
+    type Note = Note;
+
+    /// A crash loses the votes, so every transaction without a decision is overdue.
+    fn boot(config: &Config, durable: &Files<Manager>) -> Manager {
+        let ledger = durable.get(&File).cloned().unwrap_or_default();
+        Manager { config: config.clone(), overdue: ledger.begun, ledger, answered: BTreeMap::new() }
+    }
+
+    fn handle(&mut self, _: Time, input: Input<Manager>, out: &mut impl Outbox<Manager>) {
+        match input {
+            Input::Start | Input::Timer(Retry) => self.retry(out),
+            Input::Message { from, body } => self.hear(from, body, out),
+            Input::Call { .. } => {
+                if self.ledger.open.is_empty() {
+                    out.set_timer(Retry, PATIENCE);
+                }
+                self.ledger.begun += 1;
+                self.ledger.open.insert(self.ledger.begun, None);
+                out.write([FileOp::Put(File, self.ledger.clone())].into());
+                self.tell(Message::Prepare(self.ledger.begun), out);
+            }
+            Input::Configure(config) => self.config = config,
+        }
+    }
+
+    fn view(&self) -> Manager {
+        self.clone()
+    }
+}
+
+impl Participant {
+    fn record(&mut self, transaction: Transaction, state: State, out: &mut impl Outbox<Participant>) {
+        self.records.insert(transaction, state);
+        let ended = self.records.iter().filter(|(_, state)| **state != State::Prepared);
+        if let Some((&oldest, _)) = ended.clone().next()
+            && ended.count() > REMEMBERED
+        {
+            self.records.remove(&oldest);
+        }
+        if state != State::Prepared || self.config.rules.has(Rule::VoteLogged) {
+            out.write([FileOp::Put(File, self.records.clone())].into());
+        }
+    }
+
+    fn hear(&mut self, message: Message, out: &mut impl Outbox<Participant>) {
+        let (manager, transaction) = (self.config.manager, message.transaction());
+        let forgotten =
+            self.records.len() >= REMEMBERED && self.records.keys().all(|&known| known > transaction);
+        match (message, self.records.get(&transaction)) {
+            (Message::Prepare(_), None) if !forgotten => {
+                let yes = !core::mem::take(&mut self.refuses);
+                self.record(transaction, if yes { State::Prepared } else { State::Aborted }, out);
+                out.send(manager, Message::Vote(transaction, yes));
+                out.set_timer(Retry, PATIENCE);
+            }
+            (Message::Decision(_, commit), state) => {
+                if !forgotten && state.is_none_or(|&state| state == State::Prepared) {
+                    self.record(transaction, if commit { State::Committed } else { State::Aborted }, out);
+                }
+                out.send(manager, Message::Done(transaction));
+            }
+            _ => out.note(Note::Late),
+        }
+    }
+}
+
+impl Node for Participant {
+    type Config = Config;
+    type Message = Message;
+    type Timer = Retry;
+    type Request = Please;
+    type Output = Nothing;
+    type File = File;
+    type Content = Records;
+    type View = Participant;
+    type Note = Note;
+
+    fn boot(config: &Config, durable: &Files<Participant>) -> Participant {
+        let records = durable.get(&File).cloned().unwrap_or_default();
+        Participant { config: config.clone(), records, refuses: false }
+    }
+
+    fn handle(&mut self, _: Time, input: Input<Participant>, out: &mut impl Outbox<Participant>) {
+        match input {
+            Input::Start | Input::Timer(Retry) => {
+                for (&transaction, _) in self.records.iter().filter(|(_, state)| **state == State::Prepared) {
+                    out.send(self.config.manager, Message::Inquiry(transaction));
+                    out.set_timer(Retry, PATIENCE);
+                }
+            }
+            Input::Message { body, .. } => self.hear(body, out),
+            Input::Call { .. } => self.refuses = true,
+            Input::Configure(config) => self.config = config,
+        }
+    }
+
+    fn view(&self) -> Participant {
+        self.clone()
+    }
+}
+
+fn decided(commit: bool) -> &'static str {
+    if commit { "commits" } else { "aborts" }
+}
+
+impl Part for Manager {
+    const CALLED: Called = Called::Names(&["manager"]);
+    type Judge = ();
+
+    fn count(cluster: &Cluster) -> u16 {
+        u16::from(cluster.other("participant") > 0)
+    }
+
+    fn asks() -> Vec<Ask<Please>> {
+        [Ask { name: "begin", title: "Begin a transaction", request: Please }].into()
+    }
+
+    fn config(_: NodeId, setup: &Setup<'_>) -> Config {
+        Config::new(setup)
+    }
+
+    fn rules_off(config: &Config) -> Vec<&'static str> {
+        config.rules_off()
+    }
+
+    fn show(view: &Manager, names: Names<'_>) -> Option<Shown> {
+        let open = view.ledger.open.iter().map(|(number, decision)| {
+            let answered = view.answered.get(number).into_iter().flatten().map(|&node| names.of(node));
+            let answered = answered.collect::<Vec<_>>().join(", ");
+            let (state, what) = match decision {
+                None => ("voting", "yes from"),
+                Some(commit) => (decided(*commit), "acknowledged by"),
+            };
+            let answered = if answered.is_empty() { "none" } else { &answered };
+            (format!("transaction {number}"), format!("{state}; {what} {answered}"))
+        });
+        let role = view.ledger.open.values().next_back();
+        let role = role.map_or("idle", |decision| decision.map_or("voting", decided));
+        Some(Shown { role: role.into(), number: view.ledger.begun, fields: open.collect() })
+    }
+
+    fn tell(turn: &Turn<'_, Manager>, names: Names<'_>) -> Sentence {
+        let name = names.of(turn.node);
+        let decision = turn.sent.iter().find_map(|(_, message)| match message {
+            Message::Decision(number, commit) => Some((number, decided(*commit))),
+            _ => None,
+        });
+        let text = match (&turn.input, decision) {
+            (Input::Call { .. }, _) => format!("{name} began a transaction: it asks for votes."),
+            (Input::Message { from, body: Message::Inquiry(_) }, Some((number, decided))) => {
+                format!("{name} told {} that transaction {number} {decided}.", names.of(*from))
+            }
+            (Input::Message { body: Message::Vote(_, true), .. }, Some((number, _))) => {
+                format!("{name} has the last yes: transaction {number} commits.")
+            }
+            (Input::Message { from, body: Message::Vote(_, false) }, Some((number, _))) => {
+                format!("{} voted no, so {name} decided that transaction {number} aborts.", names.of(*from))
+            }
+            (Input::Timer(_) | Input::Start, Some((number, decided))) => {
+                format!("{name} has waited long enough: transaction {number} {decided}.")
+            }
+            (Input::Message { from, body: Message::Vote(number, true) }, None) => {
+                format!("{name} has {}'s yes to transaction {number}.", names.of(*from))
+            }
+            _ => return Sentence::plain(Topic::Quiet, format!("{name} has nothing to decide.")),
+        };
+        Sentence::new(Topic::Client, "two-phase commit §7.4", text)
+    }
+}
+
+impl Part for Participant {
+    const CALLED: Called = Called::Letter('P');
+    type Judge = BTreeMap<Transaction, BTreeMap<NodeId, State>>;
+
+    fn count(cluster: &Cluster) -> u16 {
+        cluster.other("participant")
+    }
+
+    fn asks() -> Vec<Ask<Please>> {
+        [Ask { name: "refuse", title: "Vote no next time", request: Please }].into()
+    }
+
+    fn config(_: NodeId, setup: &Setup<'_>) -> Config {
+        Config::new(setup)
+    }
+
+    fn rules_off(config: &Config) -> Vec<&'static str> {
+        config.rules_off()
+    }
+
+    fn show(view: &Participant, _: Names<'_>) -> Option<Shown> {
+        let name = |state| match state {
+            State::Prepared => "prepared",
+            State::Aborted => "aborted",
+            State::Committed => "committed",
+        };
+        let mut fields =
+            view.records.iter().rev().map(|(&number, &state)| (number, name(state))).take(8).peekable();
+        let (number, role) = fields.peek().copied().unwrap_or((0, "idle"));
+        let fields = fields.map(|(number, state)| (format!("transaction {number}"), state.into()));
+        Some(Shown { role: role.into(), number, fields: fields.collect() })
+    }
+
+    fn tell(turn: &Turn<'_, Participant>, names: Names<'_>) -> Sentence {
+        let name = names.of(turn.node);
+        let text = match (&turn.input, turn.after) {
+            (Input::Call { .. }, _) => format!("{name} will vote no on the next transaction."),
+            (Input::Message { body: Message::Prepare(number), .. }, Some(after)) => {
+                match after.records.get(number) {
+                    Some(State::Prepared) => {
+                        format!("{name} votes yes on transaction {number}: it can no longer abort alone.")
+                    }
+                    _ => format!("{name} votes no on transaction {number}, and aborts it."),
+                }
+            }
+            (Input::Message { body: Message::Decision(number, commit), .. }, Some(_)) => {
+                format!("{name} {} transaction {number}, as the manager decided.", decided(*commit))
+            }
+            (Input::Timer(_), _) if !turn.sent.is_empty() => {
+                format!("{name} voted yes and knows no decision: it is blocked, and asks the manager.")
+            }
+            _ => return Sentence::plain(Topic::Quiet, format!("{name} has nothing to do.")),
+        };
+        Sentence::new(Topic::Client, "two-phase commit §7.4", text)
+    }
+
+    fn judge(seen: &mut Self::Judge, node: NodeId, after: &Participant, verdicts: &mut Verdicts) {
+        let oldest =
+            seen.first_key_value().filter(|_| seen.len() >= REMEMBERED).map_or(0, |(&oldest, _)| oldest);
+        for (&number, &state) in after.records.range(oldest..) {
+            let states = seen.entry(number).or_default();
+            if states.insert(node, state) == Some(state) || state == State::Prepared {
+                continue;
+            }
+            if let Some((&other, _)) =
+                states.iter().find(|(_, other)| **other != state && **other != State::Prepared)
+            {
+                verdicts.broken(Property::SameDecision, &[node, other], || {
+                    format!(
+                        "transaction {number} committed at one of these participants and aborted at the other"
+                    )
+                });
+            }
+            if let Some(&silent) = after.config.participants.iter().find(|one| !states.contains_key(one))
+                && state == State::Committed
+            {
+                verdicts.broken(Property::EveryVoteCounts, &[node, silent], || {
+                    format!("transaction {number} committed, and one participant has not voted")
+                });
+            }
+        }
+        while seen.len() > REMEMBERED {
+            seen.pop_first();
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests;

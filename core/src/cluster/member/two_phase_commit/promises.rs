@@ -1,0 +1,52 @@
+//! Checks that what a participant or the manager says is on its disk when the message leaves (Bernstein et al. §7.4).
+
+use super::{File, Ledger, Message, REMEMBERED, Records, State};
+use crate::check::{Property, Verdicts};
+use crate::cluster::Roster;
+use crate::cluster::member::words::{Phrase as _, upper};
+use crate::cluster::member::{self, Content, Member};
+use crate::node::NodeId;
+use crate::sim::World;
+use alloc::format;
+
+/// Judges a message that leaves its sender.
+pub(crate) fn departed(
+    from: NodeId,
+    message: Message,
+    world: &World<Member>,
+    roster: Roster,
+    verdicts: &mut Verdicts,
+) {
+    let file = |name| world.durable(from).and_then(|files| files.get(&name));
+    let is_kept = match file(member::File::Manager(File)).or_else(|| file(member::File::Participant(File))) {
+        Some(Content::Manager(ledger)) => is_in_ledger(message, ledger),
+        Some(Content::Participant(records)) => is_in_records(message, records),
+        _ => false,
+    };
+    if !is_kept && !matches!(message, Message::Inquiry(_)) {
+        verdicts.broken(Property::PromisesDurable, &[from], || {
+            format!("{} sent {}, but its disk does not say so.", upper(&roster.name(from)), message.phrase())
+        });
+    }
+}
+
+fn is_in_ledger(message: Message, ledger: &Ledger) -> bool {
+    // A transaction that has begun and is not open has ended everywhere.
+    let is_decided = match message {
+        Message::Decision(number, commit) => {
+            ledger.open.get(&number).is_none_or(|&saved| saved == Some(commit))
+        }
+        _ => true,
+    };
+    message.transaction() <= ledger.begun && is_decided
+}
+
+fn is_in_records(message: Message, records: &Records) -> bool {
+    match (message, records.get(&message.transaction())) {
+        (Message::Vote(_, false), Some(&state)) => state == State::Aborted,
+        (Message::Done(_), Some(&state)) => state != State::Prepared,
+        (_, Some(_)) => true,
+        // An old transaction has made room for later ones.
+        (_, None) => records.range(message.transaction()..).count() >= REMEMBERED,
+    }
+}

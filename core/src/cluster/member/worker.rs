@@ -1,0 +1,88 @@
+//! A MapReduce worker.
+
+use super::part::{Called, Part, Setup, heard};
+use super::turn::Turn;
+use super::words::{Names, Sentence, Topic};
+use super::{job, store};
+use crate::base::rules::Rule as _;
+use crate::cluster::config::Config;
+use crate::node::{FileOp, Input, NodeId};
+use crate::protocols::mapreduce::message::{Answer, Message};
+use crate::protocols::mapreduce::{self, Timer, Worker, WorkerContent, WorkerFile};
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+impl Part for Worker {
+    const CALLED: Called = Called::Letter('W');
+    type Judge = ();
+
+    fn count(config: &Config) -> u16 {
+        config.workers
+    }
+
+    fn config(id: NodeId, setup: &Setup<'_>) -> mapreduce::Config {
+        job::config(id, setup)
+    }
+
+    fn rules_off(config: &mapreduce::Config) -> Vec<&'static str> {
+        config.rules.off().map(|rule| rule.name()).collect()
+    }
+
+    fn written(write: &FileOp<WorkerFile, WorkerContent>, _: Names<'_>) -> String {
+        match write {
+            FileOp::Put(WorkerFile::Chunk(chunk), WorkerContent::Bytes(bytes)) => {
+                store::written(&FileOp::Put(*chunk, bytes.clone()))
+            }
+            FileOp::Put(..) => "which of its lives this is".into(),
+            FileOp::Rename(WorkerFile::Chunk(from), WorkerFile::Chunk(to)) => {
+                store::written(&FileOp::Rename(*from, *to))
+            }
+            FileOp::Remove(WorkerFile::Chunk(chunk)) => store::written(&FileOp::Remove(*chunk)),
+            FileOp::Rename(..) | FileOp::Remove(_) => "a file".into(),
+        }
+    }
+
+    fn tell(turn: &Turn<'_, Worker>, names: Names<'_>) -> Sentence {
+        let name = names.of(turn.node);
+        match &turn.input {
+            Input::Message { from, body } => heard_from(turn, names, *from, &name, body),
+            Input::Timer(Timer::Work) => {
+                let task = turn.before.and_then(|view| view.attempt.as_ref()).map(|run| run.task);
+                let text = match task {
+                    Some(task) => format!("{name} has computed {task} and writes it down."),
+                    None => format!("{name} has computed its task."),
+                };
+                Sentence::new(Topic::Mapreduce, "MapReduce §3.1", text)
+            }
+            Input::Timer(Timer::Poll) => {
+                Sentence::plain(Topic::Quiet, format!("{name} asks for a task again."))
+            }
+            Input::Timer(_) => job::asked_again(&name),
+            Input::Start | Input::Configure(_) | Input::Call { .. } => {
+                Sentence::plain(Topic::Quiet, String::new())
+            }
+        }
+    }
+}
+
+fn heard_from(
+    turn: &Turn<'_, Worker>,
+    names: Names<'_>,
+    from: NodeId,
+    name: &str,
+    message: &Message,
+) -> Sentence {
+    match message {
+        Message::Answer { answer: Answer::Run(run), .. } if turn.after.is_some() => {
+            let text = format!("{name} begins {}, attempt {}.", run.task, run.attempt);
+            Sentence::new(Topic::Mapreduce, "MapReduce §3.1", text)
+        }
+        Message::Answer { .. } => Sentence::plain(Topic::Quiet, format!("{name} has nothing to do for now.")),
+        Message::Reported { .. } => {
+            Sentence::plain(Topic::Quiet, format!("{name} knows that its report arrived."))
+        }
+        Message::File { request, .. } => job::filed(&names.of(from), name, request),
+        _ => heard(turn, names, from),
+    }
+}

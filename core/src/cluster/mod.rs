@@ -1,0 +1,32 @@
+//! The playground's cluster: Raft servers with a key/value service, its clients, a MapReduce system and other nodes in one world, with
+//! every checker.
+//!
+//! [`config`] describes how a cluster begins, and [`member`] lists the kinds of node. [`act`] has everything that a person can do to a
+//! cluster. [`watch`] runs the checkers after every step, and [`operations`] follows the operations of clients through the cluster.
+//! [`tell`] describes steps in sentences, and [`diagram`] lists what happened at each node over time. [`scenario`] runs stories, which are also tests.
+
+pub mod config;
+pub mod member;
+pub mod rules;
+pub mod quorum;
+pub mod roster;
+pub mod attempts;
+pub mod act;
+mod mit;
+pub mod tester;
+pub mod watch;
+pub mod operations;
+pub mod losses;
+pub mod evidence;
+pub mod periods;
+pub mod tell;
+pub mod difference;
+pub mod diagram;
+pub mod scenario;
+
+pub use act::Act;
+pub use config::Config;
+pub use diagram::Diagram;
+pub use member::{Kind, Member};
+pub use roster::Roster;
+pub use watch::{Mark, MarkKind, Watch};

@@ -1,0 +1,30 @@
+//! A single deed of the scenario language, for a run that goes on: the text beside a cluster can say `crash leader`.
+
+use super::parse::beat;
+use super::run::Runner;
+use super::{Beat, Scenario};
+use crate::cluster::act::Act;
+use crate::cluster::watch::Watch;
+use crate::sim::timeline::{Script, Target, Timeline};
+use alloc::format;
+use alloc::string::{String, ToString as _};
+use alloc::vec::Vec;
+
+/// The acts that a line stands for at the moment at which a run was saved.
+pub fn acts(script: Script<Watch>, line: &str) -> Result<Vec<Act>, String> {
+    let deed = beat(line.trim())?;
+    if !matches!(deed, Beat::Do(_)) {
+        return Err(format!("`{line}` does nothing to a cluster: write a deed, such as `crash leader`"));
+    }
+    let saved = script.saved;
+    let empty = Scenario::parse("title A").map_err(|error| error.to_string())?;
+    let mut runner = Runner::open(&empty).map_err(|failure| failure.why)?;
+    runner.stage.timeline = Timeline::from_script(script)?;
+    runner.stage.timeline.seek(Target { at: saved.at, step: Some(saved.step) }, &mut || true);
+    if runner.stage.timeline.now().step != saved.step {
+        return Err(format!("`{line}` is not possible in a run with texts or programs of its own"));
+    }
+    runner.beat(&deed)?;
+    let acts = runner.stage.timeline.script().acts.into_iter();
+    Ok(acts.skip_while(|recorded| recorded.after < saved.step).map(|recorded| recorded.act).collect())
+}

@@ -1,0 +1,481 @@
+//! What a scenario can say of a cluster at one moment.
+
+use super::Word;
+use super::flights::Flights;
+use crate::check::Property;
+use crate::cluster::member::words::Names;
+use crate::cluster::member::{Content, File, Member, Note, View};
+use crate::cluster::quorum::Quorum;
+use crate::cluster::roster::{Roster, coordinator, in_charge, leader, server};
+use crate::cluster::watch::Watch;
+use crate::node::NodeId;
+use crate::protocols::kv::ServerView;
+use crate::protocols::mapreduce::{JobView, Stage, Task, TaskState};
+use crate::protocols::raft::members::Members;
+use crate::protocols::raft::{self, HardState, Role, Term};
+use crate::sim::{Status, World};
+use alloc::boxed::Box;
+use alloc::collections::BTreeMap;
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+/// A fact about a moment.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Fact {
+    /// The opposite.
+    Not(Box<Fact>),
+    /// Each of these.
+    All(Vec<Fact>),
+    /// Somebody leads, and it is not this server.
+    Leader {
+        /// Who does not count.
+        but: Option<Word>,
+    },
+    /// Nobody leads.
+    NoLeader,
+    /// Two servers lead at the same time, each in its own term as long as all rules are kept.
+    TwoLeaders,
+    /// No two servers lead the same term.
+    OneLeaderATerm,
+    /// This server leads.
+    Leads(Word),
+    /// This server follows.
+    Follows(Word),
+    /// This server stands for election.
+    Stands(Word),
+    /// Every running server has voted in the latest term, and no candidate has the votes of a majority.
+    SplitVote,
+    /// A node is down, or has been down.
+    Crashed(Word),
+    /// Whom a server has given its vote to in its current term.
+    VotedFor {
+        /// The server.
+        node: Word,
+        /// The candidate; none if nobody has it.
+        candidate: Option<Word>,
+    },
+    /// The terms of the entries in a server's log.
+    Terms {
+        /// The server.
+        node: Word,
+        /// The terms, from the first entry that is kept.
+        terms: Vec<u64>,
+    },
+    /// Who votes, as a server knows it.
+    Members {
+        /// The server.
+        node: Word,
+        /// The members; none for a joint change that is under way.
+        members: Option<Vec<Word>>,
+    },
+    /// All running members have the same log.
+    EqualLogs,
+    /// Such a message is in flight.
+    Flight {
+        /// Which.
+        flights: Flights,
+        /// Whether it is held.
+        held: bool,
+    },
+    /// A node gave this reason since the words before.
+    Noted {
+        /// The node.
+        node: Word,
+        /// The reason.
+        note: Note,
+        /// How often; none for at least once.
+        times: Option<u64>,
+    },
+    /// A property has been broken.
+    Broken(Property),
+    /// A number in a server's state.
+    Number {
+        /// Which.
+        what: Many,
+        /// Whose.
+        node: Word,
+        /// At least.
+        least: u64,
+        /// At most.
+        most: u64,
+    },
+    /// A key has this value in a server's store.
+    Value {
+        /// The key.
+        key: String,
+        /// The server.
+        node: Word,
+        /// The value.
+        value: String,
+    },
+    /// A node of another kind shows this.
+    Shows(Word, String),
+    /// A client waits for an answer.
+    Waits(Word),
+    /// A client holds a lock.
+    Holds {
+        /// The client.
+        client: Word,
+        /// The key of the lock.
+        lock: String,
+    },
+    /// The last operation of a client that returned had this answer; a put's is `done`.
+    Answer {
+        /// The client.
+        client: Word,
+        /// The answer.
+        answer: String,
+    },
+    /// Some worker has a task.
+    BusyWorker,
+    /// A task was taken from a worker and given to another.
+    Reissued,
+    /// So many map tasks are completed.
+    MapsDone(u32),
+    /// A reduce task has been given to a worker.
+    ReduceBegun,
+    /// A counter of the job has this value.
+    Counted {
+        /// The counter.
+        name: String,
+        /// Its value.
+        value: u64,
+    },
+    /// The job is done.
+    JobDone,
+    /// The job is done, and its output was found to equal a sequential run's.
+    OutputEquals,
+    /// No property has been broken.
+    AllHold,
+}
+
+impl Fact {
+    fn is_about_members(&self) -> bool {
+        match self {
+            Fact::Not(fact) => fact.is_about_members(),
+            Fact::All(facts) => facts.iter().any(Fact::is_about_members),
+            other => matches!(other, Fact::Members { .. }),
+        }
+    }
+}
+
+/// The numbers in a server's state that a fact can be about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Many {
+    /// `currentTerm`.
+    Term,
+    /// The last index of its log.
+    Log,
+    /// `commitIndex`.
+    Commit,
+    /// `lastApplied`.
+    Applied,
+    /// The last index that its snapshot includes.
+    Snapshot,
+    /// `currentTerm` on its disk.
+    SavedTerm,
+    /// The last index of the log on its disk.
+    SavedLog,
+    /// The index up to which the log on its disk has given way to a snapshot.
+    SavedSnapshot,
+}
+
+/// A cluster at one moment, with the names given so far.
+pub(super) struct Scene<'a> {
+    pub(super) world: &'a World<Member>,
+    pub(super) watch: &'a Watch,
+    /// How often each node gave each reason since the words before.
+    pub(super) noted: &'a BTreeMap<(NodeId, Note), u64>,
+    pub(super) resolve: &'a dyn Fn(&Word) -> Result<NodeId, String>,
+}
+
+impl Scene<'_> {
+    /// Whether a fact is true; an error if it speaks of what is not there.
+    pub(super) fn is(&self, fact: &Fact) -> Result<bool, String> {
+        Ok(match fact {
+            Fact::Not(fact) => !self.is(fact)?,
+            Fact::All(facts) => {
+                let facts = facts.iter().map(|fact| self.is(fact)).collect::<Result<Vec<_>, _>>()?;
+                facts.into_iter().all(|is| is)
+            }
+            Fact::Leader { but } => {
+                let but = but.as_ref().map(self.resolve).transpose()?;
+                leader(self.world).is_some_and(|leader| Some(leader) != but)
+            }
+            Fact::NoLeader => leader(self.world).is_none(),
+            Fact::TwoLeaders => {
+                let servers = self.watch.roster().servers();
+                servers.filter(|&node| server(self.world, node).is_some_and(leads)).nth(1).is_some()
+            }
+            Fact::OneLeaderATerm => self.watch.verdicts().of(Property::ElectionSafety).is_none(),
+            Fact::Leads(node) => self.server(node)?.is_some_and(leads),
+            Fact::Follows(node) => {
+                self.server(node)?.is_some_and(|view| matches!(view.raft.role, Role::Follower))
+            }
+            Fact::Stands(node) => {
+                self.server(node)?.is_some_and(|view| matches!(view.raft.role, Role::Candidate { .. }))
+            }
+            Fact::SplitVote => self.is_vote_split(),
+            Fact::Crashed(node) => {
+                let node = (self.resolve)(node)?;
+                self.world.status(node) == Status::Down || self.world.incarnation(node) > 1
+            }
+            Fact::VotedFor { node, candidate } => {
+                let candidate = candidate.as_ref().map(self.resolve).transpose()?;
+                self.server(node)?.is_some_and(|view| view.raft.voted_for == candidate)
+            }
+            Fact::Terms { node, terms } => {
+                self.server(node)?.is_some_and(|view| terms_of(view).eq(terms.iter().copied()))
+            }
+            Fact::Members { node, members } => {
+                let wanted = members.iter().flatten().map(self.resolve).collect::<Result<Vec<_>, _>>()?;
+                let first = self.watch.roster().first_members();
+                self.server(node)?.is_some_and(|view| {
+                    let now = view.raft.log.members().map_or(&first, |members| members);
+                    if members.is_none() { now.next.is_some() } else { *now == Members::new(wanted) }
+                })
+            }
+            Fact::EqualLogs => {
+                let log = |node| {
+                    server(self.world, node).map(|view| (view.raft.log.last_index(), view.raft.log.chain()))
+                };
+                let members = Quorum::of(self.world, self.watch.roster()).members().all();
+                let mut logs = members.into_iter().filter_map(log);
+                let first = logs.next();
+                logs.all(|log| Some(log) == first)
+            }
+            Fact::Flight { flights, held } => {
+                let between = self.between(flights)?;
+                self.world
+                    .flights()
+                    .any(|flight| flights.fits(between, flight) && flight.arrives_at.is_none() == *held)
+            }
+            Fact::Noted { node, note, times } => {
+                let count = self.noted.get(&((self.resolve)(node)?, *note)).copied().unwrap_or_default();
+                times.map_or(count > 0, |times| count == times)
+            }
+            Fact::Broken(property) => self.watch.verdicts().of(*property).is_some(),
+            Fact::Number { what, node, least, most } => {
+                let number = self.number(*what, node)?;
+                number.is_some_and(|number| (*least..=*most).contains(&number))
+            }
+            Fact::Value { key, node, value } => {
+                let held = |view: &ServerView| {
+                    view.store.get(&key.as_str().into()).map_or("", |held| held.as_str()) == value
+                };
+                self.server(node)?.is_some_and(held)
+            }
+            Fact::Shows(node, role) => {
+                let view = self.world.view((self.resolve)(node)?);
+                let names = |node| self.watch.roster().name(node);
+                let shown = view.and_then(|view| view.show(Names(&names)));
+                shown.is_some_and(|shown| shown.role == *role)
+            }
+            Fact::Waits(client) => match self.world.view((self.resolve)(client)?) {
+                Some(View::Client(view)) => view.pending.is_some(),
+                _ => return Err(format!("{} is not a running client", client.0)),
+            },
+            Fact::Holds { client, lock } => match self.world.view((self.resolve)(client)?) {
+                Some(View::Client(view)) => {
+                    view.locks.iter().any(|one| one.key.as_str() == *lock && one.is_held())
+                }
+                _ => return Err(format!("{} is not a running client", client.0)),
+            },
+            Fact::Answer { client, answer } => match self.world.view((self.resolve)(client)?) {
+                // While a client takes a lock, it sends operations of its own. None of them was asked for.
+                Some(View::Client(view))
+                    if view.pending.is_some() && !view.locks.iter().any(|lock| lock.asked) =>
+                {
+                    false
+                }
+                Some(View::Client(_)) => self.was_answered(client, answer),
+                _ => return Err(format!("{} is not a running client", client.0)),
+            },
+            Fact::BusyWorker => busy_worker(self.world).is_some(),
+            Fact::Reissued => self.job().is_some_and(|job| job.reissued > 0),
+            Fact::MapsDone(count) => self.job().is_some_and(|job| job.maps_completed == *count),
+            Fact::ReduceBegun => {
+                let begun = |task: &Task| task.state != TaskState::Idle;
+                self.job().is_some_and(|job| job.reduces.iter().any(|(_, task)| begun(task)))
+            }
+            Fact::Counted { name, value } => self.job().is_some_and(|job| job.counters.get(name) == *value),
+            Fact::JobDone => self.job().is_some_and(|job| job.stage == Stage::Done),
+            Fact::OutputEquals => {
+                self.job().is_some_and(|job| job.stage == Stage::Done)
+                    && self.watch.verdicts().of(Property::OutputEqualsSequential).is_none()
+            }
+            Fact::AllHold => self.watch.verdicts().all_hold(),
+        })
+    }
+
+    /// Whether this is the last answer that a client has got, even if it waits for another one by now.
+    pub(super) fn was_answered(&self, client: &Word, answer: &str) -> bool {
+        let view = (self.resolve)(client).ok().and_then(|client| self.world.view(client));
+        let Some(View::Client(view)) = view else { return false };
+        view.history
+            .recent()
+            .last()
+            .is_some_and(|last| crate::cluster::member::client::reply(&last.reply) == answer)
+    }
+
+    /// What is the case instead, for an error.
+    pub(super) fn seen(&self, instead_of: &Fact) -> String {
+        let roster: Roster = self.watch.roster();
+        let (first, with_members) = (roster.first_members(), instead_of.is_about_members());
+        let names =
+            |nodes: &[NodeId]| nodes.iter().map(|&node| roster.name(node)).collect::<Vec<_>>().join(" ");
+        let mut seen = format!("At {}:", self.world.now());
+        for node in roster.servers() {
+            let told = match server(self.world, node) {
+                Some(view) => {
+                    let role = crate::cluster::member::server::raft::role(&view.raft.role);
+                    let (term, last) = (view.raft.current_term, view.raft.log.last_index());
+                    let terms: Vec<String> = terms_of(view).take(16).map(|term| format!("{term}")).collect();
+                    let Members { voters, next } = view.raft.log.members().map_or(&first, |members| members);
+                    let next =
+                        next.as_ref().map(|next| format!(" changing to {}", names(next))).unwrap_or_default();
+                    let members = with_members.then(|| format!(" members {}{next}", names(voters)));
+                    format!(
+                        " {} {role} term {term} log {last} ({}) commit {}{};",
+                        roster.name(node),
+                        terms.join(" "),
+                        view.raft.commit_index,
+                        members.unwrap_or_default()
+                    )
+                }
+                _ => format!(" {} down;", roster.name(node)),
+            };
+            seen.push_str(&told);
+        }
+        for client in roster.clients() {
+            if matches!(self.world.view(client), Some(View::Client(view)) if view.pending.is_some()) {
+                seen.push_str(&format!(" {} waits;", roster.name(client)));
+            }
+        }
+        if let Some(job) = self.job() {
+            let (maps, reduces) = (job.maps_completed, job.reduces_completed);
+            seen.push_str(&format!(" the job has {maps} maps and {reduces} reduces completed;"));
+        }
+        for violation in self.watch.verdicts().violations() {
+            seen.push_str(&format!(" {violation};"));
+        }
+        for (node, note) in self.noted.keys().take(16) {
+            seen.push_str(&format!(" {} noted {};", roster.name(*node), super::notes::name(*note)));
+        }
+        seen
+    }
+
+    /// A number in a server's state; none while it is down, unless its disk has it.
+    fn number(&self, what: Many, word: &Word) -> Result<Option<u64>, String> {
+        let node = (self.resolve)(word)?;
+        if matches!(what, Many::SavedTerm | Many::SavedLog | Many::SavedSnapshot) {
+            let files = self.world.durable(node);
+            let state = files.and_then(|files| files.get(&File::Server(raft::File::State)));
+            let saved: Option<&HardState<_>> = match state {
+                Some(Content::Server(saved)) => Some(saved),
+                _ => None,
+            };
+            return Ok(Some(match what {
+                Many::SavedTerm => saved.map_or(Term(0), |saved| saved.current_term).0,
+                Many::SavedSnapshot => saved.map_or(0, |saved| saved.log.base_index()),
+                _ => saved.map_or(0, |saved| saved.log.last_index()),
+            }));
+        }
+        Ok(self.server(word)?.map(|view| what.of(view)))
+    }
+
+    fn is_vote_split(&self) -> bool {
+        let quorum = Quorum::of(self.world, self.watch.roster());
+        let members = quorum.members().all();
+        let running: Vec<_> =
+            members.into_iter().filter_map(|node| Some((node, &server(self.world, node)?.raft))).collect();
+        let latest = running.iter().map(|(_, raft)| raft.current_term).max();
+        let vote = |(node, raft): &(NodeId, &raft::View<_>)| {
+            Some((*node, raft.voted_for.filter(|_| Some(raft.current_term) == latest)?))
+        };
+        let votes: Option<Vec<_>> = running.iter().map(vote).collect();
+        votes.is_some_and(|votes| quorum.is_split(&votes))
+    }
+
+    /// Who sends and who receives these messages.
+    pub(super) fn between(&self, flights: &Flights) -> Result<super::flights::Between, String> {
+        let from = flights.from.as_ref().map(self.resolve).transpose()?;
+        Ok((from, flights.to.as_ref().map(self.resolve).transpose()?))
+    }
+
+    fn server(&self, word: &Word) -> Result<Option<&ServerView>, String> {
+        match self.world.view((self.resolve)(word)?) {
+            Some(View::Server(view)) => Ok(Some(view)),
+            Some(_) => Err(format!("{} is not a server", word.0)),
+            None => Ok(None),
+        }
+    }
+
+    fn job(&self) -> Option<&JobView> {
+        coordinator(self.world, in_charge(self.world, self.watch.roster())?)?.job.as_ref()
+    }
+}
+
+impl Many {
+    /// Each of them.
+    pub const ALL: [Many; 8] = [
+        Many::Term,
+        Many::Log,
+        Many::Commit,
+        Many::Applied,
+        Many::Snapshot,
+        Many::SavedTerm,
+        Many::SavedLog,
+        Many::SavedSnapshot,
+    ];
+
+    /// Its name in a scenario.
+    pub fn name(self) -> &'static str {
+        match self {
+            Many::Term => "term",
+            Many::Log => "log",
+            Many::Commit => "commit",
+            Many::Applied => "applied",
+            Many::Snapshot => "snapshot",
+            Many::SavedTerm => "saved term",
+            Many::SavedLog => "saved log",
+            Many::SavedSnapshot => "saved snapshot",
+        }
+    }
+
+    /// The number of that name.
+    pub(super) fn named(name: &str) -> Option<Many> {
+        Many::ALL.into_iter().find(|many| many.name() == name)
+    }
+
+    fn of(self, view: &ServerView) -> u64 {
+        match self {
+            Many::Term | Many::SavedTerm => view.raft.current_term.0,
+            Many::Log | Many::SavedLog => view.raft.log.last_index(),
+            Many::Commit => view.raft.commit_index,
+            Many::Applied => view.raft.last_applied,
+            Many::Snapshot | Many::SavedSnapshot => view.raft.log.base_index(),
+        }
+    }
+}
+
+/// The terms of the entries in a server's log.
+fn terms_of(view: &ServerView) -> impl Iterator<Item = u64> + '_ {
+    let log = &view.raft.log;
+    (log.base_index() + 1..=log.last_index()).filter_map(|index| log.term_at(index)).map(|term| term.0)
+}
+
+fn leads(view: &ServerView) -> bool {
+    matches!(view.raft.role, Role::Leader { .. })
+}
+
+/// The first running server that does not lead.
+pub(super) fn follower(world: &World<Member>) -> Option<NodeId> {
+    world.ids().find(|&node| server(world, node).is_some_and(|view| !leads(view)))
+}
+
+/// The first worker that has a task.
+pub(super) fn busy_worker(world: &World<Member>) -> Option<NodeId> {
+    world.ids().find(|&node| matches!(world.view(node), Some(View::Worker(view)) if view.attempt.is_some()))
+}

@@ -1,0 +1,218 @@
+//! A goal: what a person is to bring about, and which acts are allowed for it.
+
+use super::{Fact, Line};
+use crate::base::tagged::Tagged as _;
+use crate::base::time::Span;
+use crate::cluster::act::Act;
+use crate::sim::timeline::{Place, Recorded};
+use crate::sim::{Fault, FlightAction, Gate};
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+/// A task for the person who has seen the scenario so far.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Goal {
+    /// The number of its line in the text, from 1.
+    pub line: u32,
+    /// What to bring about, in a sentence.
+    pub task: String,
+    /// The facts that must all be true at one moment.
+    pub reach: Vec<Wanted>,
+    /// How long they must stay true.
+    pub lasting: Span,
+    /// The acts that are allowed.
+    pub allowance: Vec<Allowed>,
+    /// The time that the person has.
+    pub within: Span,
+    /// What helps, from little to much.
+    pub hints: Vec<String>,
+    /// Lines that reach the goal.
+    pub solution: Vec<Line>,
+}
+
+/// A fact that a goal needs.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Wanted {
+    /// Its words.
+    pub text: String,
+    /// The fact.
+    pub fact: Fact,
+}
+
+/// A kind of act that a goal allows.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Allowed {
+    /// The word for it in a scenario, or [`ANYTHING`].
+    pub what: String,
+    /// How often it may be done, zero for an exception from [`ANYTHING`]; none for any number, and then it is not counted either.
+    pub most: Option<u32>,
+}
+
+/// Stands for every act that the allowance does not name.
+pub const ANYTHING: &str = "anything";
+
+/// The acts that a script writes in one way and a scenario in several.
+const SEVERAL: [&str; 3] = ["link", "flight", "quality"];
+
+/// The words that a scenario has for them.
+const WORDS: [&str; 11] =
+    ["open", "cut", "hold", "links", "drop", "duplicate", "corrupt", "deliver", "release", "delay", "hurry"];
+
+/// What a person does with an act, for each word that an allowance can name.
+const IN_WORDS: [(&str, &str); 49] = [
+    (ANYTHING, "anything else"),
+    ("crash", "crash a node"),
+    ("restart", "restart a node"),
+    ("pause", "pause a node"),
+    ("resume", "resume a node"),
+    ("slow", "slow a node down"),
+    ("drift", "change the speed of a clock"),
+    ("fire", "let a timer run out"),
+    ("postpone", "postpone a timer"),
+    ("isolate", "isolate a node"),
+    ("partition", "partition the network"),
+    ("heal", "heal the network"),
+    ("cut", "cut a link"),
+    ("open", "open a link"),
+    ("hold", "hold messages"),
+    ("release", "release a message"),
+    ("links", "change the quality of links"),
+    ("network", "choose another kind of network"),
+    ("drop", "drop a message"),
+    ("duplicate", "copy a message"),
+    ("corrupt", "damage a message"),
+    ("deliver", "deliver a message now"),
+    ("delay", "delay a message"),
+    ("hurry", "speed a message up"),
+    ("disk", "change the speed of a disk"),
+    ("stall", "stop a disk"),
+    ("unstall", "let a disk go on"),
+    ("wipe", "wipe a disk"),
+    ("lie", "let a disk lie"),
+    ("flush", "let every disk write down its cache"),
+    ("reseed", "give chance another seed"),
+    ("get", "get a key"),
+    ("put", "put a key"),
+    ("put-at", "put a key at a version"),
+    ("append", "append to a key"),
+    ("cas", "compare and set a key"),
+    ("delete", "delete a key"),
+    ("lock", "take a lock"),
+    ("unlock", "give a lock back"),
+    ("load", "let a client send operations without end"),
+    ("quiet", "end a load"),
+    ("start", "hand a command to a server"),
+    ("snapshot", "let a server take a snapshot"),
+    ("transfer", "hand leadership over"),
+    ("members", "change the members"),
+    ("ask", "ask a node for something"),
+    ("speed", "change the speed of a worker"),
+    ("submit", "begin a job"),
+    ("rule", "switch a rule"),
+];
+
+fn in_words(what: &str) -> &str {
+    IN_WORDS.iter().find(|(word, _)| *word == what).map_or(what, |(_, words)| words)
+}
+
+/// Each word that an allowance can name.
+pub(super) fn words() -> impl Iterator<Item = &'static str> {
+    let plain = Act::NAMES.iter().chain(Fault::NAMES).copied().filter(|name| !SEVERAL.contains(name));
+    [ANYTHING].into_iter().chain(WORDS).chain(plain)
+}
+
+/// The word that a scenario has for an act.
+pub(super) fn word(act: &Act) -> &'static str {
+    match act {
+        Act::Fault(Fault::Link { state, .. }) => match state {
+            Gate::Open => "open",
+            Gate::Cut => "cut",
+            Gate::Hold => "hold",
+        },
+        Act::Fault(Fault::Quality { .. }) => "links",
+        Act::Fault(Fault::Flight { fate, .. }) => match fate {
+            FlightAction::Drop => "drop",
+            FlightAction::Duplicate => "duplicate",
+            FlightAction::Corrupt => "corrupt",
+            FlightAction::Deliver => "deliver",
+            FlightAction::Hold => "hold",
+            FlightAction::Release => "release",
+            FlightAction::Delay(_) => "delay",
+            FlightAction::Hurry(_) => "hurry",
+        },
+        act => act.name(),
+    }
+}
+
+/// Whether the second act does to one direction of a link what the first did to the other. Together they count once.
+fn are_one(first: &Recorded<Act>, second: &Recorded<Act>) -> bool {
+    let ends = |act: &Act| match act {
+        Act::Fault(Fault::Link { from, to, state }) => Some((*from, *to, *state)),
+        _ => None,
+    };
+    let turned = ends(&second.act).map(|(from, to, state)| (to, from, state));
+    first.at == second.at && turned.is_some() && turned == ends(&first.act)
+}
+
+/// An act that was not allowed.
+pub(super) struct Refused {
+    pub(super) at: Place,
+    pub(super) why: String,
+}
+
+impl Goal {
+    /// What is spent of each item of the allowance before the step `end`, and the first act that was not allowed.
+    pub(super) fn count(&self, acts: &[Recorded<Act>], end: u64) -> (Vec<u32>, Option<Refused>) {
+        let mut spent: Vec<u32> = self.allowance.iter().map(|_| 0).collect();
+        let mut before = None;
+        for act in acts.iter().take_while(|act| act.after < end) {
+            if before.take().is_some_and(|before| are_one(before, act)) {
+                continue;
+            }
+            before = Some(act);
+            let what = word(&act.act);
+            let named = |name: &str| self.allowance.iter().position(|allowed| allowed.what == name);
+            let place = named(what).or_else(|| named(ANYTHING));
+            let refused = match place.map(|place| (self.allowance[place].most, &mut spent[place])) {
+                None | Some((Some(0), _)) => {
+                    Some(format!("To {} is not allowed here. Allowed: {}.", in_words(what), self.allowed()))
+                }
+                Some((None, _)) => None,
+                Some((Some(most), spent)) if *spent < most => {
+                    *spent += 1;
+                    None
+                }
+                Some(_) => Some(format!("That was too much. Allowed: {}.", self.allowed())),
+            };
+            if let Some(why) = refused {
+                return (spent, Some(Refused { at: Place { at: act.at, step: act.after }, why }));
+            }
+        }
+        (spent, None)
+    }
+
+    /// The allowance in words.
+    fn allowed(&self) -> String {
+        let told = |Allowed { what, most }: &Allowed| match most {
+            None => in_words(what).into(),
+            Some(1) => format!("{} once", in_words(what)),
+            Some(most) => format!("{} {most} times", in_words(what)),
+        };
+        let possible = self.allowance.iter().filter(|allowed| allowed.most != Some(0));
+        possible.map(told).collect::<Vec<_>>().join(", ")
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_act_that_can_be_allowed_is_told_in_words() {
+        let missing: Vec<&str> =
+            words().filter(|word| !IN_WORDS.iter().any(|(known, _)| known == word)).collect();
+        assert!(missing.is_empty(), "{missing:?}");
+        assert_eq!(words().count(), IN_WORDS.len());
+    }
+}

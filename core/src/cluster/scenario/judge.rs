@@ -1,0 +1,157 @@
+//! The judge of goals: repeats a person's run from its script, and says whether it has reached the scenario's goal.
+
+use super::demand::demand;
+use super::goal::Goal;
+use super::stage::Stage;
+use super::{Failure, Scenario, Word, run};
+use crate::base::time::{Span, Time};
+use crate::cluster::watch::Watch;
+use crate::sim::timeline::{Place, Script};
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+/// How far a person has come with a goal.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Standing {
+    /// The goal can still be reached.
+    Open,
+    /// The goal is reached.
+    Solved,
+    /// The time is over, or the person did what is not allowed.
+    Failed,
+}
+
+/// A verdict on a run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Judged {
+    /// How far the person has come.
+    pub standing: Standing,
+    /// The moment at which this was decided; the run's end while it is open.
+    pub at: Place,
+    /// What was spent until then of each item of the allowance.
+    pub spent: Vec<u32>,
+    /// What is missing, or what was not allowed; empty if the goal is reached.
+    pub why: String,
+    /// When the goal will be reached if nothing changes: its facts are true and must only last. None while one of them is not.
+    pub due: Option<Time>,
+}
+
+/// Judges runs that go on from the moment at which a scenario's goal begins. A run that has only grown since the last call costs
+/// only its new steps.
+pub struct Judge {
+    goal: Goal,
+    /// The number of acts that belong to the scenario.
+    given: usize,
+    start: Progress,
+    last: Progress,
+}
+
+#[derive(Clone)]
+struct Progress {
+    stage: Stage,
+    /// Since when all wanted facts have been true.
+    since: Option<Time>,
+    reached: Option<Place>,
+}
+
+impl Judge {
+    /// Runs a scenario up to its goal.
+    pub fn new(scenario: &Scenario) -> Result<Judge, Failure> {
+        let why = || Failure { line: 1, why: "this scenario has no goal".into() };
+        let goal = scenario.goal.clone().ok_or_else(why)?;
+        Ok(Judge::at(goal, run::up_to_the_goal(scenario)?))
+    }
+
+    /// Judges runs that go on from here.
+    pub(super) fn at(goal: Goal, stage: Stage) -> Judge {
+        let start = Progress { stage, since: None, reached: None };
+        let given = start.stage.timeline.script().acts.len();
+        Judge { goal, given, last: start.clone(), start }
+    }
+
+    /// The moment at which the goal begins.
+    fn begin(&self) -> Place {
+        let begin = self.start.stage.timeline.now();
+        Place { at: begin.at, step: begin.step }
+    }
+
+    /// Judges a run up to the moment at which its script was saved.
+    pub fn judge(&mut self, script: &Script<Watch>) -> Judged {
+        let (begin, saved) = (self.begin(), script.saved);
+        let judged = |standing, at, spent, why| Judged { standing, at, spent, why, due: None };
+        if (saved.step, saved.at) < (begin.step, begin.at) {
+            return judged(Standing::Open, saved, Vec::new(), format!("The task begins at {}.", begin.at));
+        }
+        if !self.last.stage.timeline.go_on_as(script) {
+            self.last.clone_from(&self.start);
+            if !self.last.stage.timeline.go_on_as(script) {
+                let why = "This run differs from the lesson before the task begins. Open the lesson again.";
+                return judged(Standing::Failed, begin, Vec::new(), why.into());
+            }
+        }
+        let acts = script.acts.get(self.given..).unwrap_or_default();
+        let (spent, refused) = self.goal.count(acts, saved.step);
+        let deadline = begin.at + self.goal.within;
+        let ends = refused.as_ref().map(|refused| refused.at);
+        let until = Place {
+            at: ends.map_or(saved.at, |end| end.at).min(deadline),
+            step: ends.map_or(saved.step, |end| end.step),
+        };
+        if let Some(reached) = self.last.go(&self.goal, until) {
+            let (spent, _) = self.goal.count(acts, reached.step);
+            return judged(Standing::Solved, reached, spent, String::new());
+        }
+        if let Some(refused) = refused.filter(|refused| refused.at.at <= deadline) {
+            return judged(Standing::Failed, refused.at, spent, refused.why);
+        }
+        let missing = self.last.missing(&self.goal, until.at);
+        if saved.at >= deadline {
+            let at = Place { at: deadline, step: self.last.stage.timeline.now().step };
+            let why = format!("The {} are over. {missing}", self.goal.within);
+            return judged(Standing::Failed, at, spent, why);
+        }
+        let due = self.last.since.map(|since| since + self.goal.lasting);
+        Judged { due, ..judged(Standing::Open, saved, spent, missing) }
+    }
+}
+
+impl Progress {
+    /// Goes on to a moment, and returns where the goal was reached, if it was.
+    fn go(&mut self, goal: &Goal, until: Place) -> Option<Place> {
+        while self.reached.is_none() {
+            let before = self.stage.timeline.now();
+            let holds = goal.reach.iter().all(|wanted| self.stage.is(&wanted.fact).unwrap_or(false));
+            self.since = if holds { self.since.or(Some(before.at)) } else { None };
+            let goes_on = before.step < until.step && self.stage.timeline.step(until.at);
+            self.stage.look(|_| {});
+            // What was true before a step was true until that step.
+            let now = if goes_on { self.stage.timeline.now().at } else { until.at };
+            let reached = self.since.map(|since| since + goal.lasting).filter(|&at| at <= now);
+            let reached = reached.map(|at| Place { at, step: before.step });
+            if !goes_on {
+                // The run may yet go on in another way from this step.
+                return reached;
+            }
+            self.reached = reached;
+        }
+        self.reached
+    }
+
+    /// What is missing at this moment, as a sentence.
+    fn missing(&self, goal: &Goal, now: Time) -> String {
+        if let Some(since) = self.since {
+            return match now.since(since) {
+                Span::ZERO => format!("This is so now, and must stay so for {}.", goal.lasting),
+                passed => format!("This has been so for {passed} of {}.", goal.lasting),
+            };
+        }
+        let missing = goal.reach.iter().filter(|wanted| !self.stage.is(&wanted.fact).unwrap_or(false));
+        let name = |word: &Word| self.stage.called(word);
+        let missing: Vec<_> = missing.filter_map(|wanted| demand(&wanted.fact, &name)).collect();
+        match missing[..] {
+            [] => "It has not happened yet.".into(),
+            _ => format!("Still to do: {}.", missing.join("; ")),
+        }
+    }
+}

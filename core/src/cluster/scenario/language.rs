@@ -1,0 +1,152 @@
+//! The scenario language as people look it up: every form with an example, in chapters. The forms are those that the parser reads.
+
+use super::flights::kinds;
+use super::parse::{BEATS, DEEDS, FIXED, FORMS, HEAD, faults};
+use crate::check::Property;
+use crate::cluster::rules::AnyRule;
+use crate::cluster::tell::Topic;
+use alloc::format;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+use serde::Serialize;
+
+/// What the entries of a chapter are.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Written {
+    /// Whole lines.
+    Lines,
+    /// Facts, which stand in lines.
+    Facts,
+    /// Names, which stand in lines and facts.
+    Names,
+}
+
+/// A part of the language.
+#[derive(Clone, Debug, Serialize)]
+pub struct Chapter {
+    /// Its title.
+    pub title: &'static str,
+    /// What all its entries have in common.
+    pub about: &'static str,
+    /// What its entries are.
+    pub written: Written,
+    /// Its entries, in reading order.
+    pub entries: Vec<Entry>,
+}
+
+/// Something that can be written.
+#[derive(Clone, Debug, Serialize)]
+pub struct Entry {
+    /// An example of it.
+    pub example: String,
+    /// What the example says.
+    pub means: String,
+}
+
+/// The lines of a question, in their order.
+const QUESTION: [(&str, &str); 7] = [
+    ("question Which server will lead?", "the reader is asked before the run gives the answer"),
+    (
+        "answer S1: servers lead in their order: S1 leads",
+        "its words, and after the last colon the fact that makes it right",
+    ),
+    (
+        "because All servers are equal. Only their timers differ.",
+        "what the reader is told who chooses this answer: why it is right, or what speaks for it and what against it",
+    ),
+    ("answer The one whose timer runs out first: not S1 leads", "another answer; a question has two or more"),
+    ("because The first server that asks finds all votes free.", "each answer can have its reason"),
+    ("answered", "from here on exactly one of the answers is true; a test fails otherwise"),
+    ("take The votes of a majority make a leader.", "the sentence to take along"),
+];
+
+/// The lines of a goal, in their order.
+const GOAL: [(&str, &str); 8] = [
+    ("goal Keep the cluster without a leader for five seconds.", "what the reader is to bring about"),
+    ("reach no leader for 5 s", "the facts to reach, and how long they must stay true"),
+    (
+        "allow crash 3, heal",
+        "the acts that are allowed and how often; `links` are all changes of links, `anything` each act that is not named",
+    ),
+    ("within 30 s", "the time that the reader has; 60 s if not said"),
+    ("hint Two servers are no majority of five.", "help, from little to much; any number of them"),
+    ("solution", "the lines after it reach the goal with the allowed acts; a test fails otherwise"),
+    ("crash S1 S2 S3", "the number of acts in the solution is the par"),
+    ("wait 5 s", "a fact that must stay true needs its time here too"),
+];
+
+/// The language, in the order in which a scenario uses it.
+pub fn language() -> Vec<Chapter> {
+    let entry = |example: &str, means: &str| Entry { example: example.to_string(), means: means.to_string() };
+    let chapter = |title, written, about, entries| Chapter { title, about, written, entries };
+    let fixed =
+        |entries: &[(&str, &str)]| entries.iter().map(|(example, means)| entry(example, means)).collect();
+    let facts = FIXED.iter().map(|(example, means, _)| entry(example, means));
+    let plain = faults().map(|(word, fault)| {
+        let means = fault.told(&|_| "S1".into());
+        Entry { example: if fault.node().is_some() { format!("{word} S1") } else { word.into() }, means }
+    });
+    alloc::vec![
+        chapter(
+            "The head",
+            Written::Lines,
+            "How the cluster begins. These lines come first, and only the title is needed.",
+            HEAD.iter().map(|form| entry(form.example, form.means)).collect(),
+        ),
+        chapter(
+            "Telling and waiting",
+            Written::Lines,
+            "A paragraph of the text ends a beat: the reader goes on from one to the next.",
+            BEATS.iter().map(|form| entry(form.example, form.means)).collect(),
+        ),
+        chapter(
+            "Facts",
+            Written::Facts,
+            "What `until` waits for, `expect` asserts, and answers and goals need. `not` before a fact is its opposite, and `and` joins several.",
+            facts.chain(FORMS.iter().map(|form| entry(form.example, form.means))).collect(),
+        ),
+        chapter(
+            "Deeds",
+            Written::Lines,
+            "What is done to the cluster. Several nodes may be named where the example has only one at its end, and before a timer.",
+            plain.chain(DEEDS.iter().map(|form| entry(form.example, form.means))).collect(),
+        ),
+        chapter(
+            "Questions",
+            Written::Lines,
+            "A question is asked before the run gives the answer, and the run decides which answer is right.",
+            fixed(&QUESTION)
+        ),
+        chapter(
+            "A goal",
+            Written::Lines,
+            "A scenario may end with a task. The reader goes on from there, and a judge says when the goal is reached.",
+            fixed(&GOAL)
+        ),
+        chapter(
+            "Topics",
+            Written::Names,
+            "For `tell`.",
+            Topic::ALL.iter().map(|topic| entry(topic.name(), topic.about())).collect(),
+        ),
+        chapter(
+            "Messages",
+            Written::Names,
+            "Their kinds, for facts and deeds about messages in flight.",
+            kinds().into_iter().map(|kind| entry(kind, "")).collect(),
+        ),
+        chapter(
+            "Properties",
+            Written::Names,
+            "What is checked after every step, for `breaks` and `is broken`.",
+            Property::ALL.iter().map(|property| entry(property.name(), property.sentence())).collect(),
+        ),
+        chapter(
+            "Rules",
+            Written::Names,
+            "What can be switched off, for `without` and `rule`.",
+            AnyRule::all().map(|rule| entry(rule.name(), rule.about().meaning)).collect(),
+        ),
+    ]
+}

@@ -1,0 +1,335 @@
+//! What can be done to a cluster, in words.
+
+use super::Read;
+use super::form::{Form, Reader, Wrong, read};
+use super::words::{ends, flights, nodes, number, range, span, split, switch, word};
+use crate::base::json;
+use crate::base::tagged::Tagged as _;
+use crate::base::time::Span;
+use crate::cluster::act::{Act, Course};
+use crate::cluster::rules::AnyRule;
+use crate::cluster::scenario::{Change, Deed, NodeDeed};
+use crate::node::NodeId;
+use crate::protocols::kv::Op;
+use crate::protocols::mapreduce::{Program, Records, Spec};
+use crate::sim::{Fault, FlightAction, Gate};
+use alloc::format;
+use alloc::string::{String, ToString as _};
+use alloc::vec;
+use alloc::vec::Vec;
+use serde::de::value::MapDeserializer;
+
+type Done = Result<Deed, Wrong>;
+
+/// The forms of deeds. Faults that need nothing, or nothing but nodes, have no form here: their words are those of [`Fault`].
+pub(in crate::cluster::scenario) const DEEDS: &[Form<Reader<Deed>>] = &[
+    Form::new("slow S1 by 20 ms", "everything that S1 does takes this much longer", |rest| {
+        fault(rest, |more| Ok(Fault::Slow { node: ANY, by: after("by ", more)? }))
+    }),
+    Form::new("drift S1 by 100000 ppm", "the clock of S1 is this much too quick, in millionths", |rest| {
+        fault(rest, |more| {
+            let ppm = more.strip_prefix("by ").and_then(|text| text.strip_suffix(" ppm"));
+            let ppm = ppm.and_then(|ppm| ppm.trim().parse().ok()).ok_or(Wrong::Form)?;
+            Ok(Fault::Drift { node: ANY, ppm })
+        })
+    }),
+    Form::new("fire S1 election", "a timer of S1 runs out now", |rest| {
+        timers(rest, |timer| Fault::Fire { node: ANY, timer })
+    }),
+    Form::new("postpone S1 election by 2 s", "a timer of S1 runs out this much later", |rest| {
+        let (which, more) = rest.split_at(rest.rfind("by ").ok_or(Wrong::Form)?);
+        let by = after("by ", more)?;
+        timers(which, |timer| Fault::Postpone { node: ANY, timer, by })
+    }),
+    Form::new("disk S1 takes 20 ms to 30 ms", "writes of S1 take this long", |rest| {
+        fault(rest, |more| {
+            let latency = more.strip_prefix("takes ").ok_or(Wrong::Form)?;
+            Ok(Fault::Disk { node: ANY, latency: range(latency)? })
+        })
+    }),
+    Form::new(
+        "partition S1 C1 | others",
+        "the network is split: messages pass only within a group",
+        |rest| Ok(Deed::Partition(rest.split('|').map(nodes).collect::<Read<Vec<_>>>()?)),
+    ),
+    Form::new("cut S1 -> S2 S3", "what S1 sends to S2 and S3 is lost", |rest| link(rest, Gate::Cut)),
+    Form::new("cut S1 <-> others", "the same in both directions, with all other nodes", |rest| {
+        link(rest, Gate::Cut)
+    }),
+    Form::new("open S1 -> S2", "messages pass again", |rest| link(rest, Gate::Open)),
+    Form::new("hold S1 -> S2", "messages wait until they are released or the link is opened", hold),
+    Form::new("hold the vote from S3 to S1", "one message in flight waits", hold),
+    Form::new("release the vote from S3 to S1", "it goes on", |rest| flight(rest, FlightAction::Release)),
+    Form::new("deliver the last heartbeat to S2", "it arrives now", |rest| {
+        flight(rest, FlightAction::Deliver)
+    }),
+    Form::new("drop every vote to S1", "all such messages in flight are lost", |rest| {
+        flight(rest, FlightAction::Drop)
+    }),
+    Form::new("duplicate the vote to S1", "a copy of it sets off now", |rest| {
+        flight(rest, FlightAction::Duplicate)
+    }),
+    Form::new("corrupt the vote to S1", "it is damaged, which its checksum gives away", |rest| {
+        flight(rest, FlightAction::Corrupt)
+    }),
+    Form::new("delay the vote from S3 to S1 by 1 s", "it arrives this much later", |rest| {
+        let (what, later) = rest.rsplit_once(" by ").ok_or(Wrong::Form)?;
+        flight(what, FlightAction::Delay(span(later)?))
+    }),
+    Form::new("hurry the vote from S3 to S1 by 1 ms", "it arrives this much sooner", |rest| {
+        let (what, sooner) = rest.rsplit_once(" by ").ok_or(Wrong::Form)?;
+        flight(what, FlightAction::Hurry(span(sooner)?))
+    }),
+    Form::new("links take 5 ms to 9 ms", "how long messages take on every link", |rest| {
+        Ok(Deed::Quality(None, change(rest)?))
+    }),
+    Form::new("links lose 100", "of a thousand messages; also `double` and `reorder`", |rest| {
+        Ok(Deed::Quality(None, change(rest)?))
+    }),
+    Form::new(
+        "link S1 -> S2 takes 50 ms",
+        "the same for one link; also `loses`, `doubles` and `reorders`",
+        |rest| {
+            let at = ["takes", "loses", "doubles", "reorders"].into_iter().find_map(|verb| rest.find(verb));
+            let (link, rest) = rest.split_at(at.unwrap_or(rest.len()));
+            Ok(Deed::Quality(Some(ends(link)?), change(rest)?))
+        },
+    ),
+    Form::new(
+        "network unreliable",
+        "the network of the course's labs; also `reliable` and `reordering`",
+        |rest| {
+            let mode = match rest {
+                "reliable" => Course::Reliable,
+                "unreliable" => Course::Unreliable,
+                "reordering" => Course::Reordering,
+                _ => {
+                    let why =
+                        format!("the course's network is reliable, unreliable or reordering, not `{rest}`");
+                    return Err(Wrong::Why(why));
+                }
+            };
+            Ok(Deed::Plain(Act::Network { mode }))
+        },
+    ),
+    Form::new("get C1 x", "a client asks for a key", |rest| ask(rest, |key| Ok(Op::Get { key: key.into() }))),
+    Form::new("put C1 x 1", "a client sets a key", |rest| {
+        ask(rest, |more| {
+            let (key, value) = split(more);
+            Ok(Op::Put { key: key.into(), value: value.into() })
+        })
+    }),
+    Form::new("append C1 x 1", "a client appends to a key's value", |rest| {
+        ask(rest, |more| {
+            let (key, value) = split(more);
+            Ok(Op::Append { key: key.into(), value: value.into() })
+        })
+    }),
+    Form::new("cas C1 x 1 2", "a client sets a key if it has the first value", cas),
+    Form::new("cas C1 x nothing 1", "a client sets a key if it has no value", cas),
+    Form::new("delete C1 x", "a client deletes a key", |rest| {
+        ask(rest, |key| Ok(Op::Delete { key: key.into() }))
+    }),
+    Form::new(
+        "put-at C1 x 0 1",
+        "a client sets a key if it has this version, with `service versions`; 0 if it has no value",
+        |rest| {
+            ask(rest, |more| {
+                let (key, more) = split(more);
+                let (version, value) = split(more);
+                Ok(Op::PutAt { key: key.into(), value: value.into(), version: number(version)? })
+            })
+        },
+    ),
+    Form::new("lock C1 l", "a client takes a lock as soon as it is free, with `service versions`", |rest| {
+        node(rest, |key| Ok(NodeDeed::Lock(key.into())))
+    }),
+    Form::new("unlock C1 l", "it gives the lock back", |rest| {
+        node(rest, |key| Ok(NodeDeed::Unlock(key.into())))
+    }),
+    Form::new("load C1 every 10 ms over 5 keys", "a client sends operations without end", |rest| {
+        node(rest, |more| {
+            let (every, keys) = more.split_once(" over ").ok_or(Wrong::Form)?;
+            let keys = keys.trim_end_matches("keys").trim_end_matches("key");
+            Ok(NodeDeed::Load(span(every.trim_start_matches("every "))?, number(keys)?))
+        })
+    }),
+    Form::new("quiet C1", "the load ends", |rest| Ok(Deed::Node(nodes(rest)?, NodeDeed::Quiet))),
+    Form::new("transfer S1 to S2", "the leader S1 is asked to hand leadership to S2", |rest| {
+        let (from, to) = rest.split_once(" to ").ok_or(Wrong::Form)?;
+        Ok(Deed::Transfer(word(from)?, word(to)?))
+    }),
+    Form::new(
+        "members S1 S2 S4 by S1",
+        "the leader S1 is asked to make these the members, by joint consensus",
+        |rest| {
+            let (voters, by) = rest.rsplit_once(" by ").ok_or(Wrong::Form)?;
+            Ok(Deed::Members(word(by)?, nodes(voters)?))
+        },
+    ),
+    Form::new("add S4 by S1", "the leader S1 is asked to add one member", |rest| member(rest, true)),
+    Form::new("remove S4 by S1", "the leader S1 is asked to remove one member", |rest| member(rest, false)),
+    Form::new("start S1 a", "a command is handed to a server, with `host tester`", |rest| {
+        node(rest, |command| Ok(NodeDeed::Start(command.into())))
+    }),
+    Form::new("snapshot S1 at 5", "a server replaces its log up to this index, with `host tester`", |rest| {
+        node(rest, |more| {
+            let index = more.strip_prefix("at ").ok_or(Wrong::Form)?;
+            Ok(NodeDeed::Snapshot(number(index)?))
+        })
+    }),
+    Form::new(
+        "submit word-count into 3",
+        "a job begins, with the texts so far and this many reduce tasks",
+        submit,
+    ),
+    Form::new(
+        "submit word-count by lines combining skipping into 3",
+        "it reads lines, combines what a map task emits, and skips records that crash its program",
+        submit,
+    ),
+    Form::new("speed W1 25", "a worker works this quickly, in per cent", |rest| {
+        node(rest, |more| Ok(NodeDeed::Speed(number(more)?)))
+    }),
+    Form::new("ask manager begin", "a node of another kind is asked for what it can do", |rest| {
+        node(rest, |more| Ok(NodeDeed::Please(more.into())))
+    }),
+    Form::new("rule current-term-commit off", "every node works without this rule from now on", |rest| {
+        let (name, state) = split(rest);
+        AnyRule::named(name)?;
+        let on = switch(state).map_err(|_| format!("a rule is switched `on` or `off`, not `{state}`"))?;
+        Ok(Deed::Plain(Act::Rule { rule: name.into(), on }))
+    }),
+    Form::new(r#"act {"do":"fire","node":0,"timer":"election"}"#, "any act, as a saved run has it", |rest| {
+        Ok(Deed::Plain(json::read(rest).map_err(|error| error.to_string())?))
+    }),
+    Form::new("reseed 8", "from here on chance has another seed", |rest| {
+        Ok(Deed::Plain(Fault::Reseed { seed: number(rest)? }.into()))
+    }),
+];
+
+/// Reads a deed; none if no deed begins with this word.
+pub(super) fn deed(verb: &str, rest: &str) -> Option<Read<Deed>> {
+    read(DEEDS, verb, |read| read(rest)).or_else(|| match (of_a_node(verb), plain(verb)) {
+        (Some(fault), _) => Some(nodes(rest).map(|nodes| Deed::Node(nodes, NodeDeed::Fault(fault)))),
+        (None, Some(fault)) => Some(Ok(Deed::Plain(fault.into()))),
+        (None, None) => None,
+    })
+}
+
+/// The words with which deeds begin.
+pub(super) fn verbs() -> String {
+    let mut known: Vec<_> = faults().map(|(name, _)| name).collect();
+    known.extend(DEEDS.iter().map(Form::word));
+    known.dedup();
+    known.join(", ")
+}
+
+/// The faults that need nothing, or nothing but a node, with their names.
+pub(in crate::cluster::scenario) fn faults() -> impl Iterator<Item = (&'static str, Fault)> {
+    Fault::NAMES.iter().filter_map(|name| Some((*name, of_a_node(name).or_else(|| plain(name))?)))
+}
+
+/// The node in a fault until the scenario runs: names are bound only then.
+const ANY: NodeId = NodeId(0);
+
+/// The fault of this name, if it needs nothing but a node.
+fn of_a_node(name: &str) -> Option<Fault> {
+    let node: MapDeserializer<'_, _, json::Error> = MapDeserializer::new([("node", ANY.0)].into_iter());
+    Fault::read(name, node).ok()
+}
+
+/// The fault of this name, if it needs nothing at all. (A change of quality may lack each of its fields, but not all of them.)
+fn plain(name: &str) -> Option<Fault> {
+    let nothing: MapDeserializer<'_, _, json::Error> = MapDeserializer::new([("", 0u16); 0].into_iter());
+    Fault::read(name, nothing).ok().filter(|fault| !matches!(fault, Fault::Quality { .. }))
+}
+
+/// What is done to one node, whose name comes first.
+fn node(rest: &str, read: impl FnOnce(&str) -> Result<NodeDeed, Wrong>) -> Done {
+    let (name, more) = split(rest);
+    Ok(Deed::Node(vec![word(name)?], read(more)?))
+}
+
+fn fault(rest: &str, read: impl FnOnce(&str) -> Result<Fault, Wrong>) -> Done {
+    node(rest, |more| read(more).map(NodeDeed::Fault))
+}
+
+/// What is done to a timer of one or more nodes: `S2 S3 election`.
+fn timers(rest: &str, fault: impl FnOnce(String) -> Fault) -> Done {
+    let (names, timer) = rest.trim().rsplit_once(char::is_whitespace).ok_or(Wrong::Form)?;
+    let names = names.split_whitespace().map(word).collect::<Result<_, _>>()?;
+    Ok(Deed::Node(names, NodeDeed::Fault(fault(timer.into()))))
+}
+
+fn ask(rest: &str, read: impl FnOnce(&str) -> Result<Op, Wrong>) -> Done {
+    node(rest, |more| read(more).map(NodeDeed::Ask))
+}
+
+fn cas(rest: &str) -> Done {
+    ask(rest, |more| {
+        let (key, values) = split(more);
+        let (expected, value) = split(values);
+        if value.is_empty() {
+            return Err(Wrong::Form);
+        }
+        let expected = (expected != "nothing").then(|| expected.into());
+        Ok(Op::Cas { key: key.into(), expected, value: value.into() })
+    })
+}
+
+fn member(rest: &str, added: bool) -> Done {
+    let (who, by) = rest.rsplit_once(" by ").ok_or(Wrong::Form)?;
+    Ok(Deed::Member { by: word(by)?, who: word(who)?, added })
+}
+
+fn link(rest: &str, state: Gate) -> Done {
+    Ok(Deed::Link(ends(rest)?, state))
+}
+
+fn flight(rest: &str, action: FlightAction) -> Done {
+    Ok(Deed::Flight(flights(rest)?, action))
+}
+
+fn hold(rest: &str) -> Done {
+    if rest.contains("->") { link(rest, Gate::Hold) } else { flight(rest, FlightAction::Hold) }
+}
+
+/// `word-count into 3`, with `by lines`, `combining` and `skipping` as one likes.
+fn submit(text: &str) -> Done {
+    let (asked, reduces) = text.split_once(" into ").ok_or(Wrong::Form)?;
+    let mut words = asked.split_whitespace();
+    let name = words.next().unwrap_or_default();
+    let known = || Program::PLAIN.iter().map(Program::name).collect::<Vec<_>>().join(", ");
+    let app = Program::PLAIN.into_iter().find(|program| program.name() == name);
+    let app = app.ok_or_else(|| format!("there is no program `{name}`; there are: {}", known()))?;
+    let reduce_tasks = number(reduces)?;
+    let (records, inputs) = (Records::Whole, [].into());
+    let mut spec = Spec { app, records, combine: false, skip_bad_records: false, reduce_tasks, inputs };
+    while let Some(word) = words.next() {
+        match word {
+            "by" if words.next() == Some("lines") => spec.records = Records::Lines,
+            "combining" => spec.combine = true,
+            "skipping" => spec.skip_bad_records = true,
+            _ => return Err(Wrong::Form),
+        }
+    }
+    Ok(Deed::Submit(spec))
+}
+
+/// A length of time after a word, such as `by 20 ms`.
+fn after(word: &str, text: &str) -> Result<Span, Wrong> {
+    Ok(span(text.strip_prefix(word).ok_or(Wrong::Form)?)?)
+}
+
+/// What becomes of links: `take 5 ms to 9 ms`, `loses 100`.
+fn change(text: &str) -> Result<Change, Wrong> {
+    let (verb, how) = split(text);
+    Ok(match verb {
+        "take" | "takes" => Change::Latency(range(how)?),
+        "lose" | "loses" => Change::Loss(number(how)?),
+        "double" | "doubles" => Change::Duplication(number(how)?),
+        "reorder" | "reorders" => Change::Reordering(number(how)?),
+        _ => return Err(Wrong::Form),
+    })
+}

@@ -1,0 +1,210 @@
+//! What can be said of a moment, in words.
+
+use super::Read;
+use super::words::{addressed, nodes, number, word};
+use crate::check::Property;
+use crate::cluster::scenario::Word;
+use crate::cluster::scenario::fact::{Fact, Many};
+use crate::cluster::scenario::flights::{Which, kinds};
+use crate::cluster::scenario::notes;
+use alloc::boxed::Box;
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+/// A form of fact. Its reader returns none for a text of another form.
+pub(in crate::cluster::scenario) struct FactForm {
+    pub(in crate::cluster::scenario) example: &'static str,
+    pub(in crate::cluster::scenario) means: &'static str,
+    read: fn(&str) -> Option<Read<Fact>>,
+}
+
+const fn form(example: &'static str, means: &'static str, read: fn(&str) -> Option<Read<Fact>>) -> FactForm {
+    FactForm { example, means, read }
+}
+
+/// The facts that are always the same words.
+pub(in crate::cluster::scenario) const FIXED: [(&str, &str, Fact); 12] = [
+    ("a leader", "some server leads", Fact::Leader { but: None }),
+    ("no leader", "no server leads", Fact::NoLeader),
+    ("two leaders", "two servers lead, each in its own term", Fact::TwoLeaders),
+    ("one leader a term", "no term has two leaders", Fact::OneLeaderATerm),
+    ("a split vote", "every running server has voted, and no candidate has a majority", Fact::SplitVote),
+    ("all logs are equal", "those of all running members", Fact::EqualLogs),
+    ("all properties hold", "no check has failed so far", Fact::AllHold),
+    ("a worker is busy", "some worker has a task", Fact::BusyWorker),
+    ("a task was issued again", "because its worker took too long, or for a backup", Fact::Reissued),
+    ("a reduce has begun", "some reduce task was handed out", Fact::ReduceBegun),
+    ("the job is done", "and has succeeded", Fact::JobDone),
+    (
+        "the output equals the sequential run",
+        "the job's output is that of the same program without a cluster",
+        Fact::OutputEquals,
+    ),
+];
+
+/// All other facts. The first form that fits a text reads it.
+pub(in crate::cluster::scenario) const FORMS: &[FactForm] = &[
+    form("a leader other than S1", "some other server leads", |text| {
+        let but = text.strip_prefix("a leader other than ")?;
+        Some(word(but).map(|but| Fact::Leader { but: Some(but) }))
+    }),
+    form(
+        "a vote from S3 to S1 is on its way",
+        "such a message is in flight; without `from` or `to`, any sender or receiver will do",
+        flight,
+    ),
+    form("entries to S1 are held", "such a message is in flight and waits", flight),
+    form(
+        "terms of S1 are 1 1 2",
+        "the terms of the entries in its log, from the first that is kept",
+        |text| {
+            let (node, terms) = text.strip_prefix("terms of ")?.split_once(" are")?;
+            let terms = terms.split_whitespace().map(number).collect::<Read<_>>();
+            Some(word(node).and_then(|node| Ok(Fact::Terms { node, terms: terms? })))
+        },
+    ),
+    form(
+        "members of S1 are S1 S2 S3",
+        "who votes, as S1 knows it; also `… are changing`, while a decision needs two majorities",
+        |text| {
+            let (node, members) = text.strip_prefix("members of ")?.split_once(" are ")?;
+            let members = if members == "changing" { Ok(None) } else { nodes(members).map(Some) };
+            Some(word(node).and_then(|node| Ok(Fact::Members { node, members: members? })))
+        },
+    ),
+    form(
+        "S3 noted vote-refused-log-behind",
+        "S3 gave this reason since the last words; also `… once` or `… 4 times`",
+        |text| text.split_once(" noted ").map(|(node, said)| noted(node, said)),
+    ),
+    form("S3 voted for S1", "S3 gave S1 its vote of the current term; also `voted for nobody`", |text| {
+        let (node, candidate) = text.split_once(" voted for ")?;
+        let candidate = if candidate == "nobody" { Ok(None) } else { word(candidate).map(Some) };
+        Some(word(node).and_then(|node| Ok(Fact::VotedFor { node, candidate: candidate? })))
+    }),
+    form("4 maps are done", "at least so many map tasks", |text| {
+        text.strip_suffix(" maps are done").map(|count| number(count).map(Fact::MapsDone))
+    }),
+    form("the job counted 4 map-input-records", "a counter of the job", |text| {
+        let (value, name) = text.strip_prefix("the job counted ")?.split_once(' ')?;
+        Some(number(value).map(|value| Fact::Counted { name: name.into(), value }))
+    }),
+    form(
+        "C1 has the answer 1",
+        "to its last operation, which it no longer waits for; a put's is `done`",
+        |text| {
+            let (node, answer) = text.split_once(" has the answer ")?;
+            Some(word(node).map(|client| Fact::Answer { client, answer: answer.into() }))
+        },
+    ),
+    form("C1 holds the lock l", "it has taken the lock, and has not given it back", |text| {
+        let (node, lock) = text.split_once(" holds the lock ")?;
+        Some(word(node).map(|client| Fact::Holds { client, lock: lock.into() }))
+    }),
+    form("election-safety is broken", "a check has failed", |text| {
+        let name = text.strip_suffix(" is broken").filter(|name| !name.contains(' '))?;
+        Some(property(name).map(Fact::Broken))
+    }),
+    form(
+        "log of S1 is 2",
+        "the last index of its log; also `term`, `commit`, `applied` and `snapshot`, on its disk `saved term`, `saved log` and `saved snapshot`, and `is at least` or `is at most`",
+        |text| {
+            let forms = [(" is at least ", true, false), (" is at most ", false, true), (" is ", true, true)];
+            forms.into_iter().find_map(|(is, least, most)| {
+                let (what, value) = text.rsplit_once(is)?;
+                let (what, node) = what.rsplit_once(" of ")?;
+                let what = Many::named(what)?;
+                Some(word(node).and_then(|node| {
+                    let value = number(value)?;
+                    let (least, most) = (if least { value } else { 0 }, if most { value } else { u64::MAX });
+                    Ok(Fact::Number { what, node, least, most })
+                }))
+            })
+        },
+    ),
+    form("S1 leads", "in its own opinion", |text| of_a_node(text, " leads", Fact::Leads)),
+    form("S1 follows", "it is a follower", |text| of_a_node(text, " follows", Fact::Follows)),
+    form("S1 stands", "it is a candidate", |text| of_a_node(text, " stands", Fact::Stands)),
+    form("S1 crashed", "now or before", |text| of_a_node(text, " crashed", Fact::Crashed)),
+    form("C1 waits", "for an answer", |text| of_a_node(text, " waits", Fact::Waits)),
+    form("x on S1 is 1", "a key in a server's store", |text| {
+        let (what, value) = text.rsplit_once(" is ")?;
+        let (key, node) = what.rsplit_once(" on ")?;
+        Some(word(node).map(|node| Fact::Value { key: key.into(), node, value: value.into() }))
+    }),
+    form("P1 is prepared", "what a node of another kind shows", |text| {
+        let (node, role) = text.split_once(" is ").filter(|(node, _)| !node.contains(' '))?;
+        Some(word(node).map(|node| Fact::Shows(node, role.into())))
+    }),
+];
+
+/// A fact, or several with `and` between them, each also after `not`.
+pub(super) fn fact(text: &str) -> Read<Fact> {
+    if text.contains(" and ") {
+        return text.split(" and ").map(fact).collect::<Read<_>>().map(Fact::All);
+    }
+    if let Some(text) = text.strip_prefix("not ") {
+        return Ok(Fact::Not(Box::new(fact(text)?)));
+    }
+    if let Some((.., fact)) = FIXED.into_iter().find(|(words, ..)| *words == text) {
+        return Ok(fact);
+    }
+    FORMS.iter().find_map(|form| (form.read)(text)).unwrap_or_else(|| {
+        let known = FIXED.iter().map(|(words, ..)| *words).chain(FORMS.iter().map(|form| form.example));
+        let known: Vec<_> = known.map(|example| format!("`{example}`")).collect();
+        Err(format!(
+            "`{text}` is not a fact: use {}, each also after `not`, and several with `and` between them",
+            known.join(", ")
+        ))
+    })
+}
+
+/// `S1 leads`: a node, and one word that is said of it.
+fn of_a_node(text: &str, said: &str, fact: fn(Word) -> Fact) -> Option<Read<Fact>> {
+    text.strip_suffix(said).map(|node| word(node).map(fact))
+}
+
+/// `a vote from S3 to S1 is on its way`, `entries to S1 are held`.
+fn flight(text: &str) -> Option<Read<Fact>> {
+    let forms =
+        [(" is on its way", false), (" are on their way", false), (" is held", true), (" are held", true)];
+    let (rest, held) = forms.into_iter().find_map(|(end, held)| Some((text.strip_suffix(end)?, held)))?;
+    let one = ["a ", "an "].into_iter().find_map(|article| rest.strip_prefix(article));
+    let rest = one.map(String::from).or_else(|| several(rest))?;
+    Some(addressed(&rest, Which::First).map(|flights| Fact::Flight { flights, held }))
+}
+
+/// `entries to S1`, or `heartbeats to S1` as `heartbeat to S1`.
+fn several(text: &str) -> Option<String> {
+    kinds().into_iter().find_map(|kind| {
+        let rest = text.strip_prefix(kind)?;
+        let rest = if kind == "entries" { rest } else { rest.strip_prefix('s')? };
+        (rest.is_empty() || rest.starts_with(' ')).then(|| format!("{kind}{rest}"))
+    })
+}
+
+/// `S3 noted entries-refused-conflict`, `… 4 times`.
+fn noted(node: &str, said: &str) -> Read<Fact> {
+    let (name, times) = match said.split_once(' ') {
+        None => (said, None),
+        Some((name, "once")) => (name, Some(1)),
+        Some((name, times)) => {
+            let times = times.strip_suffix(" times").ok_or_else(|| {
+                format!("`{times}` is not how often: write `once`, `4 times`, or nothing for at least once")
+            })?;
+            (name, Some(number(times)?))
+        }
+    };
+    let note = notes::named(name).ok_or_else(|| {
+        format!("`{name}` is no note: the notes are those of raft::Note, kv::Note and mapreduce::Note")
+    })?;
+    Ok(Fact::Noted { node: word(node)?, note, times })
+}
+
+/// A property, by its name.
+pub(super) fn property(name: &str) -> Read<Property> {
+    let known = || Property::ALL.iter().map(|property| property.name()).collect::<Vec<_>>().join(", ");
+    let found = Property::ALL.iter().copied().find(|property| property.name() == name.trim());
+    found.ok_or_else(|| format!("`{name}` is no property: there are {}", known()))
+}

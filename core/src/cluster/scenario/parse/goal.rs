@@ -1,0 +1,75 @@
+//! The words that describe a goal.
+
+use super::Read;
+use super::fact;
+use super::words::{number, span, split};
+use crate::base::time::Span;
+use crate::cluster::scenario::goal::{Allowed, Goal, Wanted, words};
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+/// The time that a person has if the scenario does not say.
+const PATIENCE: Span = Span::secs(60);
+
+/// A goal of which only the task is known.
+pub(super) fn begin(line: u32, task: &str) -> Goal {
+    Goal {
+        line,
+        task: task.into(),
+        reach: Vec::new(),
+        lasting: Span(0),
+        allowance: Vec::new(),
+        within: PATIENCE,
+        hints: Vec::new(),
+        solution: Vec::new(),
+    }
+}
+
+/// Takes a line between `goal` and `solution`.
+pub(super) fn line(goal: &mut Goal, word: &str, rest: &str) -> Read<()> {
+    match word {
+        "reach" => {
+            let lasting = rest.rsplit_once(" for ").and_then(|(facts, time)| Some((facts, span(time).ok()?)));
+            let (facts, lasting) = lasting.unwrap_or((rest, Span(0)));
+            let wanted = |text: &str| Ok(Wanted { text: text.into(), fact: fact::fact(text)? });
+            goal.reach = facts.split(" and ").map(wanted).collect::<Read<_>>()?;
+            goal.lasting = lasting;
+        }
+        "allow" => goal.allowance = rest.split(',').map(allowed).collect::<Read<_>>()?,
+        "within" => goal.within = span(rest)?,
+        "hint" => goal.hints.push(rest.into()),
+        _ => {
+            return Err(format!(
+                "`{word}` says nothing about a goal: use reach, allow, within or hint, and then `solution` and what reaches the goal"
+            ));
+        }
+    }
+    Ok(())
+}
+
+/// `crash 2`, or `heal` for any number.
+fn allowed(text: &str) -> Read<Allowed> {
+    let (what, most) = split(text.trim());
+    if !words().any(|word| word == what) {
+        let known = words().collect::<Vec<_>>().join(", ");
+        return Err(format!(
+            "`{what}` cannot be allowed: use {known}, each with how often, such as `crash 2`"
+        ));
+    }
+    let most = if most.is_empty() { None } else { Some(number(most)?) };
+    Ok(Allowed { what: String::from(what), most })
+}
+
+/// What a goal still needs.
+pub(super) fn lacks(goal: &Goal, solved: bool) -> Option<&'static str> {
+    if goal.reach.is_empty() {
+        Some("a goal needs a fact: `reach no leader for 5 s`")
+    } else if goal.allowance.is_empty() {
+        Some("a goal needs what is allowed: `allow crash 1, heal`, or `allow anything`")
+    } else if !solved || goal.solution.is_empty() {
+        Some("a goal needs a line `solution`, and after it what reaches the goal")
+    } else {
+        None
+    }
+}

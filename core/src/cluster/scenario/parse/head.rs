@@ -1,0 +1,180 @@
+//! The lines with which a scenario begins: how it is called, and how its cluster begins.
+
+use super::Read;
+use super::deed;
+use super::fact;
+use super::form::{Form, Wrong, read};
+use super::words::{number, range, span, switch};
+use crate::cluster::config::Coordination;
+use crate::cluster::member::Kind;
+use crate::cluster::rules::AnyRule;
+use crate::cluster::scenario::Scenario;
+use crate::protocols::kv::server::{Host, Reads};
+use crate::protocols::kv::store::Service;
+use crate::protocols::mapreduce::Disks;
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+type Setting = fn(&str, &mut Scenario) -> Result<(), Wrong>;
+
+/// Sets a field of the config.
+macro_rules! set {
+    ($field:ident, $read:expr) => {
+        |rest, Scenario { config, .. }| {
+            config.$field = $read(rest)?;
+            Ok(())
+        }
+    };
+}
+
+/// Sets a field of the config to what a word stands for.
+macro_rules! choose {
+    ($field:ident, $($word:literal => $value:expr),+) => {
+        |rest, Scenario { config, .. }| {
+            config.$field = match rest {
+                $($word => $value,)+
+                _ => return Err(Wrong::Why(format!("`{rest}` does not fit here: use {}", [$($word),+].join(", ")))),
+            };
+            Ok(())
+        }
+    };
+}
+
+/// The panels that can open beside a scenario.
+pub const PANELS: [&str; 7] = ["logs", "kv", "history", "mapreduce", "checks", "steps", "rules"];
+
+pub(in crate::cluster::scenario) const HEAD: &[Form<Setting>] = &[
+    Form::new("title A crashed leader is replaced", "what the scenario is called", |rest, scenario| {
+        scenario.title = rest.into();
+        Ok(())
+    }),
+    Form::new("paper §5.2", "where its claim stands", |rest, scenario| {
+        scenario.paper = rest.into();
+        Ok(())
+    }),
+    Form::new(
+        "panel logs",
+        "what opens beside the story; also `kv`, `history`, `mapreduce`, `checks`, `steps` and `rules`",
+        |rest, scenario| {
+            let panel = PANELS.into_iter().find(|&panel| panel == rest);
+            let why = || Wrong::Why(format!("`{rest}` is not a panel: use {}", PANELS.join(", ")));
+            scenario.panel = Some(panel.ok_or_else(why)?);
+            Ok(())
+        },
+    ),
+    Form::new("servers 5", "how many servers there are", set!(servers, number)),
+    Form::new("spares 2", "how many more servers stand by, to become members later", set!(spares, number)),
+    Form::new("clients 1", "how many clients; 1 if not said", set!(clients, number)),
+    Form::new("workers 4", "how many workers; none if not said", set!(workers, number)),
+    Form::new("seed 3", "the seed of all chance", set!(seed, number)),
+    Form::new("latency 8 ms to 16 ms", "how long messages take", set!(latency, range)),
+    Form::new("loss 100", "how many messages in a thousand are lost", set!(loss, number)),
+    Form::new("duplication 100", "how many in a thousand arrive twice", set!(duplication, number)),
+    Form::new("reordering 100", "how many in a thousand are overtaken", set!(reordering, number)),
+    Form::new("disk 1 ms to 4 ms", "how long a write takes", set!(disk_latency, range)),
+    Form::new(
+        "election-timeout 300 ms to 600 ms",
+        "how long a follower waits for a leader; with many seconds it stands for election only if told to",
+        set!(election_timeout, range),
+    ),
+    Form::new("heartbeat 100 ms", "how often a leader sends heartbeats", set!(heartbeat, span)),
+    Form::new("pre-vote on", "candidates ask first whether they could win", set!(pre_vote, switch)),
+    Form::new("check-quorum on", "a leader that reaches no majority steps down", set!(check_quorum, switch)),
+    Form::new(
+        "reads log",
+        "how reads are answered; also `read-index`, `lease` and `local`",
+        choose!(reads, "log" => Reads::Log, "read-index" => Reads::ReadIndex, "lease" => Reads::Lease, "local" => Reads::Local),
+    ),
+    Form::new(
+        "service versions",
+        "a put names the version of the key that it replaces; also `sessions`, which is usual",
+        choose!(service, "sessions" => Service::Sessions, "versions" => Service::Versions),
+    ),
+    Form::new("lease-drift 10000 ppm", "how much a lease allows clocks to differ", |rest, scenario| {
+        scenario.config.lease_drift = number(rest.trim_end_matches("ppm"))?;
+        Ok(())
+    }),
+    Form::new(
+        "snapshot-near 800 bytes",
+        "servers take a snapshot when their state on disk nears this size",
+        |rest, scenario| {
+            scenario.config.max_raft_state = Some(bytes(rest)?);
+            Ok(())
+        },
+    ),
+    Form::new("chunks-of 64 bytes", "snapshots are sent in pieces", |rest, scenario| {
+        scenario.config.snapshot_chunk = Some(bytes(rest)?);
+        Ok(())
+    }),
+    Form::new(
+        "host tester",
+        "there is no service: commands are handed to a server with `start`; also `service`",
+        choose!(host, "service" => Host::Service, "tester" => Host::Tester),
+    ),
+    Form::new("task-timeout 10 s", "when a task is handed out again", set!(task_timeout, span)),
+    Form::new(
+        "backup-after 5 s",
+        "when a task gets a second worker near the end of a job",
+        |rest, scenario| {
+            scenario.config.backup_after = Some(span(rest)?);
+            Ok(())
+        },
+    ),
+    Form::new(
+        "coordinator replicated",
+        "the coordinator's state is in the servers' log; also `plain`",
+        choose!(coordinator, "plain" => Coordination::Plain, "replicated" => Coordination::Replicated),
+    ),
+    Form::new(
+        "intermediate local",
+        "what map tasks write stays on their workers' disks; also `shared`",
+        choose!(intermediate, "shared" => Disks::Shared, "local" => Disks::Local),
+    ),
+    Form::new("without current-term-commit", "rules that are off from the beginning", |rest, scenario| {
+        for name in rest.split_whitespace() {
+            AnyRule::named(name)?;
+            scenario.config.without.push(name.into());
+        }
+        Ok(())
+    }),
+    Form::new(
+        "breaks state-machine-safety",
+        "these properties will be broken, and without a rule off no others",
+        |rest, scenario| {
+            scenario.breaks = rest.split_whitespace().map(fact::property).collect::<Read<_>>()?;
+            Ok(())
+        },
+    ),
+];
+
+/// Takes a line if it belongs to the head of a scenario.
+pub(super) fn header(word: &str, rest: &str, scenario: &mut Scenario) -> Read<bool> {
+    // The disk of a single node may change at any time.
+    if word == "disk" && rest.contains(" takes ") {
+        return Ok(false);
+    }
+    if let Some(set) = read(HEAD, word, |set| set(rest, scenario)) {
+        return set.map(|()| true);
+    }
+    let kind = Kind::others().find(|kind| word.strip_suffix('s') == Some(kind.name()));
+    if let Some(kind) = kind {
+        scenario.config.others.insert(kind.name().into(), number(rest)?);
+    }
+    Ok(kind.is_some())
+}
+
+/// Says what could stand at the beginning, in place of a line that begins with this word.
+pub(super) fn unknown(word: &str) -> String {
+    let mut head: Vec<_> = HEAD.iter().map(Form::word).collect();
+    head.dedup();
+    let (head, verbs) = (head.join(", "), deed::verbs());
+    format!(
+        "`{word}` is not known here. A cluster is described with {head}. After that something is done to it, with {verbs}"
+    )
+}
+
+/// `800 bytes`.
+fn bytes<T: core::str::FromStr>(text: &str) -> Read<T> {
+    number(text.trim_end_matches("bytes"))
+}

@@ -1,0 +1,264 @@
+//! From text to beats. Every error names the line, the word it could not use, and what would be right.
+
+mod form;
+mod head;
+mod fact;
+mod deed;
+mod goal;
+mod words;
+
+use super::{Beat, Choice, Line, Question, Scenario, ScenarioError, Who};
+use crate::base::time::Span;
+use crate::cluster::config::Config;
+use crate::cluster::tell::Topic;
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+pub(super) use deed::{DEEDS, faults};
+pub(super) use fact::{FIXED, FORMS};
+use form::{Form, Reader, Wrong};
+pub(super) use head::HEAD;
+pub use head::PANELS;
+use words::{number, span, split};
+
+/// How long `until` waits if the scenario does not say.
+const PATIENCE: Span = Span::secs(10);
+
+type Read<T> = Result<T, String>;
+
+/// The cluster of a scenario that does not describe it.
+pub(super) fn usual() -> Config {
+    Config { workers: 0, clients: 1, ..Config::default() }
+}
+
+pub(super) fn scenario(text: &str) -> Result<Scenario, ScenarioError> {
+    let mut scenario = Scenario {
+        title: String::new(),
+        paper: String::new(),
+        panel: None,
+        config: usual(),
+        breaks: Vec::new(),
+        lines: Vec::new(),
+        take: None,
+        goal: None,
+    };
+    let mut part = Part::Story;
+    for (place, line) in text.lines().enumerate() {
+        let number = place as u32 + 1;
+        let line = line.trim();
+        if line.is_empty() || line.starts_with('#') {
+            continue;
+        }
+        let failed = |why| ScenarioError { line: number, why };
+        let (word, rest) = split(line);
+        if head::header(word, rest, &mut scenario).map_err(failed)? {
+            if scenario.lines.is_empty() {
+                continue;
+            }
+            return Err(failed(format!("`{line}` belongs to the beginning, before anything happens")));
+        }
+        part = body(part, number, line, &mut scenario).map_err(failed)?;
+    }
+    let failed = |why: String| ScenarioError { line: 1, why };
+    if scenario.title.is_empty() {
+        return Err(failed("a scenario needs a title: begin with `title ...`".into()));
+    }
+    scenario.config.check().map_err(failed)?;
+    complete(&scenario, part)?;
+    Ok(scenario)
+}
+
+/// The parts of a scenario after its head, in order.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Part {
+    /// What the student sees.
+    Story,
+    /// What the student is to do.
+    Goal,
+    /// How it can be done.
+    Solution,
+}
+
+/// Takes a line after the head, and returns the part to which the next line belongs.
+fn body(part: Part, number: u32, line: &str, scenario: &mut Scenario) -> Read<Part> {
+    let (word, rest) = split(line);
+    if word == "take" {
+        scenario.take = Some(rest.into());
+        return Ok(part);
+    }
+    let lines = match (part, &mut scenario.goal) {
+        (Part::Story, _) if word == "goal" => {
+            scenario.goal = Some(goal::begin(number, rest));
+            return Ok(Part::Goal);
+        }
+        (Part::Goal, Some(_)) if word == "solution" => return Ok(Part::Solution),
+        (Part::Goal, Some(goal)) => return goal::line(goal, word, rest).map(|()| part),
+        (Part::Solution, Some(goal)) => &mut goal.solution,
+        _ => &mut scenario.lines,
+    };
+    if word == "answer" {
+        let Some(Line { beat: Beat::Question(question), .. }) = lines.last_mut() else {
+            return Err("an answer follows its question: begin with `question ...`".into());
+        };
+        let (text, fact) =
+            rest.rsplit_once(": ").ok_or("an answer is `answer its words: the fact that makes it right`")?;
+        question.choices.push(Choice { text: text.trim().into(), fact: fact::fact(fact)?, why: None });
+        return Ok(part);
+    }
+    if word == "because" {
+        reason(lines, rest)?;
+        return Ok(part);
+    }
+    let beat = known(line).unwrap_or_else(|| {
+        let at_the_beginning = part == Part::Story && lines.is_empty();
+        Err(if at_the_beginning { head::unknown(word) } else { unknown(word) })
+    })?;
+    if part == Part::Solution && matches!(beat, Beat::Question(_) | Beat::Answered) {
+        return Err("questions come before the goal".into());
+    }
+    lines.push(Line { number, beat });
+    Ok(part)
+}
+
+/// Takes the reason of the last answer.
+fn reason(lines: &mut [Line], why: &str) -> Read<()> {
+    let answer = match lines.last_mut() {
+        Some(Line { beat: Beat::Question(question), .. }) => question.choices.last_mut(),
+        _ => None,
+    };
+    match answer {
+        Some(Choice { why: Some(_), .. }) => {
+            Err("this answer has its reason already: write all of it on one line".into())
+        }
+        Some(answer) => {
+            answer.why = Some(why.into());
+            Ok(())
+        }
+        None => Err("a reason follows its answer: write `answer ...` before it".into()),
+    }
+}
+
+/// Whether each question is answered, and the goal has all its parts.
+fn complete(scenario: &Scenario, part: Part) -> Result<(), ScenarioError> {
+    let mut asked = None;
+    for Line { number, beat } in &scenario.lines {
+        let failed = |why: &str| ScenarioError { line: *number, why: why.into() };
+        match (beat, asked) {
+            (Beat::Question(question), None) if question.choices.len() < 2 => {
+                return Err(failed("a question needs two answers or more: `answer its words: a fact`"));
+            }
+            (Beat::Question(_), None) => asked = Some(*number),
+            (Beat::Question(_), Some(_)) => {
+                return Err(failed("the question before is still open: end it with `answered`"));
+            }
+            (Beat::Answered, None) => return Err(failed("no question is open here")),
+            (Beat::Answered, Some(_)) => asked = None,
+            _ => {}
+        }
+    }
+    if let Some(line) = asked {
+        return Err(ScenarioError {
+            line,
+            why: "this question is never answered: write `answered` where the run has decided it".into(),
+        });
+    }
+    if let Some(goal) = &scenario.goal
+        && let Some(why) = goal::lacks(goal, part == Part::Solution)
+    {
+        return Err(ScenarioError { line: goal.line, why: why.into() });
+    }
+    Ok(())
+}
+
+/// The forms of lines that neither belong to the head nor do anything to the cluster.
+pub(super) const BEATS: &[Form<Reader<Beat>>] = &[
+    Form::new(
+        "> Some server stands for election first.",
+        "the reader is told this; lines in a row are a paragraph",
+        |rest| Ok(Beat::Say(rest.into())),
+    ),
+    Form::new("until a leader", "time passes until a fact is true; an error after 10 s", until),
+    Form::new("until S1 leads within 5 s", "an error after this time", until),
+    Form::new("wait 500 ms", "time passes", wait),
+    Form::new("wait 3 steps", "so many steps happen", wait),
+    Form::new("expect S1 leads", "an error if the fact is not true now", |rest| {
+        Ok(Beat::Expect(fact::fact(rest)?))
+    }),
+    Form::new(
+        "name OLD the leader",
+        "`OLD` stands for this node from now on; also `a follower` and `a busy worker`. In told texts the reader sees `S1` in its place, if the name is in capitals and has more than one",
+        |rest| {
+            let (name, who) = split(rest);
+            Ok(Beat::Name(name.into(), whom(who)?))
+        },
+    ),
+    Form::new(
+        "tell election fault notes",
+        "which steps are told from now on; `notes` are what is refused or ignored",
+        |rest| {
+            let (notes, topics): (Vec<&str>, Vec<&str>) =
+                rest.split_whitespace().partition(|&topic| topic == "notes");
+            let topics = topics.into_iter().map(topic).collect::<Read<_>>()?;
+            Ok(Beat::Tell { topics, notes: !notes.is_empty() })
+        },
+    ),
+    Form::new("text fox: The quick brown fox", "a text becomes an input of the next job", |rest| {
+        let (name, text) = rest.split_once(':').ok_or(Wrong::Form)?;
+        Ok(Beat::Text { name: name.trim().into(), text: text.trim().into() })
+    }),
+];
+
+pub(super) fn beat(line: &str) -> Read<Beat> {
+    known(line).unwrap_or_else(|| Err(unknown(split(line).0)))
+}
+
+/// Reads a line after the head; none if no such line begins with its first word.
+fn known(line: &str) -> Option<Read<Beat>> {
+    let (word, rest) = split(line);
+    match word {
+        "question" => Some(Ok(Beat::Question(Question { text: rest.into(), choices: Vec::new() }))),
+        "answered" => Some(Ok(Beat::Answered)),
+        _ => form::read(BEATS, word, |read| read(rest))
+            .or_else(|| deed::deed(word, rest).map(|deed| deed.map(Beat::Do))),
+    }
+}
+
+fn unknown(word: &str) -> String {
+    let verbs = deed::verbs();
+    format!(
+        "`{word}` is not something that can be done: use {verbs}, wait, until, expect, name, text, tell or >"
+    )
+}
+
+fn wait(rest: &str) -> Result<Beat, Wrong> {
+    Ok(match rest.strip_suffix(" steps") {
+        Some(count) => Beat::Steps(number(count)?),
+        None => Beat::Wait(span(rest)?),
+    })
+}
+
+fn until(rest: &str) -> Result<Beat, Wrong> {
+    let (fact, patience) = match rest.rsplit_once(" within ") {
+        Some((fact, patience)) => (fact, span(patience)?),
+        None => (rest, PATIENCE),
+    };
+    Ok(Beat::Until(fact::fact(fact)?, patience))
+}
+
+fn whom(text: &str) -> Read<Who> {
+    match text {
+        "the leader" => Ok(Who::Leader),
+        "a follower" => Ok(Who::Follower),
+        "a busy worker" => Ok(Who::BusyWorker),
+        _ => {
+            Err(format!("a name is given to `the leader`, `a follower` or `a busy worker`, not to `{text}`"))
+        }
+    }
+}
+
+fn topic(text: &str) -> Read<Topic> {
+    Topic::ALL.into_iter().find(|topic| topic.name() == text).ok_or_else(|| {
+        let known = Topic::ALL.map(Topic::name).join(", ");
+        format!("`{text}` is not a topic: use {known}, or notes for what is refused and ignored")
+    })
+}

@@ -1,0 +1,490 @@
+//! Running a scenario: line by line, on a timeline like any other run.
+
+use super::fact;
+use super::flights::{Flights, in_flight};
+use super::goal::Goal;
+use super::judge::{Judge, Judged, Standing};
+use super::question::{Answered, Open, Question};
+use super::stage::{self, Stage};
+use super::{Beat, Change, Deed, Ends, Line, NodeDeed, Scenario, Who, Word};
+use crate::base::time::Time;
+use crate::cluster::act::Act;
+use crate::cluster::member::Note;
+use crate::cluster::member::words::upper;
+use crate::cluster::roster::{leader, members_of};
+use crate::cluster::rules::{AllRules, AnyRule};
+use crate::cluster::tell::{Topic, tell};
+use crate::cluster::watch::Watch;
+use crate::node::NodeId;
+use crate::protocols::mapreduce::{Input, Job, Spec};
+use crate::sim::timeline::{LATEST, Moment, Target, Timeline};
+use crate::sim::{Fault, FlightAction};
+use alloc::collections::{BTreeMap, VecDeque};
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+use core::fmt;
+
+/// A scenario that ran to its end.
+pub struct Telling {
+    /// What was said and what happened, as text.
+    pub text: String,
+    /// Each paragraph that was said, and when.
+    pub said: Vec<(Moment, String)>,
+    /// Each question, with the answer that the run gave.
+    pub questions: Vec<Answered>,
+    /// The run, at its end or where its goal begins: it can be walked like any other.
+    pub timeline: Timeline<Watch>,
+    /// The solution of the goal, if there is one.
+    pub solution: Option<Played>,
+    /// Every reason that a node gave, once.
+    pub notes: Vec<Note>,
+    /// Every rule that was off for a while.
+    pub rules_off: Vec<AnyRule>,
+    /// The first line that goes another way than in an earlier release, because a mistake was corrected.
+    pub corrected: Option<u32>,
+    /// The names given so far.
+    pub names: BTreeMap<String, NodeId>,
+}
+
+/// A solution that reached its goal.
+pub struct Played {
+    /// The run, at its end.
+    pub timeline: Timeline<Watch>,
+    /// The verdict on it. The acts that it spent are the goal's par.
+    pub judged: Judged,
+}
+
+/// Where a scenario did not go as it says.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Failure {
+    /// The line, from 1.
+    pub line: u32,
+    /// What was expected, and what was the case.
+    pub why: String,
+}
+
+impl fmt::Display for Failure {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "line {}: {}", self.line, self.why)
+    }
+}
+
+impl core::error::Error for Failure {}
+
+/// In a partition or a link: everybody who is not named.
+const OTHERS: &str = "others";
+
+pub(super) struct Runner {
+    pub(super) stage: Stage,
+    texts: Vec<Input>,
+    told: Vec<Topic>,
+    tells_notes: bool,
+    /// Every reason given so far, once.
+    notes: Vec<Note>,
+    rules_off: Vec<AnyRule>,
+    corrected: Option<u32>,
+    text: String,
+    said: Vec<(Moment, String)>,
+    /// Whether the line before was said too.
+    saying: bool,
+    /// The questions that are still to be answered.
+    open: VecDeque<Open>,
+    answered: Vec<Answered>,
+}
+
+pub(super) fn run(scenario: &Scenario) -> Result<Telling, Failure> {
+    let mut runner = Runner::open(scenario)?;
+    runner.run(&scenario.lines, scenario)?;
+    let begin = runner.stage.clone();
+    let solution = match &scenario.goal {
+        Some(goal) => Some(runner.solve(goal, scenario)?),
+        None => None,
+    };
+    let verdicts = runner.stage.timeline.subject().verdicts();
+    if let Some(kept) = scenario.breaks.iter().find(|&&property| verdicts.of(property).is_none()) {
+        let why = format!("`{kept}` should have been broken by the end, and holds");
+        let last = scenario.goal.as_ref().map_or(&scenario.lines, |goal| &goal.solution).last();
+        return Err(Failure { line: last.map_or(1, |line| line.number), why });
+    }
+    let Runner { text, said, notes, rules_off, corrected, answered: questions, .. } = runner;
+    let Stage { timeline, names, .. } = begin;
+    Ok(Telling { text, said, questions, timeline, solution, notes, rules_off, corrected, names })
+}
+
+/// Runs a scenario as far as the person is told, and no further.
+pub(super) fn up_to_the_goal(scenario: &Scenario) -> Result<Stage, Failure> {
+    let mut runner = Runner::open(scenario)?;
+    runner.run(&scenario.lines, scenario)?;
+    Ok(runner.begin())
+}
+
+impl Runner {
+    pub(super) fn open(scenario: &Scenario) -> Result<Runner, Failure> {
+        let timeline = Timeline::open(scenario.config.clone()).map_err(|why| Failure { line: 1, why })?;
+        let questions = scenario.lines.iter().filter_map(|line| match &line.beat {
+            Beat::Question(question) => Some(Open::new(question)),
+            _ => None,
+        });
+        Ok(Runner {
+            stage: Stage::new(timeline),
+            texts: Vec::new(),
+            told: alloc::vec![Topic::Election, Topic::Fault, Topic::Client],
+            tells_notes: false,
+            notes: Vec::new(),
+            rules_off: Vec::new(),
+            corrected: None,
+            text: format!("{} ({})\n", scenario.title, scenario.paper),
+            said: Vec::new(),
+            saying: false,
+            open: questions.collect(),
+            answered: Vec::new(),
+        })
+    }
+
+    fn run(&mut self, lines: &[Line], scenario: &Scenario) -> Result<(), Failure> {
+        for line in lines {
+            let failed = |why| Failure { line: line.number, why };
+            if matches!(&line.beat, Beat::Until(fact, _) if self.stage.was_mistaken(fact)) {
+                self.corrected.get_or_insert(line.number);
+            }
+            self.beat(&line.beat).map_err(failed)?;
+            self.look_at_rules();
+            let verdicts = self.stage.timeline.subject().verdicts();
+            let foreseen = |property| !self.rules_off.is_empty() || scenario.breaks.contains(&property);
+            let unforeseen = verdicts.violations().iter().find(|violation| !foreseen(violation.property));
+            if let Some(violation) = unforeseen {
+                return Err(failed(format!("{violation}")));
+            }
+        }
+        Ok(())
+    }
+
+    /// The moment at which the person takes over. What was noted before does not count for the goal.
+    fn begin(&mut self) -> Stage {
+        self.stage.noted.clear();
+        self.stage.clone()
+    }
+
+    /// Runs the solution of a goal, and has it judged as a person's run is.
+    fn solve(&mut self, goal: &Goal, scenario: &Scenario) -> Result<Played, Failure> {
+        self.text.push_str(&format!("\nTask: {}\n", self.stage.told(&goal.task)));
+        self.saying = false;
+        let begin = self.begin();
+        self.run(&goal.solution, scenario)?;
+        let timeline = self.stage.timeline.clone();
+        let judged = Judge::at(goal.clone(), begin).judge(&timeline.script());
+        if judged.standing != Standing::Solved {
+            let line = goal.solution.last().map_or(1, |line| line.number);
+            let why = format!("the solution does not reach the goal. {}", judged.why);
+            return Err(Failure { line, why });
+        }
+        Ok(Played { timeline, judged })
+    }
+
+    /// Whether a line does exactly this act at this moment.
+    pub(super) fn means(&mut self, beat: &Beat, act: &Act) -> bool {
+        match beat {
+            Beat::Do(Deed::Flight(flights, fate)) => {
+                let between = self.stage.scene(|scene| scene.between(flights));
+                let found = between.map(|between| flights.find(between, self.stage.timeline.world()));
+                matches!(found.as_deref(), Ok([flight]) if *act == Fault::Flight { flight: *flight, fate: *fate }.into())
+            }
+            Beat::Do(deed) => self.acts(deed).is_ok_and(|acts| acts == [act.clone()]),
+            _ => false,
+        }
+    }
+
+    pub(super) fn beat(&mut self, beat: &Beat) -> Result<(), String> {
+        if let Beat::Say(words) = beat {
+            let words = self.stage.told(words);
+            // Lines that follow each other are one paragraph.
+            let begins = if self.saying { "" } else { "\n" };
+            self.text.push_str(&format!("{begins}{words}\n"));
+            match self.said.last_mut().filter(|_| self.saying) {
+                Some((_, paragraph)) => {
+                    paragraph.push(' ');
+                    paragraph.push_str(&words);
+                }
+                None => self.said.push((self.stage.timeline.now(), words)),
+            }
+            self.saying = true;
+            self.stage.noted.clear();
+            return Ok(());
+        }
+        self.saying = false;
+        match beat {
+            Beat::Say(_) => Ok(()),
+            Beat::Tell { topics, notes } => {
+                self.told.clone_from(topics);
+                self.tells_notes = *notes;
+                Ok(())
+            }
+            Beat::Name(name, who) => self.name(name, who),
+            Beat::Wait(span) => {
+                let until = self.stage.timeline.now().at + *span;
+                while self.stage.timeline.step(until) {
+                    self.tell_new();
+                }
+                Ok(())
+            }
+            Beat::Steps(count) => {
+                for _ in 0..*count {
+                    if !self.stage.timeline.step(LATEST) {
+                        return Err("nothing else will ever happen here".into());
+                    }
+                    self.tell_new();
+                }
+                Ok(())
+            }
+            Beat::Until(fact, patience) => {
+                let until = self.stage.timeline.now().at + *patience;
+                loop {
+                    if self.stage.is(fact)? {
+                        return Ok(());
+                    }
+                    if !self.stage.timeline.step(until) {
+                        let seen = self.stage.scene(|scene| scene.seen(fact));
+                        return Err(format!("this was not so within {patience}. {seen}"));
+                    }
+                    self.tell_new();
+                }
+            }
+            Beat::Expect(fact) => {
+                if self.stage.is(fact)? {
+                    Ok(())
+                } else {
+                    Err(format!("this is not so. {}", self.stage.scene(|scene| scene.seen(fact))))
+                }
+            }
+            Beat::Text { name, text } => {
+                self.texts.push(Input::new(name, text));
+                Ok(())
+            }
+            Beat::Question(_) => {
+                let open = self.open.front_mut().ok_or("nothing was to be asked")?;
+                open.ask(&self.stage);
+                let Question { text, choices } = &open.question;
+                let choices: String = choices.iter().map(|choice| format!("  - {}\n", choice.text)).collect();
+                self.text.push_str(&format!("\nQuestion: {text}\n{choices}"));
+                Ok(())
+            }
+            Beat::Answered => {
+                let open = self.open.pop_front();
+                let (open, asked) =
+                    open.and_then(|open| open.asked.map(|asked| (open, asked))).ok_or("nothing was asked")?;
+                let answered = open.answer(asked, &self.stage)?;
+                self.text
+                    .push_str(&format!("Answer: {}\n", open.question.choices[answered.right as usize].text));
+                self.answered.push(answered);
+                Ok(())
+            }
+            Beat::Do(Deed::Flight(flights, action)) => self.handle_flights(flights, *action),
+            Beat::Do(deed) => {
+                if let Deed::Node(_, NodeDeed::Fault(Fault::Fire { .. } | Fault::Postpone { .. })) = deed {
+                    // A server that boots at this very moment has yet to set its timers.
+                    while self.stage.timeline.step(self.stage.timeline.now().at) {
+                        self.tell_new();
+                    }
+                }
+                for act in self.acts(deed)? {
+                    self.stage.timeline.act(act)?;
+                    self.tell_new();
+                }
+                Ok(())
+            }
+        }
+    }
+
+    fn name(&mut self, name: &str, who: &Who) -> Result<(), String> {
+        let world = self.stage.timeline.world();
+        let (node, what) = match who {
+            Who::Leader => (leader(world), "leader"),
+            Who::Follower => (fact::follower(world), "follower"),
+            Who::BusyWorker => (fact::busy_worker(world), "busy worker"),
+        };
+        let node = node.ok_or_else(|| format!("there is no {what} to be called {name} at this moment"))?;
+        self.stage.names.insert(name.into(), node);
+        Ok(())
+    }
+
+    /// The acts that a deed is made of, in order.
+    fn acts(&mut self, deed: &Deed) -> Result<Vec<Act>, String> {
+        let nodes = |words: &Vec<Word>| {
+            let named = words.iter().filter(|word| word.0 != OTHERS);
+            named.map(|word| self.stage.node(word)).collect::<Result<Vec<_>, _>>()
+        };
+        Ok(match deed {
+            Deed::Node(words, deed) => {
+                let acts = words.iter().map(|word| Ok(node_act(self.stage.node(word)?, deed.clone())));
+                return acts.collect();
+            }
+            Deed::Partition(groups) => {
+                let named = groups.iter().map(nodes).collect::<Result<_, _>>()?;
+                alloc::vec![Fault::Partition { groups: self.with_others(named) }.into()]
+            }
+            Deed::Link(ends, state) => {
+                let links = self.links(ends)?.into_iter();
+                links.map(|(from, to)| Fault::Link { from, to, state: *state }.into()).collect()
+            }
+            Deed::Quality(None, change) => alloc::vec![quality(None, *change)],
+            Deed::Quality(Some(ends), change) => {
+                self.links(ends)?.into_iter().map(|link| quality(Some(link), *change)).collect()
+            }
+            // These are told in the scenario's words; see `handle_flights`.
+            Deed::Flight(..) => Vec::new(),
+            Deed::Transfer(from, to) => {
+                alloc::vec![Act::Transfer { node: self.stage.node(from)?, to: self.stage.node(to)? }]
+            }
+            Deed::Members(by, voters) => {
+                alloc::vec![Act::Members {
+                    node: self.stage.node(by)?,
+                    voters: nodes(voters)?,
+                    single: false
+                }]
+            }
+            Deed::Member { by, who, added } => {
+                let (node, who) = (self.stage.node(by)?, self.stage.node(who)?);
+                let mut voters =
+                    members_of(self.stage.timeline.world(), self.stage.timeline.subject().roster(), node);
+                voters.retain(|&voter| voter != who);
+                voters.extend(added.then_some(who));
+                alloc::vec![Act::Members { node, voters, single: true }]
+            }
+            Deed::Submit(spec) => {
+                let inputs = core::mem::take(&mut self.texts).into();
+                alloc::vec![Act::Submit { job: Job::from(Spec { inputs, ..spec.clone() }) }]
+            }
+            Deed::Plain(act) => alloc::vec![act.clone()],
+        })
+    }
+
+    /// The links between these ends, each direction on its own.
+    fn links(&self, ends: &Ends) -> Result<Vec<(NodeId, NodeId)>, String> {
+        let named = |words: &[Word]| {
+            let words = words.iter().filter(|word| word.0 != OTHERS);
+            words.map(|word| self.stage.node(word)).collect::<Result<Vec<_>, _>>()
+        };
+        let groups = self.with_others(alloc::vec![named(&ends.from)?, named(&ends.to)?]);
+        let mut links = Vec::new();
+        let [from, to] = &groups[..] else { return Ok(links) };
+        for &from in from {
+            for &to in to.iter().filter(|&&to| to != from) {
+                links.push((from, to));
+                if ends.both {
+                    links.push((to, from));
+                }
+            }
+        }
+        Ok(links)
+    }
+
+    /// Something happens to messages in flight. A script knows them by number; the student is told which they are.
+    fn handle_flights(&mut self, flights: &Flights, fate: FlightAction) -> Result<(), String> {
+        let between = self.stage.scene(|scene| scene.between(flights))?;
+        let found = flights.find(between, self.stage.timeline.world());
+        if found.is_empty() {
+            let seen = in_flight(self.stage.timeline.world(), self.stage.timeline.subject().roster());
+            return Err(format!(
+                "there is no {} in flight for `{flights}`; in flight are: {seen}",
+                flights.kind
+            ));
+        }
+        for flight in found {
+            self.stage.timeline.act(Fault::Flight { flight, fate })?;
+            self.stage.seen = self.stage.timeline.now().step;
+        }
+        let at = format!("{}", self.stage.timeline.now().at);
+        self.text.push_str(&format!("  {at:>9}  {}: {flights}.\n", upper(fate.done())));
+        Ok(())
+    }
+
+    /// An empty group stands for `others`: everybody who is in no other group.
+    fn with_others(&self, mut groups: Vec<Vec<NodeId>>) -> Vec<Vec<NodeId>> {
+        let others = self
+            .stage
+            .timeline
+            .world()
+            .ids()
+            .filter(|node| !groups.iter().flatten().any(|named| named == node));
+        let others: Vec<NodeId> = others.collect();
+        if let Some(group) = groups.iter_mut().find(|group| group.is_empty()) {
+            *group = others;
+        }
+        groups
+    }
+
+    /// Tells the steps taken since the last look, those of the kinds that matter here.
+    fn tell_new(&mut self) {
+        let roster = self.stage.timeline.subject().roster();
+        let Runner { stage, told: topics, tells_notes, notes, text, .. } = self;
+        stage.look(|step| {
+            let told = tell(step, roster);
+            let noted = *tells_notes && step.notes().next().is_some();
+            if topics.contains(&told.topic) || noted {
+                text.push_str(&format!("  {:>9}  {}\n", format!("{}", step.at), told.text));
+            }
+            for &note in step.notes() {
+                if noted {
+                    text.push_str(&format!("             {}\n", note.why()));
+                }
+                if !notes.contains(&note) {
+                    notes.push(note);
+                }
+            }
+        });
+        for question in &mut self.open {
+            question.look(&self.stage);
+        }
+    }
+
+    fn look_at_rules(&mut self) {
+        for rule in AllRules::of(self.stage.timeline.world()).off() {
+            if !self.rules_off.contains(&rule) {
+                self.rules_off.push(rule);
+            }
+        }
+    }
+}
+
+fn node_act(node: NodeId, deed: NodeDeed) -> Act {
+    match deed {
+        NodeDeed::Fault(fault) => fault.at(node).into(),
+        NodeDeed::Speed(percent) => Act::Speed { node, percent },
+        NodeDeed::Start(command) => Act::Start { node, command: command.as_str().into() },
+        NodeDeed::Snapshot(index) => Act::Snapshot { node, index },
+        NodeDeed::Ask(op) => Act::ask(node, op),
+        NodeDeed::Load(every, keys) => {
+            Act::Load { client: node, every, keys, writes: 500, hot: 0, cas: 0, deletes: 0, locks: 0 }
+        }
+        NodeDeed::Lock(key) => Act::Lock { client: node, key: key.as_str().into() },
+        NodeDeed::Unlock(key) => Act::Unlock { client: node, key: key.as_str().into() },
+        NodeDeed::Quiet => Act::Quiet { client: node },
+        NodeDeed::Please(what) => Act::Ask { node, what },
+    }
+}
+
+fn quality(link: Option<(NodeId, NodeId)>, change: Change) -> Act {
+    let (from, to) = link.unzip();
+    let (mut latency, mut loss, mut duplication, mut reordering) = (None, None, None, None);
+    match change {
+        Change::Latency(range) => latency = Some(range),
+        Change::Loss(share) => loss = Some(share),
+        Change::Duplication(share) => duplication = Some(share),
+        Change::Reordering(share) => reordering = Some(share),
+    }
+    Fault::Quality { from, to, latency, loss, duplication, reordering }.into()
+}
+
+impl Telling {
+    /// Returns a text of the scenario's end, such as its goal, with the nodes that its names mean there.
+    pub fn told(&self, text: &str) -> String {
+        stage::told(text, &self.names, self.timeline.subject().roster())
+    }
+
+    /// Where the run stands.
+    pub fn end(&self) -> Target {
+        let now = self.timeline.now();
+        Target { at: now.at.max(Time::ZERO), step: Some(now.step) }
+    }
+}

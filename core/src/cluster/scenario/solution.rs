@@ -1,0 +1,30 @@
+//! A solution in words, for a person who does not know the language of scenarios.
+
+use super::run::Played;
+use crate::cluster::member::words::upper;
+use crate::cluster::tell::tell;
+use crate::cluster::watch::Watch;
+use crate::sim::Cause;
+use crate::sim::timeline::Timeline;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+impl Played {
+    /// What is done after this step: a sentence for each act.
+    ///
+    /// # Errors
+    /// If the run cannot be replayed, which would be a mistake of the engine.
+    pub fn deeds(&self, after: u64) -> Result<Vec<String>, String> {
+        let script = self.timeline.script();
+        let saved = script.saved;
+        let mut run = Timeline::<Watch>::from_script(script)?;
+        let mut told = Vec::new();
+        while run.now().step < saved.step && run.step(saved.at) {
+            let step = run.world().last_step();
+            if step.number > after && matches!(step.cause, Cause::Action(_)) {
+                told.push(upper(&tell(step, run.subject().roster()).text));
+            }
+        }
+        Ok(told)
+    }
+}

@@ -1,0 +1,115 @@
+//! The run of a scenario at one moment, with the names that the scenario has given to nodes.
+
+use super::Word;
+use super::fact::{Fact, Scene};
+use crate::cluster::member::{Member, Note};
+use crate::cluster::roster::{Roster, leader};
+use crate::cluster::watch::Watch;
+use crate::node::NodeId;
+use crate::sim::Step;
+use crate::sim::timeline::Timeline;
+use alloc::collections::BTreeMap;
+use alloc::format;
+use alloc::string::String;
+
+/// The name of the server that leads the highest term at the moment.
+const LEADER: &str = "leader";
+
+#[derive(Clone)]
+pub(super) struct Stage {
+    pub(super) timeline: Timeline<Watch>,
+    pub(super) names: BTreeMap<String, NodeId>,
+    /// How often each node gave each reason since the words before.
+    pub(super) noted: BTreeMap<(NodeId, Note), u64>,
+    /// The last step that [`Stage::look`] has seen.
+    pub(super) seen: u64,
+}
+
+impl Stage {
+    pub(super) fn new(timeline: Timeline<Watch>) -> Stage {
+        Stage { timeline, names: BTreeMap::new(), noted: BTreeMap::new(), seen: 0 }
+    }
+
+    /// Looks at the steps taken since the last call, oldest first, and counts the reasons given in them.
+    pub(super) fn look(&mut self, mut told: impl FnMut(&Step<Member>)) {
+        let new = self.timeline.trace().rev().take_while(|step| step.number > self.seen).count();
+        let known = self.timeline.trace().len() - new;
+        for step in self.timeline.trace().skip(known) {
+            self.seen = step.number;
+            for (node, &note) in
+                step.node().into_iter().flat_map(|node| step.notes().map(move |note| (node, note)))
+            {
+                *self.noted.entry((node, note)).or_default() += 1;
+            }
+            told(step);
+        }
+    }
+
+    /// Whether a fact is true; an error if it speaks of what is not there.
+    pub(super) fn is(&self, fact: &Fact) -> Result<bool, String> {
+        self.scene(|scene| scene.is(fact))
+    }
+
+    /// Whether version 0.1.0 took this fact for true by mistake: it counted a client's answer to the operation before.
+    pub(super) fn was_mistaken(&self, fact: &Fact) -> bool {
+        let is = |fact| self.is(fact) == Ok(true);
+        let was = match fact {
+            Fact::Answer { client, answer } => self.scene(|scene| scene.was_answered(client, answer)),
+            Fact::All(facts) => facts.iter().all(|fact| is(fact) || self.was_mistaken(fact)),
+            _ => false,
+        };
+        was && !is(fact)
+    }
+
+    pub(super) fn scene<T>(&self, look: impl FnOnce(Scene<'_>) -> T) -> T {
+        let resolve = |word: &Word| self.node(word);
+        let (world, watch) = (self.timeline.world(), self.timeline.subject());
+        look(Scene { world, watch, noted: &self.noted, resolve: &resolve })
+    }
+
+    /// What a reader calls a node: `S1`, or `the leader`, which may be another one each time.
+    pub(super) fn called(&self, word: &Word) -> String {
+        match self.node(word) {
+            _ if word.0 == LEADER => "the leader".into(),
+            Ok(node) => self.timeline.subject().roster().name(node),
+            Err(_) => word.0.clone(),
+        }
+    }
+
+    /// A text for the reader, with the nodes that its names mean at this moment.
+    pub(super) fn told(&self, text: &str) -> String {
+        told(text, &self.names, self.timeline.subject().roster())
+    }
+
+    pub(super) fn node(&self, word: &Word) -> Result<NodeId, String> {
+        if let Some(&named) = self.names.get(&word.0) {
+            return Ok(named);
+        }
+        if word.0 == LEADER {
+            return leader(self.timeline.world()).ok_or_else(|| "no server leads at this moment".into());
+        }
+        self.timeline.subject().roster().named(&word.0).ok_or_else(|| {
+            format!(
+                "nobody is called {}: use S1, C1, W1 and so on, {LEADER}, or give the name before",
+                word.0
+            )
+        })
+    }
+}
+
+/// A text with the nodes that names such as `OLD` mean. A name in small letters, or of a single letter, is also a word of some language, so it
+/// stays.
+pub(super) fn told(text: &str, names: &BTreeMap<String, NodeId>, roster: Roster) -> String {
+    let ends_word = |letter: char| !letter.is_alphanumeric() && letter != '_';
+    let is_name = |word: &str| word.chars().count() > 1 && !word.contains(char::is_lowercase);
+    let mut told = String::new();
+    for part in text.split_inclusive(ends_word) {
+        let word = part.trim_end_matches(ends_word);
+        match names.get(word).filter(|_| is_name(word)) {
+            Some(&node) => told.push_str(&roster.name(node)),
+            None => told.push_str(word),
+        }
+        told.push_str(&part[word.len()..]);
+    }
+    told
+}

@@ -1,0 +1,387 @@
+//! Writing a run as a scenario, to put words to it.
+//!
+//! The scenario is made line by line, and each line is run as soon as it is written. So it replays to the same state, step by step, or it is
+//! not given at all.
+
+use super::flights::kinds;
+use super::goal::word;
+use super::parse::{beat, usual};
+use super::run::Runner;
+use super::{Beat, Fact, Scenario};
+use crate::base::time::Span;
+use crate::check::Property;
+use crate::cluster::act::Act;
+use crate::cluster::config::Config;
+use crate::cluster::roster::members_of;
+use crate::cluster::watch::Watch;
+use crate::node::{Message as _, NodeId};
+use crate::protocols::mapreduce::{Program, Records, job::Job};
+use crate::sim::timeline::{Place, Script};
+use crate::sim::{Fault, FlightAction};
+use alloc::format;
+use alloc::string::{String, ToString as _};
+use alloc::vec::Vec;
+use core::slice;
+use serde::Serialize;
+
+/// The longest time that a single line waits.
+const LONGEST: u64 = 3_600_000_000;
+
+/// What is said in a scenario after a step.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Said {
+    /// The step.
+    pub step: u64,
+    /// The words, on one line.
+    pub text: String,
+}
+
+/// Writes a run as a scenario, up to the moment at which it was saved. Where a fact names the moment of an act, the scenario waits for it:
+/// `until S1 leads`.
+pub fn write(script: &Script<Watch>, title: &str) -> Result<String, String> {
+    let (head, text) = write_lines(script, title, &[], None)?;
+    // A place for the first words, where the cluster has come to something.
+    let (begin, rest) = text.split_once('\n').unwrap_or((&text, ""));
+    Ok(format!("{head}\n{begin}\n> Say here what your readers see.\n{rest}"))
+}
+
+/// Writes a run that breaks a property as a test: a scenario with these words, which are in the order of their steps. It fails if the
+/// property holds.
+pub fn write_test(
+    script: &Script<Watch>,
+    title: &str,
+    said: &[Said],
+    broken: Property,
+) -> Result<String, String> {
+    let (head, text) = write_lines(script, title, said, Some(broken))?;
+    Ok(format!("{head}\n{text}"))
+}
+
+/// The head of a scenario and its other lines.
+fn write_lines(
+    script: &Script<Watch>,
+    title: &str,
+    said: &[Said],
+    expected: Option<Property>,
+) -> Result<(String, String), String> {
+    let head = head(&script.config);
+    let empty = Scenario::parse(&format!("title A\n{}", head.concat())).map_err(|error| error.to_string())?;
+    let mut writer = Writer {
+        runner: Runner::open(&Scenario { config: script.config.clone(), ..empty })
+            .map_err(|failure| failure.why)?,
+        text: String::new(),
+        said: said.iter(),
+        awaited: Vec::new(),
+    };
+    // A script also has the acts that follow the moment it was saved at.
+    for recorded in script.acts.iter().take_while(|recorded| recorded.after < script.saved.step) {
+        writer.go_to(Place { at: recorded.at, step: recorded.after })?;
+        writer.act(&recorded.act)?;
+    }
+    writer.go_to(script.saved)?;
+    if let Some(broken) = expected {
+        writer.line(&format!("expect {broken} is broken"))?;
+    }
+    let Writer { runner, text, .. } = writer;
+    let run = &runner.stage.timeline;
+    if script.fingerprint.is_some_and(|fingerprint| fingerprint != run.world().fingerprint()) {
+        return Err("this run takes another way as a story, so it cannot be written as one".into());
+    }
+    let mut broken: Vec<_> =
+        run.subject().verdicts().violations().iter().map(|broken| broken.property.name()).collect();
+    broken.dedup();
+    let breaks = if broken.is_empty() { String::new() } else { format!("breaks {}\n", broken.join(" ")) };
+    Ok((format!("title {title}\n{}{breaks}", head.concat()), text))
+}
+
+/// The lines that describe a cluster: those in which it differs from the usual one.
+fn head(config: &Config) -> Vec<String> {
+    let usual = usual();
+    let range = |(from, to): (Span, Span)| format!("{} to {}", exact(from), exact(to));
+    let switch = |on: bool| if on { "on" } else { "off" };
+    let mut lines = Vec::new();
+    let mut line = |differs: bool, words: String| {
+        if differs {
+            lines.push(format!("{words}\n"));
+        }
+    };
+    line(true, format!("servers {}", config.servers));
+    line(config.spares != usual.spares, format!("spares {}", config.spares));
+    line(config.clients != usual.clients, format!("clients {}", config.clients));
+    line(config.workers != usual.workers, format!("workers {}", config.workers));
+    for (kind, count) in &config.others {
+        line(true, format!("{kind}s {count}"));
+    }
+    line(true, format!("seed {}", config.seed));
+    line(config.latency != usual.latency, format!("latency {}", range(config.latency)));
+    line(config.loss != usual.loss, format!("loss {}", config.loss));
+    line(config.duplication != usual.duplication, format!("duplication {}", config.duplication));
+    line(config.reordering != usual.reordering, format!("reordering {}", config.reordering));
+    line(config.disk_latency != usual.disk_latency, format!("disk {}", range(config.disk_latency)));
+    line(config.heartbeat != usual.heartbeat, format!("heartbeat {}", exact(config.heartbeat)));
+    line(
+        config.election_timeout != usual.election_timeout,
+        format!("election-timeout {}", range(config.election_timeout)),
+    );
+    if let Some(bytes) = config.max_raft_state {
+        line(true, format!("snapshot-near {bytes} bytes"));
+    }
+    if let Some(bytes) = config.snapshot_chunk {
+        line(true, format!("chunks-of {bytes} bytes"));
+    }
+    line(config.pre_vote, format!("pre-vote {}", switch(config.pre_vote)));
+    line(config.check_quorum, format!("check-quorum {}", switch(config.check_quorum)));
+    line(config.service != usual.service, format!("service {}", name(&config.service)));
+    line(config.reads != usual.reads, format!("reads {}", name(&config.reads)));
+    line(config.lease_drift != usual.lease_drift, format!("lease-drift {} ppm", config.lease_drift));
+    line(config.task_timeout != usual.task_timeout, format!("task-timeout {}", exact(config.task_timeout)));
+    if let Some(after) = config.backup_after {
+        line(true, format!("backup-after {}", exact(after)));
+    }
+    line(config.intermediate != usual.intermediate, format!("intermediate {}", name(&config.intermediate)));
+    line(config.coordinator != usual.coordinator, format!("coordinator {}", name(&config.coordinator)));
+    line(config.host != usual.host, format!("host {}", name(&config.host)));
+    line(!config.without.is_empty(), format!("without {}", config.without.join(" ")));
+    lines
+}
+
+/// The name of a choice, which is the same in scripts and scenarios.
+fn name(choice: &impl Serialize) -> String {
+    serde_json::to_value(choice).ok().and_then(|name| name.as_str().map(String::from)).unwrap_or_default()
+}
+
+/// A length of time without a loss: `300 ms`, `2.163591 s`.
+fn exact(span: Span) -> String {
+    let (whole, part, unit) = match span.0 {
+        0 => return "0 s".into(),
+        us if us < 1_000 => return format!("{us} us"),
+        us if us < 1_000_000 => (us / 1_000, format!("{:03}", us % 1_000), "ms"),
+        us => (us / 1_000_000, format!("{:06}", us % 1_000_000), "s"),
+    };
+    match part.trim_end_matches('0') {
+        "" => format!("{whole} {unit}"),
+        part => format!("{whole}.{part} {unit}"),
+    }
+}
+
+struct Writer<'a> {
+    runner: Runner,
+    text: String,
+    /// What is still to be said.
+    said: slice::Iter<'a, Said>,
+    /// What the last act may lead to, and the next one may have waited for.
+    awaited: Vec<String>,
+}
+
+/// What leads to a moment.
+struct Ahead {
+    /// The fact that became true last before it, and how long that takes from now on.
+    fact: Option<(String, Span)>,
+    /// Whether something else happens at the same time after it. A person who goes step by step can act in between.
+    crowded: bool,
+}
+
+impl Writer<'_> {
+    /// Writes a line, and runs it.
+    fn line(&mut self, line: &str) -> Result<(), String> {
+        self.runner.beat(&beat(line)?)?;
+        self.text.push_str(line);
+        self.text.push('\n');
+        let now = self.runner.stage.timeline.now().step;
+        while let Some(said) = self.said.as_slice().first().filter(|said| said.step <= now) {
+            self.text.push_str(&format!("> {}\n", said.text));
+            self.said.next();
+        }
+        Ok(())
+    }
+
+    /// Lets time pass until this moment.
+    fn go_to(&mut self, place: Place) -> Result<(), String> {
+        let Ahead { fact, crowded } = self.look_ahead(place);
+        if let Some((fact, since)) = fact {
+            let patience = since.0.div_ceil(1_000_000);
+            let within = if patience > 10 { format!(" within {patience} s") } else { String::new() };
+            self.line(&format!("until {fact}{within}"))?;
+        }
+        let now = self.runner.stage.timeline.now();
+        let (steps, mut left) = (place.step.saturating_sub(now.step), place.at.since(now.at).0);
+        if steps > 0 && (left == 0 || crowded) {
+            return self.line(&format!("wait {steps} steps"));
+        }
+        while left > 0 {
+            let part = left.min(LONGEST);
+            self.line(&format!("wait {}", exact(Span(part))))?;
+            left -= part;
+        }
+        Ok(())
+    }
+
+    /// Runs a copy to this moment, and sees what could lead there.
+    fn look_ahead(&self, place: Place) -> Ahead {
+        let mut stage = self.runner.stage.clone();
+        let begin = stage.timeline.now().at;
+        let servers = stage.timeline.subject().roster().servers();
+        let mut waiting: Vec<(String, Fact)> = servers
+            .map(|server| format!("{} leads", self.name(server)))
+            .chain(self.awaited.iter().cloned())
+            .filter_map(|text| match beat(&format!("expect {text}")) {
+                Ok(Beat::Expect(fact)) => Some((text, fact)),
+                _ => None,
+            })
+            .filter(|(_, fact)| stage.is(fact) == Ok(false))
+            .collect();
+        let mut last = None;
+        while stage.timeline.now().step < place.step && stage.timeline.step(place.at) {
+            if let Some(found) = waiting.iter().position(|(_, fact)| stage.is(fact) == Ok(true)) {
+                last = Some((waiting.remove(found).0, stage.timeline.now().at.since(begin)));
+            }
+        }
+        Ahead { fact: last, crowded: stage.timeline.world().clone().step_until(place.at).is_some() }
+    }
+
+    /// Writes an act in words, or as scripts have it if the words would not mean the same.
+    fn act(&mut self, act: &Act) -> Result<(), String> {
+        self.awaited = self.leads_to(act);
+        if let Act::Submit { job } = act
+            && let Some(lines) = submit(job)
+        {
+            return lines.iter().try_for_each(|line| self.line(line));
+        }
+        let words =
+            self.words(act).filter(|words| beat(words).is_ok_and(|beat| self.runner.means(&beat, act)));
+        let line = words.map_or_else(|| serde_json::to_string(act).map(|json| format!("act {json}")), Ok);
+        self.line(&line.map_err(|error| error.to_string())?)
+    }
+
+    fn leads_to(&self, act: &Act) -> Vec<String> {
+        match act {
+            Act::Get { client, .. }
+            | Act::Put { client, .. }
+            | Act::Append { client, .. }
+            | Act::Cas { client, .. }
+            | Act::PutAt { client, .. }
+            | Act::Delete { client, .. } => alloc::vec![format!("not {} waits", self.name(*client))],
+            Act::Submit { .. } => alloc::vec!["a reduce has begun".into(), "the job is done".into()],
+            _ => Vec::new(),
+        }
+    }
+
+    fn name(&self, node: NodeId) -> String {
+        self.runner.stage.timeline.subject().roster().name(node)
+    }
+
+    fn words(&self, act: &Act) -> Option<String> {
+        let name = |node: &NodeId| self.name(*node);
+        let nodes = |nodes: &Vec<NodeId>| nodes.iter().map(name).collect::<Vec<_>>().join(" ");
+        let range = |(from, to): &(Span, Span)| format!("{} to {}", exact(*from), exact(*to));
+        let verb = word(act);
+        Some(match act {
+            Act::Get { client, key }
+            | Act::Delete { client, key }
+            | Act::Lock { client, key }
+            | Act::Unlock { client, key } => {
+                format!("{verb} {} {key}", name(client))
+            }
+            Act::Put { client, key, value } | Act::Append { client, key, value } => {
+                format!("{verb} {} {key} {value}", name(client))
+            }
+            Act::Cas { client, key, expected, value } => {
+                let expected = expected.as_ref().map_or("nothing", |expected| expected.as_str());
+                format!("cas {} {key} {expected} {value}", name(client))
+            }
+            Act::Load { client, every, keys, .. } => {
+                format!("load {} every {} over {keys} keys", name(client), exact(*every))
+            }
+            Act::Quiet { client } => format!("quiet {}", name(client)),
+            Act::PutAt { client, key, value, version } => {
+                format!("{verb} {} {key} {version} {value}", name(client))
+            }
+            Act::Speed { node, percent } => format!("speed {} {percent}", name(node)),
+            Act::Start { node, command } => format!("start {} {command}", name(node)),
+            Act::Snapshot { node, index } => format!("snapshot {} at {index}", name(node)),
+            Act::Transfer { node, to } => format!("transfer {} to {}", name(node), name(to)),
+            Act::Members { node, voters, single: false } => {
+                format!("members {} by {}", nodes(voters), name(node))
+            }
+            Act::Members { node, voters, single: true } => {
+                let stage = &self.runner.stage.timeline;
+                let old = members_of(stage.world(), stage.subject().roster(), *node);
+                let added = voters.iter().find(|voter| !old.contains(voter));
+                let removed = || old.iter().find(|voter| !voters.contains(voter));
+                let (verb, who) = added.map(|who| ("add", who)).or_else(|| Some(("remove", removed()?)))?;
+                format!("{verb} {} by {}", name(who), name(node))
+            }
+            Act::Ask { node, what } => format!("ask {} {what}", name(node)),
+            Act::Network { mode } => format!("network {}", self::name(mode)),
+            Act::Rule { rule, on } => format!("rule {rule} {}", if *on { "on" } else { "off" }),
+            Act::Submit { .. } => return None,
+            Act::Fault(fault) => match fault {
+                Fault::Slow { node, by } => format!("slow {} by {}", name(node), exact(*by)),
+                Fault::Drift { node, ppm } => format!("drift {} by {ppm} ppm", name(node)),
+                Fault::Fire { node, timer } => format!("fire {} {timer}", name(node)),
+                Fault::Postpone { node, timer, by } => {
+                    format!("postpone {} {timer} by {}", name(node), exact(*by))
+                }
+                Fault::Disk { node, latency } => format!("disk {} takes {}", name(node), range(latency)),
+                Fault::Partition { groups } => {
+                    format!("partition {}", groups.iter().map(nodes).collect::<Vec<_>>().join(" | "))
+                }
+                Fault::Link { from, to, .. } => format!("{verb} {} -> {}", name(from), name(to)),
+                Fault::Quality { from, to, latency, loss, duplication, reordering } => {
+                    let links = match (from, to) {
+                        (Some(from), Some(to)) => format!("link {} -> {}", name(from), name(to)),
+                        _ => "links".into(),
+                    };
+                    let shares = [("loses", loss), ("doubles", duplication), ("reorders", reordering)];
+                    let share =
+                        shares.into_iter().find_map(|(verb, share)| Some(format!("{verb} {}", (*share)?)));
+                    format!(
+                        "{links} {}",
+                        latency.as_ref().map(|latency| format!("takes {}", range(latency))).or(share)?
+                    )
+                }
+                Fault::Flight { flight, fate } => {
+                    let world = self.runner.stage.timeline.world();
+                    let flight = world.flights().find(|one| one.id == *flight)?;
+                    let kind = kinds().into_iter().find(|kind| *kind == flight.body.kind().name)?;
+                    let later = if let FlightAction::Delay(by) | FlightAction::Hurry(by) = fate {
+                        format!(" by {}", exact(*by))
+                    } else {
+                        String::new()
+                    };
+                    format!("{verb} the {kind} from {} to {}{later}", name(&flight.from), name(&flight.to))
+                }
+                fault => match fault.node() {
+                    Some(node) => format!("{verb} {}", name(&node)),
+                    None => verb.into(),
+                },
+            },
+        })
+    }
+}
+
+/// A job with its texts, if the language has words for all of it.
+fn submit(job: &Job) -> Option<Vec<String>> {
+    let spec = job.spec();
+    if !Program::PLAIN.contains(&spec.app) {
+        return None;
+    }
+    let mut lines = Vec::new();
+    for input in spec.inputs.iter() {
+        let text = core::str::from_utf8(input.text.as_ref()?.as_slice()).ok()?;
+        let fits = |text: &str| text.trim() == text && !text.contains('\n');
+        if !fits(text) || !fits(&input.name) || input.name.contains(':') {
+            return None;
+        }
+        lines.push(format!("text {}: {text}", input.name));
+    }
+    let mut words = alloc::vec![spec.app.name()];
+    match spec.records {
+        Records::Whole => {}
+        Records::Lines => words.push("by lines"),
+    }
+    words.extend(spec.combine.then_some("combining"));
+    words.extend(spec.skip_bad_records.then_some("skipping"));
+    lines.push(format!("submit {} into {}", words.join(" "), spec.reduce_tasks));
+    Some(lines)
+}

@@ -1,0 +1,97 @@
+//! What was done to the cluster, in words. No sentence says who did it: a person, a story and a test do the same things.
+
+use crate::cluster::member::words::{Names, Sentence, Topic, lower, upper};
+use crate::cluster::member::{Kind, Member, MemberConfig, View};
+use crate::cluster::roster::Roster;
+use crate::cluster::rules::AnyRule;
+use crate::protocols::raft::Role;
+use crate::sim::{Action, Fault, Found, Gate, Step};
+use alloc::format;
+use alloc::string::String;
+
+pub(super) fn sentence(
+    action: &Action<Member>,
+    step: &Step<Member>,
+    roster: Roster,
+    names: Names<'_>,
+) -> Sentence {
+    let text = match action {
+        Action::Fault(fault) if step.found == Some(Found::Already) => already(fault, names),
+        Action::Fault(Fault::Flight { fate, .. })
+            if let Some(Found::Message { from, to, body }) = &step.found =>
+        {
+            let (from, what, to) = (names.of(*from), body.name(), names.of(*to));
+            let was = if what.ends_with('s') { "were" } else { "was" };
+            format!("{what} from {from} to {to} {was} {}.", fate.done())
+        }
+        Action::Fault(fault) => {
+            let consequence = match fault {
+                Fault::Wipe { node } if roster.kind(*node) == Some(Kind::Worker) => {
+                    ": what maps have left there is lost"
+                }
+                Fault::Wipe { .. } => ": Raft does not survive that",
+                _ => "",
+            };
+            format!("{}{consequence}.", fault.told(&|node| format!("{}{}", names.of(node), office(step))))
+        }
+        Action::Quality(..) => "The quality of every link was changed.".into(),
+        Action::Configure(node, config) => configured(&names.of(*node), config),
+        Action::Call(node, _) => {
+            let told = roster.kind(*node).and_then(|kind| kind.tell(step, *node, names));
+            return told.unwrap_or_else(|| Sentence::plain(Topic::Quiet, String::new()));
+        }
+    };
+    Sentence::plain(Topic::Fault, text)
+}
+
+/// What was done had been done before.
+fn already(fault: &Fault, names: Names<'_>) -> String {
+    let so = match fault {
+        Fault::Link { from, to, state } => {
+            let is = match state {
+                Gate::Open => "is open",
+                Gate::Cut => "is cut",
+                Gate::Hold => "holds its messages",
+            };
+            format!("the link from {} to {} {is}", names.of(*from), names.of(*to))
+        }
+        Fault::Heal => "every link is open".into(),
+        Fault::Isolate { node } => format!("{} is cut off from all others", names.of(*node)),
+        Fault::Stall { node } => format!("{}'s disk is stopped", names.of(*node)),
+        Fault::Unstall { node } => format!("{}'s disk works", names.of(*node)),
+        _ => "the network is split like this".into(),
+    };
+    format!("Nothing changed: {so} already.")
+}
+
+/// A rule was switched, or a worker has another speed.
+fn configured(name: &str, config: &MemberConfig) -> String {
+    // A rule is switched for all nodes of a kind at once, and this sentence is about the last of them.
+    let (who, keep) = match config {
+        MemberConfig::Server(_) => ("the servers".into(), "keep"),
+        _ => (String::from(name), "keeps"),
+    };
+    let off = config.rules_off();
+    let text = match (config, &off[..]) {
+        (MemberConfig::Worker(worker), _) if worker.speed != 100 => {
+            format!("{name} now works at {} % of its usual speed.", worker.speed)
+        }
+        (_, []) => format!("{who} now {keep} every rule."),
+        (_, [rule]) => {
+            let meaning = AnyRule::named(rule).map_or("", |rule| rule.about().meaning);
+            format!("{who} no longer {keep} this rule: {}", lower(meaning))
+        }
+        (_, rules) => format!("{who} no longer {keep} {} of the rules.", rules.len()),
+    };
+    upper(&text)
+}
+
+/// `, the leader of term 3,` after the name of a leader that crashes.
+fn office(step: &Step<Member>) -> String {
+    match step.change.as_ref().and_then(|change| change.before.as_deref()) {
+        Some(View::Server(view)) if matches!(view.raft.role, Role::Leader { .. }) => {
+            format!(", the leader of term {},", view.raft.current_term)
+        }
+        _ => String::new(),
+    }
+}

@@ -1,0 +1,364 @@
+//! Feats: what a person can bring about in free play that is worth learning from, such as a split vote.
+//!
+//! Each feat is recognised in the step in which it happens, from what that step changed, and is told once a run. It counts only if somebody
+//! did something to the cluster shortly before. The timeline keeps this state with its checkpoints, so it is right after a seek and on
+//! every branch. Once a rule was off or a property was broken, nothing more is told: the papers promise nothing about such a run.
+
+use crate::base::time::{Span, Time};
+use crate::cluster::member::coordinator::Coordinator;
+use crate::cluster::member::{Member, Message, Note, Timer, Wrapped};
+use crate::cluster::operations::Operations;
+use crate::cluster::quorum::{Quorum, durable};
+use crate::cluster::roster::{Roster, leader, server};
+use crate::cluster::rules::AllRules;
+use crate::cluster::watch::{Lane, Mark, MarkKind, heard, is_fault, views};
+use crate::node::NodeId;
+use crate::protocols::kv::{self, Command};
+use crate::protocols::mapreduce::{self, Ending, JobId, JobView, Stage, TaskState, Worker};
+use crate::protocols::raft::{self, Role, Term};
+use crate::sim::{Action, Cause, Step, World};
+use alloc::format;
+use alloc::rc::Rc;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+/// An act counts for this long. A job that lost a worker may take half a minute more.
+const WITHIN: Span = Span::secs(60);
+
+/// A feat: what the page says about it, and how it is recognised.
+#[derive(Debug)]
+pub struct Feat {
+    /// Its name.
+    pub name: &'static str,
+    /// The section of the paper that explains it.
+    pub section: &'static str,
+    /// What the person has managed.
+    pub sentence: &'static str,
+    /// How to bring it about.
+    pub hint: &'static str,
+    /// Returns how it happened, if it happened in this step.
+    happened: fn(&Scene<'_>) -> Option<String>,
+}
+
+/// Declares the feats: for each its name, the section, what the person has managed, how to bring it about, and how it is recognised.
+macro_rules! feats {
+    ($($name:literal $section:literal $sentence:literal $hint:literal $happened:ident;)+) => {
+        /// All feats.
+        pub static FEATS: [Feat; [$($name),+].len()] =
+            [$(Feat { name: $name, section: $section, sentence: $sentence, hint: $hint, happened: $happened }),+];
+    };
+}
+
+feats! {
+    "old-leader-steps-down" "Raft §5.1" "You made a leader step down."
+        "Let the election timer of a follower run out while there is a leader." leader_stepped_down;
+    "two-leaders" "Raft §5.1" "You made two servers lead at the same time."
+        "Isolate the leader, and wait until the others have elected a new one." two_lead;
+    "five-seconds-without-a-leader" "Raft §5.2" "You kept the cluster without a leader for five seconds."
+        "Crash the leader and so many followers that no majority is left." nobody_led;
+    "split-vote" "Raft §5.2" "You made a split vote."
+        "Pause, crash the leader of five servers, and let the election timers of three others run out. Then play." vote_was_split;
+    "majority-is-back" "Raft §5.3" "You brought a majority back, and it committed what had waited."
+        "Crash a majority, let a client put a key, and restart the servers." waiting_was_committed;
+    "overwritten-entry" "Raft §5.3" "You made a server overwrite an entry."
+        "Cut the leader off from the other servers, but not from the clients. Let a client put a key, and heal the network when there is a new leader."
+        entry_was_overwritten;
+    "snapshot-for-a-follower" "Raft §7" "You made a leader send a snapshot."
+        "Crash a follower, switch on a steady load, and restart the follower when the others have taken a snapshot." snapshot_was_installed;
+    "sent-twice-executed-once" "Raft §8" "You made a command arrive twice, and it took effect once."
+        "Cut the link from the leader to a client, and let the client append to a key." repeated_command_was_skipped;
+    "job-survives-a-crash" "MapReduce §3.3" "You crashed a worker, and its job was finished all the same."
+        "Run a job, and crash a worker that is busy." job_survived;
+    "late-result" "MapReduce §3.3" "You made a result come too late."
+        "Pause a busy worker until another one has done its task, and then resume it." result_was_late;
+    "backup-wins" "MapReduce §3.6" "You made a backup task win."
+        "Start a new run with backup tasks after 1 s, run a job, and pause a worker near the end." backup_won;
+    "broken-property" "Raft Figure 2" "You broke a property while every rule was on."
+        "Raft needs disks that keep what was written. Wipe the disk of a server, and restart it." property_was_broken;
+}
+
+/// A feat that happened.
+#[derive(Debug)]
+pub struct Told {
+    /// In which step.
+    pub step: u64,
+    /// How it happened.
+    pub text: String,
+}
+
+/// The feats of a run so far, and what must be remembered to recognise the others.
+#[derive(Clone, Debug, Default)]
+pub struct Feats {
+    /// In the order of [`FEATS`].
+    told: [Option<Rc<Told>>; FEATS.len()],
+    /// When somebody did something to the cluster last.
+    acted: Option<Time>,
+    /// Whether a rule was off or a property was broken.
+    void: bool,
+    past: Past,
+}
+
+#[derive(Clone, Debug, Default)]
+struct Past {
+    /// The highest term that had a leader.
+    led: Term,
+    /// Since when there is no leader; none while there is one.
+    leaderless: Option<Time>,
+    /// Since when no server reaches a majority; none while one does.
+    scattered: Option<Time>,
+    /// The last time without a majority, from its beginning to its end.
+    standstill: Option<(Time, Time)>,
+    /// The last worker that crashed during an attempt, and the job.
+    crashed: Option<(NodeId, JobId)>,
+}
+
+/// A step, and what its feats are recognised by.
+struct Scene<'a> {
+    world: &'a World<Member>,
+    step: &'a Step<Member>,
+    roster: Roster,
+    operations: &'a Operations,
+    /// The other marks of this step.
+    marks: &'a [Mark],
+    past: &'a Past,
+}
+
+impl Feats {
+    /// All feats, with how each happened if it did.
+    pub fn iter(&self) -> impl Iterator<Item = (&'static Feat, Option<&Told>)> {
+        FEATS.iter().zip(self.told.iter().map(Option::as_deref))
+    }
+
+    /// Looks at the step just taken, whose other marks begin at `first`. Adds a mark for each feat that happened in it.
+    pub fn observe(
+        &mut self,
+        world: &World<Member>,
+        roster: Roster,
+        operations: &Operations,
+        marks: &mut Vec<Mark>,
+        first: usize,
+    ) {
+        let step = world.last_step();
+        if is_fault(step) {
+            self.acted = Some(step.at);
+        }
+        if step.number == 1 || matches!(step.cause, Cause::Action(Action::Configure(..))) {
+            self.void |= AllRules::of(world).off().next().is_some();
+        }
+        self.past.observe(world, roster, &marks[first..]);
+        if self.void || self.acted.is_none_or(|acted| step.at.since(acted) > WITHIN) {
+            return;
+        }
+        let scene = Scene { world, step, roster, operations, marks: &marks[first..], past: &self.past };
+        let mut new = Vec::new();
+        for (feat, told) in FEATS.iter().zip(&mut self.told) {
+            if told.is_none()
+                && let Some(text) = (feat.happened)(&scene)
+            {
+                *told = Some(Rc::new(Told { step: step.number, text }));
+                new.push(feat.sentence);
+            }
+        }
+        self.void |= scene.marks.iter().any(|mark| matches!(mark.kind, MarkKind::Violation(_)));
+        let mark =
+            |sentence| Mark { at: step.at, step: step.number, node: None, kind: MarkKind::Feat(sentence) };
+        marks.extend(new.into_iter().map(mark));
+    }
+}
+
+impl Past {
+    fn observe(&mut self, world: &World<Member>, roster: Roster, marks: &[Mark]) {
+        let step = world.last_step();
+        for mark in marks {
+            if let MarkKind::Role(lane, term) = mark.kind {
+                self.led = if lane == Lane::Leader { self.led.max(term) } else { self.led };
+                let since = self.leaderless.unwrap_or(step.at);
+                self.leaderless = leader(world).is_none().then_some(since);
+            }
+        }
+        // Only acts change who reaches whom.
+        if is_fault(step) {
+            let quorum = Quorum::of(world, roster);
+            if !roster.servers().any(|node| quorum.reaches(node)) {
+                self.scattered = self.scattered.or(Some(step.at));
+            } else if let Some(since) = self.scattered.take() {
+                self.standstill = Some((since, step.at));
+            }
+        }
+        if let Some(change) = &step.change
+            && let Some((Some(before), None)) = views::<Worker>(change)
+            && let Some(attempt) = &before.attempt
+        {
+            self.crashed = Some((change.node, attempt.job));
+        }
+    }
+}
+
+impl Scene<'_> {
+    /// The state of a kind of node before and after this step, if the step changed such a node.
+    fn change<P: Wrapped>(&self) -> Option<(NodeId, &P::View, &P::View)> {
+        let change = self.step.change.as_ref()?;
+        let (before, after) = views::<P>(change)?;
+        Some((change.node, before?, after?))
+    }
+
+    fn raft(&self) -> Option<(NodeId, &raft::View<Command>, &raft::View<Command>)> {
+        self.change::<kv::Server>().map(|(node, before, after)| (node, &before.raft, &after.raft))
+    }
+
+    /// The coordinator's job before and after this step.
+    fn job(&self) -> Option<(&JobView, &JobView)> {
+        let (_, before, after) = self.change::<Coordinator>()?;
+        before.job.as_ref().zip(after.job.as_ref()).filter(|(before, after)| before.id == after.id)
+    }
+
+    fn name(&self, node: NodeId) -> String {
+        self.roster.name(node)
+    }
+}
+
+fn leads(view: &raft::View<Command>) -> bool {
+    matches!(view.role, Role::Leader { .. })
+}
+
+fn leader_stepped_down(scene: &Scene<'_>) -> Option<String> {
+    let (node, before, after) = scene.raft()?;
+    let (old, new) = (before.current_term, after.current_term);
+    (leads(before) && new > old).then(|| {
+        format!("{} led term {old}. It heard of term {new}, and became a follower.", scene.name(node))
+    })
+}
+
+/// Recognised at the next heartbeat of the new leader: for a moment there are two leaders after many elections.
+fn two_lead(scene: &Scene<'_>) -> Option<String> {
+    let Cause::Alarm { node, timer: Timer::Server(raft::Timer::Heartbeat), .. } = scene.step.cause else {
+        return None;
+    };
+    let term =
+        |node| server(scene.world, node).filter(|view| leads(&view.raft)).map(|view| view.raft.current_term);
+    let new = term(node)?;
+    let (other, old) =
+        scene.roster.servers().find_map(|other| Some((other, term(other).filter(|&old| old < new)?)))?;
+    let (other, node) = (scene.name(other), scene.name(node));
+    Some(format!("{other} still leads term {old}, and {node} leads term {new}."))
+}
+
+fn nobody_led(scene: &Scene<'_>) -> Option<String> {
+    let since = scene.past.leaderless?;
+    (scene.step.at.since(since) >= Span::secs(5)).then(|| {
+        "A server needs the votes of a majority to lead, and nothing is committed without a leader.".into()
+    })
+}
+
+/// An election timer ran out in a term that nobody has won. The votes are read from the disks, which also show those of crashed servers.
+fn vote_was_split(scene: &Scene<'_>) -> Option<String> {
+    let Cause::Alarm { timer: Timer::Server(raft::Timer::Election), .. } = scene.step.cause else {
+        return None;
+    };
+    let (_, before, _) = scene.raft()?;
+    let term = before.current_term;
+    if term <= scene.past.led {
+        return None;
+    }
+    let vote = |node| {
+        let saved = durable(scene.world, node);
+        saved.voted_for.filter(|_| saved.current_term == term)
+    };
+    let quorum = Quorum::of(scene.world, scene.roster);
+    let votes: Vec<(NodeId, NodeId)> =
+        quorum.members().all().into_iter().filter_map(|voter| Some((voter, vote(voter)?))).collect();
+    if !quorum.is_split(&votes) {
+        return None;
+    }
+    let count = |candidate| votes.iter().filter(|&&(_, voted)| voted == candidate).count();
+    let candidates = scene.roster.servers().map(|node| (node, count(node))).filter(|&(_, votes)| votes > 0);
+    let each: Vec<String> =
+        candidates.map(|(node, votes)| format!("{} had {votes}", scene.name(node))).collect();
+    Some(format!("Nobody had a majority in term {term}. Of {} votes {}.", votes.len(), each.join(" and ")))
+}
+
+fn waiting_was_committed(scene: &Scene<'_>) -> Option<String> {
+    let (from, to) = scene.past.standstill?;
+    scene.marks.iter().find(|mark| matches!(mark.kind, MarkKind::Commit(_)))?;
+    let mut since = scene.operations.latest().take_while(|operation| operation.called.at >= from);
+    let committed = since.find(|operation| {
+        let step = operation.committed.map(|station| station.moment.step);
+        operation.called.at < to && step == Some(scene.step.number)
+    })?;
+    let client = scene.name(committed.session.client);
+    Some(format!("{client} sent a command while no majority could answer. Now it is committed."))
+}
+
+fn entry_was_overwritten(scene: &Scene<'_>) -> Option<String> {
+    let (node, before, after) = scene.raft()?;
+    let (index, term) = (before.log.last_index(), before.log.last_term());
+    let is_kept = index <= after.log.base_index() || after.log.chain_at(index) == Some(before.log.chain());
+    (!is_kept).then(|| {
+        let name = scene.name(node);
+        format!("{name} had entry {index} of term {term}, which was not committed. The entries of the leader replaced it.")
+    })
+}
+
+fn snapshot_was_installed(scene: &Scene<'_>) -> Option<String> {
+    let Cause::Arrival {
+        from,
+        body: Message::Kv(kv::Message::Raft(raft::Message::InstallSnapshot { .. })),
+        ..
+    } = &scene.step.cause
+    else {
+        return None;
+    };
+    let (node, before, after) = scene.raft()?;
+    let base = after.log.base_index();
+    (base > before.log.base_index()).then(|| {
+        let (from, to) = (scene.name(*from), scene.name(node));
+        format!("{from} no longer had the entries that {to} needed. Its snapshot replaces them up to entry {base}.")
+    })
+}
+
+fn repeated_command_was_skipped(scene: &Scene<'_>) -> Option<String> {
+    let is_skipped =
+        |note: &Note| matches!(note, Note::Kv(kv::Note::SkippedDuplicate | kv::Note::AnsweredBefore));
+    scene.step.notes().any(is_skipped).then(|| {
+        "The servers remember the number of the last command of each client, so they did not execute it again."
+            .into()
+    })
+}
+
+fn job_survived(scene: &Scene<'_>) -> Option<String> {
+    let (worker, job) = scene.past.crashed?;
+    let (before, after) = scene.job()?;
+    (after.id == job && before.stage != Stage::Done && after.stage == Stage::Done)
+        .then(|| format!("{} crashed during a task. Another attempt did the task.", scene.name(worker)))
+}
+
+fn result_was_late(scene: &Scene<'_>) -> Option<String> {
+    let (before, after) = scene.job()?;
+    (after.late_reports > before.late_reports).then(|| {
+        "The task was done already. The coordinator counts the first result, and ignores others.".into()
+    })
+}
+
+/// Replicated coordinators count a result later than they hear of it. There this is not recognised.
+fn backup_won(scene: &Scene<'_>) -> Option<String> {
+    let mapreduce::Message::Report { task, attempt, ending: Ending::Completed(_), .. } = heard(scene.step)?
+    else {
+        return None;
+    };
+    let (before, after) = scene.job()?;
+    let TaskState::InProgress { run, backup: Some(backup) } = before.task(*task)?.state else { return None };
+    let is_done = after.task(*task)?.is_completed();
+    (is_done && backup.attempt == *attempt).then(|| {
+        let (first, second) = (scene.name(run.worker), scene.name(backup.worker));
+        format!("{second} began with {task} later than {first}, and finished it first.")
+    })
+}
+
+fn property_was_broken(scene: &Scene<'_>) -> Option<String> {
+    let broken = scene.marks.iter().find_map(|mark| match mark.kind {
+        MarkKind::Violation(property) => Some(property),
+        _ => None,
+    })?;
+    let broken = broken.replace('-', " ");
+    Some(format!("The property “{broken}” does not hold. Raft needs disks that keep what was written."))
+}

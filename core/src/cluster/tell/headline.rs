@@ -1,0 +1,159 @@
+//! The sentence on top of the page, and the hint below it: what just happened that matters, and what to try next.
+//!
+//! [`HEADLINES`] and [`HINTS`] are all that can be said of a state, each sentence with its condition. The first whose condition holds is
+//! said. A test judges each against the state by a reading of its own, and fails if it does not know one.
+
+use super::moment::{Event, Moment, Remedy};
+use crate::base::time::Time;
+use crate::cluster::member::Member;
+use crate::cluster::watch::Watch;
+use crate::protocols::mapreduce::{JobView, Stage};
+use crate::sim::World;
+use alloc::format;
+use alloc::string::String;
+
+/// What just happened, and what to try next.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Headline {
+    /// What happened.
+    pub text: String,
+    /// What it means, or what to try.
+    pub hint: String,
+    /// The section of the paper that the rule involved stands in.
+    pub section: Option<&'static str>,
+    /// The step it speaks of.
+    pub step: Option<u64>,
+}
+
+/// The most important event of the last moments, or else how the cluster is; and a hint for this state of the cluster.
+pub fn headline(world: &World<Member>, watch: &Watch) -> Headline {
+    let now = Moment::of(world, watch);
+    let first = |sentences: &[Sentence]| sentences.iter().find_map(|one| (one.say)(&now)).unwrap_or_default();
+    let (text, hint) = (first(HEADLINES), first(HINTS));
+    let (section, step) = now.told.as_ref().map_or((None, None), |event| (event.section, Some(event.step)));
+    Headline { text, hint, section, step }
+}
+
+/// A sentence about a state, which is said only if its condition holds.
+pub struct Sentence {
+    /// The words, with a name in braces for each gap.
+    pub words: &'static str,
+    /// The sentence with its gaps filled, if it is true at this moment.
+    say: fn(&Moment<'_>) -> Option<String>,
+}
+
+/// Declares sentences: the words, `when (its condition)`, and the gaps that the condition does not fill.
+macro_rules! sentences {
+    ($(#[$doc:meta])* $list:ident($now:ident) {
+        $($words:literal when ($($condition:tt)+) $(with ($($gap:ident = $value:expr),+))?;)+
+    }) => {
+        $(#[$doc])*
+        pub const $list: &[Sentence] = &[$(
+            Sentence {
+                words: $words,
+                say: |$now| if $($condition)+ { Some(format!($words $($(, $gap = $value)+)?)) } else { None },
+            },
+        )+];
+    };
+}
+
+sentences! {
+    /// The headlines. What just happened comes first, then what keeps the cluster from working, then what it does.
+    HEADLINES(now) {
+        "{event}"
+            when (let Some(Event { text: event, .. }) = &now.told);
+        "Nothing committed for {seconds} s: {up} of {all} servers are up."
+            when (let Some(seconds) = now.standstill() && now.remedy() == Some(Remedy::Restart))
+            with (up = now.up(), all = now.all.len());
+        "Split vote in term {term}: {votes}. Nobody has a majority."
+            when (let Some((term, votes)) = now.split_vote());
+        "Nothing committed for {seconds} s: {leader} leads, but reaches only {reached} of {all} servers."
+            when (let Some(seconds) = now.standstill() && let Some(leader) = now.lonely_leader())
+            with (leader = now.name(leader), reached = now.reached(leader), all = now.all.len());
+        "Nothing committed for {seconds} s: no server reaches a majority."
+            when (let Some(seconds) = now.standstill() && now.is_scattered());
+        "Nothing committed for {seconds} s: no candidate has had the votes of a majority."
+            when (let Some(seconds) = now.standstill() && now.leader.is_none());
+        "The store takes in the job's texts: it has {loaded} of {all}."
+            when (let Some(JobView { stage: Stage::Loading, loaded, job, .. }) = now.job())
+            with (all = job.map_tasks());
+        "The workers have done {maps} of {all_maps} map tasks and {reduces} of {all_reduces} reduce tasks."
+            when (let Some(JobView { stage: Stage::Map | Stage::Reduce, maps_completed: maps, reduces_completed: reduces, job, .. }) = now.job())
+            with (all_maps = job.map_tasks(), all_reduces = job.reduce_tasks());
+        "The members change: {leader} can decide only with {old}, and with {new}."
+            when (let Some((old, new)) = now.halves() && let Some(leader) = now.leader)
+            with (leader = now.name(leader));
+        "{leader} still thinks that it leads, but it reaches no majority."
+            when (let Some(leader) = now.lonely_leader())
+            with (leader = now.name(leader));
+        "{what} committed, but {leader}, the new leader, cannot know it yet."
+            when (let Some(what) = now.unknown() && let Some(leader) = now.leader)
+            with (leader = now.name(leader));
+        "{leader} leads term {term}, but {other} is in term {later} already."
+            when (let Some(leader) = now.leader && let Some(other) = now.later())
+            with (leader = now.name(leader), term = now.term(leader), other = now.name(other), later = now.term(other));
+        "{leader} leads term {term}. It is the only server."
+            when (let Some(leader) = now.leader && now.all.len() == 1)
+            with (leader = now.name(leader), term = now.term(leader));
+        "{leader} leads term {term}. Its heartbeats keep the others from standing for election."
+            when (let Some(leader) = now.leader && now.deaf().is_empty())
+            with (leader = now.name(leader), term = now.term(leader));
+        "{leader} leads term {term}. Its heartbeats do not reach {others}."
+            when (let Some(leader) = now.leader)
+            with (leader = now.name(leader), term = now.term(leader), others = now.names(&now.deaf()));
+        "Nothing happens at this moment."
+            when (now.all.is_empty() && now.world.flights().next().is_none());
+        "Messages are on their way."
+            when (now.all.is_empty());
+        "The servers wake up, and nobody leads yet."
+            when (now.world.now() == Time::ZERO);
+        "{candidate} asks for votes in term {term}."
+            when (let Some(candidate) = now.candidate())
+            with (candidate = now.name(candidate), term = now.term(candidate));
+        "Nobody leads at this moment."
+            when (now.leader.is_none());
+    }
+}
+
+sentences! {
+    /// The hints. What must be mended comes first, then what will happen by itself, then what to try.
+    HINTS(now) {
+        "This rule was broken: {property}"
+            when (let Some(violation) = now.broken())
+            with (property = violation.property.sentence());
+        "Without a majority nothing is committed. Restart a server."
+            when (now.remedy() == Some(Remedy::Restart));
+        "Without a majority nothing is committed. Heal the network."
+            when (now.remedy() == Some(Remedy::Heal));
+        "Without a majority nothing is committed. Let the servers and their disks go on."
+            when (now.remedy() == Some(Remedy::GoOn));
+        "Wait: the others will elect a leader."
+            when (now.lonely_leader().is_some());
+        "{leader} steps down when it hears of the later term."
+            when (let Some(leader) = now.leader && !now.commits)
+            with (leader = now.name(leader));
+        "The next server whose election timer runs out asks the others for their votes."
+            when (now.leader.is_none() && !now.all.is_empty());
+        "It learns that by committing an entry of its own term. Let a client put a key."
+            when (now.unknown().is_some() && now.has_clients());
+        "{leader} reaches a majority, so it can commit without {others}."
+            when (let Some(leader) = now.leader && !now.behind().is_empty())
+            with (leader = now.name(leader), others = now.names(&now.behind()));
+        "A majority is enough to go on. Restart a crashed server to see it catch up."
+            when (now.up() < now.all.len());
+        "Try this: crash a worker half-way, and see its task go to another."
+            when (now.job().is_some_and(JobView::is_running) && now.workers() > 1);
+        "A server alone decides everything. Try this: let a client put a key, and see the store."
+            when (now.all.len() == 1 && now.has_clients());
+        "Try this: let a client put a key. A crash of either server would stop the cluster."
+            when (!now.spares_its_leader() && now.has_clients());
+        "Try this: crash {leader}, the leader, and watch an election; or let a client put a key."
+            when (let Some(leader) = now.leader && now.has_clients())
+            with (leader = now.name(leader));
+        "Try this: crash {leader}, the leader, and watch an election."
+            when (let Some(leader) = now.leader && now.spares_its_leader())
+            with (leader = now.name(leader));
+        "Select a node to see its state and what it can be asked for."
+            when (now.all.is_empty() || !now.has_clients());
+    }
+}

@@ -1,0 +1,150 @@
+//! The latest events, by importance. The headline tells one of them.
+//!
+//! They are remembered as the run goes on, at a constant cost for each step. So a headline never has to search old steps, and it is
+//! right after a seek, a step back and a new branch too, because the timeline keeps the news with its checkpoints.
+
+use super::moment::can_commit;
+use super::{Topic, tell};
+use crate::base::time::{Span, Time};
+use crate::cluster::member::{Member, View};
+use crate::cluster::quorum::Quorum;
+use crate::cluster::roster::{Roster, leader};
+use crate::cluster::watch::{Lane, Mark, MarkKind};
+use crate::protocols::mapreduce::Stage;
+use crate::protocols::raft::{Role, Term};
+use crate::sim::{Action, Cause, Fault, Step, World};
+use alloc::rc::Rc;
+
+/// For this long an event is not replaced by one that matters less. It is a second at the page's usual speed, which is a twentieth of
+/// real time.
+const EVENT_AT_LEAST: Span = Span::millis(50);
+
+/// An event is told for at most this long.
+const EVENT_AT_MOST: Span = Span::millis(250);
+
+/// For this long a step of the rank `Other` is told, if there is no event. It is two seconds at the usual speed: enough to read a
+/// sentence.
+const OTHER_LASTS: Span = Span::millis(100);
+
+/// How much an event matters. The first matters most.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Rank {
+    /// A property was broken.
+    Broken,
+    /// A server was elected.
+    Leader,
+    /// Something was done to the cluster, or came of that: an election, a split vote, a committed operation, the end of a job.
+    Deed,
+    /// Anything else that is not routine. It is told only while there is none of the events above.
+    Other,
+}
+
+/// The latest events, and whether there is any progress.
+#[derive(Clone, Debug, Default)]
+pub struct News {
+    /// The last step of each rank.
+    latest: [Option<Rc<Step<Member>>>; 4],
+    /// When the cluster lost the ability to commit; none while it has it.
+    stopped: Option<Time>,
+    /// The last term in which the votes were split.
+    split: Term,
+}
+
+impl News {
+    /// Looks at the step just taken. `marks` are those that it left on the timeline. `answered` is true if, in this step, an
+    /// operation that a person asked for was committed, or returned more than that it is done.
+    pub fn observe(&mut self, world: &World<Member>, roster: Roster, marks: &[Mark], answered: bool) {
+        let step = world.last_step();
+        let acted = matches!(step.cause, Cause::Action(_));
+        let ranks = marks.iter().filter_map(|mark| match mark.kind {
+            MarkKind::Violation(_) => Some(Rank::Broken),
+            // A server without others elects itself.
+            MarkKind::Role(..) if roster.servers().nth(1).is_none() => None,
+            MarkKind::Role(Lane::Leader, _) => Some(Rank::Leader),
+            // Which nobody did, but which often comes of what was done.
+            MarkKind::Role(Lane::Follower, _) if led(step) => Some(Rank::Deed),
+            MarkKind::Role(Lane::Candidate, _)
+            | MarkKind::Job(Stage::Reduce | Stage::Done | Stage::Failed) => Some(Rank::Deed),
+            _ => None,
+        });
+        let is_deed =
+            acted || answered || leads_others(step) || self.was_fired(step) || self.splits(world, roster);
+        let rank = ranks.chain(is_deed.then_some(Rank::Deed)).min();
+        if let Some(rank) = rank.or_else(|| self.is_worth_telling(step, roster).then_some(Rank::Other)) {
+            self.latest[rank as usize] = Some(step.clone());
+        }
+        if marks.iter().any(|mark| matches!(mark.kind, MarkKind::Commit(_))) {
+            self.stopped = self.stopped.map(|_| step.at);
+        }
+        // Only acts, new roles and new members change whether the cluster can commit.
+        let turned = marks.iter().any(|mark| matches!(mark.kind, MarkKind::Role(..))) || leads_others(step);
+        if acted || turned || step.number == 1 {
+            self.stopped = if can_commit(world, roster) { None } else { self.stopped.or(Some(step.at)) };
+        }
+    }
+
+    /// Returns true if a timer ran out because somebody made it, in the last deed: what came of that is told, if only that nothing did.
+    fn was_fired(&self, step: &Step<Member>) -> bool {
+        let Cause::Alarm { node, .. } = step.cause else { return false };
+        let deed = self.latest[Rank::Deed as usize].as_ref().filter(|deed| deed.at == step.at);
+        deed.is_some_and(|deed| matches!(&deed.cause, Cause::Action(Action::Fault(Fault::Fire { node: fired, .. })) if *fired == node))
+    }
+
+    /// Returns true if the votes of a term are split since this step. Votes count when they are on a disk.
+    fn splits(&mut self, world: &World<Member>, roster: Roster) -> bool {
+        if self.stopped.is_none()
+            || !matches!(world.last_step().cause, Cause::Durable { .. })
+            || leader(world).is_some()
+        {
+            return false;
+        }
+        let split = Quorum::of(world, roster).split_vote().map(|(term, _)| term);
+        split.is_some_and(|term| core::mem::replace(&mut self.split, term) < term)
+    }
+
+    /// Returns true if a step should be told although it is no event: it is not routine, and the last such step was told long enough.
+    /// `tell` is called last, because it takes longer than the step itself.
+    fn is_worth_telling(&self, step: &Step<Member>, roster: Roster) -> bool {
+        let told_long_enough = |told: &Rc<Step<Member>>| step.at.since(told.at) >= OTHER_LASTS;
+        step.change.is_some()
+            && self.latest[Rank::Other as usize].as_ref().is_none_or(told_long_enough)
+            && !matches!(tell(step, roster).topic, Topic::Quiet | Topic::Disk)
+    }
+
+    /// The event to tell at this time: the most important of the newest events, or else the latest event.
+    pub fn event(&self, now: Time) -> Option<&Step<Member>> {
+        let [events @ .., _] = &self.latest;
+        let within = |span| events.iter().flatten().filter(move |step| now.since(step.at) < span);
+        within(EVENT_AT_LEAST)
+            .next()
+            .or_else(|| within(EVENT_AT_MOST).max_by_key(|step| step.number))
+            .map(|step| &**step)
+    }
+
+    /// Another step to tell at this time, if there is no event.
+    pub fn other(&self, now: Time) -> Option<&Step<Member>> {
+        let [.., other] = &self.latest;
+        other.as_deref().filter(|step| now.since(step.at) < OTHER_LASTS)
+    }
+
+    /// For how long nothing could be committed.
+    pub fn standstill(&self, now: Time) -> Option<Span> {
+        self.stopped.map(|since| now.since(since))
+    }
+}
+
+/// Whether a leader has added new members to its log.
+fn leads_others(step: &Step<Member>) -> bool {
+    let Some((Some(View::Server(before)), Some(View::Server(after)))) =
+        step.change.as_ref().map(|change| change.views())
+    else {
+        return false;
+    };
+    matches!(after.raft.role, Role::Leader { .. }) && before.raft.log.members() != after.raft.log.members()
+}
+
+/// Whether the server that a step changed was a leader before it.
+fn led(step: &Step<Member>) -> bool {
+    let before = step.change.as_ref().and_then(|change| change.views().0);
+    matches!(before, Some(View::Server(view)) if matches!(view.raft.role, Role::Leader { .. }))
+}

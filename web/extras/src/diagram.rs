@@ -1,0 +1,223 @@
+//! The space-time diagram of a run for the page. The events cross as columns of numbers: there can be two hundred thousand of them.
+
+use crate::give;
+use js_sys::{Array, Float64Array, Object, Uint8Array, Uint16Array, Uint32Array};
+use serde::Serialize;
+use splitbrain::base::time::Time;
+use splitbrain::cluster::diagram::{Counts, Diagram as Core, Event, Stretch, What};
+use splitbrain::node::NodeId;
+use splitbrain::sim::timeline::Target;
+use splitbrain_web::run::Run;
+use wasm_bindgen::prelude::wasm_bindgen;
+use wasm_bindgen::{JsError, JsValue};
+
+#[wasm_bindgen(typescript_custom_section)]
+const TYPES: &str = r#"
+/** Events in the order of time, as columns. `none` is 65535 in 16 bits, 255 in 8 bits, and -1 in the others. */
+export interface DiagramEvents {
+    /** The step in which it happened, or in which the message was sent that did not arrive. */
+    step: Float64Array;
+    /** In microseconds, like all times. */
+    at: Float64Array;
+    /** The step that caused it. */
+    cause: Float64Array;
+    /** The place of what happened in `DiagramWords.whats`. */
+    what: Uint8Array;
+    /** Where it happened. A message that did not arrive belongs to its sender. */
+    node: Uint16Array;
+    /** The node at the other end of the message. */
+    other: Uint16Array;
+    /** When the message was sent. */
+    sent: Float64Array;
+    /** When it arrives, or would arrive if it were not lost. */
+    due: Float64Array;
+    /** The place of the message's kind in `DiagramWords.kinds`. */
+    kind: Uint8Array;
+    /** The sender's term. */
+    term: Float64Array;
+}
+
+/** The number of events of each node in periods of equal length, from the beginning of the run. */
+export interface DiagramCounts {
+    /** The length of a period. */
+    length: number;
+    nodes: number;
+    /** The counts of all nodes in the first period, then those in the second, and so on. */
+    counts: Uint32Array;
+}
+
+/** A time in which a node was down; `to` is null while it is. */
+export interface DiagramOutage {
+    node: number;
+    from: number;
+    to: number | null;
+}
+
+/** What the numbers in `DiagramEvents` mean. */
+export interface DiagramWords {
+    whats: ("start" | "receive" | "miss" | "alarm" | "write" | "configure" | "ask" | "fault" | "crash" | "lose" | "fly")[];
+    kinds: { name: string; letter: string; reply: boolean }[];
+}
+
+/** A step in words. */
+export interface DiagramTold {
+    text: string;
+    section: string | null;
+    changes: string[];
+    notes: string[];
+}
+"#;
+
+/// The largest number of steps of one call. They take less than a tenth of a second.
+const SLICE: u64 = 16_000;
+
+/// The diagram of a run up to some moment.
+#[wasm_bindgen]
+pub struct Diagram {
+    diagram: Core,
+}
+
+#[derive(Serialize)]
+struct Words {
+    whats: &'static [&'static str],
+    kinds: Vec<KindWords>,
+}
+
+#[derive(Serialize)]
+struct KindWords {
+    name: &'static str,
+    letter: &'static str,
+    reply: bool,
+}
+
+#[derive(Serialize)]
+struct Outage {
+    node: u16,
+    from: f64,
+    to: Option<f64>,
+}
+
+#[wasm_bindgen]
+impl Diagram {
+    /// Opens the diagram of a run from its script, with no events yet. `texts` are those that the script names by their hashes. Programs
+    /// that users have written run only if `programs` is true.
+    ///
+    /// # Errors
+    /// If the text is not a script.
+    pub fn open(script: &str, texts: Vec<String>, programs: bool) -> Result<Diagram, JsError> {
+        let run = Run::from_script(script, texts, programs)?.into_timeline();
+        Ok(Diagram { diagram: Core::new(run) })
+    }
+
+    /// Follows the run after a change. What it had in common with the run before stays, if that is all of the diagram.
+    ///
+    /// # Errors
+    /// If the text is not a script.
+    pub fn follow(&mut self, script: &str, texts: Vec<String>, programs: bool) -> Result<(), JsError> {
+        self.diagram.follow(Run::from_script(script, texts, programs)?.into_timeline());
+        Ok(())
+    }
+
+    /// Goes on towards a moment, by some thousand steps at most. Returns true when it is there.
+    #[wasm_bindgen(js_name = goOn)]
+    pub fn go_on(&mut self, at: f64, step: f64) -> bool {
+        let to = Target { at: Time(at as u64), step: Some(step as u64) };
+        self.diagram.go_on(to, SLICE)
+    }
+
+    /// Returns the time up to which the diagram goes.
+    pub fn until(&self) -> f64 {
+        self.diagram.now().at.0 as f64
+    }
+
+    /// Returns the events between two times with all messages that were on their way then, or counts if there are too many.
+    ///
+    /// # Errors
+    /// None that a caller could cause.
+    #[wasm_bindgen(unchecked_return_type = "DiagramEvents | DiagramCounts")]
+    pub fn between(&self, from: f64, to: f64) -> Result<Object, JsValue> {
+        match self.diagram.between(Time(from as u64), Time(to as u64)) {
+            Stretch::Events(events) => columns(&events),
+            Stretch::Counts(Counts { length, nodes, counts }) => object(&[
+                ("length", (length.0 as f64).into()),
+                ("nodes", f64::from(nodes).into()),
+                ("counts", Uint32Array::from(counts.as_slice()).into()),
+            ]),
+        }
+    }
+
+    /// Returns the times in which nodes were down.
+    ///
+    /// # Errors
+    /// None that a caller could cause.
+    #[wasm_bindgen(unchecked_return_type = "DiagramOutage[]")]
+    pub fn outages(&self) -> Result<JsValue, JsError> {
+        let outages = self.diagram.outages().iter().map(|outage| Outage {
+            node: outage.node.0,
+            from: outage.from.0 as f64,
+            to: outage.to.map(|to| to.0 as f64),
+        });
+        give(&outages.collect::<Vec<_>>())
+    }
+
+    /// Puts a step into words; with `to`, the message that was sent to that node in the step and did not arrive. Returns null if there
+    /// is no such step.
+    ///
+    /// # Errors
+    /// None that a caller could cause.
+    #[wasm_bindgen(unchecked_return_type = "DiagramTold | null")]
+    pub fn tell(&self, step: f64, to: Option<u16>) -> Result<JsValue, JsError> {
+        give(&self.diagram.tell(step as u64, to.map(NodeId)))
+    }
+
+    /// Returns what the numbers in the columns mean.
+    ///
+    /// # Errors
+    /// None that a caller could cause.
+    #[wasm_bindgen(unchecked_return_type = "DiagramWords")]
+    pub fn words() -> Result<JsValue, JsError> {
+        let kinds = Core::kinds().into_iter().map(|kind| KindWords {
+            name: kind.name,
+            letter: kind.letter,
+            reply: kind.is_reply,
+        });
+        give(&Words { whats: What::NAMES, kinds: kinds.collect() })
+    }
+}
+
+fn columns(events: &[Event]) -> Result<Object, JsValue> {
+    let way = |event: &Event| event.message;
+    let floats = |value: &dyn Fn(&Event) -> Option<u64>| -> JsValue {
+        let column: Vec<f64> = events.iter().map(|event| value(event).map_or(-1.0, |it| it as f64)).collect();
+        Float64Array::from(column.as_slice()).into()
+    };
+    let nodes = |value: &dyn Fn(&Event) -> Option<NodeId>| -> JsValue {
+        let column: Vec<u16> =
+            events.iter().map(|event| value(event).map_or(u16::MAX, |node| node.0)).collect();
+        Uint16Array::from(column.as_slice()).into()
+    };
+    let bytes = |value: &dyn Fn(&Event) -> u8| -> JsValue {
+        let column: Vec<u8> = events.iter().map(value).collect();
+        Uint8Array::from(column.as_slice()).into()
+    };
+    object(&[
+        ("step", floats(&|event| Some(event.step))),
+        ("at", floats(&|event| Some(event.at.0))),
+        ("cause", floats(&|event| event.cause)),
+        ("what", bytes(&|event| event.what as u8)),
+        ("node", nodes(&|event| event.node)),
+        ("other", nodes(&|event| way(event).map(|way| way.other))),
+        ("sent", floats(&|event| way(event).map(|way| way.sent.0))),
+        ("due", floats(&|event| way(event)?.due.map(|at| at.0))),
+        ("kind", bytes(&|event| way(event).map_or(u8::MAX, |way| way.kind))),
+        ("term", floats(&|event| way(event)?.term)),
+    ])
+}
+
+fn object(fields: &[(&str, JsValue)]) -> Result<Object, JsValue> {
+    let pairs = Array::new();
+    for (name, value) in fields {
+        pairs.push(&Array::of2(&JsValue::from_str(name), value));
+    }
+    Object::from_entries(&pairs)
+}

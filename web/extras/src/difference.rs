@@ -1,0 +1,45 @@
+//! The first difference between two branches of a run.
+
+use crate::give;
+use crate::guest::guests;
+use crate::run::read;
+use splitbrain::cluster::difference::difference as first;
+use wasm_bindgen::prelude::wasm_bindgen;
+use wasm_bindgen::{JsError, JsValue};
+
+#[wasm_bindgen(typescript_custom_section)]
+const TYPES: &str = r#"
+/** The first difference between two runs. */
+export interface Difference {
+    here: DifferentSide;
+    there: DifferentSide;
+}
+
+/** One run's part in a difference. */
+export interface DifferentSide {
+    /** The first act that the other run does not have. */
+    act: DifferentStep | null;
+    /** The first step that differs and is no act. If the acts made no difference, neither run has one. */
+    step: DifferentStep | null;
+}
+
+/** A step in a sentence. */
+export interface DifferentStep {
+    at: number;
+    step: number;
+    text: string;
+}
+"#;
+
+/// Returns the first difference between two runs of one cluster; null if they are equal. They are followed for a minute beyond
+/// the moments at which they were saved. `texts` and `programs` are as in `History.ofRun`.
+///
+/// # Errors
+/// If a text is not a script, or if the runs began with different configurations.
+#[wasm_bindgen(unchecked_return_type = "Difference | null")]
+pub fn difference(here: &str, there: &str, texts: Vec<String>, programs: bool) -> Result<JsValue, JsError> {
+    let (mut here, mut there) = (read(here, &texts, programs)?, read(there, &texts, programs)?);
+    here.config.guests = here.config.program.as_ref().and_then(|_| guests(true));
+    (there.config.engine, there.config.guests) = (here.config.engine.clone(), here.config.guests.clone());
+    give(&first(here, there).map_err(|why| JsError::new(&why))?)
+}

@@ -1,0 +1,72 @@
+//! What can be seen inside the program of a user that runs as a server.
+
+use crate::give;
+use serde::Serialize;
+use splitbrain::check::goroutines::{self, Goroutine};
+use splitbrain::cluster::evidence::guest;
+use splitbrain::node::NodeId;
+use splitbrain_web::Playground;
+use wasm_bindgen::prelude::wasm_bindgen;
+use wasm_bindgen::{JsError, JsValue};
+
+#[wasm_bindgen(typescript_custom_section)]
+const TYPES: &str = r#"
+/** What a server's program says of itself. */
+export interface Inside {
+    /** Its state: the fields of the program's own struct, as Go prints them. */
+    state: string;
+    /** Where each goroutine stands in the source code, as Go prints it. */
+    goroutines: string;
+    /** The goroutines in the user's own code: what each waits for, and its functions from the innermost on. */
+    stacks: { waits: string; frames: { name: string; place: string }[] }[];
+}
+
+/** What a server's program printed in one step. If it ended there, this has the whole trace. */
+export interface Printed {
+    at: number;
+    step: number;
+    text: string;
+}
+"#;
+
+#[derive(Serialize)]
+struct Inside<'a> {
+    state: &'a str,
+    goroutines: &'a str,
+    stacks: Vec<Goroutine<'a>>,
+}
+
+#[derive(Serialize)]
+struct Printed<'a> {
+    at: u64,
+    step: u64,
+    text: &'a str,
+}
+
+/// Asks the program of a server; null if the server is down or runs our Raft. The run does not change.
+///
+/// # Errors
+/// None that a caller could cause.
+#[wasm_bindgen(unchecked_return_type = "Inside | null")]
+pub fn inside(run: &Playground, node: u16) -> Result<JsValue, JsError> {
+    let world = run.run().timeline().world();
+    let told = guest(world, NodeId(node)).map(|guest| guest.tell(world.now()));
+    give(&told.as_ref().map(|[state, goroutines]| Inside {
+        state,
+        goroutines,
+        stacks: goroutines::read(goroutines),
+    }))
+}
+
+/// Returns what the program of a server printed last up to this moment, oldest first, also if the server is down.
+///
+/// # Errors
+/// None that a caller could cause.
+#[wasm_bindgen(unchecked_return_type = "Printed[]")]
+pub fn printed(run: &Playground, node: u16) -> Result<JsValue, JsError> {
+    let all = run.run().timeline().subject().evidence().printed(NodeId(node));
+    give(
+        &all.map(|one| Printed { at: one.moment.at.0, step: one.moment.step, text: &one.text })
+            .collect::<Vec<_>>(),
+    )
+}

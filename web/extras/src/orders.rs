@@ -1,0 +1,137 @@
+//! The search through every order of events from a moment of a run.
+
+use crate::give;
+use crate::run::read;
+use js_sys::Date;
+use serde::Serialize;
+use splitbrain::base::time::Span;
+use splitbrain::cluster::Watch;
+use splitbrain::search::orders::{Found, Limits, Search};
+use splitbrain::sim::timeline::{Target, Timeline};
+use wasm_bindgen::prelude::wasm_bindgen;
+use wasm_bindgen::{JsError, JsValue};
+
+#[wasm_bindgen(typescript_custom_section)]
+const TYPES: &str = r#"
+/** How far a search through orders of events goes. */
+export interface OrderLimits {
+    /** The most events in a row. */
+    depth: number;
+    /** The most states. A million take about 100 MB. */
+    states: number;
+    /** The most timers that run out, the most messages that are lost and the most servers that crash in one order; null for any number. */
+    alarms: number | null;
+    losses: number | null;
+    crashes: number | null;
+}
+
+/** How far such a search has come. */
+export interface OrdersProgress {
+    /** The moment from which the search goes, in microseconds. */
+    from: number;
+    /** The number of different states so far. */
+    states: number;
+    /** Every order of so many events has been tried. */
+    depth: number;
+    done: boolean;
+    /** Whether no state within the limits was left out. */
+    complete: boolean;
+    /** The shortest order that breaks a property; null if there is none so far. */
+    found: {
+        property: string;
+        why: string;
+        /** The number of its events. */
+        events: number;
+        /** A run in which exactly these events happen. It opens where the property is broken. */
+        script: string;
+    } | null;
+}
+"#;
+
+/// The number of states between two looks at the clock.
+const SLICE: u32 = 500;
+
+/// How long a run goes on for a moment at which no message is in flight. Under load there may be none.
+const QUIET_WITHIN: Span = Span::millis(200);
+
+/// A search through every order of events from the moment at which a run was saved.
+#[wasm_bindgen]
+pub struct Orders {
+    from: u64,
+    search: Search,
+}
+
+#[derive(Serialize)]
+struct Progress {
+    from: u64,
+    states: u32,
+    depth: u32,
+    done: bool,
+    complete: bool,
+    found: Option<Way>,
+}
+
+#[derive(Serialize)]
+struct Way {
+    property: &'static str,
+    why: String,
+    events: usize,
+    script: String,
+}
+
+#[wasm_bindgen]
+impl Orders {
+    /// Begins a search from the moment at which the script was saved. If `quiet` is true, the run first goes on until no message is
+    /// in flight: each of them could arrive at any time, which multiplies the states. If the script contains only the hash of a
+    /// text, the text is taken from `texts`.
+    ///
+    /// # Errors
+    /// If the text is not a script, or if its cluster cannot be searched. The error says why.
+    #[wasm_bindgen(constructor)]
+    pub fn new(
+        script: &str,
+        texts: Vec<String>,
+        quiet: bool,
+        #[wasm_bindgen(unchecked_param_type = "OrderLimits")] limits: JsValue,
+    ) -> Result<Orders, JsError> {
+        let limits: Limits =
+            serde_wasm_bindgen::from_value(limits).map_err(|error| JsError::new(&error.to_string()))?;
+        let script = read(script, &texts, false)?;
+        let saved = Target { at: script.saved.at, step: Some(script.saved.step) };
+        let mut run: Timeline<Watch> = Timeline::from_script(script).map_err(|why| JsError::new(&why))?;
+        run.seek(saved, &mut || true);
+        if quiet {
+            let latest = run.now().at + QUIET_WITHIN;
+            let is_flying =
+                |run: &Timeline<Watch>| run.world().flights().any(|flight| flight.arrives_at.is_some());
+            while is_flying(&run) && run.step(latest) {}
+        }
+        let from = run.now().at.0;
+        let search = Search::open(run, limits).map_err(|why| JsError::new(&why))?;
+        Ok(Orders { from, search })
+    }
+
+    /// Goes on for about this many milliseconds, and returns how far it has come.
+    ///
+    /// # Errors
+    /// If the run of a violation cannot be made.
+    #[expect(clippy::float_arithmetic, reason = "real time decides how far a call gets, never what is found")]
+    #[wasm_bindgen(unchecked_return_type = "OrdersProgress")]
+    pub fn advance(&mut self, milliseconds: f64) -> Result<JsValue, JsError> {
+        let end = Date::now() + milliseconds;
+        while !self.search.advance(SLICE) && Date::now() < end {}
+        let progress = self.search.progress();
+        let found = self.search.found().map_err(|why| JsError::new(&why))?.map(Way::of).transpose()?;
+        let (states, depth, done, complete) =
+            (progress.states, progress.depth, progress.done, progress.complete);
+        give(&Progress { from: self.from, states, depth, done, complete, found })
+    }
+}
+
+impl Way {
+    fn of(found: Found) -> Result<Way, JsError> {
+        let Found { violation, events, script } = found;
+        let script = script.to_json().map_err(|error| JsError::new(&error.0))?;
+        Ok(Way { property: violation.property.name(), why: violation.why, events: events.len(), script })
+    }
+}

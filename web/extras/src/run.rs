@@ -1,0 +1,82 @@
+//! The history of a run. A run keeps only its latest operations, so the run is repeated from its beginning and all operations
+//! are recorded.
+
+use crate::history::{History, Origin};
+use js_sys::Function;
+use splitbrain::check::linearizable::Model;
+use splitbrain::cluster::operations::Operations;
+use splitbrain::cluster::{Act, Watch};
+use splitbrain::protocols::kv::Service;
+use splitbrain::protocols::mapreduce::Bytes;
+use splitbrain::sim::timeline::{Script, Timeline};
+use splitbrain_web::engine;
+use wasm_bindgen::prelude::wasm_bindgen;
+use wasm_bindgen::{JsError, JsValue};
+
+/// The number of steps between two reports of progress.
+const SLICE: u64 = 20_000;
+
+#[wasm_bindgen]
+impl History {
+    /// Returns all operations that clients called in a run, up to the moment at which its script was saved. If the script
+    /// contains only the hash of a text, the text is taken from `texts`. Programs that users have written run only if
+    /// `programs` is true. `progress` gets the number of steps taken, and twice the number of all steps.
+    ///
+    /// # Errors
+    /// If the text is not a script, or any exception that `progress` throws.
+    #[wasm_bindgen(js_name = ofRun)]
+    pub fn of_run(
+        script: &str,
+        texts: Vec<String>,
+        programs: bool,
+        #[wasm_bindgen(unchecked_param_type = "HistoryProgress")] progress: &Function,
+    ) -> Result<History, JsValue> {
+        let script = read(script, &texts, programs)?;
+        let saved = script.saved;
+        let mut timeline = Timeline::from_script(script).map_err(|why| JsError::new(&why))?;
+        let mut operations = Operations::keeping(usize::MAX);
+        loop {
+            let before = timeline.now().step;
+            if before >= saved.step || !timeline.step(saved.at) {
+                break;
+            }
+            // A recorded act that is no longer possible is passed over without a step.
+            if timeline.now().step == before {
+                continue;
+            }
+            operations.observe(timeline.world());
+            if before % SLICE == 0 {
+                let [done, all] = [before as f64, saved.step as f64].map(JsValue::from);
+                progress.call3(&JsValue::NULL, &done, &all, &all)?;
+            }
+        }
+        let seen = operations.iter().filter_map(|operation| {
+            let origin = Origin {
+                session: operation.session,
+                number: operation.number,
+                called: operation.called,
+                returned: operation.returned.as_ref().map(|&(_, moment)| moment),
+            };
+            Some((operation.seen()?, origin))
+        });
+        let (operations, origins) = seen.unzip();
+        let has_versions = timeline.config().service == Service::Versions;
+        let model = if has_versions { Model::Versions } else { Model::KeyValue };
+        Ok(History::with_origins(model, operations, origins))
+    }
+}
+
+/// Reads a script, and gives it the texts and the interpreter that its jobs need.
+pub(crate) fn read(script: &str, texts: &[String], programs: bool) -> Result<Script<Watch>, JsError> {
+    let mut script = Script::<Watch>::from_json(script).map_err(|error| JsError::new(&error.0))?;
+    let texts: Vec<Bytes> = texts.iter().map(|text| Bytes::from(text.as_str())).collect();
+    for recorded in &mut script.acts {
+        if let Act::Submit { job } = &mut recorded.act {
+            *job = job.resolved(|_, hash| texts.iter().find(|text| text.hash() == hash).cloned());
+        }
+    }
+    if programs {
+        script.config.engine = engine();
+    }
+    Ok(script)
+}

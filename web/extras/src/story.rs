@@ -1,0 +1,306 @@
+//! A story: a scenario that was run, with its texts and questions and the moment of each. If it ends with a goal, the person goes on
+//! from there, and the judge says how far that run has come.
+
+use crate::give;
+use serde::Serialize;
+use splitbrain::cluster::scenario::{self, Answered, Goal as Asked, Judge, Played, Scenario, Standing};
+use splitbrain::sim::timeline::{Moment, Place, Script};
+use std::cell::RefCell;
+use wasm_bindgen::prelude::wasm_bindgen;
+use wasm_bindgen::{JsError, JsValue};
+
+#[wasm_bindgen(typescript_custom_section)]
+const TYPES: &str = r#"
+/** What is said at one moment of a story. */
+export interface Beat {
+    at: number;
+    step: number;
+    text: string;
+}
+
+/** A question, to which the run gives the answer. */
+export interface Question {
+    /** When it is asked. */
+    at: number;
+    step: number;
+    text: string;
+    /** The possible answers. Exactly one is right. */
+    choices: {
+        text: string;
+        right: boolean;
+        /** Why it is right, or why a person would choose it and what is wrong with that. */
+        why: string | null;
+    }[];
+    /** When the run has given the answer. */
+    answeredAt: number;
+    answeredStep: number;
+    /** The step that decided it: from this step until the answer, what the right answer says was true. */
+    decidedStep: number;
+}
+
+/** What the person is to do from the end of a story. */
+export interface Goal {
+    at: number;
+    step: number;
+    task: string;
+    /** What helps, from little to much. */
+    hints: string[];
+    /** The number of acts that the solution needs. */
+    par: number;
+    /** The virtual time that the person has, in microseconds. */
+    within: number;
+    /**
+     * The acts that are allowed, by the name of the act in a script. Some acts have several names: `cut`, `open` and `hold` for a link,
+     * `links` for the quality of links, `drop`, `duplicate`, `corrupt`, `deliver`, `hold`, `release` and `delay` for a message. `anything`
+     * stands for each act that the list does not name. If `most` is null, there is no limit, and the act is not counted.
+     */
+    allowance: { what: string; most: number | null }[];
+    /** A run that reaches the goal, as a `Playground` opens it. */
+    solution: string;
+    /** What is done in it, in words: a sentence for each act. */
+    deeds: string[];
+}
+
+/** A scenario that was run to its end, or to the moment at which its goal begins. */
+export interface Story {
+    title: string;
+    /** Where in the papers its claim stands. */
+    paper: string;
+    /** The panel that opens beside it, such as `logs`. */
+    panel: string | null;
+    beats: Beat[];
+    end: { at: number; step: number };
+    /** The run, as a `Playground` opens it. */
+    script: string;
+    questions: Question[];
+    /** The sentence to take along. */
+    take: string | null;
+    goal: Goal | null;
+    /** What goes another way than in an earlier release because a mistake was corrected, as a sentence. */
+    corrected: string | null;
+}
+
+/** A part of the language of scenarios, with examples of what can be written. */
+export interface Forms {
+    title: string;
+    about: string;
+    /** What the entries are: whole lines, facts that stand in lines, or names that stand in both. */
+    written: "lines" | "facts" | "names";
+    entries: { example: string; means: string }[];
+}
+
+/** How far a person has come with the goal of a story. */
+export interface Judged {
+    state: "open" | "solved" | "failed";
+    /** When this was decided; the run's end while the goal is open. */
+    at: number;
+    step: number;
+    /** The number of acts that count until then. */
+    spent: number;
+    /** How many of them belong to each item of the allowance. */
+    done: number[];
+    /** What is missing or what was not allowed, as a sentence; empty if the goal is reached. */
+    why: string;
+    /** When the goal will be reached if nothing changes, because what it wants is true and must only last; null while it is not. */
+    due: number | null;
+}
+"#;
+
+#[derive(Serialize)]
+struct Beat {
+    at: u64,
+    step: u64,
+    text: String,
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct Question {
+    at: u64,
+    step: u64,
+    text: String,
+    choices: Vec<Choice>,
+    answered_at: u64,
+    answered_step: u64,
+    decided_step: u64,
+}
+
+#[derive(Serialize)]
+struct Choice {
+    text: String,
+    right: bool,
+    why: Option<String>,
+}
+
+#[derive(Serialize)]
+struct Goal {
+    at: u64,
+    step: u64,
+    task: String,
+    hints: Vec<String>,
+    par: u32,
+    within: u64,
+    allowance: Vec<Allowed>,
+    solution: String,
+    deeds: Vec<String>,
+}
+
+#[derive(Serialize)]
+struct Allowed {
+    what: String,
+    most: Option<u32>,
+}
+
+#[derive(Serialize)]
+struct End {
+    at: u64,
+    step: u64,
+}
+
+#[derive(Serialize)]
+struct Story {
+    title: String,
+    paper: String,
+    panel: Option<&'static str>,
+    beats: Vec<Beat>,
+    end: End,
+    script: String,
+    questions: Vec<Question>,
+    take: Option<String>,
+    goal: Option<Goal>,
+    corrected: Option<String>,
+}
+
+#[derive(Serialize)]
+struct Judged {
+    state: &'static str,
+    at: u64,
+    step: u64,
+    spent: u32,
+    done: Vec<u32>,
+    why: String,
+    due: Option<u64>,
+}
+
+/// Reads a scenario and runs it.
+///
+/// # Errors
+/// If the text is not a valid scenario, or if the run differs from what the scenario expects. The error gives the line and
+/// what is wrong there.
+#[wasm_bindgen(unchecked_return_type = "Story")]
+pub fn story(text: &str) -> Result<JsValue, JsError> {
+    let scenario = Scenario::parse(text)?;
+    let telling = scenario.run()?;
+    let Moment { at, step, .. } = telling.timeline.now();
+    let beat = |(moment, text): (Moment, String)| Beat { at: moment.at.0, step: moment.step, text };
+    let take = scenario.take.map(|take| telling.told(&take));
+    let goal = scenario.goal.map(|goal| Asked {
+        task: telling.told(&goal.task),
+        hints: goal.hints.iter().map(|hint| telling.told(hint)).collect(),
+        ..goal
+    });
+    let goal = goal.zip(telling.solution);
+    give(&Story {
+        title: scenario.title,
+        paper: scenario.paper,
+        panel: scenario.panel,
+        beats: telling.said.into_iter().map(beat).collect(),
+        end: End { at: at.0, step },
+        script: telling.timeline.script().to_json()?,
+        questions: telling.questions.into_iter().map(question).collect(),
+        take,
+        corrected: telling.corrected.map(|line| {
+            format!("Line {line} of this story waits for a new answer. Before version 1.0.0 it took the earlier one.")
+        }),
+        goal: goal.map(|(asked, played)| self::goal(End { at: at.0, step }, asked, &played)).transpose()?,
+    })
+}
+
+/// Writes a run as a scenario, to which words can be put.
+///
+/// # Errors
+/// If the script is not a run, or if the run cannot be written as a scenario that leads to the same state.
+#[wasm_bindgen(js_name = writeStory)]
+pub fn write_story(script: &str, title: &str) -> Result<String, JsError> {
+    scenario::write(&Script::from_json(script)?, title).map_err(|why| JsError::new(&why))
+}
+
+/// Returns the acts that a deed of the scenario language stands for, such as `crash leader`, at the moment at which a run was saved.
+///
+/// # Errors
+/// If the script is not a run, or the line is not a deed that can be done at that moment.
+#[wasm_bindgen(unchecked_return_type = "Action[]")]
+pub fn acts(script: &str, line: &str) -> Result<JsValue, JsError> {
+    give(&scenario::acts(Script::from_json(script)?, line).map_err(|why| JsError::new(&why))?)
+}
+
+/// Returns every form of line that a scenario can have.
+#[wasm_bindgen(unchecked_return_type = "Forms[]")]
+pub fn language() -> Result<JsValue, JsError> {
+    give(&scenario::language())
+}
+
+fn question(answered: Answered) -> Question {
+    let choices = answered.question.choices.into_iter().enumerate();
+    Question {
+        at: answered.asked.at.0,
+        step: answered.asked.step,
+        text: answered.question.text,
+        choices: choices
+            .map(|(i, choice)| Choice {
+                text: choice.text,
+                right: i == answered.right as usize,
+                why: choice.why,
+            })
+            .collect(),
+        answered_at: answered.answered.at.0,
+        answered_step: answered.answered.step,
+        decided_step: answered.decided,
+    }
+}
+
+fn goal(End { at, step }: End, asked: Asked, played: &Played) -> Result<Goal, JsError> {
+    let allowance = asked.allowance.into_iter();
+    Ok(Goal {
+        at,
+        step,
+        task: asked.task,
+        hints: asked.hints,
+        par: played.judged.spent.iter().sum(),
+        within: asked.within.0,
+        allowance: allowance.map(|one| Allowed { what: one.what, most: one.most }).collect(),
+        solution: played.timeline.script().to_json()?,
+        deeds: played.deeds(step).map_err(|why| JsError::new(&why))?,
+    })
+}
+
+thread_local! {
+    /// The judge of the scenario that was asked about last. A run that has only grown since then costs it only the new steps.
+    static JUDGE: RefCell<Option<(String, Judge)>> = const { RefCell::new(None) };
+}
+
+/// Judges how far a run has come with the goal of a scenario. `text` is the scenario, and `script` the run, which must begin as the
+/// scenario's own does.
+///
+/// # Errors
+/// If the text is not a scenario with a goal, or the script is not a run.
+#[wasm_bindgen(unchecked_return_type = "Judged")]
+pub fn judge(text: &str, script: &str) -> Result<JsValue, JsError> {
+    let script = Script::from_json(script)?;
+    JUDGE.with_borrow_mut(|known| {
+        if known.as_ref().is_none_or(|(same, _)| same != text) {
+            *known = Some((text.into(), Judge::new(&Scenario::parse(text)?)?));
+        }
+        let Some((_, judge)) = known else { return Err(JsError::new("there is no judge")) };
+        let judged = judge.judge(&script);
+        let Place { at, step } = judged.at;
+        let state = match judged.standing {
+            Standing::Open => "open",
+            Standing::Solved => "solved",
+            Standing::Failed => "failed",
+        };
+        let spent = judged.spent.iter().sum();
+        let due = judged.due.map(|due| due.0);
+        give(&Judged { state, at: at.0, step, spent, done: judged.spent, why: judged.why, due })
+    })
+}

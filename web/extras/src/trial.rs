@@ -1,0 +1,142 @@
+//! Runs of a user's program under faults that a seed draws, with an adversary that strikes at the worst moments.
+
+use crate::give;
+use crate::guest::guests;
+use crate::suite::{script_of, whole};
+use serde::Serialize;
+use splitbrain::check::Violation;
+use splitbrain::cluster::config::Program;
+use splitbrain::protocols::kv::Guests;
+use splitbrain::swarm::profile::{LATE_SNAPSHOTS, RAFT, VOTES};
+use splitbrain::swarm::{Kind, Plan, Profile, Run};
+use splitbrain_mit::{Failure, Options, Test, Verdict, drills};
+use wasm_bindgen::prelude::wasm_bindgen;
+use wasm_bindgen::{JsError, JsValue};
+
+/// Like [`VOTES`], but replies come so late that they belong to an earlier election.
+const LATE_VOTES: Profile = Profile {
+    name: "late-votes",
+    kinds: &[(Kind::Reordering, 1_000, 3), (Kind::CrashServer, 700, 1), (Kind::Loss, 500, 1)],
+    ..VOTES
+};
+
+/// Like [`RAFT`], but the faults always stop, so that progress is judged.
+const CALMS: Profile = Profile { name: "calms", calm: 1_000, ..RAFT };
+
+/// Random faults, or a situation that these do not find soon.
+enum Source {
+    Faults(&'static Profile),
+    Drill(&'static Test),
+}
+
+/// What the seeds are drawn from, in turn. Elections need little time, so more seeds are about them.
+const SOURCES: [Source; 12] = [
+    Source::Faults(&VOTES),
+    Source::Drill(&drills::FIGURE_8),
+    Source::Faults(&LATE_VOTES),
+    Source::Drill(&drills::LONG_LOG),
+    Source::Faults(&VOTES),
+    Source::Drill(&drills::CONFLICT),
+    Source::Faults(&LATE_SNAPSHOTS),
+    Source::Faults(&LATE_VOTES),
+    Source::Drill(&drills::SAME_COMMAND),
+    Source::Faults(&CALMS),
+    Source::Faults(&LATE_VOTES),
+    Source::Faults(&RAFT),
+];
+
+#[wasm_bindgen(typescript_custom_section)]
+const TYPES: &str = r#"
+/** A run under faults. */
+export interface Trial {
+    /** The seed. */
+    seed: number;
+    /** What went wrong first; null if everything held until the end. */
+    broken: {
+        /** The property that was broken; null if a condition of a test did not hold. */
+        rule: { name: string; sentence: string; citation: string } | null;
+        why: string;
+        at: number;
+        step: number;
+    } | null;
+    /** How long it ran, in microseconds of virtual time. */
+    took: number;
+    /** The run, which opens where it ended. */
+    script: string;
+}
+"#;
+
+#[derive(Serialize)]
+struct Trial {
+    seed: u64,
+    broken: Option<Broken>,
+    took: u64,
+    script: String,
+}
+
+#[derive(Serialize)]
+struct Broken {
+    rule: Option<Rule>,
+    why: String,
+    at: u64,
+    step: u64,
+}
+
+#[derive(Serialize)]
+struct Rule {
+    name: &'static str,
+    sentence: &'static str,
+    citation: &'static str,
+}
+
+impl Broken {
+    fn of(violation: &Violation) -> Broken {
+        let Violation { property, moment, why, .. } = violation;
+        let (name, sentence, citation) = (property.name(), property.sentence(), property.citation());
+        let rule = Some(Rule { name, sentence, citation });
+        Broken { rule, why: why.clone(), at: moment.at.0, step: moment.step }
+    }
+}
+
+/// Returns the user's program that is set now, under this name, with what runs it.
+///
+/// # Errors
+/// If no program is set.
+pub(crate) fn seated(name: String) -> Result<(Program, Guests), JsError> {
+    let guests = guests(false).ok_or_else(|| JsError::new("no program was opened here yet"))?;
+    Ok((Program { name, hash: guests.program().to_owned() }, guests))
+}
+
+/// Runs the user's program that was passed to `setGuestProgram` as the servers of a cluster, under the faults of this seed,
+/// until a property is broken or this many virtual seconds are over.
+///
+/// # Errors
+/// If no program was set, or if the seed is not a whole number from 0 to 2^53 - 1.
+#[wasm_bindgen(unchecked_return_type = "Trial")]
+pub fn trial(seed: f64, program: String, seconds: u32) -> Result<JsValue, JsError> {
+    let seed = whole(seed)?;
+    let (program, guests) = seated(program)?;
+    let profile = match SOURCES[(seed % SOURCES.len() as u64) as usize] {
+        Source::Faults(profile) => profile,
+        Source::Drill(test) => return drill(test, seed, &(program, guests)),
+    };
+    let plan = Plan::draw(seed, profile, seconds.clamp(1, 3_600)).with_program(program, guests);
+    let (outcome, script) = Run::new(plan).trial();
+    let broken = outcome.violations.first().map(Broken::of);
+    let script = match &broken {
+        Some(broken) => script.to_json_failed(&broken.why, &outcome.trace)?,
+        None => script.to_json()?,
+    };
+    give(&Trial { seed, broken, took: outcome.at.0, script })
+}
+
+fn drill(test: &Test, seed: u64, program: &(Program, Guests)) -> Result<JsValue, JsError> {
+    let outcome = test.run_program(seed, &Options::default(), program).map_err(|why| JsError::new(&why))?;
+    let script = script_of(&outcome)?;
+    let broken = match outcome.report.verdict {
+        Verdict::Failed(Failure { violation: Some(violation), .. }) => Some(Broken::of(&violation)),
+        Verdict::Failed(Failure { why, at, step, .. }) => Some(Broken { rule: None, why, at: at.0, step }),
+        Verdict::Passed | Verdict::Unlucky(_) => None,
+    };
+    give(&Trial { seed, broken, took: outcome.report.figures.took.0, script })
+}

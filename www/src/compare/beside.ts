@@ -1,0 +1,365 @@
+// The scene “Two futures”: this run and another branch of it at the same moment, their first difference, and their logs entry by entry.
+// A story can stand there in place of the branch. Then each has its headline above it.
+
+import { html, LitElement, nothing } from "lit";
+import { customElement, property, state } from "lit/decorators.js";
+import { guard } from "lit/directives/guard.js";
+import type { Action, Branch } from "splitbrain";
+import type { Difference } from "splitbrain/extras";
+import { textOf } from "../dom/dom.js";
+import { Resized } from "../dom/resized.js";
+import type { Connection } from "../engine/connection.js";
+import { labs } from "../engine/labs.js";
+import { type Listed, listing } from "../engine/stories.js";
+import { headline, nodeOf, type View } from "../engine/view.js";
+import { commonStep, differing, otherOf } from "../model/beside.js";
+import { cut, errorText, seconds, sentence } from "../model/format.js";
+import type { Theme } from "../model/palette.js";
+import type { Highlight } from "../model/way.js";
+import { controls, hues } from "../style/controls.js";
+import { Companion } from "./companion.js";
+import { drawDifference, startOf } from "./difference.js";
+import { drawLogs, logsStyle } from "./logs.js";
+import { beatBeside, openTale, saidBeside, type Tale, TWO_PHASE_COMMIT, usualBeside } from "./story.js";
+import { besideStyle } from "./style.js";
+
+/** The space on both sides of the scene, in pixels. */
+const MARGIN = 48;
+
+/** Both runs at one moment. */
+interface Pair {
+  readonly here: View;
+  readonly there: View;
+  /** By how much the clock of the other run is ahead. */
+  readonly ahead: number;
+  /** The nodes that differ. */
+  readonly highlight: Highlight;
+}
+
+@customElement("sb-beside")
+export class Beside extends LitElement {
+  static override styles = [controls, hues, logsStyle, besideStyle];
+
+  @property({ attribute: false }) connection!: Connection;
+  @property({ attribute: false }) view!: View;
+  @property() theme: Theme = "light";
+
+  /** The branch that the user has chosen for the other side, by its number, or the story, by its name. */
+  @state() private chosen: string | null = null;
+  @state() private stories: readonly Listed[] = [];
+  /** The story on the other side, once it is open. */
+  @state() private tale: Tale | null = null;
+  /** What is drawn. Both sides change together, so that their clocks always agree. */
+  @state() private pair: Pair | null = null;
+  /** Null if the runs are equal; undefined until that is known. */
+  @state() private difference: Difference | null | undefined;
+  @state() private problem: string | null = null;
+  @state() private width = 0;
+
+  #companion: Companion | null = null;
+  /** The branch that the companion holds or opens, and whether it is open. */
+  #held = { name: "", isOpen: false };
+  #following = false;
+  #swapping = false;
+  /** The two runs that were compared last. */
+  #compared = "";
+  #config: View["config"] | null = null;
+
+  constructor() {
+    super();
+    new Resized(this, (width) => {
+      this.width = Math.round(width) - MARGIN;
+    });
+  }
+
+  override connectedCallback() {
+    super.connectedCallback();
+    this.#companion = new Companion(() =>
+      this.connection.say(
+        this.tale
+          ? "The story beside your run is only shown. Open it in the tab Stories to do something there."
+          : "The other branch is only shown. Swap the two to do something there.",
+      ),
+    );
+    this.#held = { name: "", isOpen: false };
+    // Without a network there are no stories to choose from, but branches all the same.
+    void listing().then(
+      ({ stories }) => {
+        this.stories = stories;
+      },
+      () => {},
+    );
+  }
+
+  override disconnectedCallback() {
+    super.disconnectedCallback();
+    this.#companion?.end();
+    this.#companion = null;
+  }
+
+  /** The story that is chosen for the other side. */
+  get #story(): Listed | undefined {
+    const name = this.chosen ?? usualBeside(this.view);
+    return this.stories.find((story) => story.name === name);
+  }
+
+  get #other(): Branch | undefined {
+    return this.#story ? undefined : otherOf(this.view.branches, Number(this.chosen ?? Number.NaN));
+  }
+
+  get #current(): number {
+    return this.view.frame.moment.branch;
+  }
+
+  protected override willUpdate() {
+    const story = this.#story;
+    if (story) {
+      const name = `${this.view.opened} ${story.name}`;
+      if (name !== this.#held.name) void this.#open(name, (companion) => this.#tell(companion, story));
+      void this.#follow();
+      return;
+    }
+    const other = this.#other;
+    if (!other || this.#swapping) return;
+    const name = `${this.view.opened} ${other.id}`;
+    if (name !== this.#held.name) void this.#open(name, (companion) => this.#replay(companion, other.id));
+    // Every change of the run comes with a new configuration.
+    const compared = `${name} ${this.#current}`;
+    if (compared !== this.#compared || this.view.config !== this.#config) void this.#compare(other.id, compared);
+    void this.#follow();
+  }
+
+  // ── The other run ──────────────────────────────────────────────────────────────────────────────────────────────
+
+  async #replay(companion: Companion, branch: number) {
+    await companion.openScript(await this.connection.script(branch), this.connection.programs);
+    return null;
+  }
+
+  #tell(companion: Companion, story: Listed): Promise<Tale> {
+    this.connection.pause();
+    return openTale(companion, story, this.view.now);
+  }
+
+  async #open(name: string, open: (companion: Companion) => Promise<Tale | null>) {
+    const held = { name, isOpen: false };
+    this.#held = held;
+    this.problem = null;
+    if (this.tale || this.#story) this.pair = null;
+    try {
+      const tale = this.#companion && (await open(this.#companion));
+      if (held !== this.#held) return;
+      this.tale = tale;
+      held.isOpen = true;
+      void this.#follow();
+    } catch (error) {
+      if (held === this.#held) this.problem = sentence(errorText(error));
+    }
+  }
+
+  /** Brings the companion to the moment shown. Moments that pass meanwhile are left out. */
+  async #follow() {
+    if (this.#following) return;
+    this.#following = true;
+    try {
+      while (this.#held.isOpen && !this.#swapping && !this.#isShown) {
+        const [companion, here, held, other, tale] = [this.#companion, this.view, this.#held, this.#other, this.tale];
+        if (!companion || !(tale || other)) break;
+        companion.logsFrom = tale ? "latest" : this.connection.logsFrom;
+        const common = other ? commonStep(here.branches, this.#current, other.id) : -1;
+        const isThere = await companion.follow(here, common, tale?.ahead);
+        if (isThere && companion.view && held === this.#held) this.#show(here, companion.view, tale?.ahead ?? 0);
+      }
+    } catch (error) {
+      if (this.#companion) this.problem = sentence(errorText(error));
+    } finally {
+      this.#following = false;
+    }
+  }
+
+  /** Whether the moment of this run and the one beside it are drawn. */
+  get #isShown(): boolean {
+    return this.view === this.pair?.here && this.pair.ahead === (this.tale?.ahead ?? 0);
+  }
+
+  #show(here: View, there: View, ahead: number) {
+    // Nodes of different systems are not compared.
+    const nodes = this.tale ? [] : differing(here.frame, there.frame);
+    this.pair = { here, there, ahead, highlight: { nodes, entries: [] } };
+  }
+
+  async #compare(branch: number, compared: string) {
+    const config = this.view.config;
+    [this.#compared, this.#config] = [compared, config];
+    this.difference = undefined;
+    const isLatest = () => compared === this.#compared && config === this.#config;
+    try {
+      const [here, there] = [await this.connection.script(this.#current), await this.connection.script(branch)];
+      const difference = await labs.difference(here, there, this.connection.programs === "run");
+      if (isLatest()) this.difference = difference;
+    } catch (error) {
+      if (isLatest()) this.problem = sentence(errorText(error));
+    }
+  }
+
+  // ── Doing ──────────────────────────────────────────────────────────────────────────────────────────────────────
+
+  /** Does something at this moment on a branch of its own. The run as it was is shown beside it. */
+  async #branch(...actions: Action[]) {
+    const { connection } = this;
+    const { playing } = connection;
+    const { now, frame } = this.view;
+    this.chosen = String(this.#current);
+    // An act at the end of a run is no branch: it goes on with that run. After one step more it is an act in the past.
+    if (frame.moment.step >= frame.end.step) {
+      await connection.step();
+      await connection.seek(now, frame.moment.step);
+    }
+    await connection.act(...actions);
+    if (playing) connection.play();
+  }
+
+  readonly #anotherFuture = async () => {
+    await this.#branch({ do: "reseed", seed: await this.connection.freshSeed() });
+  };
+
+  readonly #swap = async () => {
+    const other = this.#other;
+    if (!other) return;
+    const { now } = this.view;
+    this.#swapping = true;
+    try {
+      this.chosen = String(this.#current);
+      await this.connection.switchBranch(other.id);
+      await this.connection.seek(now);
+    } finally {
+      this.#swapping = false;
+      this.requestUpdate();
+    }
+  };
+
+  /** Brings another beat of the story beside the moment that this run shows. */
+  #beat(by: 1 | -1) {
+    const { tale, view } = this;
+    const to = tale && beatBeside(tale, view.now, by);
+    if (!to) return;
+    this.connection.pause();
+    this.tale = { ...tale, ahead: to.at - view.now };
+  }
+
+  // ── Drawing ────────────────────────────────────────────────────────────────────────────────────────────────────
+
+  override render() {
+    if (this.#story) return this.#beside(this.#story);
+    const other = this.#other;
+    if (!other) return this.#empty();
+    const { pair } = this;
+    const [here, there] = [pair?.here ?? this.view, pair?.there ?? null];
+    const start = this.difference ? startOf(this.difference) : null;
+    const what = (side: keyof Difference, view: View | null) =>
+      this.difference ? drawDifference(this.difference, side, view?.now ?? 0) : nothing;
+    return html`
+      <div class="row small bar">
+        ${this.#choice()}
+        <button title="Go on with the other branch, and show this one beside it" @click=${this.#swap}>⇄ Swap</button>
+        <button title="Draw chance anew from this moment on" @click=${this.#anotherFuture}>Another future from here</button>
+      </div>
+      ${this.problem ? html`<p class="problem" role="alert">${this.problem}</p>` : nothing}
+      <div class="both">
+        ${this.#side("This run", here, this.connection, what("here", here))}
+        <div class="between">${
+          start
+            ? html`<button class=${here.now >= start.at ? "since" : ""} title="Go to the first difference" @click=${() => this.connection.goTo(start.at, start.step)}><b aria-hidden="true">≠</b> ${seconds(start.at)}</button>`
+            : html`<span class="soft">${this.difference === null ? "no difference" : "comparing…"}</span>`
+        }
+        ${pair && pair.highlight.nodes.length > 0 ? html`<small class="soft">ringed: another role or term</small>` : nothing}</div>
+        ${this.#side("The other branch", there, this.#companion, what("there", there))}
+      </div>
+      <div class="logs scroll">${
+        there ? guard([here.logs, there.logs, this.width], () => drawLogs(here, there, this.width)) : nothing
+      }</div>`;
+  }
+
+  /** This run and a story, each below its headline. */
+  #beside({ title }: Listed) {
+    const { pair, tale } = this;
+    const [here, there] = [pair?.here ?? this.view, pair?.there ?? null];
+    const beat = (by: 1 | -1, name: string, sign: string) =>
+      html`<button aria-label=${name} title="${name} beside this moment" ?disabled=${!tale || !beatBeside(tale, here.now, by)} @click=${() => this.#beat(by)}>${sign}</button>`;
+    return html`
+      <div class="row small bar">${this.#choice()} ${beat(-1, "Its previous beat", "◂")} ${beat(1, "Its next beat", "▸")}</div>
+      ${this.problem ? html`<p class="problem" role="alert">${this.problem}</p>` : nothing}
+      <div class="both">
+        ${this.#side("This run", here, this.connection, html`<b>${headline(here).text}</b>`)}
+        <div class="between"><span class="soft">one clock</span></div>
+        ${this.#side(title, there, this.#companion, there && tale ? html`<b>${headline(there).text}</b><span class="soft">${saidBeside(tale, here.now)}</span>` : nothing)}
+      </div>`;
+  }
+
+  /** What can stand beside this run. */
+  #choice() {
+    const shown = this.#story?.name ?? String(this.#other?.id ?? "");
+    const option = (value: string, text: string) =>
+      html`<option value=${value} .selected=${value === shown}>${cut(text, 60)}</option>`;
+    const branches = this.view.branches.filter(({ current }) => !current);
+    return html`<label>Beside it <select aria-label="Beside this run" @change=${(event: Event) => {
+      this.chosen = textOf(event);
+    }}>
+      ${shown === "" ? option("", "choose a story…") : nothing}
+      ${branches.length > 0 ? html`<optgroup label="Branches of this run">${branches.map(({ id, label }) => option(String(id), label))}</optgroup>` : nothing}
+      ${this.stories.length > 0 ? html`<optgroup label="Stories">${this.stories.map(({ name, title }) => option(name, title))}</optgroup>` : nothing}
+    </select></label>`;
+  }
+
+  #side(name: string, view: View | null, connection: Connection | null, what: unknown) {
+    const leader = view && nodeOf(view.frame, view.frame.leader);
+    const shown = connection === this.connection ? nothing : this.#onlyShown;
+    // Beside a story each side has its headline.
+    const isCompared = !this.#story;
+    return html`<section role="group" aria-label=${name}>
+      <h2>${name}${
+        view
+          ? html` <time>${seconds(view.now)}</time> ${isCompared ? html`<span>${leader ? `${leader.name} leads in term ${leader.server?.term}` : "no leader"}</span>` : nothing}`
+          : nothing
+      }</h2>
+      <p class="what ${isCompared ? "" : "told"}">${what}</p>
+      ${
+        view
+          ? html`<sb-stage fits .connection=${connection} .view=${view} .highlight=${this.pair?.highlight ?? null} .playing=${this.connection.playing} .theme=${this.theme}
+              @click=${shown} @keydown=${shown} @sb-select=${shown}></sb-stage>`
+          : html`<p class="soft" role="status">Replaying it…</p>`
+      }
+    </section>`;
+  }
+
+  /** The inspector and the menus are about this run, so nothing can be selected or done in the other one. */
+  readonly #onlyShown = {
+    capture: true,
+    handleEvent: (event: Event) => {
+      const isPressed = event instanceof KeyboardEvent ? event.key === "Enter" || event.key === " " : true;
+      const isControl = (one: EventTarget) => one instanceof Element && one.matches("button, [role=button]");
+      if (event.type !== "sb-select" && !(isPressed && event.composedPath().some(isControl))) return;
+      event.preventDefault();
+      event.stopPropagation();
+      void this.#companion?.act();
+    },
+  };
+
+  #empty() {
+    const leader = nodeOf(this.view.frame, this.view.frame.leader);
+    return html`<div class="empty">
+      <p>There is only one run so far. Go back in time and do something else: the old run stays as a branch, and both are shown here.</p>
+      <p class="row">
+        <button class="primary" @click=${this.#anotherFuture}>Another future from here</button>
+        ${leader ? html`<button @click=${() => void this.#branch({ do: "crash", node: leader.id })}>What if ${leader.name} crashed now?</button>` : nothing}
+      </p>
+      <p>Or put another system beside this one, and let both go on by one clock.</p>
+      <p class="row">
+        <button @click=${() => {
+          this.chosen = TWO_PHASE_COMMIT;
+        }}>Two-phase commit</button>
+        ${this.#choice()}
+      </p>
+    </div>`;
+  }
+}

@@ -1,0 +1,44 @@
+// The second engine of the scene “Two futures”. It holds another branch of the run, or a story, and goes to the moments that the first one shows.
+
+import type { Action } from "splitbrain";
+import { Connection } from "../engine/connection.js";
+import { LONG_CALL_MS } from "../engine/player.js";
+import type { View } from "../engine/view.js";
+
+/** The real time of a call. A longer way takes several, so that a newer moment can replace the old one between two. */
+const BUDGET_MS = 20;
+
+export class Companion extends Connection {
+  readonly #refuse: () => void;
+  /** The logs of the first run when those of this one were last asked for. */
+  #logs: View["logs"] | null = null;
+
+  /** `refuse` is called when somebody wants to do something to the second run. */
+  constructor(refuse: () => void) {
+    super(() => {});
+    this.#refuse = refuse;
+  }
+
+  /**
+   * Goes towards the moment of a view of the first run. Returns true when it is there. `common` is the last step that both runs have. Up to
+   * it both stand at the same step; from there on only their time is the same. `ahead`: by how much the clock of the second run is ahead.
+   */
+  follow({ now: first, frame, logs }: View, common: number, ahead = 0): Promise<boolean> {
+    const now = Math.max(0, first + ahead);
+    const { step } = frame.moment;
+    const whole = logs !== this.#logs;
+    this.#logs = logs;
+    return this.exclusive("following the first run", async () => {
+      const answer = await this.engine.call(
+        (host) => host.seek(now, step < common ? step : undefined, BUDGET_MS, this.ask(whole)),
+        LONG_CALL_MS,
+      );
+      this.take(answer, answer.done ? now : answer.frame.moment.at);
+      return answer.done;
+    });
+  }
+
+  override async act(..._: Action[]): Promise<void> {
+    this.#refuse();
+  }
+}

@@ -1,0 +1,366 @@
+// The menu “Break something”: common faults, and the ways to repair them.
+
+import { css, html, LitElement, nothing } from "lit";
+import { customElement, property, state } from "lit/decorators.js";
+import type { Action, Frame, Node, NodeId } from "splitbrain";
+import { send } from "../dom/dom.js";
+import type { Connection } from "../engine/connection.js";
+import { nameIn, type View } from "../engine/view.js";
+import { partOf } from "../model/members.js";
+import { controls } from "../style/controls.js";
+import { crashInWrite } from "./mid-write.js";
+
+/** Actions, or one of the things that need more than that. */
+type Doing = Action[] | "partition" | "mid-write";
+
+interface Item {
+  readonly label: string;
+  readonly hint: string;
+  /** The actions of this item; null if it is not possible now. Two items do something else. */
+  readonly actions: (frame: Frame) => Doing | null;
+}
+
+const isServer = (node: Node) => node.kind === "server";
+
+/** One action on the leader. */
+const onLeader = (action: (node: NodeId) => Action) => (frame: Frame) =>
+  frame.leader === null ? null : [action(frame.leader)];
+
+/** One action on the last follower. Spare servers are left out, because they do not vote. */
+const onFollower = (action: (node: NodeId) => Action) => (frame: Frame) => {
+  const follower = frame.nodes.findLast(
+    ({ id, kind, status }) =>
+      kind === "server" && status === "up" && id !== frame.leader && partOf(frame, id) !== "spare",
+  );
+  return follower ? [action(follower.id)] : null;
+};
+
+/** One action for each link between the leader and another server. */
+const onLinksOfLeader = (action: (leader: NodeId, other: NodeId) => Action) => (frame: Frame) => {
+  const { leader } = frame;
+  const others = frame.nodes.filter((node) => isServer(node) && node.id !== leader);
+  return leader === null || others.length === 0 ? null : others.map((other) => action(leader, other.id));
+};
+
+/** One change of the quality of every link. */
+const onEveryLink = (change: object) => (): Action[] => [{ do: "quality", from: null, to: null, ...change }];
+
+/** Two halves that only one server reaches both of. */
+function bridge(frame: Frame): Action[] | null {
+  const ids = frame.nodes.filter(isServer).map((node) => node.id);
+  if (ids.length < 3) return null;
+  const half = Math.ceil(ids.length / 2) - 1;
+  return [{ do: "heal" }, { do: "partition", groups: [ids.slice(0, half), ids.slice(half + 1)] }];
+}
+
+const GROUPS: readonly { readonly name: string; readonly items: readonly Item[] }[] = [
+  {
+    name: "Crash",
+    items: [
+      {
+        label: "Crash the leader",
+        hint: "It stops at once. Its disk stays",
+        actions: onLeader((node) => ({ do: "crash", node })),
+      },
+      {
+        label: "Crash a follower",
+        hint: "It stops at once. Its disk stays",
+        actions: onFollower((node) => ({ do: "crash", node })),
+      },
+      {
+        label: "Crash in mid-write",
+        hint: "Waits for the next write of a server",
+        actions: () => "mid-write",
+      },
+      {
+        label: "Crash every server",
+        hint: "All of them at the same moment",
+        actions: (frame) => {
+          const up = frame.nodes.filter((node) => isServer(node) && node.status !== "down");
+          return up.length > 0 ? up.map((node) => ({ do: "crash", node: node.id })) : null;
+        },
+      },
+      {
+        label: "Crash a busy worker",
+        hint: "It stops in the middle of its task",
+        actions: (frame) => {
+          const busy = frame.nodes.find((node) => node.worker?.task && node.status === "up");
+          return busy ? [{ do: "crash", node: busy.id }] : null;
+        },
+      },
+      {
+        label: "Wipe a follower's disk",
+        hint: "It crashes, and its disk is erased",
+        actions: onFollower((node) => ({ do: "wipe", node })),
+      },
+    ],
+  },
+  {
+    name: "Cut off",
+    items: [
+      {
+        label: "Isolate the leader",
+        hint: "Cuts its links to all other servers",
+        actions: onLeader((node) => ({ do: "isolate", node })),
+      },
+      { label: "Partition…", hint: "Choose the sides, or drag a line on the stage", actions: () => "partition" },
+      {
+        label: "Build a bridge",
+        hint: "Only one server reaches both sides",
+        actions: bridge,
+      },
+      {
+        label: "Deafen the leader",
+        hint: "It can send, but not receive",
+        actions: onLinksOfLeader((leader, other) => ({ do: "link", from: other, to: leader, state: "cut" })),
+      },
+      {
+        label: "Hold the leader's messages",
+        hint: "They wait until you open the links",
+        actions: onLinksOfLeader((leader, other) => ({ do: "link", from: leader, to: other, state: "hold" })),
+      },
+      {
+        label: "Pause the leader",
+        hint: "It does nothing until you resume it",
+        actions: onLeader((node) => ({ do: "pause", node })),
+      },
+    ],
+  },
+  {
+    name: "Make it slow or unreliable",
+    items: [
+      {
+        label: "Lose one message in five",
+        hint: "On every link",
+        actions: onEveryLink({ loss: 200 }),
+      },
+      {
+        label: "Deliver one message in five twice",
+        hint: "On every link",
+        actions: onEveryLink({ duplication: 200 }),
+      },
+      {
+        label: "Overtake one message in five",
+        hint: "It comes up to 2 s late, after newer ones",
+        actions: onEveryLink({ reordering: 200 }),
+      },
+      {
+        label: "Slow network",
+        hint: "Every message takes 40 to 120 ms",
+        actions: onEveryLink({ latency: [40_000, 120_000] }),
+      },
+      {
+        label: "Stall the leader's disk",
+        hint: "Its writes do not complete",
+        actions: onLeader((node) => ({ do: "stall", node })),
+      },
+      {
+        label: "Let a follower's disk lie",
+        hint: "It reports a write before it is made",
+        actions: onFollower((node) => ({ do: "lie", node })),
+      },
+      {
+        label: "Slow the leader's disk",
+        hint: "Every write takes 100 to 200 ms",
+        actions: onLeader((node) => ({ do: "disk", node, latency: [100_000, 200_000] })),
+      },
+      {
+        label: "Speed up a follower's clock",
+        hint: "It runs twice as fast",
+        actions: onFollower((node) => ({ do: "drift", node, ppm: 1_000_000 })),
+      },
+    ],
+  },
+];
+
+/** Undoes all faults: opens the links, starts the nodes, and resets disks, clocks and the network to the configuration. */
+function mend(view: View): Action[] {
+  const { frame, config } = view;
+  return [
+    { do: "heal" },
+    { do: "flush" },
+    {
+      do: "quality",
+      from: null,
+      to: null,
+      latency: config.latency,
+      loss: config.loss,
+      duplication: config.duplication,
+      reordering: config.reordering ?? 0,
+    },
+    ...frame.nodes.flatMap((node): Action[] => [
+      ...(node.status === "down" ? [{ do: "restart" as const, node: node.id }] : []),
+      ...(node.status === "paused" ? [{ do: "resume" as const, node: node.id }] : []),
+      ...(node.stalled ? [{ do: "unstall" as const, node: node.id }] : []),
+      ...(node.slow > 0 ? [{ do: "slow" as const, node: node.id, by: 0 }] : []),
+      ...(node.drift !== 0 ? [{ do: "drift" as const, node: node.id, ppm: 0 }] : []),
+      ...(String(node.disk) !== String(config.diskLatency)
+        ? [{ do: "disk" as const, node: node.id, latency: config.diskLatency }]
+        : []),
+    ]),
+  ];
+}
+
+@customElement("sb-break-menu")
+export class BreakMenu extends LitElement {
+  static override styles = [
+    controls,
+    css`
+      .list {
+        position: absolute;
+        right: 0;
+        top: calc(100% + 8px);
+        z-index: 20;
+        width: 900px;
+        max-width: calc(100vw - 20px);
+        max-height: calc(100dvh - 80px);
+        overflow: auto;
+        display: grid;
+        grid-template: auto 1fr / repeat(3, minmax(0, 1fr));
+        gap: 8px;
+        background: var(--card);
+        border: 1px solid var(--line);
+        border-radius: 12px;
+        padding: 10px;
+        box-shadow: 0 12px 40px rgb(0 0 0 / 0.22);
+      }
+      /* "Crash" and "Repair" share the first column; the longer lists have a column each. */
+      .list > :nth-child(2),
+      .list > :nth-child(3) {
+        grid-row: span 2;
+      }
+      .list > :nth-child(4) {
+        grid-column: 1;
+      }
+      .list button {
+        width: 100%;
+        display: grid;
+        justify-content: start;
+        justify-items: start;
+        gap: 0;
+        text-align: left;
+        border-color: transparent;
+        padding: 6px 10px;
+        white-space: normal;
+      }
+      .list button span {
+        font-size: 12px;
+        color: var(--soft);
+      }
+      .list h3 {
+        font-size: 12px;
+        color: var(--soft);
+        margin: 4px 10px;
+      }
+      @container (max-width: 760px) {
+        .list {
+          position: fixed;
+          left: 10px;
+          right: 10px;
+          top: 112px;
+          max-height: calc(100dvh - 124px);
+          width: auto;
+          display: block;
+        }
+      }
+      /* In the page of an author it stays inside the element. */
+      :host([embedded]) .list {
+        position: absolute;
+        inset: 6px;
+        width: auto;
+        max-height: none;
+        box-shadow: none;
+      }
+    `,
+  ];
+
+  @property({ attribute: false }) connection!: Connection;
+  @property({ attribute: false }) view: View | null = null;
+  @state() private open = false;
+
+  /** Opens the menu, or closes it if it is open. */
+  show() {
+    if (this.open) {
+      this.#close();
+      return;
+    }
+    this.#turn(true);
+    void this.updateComplete.then(() =>
+      this.renderRoot.querySelector<HTMLElement>("[role=menuitem]:not(:disabled)")?.focus(),
+    );
+  }
+
+  /** Closes the menu. The focus goes back to the button that opened it, which stands before this element. */
+  #close(refocus = true) {
+    this.#turn(false);
+    if (refocus && this.previousElementSibling instanceof HTMLElement) this.previousElementSibling.focus();
+  }
+
+  #turn(open: boolean) {
+    this.open = open;
+    this.previousElementSibling?.setAttribute("aria-expanded", String(open));
+  }
+
+  override render() {
+    return this.open && this.view ? this.#list(this.view) : nothing;
+  }
+
+  #list(view: View) {
+    const group = (name: string, items: unknown) =>
+      html`<div role="group" aria-label=${name}><h3 aria-hidden="true">${name}</h3>${items}</div>`;
+    const item = (label: string, hint: string, act: (() => void) | null) =>
+      html`<button role="menuitem" tabindex="-1" aria-description=${hint} ?disabled=${act === null} @click=${act}>
+        ${label}<span aria-hidden="true">${hint}</span></button>`;
+    const offered = ({ label, hint, actions }: Item) => {
+      const found = actions(view.frame);
+      const only = Array.isArray(found) && found.length === 1 ? found[0] : undefined;
+      const whom = only && "node" in only ? `${nameIn(view.frame, only.node)}. ` : "";
+      return item(
+        label,
+        found === null ? "Not possible right now" : `${whom}${hint}`,
+        found === null ? null : () => this.#do(found),
+      );
+    };
+    return html`<div class="list" role="menu" aria-label="Break something" @keydown=${this.#keys} @focusout=${this.#left}>
+      ${GROUPS.map(({ name, items }) => group(name, items.map(offered)))}
+      ${group("Repair", [
+        item("Heal all links", "Open every link (h)", () => this.#do([{ do: "heal" }])),
+        item("Mend everything", "Opens all links, starts all nodes, resets disks and the network", () =>
+          this.#do(mend(view)),
+        ),
+        item("Change the members…", "Add, remove or replace servers (m)", () => {
+          this.#close();
+          send(this, "sb-members", null);
+        }),
+        item("Another future", "New random numbers from this moment on", async () =>
+          this.#do([{ do: "reseed", seed: await this.connection.freshSeed() }]),
+        ),
+      ])}
+    </div>`;
+  }
+
+  #do(actions: Doing) {
+    this.#close();
+    if (actions === "mid-write") void crashInWrite(this.connection, isServer);
+    else if (actions === "partition") send(this, "sb-partition", null);
+    else void this.connection.act(...actions);
+  }
+
+  #keys(event: KeyboardEvent) {
+    const items = [...this.renderRoot.querySelectorAll<HTMLElement>("[role=menuitem]:not(:disabled)")];
+    const at = items.indexOf((this.renderRoot as ShadowRoot).activeElement as HTMLElement);
+    const to = { ArrowDown: at + 1, ArrowUp: at - 1 + items.length, Home: 0, End: items.length - 1 }[event.key];
+    event.stopPropagation();
+    if (event.key === "Escape") this.#close();
+    else if (to !== undefined) {
+      event.preventDefault();
+      items[to % items.length]?.focus();
+    }
+  }
+
+  #left(event: FocusEvent) {
+    const to = event.relatedTarget;
+    if (to instanceof Node && (this.renderRoot.contains(to) || to === this.previousElementSibling)) return;
+    this.#close(false);
+  }
+}

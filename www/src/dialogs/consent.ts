@@ -1,0 +1,81 @@
+// The dialog before a run with user programs is opened. It shows the programs, and none of them runs before a click.
+
+import { css, html, type PropertyValues } from "lit";
+import { customElement, property, state } from "lit/decorators.js";
+import { hasEditor, loadEditor } from "../editor/load.js";
+import type { Connection } from "../engine/connection.js";
+import { count } from "../model/format.js";
+import { marked } from "../model/invisible.js";
+import { submissions } from "../model/saved.js";
+import { Dialog } from "./dialog.js";
+
+/** The time in milliseconds after which the user can agree. */
+const READ_FIRST_MS = 1_000;
+
+@customElement("sb-foreign")
+export class Foreign extends Dialog {
+  static override styles = [
+    Dialog.styles,
+    css`
+      dialog {
+        width: min(720px, calc(100vw - 24px));
+      }
+      pre {
+        max-height: 340px;
+        white-space: pre-wrap;
+        overflow-wrap: anywhere;
+      }
+    `,
+  ];
+
+  protected readonly heading = "This run holds code";
+  @property({ attribute: false }) run!: NonNullable<Connection["foreign"]>;
+  /** Whether the user can agree. This comes late, so that a click on something that was here before does not count as consent. */
+  @state() private ready = false;
+  @state() private editor = hasEditor();
+
+  protected override firstUpdated() {
+    this.show();
+    setTimeout(() => {
+      this.ready = true;
+    }, READ_FIRST_MS);
+    if (!this.editor)
+      void loadEditor(this.connection).then((here) => {
+        this.editor = here;
+      });
+  }
+
+  /** Code runs only after its button was pressed. */
+  protected override enter() {}
+
+  protected body() {
+    const { programs } = this.run;
+    return html`<p>This run holds ${programs.length === 1 ? "a program" : count(programs.length, "program")} for MapReduce that its author wrote. Programs run in a sandbox, without network, clock or access to this page. Read it first: nothing has been run yet.</p>
+      ${programs.map((program, i) => this.#program(program.code, `Program${programs.length > 1 ? ` ${i + 1} of ${programs.length}` : ""}${submissions(program)}`))}
+      <p class="soft">If you do not run the code, the run opens at its beginning, and a job that needs the code fails.</p>
+      <div class="row end">
+        <button title="Keep the current run (Escape)" @click=${() => this.close()}>Do not open it</button>
+        <button ?disabled=${!this.ready} title="Opens the run at its beginning; no code can run" @click=${() => this.#open("refuse")}>Open without running</button>
+        <button class="primary" ?disabled=${!this.ready} title="Runs the code and opens the run at the moment at which it was saved" @click=${() => this.#open("run")}>Run this code</button>
+      </div>`;
+  }
+
+  #program(code: string, label: string) {
+    return html`<div><h3>${label}</h3>${
+      this.editor
+        ? html`<sb-code readonly .label=${label} .code=${code}></sb-code>`
+        : html`<pre tabindex="0" aria-label=${label}>${marked(code)}</pre>`
+    }</div>`;
+  }
+
+  #open(how: "run" | "refuse") {
+    const { json } = this.run;
+    this.close();
+    void this.connection.openScript(json, how).catch(() => {});
+  }
+
+  protected override updated(changed: PropertyValues) {
+    // Closing the dialog in any way drops the run that waited for consent.
+    if (changed.get("open") === true && !this.open) this.connection.dismissForeign(this.run);
+  }
+}

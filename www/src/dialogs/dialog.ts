@@ -1,0 +1,114 @@
+// The frame of every dialog: a native <dialog> with a heading and a close button. Enter does what the primary button says.
+
+import { type CSSResultGroup, css, html, LitElement, type TemplateResult } from "lit";
+import { property, query, state } from "lit/decorators.js";
+import type { Connection } from "../engine/connection.js";
+import type { View } from "../engine/view.js";
+import { controls } from "../style/controls.js";
+
+export abstract class Dialog extends LitElement {
+  static override styles: CSSResultGroup = [
+    controls,
+    css`
+      dialog {
+        width: min(560px, (100vw - 24px) / var(--zoom, 1));
+        max-height: calc((100dvh - 32px) / var(--zoom, 1));
+        padding: 0;
+        color: var(--ink);
+        background: var(--card);
+        border: 1px solid var(--line);
+        border-radius: 14px;
+        box-shadow: 0 18px 60px rgb(0 0 0 / 0.28);
+        overflow: auto;
+        /* On a projector it is as large as the presentation behind it. */
+        --zoom: var(--presented, 1);
+        zoom: var(--zoom);
+      }
+      dialog::backdrop {
+        background: rgb(0 0 0 / 0.35);
+      }
+      .top {
+        padding: 16px 20px 0;
+      }
+      .top h2 {
+        font-size: 17px;
+        letter-spacing: -0.01em;
+        color: var(--ink);
+        outline: none;
+      }
+      .inside {
+        padding: 12px 20px 20px;
+        display: grid;
+        gap: 14px;
+      }
+      .inside p {
+        margin: 0;
+      }
+      .fields {
+        /* A field beside one with a longer label stays as high as the others, and in line with them. */
+        align-items: end;
+        grid-template-columns: repeat(auto-fill, minmax(150px, 1fr));
+      }
+      .pair {
+        display: grid;
+        grid-template-columns: 1fr 1fr;
+        gap: 6px;
+      }
+      .pair > * {
+        min-width: 0;
+      }
+      .end {
+        justify-content: flex-end;
+      }
+    `,
+  ];
+
+  @property({ attribute: false }) connection!: Connection;
+  @property({ attribute: false }) view: View | null = null;
+  @state() protected open = false;
+  @query("dialog") private dialog!: HTMLDialogElement | null;
+
+  protected abstract readonly heading: string;
+  protected abstract body(): TemplateResult;
+
+  show(): void {
+    this.open = true;
+    void this.updateComplete.then(() => {
+      if (!this.dialog?.open) this.dialog?.showModal();
+    });
+  }
+
+  close(): void {
+    this.dialog?.close();
+  }
+
+  /** Presses the primary button. A dialog whose button must be chosen on purpose replaces this. */
+  protected enter(): void {
+    this.renderRoot.querySelector<HTMLElement>(".inside .primary")?.click();
+  }
+
+  /** While the dialog is open, keys are not shortcuts of the page. Buttons, lists and texts of several lines use Enter themselves. */
+  readonly #key = (event: KeyboardEvent) => {
+    event.stopPropagation();
+    const target = event.composedPath()[0];
+    const isOwn =
+      target instanceof Element && target.closest("button, a, select, textarea, summary, [contenteditable]");
+    if (event.key !== "Enter" || event.isComposing || isOwn) return;
+    event.preventDefault();
+    this.enter();
+  };
+
+  override render() {
+    return html`<dialog aria-label=${this.heading} @close=${() => {
+      this.open = false;
+    }} @keydown=${this.#key}>
+      ${
+        this.open
+          ? // The heading has the focus at first, so that Enter does not press the button that closes the dialog.
+            html`<div class="row top"><h2 tabindex="-1" autofocus>${this.heading}</h2><button aria-label="Close" title="Close (Escape)" @click=${() => this.close()}>✕</button></div>
+            <div class="inside">${this.body()}</div>`
+          : ""
+      }
+    </dialog>`;
+  }
+}

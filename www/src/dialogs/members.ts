@@ -1,0 +1,106 @@
+// The dialog that changes the members of the cluster: which servers vote, and how the cluster goes from the old ones to the new ones.
+
+import { type CSSResultGroup, css, html, nothing } from "lit";
+import { customElement, state } from "lit/decorators.js";
+import type { Node, NodeId } from "splitbrain";
+import { isChecked } from "../dom/dom.js";
+import { nameIn } from "../engine/view.js";
+import { change, differ, whyNot } from "../model/members.js";
+import { Dialog } from "./dialog.js";
+
+@customElement("sb-members")
+export class MembersDialog extends Dialog {
+  static override styles: CSSResultGroup = [
+    Dialog.styles,
+    css`
+      .servers {
+        display: grid;
+        grid-template-columns: repeat(auto-fill, minmax(150px, 1fr));
+        gap: 4px 14px;
+      }
+      .servers label,
+      .ways label {
+        display: flex;
+        align-items: center;
+        gap: 8px;
+        min-height: max(26px, var(--touch));
+      }
+      fieldset {
+        border: 0;
+        margin: 0;
+        padding: 0;
+      }
+      legend {
+        padding: 0;
+        margin-bottom: 4px;
+        color: var(--soft);
+      }
+    `,
+  ];
+  protected readonly heading = "Members of the cluster";
+  /** The servers that are to vote. */
+  @state() private chosen: ReadonlySet<NodeId> = new Set();
+  /** Whether one entry of the log is to be enough, which is safe only for one server. */
+  @state() private single = false;
+
+  override show() {
+    const members = this.view?.frame.members;
+    this.chosen = new Set(members?.next ?? members?.voters);
+    super.show();
+  }
+
+  get #servers(): readonly Node[] {
+    return this.view?.frame.nodes.filter((node) => node.kind === "server") ?? [];
+  }
+
+  protected body() {
+    const { view } = this;
+    if (!view) return html`<p class="soft">The engine is still starting.</p>`;
+    const { leader, members } = view.frame;
+    const servers = this.#servers;
+    const count = differ(members.voters, [...this.chosen]);
+    const single = this.single && count === 1;
+    const why =
+      whyNot(view) ??
+      (this.chosen.size === 0
+        ? "A cluster needs at least one member."
+        : count === 0
+          ? "Tick a server to add it, or clear one to remove it."
+          : null);
+    const majority = Math.floor(this.chosen.size / 2) + 1;
+    const way = (value: boolean, name: string, told: string) => html`<label><input type="radio" name="way"
+      .checked=${single === value} ?disabled=${value && count > 1} @change=${() => {
+        this.single = value;
+      }} /><span>${name} <span class="soft">${value && count > 1 ? `not for ${count} servers at once` : told}</span></span></label>`;
+    return html`
+      <p>Members vote, for a leader and for each entry. The other servers stand by.</p>
+      <fieldset><legend>Members after the change</legend><div class="servers">${servers.map(
+        (
+          node,
+        ) => html`<label><input type="checkbox" .checked=${this.chosen.has(node.id)} @change=${(event: Event) => this.#toggle(node.id, isChecked(event))} />
+          <span>${node.name} <span class="soft">${[node.id === leader ? "leads" : "", node.status === "down" ? "crashed" : "", members.voters.includes(node.id) ? "" : "stands by"].filter(Boolean).join(", ")}</span></span></label>`,
+      )}</div></fieldset>
+      <fieldset class="ways"><legend>How</legend>
+        ${way(false, "Joint consensus", "two entries; in between, a majority of the old members and one of the new must agree (§6)")}
+        ${way(true, "One server at a time", "one entry; any two majorities then share a server (dissertation §4.1)")}</fieldset>
+      ${servers.length === members.voters.length ? html`<p class="soft">No server stands by. “New run…” can add spare servers.</p>` : nothing}
+      <p class="soft" role="status">${why ?? `${nameIn(view.frame, leader)} begins the change. After it, ${majority} of ${this.chosen.size} members are a majority.`}</p>
+      <div class="row end">
+        <button title="Change nothing (Escape)" @click=${() => this.close()}>Cancel</button>
+        <button class="primary" ?disabled=${why !== null} title=${why ?? "Ask the leader to change the members"} @click=${() => this.#change(single)}>Change the members</button>
+      </div>`;
+  }
+
+  #toggle(node: NodeId, on: boolean) {
+    const chosen = new Set(this.chosen);
+    if (on) chosen.add(node);
+    else chosen.delete(node);
+    this.chosen = chosen;
+  }
+
+  #change(single: boolean) {
+    const frame = this.view?.frame;
+    this.close();
+    if (frame) void this.connection.act(...change(frame, [...this.chosen], single));
+  }
+}

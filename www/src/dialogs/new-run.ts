@@ -1,0 +1,204 @@
+// The dialog for a new run: its nodes, the settings of their protocols, and the behaviour of the network and the disks.
+
+import { html, nothing } from "lit";
+import { customElement, state } from "lit/decorators.js";
+import type { Config } from "splitbrain";
+import { textOf } from "../dom/dom.js";
+import { SEATING } from "../engine/own.js";
+import { Dialog } from "./dialog.js";
+
+interface Setting<T = unknown> {
+  readonly label: string;
+  readonly title?: string;
+  /** The values to choose from, with their names. Other settings are numbers, or a shortest and a longest time. */
+  readonly choices?: Readonly<Record<`${NonNullable<T> & (string | boolean)}`, string>>;
+  readonly min?: number;
+  readonly max?: number;
+  /** How many of the engine's units the unit in the label has. */
+  readonly unit?: number;
+  /** What an empty field means. Other fields must not be empty. */
+  readonly empty?: string;
+}
+
+const MS = 1000;
+const ON_OFF = { false: "off", true: "on" };
+
+type Group = { readonly [K in keyof Config]?: Setting<Config[K]> };
+
+const GROUPS: readonly [Group, ...Group[]] = [
+  {
+    servers: { label: "Servers", min: 1, max: 9 },
+    spares: { label: "Spare servers", title: "They stand by, until a change of the members adds them (§6)", max: 6 },
+    clients: { label: "Clients", max: 6 },
+    workers: { label: "MapReduce workers", max: 10 },
+    seed: { label: "Seed", max: Number.MAX_SAFE_INTEGER },
+  },
+  {
+    latency: { label: "Network, one hop, ms", unit: MS },
+    diskLatency: { label: "Disk write, ms", unit: MS },
+    loss: { label: "Messages lost, in 1000", max: 1000 },
+    duplication: { label: "Messages doubled, in 1000", max: 1000 },
+    reordering: { label: "Messages overtaken, in 1000", max: 1000 },
+  },
+  {
+    heartbeat: { label: "Heartbeat every, ms", min: 1, max: 10_000, unit: MS },
+    electionTimeout: { label: "Election timeout, ms", unit: MS },
+    preVote: {
+      label: "Pre-votes",
+      title:
+        "A server asks whether it would be elected before it raises its term, so one that comes back disturbs nobody",
+      choices: ON_OFF,
+    },
+    checkQuorum: {
+      label: "Leader checks its quorum",
+      title: "A leader that no majority answers steps down",
+      choices: ON_OFF,
+    },
+    service: {
+      label: "Key/value service",
+      title:
+        "With sessions the servers remember each client's last request (§8). With versions a put names the version that it replaces, as in the course since 2025",
+      choices: { sessions: "with sessions", versions: "with versions" },
+    },
+    reads: {
+      label: "Reads",
+      title:
+        "By way of the log; after a majority has confirmed the leader; without asking while a lease lasts; or at once from any server, which can be stale",
+      choices: {
+        log: "through the log",
+        "read-index": "ReadIndex",
+        lease: "under a lease",
+        local: "local, maybe stale",
+      },
+    },
+    maxRaftState: {
+      label: "Snapshot near, bytes",
+      title: "A server whose log grows near this size takes a snapshot; empty for never (§7)",
+      min: 256,
+      max: 4e9,
+      empty: "never",
+    },
+    snapshotChunk: {
+      label: "Snapshot chunk, bytes",
+      title: "The most bytes of a snapshot in one message; empty to send it whole",
+      min: 1,
+      max: 4e9,
+      empty: "whole",
+    },
+  },
+  {
+    intermediate: {
+      label: "Intermediate files",
+      title:
+        "On a shared store as in the lab, or on the workers' disks as in the paper (§3.1), where a crash loses the output of finished map tasks",
+      choices: { shared: "shared store", local: "workers' disks" },
+    },
+    coordinator: {
+      label: "Coordinator",
+      title: "Plain: a crash of the coordinator ends the job (§3.3). Replicated: the Raft servers keep its state",
+      choices: { plain: "plain", replicated: "replicated" },
+    },
+    backupAfter: {
+      label: "Backup tasks after, s",
+      title:
+        "Near the end of a job, a task that has run for this long is also given to a second worker (§3.6); empty for never",
+      min: 0.001,
+      max: 3600,
+      unit: 1e6,
+      empty: "off",
+    },
+  },
+];
+
+/**
+ * The usual settings, with those of the last run if it is given, as far as the form has them. The others are as usual, or the cluster of a
+ * test, or without a rule, would go on unseen.
+ */
+function settings(usual: Config, last: Config | null): Config {
+  // The engine leaves these out if they are as usual.
+  const first: Config = { spares: 0, service: "sessions", ...structuredClone(usual) };
+  if (!last || last.host === "tester") return first;
+  const kept = GROUPS.flatMap((settings) => Object.entries(settings)).filter(([name, { max }]) => {
+    const value = last[name as keyof Config];
+    return value !== undefined && !(typeof value === "number" && max !== undefined && value > max);
+  });
+  const own = last.program ? { program: last.program, host: last.host, seating: SEATING } : {};
+  return { ...first, ...Object.fromEntries(kept.map(([name]) => [name, last[name as keyof Config]])), ...own };
+}
+
+@customElement("sb-new-run")
+export class NewRun extends Dialog {
+  protected readonly heading = "New run";
+  @state() private config: Config | null = null;
+
+  override show() {
+    super.show();
+    void this.#begin(null);
+  }
+
+  async #begin(last: Config | null) {
+    this.config = settings(await this.connection.defaults(), last);
+  }
+
+  protected body() {
+    const config = this.config;
+    if (!config) return html`<p class="soft">The engine is still starting.</p>`;
+    return html`
+      <form @submit=${this.#submit}>
+        ${this.#group(GROUPS[0], config)}
+        <details><summary>Network, disks, protocol and jobs</summary>${GROUPS.slice(1).map((group) => this.#group(group, config))}</details>
+        <p class="soft">The same settings, seed and actions always give the same run. Share or save the current run if you want to keep it.</p>
+        <div class="row end"><button type="button" title="Take the settings of the run on the stage" @click=${() => void this.#begin(this.view?.config ?? null)}>Like the last run</button>
+          <button type="button" title="Draw a fresh seed" @click=${this.#draw}>Another seed</button>
+          <button type="button" title="Keep this run (Escape)" @click=${() => this.close()}>Cancel</button><button class="primary" type="submit" title="Begin at time 0 (Enter)">Start</button></div>
+      </form>`;
+  }
+
+  #group(group: Group, config: Config) {
+    // A group that disappeared would move the button that is being clicked.
+    return html`<fieldset class="fields" ?disabled=${"coordinator" in group && config.workers === 0}>${Object.entries(group).map(([name, one]) => this.#setting(name as keyof Config, one))}</fieldset>`;
+  }
+
+  #setting(name: keyof Config, setting: Setting) {
+    const { label, title, choices } = setting;
+    const now = this.config?.[name];
+    const set = (value: unknown) => this.#set({ [name]: value });
+    const field = choices
+      ? html`<select aria-label=${label} @change=${(event: Event) => set(typeof now === "boolean" ? textOf(event) === "true" : textOf(event))}>
+          ${Object.entries(choices).map(([value, name]) => html`<option value=${value} ?selected=${value === String(now)}>${name}</option>`)}</select>`
+      : Array.isArray(now)
+        ? html`<span class="pair">${["shortest", "longest"].map((which, end) =>
+            this.#number(setting, `${label}, ${which}`, now[end], (value) =>
+              set(now.map((old, i) => (i === end ? value : old))),
+            ),
+          )}</span>`
+        : this.#number(setting, label, now, set);
+    return html`<label title=${title ?? nothing}>${label}${field}</label>`;
+  }
+
+  #number(
+    { min = 0, max = 60_000, unit = 1, empty }: Setting,
+    label: string,
+    now: unknown,
+    set: (value: number | null) => void,
+  ) {
+    return html`<input type="number" step="any" min=${min} max=${max} ?required=${empty === undefined} placeholder=${empty ?? nothing}
+      aria-label=${label} .value=${now == null ? "" : String(Number(now) / unit)}
+      @change=${(event: Event) => set(textOf(event) === "" ? null : Math.round(Number(textOf(event)) * unit))} />`;
+  }
+
+  #set(change: Partial<Config>) {
+    if (this.config) this.config = { ...this.config, ...change };
+  }
+
+  async #draw() {
+    this.#set({ seed: await this.connection.freshSeed() });
+  }
+
+  async #submit(event: Event) {
+    event.preventDefault();
+    if (!this.config) return;
+    this.close();
+    await this.connection.open(this.config).catch(() => {});
+  }
+}

@@ -1,0 +1,140 @@
+// The dialog that shares a run as a link, a QR code or a file, and opens files.
+
+import { type CSSResultGroup, css, html, nothing, type TemplateResult } from "lit";
+import { customElement, state } from "lit/decorators.js";
+import { copied } from "../dom/copy.js";
+import { download, fileOf, send } from "../dom/dom.js";
+import { draft } from "../lessons/draft.js";
+import { bytes, inWords, seconds } from "../model/format.js";
+import { encode, isReachable, LARGEST_FILE, LONGEST_ADDRESS, PREFIX, ShareError } from "../model/share.js";
+import { snippet } from "../model/snippet.js";
+import { Dialog } from "./dialog.js";
+
+@customElement("sb-share")
+export class Share extends Dialog {
+  static override styles: CSSResultGroup = [
+    Dialog.styles,
+    css`
+      .link {
+        display: flex;
+        flex-wrap: wrap;
+        gap: 14px;
+      }
+      .link > :last-child {
+        flex: 1 1 220px;
+        display: grid;
+        gap: 10px;
+        align-content: start;
+      }
+      sb-qr {
+        flex: none;
+        width: 176px;
+        height: 176px;
+      }
+    `,
+  ];
+
+  protected readonly heading = "Share this run";
+  @state() private link: string | null = null;
+  @state() private problem: string | null = null;
+  @state() private said: string | TemplateResult = "";
+
+  override show() {
+    this.link = null;
+    this.problem = null;
+    this.said = "";
+    super.show();
+    // Without its code the dialog has a link all the same.
+    void import("./qr.js").catch(() => {});
+    void this.#make();
+  }
+
+  async #make() {
+    this.connection.pause();
+    try {
+      const code = await encode(await this.connection.script());
+      this.link = `${location.origin}${location.pathname}${location.search}${PREFIX}${code}`;
+    } catch (error) {
+      this.problem =
+        error instanceof ShareError ? error.message : "The link could not be made. Save the run as a file instead.";
+    }
+  }
+
+  protected body() {
+    const off = this.view?.frame.rulesOff ?? [];
+    return html`
+      <p>The link holds the run up to ${seconds(this.view?.now ?? 0)}: the cluster, its seed and everything that was done to it until then. It opens paused there, and shows everybody the same.</p>
+      ${off.length > 0 ? html`<p class="hold">This run has ${off.length === 1 ? "a rule" : "rules"} switched off: ${off.map((rule) => inWords(rule).toLowerCase()).join(", ")}. The page shows this to everybody who opens it.</p>` : nothing}
+      ${this.problem ? html`<p class="hold" role="alert">${this.problem}</p>` : this.#drawLink()}
+      <div class="row">
+        <button class="primary" ?disabled=${!this.link} @click=${this.#copy}>Copy link</button>
+        <button title="Lines of HTML that show the run in a page of yours" ?disabled=${!this.link} @click=${this.#copySnippet}>Copy snippet</button>
+        <button @click=${this.#save}>Save as file</button>
+        <button @click=${this.#choose}>Open a file…</button>
+        <input type="file" accept="application/json,.json" hidden aria-label="Run file" @change=${this.#opened} />
+      </div>
+      <p>You can also put words to this run: <button class="link" title="Writes all that was done as a text, in the tab Stories" @click=${this.#story}>Make this a story</button></p>
+      <p class="soft" role="status">${this.said || (this.link ? `${bytes(this.link.length)}. Nothing is sent anywhere: the run travels inside the link.` : "")}</p>`;
+  }
+
+  /** The link as text and as a code. */
+  #drawLink() {
+    const { link } = this;
+    return html`<div class="link">
+      ${link && link.length > LONGEST_ADDRESS ? nothing : html`<sb-qr .address=${link ?? ""}></sb-qr>`}
+      <div><label class="field">Link
+        <input readonly aria-label="Link to this run" .value=${link ?? "Packing the run…"} @focus=${(event: Event) => (event.target as HTMLInputElement).select()} /></label>
+      ${link ? html`<p class="soft">${aboutCode(link)}</p>` : nothing}</div></div>`;
+  }
+
+  async #copySnippet() {
+    this.said = await copied(snippet(new URL(this.link ?? "").hash, "A cluster to break"), "Snippet");
+  }
+
+  #story() {
+    this.close();
+    send(this, "sb-tab", "stories");
+    void draft.write(this.connection);
+  }
+
+  async #copy() {
+    this.said = await copied(this.link ?? "", "Link to copy");
+  }
+
+  async #save() {
+    const script = await this.connection.script().catch(() => null);
+    if (script === null) return;
+    const { config, now } = this.view ?? { config: { seed: 0 }, now: 0 };
+    download(`splitbrain-${config.seed}-${Math.round(now / 1000)}ms.json`, [script], "application/json");
+    this.said = "Saved.";
+  }
+
+  #choose() {
+    this.renderRoot.querySelector<HTMLInputElement>('input[type="file"]')?.click();
+  }
+
+  async #opened(event: Event) {
+    const file = fileOf(event);
+    if (!file) return;
+    if (file.size > LARGEST_FILE) {
+      this.said = `${file.name} is ${bytes(file.size)}; this page opens runs up to 32 MB.`;
+      return;
+    }
+    const script = await file.text().catch(() => null);
+    if (script === null) {
+      this.said = `${file.name} could not be read. Choose another file, or this one again.`;
+      return;
+    }
+    this.close();
+    await this.connection.openScript(script).catch(() => {});
+  }
+}
+
+/** What the code is for, or why there is none. */
+function aboutCode(link: string): string {
+  if (link.length > LONGEST_ADDRESS)
+    return `A QR code holds ${LONGEST_ADDRESS.toLocaleString("en")} characters, and this link has ${link.length.toLocaleString("en")}. Send the link, or save the run as a file.`;
+  if (!isReachable(location))
+    return "The QR code opens the page on this computer only. For phones, open the page from a server that they can reach.";
+  return "Phones open the run with the QR code. Click the code to make it as large as the window.";
+}

@@ -1,0 +1,75 @@
+// A cluster as a part of the author's page: it takes commands one after the other, rests while nobody sees it, and tells what happens.
+
+import type { Connection } from "../engine/connection.js";
+import { loadLater, NOT_FETCHED } from "../shell/load-later.js";
+import { embeddedStyle } from "../style/embedded.js";
+import { reporter, type Tell } from "./report.js";
+
+/** Gives the page the layout of a guest. */
+export function dress({ shadowRoot }: Element): void {
+  const { styleSheet } = embeddedStyle;
+  if (shadowRoot && styleSheet) shadowRoot.adoptedStyleSheets = [...shadowRoot.adoptedStyleSheets, styleSheet];
+  // In a single column the selected node is shown right below the stage, wherever the reader has scrolled to.
+  shadowRoot?.addEventListener("sb-select", () => shadowRoot.querySelector(".layout")?.scrollTo({ top: 0 }));
+}
+
+export class Embedded {
+  readonly #connection: Connection;
+  readonly #report: () => void;
+  /** Ends when all earlier commands are done. */
+  #turns: Promise<unknown>;
+  /** Whether the cluster is far from the window. */
+  #away = false;
+  /** Whether it was paused for that. */
+  #rests = false;
+
+  constructor(connection: Connection, started: Promise<void>, tell: Tell) {
+    this.#connection = connection;
+    this.#turns = started;
+    this.#report = reporter(connection, tell);
+  }
+
+  /** Tells what is new in the cluster. */
+  changed(): void {
+    this.#report();
+  }
+
+  /** Does what the text around the cluster says, such as `beat 3` or `crash leader`. If that is not possible, the reader is told too. */
+  do(command: string): Promise<void> {
+    const turn = this.#turns.then(() => this.#do(command));
+    this.#turns = turn.catch(() => {});
+    return turn;
+  }
+
+  async #do(command: string): Promise<void> {
+    const connection = this.#connection;
+    const playedOn = connection.playsOn;
+    try {
+      const later = await loadLater();
+      if (!later) throw new Error(NOT_FETCHED);
+      await later.command(connection, command);
+    } catch (error) {
+      connection.tellError(error);
+      if (playedOn) connection.play();
+      throw error;
+    }
+    this.#look();
+  }
+
+  /** Pauses while the cluster is away from the window, and goes on when it is back. */
+  rest(away: boolean): void {
+    this.#away = away;
+    void this.#turns.then(() => this.#look());
+  }
+
+  #look(): void {
+    const connection = this.#connection;
+    if (this.#away && connection.playing) {
+      this.#rests = true;
+      connection.pause();
+    } else if (!this.#away && this.#rests) {
+      this.#rests = false;
+      if (!connection.playing) connection.toggle();
+    }
+  }
+}

@@ -1,0 +1,461 @@
+// The page's connection to the engine: it plays, seeks, acts, and has the view that panels draw. The engine alone decides what happens next.
+
+import type {
+  Action,
+  Ahead,
+  Config,
+  JobInput,
+  JobOutput,
+  Micros,
+  NodeId,
+  ScriptProblem,
+  StoredFile,
+  ToldStep,
+} from "splitbrain";
+import type { Inside, Printed } from "splitbrain/extras";
+import type { OpenStory } from "../lessons/open-story.js";
+import { errorText, sentence, span } from "../model/format.js";
+import type { Place } from "../model/narration.js";
+import { collectionsIn, failureIn, type Program, programsIn, savedMoment } from "../model/saved.js";
+import type { Answer } from "../worker/host.js";
+import type { Left } from "./kept.js";
+import { LONG_CALL_MS, Player, type Run } from "./player.js";
+import { textsOf } from "./texts.js";
+import type { Consent } from "./turns.js";
+import type { View } from "./view.js";
+import { Engine, EngineLost, GivenUp } from "./watchdog.js";
+
+export { Handled } from "./turns.js";
+
+/** The real time of a look ahead for a quiz, whose answer must be whole. */
+const FORESEE_BUDGET_MS = 5_000;
+
+/** So many runs can be gone back to. */
+const MOST_LEFT = 8;
+
+export class Connection extends Player {
+  /** The open story. */
+  story: OpenStory | null = null;
+  /** Called after the user has done something to the cluster. */
+  acted: (actions: readonly Action[]) => void = () => {};
+  /** A run with user programs that waits for the user's consent. */
+  foreign: { readonly json: string; readonly programs: readonly Program[] } | null = null;
+  /** The visitor's runs whose place something else has taken, the last one last. */
+  left: readonly Left[] = [];
+
+  /** What was done last, and the step after it. */
+  #last = { deed: "", step: 0 };
+  /** Whether the run is the visitor's own: begun or brought by them, or changed in free play. */
+  #isMine = false;
+  #defaults: Config | null = null;
+  /** Whether a new engine is opening a run. */
+  #opening = false;
+
+  // ── Opening ────────────────────────────────────────────────────────────────────────────────────────────────────
+
+  /** Starts the default run with these changes, unless another run was opened first. */
+  start(changes: Partial<Config> = {}): Promise<void> {
+    return this.exclusive("starting", async () => {
+      if (this.view !== null) return;
+      await this.#begin({ ...(await this.defaults()), ...changes });
+      // Until something is done to it, it is nobody's.
+      this.#isMine = false;
+    });
+  }
+
+  async defaults(): Promise<Config> {
+    this.#defaults ??= await this.engine.call((host) => host.defaults(), LONG_CALL_MS);
+    return this.#defaults;
+  }
+
+  /** Opens a new run. Throws if the engine refuses the configuration. */
+  open(config: Config): Promise<void> {
+    return this.exclusive("opening a new run", () => this.#begin(config));
+  }
+
+  async #begin(config: Config): Promise<void> {
+    const now = this.#now();
+    this.opened(await this.engine.call((host) => host.open(config, this.ask(true, null)), LONG_CALL_MS), null);
+    // A new run replaces the one before it. A program of the visitor's only borrows the stage.
+    if (config.program) this.#leave(now);
+    this.#isMine = true;
+    this.story = null;
+    this.play();
+  }
+
+  /** The run as it is now; null if it is not the visitor's own. */
+  #now(): Left | null {
+    const { view, story } = this;
+    if (!view || !this.restorable || !this.#isMine || (story && !story.isQuiz)) return null;
+    const { at, step } = view.frame.moment;
+    return { ...this.restorable, at, step };
+  }
+
+  #leave(run: Left | null): void {
+    if (run) this.left = [...this.left, run].slice(-MOST_LEFT);
+    this.#isMine = false;
+  }
+
+  /** Opens the visitor's own run again, at the moment at which something else took its place. */
+  takeBack(): Promise<void> {
+    return this.exclusive("opening your run", async () => {
+      const run = this.left.at(-1);
+      if (!run) return;
+      await this.#reopen(run);
+      this.left = this.left.slice(0, -1);
+      this.changed();
+    });
+  }
+
+  /** Opens a run that was kept when the page was left. */
+  restore(run: Left): Promise<void> {
+    return this.exclusive("opening your last run", () => this.#reopen(run));
+  }
+
+  /** Takes over the runs that the visitor could go back to when the page was left. */
+  restoreLeft(left: readonly Left[]): void {
+    this.left = left;
+    this.changed();
+  }
+
+  async #reopen({ script, programs, at, step }: Left): Promise<void> {
+    this.pause();
+    const load = () => this.#load(script, programs);
+    this.opened(await (programs === "run" ? this.#inFreshEngine(load) : load()), programs);
+    this.story = null;
+    this.#isMine = true;
+    await this.seekNow(at, step, "Replaying your run");
+  }
+
+  /**
+   * Opens a run from its script at the moment at which it was saved. If it holds user programs, it waits until the user has decided: `run`
+   * runs them, `refuse` opens the run at its beginning without an interpreter.
+   */
+  openScript(json: string, how: "run" | "refuse" | null = null): Promise<void> {
+    return this.exclusive("opening a run", async () => {
+      const programs = programsIn(json);
+      this.foreign = how === null && programs.length > 0 ? { json, programs } : null;
+      if (this.foreign) {
+        this.pause();
+        this.changed();
+        return;
+      }
+      const consent = programs.length > 0 ? how : null;
+      const load = () => this.#load(json, consent);
+      const now = this.#now();
+      this.opened(await (consent === "run" ? this.#inFreshEngine(load) : load()), consent);
+      this.#leave(now);
+      this.#isMine = true;
+      this.story = null;
+      const saved = consent === "refuse" ? null : savedMoment(json);
+      if (saved !== null) await this.seekNow(saved.at, saved.step, "Replaying the run");
+      this.pause();
+      // The headline tells of a broken property by itself, but not of a test that waited in vain.
+      const failure = this.view?.checks.every(({ holds }) => holds) && !this.notice ? failureIn(json) : null;
+      if (failure) this.say(`${sentence(failure.why)} Step back to see how it came to that.`);
+    });
+  }
+
+  /** Opens a run that a search, a test or a judge has found. The visitor's own run waits meanwhile. */
+  async openFound(json: string): Promise<void> {
+    await this.openScript(json);
+    this.#isMine = false;
+  }
+
+  /** Opens the run of a story at one of its moments. What comes later has not been run, so nothing on the page can give it away. */
+  openStory(story: OpenStory, script: string, from: Place): Promise<void> {
+    return this.exclusive("opening a story", async () => {
+      const now = this.#now();
+      const answer = await this.#load(script, null);
+      this.pause();
+      this.foreign = null;
+      if (this.story === null || this.story.isQuiz) this.#leave(now);
+      this.story = story;
+      this.opened(answer, null);
+      await this.seekNow(from.at, from.step, "Opening the story");
+    });
+  }
+
+  /** Opens a story on the current run. */
+  tell(story: OpenStory): void {
+    this.story = story;
+    this.changed();
+  }
+
+  /** Pauses or plays. An open story stops playing where it has something to say or to ask. */
+  toggle(): void {
+    // To play on would give the answer away.
+    const isAsked = this.view !== null && !this.story?.isQuiz && !!this.story?.asked(this.view);
+    if (this.playing) this.pause();
+    else if (isAsked && this.story?.picked === null) this.say("Choose an answer first, or skip the question.");
+    else if (!this.story?.goOn()) this.play();
+  }
+
+  endStory(): void {
+    // What a story did is not the visitor's feat. A quiz only asks.
+    if (!this.story?.isQuiz) this.featsAfter = Number.POSITIVE_INFINITY;
+    this.story = null;
+    this.changed();
+  }
+
+  async #load(json: string, consent: Consent): Promise<Answer> {
+    const texts = await textsOf(collectionsIn(json));
+    const programs = consent === "run";
+    this.engine.interprets ||= programs;
+    return this.engine.call((host) => host.openScript(json, texts, programs, this.ask(true, null)), LONG_CALL_MS);
+  }
+
+  /** Opens a run with user programs in a new engine, since they may take long or make it trap. If that fails, the old run stays open. */
+  async #inFreshEngine<T>(open: () => Promise<T>): Promise<T> {
+    const old = this.engine;
+    this.engine = new Engine();
+    this.engine.interprets = true;
+    this.#opening = true;
+    try {
+      const opened = await open();
+      old.discard();
+      return opened;
+    } catch (error) {
+      this.engine.discard();
+      this.engine = old;
+      if (!(error instanceof EngineLost)) throw error;
+      const why = error instanceof GivenUp ? "Cancelled" : `The engine stopped (${error.message})`;
+      throw new Error(`${why} before the run was open. The previous run is still open.`);
+    } finally {
+      this.#opening = false;
+    }
+  }
+
+  override cancel(): void {
+    if (this.#opening) this.engine.giveUp();
+    else super.cancel();
+  }
+
+  /** Does not open the run that waits for consent, if it still waits. */
+  dismissForeign(run: Connection["foreign"]): void {
+    if (this.foreign !== run) return;
+    this.foreign = null;
+    this.changed();
+  }
+
+  freshSeed(): Promise<number> {
+    return this.exclusive("drawing a seed", () => this.engine.call((host) => host.freshSeed()));
+  }
+
+  /** Ends the engine for good. */
+  end(): void {
+    this.halt();
+    this.engine.end();
+  }
+
+  // ── Doing ──────────────────────────────────────────────────────────────────────────────────────────────────────
+
+  /** Does something to the cluster at the moment shown. A notice shows an error, or why the open task does not allow it. */
+  act(...actions: Action[]): Promise<void> {
+    return this.#allows(actions) ? this.enact(...actions) : Promise.resolve();
+  }
+
+  /** An act that would end the attempt at a task is not done, and a notice says why. */
+  #allows(actions: readonly Action[]): boolean {
+    const { view, story } = this;
+    const allowed = view && story?.allowed(view);
+    if (!view || !allowed) return true;
+    // While time stands still, a deed shows little of what comes of it, and a second click would cost another of the allowed acts.
+    const isAgain = this.#last.deed === JSON.stringify(actions) && this.#last.step === view.frame.moment.step;
+    const why = isAgain ? "You have just done this. Let time go on to see what comes of it." : allowed.refusal(actions);
+    if (why !== null) this.say(why);
+    return why === null;
+  }
+
+  /** Does something to the cluster, whatever the open task allows. */
+  enact(...actions: Action[]): Promise<void> {
+    const label = actions.map(describe).join(", ");
+    return this.exclusive(label, async () => {
+      await this.#act(actions);
+      this.#last = { deed: JSON.stringify(actions), step: this.view?.frame.moment.step ?? 0 };
+      this.acted(actions);
+    });
+  }
+
+  /** Returns what will happen from here on if nothing else is done. The run does not change. */
+  foresee(within: Micros): Promise<Ahead> {
+    return this.exclusive("looking ahead", () => {
+      const until = (this.view?.now ?? 0) + within;
+      return this.engine.call((host) => host.run.ahead(until, FORESEE_BUDGET_MS), LONG_CALL_MS);
+    });
+  }
+
+  /** Steps until `wanted` returns actions, and does them. Returns false if it did not within `most` steps. */
+  actWhen(label: string, wanted: (view: View) => Action[] | null, most: number): Promise<boolean> {
+    this.pause();
+    return this.exclusive(label, async () => {
+      this.cancelled = false;
+      for (let i = 0; i < most && this.view !== null && !this.cancelled; i++) {
+        const actions = wanted(this.view);
+        if (actions !== null) {
+          this.setBusy(null);
+          if (this.#allows(actions)) await this.#act(actions);
+          return true;
+        }
+        this.take(await this.after((run) => run.step(), this.ask(i % 20 === 19)));
+        if (i > 40) this.setBusy({ label, fraction: i / most });
+      }
+      this.setBusy(null);
+      return false;
+    });
+  }
+
+  /** Tells only feats that happen after a step. */
+  tellFeatsAfter(step: number): void {
+    this.featsAfter = step;
+    this.changed();
+  }
+
+  async #act(actions: readonly Action[]): Promise<void> {
+    this.featsAfter = Math.min(this.featsAfter, this.view?.frame.moment.step ?? 0);
+    this.#isMine ||= this.story === null;
+    await this.#change(async (run) => {
+      for (const action of actions) await run.act(action);
+    });
+  }
+
+  submit(job: JobInput): Promise<void> {
+    return this.exclusive("submitting a job", async () => {
+      const own = typeof job.app === "object" && "script" in job.app;
+      if (own) await this.#admitPrograms();
+      await this.#change((run) => run.submit(job), LONG_CALL_MS, own ? "run" : this.programs);
+    });
+  }
+
+  switchBranch(id: number): Promise<void> {
+    return this.exclusive("switching branches", async () => {
+      const target = this.view?.branches.find((branch) => branch.id === id);
+      this.featsAfter = Number.POSITIVE_INFINITY;
+      await this.#change((run) => run.switchBranch(id));
+      const to = target?.forkedAt ?? target?.end;
+      if (to) await this.seekNow(to.at, to.step, "Replaying the branch");
+    });
+  }
+
+  /** Starts a branch that goes as the run in a script does, which began as this one. Shows it at the moment at which the script was saved. */
+  branchAs(json: string, label: string): Promise<void> {
+    return this.exclusive("starting a branch", async () => {
+      this.pause();
+      const texts = await textsOf(collectionsIn(json));
+      await this.#change((run) => run.branchAs(json, texts, label), LONG_CALL_MS);
+      const saved = savedMoment(json);
+      if (saved !== null) await this.seekNow(saved.at, saved.step, "Replaying the branch");
+    });
+  }
+
+  /** What the program of a server says of itself, if the servers run the visitor's own Raft. */
+  inside(node: NodeId): Promise<Inside | null> {
+    return this.exclusive("looking into a program", () => this.engine.call((host) => host.inside(node)));
+  }
+
+  printed(node: NodeId): Promise<Printed[]> {
+    return this.exclusive("reading what a program printed", () => this.engine.call((host) => host.printed(node)));
+  }
+
+  why(step: number): Promise<ToldStep[]> {
+    return this.exclusive("looking for causes", () => this.engine.call((host) => host.run.why(step)));
+  }
+
+  /** Returns the error in a program, if there is one. */
+  checkScript(code: string): Promise<ScriptProblem | undefined> {
+    return this.exclusive("checking the program", async () => {
+      await this.#admitPrograms();
+      return this.engine.call((host) => host.run.checkScript(code), LONG_CALL_MS);
+    });
+  }
+
+  /** Runs a job in one place, and returns the error in its program, if there is one. */
+  tryJob(job: JobInput): Promise<ScriptProblem | undefined> {
+    return this.exclusive("trying the program", async () => {
+      await this.#admitPrograms();
+      return this.engine.call((host) => host.run.tryJob(job), LONG_CALL_MS);
+    });
+  }
+
+  async #admitPrograms(): Promise<void> {
+    if (this.programs === "refuse")
+      throw new Error(
+        "This run holds a program that you chose not to run, and so runs none. Start a new run for a program of your own",
+      );
+    this.engine.interprets = true;
+    await this.engine.call((host) => host.interpret(), LONG_CALL_MS);
+  }
+
+  files(): Promise<StoredFile[]> {
+    return this.exclusive("listing files", () => this.engine.call((host) => host.run.files()));
+  }
+
+  file(at: number, name: string, from: number, count: number): Promise<string> {
+    return this.exclusive("reading a file", () => this.engine.call((host) => host.run.file(at, name, from, count)));
+  }
+
+  jobOutput(): Promise<JobOutput | undefined> {
+    return this.exclusive("reading the output", () => this.engine.call((host) => host.run.jobOutput(), LONG_CALL_MS));
+  }
+
+  /** Returns the script of the run as JSON, with the moment shown, or that of any branch, with its furthest moment. */
+  script(branch?: number): Promise<string> {
+    const save = (run: Run) => (branch === undefined ? run.script() : run.scriptOf(branch));
+    return this.exclusive("saving the run", () => this.engine.call((host) => save(host.run), LONG_CALL_MS));
+  }
+
+  showLogs(from: number | "latest"): void {
+    this.logsFrom = from;
+    void this.refresh();
+  }
+
+  /** For tests only: makes the engine trap. */
+  provokeTrap(): Promise<void> {
+    return this.exclusive("a trap provoked by a test", () => this.engine.call((host) => host.run.provokeTrap()));
+  }
+
+  // ── Inside ─────────────────────────────────────────────────────────────────────────────────────────────────────
+
+  /** Changes the run, and shows it. */
+  async #change(act: (run: Run) => Promise<unknown>, patience?: number, programs = this.programs): Promise<void> {
+    this.keep(await this.after(act, this.ask(true), patience, true), programs);
+  }
+
+  /** Starts a new engine and restores the run as it was before the trap. */
+  protected async recover(label: string, lost: EngineLost): Promise<void> {
+    if (this.engine.isOver) return;
+    this.engine.discard();
+    this.halt();
+    const moment = this.view?.frame.moment;
+    try {
+      if (this.restorable === null) {
+        const config = await this.defaults();
+        this.opened(await this.engine.call((host) => host.open(config, this.ask(true)), LONG_CALL_MS), null);
+        this.say(
+          `The engine stopped (${lost.message}) while ${label}. A fresh one was started with a new run.`,
+          "error",
+        );
+        return;
+      }
+      this.keep(await this.#load(this.restorable.script, this.restorable.programs));
+      if (moment) await this.seekNow(moment.at, moment.step, "Restoring the run");
+      if (lost instanceof GivenUp) {
+        this.say(`Cancelled. The run is as it was at ${span(moment?.at ?? 0)}, paused.`);
+        return;
+      }
+      this.say(
+        `The engine stopped (${lost.message}) during: ${label}. A fresh one was started and your run restored to ${span(moment?.at ?? 0)}, just before that. It is paused; play on, or save it from Share.`,
+        "error",
+      );
+    } catch (error) {
+      this.say(
+        `The engine stopped (${lost.message}) and could not be restored: ${errorText(error)}. Reload the page to begin again.`,
+        "error",
+      );
+    }
+  }
+}
+
+function describe(action: Action): string {
+  return "node" in action ? `“${action.do}” on node ${action.node + 1}` : `“${action.do}”`;
+}

@@ -1,0 +1,168 @@
+// The acts that a task allows: what they are called, what the visitor clicks for them, and how many are left.
+
+import type { Action } from "splitbrain";
+import type { Goal } from "splitbrain/extras";
+import { wordOf } from "../model/deeds.js";
+import { count, inWords, list } from "../model/format.js";
+
+/** What an act is done to, or with which part of the page. */
+export type Place =
+  | "node"
+  | "link"
+  | "message"
+  | "menu"
+  | "heal"
+  | "partition"
+  | "members"
+  | "kv"
+  | "rules"
+  | "mapreduce";
+
+interface Kind {
+  /** What it is called after “you may”. */
+  readonly name: string;
+  readonly at: Place;
+}
+
+const kinds = (at: Place, names: Record<string, string>) =>
+  Object.entries(names).map(([word, name]): [string, Kind] => [word, { name, at }]);
+
+/** Every act by its word in an allowance. */
+const ACTS: ReadonlyMap<string, Kind> = new Map([
+  ...kinds("node", {
+    anything: "do anything else",
+    crash: "crash a node",
+    restart: "restart a node",
+    pause: "pause a node",
+    resume: "let a paused node go on",
+    fire: "let a timer run out",
+    postpone: "put a timer off",
+    isolate: "isolate a node",
+    slow: "slow a node down",
+    drift: "change the speed of a clock",
+    disk: "change the speed of a disk",
+    stall: "stop a disk",
+    unstall: "let a stopped disk go on",
+    wipe: "wipe a disk",
+    ask: "ask a node for something",
+    start: "give a server a command",
+    snapshot: "take a snapshot",
+    transfer: "hand the leadership over",
+  }),
+  ...kinds("menu", {
+    links: "change the quality of links",
+    lie: "make a disk lie",
+    flush: "make the disks honest again",
+    network: "change the whole network",
+    reseed: "let chance begin anew",
+  }),
+  ...kinds("link", {
+    cut: "cut a link",
+    open: "open a link",
+  }),
+  ...kinds("message", {
+    hold: "hold messages back",
+    drop: "drop a message",
+    duplicate: "copy a message",
+    corrupt: "damage a message",
+    deliver: "deliver a message now",
+    release: "release a message",
+    delay: "delay a message",
+    hurry: "hurry a message",
+  }),
+  ...kinds("heal", { heal: "heal the network" }),
+  ...kinds("partition", { partition: "partition the network" }),
+  ...kinds("members", { members: "change the members" }),
+  ...kinds("kv", {
+    put: "put a key",
+    get: "get a key",
+    append: "append to a key",
+    cas: "swap the value of a key",
+    delete: "delete a key",
+    "put-at": "put a key at a version",
+    lock: "take a lock",
+    unlock: "give a lock back",
+    load: "start a steady load",
+    quiet: "end a steady load",
+  }),
+  ...kinds("rules", { rule: "switch a rule" }),
+  ...kinds("mapreduce", { speed: "change the speed of a worker", submit: "submit a job" }),
+]);
+
+export const kindOf = (word: string): Kind => ACTS.get(word) ?? { name: inWords(word).toLowerCase(), at: "node" };
+
+/** Whether an action does to one direction of a link what the one before did to the other. Together they count once. */
+const isReturn = (before: Action | undefined, now: Action): boolean =>
+  before?.do === "link" &&
+  now.do === "link" &&
+  before.from === now.to &&
+  before.to === now.from &&
+  before.state === now.state;
+
+/** What a task allows at a moment. */
+export class Allowed {
+  readonly #allowance: Goal["allowance"];
+  readonly #done: readonly number[];
+
+  /** `done`: how often each item of the allowance was done. */
+  constructor(allowance: Goal["allowance"], done: readonly number[]) {
+    this.#allowance = allowance;
+    this.#done = done;
+  }
+
+  #place(word: string): number {
+    const named = (name: string) => this.#allowance.findIndex(({ what }) => what === name);
+    const own = named(word);
+    return own >= 0 ? own : named("anything");
+  }
+
+  /** How often an act is allowed in all: 0 if never, infinity if there is no limit. */
+  most(word: string): number {
+    const item = this.#allowance[this.#place(word)];
+    return item ? (item.most ?? Number.POSITIVE_INFINITY) : 0;
+  }
+
+  /** How often it can still be done. */
+  left(word: string): number {
+    return this.most(word) - (this.#done[this.#place(word)] ?? 0);
+  }
+
+  /** Whether one of these acts is allowed at all. */
+  some(...words: string[]): boolean {
+    return words.some((word) => this.most(word) > 0);
+  }
+
+  /** Whether a deed is among the allowed ones, even if none is left. */
+  has(actions: readonly Action[]): boolean {
+    return actions.every((action) => this.most(wordOf(action)) > 0);
+  }
+
+  /** Why these actions would end the attempt, as a sentence; null if they are allowed. */
+  refusal(actions: readonly Action[]): string | null {
+    const spent = new Map<number, number>();
+    let before: Action | undefined;
+    for (const action of actions) {
+      const isSecond = isReturn(before, action);
+      before = isSecond ? undefined : action;
+      if (isSecond) continue;
+      const word = wordOf(action);
+      const { name } = kindOf(word);
+      if (this.most(word) === 0) return `This task does not let you ${name}. ${this.may()}`;
+      const place = this.#place(word);
+      const now = (spent.get(place) ?? 0) + 1;
+      spent.set(place, now);
+      if (this.left(word) < now)
+        return `In this task you may ${name} ${times(this.most(word))}, and no more. Let time go on, or start again.`;
+    }
+    return null;
+  }
+
+  /** What the visitor may do, as a sentence. */
+  may(): string {
+    const possible = this.#allowance.filter(({ what }) => this.left(what) > 0);
+    if (possible.length === 0) return "You have done all that you may: let time go on, or start again.";
+    return `You may ${list(possible.map(({ what }) => kindOf(what).name))}.`;
+  }
+}
+
+const times = (n: number) => (n === 1 ? "once" : count(n, "time"));

@@ -1,0 +1,81 @@
+// The course as a table of contents: which story comes where, which one is next, and how one is opened.
+
+import type { Connection } from "../engine/connection.js";
+import { labs } from "../engine/labs.js";
+import { type Chapter, type Listed, type Listing, listing } from "../engine/stories.js";
+import { OpenStory } from "./open-story.js";
+import { isLaboratory, keep, type Progress, progress } from "./progress.js";
+import { watch } from "./quiz.js";
+
+/** The place of a story in the course. */
+export interface Lesson {
+  readonly story: Listed;
+  readonly chapter: Chapter;
+  /** Its number in the chapter, from 1. */
+  readonly number: number;
+}
+
+/** The lessons of the course in order. */
+export function lessons({ course, stories }: Listing): Lesson[] {
+  const named = new Map(stories.map((story) => [story.name, story]));
+  return course.flatMap((chapter) =>
+    chapter.lessons.flatMap((name, i) => {
+      const story = named.get(name);
+      return story ? [{ story, chapter, number: i + 1 }] : [];
+    }),
+  );
+}
+
+/** A story that asks nothing but has a task is a challenge. */
+export const isChallenge = ({ questions, goal }: Pick<Listed, "questions" | "goal">): boolean =>
+  questions === 0 && goal !== "";
+
+/** The lesson at which to go on: the first one that is not done. Returns null if all are done. */
+export const current = (all: readonly Lesson[], { done }: Pick<Progress, "done">): Lesson | null =>
+  all.find(({ story }) => !done.has(story.name)) ?? null;
+
+/** The words of a minute, and the seconds that a question or a task takes. */
+const WORDS = 160;
+const QUESTION = 25;
+const TASK = 60;
+
+/** About how many minutes a story takes. */
+export function minutes({ text, questions, goal }: Pick<Listed, "text" | "questions" | "goal">): number {
+  const words = (text.match(/^(?:>|question|answer|goal) .*$/gm) ?? []).join(" ").split(/\s+/).length;
+  return Math.max(1, Math.round(words / WORDS + (questions * QUESTION + (goal ? TASK : 0)) / 60));
+}
+
+/** Opens a story as a run, at its beginning or where its task begins. */
+export async function openStory(
+  connection: Connection,
+  listed: Listed,
+  from: "beginning" | "task" = "beginning",
+): Promise<void> {
+  const [story, list] = await Promise.all([labs.story(listed.text), listing()]);
+  const all = lessons(list);
+  const at = isLaboratory() ? all.findIndex((lesson) => lesson.story.name === listed.name) : -1;
+  const open = new OpenStory(connection, story, {
+    listed,
+    lesson: all[at] ?? null,
+    next: (at >= 0 && all[at + 1]) || null,
+  });
+  watch(connection);
+  if (at >= 0) keep({ last: listed.name });
+  await connection.openStory(open, story.script, (from === "task" ? story.goal : open.scenes[0]) ?? story.end);
+  if (story.corrected && isLaboratory() && !list.stories.some(({ name }) => name === listed.name))
+    connection.say(story.corrected);
+}
+
+/** Opens the lesson at which the visitor stopped. */
+export async function goOn(connection: Connection): Promise<void> {
+  const all = lessons(await listing());
+  const lesson = current(all, progress()) ?? all[0];
+  if (lesson) await openStory(connection, lesson.story);
+}
+
+/** The title of the lesson at which a visitor who has begun the course can go on; null if nothing is begun or all is done. */
+export async function nextLesson(): Promise<string | null> {
+  const { done, last } = progress();
+  if (done.size === 0 && last === null) return null;
+  return current(lessons(await listing()), progress())?.story.title ?? null;
+}

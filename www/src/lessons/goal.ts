@@ -1,0 +1,174 @@
+// The card of a task: what to bring about, with which acts, and how far the run has come.
+
+import { css, html, LitElement, nothing, type TemplateResult } from "lit";
+import { customElement, property } from "lit/decorators.js";
+import type { Judged, Goal as Task } from "splitbrain/extras";
+import { send } from "../dom/dom.js";
+import type { Connection } from "../engine/connection.js";
+import { count, list, span } from "../model/format.js";
+import { controls } from "../style/controls.js";
+import { kindOf, type Place } from "./acts.js";
+import { cardStyle } from "./look.js";
+import type { OpenStory } from "./open-story.js";
+import { isLaboratory } from "./progress.js";
+
+/** Acts up to this number are drawn one by one. */
+const DRAWN = 6;
+
+/** What to click for an act that is done to something on the stage. */
+const ON_STAGE: Partial<Record<Place, string>> = {
+  node: "a server",
+  link: "a link",
+  message: "a message on its way",
+};
+
+@customElement("sb-goal")
+export class Goal extends LitElement {
+  static override styles = [
+    controls,
+    cardStyle,
+    css`
+      .allowed {
+        list-style: none;
+        margin: 0 0 10px;
+        padding: 0;
+        display: flex;
+        flex-wrap: wrap;
+        gap: 6px 18px;
+        color: var(--soft);
+        font-size: 13px;
+      }
+      .allowed li {
+        display: inline-flex;
+        align-items: center;
+        gap: 5px;
+      }
+      .allowed i {
+        width: 10px;
+        height: 10px;
+        border-radius: 50%;
+        border: 1.5px solid var(--accent);
+      }
+      .allowed i.spent {
+        background: var(--accent);
+      }
+      .state {
+        min-height: 1.45em;
+      }
+      ol {
+        list-style: decimal;
+        margin: 0 0 10px;
+        padding-left: 20px;
+      }
+      li {
+        text-wrap: pretty;
+      }
+    `,
+  ];
+
+  @property({ attribute: false }) connection!: Connection;
+  @property({ attribute: false }) story!: OpenStory;
+  @property({ attribute: false }) goal!: Task;
+  @property({ attribute: false }) judged: Judged | null = null;
+  @property({ type: Number }) hints = 0;
+
+  override render() {
+    const { goal, story, judged } = this;
+    const state = story.shown ? "open" : (judged?.state ?? "open");
+    if (state === "solved") return this.#solved(judged?.spent ?? 0);
+    return html`<div class="card ${state === "failed" ? "hold" : ""}" role="group" aria-label="Task">
+      <h3>${goal.task}</h3>
+      ${
+        story.shown
+          ? html`<p class="state" role="status">This run solves it:</p><ol aria-label="Solution">${goal.deeds.map((deed) => html`<li>${deed}</li>`)}</ol>`
+          : state === "failed"
+            ? html`<p class="state" role="alert"><span class="mark">✗</span> ${judged?.why}</p>`
+            : html`${this.#allowance()} ${this.#state()}`
+      }
+      ${this.hints > 0 && !story.shown ? html`<ol aria-label="Hints">${goal.hints.slice(0, this.hints).map((hint) => html`<li>${hint}</li>`)}</ol>` : nothing}
+      <div class="row">
+        ${
+          state === "failed" || story.shown
+            ? html`<button class="primary" title="Go back to where the task begins" @click=${() => void story.again()}>${story.shown ? "Try it yourself" : "Try again"}</button>`
+            : nothing
+        }
+        ${
+          state === "open" && !story.shown && judged?.spent && !this.connection.playing
+            ? html`<button class="primary" title="Let time go on (Space)" @click=${() => this.connection.play()}>See what happens</button>`
+            : nothing
+        }
+        ${
+          this.hints < goal.hints.length && !story.shown
+            ? html`<button title="Show ${this.hints === 0 ? "a hint" : "one more hint"}" @click=${() => story.hint()}>Hint <span class="soft">${this.hints + 1} of ${goal.hints.length}</span></button>`
+            : nothing
+        }
+        ${state === "open" && !story.shown && this.connection.view && story.hasBegun(this.connection.view) ? html`<button title="Go back to where the task begins" @click=${() => void story.again()}>Start again</button>` : nothing}
+        ${story.shown ? nothing : html`<button title="Open a run that reaches the goal" @click=${() => void story.solve()}>Watch a solution</button>`}
+      </div></div>`;
+  }
+
+  /** What to do next, and what is missing. */
+  #state() {
+    const { goal, judged } = this;
+    if (judged?.due)
+      return html`<p class="state soft">It must stay so for ${span(judged.due - judged.at)} more. ${this.connection.playing ? "You only need to wait, so time runs faster." : "You only need to wait: let time go on."}</p>`;
+    const places = new Set(goal.allowance.filter(({ most }) => most !== 0).map(({ what }) => kindOf(what).at));
+    const onStage = [...places].flatMap((place) => ON_STAGE[place] ?? []);
+    const where = onStage.length > 0 ? `Click ${list(onStage, "or")} to act on it.` : "Click what you want to do.";
+    const line = places.has("partition") ? " Draw a line through the ring to separate servers." : "";
+    const rest = places.has("menu") ? " The button “Break something” has more." : "";
+    return html`<p class="state soft">${judged?.spent ? judged.why : `${where}${line}${rest} You have ${span(goal.within)} of the cluster's time.`}</p>`;
+  }
+
+  /** The allowed acts, each with its number and what is spent of it. */
+  #allowance() {
+    const { allowance } = this.goal;
+    const never = allowance.filter(({ most }) => most === 0).map(({ what }) => what);
+    return html`<ul class="allowed" aria-label="Allowed acts"><li>You may</li>${allowance.map(({ what, most }, i) => {
+      if (most === 0) return nothing;
+      const spent = this.judged?.done[i] ?? 0;
+      const left = most === null ? "as often as you like" : `${most - spent} of ${most} left`;
+      return html`<li title=${left}>${this.#act(what)}
+        ${most !== null && most <= DRAWN ? Array.from({ length: most }, (_, n) => html`<i class=${n < spent ? "spent" : ""}></i>`) : nothing}
+        <span class=${most === null || most > DRAWN ? "" : "hidden-text"}>${left}</span></li>`;
+    })}${never.map((what) => html`<li>${what === "rule" ? "Rules stay on" : `You may not ${kindOf(what).name}`}</li>`)}</ul>`;
+  }
+
+  /** The name of an act. What is not done on the stage is a link to where it is done. */
+  #act(what: string): TemplateResult | string {
+    const { name, at } = kindOf(what);
+    const link = (title: string, go: () => void) =>
+      html`<button class="link" title=${title} @click=${go}>${name}</button>`;
+    switch (at) {
+      case "heal":
+        return link("Open all links (h)", () => void this.connection.act({ do: "heal" }));
+      case "partition":
+        return link("Choose who is on which side (p)", () => send(this, "sb-partition", null));
+      case "members":
+        return link("Choose who votes (m)", () => send(this, "sb-members", null));
+      case "kv":
+      case "rules":
+      case "mapreduce":
+        return link("Open the panel that does it", () => send(this, "sb-tab", at));
+      default:
+        return name;
+    }
+  }
+
+  #solved(spent: number) {
+    const { par } = this.goal;
+    const against =
+      spent < par
+        ? `That is fewer than the ${par} of our solution!`
+        : spent === par
+          ? "Our solution needs no fewer."
+          : `It can be done with ${par}.`;
+    return html`<div class="card good" role="group" aria-label="Task">
+      <h3><span class="mark">★</span> Well done. The task is solved.</h3>
+      <p role="status">You needed ${count(spent, "act")}${this.goal.allowance.some(({ most }) => most === null) ? ", not counting what you may do as often as you like" : ""}. ${against}</p>
+      <div class="row">
+        ${isLaboratory() ? html`<button title="A link that opens this run" @click=${() => send(this, "sb-share", null)}>Share your solution</button>` : nothing}
+        ${spent > par ? html`<button title="Go back to where the task begins" @click=${() => void this.story.again()}>Try with fewer</button>` : nothing}
+      </div></div>`;
+  }
+}

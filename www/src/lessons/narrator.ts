@@ -1,0 +1,322 @@
+// The card of an open story: what it tells about the moment shown, its questions, and its task.
+
+import { css, html, nothing } from "lit";
+import { customElement } from "lit/decorators.js";
+import { openStory } from "./contents.js";
+import "./goal.js";
+import { cardStyle } from "./look.js";
+import type { OpenStory } from "./open-story.js";
+import { finish, progress } from "./progress.js";
+import "./question.js";
+import { isNarrow, send } from "../dom/dom.js";
+import { isReached } from "../model/narration.js";
+import { Panel } from "../panels/panel.js";
+import { controls } from "../style/controls.js";
+import { nextTry } from "./tries.js";
+
+@customElement("sb-narrator")
+export class Narrator extends Panel {
+  static override styles = [
+    controls,
+    cardStyle,
+    css`
+      :host {
+        overflow: auto;
+        max-height: 62dvh;
+        padding: 12px 16px 14px;
+      }
+      /* For a task the panels are needed too. */
+      :host([task]) {
+        max-height: min(62dvh, calc(100dvh - var(--time, 160px) - 190px));
+      }
+      header {
+        display: flex;
+        align-items: center;
+        gap: 10px;
+        font-size: 12.5px;
+        color: var(--soft);
+      }
+      header span:first-child {
+        flex: 1;
+      }
+      /* In a page of somebody else the story stands for itself, and its page must not be scrolled. */
+      :host([embedded]) header {
+        display: none;
+      }
+      :host([embedded]) {
+        padding: 10px 14px 12px;
+      }
+      sb-question {
+        display: block;
+        scroll-margin-bottom: 58px;
+      }
+      .dots {
+        display: flex;
+        gap: 4px;
+      }
+      .dots i {
+        width: min(18px, 2.5vw);
+        height: 5px;
+        border-radius: 3px;
+        background: var(--line);
+      }
+      .dots .done {
+        background: var(--good);
+      }
+      .dots .now {
+        background: var(--accent);
+      }
+      h2 {
+        font-size: 17px;
+        color: var(--ink);
+        margin: 0 0 8px;
+        text-wrap: balance;
+      }
+      .words p,
+      sb-answer {
+        font-size: 14.5px;
+        line-height: 1.5;
+        margin: 0 0 10px;
+      }
+      .words.past {
+        color: var(--soft);
+      }
+      sb-question,
+      sb-goal,
+      .take {
+        margin: 4px 0 12px;
+      }
+      .take b {
+        display: block;
+        font-weight: 400;
+        font-size: 12.5px;
+        color: var(--soft);
+      }
+      /* The card may be higher than its room: the way on stays in sight. */
+      footer {
+        position: sticky;
+        bottom: -14px;
+        display: flex;
+        flex-wrap: wrap;
+        gap: 8px;
+        align-items: center;
+        padding: 8px 0;
+        background: var(--card);
+      }
+      progress {
+        display: block;
+        width: calc(100% + 32px);
+        height: 3px;
+        margin: -12px -16px 10px;
+        appearance: none;
+        border: 0;
+        background: none;
+      }
+      progress::-webkit-progress-bar {
+        background: none;
+      }
+      progress::-webkit-progress-value {
+        background: var(--accent);
+      }
+      progress::-moz-progress-bar {
+        background: var(--accent);
+      }
+      .next {
+        white-space: normal;
+        text-align: left;
+      }
+      @container (max-width: 1000px) {
+        :host,
+        :host([task]) {
+          max-height: none;
+          /* The header covers the top of the window, and the controls of time its bottom. */
+          scroll-margin: 124px 0 64px;
+        }
+      }
+    `,
+  ];
+
+  #story: OpenStory | null = null;
+  #host: HTMLElement | null = null;
+  /** What the card showed when it was last brought into sight. */
+  #shown: string | null = null;
+  #wasOver = false;
+
+  override connectedCallback() {
+    super.connectedCallback();
+    this.#host = (this.getRootNode() as ShadowRoot).host as HTMLElement;
+    this.#host.addEventListener("keydown", this.#keys, { capture: true });
+  }
+
+  override disconnectedCallback() {
+    super.disconnectedCallback();
+    this.#host?.removeEventListener("keydown", this.#keys, { capture: true });
+  }
+
+  protected override willUpdate() {
+    const { story } = this.connection;
+    if (story && story !== this.#story) story.changed = () => this.requestUpdate();
+    this.#story = story;
+  }
+
+  protected override updated() {
+    const { story } = this.connection;
+    this.#bringIntoSight();
+    if (!story) return;
+    void story.judge();
+    const { listed, lesson } = story.context;
+    if (listed && lesson && story.isOver(this.view) && !progress().done.has(listed.name)) {
+      finish(listed.name, null);
+      this.requestUpdate();
+    }
+  }
+
+  /** Shows what is new on the card: on a narrow page it stands below the stage, and on a wide one it may be higher than its room. */
+  #bringIntoSight() {
+    const { story, playing } = this.connection;
+    const isOver = this.renderRoot.querySelector(".take, .next") !== null;
+    const isBelow = isNarrow() && !this.hasAttribute("embedded");
+    const shown =
+      story &&
+      `${playing} ${story.sceneAt(this.view)} ${story.asked(this.view)?.text} ${this.hasAttribute("task")} ${story.answered(this.view)?.isKnown} ${isOver}`;
+    if (shown === this.#shown) return;
+    this.#shown = shown;
+    // The sentence to take along and the way on stand at the end. An inspector that is still open would cover them.
+    const ends = isOver && !this.#wasOver;
+    this.#wasOver = isOver;
+    if (ends) send(this, "sb-select", null);
+    // The elements within the card draw themselves after it.
+    requestAnimationFrame(() => {
+      if (ends) this.scrollTop = this.scrollHeight;
+      // A question is about the cluster above it, so the page scrolls no further than to its end.
+      const news = this.renderRoot.querySelector("sb-question") ?? this;
+      if (isBelow)
+        (playing ? this.previousElementSibling : news)?.scrollIntoView({ block: playing ? "start" : "nearest" });
+    });
+  }
+
+  override render() {
+    const { story, playing } = this.connection;
+    const { view } = this;
+    if (!story) return nothing;
+    const now = story.sceneAt(view);
+    const scene = story.scenes[now];
+    const asked = story.asked(view);
+    const answered = story.answered(view);
+    const isTask = story.isTask(view);
+    const isEnd = story.isOver(view) || story.judged?.state === "solved" || story.shown;
+    // On a phone an open question comes before everything else.
+    this.toggleAttribute("asks", asked !== null);
+    this.toggleAttribute("task", isTask && !isEnd);
+    // Once the visitor has begun the task, what was told before it only takes room.
+    const isBusy = isTask && story.hasBegun(view);
+    // What was told before a question was read before it was answered.
+    const isRead = !asked && answered !== null && answered.scene === now;
+    // Two-phase commit waits where Raft goes on, which is best seen side by side.
+    const isCommitment = view.frame.nodes.some(({ kind }) => kind === "participant");
+    const isPast = playing && scene !== undefined && !isReached(scene, view.frame.moment) && !asked;
+    if (story.isQuiz) return this.#quiz(story);
+    return html`<div role="region" aria-label=${this.hasAttribute("embedded") ? `Story: ${story.title}` : "Story"}>
+      <progress max=${story.scenes.length} .value=${now + 1} aria-label="Beat" title="Beat ${now + 1} of ${story.scenes.length}"></progress>
+      ${this.#header(story)}
+      <h2>${story.title}</h2>
+      ${answered && !asked && !isBusy ? html`<sb-answer .connection=${this.connection} .given=${answered} ?brief=${isTask}></sb-answer>` : nothing}
+      ${isBusy || isRead ? nothing : html`<div class="words ${isPast ? "past" : ""}" aria-live="polite">${scene?.paragraphs.map((one) => html`<p>${one}</p>`)}</div>`}
+      ${asked ? html`<sb-question .story=${story} .question=${asked} .picked=${story.picked}></sb-question>` : nothing}
+      ${isTask ? html`<sb-goal .connection=${this.connection} .story=${story} .goal=${story.goal} .judged=${story.judged} .hints=${story.hints}></sb-goal>` : nothing}
+      ${isCommitment && isEnd ? html`<p><button class="link" title="The same clock, and a cluster of Raft servers" @click=${() => send(this, "sb-beside", null)}>Show Raft beside it</button></p>` : nothing}
+      ${isEnd && story.take ? html`<p class="take"><b>To take along</b>${story.take}</p>` : nothing}
+      ${isEnd || !isTask ? html`<footer>${isTask ? nothing : this.#steps(story, now)} ${isEnd ? this.#onward(story) : nothing}</footer>` : nothing}
+    </div>`;
+  }
+
+  /** A question of free play, and then the way on. */
+  #quiz(story: OpenStory) {
+    const { view } = this;
+    const asked = story.asked(view);
+    const answered = story.answered(view);
+    return html`<div role="region" aria-label="Quiz">
+      ${asked ? html`<sb-question .story=${story} .question=${asked} .picked=${story.picked}></sb-question>` : nothing}
+      ${answered ? html`<sb-answer .connection=${this.connection} .given=${answered}></sb-answer>` : nothing}
+      ${answered?.isKnown ? html`<footer><button class="primary" title="Let time go on" @click=${this.#playOn}>Play on</button></footer>` : nothing}</div>`;
+  }
+
+  /** The inspector would hide the list. */
+  readonly #showCourse = () => {
+    send(this, "sb-select", null);
+    send(this, "sb-tab", "stories");
+  };
+
+  readonly #playOn = () => {
+    this.connection.endStory();
+    this.connection.play();
+  };
+
+  /** Where the story stands in the course, and the way out of it. */
+  #header({ context: { lesson }, paper }: OpenStory) {
+    const { done } = progress();
+    const names = lesson?.chapter.lessons ?? [];
+    return html`<header>
+      <span>${lesson ? html`<button class="link" title="All lessons" @click=${this.#showCourse}>☰ ${lesson.chapter.title} · ${lesson.number} of ${names.length}</button>` : paper}</span>
+      ${
+        lesson
+          ? html`<span class="dots" role="img" aria-label="${names.filter((name) => done.has(name)).length} of ${names.length} done">${names.map(
+              (name) => html`<i class=${name === lesson.story.name ? "now" : done.has(name) ? "done" : ""}></i>`,
+            )}</span>`
+          : nothing
+      }
+      <button title="Keep the run, and play with it as you like" @click=${() => this.connection.endStory()}>Free play</button></header>`;
+  }
+
+  #steps(story: OpenStory, now: number) {
+    const { view, connection } = this;
+    if (!story.isFollowed(view))
+      return html`<span class="soft">You changed this run, so it no longer follows the story.</span>
+        <button title="Go on with the run of the story" @click=${() => void story.resume()}>Back to the story</button>`;
+    const isFirst = now === 0 && isReached(story.scenes[0] ?? story.end, view.frame.moment);
+    const next = story.next(view);
+    if (isFirst && story.asked(view)) return nothing;
+    return html`<button ?disabled=${isFirst} aria-label="Back a beat" title="Back to the beginning of this beat, or to the one before" @click=${() => story.back()}>◂ Back</button>
+      ${
+        story.asked(view) || !next
+          ? nothing
+          : html`<button class="primary" ?disabled=${connection.playing} aria-label=${connection.playing ? nothing : "Next beat"} title="Play to the next beat (Enter)" @click=${() => story.goOn()}>${connection.playing ? "Playing…" : "Next ▸"}</button>
+              <button aria-label="Skip to the next beat" title="Go there at once" @click=${() => connection.goTo(next.at, next.step)}>Skip</button>`
+      }`;
+  }
+
+  /** What to do after the story. */
+  #onward(story: OpenStory) {
+    const { next } = story.context;
+    const idea = nextTry(this.view.frame);
+    return html`${next ? html`<button class="primary next" title="${next.chapter.title} (Enter)" @click=${() => void openStory(this.connection, next.story)}>Next: ${next.story.title}</button>` : nothing}
+      ${idea ? html`<button class="next" title="Leave the story and try it on this run" @click=${() => this.#try(idea.actions)}>${next ? "Or try: " : "Try: "}${idea.text}</button>` : nothing}`;
+  }
+
+  #try(actions: Parameters<Panel["connection"]["act"]>) {
+    this.connection.endStory();
+    void this.connection.act(...actions);
+    this.connection.play();
+  }
+
+  /** While a question is open, digits choose an answer; they do not open panels. Enter goes on. */
+  readonly #keys = (event: KeyboardEvent) => {
+    const { story } = this.connection;
+    const target = event.composedPath()[0];
+    if (!story || event.ctrlKey || event.metaKey || event.altKey || !(target instanceof Element)) return;
+    if (target.matches("input:not([type=radio], [type=range], [type=checkbox]), textarea, select, dialog *")) return;
+    const asked = story.asked(this.view);
+    if (
+      event.key === "Enter" &&
+      !target.matches("button, a, summary, [role=button]") &&
+      (!asked || story.picked !== null)
+    ) {
+      if (this.connection.playing) return;
+      const { next } = story.context;
+      if (!story.goOn() && next && story.isOver(this.view)) void openStory(this.connection, next.story);
+    } else if (asked?.choices[Number(event.key) - 1]) story.pick(Number(event.key) - 1);
+    else return;
+    event.preventDefault();
+    event.stopPropagation();
+  };
+}

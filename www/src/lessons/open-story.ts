@@ -1,0 +1,346 @@
+// An open story: what it has told and asked so far, and how its run plays on. What a moment shows follows from the moment itself, so that a
+// user can go back and forth.
+
+import type { Goal, Judged, Question, Story } from "splitbrain/extras";
+import type { Connection } from "../engine/connection.js";
+import { labs } from "../engine/labs.js";
+import type { Listed } from "../engine/stories.js";
+import type { View } from "../engine/view.js";
+import {
+  answeredAt,
+  askedAt,
+  isReached,
+  nextPlace,
+  type Place,
+  type Scene,
+  sceneAt,
+  scenes,
+} from "../model/narration.js";
+import type { Tab } from "../model/parts.js";
+import { savedMoment } from "../model/saved.js";
+import { Allowed } from "./acts.js";
+import type { Lesson } from "./contents.js";
+import { finish } from "./progress.js";
+
+/** A reader goes on reading while the cluster plays to the next beat, so it must hurry. */
+const HASTE_MS = 12_000;
+
+/** The pause between two verdicts while the run plays, in milliseconds. */
+const JUDGE_EVERY_MS = 200;
+
+/** Where a story stands among the others. */
+export interface Context {
+  /** Its entry in the list of stories; null for a quiz, which is in no list. */
+  readonly listed: Listed | null;
+  /** Its place in the course; null if it is in none of its chapters. */
+  readonly lesson: Lesson | null;
+  /** The lesson after it. */
+  readonly next: Lesson | null;
+}
+
+/** A question that the user has answered or skipped. */
+export interface Answered {
+  readonly question: Question;
+  /** The place of the user's answer in the list of choices; null if the question was skipped. */
+  readonly answer: number | null;
+  /** The scene in which it was asked. */
+  readonly scene: number;
+  /** Whether the run has reached the moment that shows the right answer. */
+  readonly isKnown: boolean;
+}
+
+export class OpenStory {
+  readonly title: string;
+  readonly paper: string;
+  readonly scenes: readonly Scene[];
+  readonly questions: readonly Question[];
+  /** The sentence to take along, which is shown at the end. */
+  readonly take: string | null;
+  /** The task at the end, in which the user acts. */
+  readonly goal: Goal | null;
+  readonly end: Place;
+  /** The panel that the story is about, which opens with it. */
+  readonly panel: Tab | null;
+  readonly context: Context;
+  /** The branch of the story. */
+  branch = 0;
+  /** The number of hints that the user has asked for. */
+  hints = 0;
+  /** Whether a solution is shown. */
+  shown = false;
+  /** The latest verdict on the user's run; null before the task begins. */
+  judged: Judged | null = null;
+  /** Called whenever something changed that is not in the view. */
+  changed: () => void = () => {};
+
+  readonly #connection: Connection;
+  /** The run of the story. */
+  readonly #script: string;
+  /** The answers that were given, as places in the list of choices; null if a question was skipped. */
+  readonly #answers = new Map<Question, number | null>();
+  #picked: number | null = null;
+  /** The beginning of the scene in which the user changed the run; null if it was not changed. */
+  #left: Place | null = null;
+  #judging = false;
+  #hurries = false;
+
+  constructor(
+    connection: Connection,
+    story: Pick<Story, "title" | "paper" | "panel" | "beats" | "questions" | "take" | "goal" | "end" | "script">,
+    context: Context = { listed: null, lesson: null, next: null },
+  ) {
+    this.#connection = connection;
+    this.#script = story.script;
+    this.title = story.title;
+    this.paper = story.paper;
+    this.scenes = scenes(story);
+    this.questions = story.questions;
+    this.take = story.take;
+    this.goal = story.goal;
+    this.end = story.end;
+    this.panel = story.panel as Tab | null;
+    this.context = context;
+  }
+
+  /** A single question about the run that the user plays with. */
+  static quiz(connection: Connection, question: Question): OpenStory {
+    const story = {
+      title: "Quiz",
+      paper: "",
+      panel: null,
+      beats: [],
+      questions: [question],
+      take: null,
+      goal: null,
+      script: "",
+    };
+    const quiz = new OpenStory(connection, { ...story, end: answeredAt(question) });
+    quiz.branch = connection.view?.frame.moment.branch ?? 0;
+    return quiz;
+  }
+
+  get isQuiz(): boolean {
+    return this.context.listed === null;
+  }
+
+  // ── What a moment shows ────────────────────────────────────────────────────────────────────────────────────────
+
+  /** Whether the run is still the one that the story tells. */
+  isFollowed(view: View): boolean {
+    return this.#left === null && view.frame.moment.branch === this.branch;
+  }
+
+  /** The scene that a moment belongs to. After the user has left the story, it is the one in which that was. */
+  sceneAt(view: View): number {
+    return this.#left === null ? sceneAt(this.scenes, view.frame.moment) : sceneAt(this.scenes, this.#left);
+  }
+
+  /** The question that waits for an answer. */
+  asked(view: View): Question | null {
+    const { moment } = view.frame;
+    const isOpen = (question: Question) =>
+      !this.#answers.has(question) &&
+      this.isFollowed(view) &&
+      isReached(moment, askedAt(question)) &&
+      isReached(answeredAt(question), moment);
+    return this.questions.find(isOpen) ?? null;
+  }
+
+  /** The last question, if it was answered. It is shown until the end of the scene after it. */
+  answered(view: View): Answered | null {
+    const { moment, end } = view.frame;
+    const question = this.questions.findLast((one) => isReached(moment, askedAt(one)));
+    const answer = question && this.#answers.get(question);
+    if (!question || answer === undefined) return null;
+    const scene = sceneAt(this.scenes, askedAt(question));
+    if (this.sceneAt(view) - scene > 1) return null;
+    return { question, answer, scene, isKnown: isReached(end, answeredAt(question)) };
+  }
+
+  /** Whether the task has begun, in which the user acts. */
+  isTask(view: View): boolean {
+    return this.goal !== null && isReached(view.frame.moment, this.goal) && this.asked(view) === null;
+  }
+
+  /** Whether time has passed since the task began, or something was done. */
+  hasBegun({ frame: { moment } }: View): boolean {
+    return this.goal !== null && (moment.step > this.goal.step || moment.at > this.goal.at);
+  }
+
+  /** What the visitor may do while the task is open; null if that is everything. */
+  allowed(view: View): Allowed | null {
+    const isOpen = !this.shown && (this.judged?.state ?? "open") === "open";
+    return this.goal && isOpen && this.isTask(view) ? new Allowed(this.goal.allowance, this.judged?.done ?? []) : null;
+  }
+
+  /** Whether all is told and nothing is left to do. */
+  isOver(view: View): boolean {
+    return (
+      this.goal === null && this.isFollowed(view) && this.asked(view) === null && isReached(view.frame.moment, this.end)
+    );
+  }
+
+  /** The choice that is marked but not yet given as the answer. */
+  get picked(): number | null {
+    return this.#picked;
+  }
+
+  // ── Going on ───────────────────────────────────────────────────────────────────────────────────────────────────
+
+  pick(choice: number): void {
+    this.#picked = choice;
+    this.changed();
+  }
+
+  /**
+   * Plays to where the story says or asks the next thing. An open question gets the picked answer, or is skipped. Returns false if the story
+   * has nothing more to say.
+   */
+  goOn(): boolean {
+    const { view } = this.#connection;
+    if (!view || !this.isFollowed(view)) return false;
+    const asked = this.asked(view);
+    if (asked) {
+      this.#answers.set(asked, this.#picked);
+      this.#picked = null;
+      this.changed();
+      if (isReached(view.frame.moment, answeredAt(asked))) return true;
+    }
+    const next = this.next(view);
+    if (next) this.#connection.playTo(next.at, next.step || undefined);
+    return next !== null;
+  }
+
+  skip(): void {
+    this.#picked = null;
+    this.goOn();
+  }
+
+  /** Where playing stops next. It does not stop at a right answer, but at the words that explain it. */
+  next(view: View): Place | null {
+    const stops = this.questions.flatMap((question) => {
+      const answer = this.#answers.get(question);
+      if (answer === undefined) return [askedAt(question), answeredAt(question)];
+      const isRight = answer !== null && question.choices[answer]?.right;
+      return isRight || isReached(view.frame.end, answeredAt(question)) ? [] : [answeredAt(question)];
+    });
+    return nextPlace([...this.scenes, ...stops, this.end], view.frame.moment);
+  }
+
+  /** Goes to the beginning of this scene, or of the one before. */
+  back(): void {
+    const { view } = this.#connection;
+    if (!view) return;
+    const now = this.sceneAt(view);
+    const scene = this.scenes[now];
+    const to = scene && !isReached(scene, view.frame.moment) ? scene : this.scenes[now - 1];
+    if (to) this.#connection.goTo(to.at, to.step);
+  }
+
+  /** Goes to a scene, counted from 1. It plays there if it is the next one, so that a reader sees what happens in between. */
+  async seek(number: number): Promise<void> {
+    const scene = this.scenes[number - 1];
+    const { view } = this.#connection;
+    if (!scene || !view) throw new Error(`This story has no such beat. Choose one from 1 to ${this.scenes.length}.`);
+    // A question that the user jumps over is skipped. It is asked when the user goes back.
+    for (const question of this.questions) {
+      if (!isReached(scene, answeredAt(question))) this.#answers.delete(question);
+      else if (!this.#answers.has(question)) this.#answers.set(question, null);
+    }
+    if (!this.isFollowed(view)) await this.#open(this.#script, scene);
+    else if (number === this.sceneAt(view) + 2 && !matchMedia("(prefers-reduced-motion: reduce)").matches)
+      this.#connection.playTo(scene.at, scene.step || undefined, HASTE_MS);
+    else {
+      this.#connection.pause();
+      await this.#connection.seek(scene.at, scene.step);
+    }
+  }
+
+  /** Notes that the user has done something to the cluster. Before the end of the story, the run then no longer follows it. */
+  acted(): void {
+    const { view } = this.#connection;
+    if (!view || isReached(view.frame.moment, this.end)) return;
+    this.#left ??= this.scenes[this.sceneAt(view)] ?? null;
+    this.changed();
+  }
+
+  /** Opens the run of the story again, at the scene in which the user left it. */
+  async resume(): Promise<void> {
+    await this.#open(this.#script, this.#left ?? this.end);
+  }
+
+  // ── The task ───────────────────────────────────────────────────────────────────────────────────────────────────
+
+  hint(): void {
+    this.hints++;
+    this.changed();
+  }
+
+  /** Goes back to where the task begins. What was done since is dropped. */
+  async again(): Promise<void> {
+    this.judged = null;
+    this.shown = false;
+    await this.#open(this.#script, this.goal ?? this.end);
+  }
+
+  /** Plays a run that reaches the goal. */
+  async solve(): Promise<void> {
+    if (!this.goal) return;
+    this.shown = true;
+    // Its questions were answered. A challenge has none, and counts only when it is solved.
+    const { listed } = this.context;
+    if (listed && this.questions.length > 0) finish(listed.name, null);
+    await this.#open(this.goal.solution, this.goal);
+    const end = savedMoment(this.goal.solution);
+    if (end) this.#connection.playTo(end.at, end.step);
+  }
+
+  async #open(script: string, from: Place): Promise<void> {
+    this.#left = null;
+    this.branch = 0;
+    await this.#connection.openStory(this, script, from);
+    this.changed();
+  }
+
+  /** While only time is missing, the run hurries to the moment at which the task is solved. If something comes in between, it does so no longer. */
+  #hurry(due: number | null): void {
+    const connection = this.#connection;
+    if (due !== null && connection.playsOn) connection.playTo(due, undefined, HASTE_MS);
+    else if (due === null && this.#hurries && connection.playing) {
+      connection.pause();
+      connection.play();
+    }
+    this.#hurries = due !== null;
+  }
+
+  /** Judges whether the user's run has solved the task, and repeats that until the run stands still. A solved task stays solved. */
+  async judge(): Promise<void> {
+    const { listed } = this.context;
+    if (!this.goal || !listed || this.shown || this.#judging) return;
+    this.#judging = true;
+    try {
+      let seen = "";
+      for (;;) {
+        const { view, story } = this.#connection;
+        const { at, step, branch } = view?.frame.moment ?? { at: 0, step: 0, branch: 0 };
+        const now = `${at} ${step} ${branch}`;
+        if (!view || story !== this || now === seen || !this.isTask(view) || this.judged?.state === "solved") break;
+        seen = now;
+        const before = this.judged?.state ?? "open";
+        const spent = this.judged?.spent ?? 0;
+        this.judged = await labs.judge(listed.text, await this.#connection.script());
+        if (this.judged.state !== before && this.judged.state !== "open") this.#connection.pause();
+        this.#hurry(this.judged.due);
+        if (this.judged.state === "solved") finish(listed.name, this.judged.spent);
+        // The inspector has the acts that are left, and the page around is told of the end.
+        if (this.judged.state !== before || this.judged.spent !== spent) void this.#connection.refresh();
+        this.changed();
+        if (this.#connection.playing) await new Promise((done) => setTimeout(done, JUDGE_EVERY_MS));
+      }
+    } catch {
+      // A notice shows why the run could not be saved or judged. The next change tries again.
+    } finally {
+      this.#judging = false;
+    }
+  }
+}

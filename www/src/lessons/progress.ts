@@ -1,0 +1,69 @@
+// What a visitor has done of the course. It is kept in this browser; without storage it lasts until the page is closed.
+
+import { COURSE_KEY } from "../shell/offer.js";
+
+export interface Progress {
+  /** The finished stories by name. For a story with a goal, the fewest acts with which it was solved. */
+  readonly done: ReadonlyMap<string, number | null>;
+  /** The story that was opened last. */
+  readonly last: string | null;
+  /** Whether the page asks questions in free play. */
+  readonly quiz: boolean;
+}
+
+const NONE: Progress = { done: new Map(), last: null, quiz: false };
+
+let known: Progress | undefined;
+
+/** Returns the progress. What is damaged in the storage is left out. */
+export function progress(): Progress {
+  known ??= parse(stored());
+  return known;
+}
+
+/** Whether this page is the laboratory. In the page of an author a cluster keeps nothing in the storage. */
+export const isLaboratory = () => document.querySelector('split-brain[controls="all"]') !== null;
+
+export function keep(change: Partial<Progress>): void {
+  known = { ...progress(), ...change };
+  try {
+    if (isLaboratory()) localStorage.setItem(COURSE_KEY, JSON.stringify({ ...known, done: [...known.done] }));
+  } catch {
+    // The storage is full or not allowed.
+  }
+}
+
+/** Notes that a story is finished, with the number of acts if it has a goal. */
+export function finish(name: string, acts: number | null): void {
+  const done = new Map(progress().done);
+  const before = done.get(name);
+  done.set(name, acts === null ? (before ?? null) : Math.min(acts, before ?? acts));
+  keep({ done });
+}
+
+function stored(): string | null {
+  try {
+    return localStorage.getItem(COURSE_KEY);
+  } catch {
+    return null;
+  }
+}
+
+/** Reads what `keep` has written. */
+export function parse(text: string | null): Progress {
+  let read: unknown;
+  try {
+    read = JSON.parse(text ?? "null");
+  } catch {
+    return NONE;
+  }
+  if (typeof read !== "object" || read === null) return NONE;
+  const { done, last, quiz } = read as Record<keyof Progress, unknown>;
+  const isEntry = (entry: unknown): entry is [string, number | null] =>
+    Array.isArray(entry) && typeof entry[0] === "string" && (entry[1] === null || Number.isFinite(entry[1]));
+  return {
+    done: new Map(Array.isArray(done) ? done.filter(isEntry) : []),
+    last: typeof last === "string" ? last : null,
+    quiz: quiz === true,
+  };
+}

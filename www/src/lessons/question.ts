@@ -1,0 +1,163 @@
+// The card of a question: it asks before the run gives the answer, and then compares the two.
+
+import { css, html, LitElement, nothing } from "lit";
+import { customElement, property, state } from "lit/decorators.js";
+import type { ToldStep } from "splitbrain";
+import type { Question as Asked } from "splitbrain/extras";
+import { send } from "../dom/dom.js";
+import type { Connection } from "../engine/connection.js";
+import { seconds } from "../model/format.js";
+import { controls } from "../style/controls.js";
+import { cardStyle } from "./look.js";
+import type { Answered, OpenStory } from "./open-story.js";
+
+@customElement("sb-question")
+export class Question extends LitElement {
+  static override styles = [
+    controls,
+    cardStyle,
+    css`
+      fieldset {
+        all: unset;
+        display: block;
+      }
+      label {
+        display: grid;
+        grid-template-columns: auto minmax(0, 1fr);
+        gap: 12px;
+        align-items: center;
+        min-height: max(40px, var(--touch));
+        padding: 8px 12px;
+        margin-bottom: 8px;
+        border: 1px solid var(--line);
+        border-radius: 8px;
+        color: var(--ink);
+        font-size: 14px;
+        cursor: pointer;
+      }
+      label:hover {
+        border-color: var(--faint);
+      }
+      label:has(:checked) {
+        border-color: var(--accent);
+        box-shadow: inset 0 0 0 1px var(--accent);
+        background: color-mix(in oklab, var(--accent), transparent 92%);
+      }
+      label:has(:focus-visible) {
+        outline: 2px solid var(--accent);
+        outline-offset: 2px;
+      }
+      label kbd {
+        min-width: 22px;
+        text-align: center;
+      }
+      input {
+        position: absolute;
+        opacity: 0;
+      }
+    `,
+  ];
+
+  @property({ attribute: false }) story!: OpenStory;
+  @property({ attribute: false }) question!: Asked;
+  @property({ attribute: false }) picked: number | null = null;
+
+  override render() {
+    const { question, picked, story } = this;
+    return html`<div class="card" role="group" aria-label="Question">
+      <fieldset><legend><h3>${question.text}</h3></legend>
+        ${question.choices.map(
+          (
+            { text },
+            i,
+          ) => html`<label><input type="radio" name="choice" .checked=${picked === i} @change=${() => story.pick(i)} />
+            <kbd aria-hidden="true">${i + 1}</kbd><span>${text}</span></label>`,
+        )}
+      </fieldset>
+      <div class="row">
+        <button class="primary" ?disabled=${picked === null} title="Play on to the answer (Enter)" @click=${() => story.goOn()}>See what happens</button>
+        <button title="Play on without an answer" @click=${() => story.skip()}>Skip</button>
+      </div></div>`;
+  }
+}
+
+/** Why an answer is right or wrong, below it. */
+const because = (why: string | null | undefined) => (why ? html`<span class="why">${why}</span>` : nothing);
+
+@customElement("sb-answer")
+export class Answer extends LitElement {
+  static override styles = [
+    controls,
+    cardStyle,
+    css`
+      .why {
+        display: block;
+        margin-top: 2px;
+      }
+      .card p {
+        margin-bottom: 10px;
+      }
+    `,
+  ];
+
+  @property({ attribute: false }) connection!: Connection;
+  @property({ attribute: false }) given!: Answered;
+  /** Whether a task waits below it. A wrong answer was explained before; a right one is only confirmed. */
+  @property({ type: Boolean }) brief = false;
+  /** The step that decided the question, once it is known. */
+  @state() private decided: ToldStep | null = null;
+  /** Whether the user has gone to that step. The panel below then shows why, and needs the room. */
+  @state() private isLed = false;
+  #looked: Asked | null = null;
+
+  get #isWrong() {
+    const { question, answer } = this.given;
+    return answer !== null && !question.choices[answer]?.right;
+  }
+
+  protected override willUpdate() {
+    const { question, isKnown } = this.given;
+    if (this.#looked === question || !isKnown || !this.#isWrong) return;
+    this.#looked = question;
+    this.decided = null;
+    this.isLed = false;
+    void this.connection.why(question.decidedStep).then(
+      ([step]) => {
+        if (this.#looked === question) this.decided = step ?? null;
+      },
+      () => {},
+    );
+  }
+
+  override render() {
+    const { question, answer, isKnown } = this.given;
+    const said = answer === null ? null : question.choices[answer];
+    const right = question.choices.find((choice) => choice.right);
+    if (!isKnown)
+      return html`<p class="soft">${question.text} ${said ? html`You say: <b>${said.text}</b>` : nothing}</p>`;
+    if (this.brief)
+      return said?.right ? html`<p class="good"><span class="mark">✓ Right.</span> ${said.text}</p>` : nothing;
+    if (said?.right)
+      return html`<p role="status"><span class="good"><span class="mark">✓ Right.</span> ${said.text}</span>${because(said.why)}</p>`;
+    if (!said) return html`<p role="status">${question.text} <b>${right?.text}</b>${because(right?.why)}</p>`;
+    return html`<div class="card hold" role="group" aria-label="Answer">
+      <p role="status"><span class="mark">✗ You said:</span> ${said.text}${because(said.why)}</p>
+      <p><b>What happened:</b> ${right?.text}${because(right?.why)}</p>
+      ${this.isLed ? nothing : this.#where(!said.why)}</div>`;
+  }
+
+  /** Where the question was decided. A story that does not say why an answer is wrong leaves that to this step. */
+  #where(isReason: boolean) {
+    const { decided } = this;
+    return html`${decided && isReason ? html`<p class="soft">Decided at ${seconds(decided.at)}: ${decided.text}</p>` : nothing}
+      <button title="Go back to the step that decided it, with its causes" ?disabled=${!decided} @click=${this.#lead}>Show me where and why</button>`;
+  }
+
+  readonly #lead = () => {
+    const { decided } = this;
+    if (!decided) return;
+    this.isLed = true;
+    this.connection.goTo(decided.at, decided.number);
+    send(this, "sb-why", decided.number);
+  };
+}

@@ -1,0 +1,122 @@
+// The quiz of free play: after a crash, a cut or a heal it asks what will happen. A copy of the run that goes ahead gives the answer.
+
+import type { Action, Ahead, NodeId } from "splitbrain";
+import type { Question } from "splitbrain/extras";
+import type { Connection } from "../engine/connection.js";
+import type { View } from "../engine/view.js";
+import type { Place } from "../model/narration.js";
+import { OpenStory } from "./open-story.js";
+import { progress } from "./progress.js";
+
+/** How far the copy goes ahead, in microseconds. An election takes less than a second. */
+const WITHIN = 3_000_000;
+
+type Occasion = "crash" | "cut" | "heal";
+
+const OCCASIONS: Partial<Record<Action["do"], Occasion>> = {
+  crash: "crash",
+  isolate: "cut",
+  partition: "cut",
+  link: "cut",
+  heal: "heal",
+};
+
+/** Tells an open story what the user does. In free play the quiz asks about it, if it is on. */
+export function watch(connection: Connection): void {
+  connection.acted = (actions) => {
+    const { story } = connection;
+    if (story && !story.isQuiz) {
+      story.acted();
+      return;
+    }
+    const occasion = actions.map((action) => OCCASIONS[action.do]).find((one) => one !== undefined);
+    // An open question was about a run that is now another one.
+    if (story) connection.endStory();
+    if (occasion && progress().quiz) void ask(connection, occasion, actions).catch(() => {});
+  };
+}
+
+async function ask(connection: Connection, occasion: Occasion, actions: readonly Action[]): Promise<void> {
+  const { view } = connection;
+  if (!view || view.config.servers < 3) return;
+  connection.pause();
+  const leader = view.marks.findLast((mark) => mark.kind === "leader")?.node ?? null;
+  const client = view.frame.nodes.find((node) => node.client && node.status === "up" && !node.client.pending);
+  const isLeaderDown = actions.some((action) => action.do === "crash" && action.node === leader);
+  const askWhoLeads = isLeaderDown || occasion === "heal" || !client;
+  // A write shows whether the cluster can still commit.
+  if (!askWhoLeads) {
+    const write = { client: client.id, key: "quiz", value: `${Math.round(view.now / 1000)}` };
+    // Where keys have versions, a put at the wrong one is refused, but it is committed all the same.
+    const hasVersions = view.config.service === "versions";
+    await connection.act(hasVersions ? { ...write, do: "put-at", version: 0 } : { ...write, do: "put" });
+  }
+  const ahead = await connection.foresee(WITHIN);
+  if (!connection.view || connection.playing || connection.story) return;
+  const asked = askWhoLeads ? whoLeads(connection.view, ahead, leader) : canCommit(connection.view, ahead, client.name);
+  connection.tell(OpenStory.quiz(connection, asked));
+}
+
+/** Who leads is known at the next election, or at the end if the leader stays. */
+function whoLeads(view: View, ahead: Ahead, leader: NodeId | null): Question {
+  const next = ahead.marks.find((mark) => mark.kind === "leader");
+  const stays = view.frame.nodes.some((node) => node.id === leader && node.status === "up");
+  const right = next?.node ?? (stays ? leader : null);
+  const servers = view.frame.nodes.filter((node) => node.kind === "server" && node.status === "up");
+  const wins = next
+    ? "It asked for votes first among those that a majority votes for."
+    : "Its heartbeats still reach a majority, so nobody else is elected.";
+  const loses = next
+    ? "Chance sets the timers: another server asked for votes first, or has entries that this one lacks."
+    : "As long as the leader's heartbeats arrive, no other timer runs out.";
+  return question(view, "Who will lead next?", next ?? end(ahead), [
+    ...servers.map(({ id, name }) => ({
+      text: id === leader ? `${name}: it goes on` : name,
+      right: id === right,
+      why: id === right ? wins : right === null ? "It cannot get the votes of a majority." : loses,
+    })),
+    {
+      text: "No server: nobody can win an election",
+      right: right === null,
+      why:
+        right === null
+          ? "No server got the votes of a majority."
+          : "A majority is up and connected, and that is enough.",
+    },
+  ]);
+}
+
+function canCommit(view: View, ahead: Ahead, client: string): Question {
+  const commit = ahead.marks.find((mark) => mark.kind === "commit");
+  return question(view, `${client} writes a key now. Can the cluster still commit it?`, commit ?? end(ahead), [
+    {
+      text: "Yes: a majority can still agree",
+      right: commit !== undefined,
+      why: commit ? "The entry is on a majority of the disks." : "The entry does not get onto a majority of the disks.",
+    },
+    {
+      text: "No: too few servers can reach each other",
+      right: commit === undefined,
+      why: commit
+        ? "Some servers are missing, but the others are a majority."
+        : "The entry does not get onto a majority of the disks.",
+    },
+  ]);
+}
+
+/** If nothing happens, that is known when the time is over. */
+const end = ({ until }: Ahead): Place => ({ at: until, step: 0 });
+
+/** A question that is asked now, and to which the run gives the answer at a later moment. */
+function question(view: View, text: string, answer: Place, choices: Question["choices"]): Question {
+  const { at, step } = view.frame.moment;
+  return {
+    at,
+    step,
+    text,
+    choices,
+    answeredAt: answer.at,
+    answeredStep: answer.step,
+    decidedStep: answer.step || step,
+  };
+}

@@ -1,0 +1,156 @@
+// The chart of a job: each attempt at a task is a bar in the lane of its worker. A table says the same for people who do not see it.
+
+import { css, html, nothing, type PropertyValues } from "lit";
+import { customElement, property, state } from "lit/decorators.js";
+import type { Attempt, Job } from "splitbrain";
+import { BarChart, chartStyle } from "../chart/bar-chart.js";
+import type { Scale } from "../chart/draw.js";
+import type { Connection } from "../engine/connection.js";
+import { nameIn, type View } from "../engine/view.js";
+import { seconds, trim } from "../model/format.js";
+import * as gantt from "../model/gantt.js";
+import { keyOf } from "../model/jobs.js";
+import { controls } from "../style/controls.js";
+import { type Crash, drawAttempts } from "./chart-draw.js";
+
+/** The table lists at most this many, the newest first. */
+const LISTED = 200;
+
+@customElement("sb-job-chart")
+export class JobChart extends BarChart {
+  static override styles = [
+    controls,
+    chartStyle,
+    css`
+      .said {
+        margin: 6px 0 0;
+        min-height: 3em;
+        font-size: 12.5px;
+      }
+      .legend {
+        margin-bottom: 8px;
+      }
+      .legend b {
+        color: var(--ink);
+      }
+      .legend i {
+        border-radius: 2px;
+        background: var(--fill-2);
+      }
+      .legend i.pill {
+        border-radius: 6px;
+        height: 9px;
+      }
+      .scroll td:nth-child(-n + 4) {
+        white-space: nowrap;
+      }
+      .scroll {
+        max-height: 260px;
+      }
+    `,
+  ];
+
+  @property({ attribute: false }) connection!: Connection;
+  @property({ attribute: false }) view!: View;
+  @property({ attribute: false }) job!: Job;
+  @state() protected chosen: number | null = null;
+  /** The attempt under the mouse. */
+  @state() private over: number | null = null;
+  /** Whether the table is open. */
+  @state() private listed = false;
+
+  #ordinals: readonly number[] = [];
+  #known: { of: string; attempts: readonly Attempt[]; until: number } | null = null;
+
+  protected override willUpdate(changed: PropertyValues) {
+    if (!changed.has("view") && !changed.has("job")) return;
+    const { frame, now } = this.view;
+    const of = keyOf(this.view);
+    if (this.#known?.of !== of) [this.#known, this.chosen, this.over, this.window] = [null, null, null, null];
+    this.#known = { of, ...gantt.known(this.#known, this.view.attempts, now) };
+    this.#ordinals = gantt.ordinals(this.#attempts);
+    const workers = frame.nodes.filter((node) => node.kind === "worker").map((node) => node.id);
+    this.lanes = gantt.lanesByWorker(this.#attempts, workers);
+    this.extent = gantt.extentOf(this.#attempts, this.job.submittedAt, this.job.doneAt ?? now);
+    this.end = now;
+  }
+
+  get #attempts(): readonly Attempt[] {
+    return this.#known?.attempts ?? [];
+  }
+
+  readonly #name = (worker: number) => nameIn(this.view.frame, worker);
+
+  get #crashes(): Crash[] {
+    const kinds = new Map(this.view.frame.nodes.map(({ id, kind }) => [id, kind]));
+    return this.view.marks
+      .filter(({ kind, at, text }) => kind === "fault" && at >= this.job.submittedAt && /crash/.test(text))
+      .flatMap(({ node, at }): Crash[] => {
+        const kind = kinds.get(node ?? -1);
+        return kind === "worker" || kind === "coordinator" ? [{ at, worker: kind === "worker" ? node : null }] : [];
+      });
+  }
+
+  protected override draw(canvas: HTMLCanvasElement, scale: Scale) {
+    drawAttempts(canvas, {
+      ...scale,
+      lanes: this.lanes,
+      attempts: this.#attempts,
+      ordinals: this.#ordinals,
+      crashes: this.#crashes,
+      now: this.view.now,
+      chosen: this.chosen ?? this.over,
+      name: this.#name,
+      tick: (at) => `${trim(at / 1e6, 3)} s`,
+      theme: this.theme,
+    });
+  }
+
+  override render() {
+    const place = this.over ?? this.chosen ?? -1;
+    const shown = this.#attempts[place];
+    return html`<h2>Attempts by worker</h2>
+      ${this.surface("Attempts by worker", "said ways")}
+      <p class="said" id="said" role="status">${shown ? gantt.told(shown, this.#ordinals[place] ?? 1, this.#name) : html`<span class="soft">${this.#attempts.length === 0 ? "No task has been handed out yet: first the inputs are stored." : "Point at a bar, or walk from one to the next with ← and →, to read what it is."}</span>`}</p>
+      <div class="row">${this.zoomButtons("The whole job")}
+        ${this.chosen === null ? nothing : html`<button title="Go to the moment at which this attempt began (Enter)" @click=${() => this.enter()}>Go to its beginning</button>`}
+      </div>
+      <p class="hidden-text" id="ways">Left and right arrows walk from attempt to attempt, up and down change lanes, Enter goes to the beginning of one, plus and minus zoom. A table below says the same.</p>
+      <div class="legend" aria-hidden="true"><span><i></i>map</span><span><i class="pill"></i>reduce</span>${gantt.LEGEND.map(([sign, words]) => html`<span><b>${sign}</b> ${words}</span>`)}</div>
+      <details @toggle=${(event: Event) => {
+        this.listed = (event.target as HTMLDetailsElement).open;
+      }}><summary title="The attempts, the newest first">As a table</summary>${this.listed ? this.#table() : nothing}</details>`;
+  }
+
+  #table() {
+    const newest = this.#attempts
+      .map((attempt, place) => ({ attempt, place }))
+      .slice(-LISTED)
+      .reverse();
+    return html`<div class="scroll" tabindex="0" role="group" aria-label="Table of attempts"><table aria-label="Attempts"><thead><tr><th scope="col">task</th><th scope="col">worker</th><th scope="col">from</th><th scope="col">to</th><th scope="col">end</th></tr></thead>
+      <tbody>${newest.map(
+        ({
+          attempt,
+          place,
+        }) => html`<tr><td><button class="link" title="Go to its beginning" @click=${() => this.choose(place, "mouse")}>${gantt.titleOf(attempt, this.#ordinals[place] ?? 1)}</button></td>
+          <td>${this.#name(attempt.worker)}</td><td>${seconds(attempt.from)}</td><td>${attempt.to === null ? "" : seconds(attempt.to)}</td><td>${gantt.endOf(attempt)}</td></tr>`,
+      )}</tbody></table></div>${this.#attempts.length > LISTED ? html`<p class="soft">The newest ${LISTED} of ${this.#attempts.length}.</p>` : nothing}`;
+  }
+
+  protected override choose(place: number, by: "key" | "mouse" | "touch") {
+    this.chosen = place;
+    this.over = null;
+    // With a finger, as with keys, the first tap shows what the attempt is. The button below goes there.
+    if (by === "mouse") this.enter();
+  }
+
+  protected override hover(place: number | null) {
+    this.over = place;
+  }
+
+  /** Goes to the beginning of the chosen attempt. */
+  protected override enter() {
+    const attempt = this.#attempts[this.chosen ?? -1];
+    if (attempt) this.connection.goTo(attempt.from);
+  }
+}

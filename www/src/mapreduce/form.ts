@@ -1,0 +1,223 @@
+// The form for a new job: the application or a program, the text, and the options.
+
+import { html, LitElement, nothing, type PropertyValues } from "lit";
+import { customElement, property, query, state } from "lit/decorators.js";
+import type { Job, JobInput, ScriptProblem } from "splitbrain";
+import { isChecked, textOf } from "../dom/dom.js";
+import type { Code } from "../editor/code.js";
+import { hasEditor, loadEditor } from "../editor/load.js";
+import { type Connection, Handled } from "../engine/connection.js";
+import { errorText } from "../model/format.js";
+import { type AppName, application, GROUPS, isOver } from "../model/jobs.js";
+import { controls } from "../style/controls.js";
+import { appOf, type Draft, draft, type Input } from "./draft.js";
+import { EXAMPLES } from "./examples.js";
+import { formLook } from "./form-look.js";
+import { inputsOf, ownText, TEXTS } from "./text.js";
+
+/** The number of lines on which a program is tried. */
+const LINES = 50;
+const NONE: Input = { name: "an empty text", text: "" };
+
+@customElement("sb-job-form")
+export class JobForm extends LitElement {
+  static override styles = [controls, formLook];
+
+  @property({ attribute: false }) connection!: Connection;
+  @property({ attribute: false }) job: Job | null = null;
+  /** Whether a submitted job has no number yet. */
+  @property({ type: Boolean }) claiming = false;
+  @state() private over = false;
+  @state() private preparing = false;
+  @state() private wrong = "";
+  /** The program that was last checked, and its error. If that came up on a part of the text, the whole job is there too. */
+  @state() private found: {
+    readonly code: string;
+    readonly problem: ScriptProblem;
+    readonly job: JobInput | null;
+  } | null = null;
+  @state() private editor: "none" | "coming" | "here" | "missing" = hasEditor() ? "here" : "none";
+  @query("sb-code") private code!: Code | null;
+
+  /** Opens a program in the editor, with the caret at its error. */
+  async edit(code: string): Promise<void> {
+    if (draft.code !== code || draft.app !== "script") this.#set({ app: "script", code });
+    await this.#fetchEditor();
+    await this.updateComplete;
+    await this.code?.updateComplete;
+    (this.code ?? this.renderRoot.querySelector<HTMLElement>("textarea"))?.focus();
+  }
+
+  /** Submits a job, and plays. */
+  async submit(job: JobInput): Promise<void> {
+    await this.connection.submit(job);
+    draft.last = job;
+    this.connection.play();
+    this.dispatchEvent(new Event("submitted"));
+  }
+
+  protected override willUpdate(_changed: PropertyValues) {
+    if (draft.app === "script") void this.#fetchEditor();
+  }
+
+  /** The known error of the program in the editor. */
+  get #problem(): ScriptProblem | null {
+    if (this.found?.code === draft.code) return this.found.problem;
+    const { job } = this;
+    return job?.failure && job.code === draft.code ? job.failure : null;
+  }
+
+  override render() {
+    const { job } = this;
+    const running = this.claiming || !isOver(job);
+    const { about } = application(draft.app);
+    return html`<h2>${job ? "Another job" : "A job: map and reduce as messages on the same faulty network"}</h2>
+      <form @submit=${this.#run}>
+        <div class="fields">
+          <label>Application<select aria-label="Application" aria-describedby="about" title="What map and reduce do" @change=${(event: Event) => this.#set({ app: textOf(event) as AppName })}>
+            ${GROUPS.map(({ name, apps }) => html`<optgroup label=${name}>${apps.map((app) => html`<option value=${app.name} ?selected=${draft.app === app.name}>${app.label}</option>`)}</optgroup>`)}</select></label>
+          <label>Text<select aria-label="Text" title="The input; each file is one map task" @change=${(event: Event) => this.#set({ text: textOf(event) as Draft["text"] })}>
+            ${TEXTS.map(({ name, label }) => html`<option value=${name} ?selected=${draft.text === name}>${label}</option>`)}</select></label>
+          <label>Reduce tasks<input type="number" aria-label="Reduce tasks" title="The number of reduce tasks, each of which writes one output file: 1 to 100" min="1" max="100" required .value=${String(draft.reduceTasks)} @change=${this.#setReduces} /></label>
+        </div>
+        <p class="fine" id="about">${about}</p>
+        ${draft.app === "grep" ? this.#pattern() : nothing}
+        ${draft.app === "script" ? this.#program() : nothing}
+        ${
+          draft.text === "own"
+            ? ownText(
+                draft,
+                this.over,
+                (change, over = this.over) => {
+                  this.over = over;
+                  this.#set(change);
+                },
+                (wrong) => {
+                  this.wrong = wrong;
+                },
+              )
+            : nothing
+        }
+        ${this.#options()}
+        <p class="hold" role="alert" ?hidden=${this.wrong === ""}>${this.wrong}</p>
+        <div class="row">
+          <button class="primary" ?disabled=${this.preparing || running} title=${running ? "One job at a time: let this one finish" : "Submit the job to the coordinator"}>${this.preparing ? "Getting ready…" : "Run"}</button>
+          <span class="soft">Then crash a worker half-way.</span>
+        </div>
+      </form>`;
+  }
+
+  #pattern() {
+    return html`<label class="field">Pattern<input aria-label="Pattern" title="What to look for in each line" required autocomplete="off" autocapitalize="off" spellcheck="false" .value=${draft.pattern}
+      @input=${(event: Event) => this.#set({ pattern: textOf(event) })} /></label>`;
+  }
+
+  #options() {
+    return html`<div class="row options">
+      <label class="row" title="What map is called with: each file as a whole, or each of its lines">Records<select aria-label="Records" @change=${(event: Event) => this.#set({ records: textOf(event) as Draft["records"] })}>
+        <option value="whole" ?selected=${draft.records === "whole"}>whole files</option><option value="lines" ?selected=${draft.records === "lines"}>lines</option></select></label>
+      <label class="row" title="Each map task combines its values for the same key before they are sent, if the application can: less traffic, the same output (§4.3)"><input type="checkbox" aria-label="Combiner" .checked=${draft.combine} @change=${(event: Event) => this.#set({ combine: isChecked(event) })} />Combiner</label>
+      <label class="row" title="Skips a record at which the program failed more than once, instead of failing the job (§4.6)"><input type="checkbox" aria-label="Skip bad records" .checked=${draft.skipBadRecords} @change=${(event: Event) => this.#set({ skipBadRecords: isChecked(event) })} />Skip bad records</label>
+    </div>`;
+  }
+
+  // ── A program of one's own ─────────────────────────────────────────────────────────────────────────────────────
+
+  #program() {
+    const problem = this.#problem;
+    return html`
+      <label class="field">Begin with<select aria-label="Example" title="Replaces the program by an example; Ctrl Z undoes that" @change=${this.#begin}>
+        <option value="" ?selected=${!EXAMPLES.some(({ code }) => code === draft.code)}>the program below</option>
+        ${EXAMPLES.map(({ name, code }, i) => html`<option value=${i} ?selected=${code === draft.code}>${name}</option>`)}</select></label>
+      ${this.#editor(problem)}
+      <p class="fine">Define <code>map(key, value, emit)</code> and <code>reduce(key, values)</code>; <code>combine</code>, <code>partition(key, n)</code> and <code>count(name)</code> if you like. Keys are texts. Values are texts, numbers, true, false, lists or plain objects, and <code>reduce</code> gets them as they were emitted. <kbd class="shown">Ctrl Enter</kbd> (<kbd class="shown">⌘ Enter</kbd>) runs it. Tab indents: press Escape, then Tab, to leave the editor.</p>
+      ${problem ? html`<p class="hold problem" role=${this.found ? "alert" : nothing}>${place(problem)}${problem.message}</p>` : nothing}
+      ${
+        problem && this.found?.job
+          ? html`<p class="fine">The program was tried on “${sample(this.found.job).name}” alone, before the job begins.
+            <button type="button" title="It may be right about the whole text" @click=${this.#anyway}>Run it all the same</button></p>`
+          : nothing
+      }`;
+  }
+
+  #editor(problem: ScriptProblem | null) {
+    if (this.editor === "here")
+      return html`<sb-code label="Program" .code=${draft.code} .problem=${problem} @edit=${(event: CustomEvent<string>) => this.#set({ code: event.detail })}
+        @run=${() => this.renderRoot.querySelector("form")?.requestSubmit()}></sb-code>`;
+    if (this.editor !== "missing") return html`<p class="fine coming" role="status">Fetching the editor…</p>`;
+    // If the editor could not be fetched, a plain text field replaces it.
+    return html`<textarea class="mono" aria-label="Program" spellcheck="false" .value=${draft.code} @input=${(event: Event) => this.#set({ code: textOf(event) })}
+      @keydown=${(event: KeyboardEvent) => event.stopPropagation()}></textarea>`;
+  }
+
+  async #fetchEditor() {
+    if (this.editor !== "none") return;
+    this.editor = "coming";
+    this.editor = (await loadEditor(this.connection)) ? "here" : "missing";
+  }
+
+  #begin(event: Event) {
+    const example = EXAMPLES[Number(textOf(event) || -1)];
+    if (example) this.#set({ code: example.code });
+  }
+
+  // ── Doing ──────────────────────────────────────────────────────────────────────────────────────────────────────
+
+  #set(change: Partial<Draft>) {
+    Object.assign(draft, change);
+    this.wrong = "";
+    this.requestUpdate();
+  }
+
+  #setReduces(event: Event) {
+    const wanted = Math.round(Number(textOf(event))) || 1;
+    this.#set({ reduceTasks: Math.min(100, Math.max(1, wanted)) });
+  }
+
+  async #run(event: Event) {
+    event.preventDefault();
+    if (this.preparing || this.claiming || !isOver(this.job)) return;
+    this.wrong = "";
+    this.found = null;
+    this.preparing = true;
+    try {
+      const { reduceTasks, records, combine, skipBadRecords } = draft;
+      const inputs = await inputsOf(draft);
+      const job = { app: appOf(draft), reduceTasks, records, combine, skipBadRecords, inputs };
+      if (draft.app === "script" && !(await this.#isProgram(job))) return;
+      await this.submit(job);
+    } catch (error) {
+      if (!(error instanceof Handled)) this.wrong = errorText(error);
+    } finally {
+      this.preparing = false;
+    }
+  }
+
+  /** Checks the program, and tries it on one small text: a mistake in `reduce` would otherwise show only after all maps. */
+  async #isProgram(job: JobInput): Promise<boolean> {
+    const { code } = draft;
+    const wrong = await this.connection.checkScript(code);
+    const problem = wrong ?? (await this.connection.tryJob({ ...job, inputs: [sample(job)] }));
+    if (problem) this.found = { code, problem, job: wrong ? null : job };
+    return !problem;
+  }
+
+  readonly #anyway = async () => {
+    const job = this.found?.job;
+    this.found = null;
+    if (job) await this.submit(job).catch(() => {});
+  };
+}
+
+/** The shortest input that is not empty, or its first lines if each line is a record. */
+function sample({ inputs, records }: JobInput): Input {
+  const [first, ...others] = inputs.filter(({ text }) => text.trim() !== "");
+  const { name, text } = others.reduce((best, one) => (one.text.length < best.text.length ? one : best), first ?? NONE);
+  return { name, text: records === "lines" ? text.split("\n", LINES).join("\n") : text };
+}
+
+/** `line 3, column 7: `, or what is known of it. */
+export function place({ line, column }: { line: number | null; column: number | null }): string {
+  if (line === null) return "";
+  return column === null ? `line ${line}: ` : `line ${line}, column ${column}: `;
+}

@@ -1,0 +1,106 @@
+// The input of a job: a text that comes with the page, or the user's own text, pasted or from files.
+
+import { html, type TemplateResult } from "lit";
+import { textOf } from "../dom/dom.js";
+import { bundledTexts } from "../engine/texts.js";
+import { bytes, count, errorText } from "../model/format.js";
+import type { Draft, Input } from "./draft.js";
+
+/** The most text in bytes. The engine needs seconds to read more. */
+const LARGEST = 4_000_000;
+
+export const TEXTS: readonly { readonly name: Draft["text"]; readonly label: string }[] = [
+  { name: "chapters", label: "Moby Dick, 135 chapters" },
+  { name: "eighths", label: "Moby Dick in 8 files" },
+  { name: "addresses", label: "233 addresses, 11 MB" },
+  { name: "own", label: "My own…" },
+];
+
+/** Returns the inputs. Throws an error whose message is shown to the user. */
+export async function inputsOf({ text, pasted, files }: Draft): Promise<Input[]> {
+  if (text !== "own") return (await bundledTexts(text)).map((input) => ({ ...input, bundled: true }));
+  const parts = pasted.split(/\n\s*\n/).filter((part) => part.trim() !== "");
+  const inputs = [
+    ...files,
+    ...parts.map((part, i) => ({ name: `pasted-${String(i + 1).padStart(3, "0")}`, text: part })),
+  ];
+  if (inputs.length === 0) throw new Error("There is no text yet: paste some, or add a file.");
+  limit(sizeOf(inputs));
+  return inputs;
+}
+
+const sizeOf = (inputs: readonly Input[]) => inputs.reduce((sum, one) => sum + one.text.length, 0);
+
+function limit(size: number): void {
+  if (size > LARGEST)
+    throw new Error(`That is ${bytes(size)} of text; a job takes up to ${bytes(LARGEST)}. Leave some of it out.`);
+}
+
+/** Reads files as inputs. Their size, together with the inputs that exist, is checked first. */
+async function read(files: readonly File[], beside: readonly Input[]): Promise<Input[]> {
+  limit(files.reduce((sum, file) => sum + file.size, sizeOf(beside)));
+  return Promise.all(
+    files.map(async (file) => ({
+      name: file.name,
+      text: decoded(
+        file.name,
+        await file.arrayBuffer().catch(() => {
+          throw new Error(`${file.name} could not be read. If it is a folder, add the files in it instead.`);
+        }),
+      ),
+    })),
+  );
+}
+
+/** Decodes UTF-8, or UTF-16 with its mark. Accents are joined with their letters, or a word count would split words at them. */
+function decoded(name: string, data: ArrayBuffer): string {
+  const mark = data.byteLength < 2 ? 0 : new DataView(data).getUint16(0);
+  const encoding = mark === 0xfffe ? "utf-16le" : mark === 0xfeff ? "utf-16be" : "utf-8";
+  try {
+    return new TextDecoder(encoding, { fatal: true }).decode(data).normalize("NFC");
+  } catch {
+    throw new Error(`${name} is not a text in UTF-8. Save it as UTF-8, and add it again.`);
+  }
+}
+
+/** The field for the user's own text. */
+export function ownText(
+  draft: Draft,
+  over: boolean,
+  change: (change: Partial<Draft>, over?: boolean) => void,
+  tell: (wrong: string) => void,
+): TemplateResult {
+  const add = async (list: Iterable<File> | null | undefined) => {
+    try {
+      const added = await read([...(list ?? [])], draft.files);
+      change({ files: [...draft.files, ...added] });
+    } catch (error) {
+      tell(errorText(error));
+    }
+  };
+  return html`<div class="drop ${over ? "over" : ""}" @dragover=${(event: DragEvent) => {
+    event.preventDefault();
+    change({}, true);
+  }} @dragleave=${() => change({}, false)} @drop=${(event: DragEvent) => {
+    event.preventDefault();
+    change({}, false);
+    void add(event.dataTransfer?.files);
+  }}>
+    <textarea aria-label="Text to run on" placeholder="Paste text here, or drop text files. Each file is one input; pasted text is split at empty lines." .value=${draft.pasted}
+      @input=${(event: Event) => change({ pasted: textOf(event) })}></textarea>
+    <div class="row"><input type="file" multiple accept="text/*,.txt,.md" aria-label="Text files" title="Add files, each one input" @change=${(
+      event: Event,
+    ) => {
+      const input = event.target as HTMLInputElement;
+      const files = [...(input.files ?? [])];
+      // Emptied, so that choosing the same file again is an event too.
+      input.value = "";
+      void add(files);
+    }} />
+      ${
+        draft.files.length > 0
+          ? html`<span class="soft">${count(draft.files.length, "file")}</span><button type="button" title="Remove these files" @click=${() => change({ files: [] })}>Remove</button>`
+          : ""
+      }</div>
+  </div>`;
+}

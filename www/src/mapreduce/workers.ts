@@ -1,0 +1,70 @@
+// The table of the coordinators and workers: what each does, how fast it is, and a button that crashes or restarts it.
+
+import { css, html, nothing, type TemplateResult } from "lit";
+import type { Node } from "splitbrain";
+import { textOf } from "../dom/dom.js";
+import type { Connection } from "../engine/connection.js";
+import { nth, seatOf, shortName, type View } from "../engine/view.js";
+import { doneBy } from "../model/jobs.js";
+
+/** The speeds offered, in percent of the usual one and in words. */
+const SPEEDS: readonly (readonly [percent: number, words: string])[] = [
+  [100, "normal"],
+  [50, "half"],
+  [25, "a quarter"],
+  [10, "a tenth"],
+];
+
+export function workersView(view: View, connection: Connection): TemplateResult {
+  const nodes = view.frame.nodes.filter(({ kind }) => kind === "coordinator" || kind === "worker");
+  return html`<section><h2>Workers</h2>
+    <table class="workers" aria-label="Workers"><thead><tr><th scope="col">node</th><th scope="col">doing</th><th scope="col">done</th><th scope="col">speed</th><th scope="col"><span class="hidden-text">Crash or restart</span></th></tr></thead>
+    <tbody>${nodes.map(
+      (node) => html`<tr><th scope="row" title=${node.name}><b>${shortName(node)}</b></th>
+      <td>${node.status === "down" ? html`<span class="hold">crashed</span>` : node.kind === "coordinator" ? coordinator(node) : work(node)}</td>
+      <td>${node.kind === "worker" ? doneBy(view.frame.job, node.id) : ""}</td>
+      <td>${node.kind === "worker" && node.status !== "down" ? speed(node, connection) : nothing}</td>
+      <td>${crash(node, connection)}</td></tr>`,
+    )}</tbody></table></section>`;
+}
+
+const coordinator = (node: Node) =>
+  html`${seatOf(node)}${node.coordinator?.seat === "in-charge" ? html`<div class="fine">keeps its state in the servers' log</div>` : nothing}`;
+
+function work(node: Node) {
+  const task = node.worker?.task;
+  const doing = node.worker?.doing ?? "";
+  if (!task) return html`<span class="soft">${doing || "no task"}</span>`;
+  return html`${task.phase} ${task.number}${nth(task.attempt) > 1 ? ", again" : ""}${doing ? html`<div class="fine">${doing}</div>` : nothing}`;
+}
+
+function speed(node: Node, connection: Connection) {
+  const now = node.worker?.speed ?? 100;
+  const offered = SPEEDS.some(([percent]) => percent === now) ? SPEEDS : [...SPEEDS, [now, `${now}%`] as const];
+  return html`<select aria-label="Speed of ${node.name}" title="How fast ${node.name} computes. Backup tasks help against slow workers (§3.6)" class=${now === 100 ? nothing : "changed"}
+    @change=${(event: Event) => void connection.act({ do: "speed", node: node.id, percent: Number(textOf(event)) })}>
+    ${offered.map(([percent, words]) => html`<option value=${percent} .selected=${percent === now}>${words}</option>`)}</select>`;
+}
+
+function crash(node: Node, connection: Connection) {
+  const down = node.status === "down";
+  return html`<button aria-label="${down ? "Restart" : "Crash"} ${node.name}" title="${down ? `${node.name} starts again with the contents of its disk` : `${node.name} stops at once and loses what is not on its disk`}"
+    @click=${() => void connection.act({ do: down ? "restart" : "crash", node: node.id })}>${down ? "Restart" : "Crash"}</button>`;
+}
+
+export const workersLook = css`
+  .workers td,
+  .workers th {
+    vertical-align: middle;
+  }
+  .workers tbody th {
+    color: var(--ink);
+  }
+  .workers td:last-child {
+    text-align: right;
+    padding-right: 0;
+  }
+  .workers td:nth-child(2) {
+    width: 46%;
+  }
+`;

@@ -1,0 +1,108 @@
+// Inside a server that runs the visitor's own Raft: what it printed, where it stands in the source code, and its state as Go prints it.
+
+import { css, html, LitElement, nothing, type PropertyValues } from "lit";
+import { customElement, property, state } from "lit/decorators.js";
+import type { NodeId } from "splitbrain";
+import type { Inside, Printed } from "splitbrain/extras";
+import type { Connection } from "../engine/connection.js";
+import { seconds } from "../model/format.js";
+import { controls } from "../style/controls.js";
+
+@customElement("sb-inside")
+export class InsideView extends LitElement {
+  static override styles = [
+    controls,
+    css`
+      ul {
+        margin: 6px 0;
+        padding: 0;
+        list-style: none;
+      }
+      li {
+        margin: 0 0 8px;
+      }
+      code,
+      pre {
+        font: 11.5px/1.5 var(--mono);
+        overflow-wrap: anywhere;
+      }
+      pre {
+        max-height: 200px;
+        overflow: auto;
+        white-space: pre-wrap;
+      }
+      .printed {
+        max-height: 260px;
+        overflow: auto;
+      }
+      .printed pre {
+        margin: 0;
+        max-height: none;
+        tab-size: 2;
+      }
+      .frame {
+        display: block;
+      }
+    `,
+  ];
+
+  @property({ attribute: false }) connection!: Connection;
+  @property({ type: Number }) node: NodeId = 0;
+  /** The step that is shown; the server is asked again at another one. */
+  @property({ type: Number }) step = 0;
+  @property({ type: Boolean }) playing = false;
+  @state() private inside: Inside | null = null;
+  @property({ type: Boolean }) down = false;
+  @state() private printed: readonly Printed[] = [];
+  @state() private open = false;
+
+  protected override updated(changed: PropertyValues<this>) {
+    const asked: ReadonlySet<PropertyKey> = new Set(["node", "step", "playing", "open"]);
+    const isElsewhere = [...changed.keys()].some((name) => asked.has(name));
+    // While time passes, the answer would be old before it could be read.
+    if (!this.playing && isElsewhere) void this.#ask();
+  }
+
+  async #ask() {
+    const { node, step } = this;
+    const printed = await this.connection.printed(node).catch(() => []);
+    const inside = this.open ? await this.connection.inside(node).catch(() => null) : null;
+    if (node === this.node && step === this.step) Object.assign(this, { inside, printed });
+  }
+
+  override render() {
+    return html`<details ?open=${this.down}>
+      <summary>What it printed</summary>
+      ${this.playing ? html`<p class="soft">Pause to see it.</p>` : this.#prints()}
+    </details>${this.#stands()}`;
+  }
+
+  #prints() {
+    if (this.printed.length === 0) return html`<p class="soft">Nothing until this step.</p>`;
+    const one = ({ at, step, text }: Printed) =>
+      html`<li><button class="link" title="Go to this step" @click=${() => void this.connection.seek(at, step)}>step ${step}, ${seconds(at)}</button><pre>${text.trimEnd()}</pre></li>`;
+    return html`<ul class="printed" aria-label="What it printed, the latest first">${this.printed.toReversed().map(one)}</ul>`;
+  }
+
+  #stands() {
+    return html`<details ?hidden=${this.down} @toggle=${(event: Event) => {
+      this.open = (event.target as HTMLDetailsElement).open;
+    }}>
+      <summary>Where it stands in your code</summary>
+      ${this.playing ? html`<p class="soft">Pause to see it.</p>` : this.inside ? this.#told(this.inside) : nothing}
+    </details>`;
+  }
+
+  #told({ state, goroutines, stacks: all }: Inside) {
+    return html`
+      <ul aria-label="Goroutines">${all.map(
+        ({ waits, frames }) =>
+          html`<li><span class="soft">${waits}</span>${frames.map(
+            ({ name, place }) => html`<code class="frame">${place} ${name}</code>`,
+          )}</li>`,
+      )}</ul>
+      ${all.length === 0 ? html`<p class="soft">None of its goroutines is in your code now.</p>` : nothing}
+      <details><summary>All goroutines, as Go prints them</summary><pre tabindex="0">${goroutines}</pre></details>
+      <details><summary>Its state, as Go prints it</summary><pre tabindex="0">${state}</pre></details>`;
+  }
+}

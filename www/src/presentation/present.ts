@@ -1,0 +1,355 @@
+// A run on a projector: the cluster fills the window, the story or the headline is its subtitle, and the arrow keys lead through it.
+
+import { css, html, LitElement, nothing } from "lit";
+import { customElement, property, query, state } from "lit/decorators.js";
+import type { Qr } from "../dialogs/qr.js";
+import type { Connection } from "../engine/connection.js";
+import { headline, type View } from "../engine/view.js";
+import type { OpenStory } from "../lessons/open-story.js";
+import { inWords, seconds } from "../model/format.js";
+import { answeredAt, askedAt, isReached } from "../model/narration.js";
+import type { Theme } from "../model/palette.js";
+import { encode, isReachable, LONGEST_ADDRESS, PREFIX } from "../model/share.js";
+import "../dialogs/qr.js";
+import type { Look, Selection } from "../stage/context.js";
+import { controls, hues } from "../style/controls.js";
+import { layout } from "./layout.js";
+import { drawLogs, haveNews, logsStyle } from "./logs.js";
+import { drawLargeClient, drawLargeServer } from "./nodes.js";
+
+const LOOK: Look = { layout, server: drawLargeServer, client: drawLargeClient };
+/** Beside the logs the servers need not show the ends of theirs. */
+const LOOK_BESIDE_LOGS: Look = { ...LOOK, server: (context, node) => drawLargeServer(context, node, false) };
+
+/** The keys of the page that work in a presentation: those of time, faults and dialogs. Others would change what is hidden behind it. */
+const PAGE_KEYS = " ,.a[]pmhcitns?";
+
+/** What the subtitle says at once. */
+interface Slide {
+  readonly text: string;
+  /** The answers to choose from, if it is a question. */
+  readonly choices?: readonly string[];
+}
+
+/** The time for which a moment must be shown before its link is made, in milliseconds. */
+const REST_MS = 500;
+
+@customElement("sb-present")
+export class Present extends LitElement {
+  static override styles = [
+    controls,
+    hues,
+    logsStyle,
+    css`
+      :host {
+        /* A thirty-sixth of the height: the smallest text. It is 20 pixels in a window of 1280 × 720. */
+        --u: max(min(100vw / 64, 100dvh / 36), 14px);
+        position: fixed;
+        inset: 0;
+        z-index: 20;
+        display: grid;
+        grid-template-rows: minmax(0, 1fr) auto;
+        background: var(--ground);
+        font-size: var(--u);
+      }
+      .beats {
+        position: absolute;
+        z-index: 1;
+        left: calc(2.8 * var(--u));
+        top: var(--u);
+        display: flex;
+        gap: calc(0.4 * var(--u));
+      }
+      .beats i {
+        width: calc(1.7 * var(--u));
+        height: calc(0.35 * var(--u));
+        border-radius: 9px;
+        background: var(--line);
+      }
+      .beats i.past {
+        background: var(--accent);
+      }
+      footer {
+        min-height: calc(8 * var(--u));
+        box-sizing: border-box;
+        padding: calc(0.9 * var(--u)) calc(2.8 * var(--u)) calc(0.5 * var(--u));
+        display: grid;
+        grid-template: 1fr auto auto / minmax(0, 1fr) auto;
+        gap: 0 calc(1.4 * var(--u));
+        background: light-dark(#1d2025, #000);
+        color: #fff;
+      }
+      .said,
+      .foot {
+        grid-column: 1;
+      }
+      .said {
+        margin: 0;
+        font-size: calc(1.5 * var(--u));
+        line-height: 1.32;
+        text-wrap: pretty;
+      }
+      .said.long {
+        font-size: calc(1.22 * var(--u));
+      }
+      .said::first-letter {
+        text-transform: uppercase;
+      }
+      .choices {
+        grid-column: 1;
+        display: flex;
+        flex-wrap: wrap;
+        gap: 0 calc(1.4 * var(--u));
+        margin: 0;
+        padding: 0;
+        list-style: none;
+      }
+      .choices b {
+        color: #ffb27a;
+      }
+      .foot {
+        display: flex;
+        flex-wrap: wrap;
+        align-items: center;
+        gap: 0 calc(0.8 * var(--u));
+        color: #b9bec7;
+      }
+      .foot b {
+        color: #ffb27a;
+        font-weight: 600;
+      }
+      button {
+        font-size: inherit;
+        min-height: max(calc(1.8 * var(--u)), var(--touch));
+        padding: 0 calc(0.5 * var(--u));
+        color: inherit;
+        background: none;
+        border-color: transparent;
+      }
+      button:hover:not(:disabled) {
+        background: #fff2;
+        border-color: transparent;
+        color: #fff;
+      }
+      :focus-visible {
+        outline-color: #fff;
+      }
+      sb-qr {
+        grid-area: 1 / 2 / 4 / 3;
+        align-self: center;
+        width: calc(6 * var(--u));
+      }
+      .picture {
+        display: grid;
+        grid-template-columns: minmax(0, 1fr) auto;
+        min-height: 0;
+      }
+      @media (max-width: 900px) {
+        .picture {
+          grid-template: minmax(0, 1fr) auto / 1fr;
+          justify-items: center;
+          /* The label of the first server stands below the marks of the beats. */
+          padding-top: calc(2 * var(--u));
+        }
+      }
+      sb-stage {
+        width: 100%;
+        min-height: 0;
+      }
+    `,
+  ];
+
+  @property({ attribute: false }) connection!: Connection;
+  @property({ attribute: false }) view!: View;
+  @property({ attribute: false }) selected: Selection = null;
+  @property() theme: Theme = "light";
+
+  /** The link to the moment shown; empty until it is made. */
+  @state() private link = "";
+  /** Whether the user has asked for the code, and there is none. */
+  @state() private wantsCode = false;
+  /** The place of the slide that is shown among those of this moment. */
+  @state() private slide = 0;
+  #moment = "";
+  /** The moment whose link is there or being made. */
+  #linked = "";
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  /** The run whose logs are shown. They stay, so that the picture does not jump whenever an entry is committed. */
+  #logsOf = 0;
+  @query("sb-qr") private qr!: Qr | null;
+
+  override connectedCallback() {
+    super.connectedCallback();
+    window.addEventListener("keydown", this.#keys, { capture: true });
+    window.addEventListener("resize", this.#enlarge);
+    this.#enlarge();
+  }
+
+  protected override firstUpdated() {
+    // The servers show the end of their logs.
+    if (this.connection.logsFrom !== "latest") this.connection.showLogs("latest");
+  }
+
+  override disconnectedCallback() {
+    super.disconnectedCallback();
+    window.removeEventListener("keydown", this.#keys, { capture: true });
+    window.removeEventListener("resize", this.#enlarge);
+    this.#page?.style.removeProperty("--presented");
+    clearTimeout(this.#timer);
+  }
+
+  /** The page around, whose dialogs open above the presentation. */
+  #page: HTMLElement | null = null;
+
+  /** Makes the dialogs as large as the presentation: their smallest text has 12 pixels. */
+  readonly #enlarge = () => {
+    this.#page ??= (this.getRootNode() as ShadowRoot).host as HTMLElement;
+    const smallest = Math.min(window.innerWidth / 64, window.innerHeight / 36);
+    this.#page.style.setProperty("--presented", String(Math.max(1, smallest / 12)));
+  };
+
+  /** The story, if this run still is the one that it tells. */
+  get #story(): OpenStory | null {
+    const { story } = this.connection;
+    return story && !story.isQuiz && story.isFollowed(this.view) ? story : null;
+  }
+
+  /** What a story says at this moment, in order: the answer to its last question, its words, then the next question or what to take along. */
+  #slides(story: OpenStory): Slide[] {
+    const { view } = this;
+    const scene = story.scenes[story.sceneAt(view)] ?? { ...story.end, paragraphs: [] };
+    const words: Slide[] = scene.paragraphs.map((text) => ({ text }));
+    const answered = story.answered(view);
+    const isAnswered = answered !== null && isReached(view.frame.moment, answeredAt(answered.question));
+    if (isAnswered && isReached(answeredAt(answered.question), scene)) {
+      const { question } = answered;
+      const right = question.choices.find((choice) => choice.right)?.text ?? "";
+      const answer = { text: `${question.text} ${right}` };
+      if (isReached(askedAt(question), scene)) return [answer];
+      words.unshift(answer);
+    }
+    const open = story.asked(view) ?? (isAnswered ? null : answered?.question);
+    if (open) return [...words, { text: open.text, choices: open.choices.map(({ text }) => text) }];
+    const last = story.next(view) ? [] : [story.take, story.goal?.task];
+    return [...words, ...last.flatMap((text) => (text ? { text } : []))];
+  }
+
+  /** Whether the logs are shown: the story is about them, or they have had something to say. */
+  get #showsLogs(): boolean {
+    const { view } = this;
+    if (view.logs.longest === 0 || view.frame.job) return false;
+    if (this.connection.story?.panel === "logs" || haveNews(view)) this.#logsOf = view.opened;
+    return this.#logsOf === view.opened;
+  }
+
+  override render() {
+    const { frame } = this.view;
+    const showsLogs = this.#showsLogs;
+    const story = this.#story;
+    const now = story?.sceneAt(this.view) ?? 0;
+    // While a story plays on, the subtitle tells what happens.
+    const said: Slide = (story && !this.connection.playing && this.#slides(story)[this.slide]) || headline(this.view);
+    const place = story ? `${story.paper} · ${now + 1} of ${story.scenes.length}` : (headline(this.view).section ?? "");
+    return html`
+      <div class="picture">
+        <sb-stage .connection=${this.connection} .view=${this.view} .look=${showsLogs ? LOOK_BESIDE_LOGS : LOOK} .selected=${this.selected} .playing=${this.connection.playing} .theme=${this.theme}></sb-stage>
+        ${showsLogs ? drawLogs(this.view) : nothing}
+      </div>
+      ${story ? html`<div class="beats" aria-hidden="true">${story.scenes.map((_, i) => html`<i class=${i <= now ? "past" : ""}></i>`)}</div>` : nothing}
+      <footer>
+        <p class="said ${said.choices || said.text.length > 150 ? "long" : ""}" aria-live="polite">${said.text}</p>
+        ${said.choices ? html`<ol class="choices">${said.choices.map((choice, i) => html`<li><b>${i + 1}</b> ${choice}</li>`)}</ol>` : nothing}
+        <div class="foot">
+          ${frame.rulesOff.length > 0 ? html`<b role="note">${frame.rulesOff.map(inWords).join(", ")} off: not the real protocol</b>` : nothing}
+          <span>${place || seconds(this.view.now)}</span>
+          <button aria-label=${story ? "Previous beat" : "Step back"} title="← or Page Up" @click=${() => this.#go(-1)}>←</button>
+          <button aria-label=${story ? "Next beat" : "Step"} title="→ or Page Down" @click=${() => this.#go(1)}>→</button>
+          <button title="The link to this moment as a QR code, as large as the window (q)" @click=${this.#showCode}>QR code</button>
+          <button title="Leave the presentation" @click=${this.#leave}>Esc leaves</button>
+          ${this.wantsCode && this.#noCode ? html`<b role="status">${this.#noCode}</b>` : nothing}
+        </div>
+        ${this.link && !this.#noCode ? html`<sb-qr .address=${this.link}></sb-qr>` : nothing}
+      </footer>`;
+  }
+
+  /** Why there is no code; empty if there is one. */
+  get #noCode(): string {
+    if (!isReachable(location)) return "No QR code: this page runs on this computer only, and phones cannot reach it.";
+    if (this.link.length > LONGEST_ADDRESS)
+      return "No QR code: the run is too long for one. Press s, and share it as a file.";
+    return "";
+  }
+
+  protected override willUpdate() {
+    const { at, step } = this.view.frame.moment;
+    const moment = `${at} ${step}`;
+    if (moment !== this.#moment) this.slide = 0;
+    this.#moment = moment;
+  }
+
+  /** Makes the link to this moment once it has been shown for a while. */
+  protected override updated() {
+    const { at, step, branch } = this.view.frame.moment;
+    const moment = this.connection.playing ? "" : `${this.view.opened} ${branch} ${step} ${at}`;
+    if (moment === this.#linked || !isReachable(location)) return;
+    this.#linked = moment;
+    clearTimeout(this.#timer);
+    if (moment) this.#timer = setTimeout(() => void this.#makeLink(moment), REST_MS);
+  }
+
+  async #makeLink(moment: string) {
+    const script = await this.connection.script().catch(() => null);
+    // A run that is too long for a link is too long for a code as well.
+    const code = script === null ? "" : await encode(script).catch(() => "-".repeat(LONGEST_ADDRESS));
+    if (moment === this.#linked) this.link = code && `${location.origin}${location.pathname}${PREFIX}${code}`;
+  }
+
+  readonly #showCode = () => {
+    if (this.qr) this.qr.large = !this.qr.large;
+    else this.wantsCode = !this.wantsCode;
+  };
+
+  /** To what a story says next or said before, else by a step. A second press while it plays on goes there at once. */
+  #go(by: 1 | -1) {
+    const { connection, view } = this;
+    const story = this.#story;
+    if (!story) void (by > 0 ? connection.step() : connection.stepBack());
+    else if (by < 0 && this.slide > 0) this.slide--;
+    else if (by < 0) story.back();
+    else if (connection.playing) {
+      const next = story.next(view);
+      if (next) connection.goTo(next.at, next.step);
+    } else if (this.slide < this.#slides(story).length - 1) this.slide++;
+    else if (story.asked(view) || story.next(view)) {
+      // The answer may be known at the same moment.
+      this.slide = 0;
+      story.skip();
+    }
+  }
+
+  readonly #leave = () => {
+    if (this.qr?.large) this.qr.large = false;
+    else this.dispatchEvent(new CustomEvent("sb-close"));
+  };
+
+  readonly #keys = (event: KeyboardEvent) => {
+    if (event.ctrlKey || event.metaKey || event.altKey) return;
+    // A dialog above the presentation has its keys for itself.
+    if (event.composedPath().some((one) => one instanceof HTMLDialogElement)) return;
+    const act = {
+      ArrowRight: () => this.#go(1),
+      PageDown: () => this.#go(1),
+      ArrowLeft: () => this.#go(-1),
+      PageUp: () => this.#go(-1),
+      Escape: this.#leave,
+      q: this.#showCode,
+    }[event.key];
+    if (!act) {
+      if (event.key.length === 1 && !PAGE_KEYS.includes(event.key)) event.stopPropagation();
+      return;
+    }
+    event.preventDefault();
+    event.stopPropagation();
+    act();
+  };
+}

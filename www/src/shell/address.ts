@@ -1,0 +1,35 @@
+// The run or the story that an address names or holds in its fragment.
+
+import type { Connection } from "../engine/connection.js";
+import { decode, PREFIX, STORY } from "../model/share.js";
+import { loadLater, NOT_FETCHED } from "./load-later.js";
+
+/** The fragment that shows where a visitor can bring their own Raft. */
+export const OWN_RAFT = "#your-raft";
+
+/** Whether a fragment names or holds a run or a story. */
+export const isLink = (hash: string) => hash.startsWith(PREFIX) || hash.startsWith(STORY);
+
+/**
+ * The fragment for what an author calls `raft/election` or `lost-leader.txt`, has copied from a link, with or without its `#`, or has written:
+ * a story's own text has several lines.
+ */
+export function linkOf(story: string): string {
+  const fragment = `#${story.slice(story.indexOf("#") + 1)}`;
+  return isLink(fragment) && !story.includes("\n") ? fragment : STORY + story;
+}
+
+/** The fragment for what an element is to show: its attribute `story`, or the text of a story between its tags. */
+export function linkIn(element: Element): string {
+  const text = element.querySelector(':scope > script[type="text/splitbrain-story"]')?.textContent;
+  const story = element.getAttribute("story") || (text && `${text}\n`);
+  return story ? linkOf(story) : "";
+}
+
+/** Opens what a fragment names or holds. */
+export async function openLink(connection: Connection, hash: string): Promise<void> {
+  if (hash.startsWith(PREFIX)) return connection.openScript(await decode(hash.slice(PREFIX.length)));
+  const later = await loadLater();
+  if (!later) throw new Error(NOT_FETCHED);
+  await later.openLinked(connection, hash);
+}

@@ -1,0 +1,121 @@
+// The bar above the stage: what can be done to the cluster, and what belongs to the page. With all details it also has the controls of time,
+// which else stand below the stage.
+
+import { html, nothing } from "lit";
+import type { Connection } from "../engine/connection.js";
+import { shape, type View } from "../engine/view.js";
+import { seconds } from "../model/format.js";
+import type { Parts, Tab } from "../model/parts.js";
+import { type ThemeChoice, themeAfter } from "./theme.js";
+import { timeControls } from "./time.js";
+
+export type DialogName = "sb-new-run" | "sb-members" | "sb-partition" | "sb-share" | "sb-keys" | "sb-break-menu";
+
+/** What the page does for its bar. */
+interface Bar {
+  readonly connection: Connection;
+  readonly view: View | null;
+  readonly parts: Parts;
+  readonly theme: ThemeChoice;
+  /** Whether the first screen is shown, with its three ways in. */
+  readonly doors: boolean;
+  open(dialog: DialogName): void;
+  showTab(tab: Tab): void;
+  present(): void;
+  setSmall(small: boolean): void;
+  setTheme(theme: ThemeChoice): void;
+}
+
+export function header(bar: Bar) {
+  const { connection, view } = bar;
+  const { all, controls } = bar.parts;
+  if (bar.parts.small) return small(bar);
+  return html`<header part="controls" role=${all ? nothing : "group"} aria-label=${all ? nothing : "Controls"}>
+    ${all ? LOGO : nothing}
+    ${timeControls(connection, bar.parts)}
+    ${controls.has("crash") && view ? crash(connection, view) : nothing}
+    <span class="space"></span>
+    ${all ? wayBack(connection) : nothing}
+    <span class="facts">${all && view ? run(view) : nothing} ${controls.has("checks") && view ? verdict(bar, view) : nothing}</span>
+    ${controls.has("break") ? breakSomething(bar) : nothing}
+    ${
+      all
+        ? html`${newRun(bar)} ${share(bar)}
+            <button class="icon present" aria-label="Present" title="Fill the screen, for a projector (e)" ?disabled=${!view} @click=${() => bar.present()}><svg viewBox="0 0 14 14" width="14" aria-hidden="true"><path d="M1 5V1h4M9 1h4v4M13 9v4H9M5 13H1V9" fill="none" stroke="currentColor" stroke-width="1.6" /></svg></button>
+            ${theme(bar)} ${everything(bar)} ${keys(bar)}`
+        : nothing
+    }
+  </header>`;
+}
+
+const LOGO = html`<span class="logo">split<b>/</b>brain</span>`;
+
+/** The bar of the laboratory while only the cluster is shown. A story brings what its reader needs, so there is less. */
+function small(bar: Bar) {
+  const { connection, view, doors } = bar;
+  if (doors) return html`<header>${LOGO}<span class="space"></span>${share(bar)} ${keys(bar)}</header>`;
+  const deeds = html`${view ? crash(connection, view) : nothing}
+    <button title="Let a client write a key, and follow it to every server (2)" ?disabled=${!view} @click=${() => bar.showTab("kv")}>Put a key</button>
+    <button class="job" title="Count the words of a book with MapReduce, on workers that may crash (4)" ?disabled=${!view} @click=${() => bar.showTab("mapreduce")}>Run a job</button>`;
+  return html`<header>${LOGO} ${connection.story ? nothing : deeds} ${breakSomething(bar)}
+    <span class="space"></span>
+    ${wayBack(connection)}
+    ${
+      connection.story
+        ? nothing
+        : html`<button title="Short lessons that ask before they show (8)" @click=${() => bar.showTab("stories")}>Learn</button>
+            <button class="own" title="Run and judge the Raft that you wrote for the MIT labs (9)" @click=${() => bar.showTab("labs")}>Your Raft</button>
+            ${newRun(bar)}`
+    }
+    <button class="present" title="Fill the screen, for a projector (e)" ?disabled=${!view} @click=${() => bar.present()}>Present</button>
+    ${share(bar)} ${everything(bar)} ${keys(bar)}</header>`;
+}
+
+/** Buttons that crash the leader, and restart a crashed server. */
+function crash(connection: Connection, { frame }: View) {
+  const leader = frame.nodes.find(({ id }) => id === frame.leader);
+  const down = frame.nodes.find(({ kind, status }) => kind === "server" && status === "down");
+  return html`<button title="It forgets all that is not on its disk" ?disabled=${!leader} @click=${() => leader && void connection.act({ do: "crash", node: leader.id })}>Crash ${leader ? leader.name : "the leader"}</button>
+    ${down ? html`<button title="It comes back with what is on its disk" @click=${() => void connection.act({ do: "restart", node: down.id })}>Restart ${down.name}</button>` : nothing}`;
+}
+
+const breakSomething = ({ connection, view, parts, open }: Bar) =>
+  html`<span class="break"><button aria-haspopup="menu" aria-expanded="false" title="Break something (f)" ?disabled=${!view} @click=${() => open("sb-break-menu")}>
+    <span>Break<span class="rest"> something</span></span><kbd aria-hidden="true">f</kbd></button><sb-break-menu .connection=${connection} .view=${view} ?embedded=${!parts.all}></sb-break-menu></span>`;
+
+/** The way back to the visitor's own run, while something else has its place. */
+function wayBack(connection: Connection) {
+  const run = connection.left.at(-1);
+  return run
+    ? html`<button class="back" title="Go on with your own run, which you left at ${seconds(run.at)}" @click=${() => void connection.takeBack()}>◂<span class="hidden-text">Back to</span> my run</button>`
+    : nothing;
+}
+
+const run = ({ config }: View) =>
+  html`<span class="shape"><span class="seed">seed <b class="mono">${config.seed}</b> · </span>${shape(config)}</span>`;
+
+/** How many properties hold, or are broken. A narrow page leaves out the middle word. */
+function verdict(bar: Bar, { frame }: View) {
+  const { holds, broken } = frame.verdict;
+  const bad = broken > 0;
+  const n = bad ? broken : holds;
+  return html`<button class="verdict ${bad ? "bad" : ""}" title="Open the checks" @click=${() => bar.showTab("checks")}>
+    <i aria-hidden="true">${bad ? "✕" : "✓"}</i> <span>${n}<span class="rest"> ${n === 1 ? "property" : "properties"}</span> ${bad ? "broken" : n === 1 ? "holds" : "hold"}</span></button>`;
+}
+
+const newRun = ({ view, open }: Bar) =>
+  html`<button title="Choose the servers, the clients, the network and the disks of a new run (n)" ?disabled=${!view} @click=${() => open("sb-new-run")}><span>New<span class="rest"> run</span></span> <kbd aria-hidden="true">n</kbd></button>`;
+
+const share = ({ view, open }: Bar) =>
+  html`<button title="Share, save or open a run (s)" ?disabled=${!view} @click=${() => open("sb-share")}>Share <kbd aria-hidden="true">s</kbd></button>`;
+
+const keys = ({ open }: Bar) =>
+  html`<button class="icon" aria-label="Keys" title="All keys (?)" @click=${() => open("sb-keys")}>?</button>`;
+
+const everything = ({ parts: { small }, setSmall }: Bar) =>
+  html`<button title=${small ? "Show the logs, the checks, the rules, the workers and every control (x)" : "Show only the cluster (x)"} @click=${() => setSmall(!small)}><span>${small ? "All" : "Fewer"}<span class="rest"> details</span></span></button>`;
+
+function theme({ theme, setTheme }: Bar) {
+  const next = themeAfter(theme);
+  return html`<button class="icon theme" aria-label="Theme: ${theme}" title="Theme: ${theme}. Change to ${next}" @click=${() => setTheme(next)}>${theme === "system" ? "◐" : theme === "light" ? "☀" : "☾"}</button>`;
+}

@@ -1,0 +1,66 @@
+// The keys of the laboratory. The dialog keys.ts lists them.
+
+import { keys } from "../dom/focus.js";
+import type { Connection } from "../engine/connection.js";
+import { headline } from "../engine/view.js";
+import { jump } from "../model/lanes.js";
+import { TABS, type Tab } from "../model/parts.js";
+import { FASTEST, SLOWEST } from "../model/speed.js";
+import type { DialogName } from "./header.js";
+
+/** What the page does for its keys. */
+interface Deeds {
+  readonly connection: Connection;
+  open(dialog: DialogName): void;
+  show(tab: Tab): void;
+  why(step: number): void;
+  present(): void;
+  nextScene(): void;
+  switchDetails(): void;
+  /** Does it to the selected node, or says why that is not possible. */
+  toSelected(deed: "crash" | "isolate" | "fire"): void;
+}
+
+/** Does what a key is for. The page around must not do something else with it. */
+export function take(event: KeyboardEvent, act: () => void): void {
+  event.preventDefault();
+  event.stopPropagation();
+  act();
+}
+
+export function labKeys(deeds: Deeds) {
+  const { connection } = deeds;
+  const opens = (dialog: DialogName) => (event: KeyboardEvent) => take(event, () => deeds.open(dialog));
+  const toElection = (direction: 1 | -1) => () => {
+    const { view } = connection;
+    const mark = view && jump(view.marks, "election", view.frame.moment.step, direction);
+    if (mark) connection.goTo(mark.at, mark.step);
+  };
+  return keys({
+    ArrowRight: (event) => take(event, () => void connection.step()),
+    ArrowLeft: (event) => take(event, () => void connection.stepBack()),
+    ",": () => connection.setSpeed(Math.max(SLOWEST, connection.notch - 1)),
+    ".": () => connection.setSpeed(Math.min(FASTEST, connection.notch + 1)),
+    a: () => connection.setAuto(!connection.auto),
+    "[": toElection(-1),
+    "]": toElection(1),
+    f: opens("sb-break-menu"),
+    p: opens("sb-partition"),
+    m: opens("sb-members"),
+    n: opens("sb-new-run"),
+    s: opens("sb-share"),
+    "?": opens("sb-keys"),
+    e: () => deeds.present(),
+    d: () => deeds.nextScene(),
+    x: () => deeds.switchDetails(),
+    h: () => void connection.act({ do: "heal" }),
+    c: () => deeds.toSelected("crash"),
+    i: () => deeds.toSelected("isolate"),
+    t: () => deeds.toSelected("fire"),
+    w: () => {
+      const step = connection.view && headline(connection.view).step;
+      if (step !== null) deeds.why(step);
+    },
+    ...Object.fromEntries(TABS.map(({ id }, i) => [i + 1, () => deeds.show(id)])),
+  });
+}

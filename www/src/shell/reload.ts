@@ -1,0 +1,40 @@
+// What a reload of the page brings back: the run with its moment, the story that was open, and the runs that the visitor can go back to.
+
+import type { Connection } from "../engine/connection.js";
+import { keep, kept } from "../engine/kept.js";
+import { loadLater, NOT_FETCHED } from "./load-later.js";
+
+/** Keeps the run in this tab of the browser, with the fragment of the address that was last opened. */
+export function keepRun(connection: Connection, hash: string): void {
+  const { view, recorded: script, programs, left, story } = connection;
+  if (!view || script === null) return;
+  const { at, step } = view.frame.moment;
+  keep({
+    run: { script, programs, at, step },
+    left,
+    story: story?.context.listed?.text ?? null,
+    hash,
+  });
+}
+
+/** Brings back what was kept for this address. Returns false if there is nothing to bring back. */
+export async function bringBack(connection: Connection): Promise<boolean> {
+  const last = kept(location.hash);
+  if (last === "too large")
+    connection.say("Your last run was too large for the browser to keep. Share can save such a run as a file.");
+  if (last === null || last === "too large") return false;
+  try {
+    // A story and a Raft of the visitor's need code that the first picture does not.
+    if (last.story === null && !last.run.script.includes('"program":{')) await connection.restore(last.run);
+    else {
+      const later = await loadLater();
+      if (!later) throw new Error(NOT_FETCHED);
+      await later.reopen(connection, last);
+    }
+    connection.restoreLeft(last.left);
+    return true;
+  } catch (error) {
+    connection.tellError(error);
+    return false;
+  }
+}

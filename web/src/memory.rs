@@ -2,4 +2,5 @@
 
 #[cfg(all(target_family = "wasm", not(target_feature = "atomics")))]
 #[global_allocator]
-static MEMORY: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_allocator();
+static MEMORY: splitbrain_allocator::FreeLists<talc::wasm::WasmDynamicTalc> =
+    splitbrain_allocator::FreeLists::new(talc::wasm::new_wasm_dynamic_allocator());

@@ -15,7 +15,7 @@ use splitbrain::base::chance::Chance;
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::act::Course;
 use splitbrain::cluster::member::{Content, File, View};
-use splitbrain::cluster::{Act, Config, Mark, Member, Watch};
+use splitbrain::cluster::{Act, Config, Member, Watch};
 use splitbrain::node::{Message as _, NodeId};
 use splitbrain::protocols::kv::ServerView;
 use splitbrain::protocols::raft;
@@ -71,7 +71,6 @@ pub(super) struct Stage<L> {
     config: Config,
     world: World<Member>,
     watch: Watch,
-    marks: Vec<Mark>,
     acts: Vec<Recorded<Act>>,
     chance: Chance,
     draws: u64,
@@ -119,8 +118,7 @@ impl<L: Lab> Stage<L> {
             counts: Counts::new(config.roster().len()),
             config,
             world,
-            watch,
-            marks: Vec::new(),
+            watch: watch.only_checks(),
             acts: Vec::new(),
             chance: chance.key(1),
             draws: 0,
@@ -291,8 +289,7 @@ impl<L: Lab> Stage<L> {
 
     /// Observes the last step: runs all checks, and counts what the course's tester counts.
     fn look(&mut self) -> Try<()> {
-        self.watch.observe(&self.world, &mut self.marks);
-        self.marks.clear();
+        self.watch.observe(&self.world, &mut Vec::new());
         if let Some(violation) = self.watch.verdicts().violations().first()
             && !self.course_only
         {

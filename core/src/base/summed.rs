@@ -49,9 +49,9 @@ impl<K: Ord, V> Summed<K, V> {
 impl<K: Ord + Clone + Serialize, V: Clone + Serialize> Summed<K, V> {
     /// Puts a value under a key, in place of what was there.
     pub fn insert(&mut self, key: K, value: V) {
-        let removed = self.entries.get(&key).map_or(0, |old| entry_hash(&key, old));
-        self.sum = self.sum.wrapping_sub(removed).wrapping_add(entry_hash(&key, &value));
-        self.entries.insert(key, value);
+        let added = entry_hash(&key, &value);
+        let removed = self.entries.replace(key, value).map_or(0, |old| entry_hash(&old.0, &old.1));
+        self.sum = self.sum.wrapping_sub(removed).wrapping_add(added);
     }
 
     /// Removes the value under a key; returns true if there was one.

@@ -48,6 +48,7 @@ impl<K, V> Node<K, V> {
         self.count();
     }
 
+    /// Computes the size from those of the subtrees.
     fn count(&mut self) {
         self.size = size(&self.left) + size(&self.right) + 1;
     }
@@ -66,6 +67,7 @@ impl<K, V> Node<K, V> {
         self.count();
     }
 
+    /// The left subtree is too large: its root takes the place of this node.
     fn lift_left(&mut self) {
         let Some(mut child) = self.left.take() else { return };
         let node = Rc::make_mut(&mut child);
@@ -80,21 +82,23 @@ impl<K, V> Node<K, V> {
     }
 }
 
-fn insert<K: Ord, V>(link: &mut Link<K, V>, entry: Rc<(K, V)>) {
+/// Inserts an entry, and returns the one that had the same key.
+fn insert<K: Ord, V>(link: &mut Link<K, V>, entry: Rc<(K, V)>) -> Option<Rc<(K, V)>> {
     let Some(node) = link else {
         *link = Some(Rc::new(Node { entry, left: None, right: None, size: 1 }));
-        return;
+        return None;
     };
     let node = Rc::make_mut(node);
-    match entry.0.cmp(&node.entry.0) {
+    let old = match entry.0.cmp(&node.entry.0) {
         Ordering::Less => insert(&mut node.left, entry),
         Ordering::Greater => insert(&mut node.right, entry),
-        Ordering::Equal => {
-            node.entry = entry;
-            return;
-        }
+        Ordering::Equal => return Some(mem::replace(&mut node.entry, entry)),
+    };
+    // A tree that holds as many entries as before is still balanced.
+    if old.is_none() {
+        node.settle();
     }
-    node.settle();
+    old
 }
 
 /// Removes the entry at a place that exists.
@@ -227,7 +231,12 @@ impl<K: Ord, V> Tree<K, V> {
 
     /// Puts a value under a key, in place of what was there.
     pub fn insert(&mut self, key: K, value: V) {
-        insert(&mut self.0, Rc::new((key, value)));
+        self.replace(key, value);
+    }
+
+    /// Puts a value under a key, and returns the entry that it replaces.
+    pub(super) fn replace(&mut self, key: K, value: V) -> Option<Rc<(K, V)>> {
+        insert(&mut self.0, Rc::new((key, value)))
     }
 }
 

@@ -1,4 +1,4 @@
-//! What the logs of servers have lost: entries that a leader has replaced with its own, and entries that were not on the disk when the
+//! The entries that logs have lost: those that a leader has replaced with its own, and those that were not on the disk when the
 //! server crashed.
 //!
 //! Only the last loss of each server is kept, as the log before it. Logs are shared, so that costs no copy. The timeline keeps the losses
@@ -34,7 +34,7 @@ impl Losses {
         self.0.get(&server)
     }
 
-    /// Looks at the step just taken.
+    /// Records the loss if a log lost entries in the step just taken.
     pub fn observe(&mut self, world: &World<Member>) {
         let step = world.last_step();
         let Some(change) = &step.change else { return };
@@ -55,7 +55,7 @@ impl Losses {
     }
 }
 
-/// Whether a log still has the last entry of an earlier log, or a snapshot in its place.
+/// Returns true if a log still has the last entry of an earlier log, or a snapshot in its place.
 fn keeps(log: &Log<Command>, earlier: &Log<Command>) -> bool {
     earlier.last_index() <= log.base_index() || log.extends(earlier)
 }

@@ -1,9 +1,7 @@
-//! The way of each operation through the cluster: who was asked, where it stood in which log, who committed it, who applied it,
-//! who answered, and what it returned.
+//! Follows each operation of a client through the cluster: its requests, log entries, commit, execution and answers.
 //!
-//! Read from steps and views alone, like the checkers' verdicts: a message that leaves, an entry that is new in a log, an index
-//! that has risen. Only the operations called last are kept; a step costs the logarithm of their number for each message and
-//! entry that is about one of them, and nothing if it is about none.
+//! All of this is read from steps and views, as the checkers do: a message that leaves, an entry that is new in a log, an index that has
+//! risen. Only the latest operations are kept, so the cost of a step is bounded.
 //!
 //! One case is left out: an entry that a follower takes in, applies and puts into a snapshot within one step is in its log
 //! neither before nor after, so that server's part in it is not seen.
@@ -27,10 +25,10 @@ use alloc::collections::VecDeque;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 
-/// How many operations a watched run remembers.
+/// The number of operations that a run remembers.
 pub const KEPT: usize = 256;
 
-/// At most this many stations of one kind are kept: of an operation that nobody answers for hours, the first.
+/// The limit for each list of an operation. If a client retries for hours, only its first attempts are kept.
 const STATIONS: usize = 64;
 
 /// The operations called last, in the order of their calls.
@@ -44,63 +42,63 @@ pub struct Operations {
     periods: Periods,
 }
 
-/// An operation and its way.
+/// An operation of a client, with all that has happened to it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Operation {
-    /// Whose it is.
+    /// The session of its client.
     pub session: Session,
     /// Its number in that session.
     pub number: u64,
     /// The operation.
     pub op: Op,
-    /// Whether its client was asked for it, rather than drew it as a part of its steady work.
+    /// True if an act asked for it; false if it is a part of the client's load.
     pub asked: bool,
-    /// When its client began with it.
+    /// The moment at which the client began it.
     pub called: Moment,
-    /// The servers that were asked, each time that one was.
+    /// The receiver of each request for it.
     pub attempts: Vec<Station>,
-    /// The logs that it came into, and where.
+    /// Its entries in the logs of servers.
     pub logged: Vec<Logged>,
-    /// Who first knew that it was committed.
+    /// The first server that knew it to be committed.
     pub committed: Option<Station>,
     /// The servers that applied it, each the first time that it did.
     pub applied: Vec<Station>,
-    /// What servers sent back.
+    /// The answers that servers sent.
     pub answers: Vec<Answer>,
-    /// What the client took for the answer.
+    /// The reply that the client accepted, and when.
     pub returned: Option<(Reply, Moment)>,
 }
 
-/// A node that had to do with an operation, and when.
+/// A node that handled an operation at some moment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Station {
-    /// Which node.
+    /// The node.
     pub node: NodeId,
-    /// When.
+    /// The moment.
     pub moment: Moment,
 }
 
 /// An operation's entry in a log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Logged {
-    /// In whose log.
+    /// The server that has the log.
     pub server: NodeId,
     /// Its index.
     pub index: Index,
     /// Its term.
     pub term: Term,
-    /// When it came there.
+    /// The moment at which it was appended.
     pub moment: Moment,
 }
 
-/// What a server sent back.
+/// A server's answer to a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Answer {
-    /// Which server.
+    /// The server that sent it.
     pub server: NodeId,
-    /// Whether it says that the operation is done, rather than whom to ask.
+    /// True if it says that the operation is done; false if it sends the client to another server.
     pub done: bool,
-    /// When it left.
+    /// The moment at which it was sent.
     pub moment: Moment,
 }
 
@@ -111,22 +109,22 @@ impl Default for Operations {
 }
 
 impl Operations {
-    /// None yet; at most so many are kept.
+    /// Creates an empty list that keeps the last `kept` operations.
     pub fn keeping(kept: usize) -> Operations {
         Operations { kept, recent: VecDeque::new(), periods: Periods::default() }
     }
 
-    /// Those that are kept, in the order of their calls.
+    /// Returns the operations in the order of their calls.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = &Operation> {
         self.recent.iter().map(|operation| &**operation)
     }
 
-    /// The same, the last one first.
+    /// Returns the operations, the latest first.
     pub fn latest(&self) -> impl Iterator<Item = &Operation> {
         self.iter().rev()
     }
 
-    /// How clients were served over time.
+    /// Returns the number of answers and the waiting times for each period of the run.
     pub const fn periods(&self) -> &Periods {
         &self.periods
     }
@@ -143,7 +141,7 @@ impl Operations {
                     let asked = step.change.as_ref().is_some_and(was_asked);
                     news |= self.handed(now, output, asked);
                 }
-                // A copy is the network's doing.
+                // A copy that the network made is no new attempt.
                 Deed::Departed { fate: Fate::Copy(_), .. } => {}
                 Deed::Departed { from, to, body: Message::Kv(message), .. } => {
                     self.departed(now, *from, *to, message);
@@ -159,6 +157,7 @@ impl Operations {
         news
     }
 
+    /// Records that a client began or finished an operation. Returns true if the reply is news, as for [`Self::observe`].
     fn handed(&mut self, now: Moment, output: &clerk::Output, asked: bool) -> bool {
         match output {
             clerk::Output::Called { session, number, op } => {
@@ -191,6 +190,7 @@ impl Operations {
         }
     }
 
+    /// Records a request or an answer that was sent.
     fn departed(&mut self, now: Moment, from: NodeId, to: NodeId, message: &kv::Message) {
         match message {
             kv::Message::Request { session, number, .. } => {
@@ -208,6 +208,7 @@ impl Operations {
         }
     }
 
+    /// Records the entries that a server appended, committed and applied. Returns true if one that an act asked for was committed.
     fn server(&mut self, now: Moment, server: NodeId, before: &ServerView, after: &ServerView) -> bool {
         let here = Station { node: server, moment: now };
         let mut news = false;
@@ -241,6 +242,7 @@ impl Operations {
         news
     }
 
+    /// Returns the operation that a log entry holds, if it is still kept.
     fn of(&mut self, link: &Link<Command>) -> Option<&mut Operation> {
         let command = link.entry.command()?;
         self.find(command.session, command.number)
@@ -264,7 +266,7 @@ impl Operations {
 }
 
 impl Operation {
-    /// What its client saw, as the judge of histories knows it; none for what the store refused, which did nothing. Its times
+    /// Converts it for the judge of histories; none if the store refused it, so that it did nothing. Its times
     /// are places among the steps, so that what happened in one step, first the answer and then the next call, has an order.
     pub fn seen(&self) -> Option<linearizable::Operation> {
         let returned = self.returned.as_ref().map(|(reply, moment)| (reply, moment.step * 2));
@@ -275,7 +277,7 @@ impl Operation {
     }
 }
 
-/// Whether a client that began an operation was asked for it. Then its steady work, if it has any, is as far as before.
+/// Returns true if an act asked for the operation that a client has just begun: the client's load has then not advanced.
 fn was_asked(change: &Change<Member>) -> bool {
     let work = |view: Option<&View>| match view {
         Some(View::Client(view)) => view.load.map(|load| (load.key, load.begun)),
@@ -294,6 +296,7 @@ fn passed<'a>(
     (from + 1..=upto).filter_map(|index| after.link(index).or_else(|| before.link(index)))
 }
 
+/// Appends to a list of an operation, unless the list is full.
 fn add<T>(stations: &mut Vec<T>, station: T) {
     if stations.len() < STATIONS {
         stations.push(station);

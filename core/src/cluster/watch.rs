@@ -1,4 +1,4 @@
-//! Whoever watches the cluster: every checker, after every step, and what is worth a mark on the timeline.
+//! Runs all checkers after every step, and records what the page shows: marks on the timeline, operations, news and feats.
 
 use super::act::Act;
 use super::attempts::Attempts;
@@ -33,7 +33,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use serde::Serialize;
 
-/// All the checkers of one run.
+/// The checkers of one run, with the records that are kept for the page.
 #[derive(Clone, Debug)]
 pub struct Watch {
     config: Config,
@@ -49,42 +49,45 @@ pub struct Watch {
     judges: Judges,
     news: News,
     feats: Feats,
+    /// False if only verdicts are wanted: see [`Watch::only_checks`].
+    is_shown: bool,
     portable: bool,
+    roster: Roster,
     /// The members at the beginning.
     first: Members,
 }
 
-/// What a timeline remembers of a step for ever.
+/// A notable event. A timeline keeps its marks for the whole run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Mark {
-    /// When.
+    /// The time of the event.
     pub at: Time,
-    /// In which step.
+    /// The number of its step.
     pub step: u64,
-    /// Where, if it was at one node.
+    /// The node, if it happened at one.
     pub node: Option<NodeId>,
-    /// What.
+    /// The event.
     pub kind: MarkKind,
 }
 
-/// What happened.
+/// The event that a mark stands for.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum MarkKind {
     /// A server has another role or another term.
     Role(Lane, Term),
     /// A leader committed up to this index.
     Commit(u64),
-    /// Somebody did something to the cluster: what, in a sentence.
+    /// An act was done to the cluster. Holds a sentence about it.
     Act(String),
-    /// A property was broken: its name.
+    /// A property was broken. Holds its name.
     Violation(&'static str),
     /// A job changed its stage.
     Job(mapreduce::Stage),
-    /// A person brought something about that is worth learning from: what, in a sentence.
+    /// The visitor caused something instructive, such as a split vote. Holds a sentence about it.
     Feat(&'static str),
 }
 
-/// What a server's lane shows.
+/// A server's state, as its lane on the timeline shows it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Lane {
@@ -99,7 +102,15 @@ pub enum Lane {
 }
 
 impl Watch {
-    /// What has been broken so far.
+    /// Returns the same checkers for a search, which shows no step. They give the same verdicts and evidence, but make no marks, and no
+    /// longer follow operations, losses, attempts, news and feats.
+    #[must_use]
+    pub fn only_checks(self) -> Watch {
+        // A search copies its checkers often, and the operations are their largest part.
+        Watch { is_shown: false, operations: Operations::default(), ..self }
+    }
+
+    /// Returns the violations found so far.
     pub fn verdicts(&self) -> &Verdicts {
         &self.verdicts
     }
@@ -114,12 +125,12 @@ impl Watch {
         &self.operations
     }
 
-    /// What the logs of servers have lost.
+    /// The entries that the logs of servers have lost.
     pub fn losses(&self) -> &Losses {
         &self.losses
     }
 
-    /// What helps to find the cause of a failure in a user's program.
+    /// The records that help to explain a failure of a guest (a user's own Raft).
     pub fn evidence(&self) -> &Evidence {
         &self.evidence
     }
@@ -134,17 +145,17 @@ impl Watch {
         &self.news
     }
 
-    /// What people have brought about so far.
+    /// The instructive events that the visitor has caused so far.
     pub fn feats(&self) -> &Feats {
         &self.feats
     }
 
-    /// Who is who.
+    /// The kinds and names of the nodes.
     pub fn roster(&self) -> Roster {
-        self.config.roster()
+        self.roster
     }
 
-    /// Whether this property is judged in this run.
+    /// Returns true if this property is judged in this run.
     pub fn judges(&self, property: Property) -> bool {
         match self.config.program {
             Some(_) => guest::JUDGED.contains(&property),
@@ -152,7 +163,7 @@ impl Watch {
         }
     }
 
-    /// Whether the output of this job is that of a sequential run; none before the job is done and looked at.
+    /// Returns whether the output of this job is that of a sequential run; none before the job is done and looked at.
     pub fn output_is_equal(&self, job: JobId) -> Option<bool> {
         self.jobs.output_is_equal(job)
     }
@@ -162,6 +173,49 @@ impl Watch {
         if self.config.program.is_some() { self.guests.delivered() } else { self.raft.applied_log() }
     }
 
+    /// Records what the page shows of the step just taken. `known` is the number of violations before that step.
+    fn record(&mut self, world: &World<Member>, known: usize, marks: &mut Vec<Mark>) {
+        let first = marks.len();
+        let answered = self.operations.observe(world);
+        self.attempts.observe(world);
+        let step = world.last_step();
+        let mut mark = |node, kind| marks.push(Mark { at: step.at, step: step.number, node, kind });
+        if let Some(change) = &step.change
+            && let Some((before, after)) = views::<kv::Server>(change)
+        {
+            let (was, is) = (lane(before), lane(after));
+            if was != is {
+                mark(Some(change.node), MarkKind::Role(is.0, is.1));
+            }
+            if let (Some(before), Some(after)) = (before, after)
+                && is.0 == Lane::Leader
+                && after.raft.commit_index > before.raft.commit_index
+            {
+                mark(Some(change.node), MarkKind::Commit(after.raft.commit_index));
+            }
+        }
+        if let Some(change) = &step.change
+            && let Some((before, after)) = views::<Coordinator>(change)
+            && stage(before) != stage(after)
+            && let Some((_, stage)) = stage(after)
+        {
+            mark(Some(change.node), MarkKind::Job(stage));
+        }
+        if is_fault(step) {
+            mark(step.node(), MarkKind::Act(tell(step, self.roster).text));
+        }
+        for violation in &self.verdicts.violations()[known..] {
+            mark(violation.nodes.first().copied(), MarkKind::Violation(violation.property.name()));
+        }
+        self.news.observe(world, self.roster, &marks[first..], answered);
+        // The log of a guest is not known, and what a guest does is not the visitor's feat.
+        if self.config.program.is_none() {
+            self.losses.observe(world);
+            self.feats.observe(world, self.roster, &self.operations, marks, first);
+        }
+    }
+
+    /// Gives the step just taken to the checkers.
     fn judge(&mut self, world: &World<Member>) {
         let step = world.last_step();
         let verdicts = &mut self.verdicts;
@@ -184,11 +238,7 @@ impl Watch {
                 self.service.observe_clerk(change.node, before, after, verdicts);
             } else if let Some((before, after)) = views::<Coordinator>(change) {
                 let heard = heard(step);
-                let store = self
-                    .config
-                    .roster()
-                    .store()
-                    .and_then(|store| world.view(store)?.of::<mapreduce::Store>());
+                let store = self.roster.store().and_then(|store| world.view(store)?.of::<mapreduce::Store>());
                 let step = CoordinatorStep { heard, before, after, store };
                 self.jobs.observe_coordinator(change.node, step, verdicts);
             } else if let Some((before, after)) = views::<mapreduce::Store>(change) {
@@ -213,11 +263,12 @@ impl Watch {
                 let durable = durable(world, *from);
                 self.raft.departed(*from, *to, message, durable, verdicts);
             } else if let Deed::Departed { from, body: Message::TwoPhaseCommit(message), .. } = deed {
-                promises::departed(*from, *message, world, self.config.roster(), verdicts);
+                promises::departed(*from, *message, world, self.roster, verdicts);
             }
         }
     }
-    /// What a server did with its input, whether it shows or not.
+
+    /// Checks how a server handled its input, also if the server's view did not change.
     fn judge_turn(&mut self, world: &World<Member>) {
         let step = world.last_step();
         let Some((server, cause)) = turn(step) else { return };
@@ -265,7 +316,7 @@ impl Watch {
     }
 }
 
-/// What set a server's step off, as Raft sees it; none if no server took an input.
+/// Returns the node of a step and its input, in the terms of Raft's checker; none if the step is at no node.
 fn turn(step: &Step<Member>) -> Option<(NodeId, Why<'_, kv::Command>)> {
     let node = step.node()?;
     let why = match &step.cause {
@@ -291,7 +342,7 @@ pub fn views<P: Wrapped>(change: &Change<Member>) -> Option<Views<'_, P>> {
     (before.is_some() || after.is_some()).then_some((before, after))
 }
 
-/// The message of MapReduce's that a step is about.
+/// Returns the MapReduce message that arrived in a step, if one did.
 pub(super) fn heard(step: &Step<Member>) -> Option<&mapreduce::Message> {
     match &step.cause {
         Cause::Arrival { body: Message::MapReduce(message), .. } => Some(message),
@@ -299,8 +350,8 @@ pub(super) fn heard(step: &Step<Member>) -> Option<&mapreduce::Message> {
     }
 }
 
-/// Whether every reader would hear the same: not if a program met a limit that strikes elsewhere on another machine, or was not
-/// run for want of an interpreter.
+/// Returns false if a message reports a failure that another machine may not repeat: a program reached a limit that depends on the
+/// machine, or there was no interpreter.
 fn ends_alike_everywhere(message: &mapreduce::Message) -> bool {
     match message {
         mapreduce::Message::Report { ending: mapreduce::Ending::Failed(failure), .. } => {
@@ -323,10 +374,12 @@ pub fn touched(step: &Step<Member>) -> impl Iterator<Item = mapreduce::FileName>
     names.flatten().filter_map(|name| if let File::Store(chunk) = name { Some(chunk.file) } else { None })
 }
 
+/// Returns the coordinator's job and the stage that it has reached.
 fn stage(view: Option<&mapreduce::CoordinatorView>) -> Option<(mapreduce::JobId, mapreduce::Stage)> {
     view?.job.as_ref().map(|job| (job.id, job.stage))
 }
 
+/// Returns a server's state and term; term 0 while it is down.
 fn lane(view: Option<&kv::ServerView>) -> (Lane, Term) {
     let Some(view) = view else { return (Lane::Down, Term(0)) };
     let lane = match view.raft.role {
@@ -361,60 +414,27 @@ impl Subject for Watch {
             judges: Judges::default(),
             news: News::default(),
             feats: Feats::default(),
+            is_shown: true,
             portable: true,
+            roster: config.roster(),
             first: config.roster().first_members(),
         };
         Ok((watch, world))
     }
 
     fn name(&self, node: NodeId) -> String {
-        self.roster().name(node)
+        self.roster.name(node)
     }
 
     fn observe(&mut self, world: &World<Member>, marks: &mut Vec<Mark>) {
-        let (known, first) = (self.verdicts.violations().len(), marks.len());
+        let known = self.verdicts.violations().len();
         self.judge(world);
-        let answered = self.operations.observe(world);
-        if self.config.program.is_none() {
-            self.losses.observe(world);
-        } else {
+        if self.config.program.is_some() {
             self.evidence.observe(world);
         }
-        self.attempts.observe(world);
         self.portable &= heard(world.last_step()).is_none_or(ends_alike_everywhere);
-        let step = world.last_step();
-        let mut mark = |node, kind| marks.push(Mark { at: step.at, step: step.number, node, kind });
-        if let Some(change) = &step.change
-            && let Some((before, after)) = views::<kv::Server>(change)
-        {
-            let (was, is) = (lane(before), lane(after));
-            if was != is {
-                mark(Some(change.node), MarkKind::Role(is.0, is.1));
-            }
-            if let (Some(before), Some(after)) = (before, after)
-                && is.0 == Lane::Leader
-                && after.raft.commit_index > before.raft.commit_index
-            {
-                mark(Some(change.node), MarkKind::Commit(after.raft.commit_index));
-            }
-        }
-        if let Some(change) = &step.change
-            && let Some((before, after)) = views::<Coordinator>(change)
-            && stage(before) != stage(after)
-            && let Some((_, stage)) = stage(after)
-        {
-            mark(Some(change.node), MarkKind::Job(stage));
-        }
-        if is_fault(step) {
-            mark(step.node(), MarkKind::Act(tell(step, self.roster()).text));
-        }
-        for violation in &self.verdicts.violations()[known..] {
-            mark(violation.nodes.first().copied(), MarkKind::Violation(violation.property.name()));
-        }
-        self.news.observe(world, self.roster(), &marks[first..], answered);
-        // What a user's program does is not the visitor's feat.
-        if self.config.program.is_none() {
-            self.feats.observe(world, self.config.roster(), &self.operations, marks, first);
+        if self.is_shown {
+            self.record(world, known, marks);
         }
     }
 
@@ -427,7 +447,7 @@ impl Subject for Watch {
     }
 }
 
-/// Whether somebody did something to the cluster, other than ask it for what it is there for.
+/// Returns true if the step is an action other than a request to a node.
 pub(super) fn is_fault(step: &Step<Member>) -> bool {
     matches!(&step.cause, Cause::Action(action) if !matches!(action, Action::Call(..)))
 }

@@ -140,7 +140,7 @@ impl Here {
     pub fn at(timeline: &Timeline<Watch>) -> Here {
         Here {
             config: timeline.config().clone(),
-            watch: timeline.subject().clone(),
+            watch: timeline.subject().clone().only_checks(),
             world: timeline.world().clone(),
             acts: timeline.done().to_vec(),
         }

@@ -84,7 +84,7 @@ impl Run {
             hand_overs: HandOvers::new(&plan.config),
             overdue: Verdicts::new(),
         };
-        Run { play: Play::new(plan, watch, world, Vec::new()), seen }
+        Run { play: Play::new(plan, watch.only_checks(), world, Vec::new()), seen }
     }
 
     /// Runs until the plan's end.

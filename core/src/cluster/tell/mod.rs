@@ -1,7 +1,7 @@
 //! Steps put into words: one plain sentence for each, with what it changed, why, and which rule was involved.
 //!
 //! The protocols do not narrate themselves. A sentence is made of what the step holds: its cause, what the node did, and how the node
-//! looked before and after. What one node did with its input, its kind tells ([`Part::tell`](super::member::part::Part::tell)).
+//! looked before and after. Each kind of node describes what it did with an input ([`Part::tell`](super::member::part::Part::tell)).
 
 mod action;
 mod headline;
@@ -27,13 +27,13 @@ use serde::Serialize;
 /// A step in words.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Told {
-    /// What happened, in one plain sentence.
+    /// One plain sentence that says what happened.
     pub text: String,
-    /// What it is about.
+    /// The topic of the sentence.
     pub topic: Topic,
     /// The section of the paper that has the rule involved.
     pub section: Option<&'static str>,
-    /// What changed, field by field, in the paper's names.
+    /// The fields that changed, by their names in the paper.
     pub changes: Vec<String>,
     /// The reasons that the node gave.
     pub notes: Vec<String>,
@@ -54,6 +54,14 @@ pub fn tell(step: &Step<Member>, roster: Roster) -> Told {
     }
 }
 
+/// Returns the topic of a step. It is quicker than [`tell`], because it spells out no names, changes or notes.
+fn topic(step: &Step<Member>, roster: Roster) -> Topic {
+    let topic = sentence(step, roster, Names(&|_| String::new())).topic;
+    debug_assert_eq!(topic, tell(step, roster).topic, "a topic does not depend on names");
+    topic
+}
+
+/// Describes the cause of a step and what the node did about it.
 fn sentence(step: &Step<Member>, roster: Roster, names: Names<'_>) -> Sentence {
     let told = |node| roster.kind(node).and_then(|kind| kind.tell(step, node, names));
     let told = match &step.cause {
@@ -80,6 +88,7 @@ fn sentence(step: &Step<Member>, roster: Roster, names: Names<'_>) -> Sentence {
     })
 }
 
+/// Describes the first start of a node, or a restart.
 fn started(names: Names<'_>, node: NodeId, incarnation: u64) -> Sentence {
     let name = names.of(node);
     if incarnation == 1 {
@@ -88,7 +97,7 @@ fn started(names: Names<'_>, node: NodeId, incarnation: u64) -> Sentence {
     Sentence::plain(Topic::Fault, format!("{name} runs again, for the {} time.", ordinal(incarnation)))
 }
 
-/// A write became durable, and the messages that waited for it left.
+/// Describes a write that became durable, and the messages that had waited for it.
 fn durable(step: &Step<Member>, roster: Roster, names: Names<'_>, node: NodeId) -> Sentence {
     let name = names.of(node);
     let left = step.deeds.iter().filter_map(|deed| match deed {

@@ -4,7 +4,7 @@
 //! right after a seek, a step back and a new branch too, because the timeline keeps the news with its checkpoints.
 
 use super::moment::can_commit;
-use super::{Topic, tell};
+use super::{Topic, topic};
 use crate::base::time::{Span, Time};
 use crate::cluster::member::{Member, View};
 use crate::cluster::quorum::Quorum;
@@ -26,7 +26,7 @@ const EVENT_AT_MOST: Span = Span::millis(250);
 /// sentence.
 const OTHER_LASTS: Span = Span::millis(100);
 
-/// How much an event matters. The first matters most.
+/// The importance of an event, highest first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Rank {
     /// A property was broken.
@@ -44,7 +44,7 @@ enum Rank {
 pub struct News {
     /// The last step of each rank.
     latest: [Option<Rc<Step<Member>>>; 4],
-    /// When the cluster lost the ability to commit; none while it has it.
+    /// The time since which the cluster cannot commit; none while it can.
     stopped: Option<Time>,
     /// The last term in which the votes were split.
     split: Term,
@@ -61,14 +61,14 @@ impl News {
             // A server without others elects itself.
             MarkKind::Role(..) if roster.servers().nth(1).is_none() => None,
             MarkKind::Role(Lane::Leader, _) => Some(Rank::Leader),
-            // Which nobody did, but which often comes of what was done.
-            MarkKind::Role(Lane::Follower, _) if led(step) => Some(Rank::Deed),
+            // A leader that steps down is often the result of an act.
+            MarkKind::Role(Lane::Follower, _) if was_leader(step) => Some(Rank::Deed),
             MarkKind::Role(Lane::Candidate, _)
             | MarkKind::Job(Stage::Reduce | Stage::Done | Stage::Failed) => Some(Rank::Deed),
             _ => None,
         });
         let is_deed =
-            acted || answered || leads_others(step) || self.was_fired(step) || self.splits(world, roster);
+            acted || answered || changes_members(step) || self.was_fired(step) || self.splits(world, roster);
         let rank = ranks.chain(is_deed.then_some(Rank::Deed)).min();
         if let Some(rank) = rank.or_else(|| self.is_worth_telling(step, roster).then_some(Rank::Other)) {
             self.latest[rank as usize] = Some(step.clone());
@@ -77,13 +77,14 @@ impl News {
             self.stopped = self.stopped.map(|_| step.at);
         }
         // Only acts, new roles and new members change whether the cluster can commit.
-        let turned = marks.iter().any(|mark| matches!(mark.kind, MarkKind::Role(..))) || leads_others(step);
+        let turned =
+            marks.iter().any(|mark| matches!(mark.kind, MarkKind::Role(..))) || changes_members(step);
         if acted || turned || step.number == 1 {
             self.stopped = if can_commit(world, roster) { None } else { self.stopped.or(Some(step.at)) };
         }
     }
 
-    /// Returns true if a timer ran out because somebody made it, in the last deed: what came of that is told, if only that nothing did.
+    /// Returns true if a timer ran out because the last act fired it. Its result is told even if nothing changed.
     fn was_fired(&self, step: &Step<Member>) -> bool {
         let Cause::Alarm { node, .. } = step.cause else { return false };
         let deed = self.latest[Rank::Deed as usize].as_ref().filter(|deed| deed.at == step.at);
@@ -103,12 +104,12 @@ impl News {
     }
 
     /// Returns true if a step should be told although it is no event: it is not routine, and the last such step was told long enough.
-    /// `tell` is called last, because it takes longer than the step itself.
+    /// `topic` is called last, because it takes longer than the step itself.
     fn is_worth_telling(&self, step: &Step<Member>, roster: Roster) -> bool {
         let told_long_enough = |told: &Rc<Step<Member>>| step.at.since(told.at) >= OTHER_LASTS;
         step.change.is_some()
             && self.latest[Rank::Other as usize].as_ref().is_none_or(told_long_enough)
-            && !matches!(tell(step, roster).topic, Topic::Quiet | Topic::Disk)
+            && !matches!(topic(step, roster), Topic::Quiet | Topic::Disk)
     }
 
     /// The event to tell at this time: the most important of the newest events, or else the latest event.
@@ -127,14 +128,14 @@ impl News {
         other.as_deref().filter(|step| now.since(step.at) < OTHER_LASTS)
     }
 
-    /// For how long nothing could be committed.
+    /// Returns for how long the cluster has been unable to commit; none if it can.
     pub fn standstill(&self, now: Time) -> Option<Span> {
         self.stopped.map(|since| now.since(since))
     }
 }
 
-/// Whether a leader has added new members to its log.
-fn leads_others(step: &Step<Member>) -> bool {
+/// Returns true if a leader appended a change of members to its log in this step.
+fn changes_members(step: &Step<Member>) -> bool {
     let Some((Some(View::Server(before)), Some(View::Server(after)))) =
         step.change.as_ref().map(|change| change.views())
     else {
@@ -143,8 +144,8 @@ fn leads_others(step: &Step<Member>) -> bool {
     matches!(after.raft.role, Role::Leader { .. }) && before.raft.log.members() != after.raft.log.members()
 }
 
-/// Whether the server that a step changed was a leader before it.
-fn led(step: &Step<Member>) -> bool {
+/// Returns true if the server that a step changed was a leader before it.
+fn was_leader(step: &Step<Member>) -> bool {
     let before = step.change.as_ref().and_then(|change| change.views().0);
     matches!(before, Some(View::Server(view)) if matches!(view.raft.role, Role::Leader { .. }))
 }

@@ -301,7 +301,11 @@ impl<C> Log<C> {
     pub fn agreed(&self, other: &Log<C>) -> Index {
         let (shorter, base) =
             (self.last_index().min(other.last_index()), self.base_index().max(other.base_index()));
-        let (mut same, mut differ) = (base.min(shorter), shorter + 1);
+        // Nearly always one log continues the other. The search below would visit old entries, which have left the processor's cache.
+        if shorter <= base || self.chain_at(shorter) == other.chain_at(shorter) {
+            return shorter;
+        }
+        let (mut same, mut differ) = (base, shorter);
         while differ - same > 1 {
             let middle = same + (differ - same) / 2;
             if self.chain_at(middle) == other.chain_at(middle) { same = middle } else { differ = middle }

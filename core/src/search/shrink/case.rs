@@ -75,7 +75,7 @@ struct Live {
 impl Live {
     fn open(config: &Config) -> Result<Live, String> {
         let (watch, world) = Watch::open(config)?;
-        Ok(Live { world, watch, turn: (Time::ZERO, 0) })
+        Ok(Live { world, watch: watch.only_checks(), turn: (Time::ZERO, 0) })
     }
 
     /// Takes the next step up to this time, if there is one.

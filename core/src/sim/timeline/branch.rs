@@ -1,5 +1,6 @@
 //! A branch of a run: one sequence of acts, and the place where it left its parent branch.
 
+use super::live::Live;
 use super::{Place, Script, Subject, Target, Timeline, Track};
 use crate::base::time::Time;
 use alloc::string::String;
@@ -69,7 +70,7 @@ impl<S: Subject> Timeline<S> {
         self.current = place;
         self.expected.clear();
         self.trace.take();
-        self.live = self.branches[place].checkpoints.before(0).clone();
+        self.live = Live::clone(self.branches[place].checkpoints.before(0));
         Ok(())
     }
 

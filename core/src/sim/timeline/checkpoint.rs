@@ -9,11 +9,12 @@ use alloc::vec::Vec;
 const KEPT: usize = 128;
 
 /// The distance of the even set's checkpoints at the beginning, in steps.
-const FIRST_SPACING: u64 = 256;
+const FIRST_SPACING: u64 = 1024;
 
-/// The number of recent checkpoints, and their distance in steps.
+/// The number of recent checkpoints, and their distance in steps. After each checkpoint the run copies all that it shares with it, so
+/// close ones slow every step down. A step back replays up to this many steps.
 const RECENT: usize = 8;
-const RECENT_SPACING: u64 = 256;
+const RECENT_SPACING: u64 = 1024;
 
 #[derive(Clone)]
 pub(super) struct Checkpoints<L> {
@@ -64,14 +65,14 @@ impl<L: Clone> Checkpoints<L> {
     pub(super) fn before(&self, step: u64) -> &L {
         let even = self.even[..self.even.partition_point(|&(kept, _)| kept <= step)].last();
         let recent = self.recent.iter().rev().find(|&&(kept, _)| kept <= step);
-        even.max_by_step(recent).unwrap_or(&self.first)
+        later(even, recent).unwrap_or(&self.first)
     }
 
     /// Returns the latest checkpoint for which `wanted` is true. `wanted` must be true for all earlier ones as well.
     pub(super) fn last(&self, wanted: impl Fn(&L) -> bool) -> &L {
         let even = self.even[..self.even.partition_point(|(_, live)| wanted(live))].last();
         let recent = self.recent.iter().rev().find(|(_, live)| wanted(live));
-        even.max_by_step(recent).unwrap_or(&self.first)
+        later(even, recent).unwrap_or(&self.first)
     }
 
     /// Returns the even set's checkpoint after exactly this step.
@@ -89,19 +90,9 @@ impl<L: Clone> Checkpoints<L> {
     }
 }
 
-/// Picks the later of two checkpoints.
-trait Later<'a, L> {
-    fn max_by_step(self, other: Self) -> Option<&'a L>;
-}
-
-impl<'a, L> Later<'a, L> for Option<&'a (u64, L)> {
-    fn max_by_step(self, other: Self) -> Option<&'a L> {
-        let later = match (self, other) {
-            (Some(a), Some(b)) => Some(if a.0 >= b.0 { a } else { b }),
-            (a, b) => a.or(b),
-        };
-        later.map(|(_, live)| live)
-    }
+/// Returns the later of two checkpoints, and the first if both are of one step.
+fn later<'a, L>(first: Option<&'a (u64, L)>, second: Option<&'a (u64, L)>) -> Option<&'a L> {
+    second.into_iter().chain(first).max_by_key(|(step, _)| step).map(|(_, live)| live)
 }
 
 #[cfg(test)]

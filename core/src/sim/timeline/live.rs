@@ -43,6 +43,7 @@ impl<S: Subject> Live<S> {
         };
         self.done += 1;
         self.world.wait_until(recorded.at);
+        // A new act was checked by `Timeline::act`. It is translated again here, so that it takes the same way as in a replay.
         // An act that is not possible does nothing. A script from elsewhere may contain such acts.
         for action in self.subject.translate(&recorded.act, &self.world).unwrap_or_default() {
             if self.world.act(action).is_ok() {

@@ -23,7 +23,7 @@ use alloc::rc::Rc;
 use alloc::string::String;
 use alloc::vec::Vec;
 use checkpoint::Checkpoints;
-use core::cell::OnceCell;
+use core::cell::{LazyCell, OnceCell};
 use core::fmt;
 use live::Live;
 use script::{AT_ONCE, MAX_AT_ONCE};
@@ -89,7 +89,7 @@ pub struct Timeline<S: Subject> {
 struct Track<S: Subject> {
     about: Branch,
     acts: Vec<Recorded<S::Act>>,
-    checkpoints: Checkpoints<Live<S>>,
+    checkpoints: Checkpoints<Rc<Live<S>>>,
     /// The marks, each with the number of its step.
     marks: Vec<(u64, S::Mark)>,
 }
@@ -156,7 +156,7 @@ impl<S: Subject> Timeline<S> {
         let root = Track {
             about: Branch::root(),
             acts,
-            checkpoints: Checkpoints::new(live.clone()),
+            checkpoints: Checkpoints::new(Rc::new(live.clone())),
             marks: Vec::new(),
         };
         Ok(Timeline {
@@ -268,6 +268,8 @@ impl<S: Subject> Timeline<S> {
         });
         self.verify();
         let track = &mut self.branches[self.current];
+        // Both sets of checkpoints share one copy.
+        let copy = LazyCell::new(|| Rc::new(self.live.clone()));
         // A script from elsewhere may say that an act followed a later step than it did here. The acts of a script must be in
         // order, so none may follow a step that has not been taken yet.
         if let Some(act) = track.acts.get_mut(done).filter(|_| self.live.done > done) {
@@ -278,9 +280,9 @@ impl<S: Subject> Timeline<S> {
         if before >= track.about.end.step {
             track.marks.extend(new_marks.into_iter().map(|mark| (now.step, mark)));
             track.about.end = track.about.end.max_of(now);
-            track.checkpoints.keep(now.step, || self.live.clone());
+            track.checkpoints.keep(now.step, || copy.clone());
         }
-        track.checkpoints.remember(now.step, || self.live.clone());
+        track.checkpoints.remember(now.step, || copy.clone());
         stepped
     }
 
@@ -377,7 +379,7 @@ impl<S: Subject> Timeline<S> {
             live.world.now() <= target.at && target.step.is_none_or(|step| live.world.steps() <= step)
         });
         if behind || nearest.world.steps() > now.step {
-            let nearest = nearest.clone();
+            let nearest = Live::clone(nearest);
             self.expect_again();
             self.live = nearest;
         }

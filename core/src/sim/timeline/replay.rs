@@ -1,5 +1,6 @@
 //! Steps of the past, found again by a replay from a checkpoint on a copy of the run.
 
+use super::live::Live;
 use super::{Seen, Subject, Timeline};
 use crate::base::time::Time;
 use crate::sim::Step;
@@ -26,7 +27,7 @@ impl<S: Subject> Timeline<S> {
     /// Replays some steps of this branch on a copy of the run.
     pub(super) fn replay(&self, first: u64, last: u64, mut seen: impl FnMut(&Rc<Step<S::Node>>)) {
         let track = &self.branches[self.current];
-        let mut live = track.checkpoints.before(first - 1).clone();
+        let mut live = Live::clone(track.checkpoints.before(first - 1));
         let mut stepped = true;
         while stepped && live.world.steps() < last {
             stepped = live.advance(&track.acts, track.about.end.at, &mut Vec::new(), &mut |world| {
@@ -42,7 +43,7 @@ impl<S: Subject> Timeline<S> {
     /// `seen` with the world at the checkpoint, and then after each step.
     pub fn replay_between(&self, from: Time, to: Time, seen: Seen<'_, S>) {
         let track = &self.branches[self.current];
-        let mut live = track.checkpoints.last(|live| live.world.now() < from).clone();
+        let mut live = Live::clone(track.checkpoints.last(|live| live.world.now() < from));
         seen(&live.world);
         let (to, end) = (to.min(track.about.end.at), track.about.end.step);
         while live.world.steps() < end && live.advance(&track.acts, to, &mut Vec::new(), seen) {}

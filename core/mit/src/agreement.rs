@@ -1,4 +1,4 @@
-//! Agreement on one command, like the function `one` of the course's tester: the command is offered to the servers until a
+//! Agreement on one command, like the function `one` of MIT's tester: the command is offered to the servers until a
 //! leader accepts it, and then the tester waits until enough servers deliver it.
 
 use super::stage::Try;
@@ -49,7 +49,8 @@ impl One {
         One { command, servers, retry, until: tester.now() + PATIENCE, asked: 0, taken: None }
     }
 
-    /// Does the next step of the agreement.
+    /// Takes the next step of the agreement: checks whether the accepted command was delivered, or offers it to the
+    /// servers. Fails the test when the time is up.
     pub(super) fn look(&mut self, tester: &mut Tester) -> Try<Look> {
         let now = tester.now();
         if let Some(taken) = self.taken {

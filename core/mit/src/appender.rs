@@ -29,6 +29,8 @@ impl Appender {
         Appender { me, work, written: 0, known: None, waits: false }
     }
 
+    /// Returns what the user does next. After an answer it checks the answer and pauses; otherwise it calls its next
+    /// operation.
     pub(super) fn next(&mut self, tester: &mut ServiceTester, clerk: NodeId) -> Try<Next> {
         if self.waits {
             self.waits = false;
@@ -41,6 +43,7 @@ impl Appender {
         Ok(Next::Ask(Act::ask(clerk, op)))
     }
 
+    /// Chooses the next operation; none if the user's work is done.
     fn operation(&mut self, tester: &mut ServiceTester) -> Option<Op> {
         match self.work {
             Work::Append(times) => (self.written < times).then(|| self.append("k".into())),

@@ -1,4 +1,4 @@
-//! The texts that clients append in the key-value tests, and the course's check that no append is lost, repeated or out of
+//! The texts that clients append in the key-value tests, and MIT's check that no append is lost, repeated or out of
 //! order.
 
 use alloc::format;

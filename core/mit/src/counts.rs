@@ -1,4 +1,4 @@
-//! Counts the messages and bytes on the network, as the course's `labrpc` does.
+//! Counts the messages and bytes on the network, as MIT's `labrpc` does.
 
 use super::report::Figures;
 use super::wire;
@@ -47,6 +47,7 @@ impl Counts {
         }
     }
 
+    /// Counts a request, its bytes, and the log entries that it carries.
     fn sent(&mut self, to: NodeId, body: &Message) {
         self.rpcs += 1;
         self.bytes += wire::size(body);

@@ -1,7 +1,7 @@
 //! The commands that the servers have delivered to the tester, and the checks on them.
 //!
-//! Like the course's tester, this one remembers what each server delivered, also across restarts. It checks that no two
-//! servers deliver different commands at the same index, and that no server skips an index. In the course, only the tests with
+//! Like MIT's tester, this one remembers what each server delivered, also across restarts. It checks that no two servers
+//! deliver different commands at the same index, and that no server skips an index. Of MIT's tests, only those with
 //! snapshots check that a server delivers every index once and in order after each boot. Here all tests check that.
 
 use alloc::format;
@@ -31,7 +31,8 @@ impl Deliveries {
         Deliveries { agreed: Vec::new(), reached: zeros.clone(), last: zeros }
     }
 
-    /// Checks an output of a server, which `may_repeat` a snapshot of exactly what it has delivered. The error says what is wrong with it.
+    /// Checks and records a command or a snapshot that a server delivers. With `may_repeat`, a snapshot may end exactly at
+    /// the index that was delivered last. The error says what is wrong.
     pub(super) fn handed(
         &mut self,
         server: usize,

@@ -1,4 +1,4 @@
-//! Tests that the course does not have: rare situations, acted out step by step. Random faults need minutes to come
+//! Tests that MIT's labs do not have: rare situations, acted out step by step. Random faults need minutes to come
 //! across them, if they ever do.
 
 use super::stage::Try;
@@ -20,7 +20,8 @@ pub const FIGURE_8: Test = Test {
 /// Long enough for a leader to reach all servers twice.
 const REACH: Span = Span::millis(400);
 
-/// The letters are those of the figure. S1 and S5 are not numbers here: they are the first leader and the second one.
+/// Acts out [`FIGURE_8`]. The letters are those of the figure. S1 and S5 are not numbers here: they are the first leader
+/// and the second one.
 fn figure_8(t: &mut Tester) -> Try<()> {
     t.one_random(5, true)?;
     // (a) S1 leads and gives an entry to S2 alone.
@@ -174,6 +175,7 @@ fn conflict(t: &mut Tester) -> Try<()> {
     t.one_random(3, true).map(drop)
 }
 
+/// Restarts these servers and connects them.
 fn comes_back(t: &mut Tester, servers: &[usize]) -> Try<()> {
     servers.iter().try_for_each(|&server| t.restart(server).and_then(|()| t.connect(server)))
 }

@@ -51,6 +51,7 @@ impl Generic {
         Generic { has_versions: true, ..self }
     }
 
+    /// Runs the three rounds, and checks after each what was written and how large the logs are.
     pub(super) fn run(self, t: &mut ServiceTester) -> Try<()> {
         let users = u32::from(self.users);
         let work = match (self.has_versions, self.random_keys) {
@@ -58,7 +59,7 @@ impl Generic {
             (false, true) => Work::AnyKey(users),
             (false, false) => Work::OwnKey,
         };
-        // The course's users work for a second where keys have versions, and for five seconds in the older labs.
+        // MIT's users work for a second where keys have versions, and for five seconds in the older labs.
         let half = Span::millis(if self.has_versions { 500 } else { 2_500 });
         let mut written = Written::default();
         for round in 0..3 {
@@ -111,7 +112,8 @@ impl Generic {
         Ok(())
     }
 
-    /// Checks that a key that all users put has the version that they have made together. If nothing fails, no put is unclear.
+    /// Checks that the version of the key that all users put equals the number of puts that were done. Puts that were
+    /// answered with “maybe” may add to it, but only in a test with faults.
     fn check_version(self, t: &mut ServiceTester, Written { done, maybe }: Written) -> Try<()> {
         if self.random_keys {
             return Ok(());
@@ -141,7 +143,8 @@ fn check_limits(t: &ServiceTester) -> Try<()> {
     t.expect(size <= limit, || format!("a log takes {size} bytes; it should be at most {limit}"))
 }
 
-/// Checks the same, and that a test with a log limit has caused a snapshot. Otherwise it has tested nothing about snapshots.
+/// Checks the limit on logs, and that a test with such a limit has caused a snapshot. Otherwise it has tested nothing about
+/// snapshots.
 pub(super) fn check_sizes(t: &ServiceTester) -> Try<()> {
     check_limits(t)?;
     t.expect(t.max_raft_state().is_none() || t.largest_snapshot() > 0, || {

@@ -44,6 +44,7 @@ impl History {
         }
     }
 
+    /// Records a call. It is an error if the client's last operation has not returned.
     fn called(&mut self, client: NodeId, op: &Op, at: Time) -> Result<(), String> {
         if self.last(client).is_some_and(|last| last.returned.is_none()) {
             return Err(format!("{client} calls an operation before its last has returned"));
@@ -53,6 +54,7 @@ impl History {
         Ok(())
     }
 
+    /// Records a reply. It is an error if the client does not wait for this operation.
     fn returned(&mut self, client: NodeId, op: &Op, reply: &Reply, at: Time) -> Result<(), String> {
         let last = self.last.get(&client).and_then(|&place| self.operations.get_mut(place));
         match last.filter(|last| last.returned.is_none() && last.op == *op) {
@@ -88,7 +90,7 @@ impl History {
 const STEPS: u64 = 100_000_000;
 
 /// Checks that the history is linearizable: a single store that handles one operation after the other could have given all
-/// these replies. The course's tests also pass if their checker finds no answer within a second; here an unfinished check is
+/// these replies. MIT's tests also pass if their checker finds no answer within a second; here an unfinished check is
 /// an error.
 pub(super) fn judge_history(history: &History, service: Service) -> Result<(), String> {
     let seen = |operation: &Operation| {

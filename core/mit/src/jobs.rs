@@ -23,13 +23,13 @@ use splitbrain::sim::{Fault, World};
 /// A running test of lab 1.
 pub(super) type JobTester = Stage<Lab1>;
 
-/// M: the number of input files of the course's jobs.
+/// M: the number of input files of MIT's jobs.
 const FILES: usize = 8;
 
-/// R: the number of output files of the course's jobs.
+/// R: the number of output files of MIT's jobs.
 const REDUCES: u32 = 10;
 
-/// One second. It is used for three things: how often the course's driver asks the coordinator whether it is done, how much
+/// One second. It is used for three things: how often MIT's driver asks the coordinator whether it is done, how much
 /// later than the coordinator the workers start, and how long a crashed worker stays down.
 const SECOND: Span = Span::secs(1);
 
@@ -53,7 +53,7 @@ pub(super) struct Lab1 {
     dice: Option<Chance>,
     drawn: u64,
     agenda: BTreeMap<(Time, u64), Act>,
-    /// True if checks that the course does not make are skipped.
+    /// True if checks that MIT's tester does not make are skipped.
     course_only: bool,
     due: Vec<Act>,
 }
@@ -68,6 +68,7 @@ pub(super) struct Work {
 }
 
 impl Lab for Lab1 {
+    /// Records the workers' calls and the completed tasks of the last step, and checks the final files that it wrote.
     fn see(&mut self, world: &World<Member>) -> Result<(), String> {
         let step = world.last_step();
         let Some(change) = &step.change else { return Ok(()) };
@@ -101,10 +102,12 @@ impl Lab for Lab1 {
         core::mem::take(&mut self.due)
     }
 
+    /// Returns the time of the next planned crash or restart. In this lab these take the place of clients.
     fn next_client(&self) -> Option<Time> {
         self.agenda.first_key_value().map(|(&(at, _), _)| at)
     }
 
+    /// Does the next planned crash or restart.
     fn ask_client(stage: &mut JobTester) -> Try<()> {
         stage.lab.agenda.pop_first().map_or(Ok(()), |(_, act)| stage.act(act))
     }
@@ -122,6 +125,7 @@ impl Lab for Lab1 {
         None
     }
 
+    /// Checks that the coordinator has counted exactly as many completions as there are tasks.
     fn judge(&self) -> Result<(), String> {
         let tasks = u64::from(self.job.map_tasks() + self.job.reduce_tasks());
         if self.completed == tasks || self.course_only {
@@ -134,6 +138,7 @@ impl Lab for Lab1 {
 
 /// Recording of what happens in the simulated world.
 impl Lab1 {
+    /// Records that a worker begins or stops to compute, or is told that there is no more work.
     fn worker(
         &mut self,
         world: &World<Member>,
@@ -161,6 +166,7 @@ impl Lab1 {
         }
     }
 
+    /// Records the end of a worker's latest computation, unless it has ended before.
     fn stops_working(&mut self, node: NodeId, at: Time) {
         let last = self.works.iter_mut().rev().find(|work| work.worker == node);
         if let Some(work) = last {
@@ -181,7 +187,7 @@ impl Lab1 {
         }
     }
 
-    /// Does what the course's `crash` application does. Before each call, the worker's process exits with a probability of
+    /// Does what MIT's `crash` application does. Before each call, the worker's process exits with a probability of
     /// 0.33, or sleeps for up to ten seconds, also with a probability of 0.33.
     fn before_calls(&mut self, node: NodeId, calls: u64, now: Time) {
         let Some(dice) = self.dice else { return };
@@ -204,6 +210,7 @@ impl Lab1 {
         }
     }
 
+    /// Plans a fault for this time.
     fn at(&mut self, at: Time, fault: Fault) {
         self.drawn += 1;
         self.agenda.insert((at, self.drawn), fault.into());
@@ -276,7 +283,7 @@ impl JobTester {
         self.expect(!early, || "a worker was told that there is no more to do before the job was done".into())
     }
 
-    /// Checks that every running worker was told that there is no more work. At that point the course's worker processes exit.
+    /// Checks that every running worker was told that there is no more work. At that point MIT's worker processes exit.
     pub(super) fn all_have_left(&self) -> Try<()> {
         let roster = self.config().roster();
         let runs = |node: NodeId| self.world().view(node).is_some();
@@ -292,6 +299,7 @@ impl JobTester {
 
 /// What a test can observe.
 impl JobTester {
+    /// Returns the job as the coordinator in charge sees it.
     fn job(&self) -> Option<&JobView> {
         match self.world().view(in_charge(self.world(), self.config().roster())?) {
             Some(View::Coordinator(view)) => view.job.as_ref(),
@@ -334,7 +342,7 @@ impl JobTester {
         workers.len()
     }
 
-    /// Returns how many calls of a phase began while another worker was also executing one. The course detects this with
+    /// Returns how many calls of a phase began while another worker was also executing one. MIT's tester detects this with
     /// marker files that exist during a call.
     pub(super) fn calls_beside_others(&self, phase: Phase) -> usize {
         let calls = self.works(phase).flat_map(|work| {
@@ -349,12 +357,14 @@ impl JobTester {
         calls.filter(beside).count()
     }
 
+    /// Returns the recorded computations of a phase.
     fn works(&self, phase: Phase) -> impl Iterator<Item = &Work> {
         self.lab.works.iter().filter(move |work| work.task.phase == phase)
     }
 }
 
 impl Work {
+    /// Returns when the computation ended, or `now` if it still goes on.
     fn until(&self, now: Time) -> Time {
         self.until.unwrap_or(now)
     }

@@ -8,6 +8,7 @@ use alloc::string::ToString;
 use splitbrain::base::time::Time;
 use splitbrain::protocols::mapreduce::{self, Phase};
 
+/// Returns a test in which `program` controls so many workers, which run the application `app`.
 const fn test(
     name: &'static str,
     function: &'static str,
@@ -18,7 +19,7 @@ const fn test(
     Test::new("1", name, function, Program::Jobs { workers, app, program })
 }
 
-/// The function names are the applications that the course's script runs.
+/// The function names are the applications that MIT's script runs.
 pub(super) const TESTS: &[Test] = &[
     test("wc test", "wc", 3, || mapreduce::Program::WordCount, same_output),
     test("indexer test", "indexer", 2, || mapreduce::Program::InvertedIndex, same_output),

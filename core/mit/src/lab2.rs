@@ -110,7 +110,7 @@ fn race(t: &mut ServiceTester) -> Try<()> {
 fn memory_of_many_clients(t: &mut ServiceTester) -> Try<()> {
     const LIVES: u64 = 1_000;
     const VALUE: usize = 1_000;
-    // What the course allows for each client.
+    // What MIT's tester allows for each client.
     const ALLOWED: u64 = 200;
     let value = "v".repeat(VALUE);
     // The server leads once it answers this. Before that a put must be sent again, and may be done.
@@ -199,7 +199,7 @@ const NESTED: [(bool, &str); 10] = [
     (false, "a"),
 ];
 
-/// Clients take a lock for two seconds. The course's condition is that its holder sees no other at work; the checks after every step
+/// Clients take a lock for two seconds. MIT's condition is that its holder sees no other at work; the checks after every step
 /// also see if two clients hold it.
 fn users_of_locks(t: &mut ServiceTester) -> Try<()> {
     let users = t.config().clients.into();

@@ -27,7 +27,7 @@ fn initial_election(t: &mut Tester) -> Try<()> {
     t.sleep(splitbrain::base::time::Span::millis(50))?;
     let first = t.check_terms()?;
     t.expect(first >= Term(1), || format!("the term is {first}; it should be at least 1"))?;
-    // The course only prints a warning if the term changes without a failure. Here that fails the test.
+    // MIT's tester only prints a warning if the term changes without a failure. Here that fails the test.
     t.sleep(RAFT_ELECTION_TIMEOUT + RAFT_ELECTION_TIMEOUT)?;
     let second = t.check_terms()?;
     t.expect(first == second, || format!("the term went from {first} to {second} without a failure"))?;

@@ -53,6 +53,7 @@ fn basic_agreement(t: &mut Tester) -> Try<()> {
     Ok(())
 }
 
+/// Agrees on ten long commands, and checks that they are not sent more often than needed.
 fn rpc_byte_count(t: &mut Tester) -> Try<()> {
     const SIZE: u64 = 5_000;
     t.one("99", 3, false)?;
@@ -68,7 +69,7 @@ fn rpc_byte_count(t: &mut Tester) -> Try<()> {
     }
     let (sent, limit) = (t.counts.bytes() - before, 3 * 10 * SIZE + 50_000);
     t.expect(sent <= limit, || format!("{sent} bytes were sent; {limit} are enough"))?;
-    // The same limit as the course's, but independent of the encoding of messages: each entry is sent at most twice to a
+    // The same limit as MIT's, but independent of the encoding of messages: each entry is sent at most twice to a
     // follower.
     match t.counts.most_copies() {
         Some((times, to, index)) if times > 2 => {
@@ -117,6 +118,7 @@ fn leaders_fail(t: &mut Tester) -> Try<()> {
     nobody_delivered(t, 4)
 }
 
+/// Checks that no server has delivered this index.
 fn nobody_delivered(t: &Tester, index: u64) -> Try<()> {
     let servers = t.n_committed(index);
     t.expect(servers == 0, || format!("{servers} servers delivered index {index} without a majority"))
@@ -161,6 +163,7 @@ fn too_many_followers_disconnect(t: &mut Tester) -> Try<()> {
     t.one("1000", 5, true).map(drop)
 }
 
+/// Gives a leader five commands at once. Tries up to five times, until the term stays the same.
 fn concurrent_starts(t: &mut Tester) -> Try<()> {
     for attempt in 0..5 {
         if attempt > 0 {
@@ -173,11 +176,12 @@ fn concurrent_starts(t: &mut Tester) -> Try<()> {
     t.fail(|| "the term changed too often".into())
 }
 
-/// Returns false if the term changed during the test, so that the test must be repeated.
+/// Gives a leader five commands at once, and checks that all are delivered. Returns false if the term changed during the
+/// test, so that the test must be repeated.
 fn try_concurrent_starts(t: &mut Tester) -> Try<bool> {
     let leader = t.check_one_leader()?;
     let Some((_, term)) = t.start(leader, &"1".into())? else { return Ok(false) };
-    // The course calls `Start()` in five threads at once, so here the order of the commands is random.
+    // MIT's tester calls `Start()` in five threads at once, so here the order of the commands is random.
     let mut commands: Vec<u32> = (100..105).collect();
     let mut indexes = Vec::new();
     while !commands.is_empty() {
@@ -270,6 +274,7 @@ fn leader_backs_up(t: &mut Tester) -> Try<()> {
     t.one_random(5, true).map(drop)
 }
 
+/// Checks the numbers of RPCs for the first election, for ten commands, and for an idle second.
 fn rpc_counts(t: &mut Tester) -> Try<()> {
     t.check_one_leader()?;
     let elected = t.counts.incoming();
@@ -290,7 +295,8 @@ fn rpc_counts(t: &mut Tester) -> Try<()> {
     t.fail(|| "the term changed too often".into())
 }
 
-/// Returns the number of RPCs so far, or `None` if the term changed during the test.
+/// Checks the number of RPCs that ten commands need. Returns the number of RPCs so far, or `None` if the term changed
+/// during the test.
 fn try_rpc_counts(t: &mut Tester) -> Try<Option<u64>> {
     const COMMANDS: u64 = 10;
     let leader = t.check_one_leader()?;

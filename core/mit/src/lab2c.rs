@@ -131,6 +131,7 @@ fn pause(t: &mut Tester) -> Try<()> {
     t.sleep(Span::millis(u64::from(pause)))
 }
 
+/// Crashes leaders soon after they took a command, in a thousand rounds (Raft paper, §5.4.2). Then all servers must agree.
 fn figure_8(t: &mut Tester) -> Try<()> {
     t.one_random(1, true)?;
     for round in 0..1_000 {
@@ -173,6 +174,7 @@ fn unreliable_agreement(t: &mut Tester) -> Try<()> {
     t.one("100", 5, true).map(drop)
 }
 
+/// Like [`figure_8`], but leaders are disconnected instead of crashed, and messages are lost and reordered.
 fn figure_8_unreliable(t: &mut Tester) -> Try<()> {
     small_random(t, 1)?;
     for round in 0..1_000 {
@@ -205,11 +207,13 @@ fn figure_8_unreliable(t: &mut Tester) -> Try<()> {
     small_random(t, 5)
 }
 
+/// Reaches agreement on a random number below 10,000, which so many servers must deliver.
 fn small_random(t: &mut Tester, servers: usize) -> Try<()> {
     let command = format!("{}", t.draw(10_000));
     t.one(command, servers, true).map(drop)
 }
 
+/// Crashes and disconnects random servers while three clients give commands. No command that was delivered may be lost.
 fn churn(t: &mut Tester) -> Try<()> {
     for client in 0..3 {
         t.begin_churn(client);

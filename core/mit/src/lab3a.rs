@@ -148,6 +148,7 @@ pub(super) const ALL: u32 = 0;
 pub(super) const MAJORITY: u32 = 1;
 pub(super) const MINORITY: [u32; 2] = [2, 3];
 
+/// Cuts the leader off with a minority, and checks that the majority still writes and reads. Returns the two sides.
 pub(super) fn progress_in_majority(t: &mut ServiceTester) -> Try<Sides> {
     let client = t.client(ALL);
     t.put(client, "1", "13")?;
@@ -167,6 +168,7 @@ pub(super) fn progress_in_majority(t: &mut ServiceTester) -> Try<Sides> {
     Ok(sides)
 }
 
+/// Sends `write` and a read to the minority, and checks that neither is answered while the majority goes on.
 pub(super) fn no_progress_in_minority(t: &mut ServiceTester, sides: &Sides, write: Op) -> Try<()> {
     t.begins_here();
     let [writer, reader] = MINORITY;
@@ -203,7 +205,7 @@ pub(super) fn heal(t: &mut ServiceTester, patience: Span) -> Try<()> {
         t.connect_client(client, &everybody)?;
     }
     t.sleep(RAFT_ELECTION_TIMEOUT)?;
-    // The course does not require that the read returns after the partition is healed. Here it must return.
+    // MIT's tester does not require that the read returns after the partition is healed. Here it must return.
     let latest = t.now() + patience;
     for client in clients {
         let returned = t.returns_by(client, latest)?;

@@ -102,9 +102,10 @@ fn snapshot_size(t: &mut ServiceTester) -> Try<()> {
     snapshots_stay_small(t, 43)
 }
 
-/// Makes many operations with one key and one client. The snapshot must never be larger than all that there is.
+/// Makes many operations with one key and one client. No snapshot may then be larger than `all_there_is`, the exact size of
+/// the service's state in bytes.
 pub(super) fn snapshots_stay_small(t: &mut ServiceTester, all_there_is: u64) -> Try<()> {
-    // The course's limit, which is made for the course's encoding.
+    // MIT's limit, which is made for MIT's encoding.
     const LIMIT: u64 = 500;
     let client = t.client(0);
     for round in 0..200 {

@@ -16,7 +16,7 @@ use splitbrain::sim::Fault;
 
 const LAB: ServiceLab = ServiceLab::of("4A", None);
 
-/// The clients that work at once. Each does an equal share of what the course does in parallel.
+/// The clients that work at once. Each does an equal share of what MIT's tester does in parallel.
 const CLIENTS: u32 = 25;
 
 /// Returns a test with three servers.
@@ -69,7 +69,7 @@ fn increment() -> Op {
     Op::Append { key: "counter".into(), value: counter(1) }
 }
 
-/// The value of the counter.
+/// Returns the text that stands for this count.
 fn counter(count: usize) -> Text {
     "+".repeat(count).into()
 }
@@ -116,6 +116,7 @@ pub(super) fn increments(t: &mut ServiceTester, times: usize) -> Try<()> {
     Ok(())
 }
 
+/// Increments the counter to `count`, and checks that all servers get there.
 pub(super) fn one_more(t: &mut ServiceTester, count: usize) -> Try<()> {
     count_to(t, count)?;
     t.check_counter(count, t.servers())

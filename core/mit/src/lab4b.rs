@@ -44,7 +44,7 @@ pub(super) const TESTS: &[Test] = &[
     LAB.test("Test: completion after heal (4B) (unreliable network)", "TestOnePartition4B", 4, |t| {
         let sides = progress_in_majority(t)?;
         no_progress_in_minority(t, &sides, put())?;
-        // The course's clients notice a lost message much sooner: see the crate's documentation.
+        // MIT's clients notice a lost message much sooner: see the crate's documentation.
         heal(t, Span::secs(10))?;
         // Another put has taken the version, so the client puts again.
         let (writer, reader) = (t.client(MINORITY[0]), t.client(ALL));

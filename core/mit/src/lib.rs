@@ -1,92 +1,92 @@
-//! The tests that the course provides, in virtual time, under the names that it prints: MapReduce (lab 1), Raft (2A to 2D until
-//! 2023, 3A to 3D today) and the key/value service on it. That service was another one until 2024 (3A and 3B) than today (2, and
-//! 4A to 4C): today each key has a version.
+//! MIT's tests for the labs of 6.824 (now 6.5840), in virtual time, under the names that they print: MapReduce (lab 1),
+//! Raft (2A to 2D until 2023, 3A to 3D today) and the key/value service on it. That service was another one until 2024 (3A
+//! and 3B) than today (2, and 4A to 4C): today each key has a version.
 //!
 //! A [`Test`] is a program that controls a simulated cluster. For MapReduce it runs a job, and checks the behaviour of the workers
 //! and the output. For Raft it disconnects servers, crashes them, gives them commands, and checks what they deliver. For the
-//! service it does the same while clients use it, and checks what the clients read. All numbers are the course's.
+//! service it does the same while clients use it, and checks what the clients read. All numbers are MIT's.
 //!
-//! A test passes if every condition of the course holds and if no check of [`splitbrain::check`] fails after any step. The
-//! additional checks are needed because the course's tests alone miss a third of all broken Raft implementations. A run
+//! A test passes if every condition of MIT's tests holds and if no check of [`splitbrain::check`] fails after any step. The
+//! additional checks are needed because MIT's tests alone miss a third of all broken Raft implementations. A run
 //! returns a [`Report`] and a script, which the page can open like any other script: the tester uses only actions that a
 //! script can contain.
 //!
 //! # The network
 //!
-//! The network behaves like the course's as far as possible ([`splitbrain::cluster::act::Course`]). Requests and replies are
+//! The network behaves like MIT's as far as possible ([`splitbrain::cluster::act::Course`]). Requests and replies are
 //! delayed and lost in different ways, no message is duplicated, and a disconnected server can neither send nor receive. There
-//! are some differences, partly because the course has remote calls and this project has one-way messages:
+//! are some differences, partly because MIT's tester has remote calls and this project has one-way messages:
 //!
-//! - *A failed call does not return.* In the course the caller learns of the failure after up to seven seconds. Here it never
-//!   does, and it does not wait. The course's tester therefore detects a server that does nothing while it waits for an open
+//! - *A failed call does not return.* In MIT's tests the caller learns of the failure after up to seven seconds. Here it never
+//!   does, and it does not wait. MIT's tester therefore detects a server that does nothing while it waits for an open
 //!   call; this one cannot.
-//! - *A message is lost if its link is cut at the time when it would arrive.* The course checks the link when a request is
-//!   sent and when it has been handled. If the course then delays the reply for two seconds, the reply arrives even if the
+//! - *A message is lost if its link is cut at the time when it would arrive.* MIT's tester checks the link when a request is
+//!   sent and when it has been handled. If MIT's tester then delays the reply for two seconds, the reply arrives even if the
 //!   link was cut in the meantime.
-//! - *A reliable network needs up to 2 ms per message*, so that messages are visible on the page. In the course they take no
+//! - *A reliable network needs up to 2 ms per message*, so that messages are visible on the page. In MIT's tests they take no
 //!   time.
-//! - *Writing to disk takes no time*, as in the course.
+//! - *Writing to disk takes no time*, as in MIT's tests.
 //!
 //! # Clients
 //!
 //! The clients of the service are clerks of [`splitbrain::protocols::kv`], and each has its own link to each server. A partition
 //! separates only servers: a client reaches both sides, unless the test connects it to some servers only. In each round of the
-//! generic test the clients restart, so that the service treats them as new clients, as in the course. There are these
+//! generic test the clients restart, so that the service treats them as new clients, as in MIT's tests. There are these
 //! differences:
 //!
 //! - *A client waits for 300 to 600 ms for a server that does not answer* before it asks the next one, because it does not
-//!   learn that a call has failed. In the course it learns this within 100 ms, and at once if the message was lost. So the two
+//!   learn that a call has failed. In MIT's tests it learns this within 100 ms, and at once if the message was lost. So the two
 //!   clients of the minority have to find the leader before the partition begins. Otherwise they would not reach it in the
 //!   second for which the test waits.
-//! - *All clients try the servers in the same order.* In the course each client has a random order. In both cases a client
+//! - *All clients try the servers in the same order.* In MIT's tests each client has a random order. In both cases a client
 //!   knows the leader after its first operation.
-//! - *Clients pause between operations* for 1 to 5 ms times their number. In the course they call the next operation at once,
+//! - *Clients pause between operations* for 1 to 5 ms times their number. In MIT's tests they call the next operation at once,
 //!   and only the speed of the machine limits them.
-//! - *A read that was sent to a minority must return after the partition is healed*, like the write. In the course it may stay
+//! - *A read that was sent to a minority must return after the partition is healed*, like the write. In MIT's tests it may stay
 //!   unanswered.
 //!
 //! # The labs of today
 //!
 //! - *Lab 2 has one server*, whose Raft commits alone. It writes to a disk that takes no time, and is not crashed.
-//! - *Lab 4A is about the layer between service and Raft*, which the course calls `rsm`. The course submits increments to it. Here
-//!   clients append to a key of the service with sessions, and its length is the counter. In the course a submission ends with
+//! - *Lab 4A is about the layer between service and Raft*, which MIT calls `rsm`. MIT's tester submits increments to it. Here
+//!   clients append to a key of the service with sessions, and its length is the counter. In MIT's tests a submission ends with
 //!   its server's process; here the client asks another server, so the tests start the servers again and every client must be
 //!   answered.
-//! - *A client of a minority has ten seconds* to be answered after the partition is healed, where the course has three. Messages are
+//! - *A client of a minority has ten seconds* to be answered after the partition is healed, where MIT's tester has three. Messages are
 //!   lost in this test, and the clients here notice that later: see above.
-//! - *The course has tens of thousands of clients* in its test of memory, this crate a thousand lives of clients. Their puts must leave
+//! - *MIT's tester has tens of thousands of clients* in its test of memory, this crate a thousand lives of clients. Their puts must leave
 //!   nothing behind in the server's state machine. The log keeps them, because this lab takes no snapshots.
 //!
 //! # Lab 1
 //!
-//! The jobs read Moby Dick in eight files, where the course's jobs read eight books, and write ten output files. The chapters
+//! The jobs read Moby Dick in eight files, where MIT's jobs read eight books, and write ten output files. The chapters
 //! are not part of this library, so the caller provides them ([`Options::chapters`]). The names of the input files end in a
 //! digit, so that the application `early_exit` has some reduces that take long. There are these differences:
 //!
 //! - *Files are in a store, which is a separate node* and is accessed over the network.
-//! - *A worker that is told that no job runs stays idle*, where the course's process exits. The coordinator is asked every
+//! - *A worker that is told that no job runs stays idle*, where MIT's process exits. The coordinator is asked every
 //!   second whether it is done, and the test ends a second after it has said so.
-//! - *The tester observes directly which calls overlap.* The course's programs use marker files for that.
+//! - *The tester observes directly which calls overlap.* MIT's programs use marker files for that.
 //! - *A worker crashes or sleeps after it has read its input and before it computes.* This is decided at random for each call
-//!   of map and reduce, as in the course's application `crash`.
+//!   of map and reduce, as in MIT's application `crash`.
 //! - *A final file is checked each time it is written.* It must have the same contents as when it was first seen, so a file
 //!   can never be seen incomplete. Also, each task must be counted as completed exactly once.
 //!
 //! # Numbers
 //!
-//! Time limits are the course's, in virtual time; CPU time is not measured. The number of RPCs is the number of requests, as
-//! in the course.
+//! Time limits are MIT's, in virtual time; CPU time is not measured. The number of RPCs is the number of requests, as
+//! in MIT's tests.
 //!
 //! Bytes are counted in this project's encoding, in which a number takes eight bytes and a log entry about 54. This changes
 //! the meaning of some limits:
 //! - Lab 2B limits the bytes that are sent. Another check is added for the purpose of that limit: the leader sends each
 //!   command at most twice to each follower.
 //! - Lab 2D limits the log to 2000 bytes. That is 36 entries here, which is less than four snapshots' worth.
-//! - Lab 3 limits the log to 8000 bytes, eight times the size near which a server takes a snapshot, as in the course.
+//! - Lab 3 limits the log to 8000 bytes, eight times the size near which a server takes a snapshot, as in MIT's tests.
 //! - Lab 3 limits a snapshot with one key and one client to 500 bytes. Here the limit is 43 bytes, the exact size of this
 //!   data, because a snapshot must grow with the number of keys and clients and not with the number of operations.
 //!
-//! Operations are counted when they return, in every test. The course does not count the operations of its speed tests.
+//! Operations are counted when they return, in every test. MIT's tester does not count the operations of its speed tests.
 
 #![no_std]
 extern crate alloc;
@@ -140,13 +140,13 @@ use splitbrain::protocols::mapreduce;
 use stage::{Lab, Stage, Try};
 use tester::Tester;
 
-/// The heartbeat interval of an idle leader. The course allows ten heartbeats per second.
+/// The heartbeat interval of an idle leader. MIT's tester allows ten heartbeats per second.
 const HEARTBEAT: Span = Span::millis(100);
 
-/// The servers' election time-out. The course requires a new leader within five seconds.
+/// The servers' election time-out. MIT's tester requires a new leader within five seconds.
 const ELECTION_TIMEOUT: (Span, Span) = (Span::millis(300), Span::millis(600));
 
-/// The course stops a test after this time.
+/// MIT's tester stops a test after this time.
 const LIMIT: Span = Span::secs(120);
 
 /// The labs and parts of labs, in order. The first seven are those of the years until 2023, the others are new since 2025.
@@ -157,13 +157,13 @@ pub const SUITES: [&str; 11] = ["1", "2A", "2B", "2C", "2D", "3A", "3B", "2", "4
 pub struct Options {
     /// The names of the rules that are switched off.
     pub without: Vec<String>,
-    /// True if only the course's conditions decide, and failures of the additional checks are ignored.
+    /// True if only MIT's conditions decide, and failures of the additional checks are ignored.
     pub course_only: bool,
     /// The chapters of Moby Dick, in order. The jobs of lab 1 read them; the other labs do not need them.
     pub chapters: Vec<String>,
 }
 
-/// What a tester is given: the options, and the user's program that takes the seats of the servers, if any.
+/// What a tester is given: the options, and the guest (a user's own Raft program) that the servers run, if any.
 #[derive(Clone, Copy)]
 pub(crate) struct Given<'a> {
     options: &'a Options,
@@ -176,16 +176,16 @@ impl<'a> From<&'a Options> for Given<'a> {
     }
 }
 
-/// A test of the course.
+/// One of MIT's tests.
 pub struct Test {
     /// The lab or the part of a lab to which the test belongs.
     pub suite: &'static str,
-    /// The name that the course prints before it runs the test.
+    /// The name that MIT's tester prints before it runs the test.
     pub name: &'static str,
-    /// The name of the test's function in the course's code, or of the application in lab 1. One function of lab 3 contains
+    /// The name of the test's function in MIT's code, or of the application in lab 1. One function of lab 3 contains
     /// three tests.
     pub function: &'static str,
-    /// The figures that the course's handout shows for this test. `None` if the handout of that year does not have the test.
+    /// The figures that MIT's handout shows for this test. `None` if the handout of that year does not have the test.
     pub handout: Option<Figures>,
     servers: u16,
     network: Course,
@@ -222,10 +222,12 @@ impl Test {
         Test { handout: Some(figures), ..self }
     }
 
+    /// Sets the number of servers.
     const fn servers(self, servers: u16) -> Test {
         Test { servers, ..self }
     }
 
+    /// Makes the test begin with a network that delays and loses messages.
     const fn unreliable(self) -> Test {
         Test { network: Course::Unreliable, ..self }
     }
@@ -241,11 +243,12 @@ struct ServiceLab {
 }
 
 impl ServiceLab {
+    /// Returns a lab whose service has sessions.
     const fn of(suite: &'static str, max_raft_state: Option<u64>) -> ServiceLab {
         ServiceLab { suite, max_raft_state, service: Service::Sessions }
     }
 
-    /// Keys have versions, as in the course since 2025.
+    /// Keys have versions, as in MIT's labs since 2025.
     const fn versions(self) -> ServiceLab {
         ServiceLab { service: Service::Versions, ..self }
     }
@@ -269,7 +272,7 @@ impl ServiceLab {
     }
 }
 
-/// Returns all tests in the course's order.
+/// Returns all tests in MIT's order.
 pub fn all() -> impl Iterator<Item = &'static Test> {
     lab1::TESTS.iter().chain(with_servers()).chain(of_today())
 }
@@ -284,7 +287,7 @@ fn of_today() -> impl Iterator<Item = &'static Test> {
     [lab2::TESTS, lab4a::TESTS, lab4b::TESTS, lab4c::TESTS].into_iter().flatten()
 }
 
-/// Finds tests by the name that the course prints or by the name of their function. Part of the name is enough, and upper and
+/// Finds tests by the name that MIT's tester prints or by the name of their function. Part of the name is enough, and upper and
 /// lower case do not matter.
 pub fn named(name: &str) -> impl Iterator<Item = &'static Test> {
     let wanted = name.to_lowercase();
@@ -315,6 +318,7 @@ impl Test {
         self.run_given(seed, Given { options, program: Some(program) })
     }
 
+    /// Creates the tester for this kind of test, and runs the test with it.
     fn run_given(&self, seed: u64, options: Given<'_>) -> Result<Outcome, String> {
         // Random numbers depend on the test's position in this list. What was added later is put last here, so that each seed
         // still gives the same run for the other tests.
@@ -341,6 +345,7 @@ impl Test {
         }
     }
 
+    /// Runs the test's `program` and the final checks, and collects the report, the script and the history.
     fn play<L: Lab>(
         &self,
         seed: u64,

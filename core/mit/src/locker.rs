@@ -37,6 +37,8 @@ impl Locker {
         Locker { me, place: 0, version: 0, held: 0 }
     }
 
+    /// Returns what the user does next: waits if a lock is not taken or given back yet, or else takes the next step of its
+    /// program.
     pub(super) fn next(&mut self, tester: &ServiceTester, client: NodeId) -> Try<Next> {
         let lock = |key: &str| Act::Lock { client, key: key.into() };
         let unlock = |key: &str| Act::Unlock { client, key: key.into() };
@@ -56,7 +58,7 @@ impl Locker {
         if waits {
             return Ok(Next::Wait);
         }
-        // Unlike in the course, every user must have had the lock.
+        // Unlike in MIT's tests, every user must have had the lock.
         if self.place == AGAIN && tester.clients_stop && self.held > 0 {
             return Ok(Next::End);
         }

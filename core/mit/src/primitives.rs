@@ -1,5 +1,5 @@
-//! The basic functions with which the course's tests are written, such as [`Tester::one`] and [`Tester::check_one_leader`].
-//! Their time limits are the course's, in virtual time.
+//! The basic functions with which MIT's tests are written, such as [`Tester::one`] and [`Tester::check_one_leader`].
+//! Their time limits are MIT's, in virtual time.
 
 use super::agreement::{Look, One};
 use super::stage::Try;

@@ -37,6 +37,7 @@ impl Putter {
         Putter { me, versions, key: 0, put: None, stage: Stage::Thinks, written: Written::default() }
     }
 
+    /// Returns what the user does next in its cycle: put a random key, read it back, pause.
     pub(super) fn next(&mut self, tester: &mut ServiceTester, clerk: NodeId) -> Try<Next> {
         match self.stage {
             Stage::Thinks if tester.clients_stop => Ok(Next::End),
@@ -54,7 +55,7 @@ impl Putter {
                 match self.put {
                     Some(Reply::Done) => self.written.done += 1,
                     Some(Reply::Maybe) => self.written.maybe += 1,
-                    // Like the course's users it tries again until the put takes effect, or may have.
+                    // Like MIT's users it tries again until the put takes effect, or may have.
                     _ => return Ok(self.put(clerk)),
                 }
                 self.stage = Stage::Thinks;
@@ -63,6 +64,7 @@ impl Putter {
         }
     }
 
+    /// Asks the client to put the chosen key at the version that the user knows.
     fn put(&mut self, client: NodeId) -> Next {
         self.stage = Stage::Puts;
         let version = self.versions[self.key];
@@ -90,7 +92,7 @@ impl Putter {
     }
 }
 
-/// Returns the key with this number, named as in the course.
+/// Returns the key with this number, named as in MIT's tests.
 pub(super) fn key(number: usize) -> Text {
     if number == 0 { "k".into() } else { format!("k{number}").into() }
 }

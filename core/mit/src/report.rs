@@ -1,4 +1,4 @@
-//! The result of one test: a verdict, and the figures that the course's tester prints.
+//! The result of one test: a verdict, and the figures that MIT's tester prints.
 
 use super::history::Operation;
 use alloc::string::String;
@@ -9,14 +9,14 @@ use splitbrain::check::Violation;
 use splitbrain::cluster::Watch;
 use splitbrain::sim::timeline::Script;
 
-/// The figures that the course's tester prints after a test has passed.
+/// The figures that MIT's tester prints after a test has passed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Figures {
     /// The duration in microseconds: virtual time here, real time in the handout.
     pub took: Span,
     /// The number of requests that were sent, including lost ones. Replies are not counted.
     pub rpcs: u64,
-    /// The size of these requests and of the replies that arrived. The handout's numbers are for the course's encoding, the
+    /// The size of these requests and of the replies that arrived. The handout's numbers are for MIT's encoding, the
     /// others for this project's. `None` in the handout of lab 3 and in lab 1, whose testers do not print it.
     pub bytes: Option<u64>,
     /// The number of committed commands; in lab 3 of client operations that returned, in lab 1 of completed tasks.
@@ -40,11 +40,11 @@ impl Figures {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case", tag = "kind", content = "failure")]
 pub enum Verdict {
-    /// All conditions of the course held, and no check failed after any step.
+    /// All conditions of MIT's tests held, and no check failed after any step.
     Passed,
-    /// A condition of the course did not hold, or a check failed.
+    /// A condition of MIT's tests did not hold, or a check failed.
     Failed(Failure),
-    /// A condition of the course did not hold, but this can also happen to a correct implementation: see [`Failure::unlucky`].
+    /// A condition of MIT's tests did not hold, but this can also happen to a correct implementation: see [`Failure::unlucky`].
     Unlucky(Failure),
 }
 
@@ -59,7 +59,7 @@ pub struct Failure {
     pub step: u64,
     /// True if a correct Raft may fail in this way too. This happens when a leader accepts a command that the test offers only
     /// once, and another server begins a later term within the next two seconds. The entry can then stay uncommitted, because
-    /// the new leader does not add a no-op entry. The course counts this as a failure; here it is counted separately.
+    /// the new leader does not add a no-op entry. MIT's tester counts this as a failure; here it is counted separately.
     pub unlucky: bool,
     /// The violation that a check found; none if a condition of the test did not hold.
     #[serde(skip)]
@@ -69,9 +69,9 @@ pub struct Failure {
 /// The report on one run of a test.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Report {
-    /// The name that the course prints, such as `wc test`, `Test (2A): initial election` or `Test: one client (3A)`.
+    /// The name that MIT's tester prints, such as `wc test`, `Test (2A): initial election` or `Test: one client (3A)`.
     pub name: &'static str,
-    /// The lab or the part of a lab: `1`, `2A` to `2D`, `3A` or `3B`.
+    /// The lab or the part of a lab: one of [`SUITES`](crate::SUITES).
     pub suite: &'static str,
     /// The seed.
     pub seed: u64,
@@ -79,7 +79,7 @@ pub struct Report {
     pub verdict: Verdict,
     /// The measured figures.
     pub figures: Figures,
-    /// The figures in the course's handout. `None` for tests that the handout of that year did not have.
+    /// The figures in MIT's handout. `None` for tests that the handout of that year did not have.
     pub handout: Option<Figures>,
     /// The number of steps of the simulated world.
     pub steps: u64,
@@ -92,7 +92,8 @@ pub struct Outcome {
     pub report: Report,
     /// The run as a script. It opens at the moment of the failure, or at the most interesting moment of a test that passed.
     pub script: Script<Watch>,
-    /// All operations of lab 3's clients, in the order in which they were called; empty in labs 1 and 2.
+    /// All operations of a service's clients, in the order in which they were called; empty in the tests of MapReduce and
+    /// Raft.
     pub history: Vec<Operation>,
     /// If a user's program did not pass: what its servers printed, and where they are stuck.
     pub trace: Vec<String>,

@@ -33,6 +33,7 @@ pub(super) struct Clients {
 }
 
 impl Lab for Clients {
+    /// Adds the calls and replies of the last step to the history, and wakes the users that were answered.
     fn see(&mut self, world: &World<Member>) -> Result<(), String> {
         let step = world.last_step();
         if let Some(change) = step.change.as_ref().filter(|change| change.after.is_none()) {
@@ -54,6 +55,7 @@ impl Lab for Clients {
         self.users.iter().filter_map(|user| user.due).chain(self.partitioner).min()
     }
 
+    /// Lets the partitioner or the user that is due first take its turn.
     fn ask_client(stage: &mut ServiceTester) -> Try<()> {
         let next = stage.lab.next_client();
         if stage.lab.partitioner == next {
@@ -174,7 +176,7 @@ impl ServiceTester {
         }
     }
 
-    /// Reads a key. Returns an empty text if the key does not exist, as in the course.
+    /// Reads a key. Returns an empty text if the key does not exist, as in MIT's tests.
     pub(super) fn get(&mut self, client: NodeId, key: impl Into<Text>) -> Try<Text> {
         match self.call(client, Op::Get { key: key.into() })? {
             Reply::Value(value) => Ok(value.unwrap_or_default()),

@@ -1,6 +1,6 @@
 //! The base of all testers: a simulated world, the actions on it, and the checks that observe it.
 //!
-//! The course's tester is a program with threads that sleeps in real time. This tester is also a program, but while it sleeps,
+//! MIT's tester is a program with threads that sleeps in real time. This tester is also a program, but while it sleeps,
 //! the simulated world takes its steps and the test's clients do their work. Everything that the tester does is recorded as an
 //! [`Act`], so a test is an ordinary run that the page can open. The parts that differ between the labs implement [`Lab`].
 
@@ -87,8 +87,8 @@ pub(super) struct Stage<L> {
 }
 
 impl<L: Lab> Stage<L> {
-    /// Creates a world with this configuration. All random numbers depend on the seed, and the rules in `options.without` are
-    /// off.
+    /// Creates a world with this configuration, and with the network and time-outs of MIT's tests. All random numbers
+    /// depend on `seed` and on `place`, the test's position among all tests.
     pub(super) fn open(
         config: Config,
         place: u64,
@@ -188,7 +188,7 @@ impl<L: Lab> Stage<L> {
         Err(Failure { why: why(), at: self.world.now(), step: self.world.steps(), unlucky, violation: None })
     }
 
-    /// Adds to the reason for a lack of progress which server of a user's program is stuck or behind.
+    /// Returns `why`, a sentence about missing progress, and adds which server of a guest is stuck or behind.
     pub(super) fn stalled(&self, why: &str) -> String {
         self.watch.evidence().explain(why, &self.world, self.watch.roster())
     }
@@ -203,6 +203,7 @@ impl<L: Lab> Stage<L> {
         self.interest = Some(self.place());
     }
 
+    /// Returns the present moment, with the fingerprint of the run up to it.
     fn place(&self) -> (Place, u64) {
         (Place { at: self.world.now(), step: self.world.steps() }, self.world.fingerprint())
     }
@@ -231,6 +232,7 @@ impl<L: Lab> Stage<L> {
         self.counted().since(&self.before)
     }
 
+    /// Returns the figures since the beginning of the run, including the test's preparation.
     fn counted(&self) -> Figures {
         let counted = self.counts.figures();
         Figures {
@@ -289,7 +291,7 @@ impl<L: Lab> Stage<L> {
         Ok(true)
     }
 
-    /// Observes the last step: runs all checks, and counts what the course's tester counts.
+    /// Observes the last step: runs all checks, and counts what MIT's tester counts.
     fn look(&mut self) -> Try<()> {
         self.watch.observe(&self.world, &mut self.marks);
         self.marks.clear();
@@ -302,6 +304,7 @@ impl<L: Lab> Stage<L> {
         self.lab.see(&self.world).or_else(|why| self.fail(|| why))
     }
 
+    /// Does the acts that the lab's tester wants right after the last step, such as taking a snapshot.
     fn do_what_is_due(&mut self) -> Try<()> {
         self.lab.due().into_iter().try_for_each(|act| self.act(act))
     }
@@ -326,7 +329,7 @@ impl<L: Lab> Stage<L> {
 
 /// Control and observation of the network and the servers, for all labs.
 impl<L: Lab> Stage<L> {
-    /// Returns true if the network has never lost a message by itself.
+    /// Returns true if the test has never made the network unreliable.
     pub(super) fn is_reliable(&self) -> bool {
         let loses = |act: &Act| matches!(act, Act::Network { mode } if *mode != Course::Reliable);
         !self.acts.iter().any(|one| loses(&one.act))
@@ -342,7 +345,7 @@ impl<L: Lab> Stage<L> {
         self.world.status(id(server)) == Status::Up
     }
 
-    /// Stops a server. Everything that it has written is durable, because writing takes no time, as in the course. Messages on
+    /// Stops a server. Everything that it has written is durable, because writing takes no time, as in MIT's tests. Messages on
     /// their way to the server are lost, and so are its replies on their way to others.
     pub(super) fn end(&mut self, server: usize) -> Try<()> {
         let node = id(server);

@@ -41,6 +41,7 @@ enum Client {
 }
 
 impl Lab for Lab2 {
+    /// Checks what servers delivered in the last step, and notes which snapshots are due.
     fn see(&mut self, world: &World<Member>) -> Result<(), String> {
         let step = world.last_step();
         if let Cause::Start { node, .. } = &step.cause
@@ -50,7 +51,7 @@ impl Lab for Lab2 {
         }
         for deed in &step.deeds {
             let Deed::Handed { node, output: Output::Server(output) } = deed else { continue };
-            // The course lets a Raft deliver the snapshot again at which its service stands, as many do after a restart.
+            // MIT's tester lets a Raft deliver the snapshot again at which its service stands, as many do after a restart.
             let may_repeat = splitbrain::cluster::evidence::guest(world, *node).is_some();
             self.deliveries.handed(node.index(), output, may_repeat)?;
             if let raft::Output::Apply { index, .. } = output
@@ -72,6 +73,7 @@ impl Lab for Lab2 {
         self.clients.iter().map(|&(due, _)| due).min()
     }
 
+    /// Lets the client that is due first take its next step.
     fn ask_client(stage: &mut Tester) -> Try<()> {
         let clients = &mut stage.lab.clients;
         let next = clients.iter().enumerate().map(|(place, &(due, _))| (due, place)).min();
@@ -137,7 +139,7 @@ impl Tester {
 
     /// Returns a random number as a command. It is different each time.
     pub(super) fn random_command(&mut self) -> Text {
-        // 63 bits, as in the course.
+        // 63 bits, as in MIT's tests.
         format!("{}", self.next_chance().draw() >> 1).into()
     }
 }

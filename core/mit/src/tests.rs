@@ -243,7 +243,7 @@ fn names_are_the_courses_and_no_two_are_the_same() {
         let lab_3 =
             test.name.starts_with("Test: ") && test.name.ends_with(&alloc::format!(" ({})", test.suite));
         let lab_1 = test.suite == "1" && test.name.ends_with(" test");
-        // Since 2025 the course prints the kind of network, and the functions of lab 2 have no number.
+        // Since 2025 MIT's tester prints the kind of network, and the functions of lab 2 have no number.
         let today = test.name.ends_with("reliable network)");
         assert!(lab_1 || lab_2 || lab_3 || today, "{}", test.name);
         let numbered = test.function.ends_with(test.suite) || test.suite == "2";

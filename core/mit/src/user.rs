@@ -110,14 +110,14 @@ impl User {
     }
 }
 
-/// Returns how long a user pauses: 1 to 5 ms for each user of the test. The course's clients do not pause, because the speed of
+/// Returns how long a user pauses: 1 to 5 ms for each user of the test. MIT's clients do not pause, because the speed of
 /// the service limits them. Here the simulated service would not limit them.
 pub(super) fn thought(tester: &mut ServiceTester) -> Span {
     let users = tester.users();
     tester.next_chance().within((Span::millis(users), Span::millis(5 * users)))
 }
 
-/// Returns the key with this number, named as in the course.
+/// Returns the key with this number, named as in MIT's tests.
 pub(super) fn key(number: u32) -> Text {
     format!("{number}").into()
 }

@@ -28,6 +28,7 @@ pub(super) fn size(message: &Message) -> u64 {
     }
 }
 
+/// Returns the size of a reply's outcome in bytes.
 fn of_outcome(outcome: &Outcome) -> u64 {
     match outcome {
         Outcome::Done(Reply::Value(Some(value))) => KIND + LENGTH + value.len(),
@@ -39,6 +40,7 @@ fn of_outcome(outcome: &Outcome) -> u64 {
     }
 }
 
+/// Returns the size of a Raft message in bytes.
 fn of_raft(message: &raft::Message<kv::Command>) -> u64 {
     match message {
         raft::Message::RequestVote { .. } => 3 * NUMBER + KIND,

@@ -5,7 +5,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use serde::Serialize;
 
-/// A goroutine that stands in the user's code.
+/// A goroutine that has the user's code on its stack.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Goroutine<'a> {
     /// What it waits for, in Go's words: `sleep`, `chan send`, `sync.Mutex.Lock`.
@@ -34,11 +34,12 @@ const OUR_FILE: &str = "splitbrain_test.go";
 const STANDARD: &str = "bufio bytes cmp container context crypto encoding errors fmt internal io log main maps math os panic reflect \
     runtime slices sort strconv strings sync syscall testing time";
 
-/// Returns the goroutines in a text that stand in the user's code.
+/// Parses Go's stack traces, and returns the goroutines that have the user's code on their stack.
 pub fn read(text: &str) -> Vec<Goroutine<'_>> {
     text.split("\n\n").filter_map(goroutine).collect()
 }
 
+/// Parses the stack trace of one goroutine; none if it has no frame in the user's code.
 fn goroutine(block: &str) -> Option<Goroutine<'_>> {
     let mut lines = block.lines().skip_while(|line| !line.starts_with("goroutine "));
     let waits = lines.next()?.split_once('[')?.1.split([',', ']']).next()?;
@@ -48,6 +49,7 @@ fn goroutine(block: &str) -> Option<Goroutine<'_>> {
     (!frames.is_empty()).then(|| Goroutine { waits, frames, is_called: block.contains(OUR_FILE) })
 }
 
+/// Parses the two lines of a stack frame; none if the frame is not in the user's code.
 fn frame<'a>(call: &'a str, place: &'a str) -> Option<Frame<'a>> {
     let place = place.strip_prefix('\t')?.rsplit('/').next()?.split(' ').next()?;
     let function = call.strip_suffix(')')?.rsplit_once('(')?.0;
@@ -59,7 +61,7 @@ fn frame<'a>(call: &'a str, place: &'a str) -> Option<Frame<'a>> {
 }
 
 impl Goroutine<'_> {
-    /// `termAt (raft.go:101), called from replicate (raft.go:280)`.
+    /// Describes the two innermost frames: `termAt (raft.go:101), called from replicate (raft.go:280)`.
     fn whereabouts(&self) -> String {
         let told = self.frames.iter().take(2).map(|Frame { name, place }| format!("{name} ({place})"));
         told.collect::<Vec<_>>().join(", called from ")

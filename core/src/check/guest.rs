@@ -143,6 +143,7 @@ impl<C: Command> Checker<C> {
         }
     }
 
+    /// Checks that no server has delivered another command at this index, and records the command if it is the first.
     fn delivers(&mut self, server: NodeId, index: Index, command: &C, verdicts: &mut Verdicts) {
         match self.delivered.entry(index).and_then(Entry::command) {
             Some(known) if known == command => {}

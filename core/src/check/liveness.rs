@@ -79,7 +79,7 @@ impl Liveness {
         self.led_at.map(|at| at.since(self.since))
     }
 
-    /// Reports the current view of a server that is up and can be reached.
+    /// Records the term, the role and the commit index of a server that is up and can be reached.
     pub fn server<C: Command>(&mut self, now: Time, server: NodeId, view: &View<C>) {
         self.highest_term = self.highest_term.max(view.current_term);
         if matches!(view.role, Role::Leader { .. }) {
@@ -96,12 +96,12 @@ impl Liveness {
         }
     }
 
-    /// Forgets all other servers.
+    /// Stops waiting for the servers for which `servers` returns false: they need not catch up.
     pub fn keep(&mut self, servers: impl Fn(NodeId) -> bool) {
         self.followers.retain(|&server, _| servers(server));
     }
 
-    /// Reports a client's current view.
+    /// Records which operation a client waits for. The time limit of a new operation starts now.
     pub fn clerk(&mut self, now: Time, clerk: NodeId, view: &ClerkView) {
         let waits = view.pending.as_ref().map(|pending| (view.session, pending.number));
         let known = self.pending.get(&clerk).map(|&(session, number, _)| (session, number));
@@ -118,7 +118,7 @@ impl Liveness {
         }
     }
 
-    /// Reports whether there is a submitted job that is not finished.
+    /// Records whether a submitted job is unfinished. Its time limit starts when that becomes true.
     pub fn job(&mut self, now: Time, unfinished: bool) {
         match (self.job, unfinished) {
             (None, true) => self.job = Some(now),

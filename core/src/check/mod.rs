@@ -160,7 +160,8 @@ properties! {
 }
 
 impl Property {
-    /// Returns true if the property is about progress, which only sweeps judge.
+    /// Returns true if only sweeps judge the property. These are the properties of progress, and also `leader-stays` and
+    /// `paced-retries`, which forbid needless elections and retries.
     pub fn is_liveness(self) -> bool {
         self.when() != When::Always
     }

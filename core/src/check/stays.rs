@@ -128,7 +128,8 @@ impl Together {
         Together { servers: servers.map(|server| (server, (Term(0), None))).collect(), since: None }
     }
 
-    /// Forgets all other servers. If the leader is one of those, it must step down (§6), so a later term is no violation.
+    /// Stops following the servers for which `servers` returns false. If the leader is one of them, it must step down (§6),
+    /// so a later term is no violation.
     pub fn keep(&mut self, servers: impl Fn(NodeId) -> bool) {
         if self.servers.values().any(|&(_, leader)| leader.is_some_and(|leader| !servers(leader))) {
             self.since = None;

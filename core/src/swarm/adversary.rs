@@ -80,7 +80,8 @@ impl Adversary {
         self.waits.map_or(planned, |(_, until)| planned.min(until))
     }
 
-    /// Observes the step just taken.
+    /// Reacts to the step just taken: starts the load of a client that has booted, submits a job if none runs, and plans
+    /// the waiting fault if its moment has come.
     pub fn see(&mut self, plan: &Plan, world: &World<Member>) {
         let step = world.last_step();
         if let Cause::Start { node, .. } = step.cause {
@@ -133,6 +134,7 @@ impl Adversary {
         None
     }
 
+    /// Puts something on the agenda, after all that is already planned for this time.
     fn at(&mut self, at: Time, planned: Planned) {
         self.tickets += 1;
         self.agenda.insert((at, self.tickets), planned);
@@ -204,6 +206,8 @@ impl Adversary {
         }
     }
 
+    /// Puts the acts of one fault on the agenda, preferably aimed at `actor`. A fault that needs a write in progress and
+    /// finds none is tried again later; `looks` counts these tries.
     fn strike(&mut self, plan: &Plan, world: &World<Member>, kind: Kind, actor: Option<NodeId>, looks: u32) {
         let acts = kind.acts(&mut Strike { plan, world, dice: &mut self.dice, actor });
         if acts.is_empty() && matches!(kind, Kind::LostWrites | Kind::TornPut) && looks < LOOKS.0 {
@@ -214,6 +218,7 @@ impl Adversary {
         }
     }
 
+    /// Plans the start of a client's load within the next 20 ms. Does nothing for other nodes.
     pub(super) fn begin_load(&mut self, plan: &Plan, world: &World<Member>, node: NodeId) {
         let place = plan.config.roster().clients().position(|client| client == node);
         if let Some(&(every, mix)) = place.and_then(|place| plan.loads.get(place)) {

@@ -55,7 +55,7 @@ pub fn bounds(plan: &Plan) -> Bounds {
         Coordination::Replicated => Span::secs(4) + times(answer, 4),
     };
     let job = times(config.task_timeout, 3) + Span::secs(3) + taking_over;
-    // The course's tests give a user's program ten seconds.
+    // MIT's tests give a user's program ten seconds.
     let follower = if config.program.is_some() { Span::secs(10) } else { answer };
     Bounds { leader, answer, follower, job }
 }
@@ -122,7 +122,8 @@ impl Calm {
         self.changes.judge(verdicts);
     }
 
-    /// Removed servers need not come to anything. A change that began before the calm can end in it.
+    /// Takes over a leader's members, and stops expecting progress of removed servers. A change that began before the calm
+    /// can end in it.
     fn follow(&mut self, members: Option<&Rc<Members>>) {
         if self.members.as_ref() != members {
             self.members = members.cloned();
@@ -132,6 +133,7 @@ impl Calm {
         }
     }
 
+    /// Passes a node's current view to the checkers of progress.
     fn look(&mut self, world: &World<Member>, node: NodeId, view: &View, verdicts: &mut Verdicts) {
         match view {
             View::Server(view) => {
@@ -234,6 +236,7 @@ impl Standing {
     }
 }
 
+/// Returns the Raft state in a view; none if it is not a server's.
 fn server(view: Option<&View>) -> Option<&raft::View<kv::Command>> {
     if let Some(View::Server(view)) = view { Some(&view.raft) } else { None }
 }

@@ -16,6 +16,7 @@ impl Dice {
         Dice { chance: Chance::new(seed).key(purpose), drawn: 0 }
     }
 
+    /// Returns the source for the next draw.
     fn next(&mut self) -> Chance {
         self.drawn += 1;
         self.chance.key(self.drawn)

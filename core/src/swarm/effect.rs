@@ -97,11 +97,12 @@ impl Effects {
         &self.counts
     }
 
+    /// Returns the index of a link's direction in `cut_by` and `arrived`.
     fn link(&self, from: NodeId, to: NodeId) -> usize {
         from.index() * self.nodes + to.index()
     }
 
-    /// Observes an act before it is done.
+    /// Looks at a fault's act before it is done: counts the fault if its effect is certain, or remembers what to watch for.
     pub fn before(&mut self, act: &Act, kind: Kind, world: &World<Member>) {
         let Act::Fault(fault) = act else { return };
         match fault {
@@ -159,6 +160,7 @@ impl Effects {
         }
     }
 
+    /// Counts the drop of a message that would have arrived, or marks a message whose time of arrival is about to change.
     fn before_flight(&mut self, id: FlightId, fate: FlightAction, kind: Kind, world: &World<Member>) {
         let Some(flight) = world.flights().find(|flight| flight.id == id) else { return };
         let heard =
@@ -177,7 +179,7 @@ impl Effects {
         }
     }
 
-    /// Observes the step just taken.
+    /// Counts the faults whose consequences show in the step just taken.
     pub fn see(&mut self, world: &World<Member>) {
         let step = world.last_step();
         match &step.cause {
@@ -247,6 +249,7 @@ impl Effects {
         }
     }
 
+    /// Counts the faults of workers: a map that runs again after a wipe, and a computation that begins at reduced speed.
     fn jobs(&mut self, step: &Step<Member>) {
         let Some(change) = &step.change else { return };
         match change.views() {
@@ -274,6 +277,8 @@ impl Effects {
         }
     }
 
+    /// Counts the faults that an arrival shows: the receiver is slow, or the message was copied, moved in time or
+    /// overtaken.
     fn arrived(&mut self, flight: FlightId, from: NodeId, to: NodeId, world: &World<Member>) {
         if world.slowness(to).0 > 0 {
             self.counts.count(Kind::Slow);
@@ -291,12 +296,15 @@ impl Effects {
         self.arrived[link] = self.arrived[link].max(flight);
     }
 
+    /// Stops following a message that will not arrive.
     fn forget(&mut self, flight: FlightId) {
         self.copies.remove(&flight);
         self.touched.remove(&flight);
         self.late.remove(&flight);
     }
 
+    /// Counts the fault that a message meets as it leaves. A late message or a copy is only marked, to be counted on
+    /// arrival.
     fn departed(&mut self, flight: FlightId, from: NodeId, to: NodeId, fate: Fate, world: &World<Member>) {
         match fate {
             Fate::Arrives(at) => {
@@ -324,6 +332,7 @@ impl Effects {
         }
     }
 
+    /// Counts a crash if the node lost something by it, or if no server is left.
     fn crashed(&mut self, node: NodeId, step: &Step<Member>, world: &World<Member>) {
         let lost = step.change.as_ref().and_then(|change| change.before.as_deref());
         match lost {

@@ -33,7 +33,7 @@ impl Changes {
         Changes { calm, limit, term: Term(0), open: None }
     }
 
-    /// Reports the view of a server that leads.
+    /// Records whether a leader still has a change of the members to finish.
     pub(super) fn see(&mut self, now: Time, leader: NodeId, view: &View<Command>) {
         if view.current_term < self.term {
             return;
@@ -45,6 +45,7 @@ impl Changes {
         self.open = is_open.then(|| (self.open.map_or(now.max(self.calm), |(since, _)| since), leader));
     }
 
+    /// Reports a change that has been under way for longer than the limit.
     pub(super) fn judge(&self, verdicts: &mut Verdicts) {
         if let Some((since, leader)) = self.open.filter(|&(since, _)| verdicts.now().at > since + self.limit)
         {
@@ -71,7 +72,7 @@ impl HandOvers {
         HandOvers { most, beats: BTreeMap::new(), roster: config.roster() }
     }
 
-    /// Observes the step just taken.
+    /// Counts a leader's heartbeats during its hand-over, and reports a hand-over that takes too many.
     pub(super) fn see(&mut self, world: &World<Member>, verdicts: &mut Verdicts) {
         match &world.last_step().cause {
             // A request that is refused while an earlier hand-over goes on does not start the timer again.

@@ -223,13 +223,13 @@ impl Kind {
             || self.is_of_workers()
     }
 
-    /// Returns true if the members change. These kinds are drawn from their own source too.
+    /// Returns true if the fault changes the members. These kinds are drawn from a random source of their own.
     pub fn is_of_members(self) -> bool {
         matches!(self, Kind::AddMember | Kind::RemoveMember | Kind::ReplaceMembers)
     }
 
-    /// Returns true if the kind is drawn from its own source, together with how jobs run. So seeds without MapReduce did
-    /// not change when these kinds were added.
+    /// Returns true for a wiped, slow or lying worker. These kinds are drawn from a random source of their own, so that
+    /// they do not affect seeds without MapReduce.
     pub fn is_of_workers(self) -> bool {
         matches!(self, Kind::WipeWorker | Kind::SlowWorker | Kind::LyingDisk)
     }

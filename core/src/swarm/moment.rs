@@ -64,6 +64,7 @@ pub fn after(step: &Step<Member>) -> Option<(Moment, NodeId)> {
     Some((moment, change.node))
 }
 
+/// Returns the event that a change of a server's view shows; of several, the most interesting.
 fn at_server(before: &kv::ServerView, after: &kv::ServerView) -> Option<Moment> {
     let (before, after) = (&before.raft, &after.raft);
     let leads = matches!(after.role, Role::Leader { .. });

@@ -15,7 +15,7 @@ pub(super) struct Pace {
 }
 
 impl Pace {
-    /// Judges the step that `verdicts` has begun.
+    /// Reports a violation if the current simulated second has taken too many steps.
     pub(super) fn see(&mut self, verdicts: &mut Verdicts) {
         let now = verdicts.now();
         if now.at.0 / 1_000_000 > self.first.at.0 / 1_000_000 {

@@ -206,7 +206,7 @@ impl Plan {
         ranges.into_iter().for_each(|(least, most)| [least, most].into_iter().for_each(stretch));
         self.loads.iter_mut().for_each(|(think, _)| stretch(think));
         stretch(&mut self.gap);
-        // Where progress is judged, messages and writes are about as fast as in the course's tests, for which the program's time-outs are made.
+        // Where progress is judged, messages and writes are about as fast as in MIT's tests, for which the program's time-outs are made.
         if self.calm_from.is_some() {
             for ((least, most), limit) in
                 [(&mut config.latency, Span::millis(25)), (&mut config.disk_latency, Span(200))]
@@ -214,7 +214,7 @@ impl Plan {
                 (*least, *most) = ((*least).min(limit), (*most).min(limit));
             }
         }
-        // The course never has a single server, and few students think of one.
+        // MIT's tests never have a single server, and few students think of one.
         (config.servers, config.spares) = (config.servers.max(3), 0);
         self.kinds.retain(|(kind, _)| !kind.is_of_members());
         config.election_timeout = TIMEOUT;
@@ -228,8 +228,8 @@ impl Plan {
         self
     }
 
-    /// The faults and the load of this plan for another cluster, as much slower as messages and writes are there. No jobs are
-    /// submitted.
+    /// Adapts the faults and the load of this plan to another cluster: their times are scaled by how much slower its
+    /// messages and writes are. No jobs are submitted, and the faults never stop.
     #[must_use]
     pub fn onto(mut self, config: &Config) -> Plan {
         let round = |config: &Config| 2 * config.latency.1.0 + config.disk_latency.1.0;
@@ -274,6 +274,7 @@ fn absent(seed: u64, profile: &Profile, config: &Config) -> (Vec<NodeId>, bool) 
     (absent, dice.happens(500))
 }
 
+/// Converts a range in microseconds to spans. Without a range, returns 1 to 2 ms.
 fn micros(range: Option<(u64, u64)>) -> (Span, Span) {
     range.map_or((Span::millis(1), Span::millis(2)), |(from, to)| (Span(from), Span(to)))
 }

@@ -102,6 +102,7 @@ impl Play {
         Script::of(self.plan.config.clone(), self.acts.clone(), &self.watch, &self.world)
     }
 
+    /// Shows the step just taken to the checkers, then to the onlooker, then to the adversary.
     fn look(&mut self, on: &mut impl Onlooker) {
         self.watch.observe(&self.world, &mut Vec::new());
         on.see(&self.world, &self.watch);

@@ -50,7 +50,7 @@ impl Budget {
             AnyRule::Kv(kv::Rule::ReleaseWaiters) => {
                 Budget { what: "message times stranded", most: 3, spent: |outcome| outcome.costs.stranded }
             }
-            // The course's tests require eight times the limit.
+            // MIT's tests require eight times the limit.
             AnyRule::Kv(kv::Rule::SnapshotNearLimit) => {
                 Budget { what: "times the limit", most: 8, spent: |outcome| outcome.costs.state }
             }
@@ -182,6 +182,7 @@ impl Proof {
         }
     }
 
+    /// Returns what a run has spent, if the rule has a budget and the run exceeds it.
     fn overspent(&self, outcome: &Outcome) -> Option<u64> {
         Budget::of(self.rule)?.overspent(outcome)
     }

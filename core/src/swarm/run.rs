@@ -35,7 +35,7 @@ struct Seen {
     plain: Plain,
     pace: Pace,
     hand_overs: HandOvers,
-    /// What the checkers of this room have found. The others report to `watch`.
+    /// The violations that the checkers above have found. All other checkers report to `watch`.
     overdue: Verdicts,
 }
 
@@ -117,6 +117,7 @@ impl Run {
         self.play.script()
     }
 
+    /// Advances until the run ends, or until a property is violated for which `counts` returns true.
     fn go_until(&mut self, counts: impl Fn(Property) -> bool) {
         while self.advance() {
             if !(self.play.watch.verdicts().all_hold() && self.seen.overdue.all_hold())

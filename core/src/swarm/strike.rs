@@ -27,10 +27,12 @@ pub(super) struct Strike<'a> {
 }
 
 impl Strike<'_> {
+    /// Draws how long a fault lasts.
     pub(super) fn span(&mut self) -> Span {
         self.dice.span(&self.plan.spans)
     }
 
+    /// Returns the nodes of this kind, or all nodes if no kind is given.
     fn nodes_of(&self, role: Option<NodeKind>) -> Vec<NodeId> {
         let roster = self.plan.config.roster();
         self.world.ids().filter(|&node| role.is_none_or(|role| roster.kind(node) == Some(role))).collect()
@@ -46,11 +48,13 @@ impl Strike<'_> {
         }
     }
 
+    /// Crashes a running node of this kind, and restarts it after a while.
     pub(super) fn crash(&mut self, role: NodeKind) -> Acts {
         let node = self.target(Some(role));
         node.map_or_else(Acts::new, |node| self.down_for_a_while(node, Span::ZERO))
     }
 
+    /// Crashes a node after the delay `from`, and restarts it a random time later.
     fn down_for_a_while(&mut self, node: NodeId, from: Span) -> Acts {
         let until = from + self.span();
         vec![(from, Fault::Crash { node }.into()), (until, Fault::Restart { node }.into())]
@@ -110,6 +114,8 @@ impl Strike<'_> {
         node.map_or_else(Acts::new, |node| self.down_for_a_while(node, Span::ZERO))
     }
 
+    /// Picks a running node, and asks `both_ends` for two faults: one to do now, and one that undoes it a random time
+    /// later.
     pub(super) fn for_a_while(
         &mut self,
         both_ends: impl FnOnce(NodeId, &mut Self) -> (Fault, Fault),
@@ -119,11 +125,13 @@ impl Strike<'_> {
         vec![(Span::ZERO, begin.into()), (self.span(), end.into())]
     }
 
+    /// Returns a range of latencies whose upper end is 2 to 12 times as long. The lower end grows by half that factor.
     pub(super) fn slower(&mut self, (shortest, longest): (Span, Span)) -> (Span, Span) {
         let times = u64::from(self.dice.between(2, 12));
         (Span(shortest.0 * times / 2), Span(longest.0 * times))
     }
 
+    /// Fires a random timer of a running node now if `kind` is `FireTimer`, or else postpones it.
     pub(super) fn timer(&mut self, kind: Kind) -> Acts {
         let Some(node) = self.target(None) else { return Acts::new() };
         let armed: Vec<_> = self.world.timers(node).map(|(timer, _)| timer).collect();
@@ -272,6 +280,7 @@ impl Strike<'_> {
         if self.dice.happens(500) { ppm } else { -ppm }
     }
 
+    /// Picks the sender and the receiver of a link, preferring nodes that talk to each other.
     fn pair(&mut self) -> Option<(NodeId, NodeId)> {
         let one = self.target(None)?;
         let role = self.plan.config.roster().kind(one);
@@ -286,6 +295,7 @@ impl Strike<'_> {
         Some(if self.dice.happens(500) { (one, other) } else { (other, one) })
     }
 
+    /// Cuts or holds one direction of a random link, and opens it again after a while.
     pub(super) fn link(&mut self, state: Gate) -> Acts {
         let Some((from, to)) = self.pair() else { return Acts::new() };
         vec![
@@ -332,7 +342,8 @@ impl Strike<'_> {
         vec![(Span::ZERO, begin.into()), (self.span(), end.into())]
     }
 
-    /// Changes a message in flight, in most cases one from or to the node of the last interesting event.
+    /// Changes a message in flight, in most cases one from or to the node of the last interesting event. `fate` returns
+    /// what is done to it now, and perhaps what is done after a delay.
     pub(super) fn flight(
         &mut self,
         fate: impl FnOnce(&mut Self) -> (FlightAction, Option<(Span, FlightAction)>),

@@ -112,7 +112,7 @@ impl Counter {
         self.costs
     }
 
-    /// Observes a step.
+    /// Adds what a step shows to the counts and the costs.
     pub fn see(&mut self, step: &Step<Member>) {
         let Some(change) = &step.change else { return };
         let node = &change.node;
@@ -138,6 +138,7 @@ impl Counter {
         }
     }
 
+    /// Counts what has happened to a job between two views, and measures its duration when it is done.
     fn job(&mut self, before: &JobView, after: &JobView) {
         let more = |count: fn(&JobView) -> u32| u64::from(count(after).saturating_sub(count(before)));
         self.tally.reissues += more(|job| job.reissued);
@@ -153,6 +154,7 @@ impl Counter {
         }
     }
 
+    /// Counts a server's election, commits and truncation between two views, and measures the size of its log.
     fn server(&mut self, before: &raft::View<kv::Command>, after: &raft::View<kv::Command>) {
         let leads = matches!(after.role, Role::Leader { .. });
         if leads && !matches!(before.role, Role::Leader { .. }) {
@@ -171,6 +173,7 @@ impl Counter {
         }
     }
 
+    /// Counts a new snapshot, as installed from a leader or as taken by the server itself.
     fn snapshots(
         &mut self,
         step: &Step<Member>,
@@ -242,6 +245,7 @@ impl Counter {
         }
     }
 
+    /// Counts a client's answers and retries between two views, and measures its rounds of requests per pause.
     fn client(&mut self, now: Time, before: &kv::ClerkView, after: &kv::ClerkView) {
         self.tally.answers += after.history.count().saturating_sub(before.history.count());
         if let (Some(before), Some(after)) = (&before.pending, &after.pending)

@@ -37,6 +37,7 @@ struct Session<'a, 'js> {
 type Outcome<T> = Option<T>;
 
 impl<'js> Session<'_, 'js> {
+    /// Runs the function of the program that a call names, and collects its results and counters.
     fn answer(&self, functions: &Functions<'js>, call: &Call<'_>) -> Judged<Answer> {
         let mut answer = Answer::default();
         match call {
@@ -59,6 +60,8 @@ impl<'js> Session<'_, 'js> {
         Ok(answer)
     }
 
+    /// Calls `map` for each record, and puts the emitted pairs into `answer`. With `skipping`, a record that fails is left
+    /// out.
     fn map(
         &self,
         map: &Function<'js>,
@@ -94,6 +97,7 @@ impl<'js> Session<'_, 'js> {
         })
     }
 
+    /// Calls `partition` for each key, and puts the numbers into `answer`. Each must be below `reduces`.
     fn partition(
         &self,
         partition: &Function<'js>,
@@ -126,6 +130,7 @@ impl<'js> Session<'_, 'js> {
         })
     }
 
+    /// Calls `combine` or `reduce`, as `name` says, for each group, and puts the results into `answer`.
     fn fold(
         &self,
         name: &str,
@@ -216,6 +221,7 @@ impl<'js> Session<'_, 'js> {
     }
 }
 
+/// Returns an optional function of the program, or the failure that it is missing.
 fn needed<'a, 'js>(name: &str, function: &'a Option<Function<'js>>) -> Judged<&'a Function<'js>> {
     function.as_ref().ok_or_else(|| failure(FailureKind::Program, format!("the function {name} is missing")))
 }

@@ -23,6 +23,7 @@
   const MOST = 2 ** 40;
 
   let owed = 0;
+  // Adds steps to the debt, and pays it once it is large enough.
   const owe = (steps) => {
     // A program can make the size of a value negative or not a number. That is charged as a very large amount.
     owed += steps >= 0 && steps < MOST ? steps : MOST;
@@ -37,12 +38,14 @@
   const proxies = new WeakSet();
   const { add, has } = WeakSet.prototype;
   let someProxies = false;
+  // Records a new proxy, and returns it.
   const known = (proxy) => {
     someProxies = true;
     apply(add, proxies, [proxy]);
     return proxy;
   };
   const isProxy = (value) => someProxies && apply(has, proxies, [value]);
+  // The steps that it costs to make this result.
   const made = (value) => {
     if (typeof value === "string") return value.length / UNITS_A_STEP;
     return isArray(value) && !isProxy(value) ? value.length * STEPS_AN_ELEMENT : 0;
@@ -53,16 +56,17 @@
     const { length } = value;
     return typeof length === "number" && length > 0 ? length : 0;
   };
+  // The steps for one pass over a text. This function and those like it get `this` and the first argument of a call.
   const linear = (self) => length(self) / UNITS_A_STEP;
   // A search compares the needle again at each place where its beginning matches.
   const searching = (self, needle) =>
     (length(self) / UNITS_A_STEP_OF_SEARCH) * (1 + (typeof needle === "string" ? needle.length : 0) / 4);
   const both = (self, other) => linear(self) + linear(other);
-  // The length of a list or of an object like a list. Throws an error if the length could change before the original function
-  // reads it.
+  // Throws the error for a list whose length could change before the original function reads it.
   const refuse = () => {
     throw new TypeError("a method of lists takes a list, or what has a number as its length, and no proxy of one");
   };
+  // The length of a list or of an object like a list. A proxy and a computed length are refused.
   const lengthOfList = (value) => {
     if (isArray(value) && !isProxy(value)) return value.length;
     if (!isObject(value)) return length(value);
@@ -111,6 +115,7 @@
     };
   };
 
+  // Replaces a built-in function by `make(original)`, under the original's name and length.
   const replace = (holder, name, make) => {
     const original = getOwnPropertyDescriptor(holder, name);
     const value = make(original.value);
@@ -118,6 +123,8 @@
     defineProperty(value, "length", { value: original.value.length, configurable: true });
     defineProperty(holder, name, { ...original, value });
   };
+  // Wraps the functions `names` of `holder`, so that a call costs `weigh(this, first argument)` and the size of its result.
+  // `ofThis` and `ofFirst` convert these two values before they are weighed.
   const charge = (weigh, holder, names, ofThis = asIs, ofFirst = asIs) => {
     for (const name of names) {
       const make = (original) =>

@@ -38,11 +38,13 @@ impl Ledger {
         }
     }
 
+    /// Marks the start of a call of the program's function, which may now emit and count.
     pub(crate) fn begin(&self) {
         self.running.set(true);
         self.complaint.take();
     }
 
+    /// Marks the end of that call.
     pub(crate) fn end(&self) {
         self.running.set(false);
     }
@@ -51,6 +53,7 @@ impl Ledger {
         self.running.get()
     }
 
+    /// Returns the number of pairs emitted so far.
     pub(crate) fn pairs(&self) -> usize {
         self.pairs.borrow().len()
     }
@@ -119,6 +122,7 @@ impl Ledger {
     }
 }
 
+/// Returns the bytes that a pair counts for in the limit on output.
 fn weight(key: &str, value: &str) -> usize {
     key.len() + value.len() + 2 * WEIGHT_OF_A_TEXT
 }

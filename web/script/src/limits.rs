@@ -88,6 +88,7 @@ pub(crate) struct Limits {
 }
 
 impl Limits {
+    /// Returns the limits of a call, which grow with the size of the code and of the input.
     pub(crate) fn of(code: &str, call: &Call<'_>) -> Self {
         let weight = code.len() + weight(call);
         Limits {

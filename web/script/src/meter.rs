@@ -43,6 +43,7 @@ impl Meter {
         self.passed.get()
     }
 
+    /// Records that a limit was exceeded, unless another was exceeded before.
     pub(crate) fn pass(&self, limit: Limit) {
         if self.passed.get().is_none() {
             self.passed.set(Some(limit));
@@ -102,6 +103,7 @@ impl Meter {
         done.expect("it was done")
     }
 
+    /// Uses up stack by recursion until only `STACK_WITHIN` bytes are left, and then calls `act`.
     #[inline(never)]
     fn lower(&self, act: &mut dyn FnMut()) {
         if self.depth() + STACK_WITHIN >= STACK {
@@ -119,10 +121,12 @@ impl Meter {
         }
     }
 
+    /// Returns the bytes of stack in use since the call began.
     fn depth(&self) -> usize {
         here().abs_diff(self.bottom)
     }
 
+    /// Gives back memory that was charged.
     pub(crate) fn free(&self, bytes: usize) {
         self.memory.set(self.memory.get() + bytes);
     }

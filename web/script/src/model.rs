@@ -59,6 +59,7 @@ impl Model {
         self.call("reads", "", operation).map(|yes| yes.is_some())
     }
 
+    /// Calls the function `name` of model.js with a fresh limit of steps. Returns its text, or none for `undefined`.
     fn call(&self, name: &str, state: &str, operation: &str) -> Result<Option<String>, String> {
         let input = Call::Map { records: &[(state, operation)], skipping: false };
         self.ledger.meter.refuel(Limits::of(&self.code, &input).steps);
@@ -91,6 +92,7 @@ fn settled<'js, T>(
     }
 }
 
+/// Formats a failure for the model's author, with its line if that is known.
 fn sentence(Failure { line, message, .. }: &Failure) -> String {
     format!("your model{}: {message}", line.map(|line| format!(", line {line}")).unwrap_or_default())
 }

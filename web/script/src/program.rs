@@ -63,6 +63,7 @@ impl<'a, 'js> Program<'a, 'js> {
         Ok((read, functions))
     }
 
+    /// Runs the program's top-level code, and looks up its functions. `map` and `reduce` must exist.
     fn eval(&self) -> Judged<Functions<'js>> {
         let done: Result<Value> =
             self.ledger.meter.within(|| self.ctx.eval_with_options(self.code, program()));
@@ -129,7 +130,7 @@ impl<'a, 'js> Program<'a, 'js> {
         }
     }
 
-    /// The value that a combine returned, as it travels.
+    /// Converts the value that a combine returned into its text in an intermediate file.
     pub(crate) fn value(&self, value: &Value<'js>) -> Judged<String> {
         match travelling(&self.ctx, &self.ledger, value, &self.asked.write) {
             Ok(Ok(text)) => Ok(text),
@@ -148,7 +149,7 @@ impl<'a, 'js> Program<'a, 'js> {
         self.settle(self.asked.kind.call((value.clone(),))).map(Some)
     }
 
-    /// Creates a JavaScript array of the values that travelled as these texts, with a single call.
+    /// Decodes texts of intermediate files into a JavaScript array of their values, with a single call into the engine.
     pub(crate) fn list(&self, texts: &[&str]) -> Judged<Value<'js>> {
         let mut json = String::from("[");
         for (place, text) in texts.iter().enumerate() {
@@ -207,6 +208,7 @@ impl<'a, 'js> Program<'a, 'js> {
         })
     }
 
+    /// Converts a thrown value into a failure with its message and its place in the program.
     fn told(&self, thrown: &Value<'js>) -> Failure {
         let told: Result<Object> = self.asked.tell.call((thrown.clone(),));
         let texts = told.and_then(|told| Ok((told.get::<_, String>(0)?, told.get::<_, String>(1)?)));
@@ -259,8 +261,9 @@ fn text_of<'js>(ctx: &Ctx<'js>, value: &Value<'js>) -> Result<std::result::Resul
 /// What a value may be.
 const VALUES: &str = "a text, a finite number, true, false, or a list or a plain object of such";
 
-/// A value as it travels from a map to a reduce, or what it is if it may not be given out. A text travels as it is and everything
-/// else as JSON, so that people can read the files of a job. A text that could be taken for JSON travels as JSON, too.
+/// Encodes a value for an intermediate file. If the value is not allowed there, the inner error says what it is. A text
+/// stays as it is and everything else becomes JSON, so that people can read the files of a job. A text that could be taken
+/// for JSON becomes JSON, too.
 fn travelling<'js>(
     ctx: &Ctx<'js>,
     ledger: &Ledger,
@@ -283,7 +286,7 @@ fn travelling<'js>(
     })
 }
 
-/// Whether a value that travelled as this text is read as JSON.
+/// Returns true if this text of an intermediate file is decoded as JSON.
 fn looks_like_json(text: &str) -> bool {
     text.starts_with(['"', '[', '{', '-'])
         || text.starts_with(|c: char| c.is_ascii_digit())
@@ -294,6 +297,7 @@ fn quoted(text: &str) -> String {
     serde_json::to_string(text).expect("a text is always JSON")
 }
 
+/// Implements the program's `emit(key, value)`: checks both, and adds the pair to the ledger.
 fn emit<'js>(
     ctx: &Ctx<'js>,
     ledger: &Ledger,

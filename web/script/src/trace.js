@@ -30,12 +30,14 @@
   // ---- The trace as a text ----
   const [site] = apply(sitesOf, new Error(), []);
   const { getFunction, getFunctionName, getFileName, getLineNumber, getColumnNumber, isNative } = getPrototypeOf(site);
+  // The file, the line and the column of a stack frame.
   const place = (site) => {
     const line = apply(getLineNumber, site, []);
     const file = apply(getFileName, site, []);
     // Positions in our own files are left out. They change between versions, and a program can emit a trace.
     return line === null || file === "splitbrain" ? file : `${file}:${line}:${apply(getColumnNumber, site, [])}`;
   };
+  // A stack frame as a line of a trace.
   const told = (site) => {
     // In a syntax error the place has no function.
     if (apply(getFunction, site, []) === null) return place(site);

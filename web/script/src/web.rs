@@ -44,6 +44,7 @@ impl Model {
     }
 }
 
+/// Converts an error into one that is thrown in JavaScript.
 fn thrown<T>(result: Result<T, String>) -> Result<T, JsError> {
     result.map_err(|why| JsError::new(&why))
 }

@@ -34,6 +34,7 @@
   defineProperty(global, "count", { value: count, writable: true, configurable: true });
 
   // ---- Functions for Rust ----
+  // A property of a value if it is a text; nothing if it is not, or if reading it throws.
   const read = (value, name) => {
     try {
       const part = value[name];
@@ -70,7 +71,7 @@
       return "[object Object]";
     }
   };
-  // The JSON of a list or a plain object; nothing if JSON would lose a part of it, as it does of a Map.
+  // Whether JSON can hold this value, not looking at what is inside it.
   const isData = (part) => {
     if (typeof part === "number") return isFiniteNumber(part);
     if (typeof part !== "object" || part === null)
@@ -78,6 +79,7 @@
     const prototype = getPrototypeOf(part);
     return isArray(part) || prototype === plain || prototype === null;
   };
+  // The JSON of a list or a plain object; nothing if JSON would lose a part of it, as it does of a Map.
   const write = (value) => {
     let whole = true;
     const json = stringify(value, (_, part) => {

@@ -131,6 +131,7 @@ pub(crate) fn called(ctx: &Ctx<'_>, ledger: &Ledger, otherwise: &str) -> Result<
     if ledger.is_running() { Ok(()) } else { Err(complain(ctx, ledger, otherwise.into())) }
 }
 
+/// Implements the program's `count(name, by = 1)`: checks both, and adds to the counter.
 fn count<'js>(
     ctx: &Ctx<'js>,
     ledger: &Ledger,

@@ -52,6 +52,7 @@ export class Reader {
     this.at += length;
   }
 
+  /** Reads a UTF-8 text that has its length before it. */
   name(): string {
     return text.decode(this.take(this.number()));
   }

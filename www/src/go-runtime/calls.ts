@@ -10,7 +10,7 @@ type Calls = Readonly<Record<string, (stack: number) => void>>;
 const utf8 = new TextDecoder();
 const toUtf8 = new TextEncoder();
 
-/** The functions for a machine. They serve whichever process uses it. */
+/** The imports of a machine's WebAssembly instance. They act on whichever process uses the machine at the time. */
 export function callsFor(machine: Machine): { readonly gojs: Calls; readonly lab: WebAssembly.ModuleImports } {
   const user = (): Process => {
     if (machine.user === null) throw new Error("a program must not run without a process");
@@ -28,6 +28,7 @@ export function callsFor(machine: Machine): { readonly gojs: Calls; readonly lab
     view.setUint32(at, value, true);
     view.setUint32(at + 4, Math.floor(value / 2 ** 32), true);
   };
+  /** The bytes of the Go slice or string whose address and length are stored at `at`. */
   const bytes = (at: number): Uint8Array => {
     const from = integer(at);
     return machine.bytes.subarray(from, from + integer(at + 8));
@@ -36,7 +37,9 @@ export function callsFor(machine: Machine): { readonly gojs: Calls; readonly lab
     const encoded = bytes(at);
     return shortText(encoded) ?? utf8.decode(encoded);
   };
+  /** The value whose reference is stored at `at`. */
   const value = (at: number): Value => user().references.read(memory(), at);
+  /** The values in the Go slice of references that is stored at `at`. */
   const values = (at: number): Value[] => {
     const from = integer(at);
     return Array.from({ length: integer(at + 8) }, (_, i) => value(from + 8 * i));

@@ -112,14 +112,16 @@ export function rewriteBody(code: Reader, number: number, additions: Additions, 
   out.append(code.bytes.subarray(copied, code.end));
 }
 
-/** Uses up work, and traps if too little is left. */
+/**
+ * The instructions that subtract `amount` from the work left, and trap if it is used up and `place` is one to stop at.
+ */
 const spend = ({ work, stops }: Additions, amount: number, place: number): readonly number[] => [
   ...[OP.globalGet, ...work, OP.i64Const, ...signed(amount), OP.i64Sub, OP.globalSet, ...work],
   ...[OP.globalGet, ...work, OP.i64Const, 0, OP.i64LtS, OP.if, EMPTY],
   ...[OP.i32Const, ...signed(place), OP.call, ...stops, OP.if, EMPTY, OP.unreachable, OP.end, OP.end],
 ];
 
-/** A number that is not negative, as an instruction wants its constant: the highest bit of the last byte is the sign. */
+/** Encodes a number that is not negative as signed LEB128, the form of an instruction's constant. */
 export function signed(value: number): readonly number[] {
   const bytes: number[] = [];
   let rest = value;
@@ -130,7 +132,7 @@ export function signed(value: number): readonly number[] {
   return [...bytes, rest];
 }
 
-/** A constant of up to 16 bits that is not negative; else -1. */
+/** Reads the operand of `i32.const`. Returns -1 if it is negative or takes more than three bytes. */
 function smallConstant(code: Reader): number {
   const start = code.at;
   code.skipNumber();

@@ -41,7 +41,7 @@ export interface Crash {
   readonly functions: readonly string[];
 }
 
-/** Reads an error that has come out of a program. Throws it again if it is none of WebAssembly, but a mistake of ours. */
+/** Explains a trap that has come out of a program. Any other error is a mistake of ours, and is thrown again. */
 export function crashOf(error: unknown, { machine }: Process, names: Uint8Array | null): Crash {
   if (!(error instanceof Error && isTrap(error))) throw error;
   const known = names === null ? new Map<number, string>() : functionNames(names);

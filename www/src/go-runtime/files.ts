@@ -50,6 +50,7 @@ export class Files {
   readonly #directories = new Set(["/", "/tmp"]);
   readonly #opened = new Map<number, Opened>();
 
+  /** An independent copy. The bytes of each file are shared until one side writes to it. */
   copy(): Files {
     const copy = new Files();
     const copies = new Map<File, File>();
@@ -170,6 +171,7 @@ export class Files {
     }
   }
 
+  /** The open file with this handle. Throws if the handle is unknown or is that of a directory. */
   #file(handle: number): Opened & { readonly file: File } {
     const opened = this.#opened.get(handle);
     if (opened === undefined) throw new HostError("EBADF");

@@ -19,7 +19,7 @@ export const EMPTY: Image = { pages: [], added: 0 };
 
 export const sizeOf = (image: Image): number => image.pages.length * PAGE;
 
-/** Takes an image of the first `size` bytes. */
+/** Takes an image of the first `size` bytes. Pages that have not changed are shared with `before`. */
 export function takeImage(memory: ArrayBuffer, size: number, before: Image): Image {
   const words = new Int32Array(memory, 0, size / 4);
   const pages: Page[] = new Array(size / PAGE);
@@ -45,7 +45,7 @@ export function putImage(image: Image, memory: ArrayBuffer): void {
   }
 }
 
-/** Compares four numbers in each pass, which takes two thirds of the time. */
+/** Whether the words at `from` equal a page. Comparing four in each pass takes two thirds of the time. */
 function isEqual(words: Int32Array, from: number, page: Page): boolean {
   for (let i = 0, at = from; i < WORDS; i += 4, at += 4) {
     const isSame =
@@ -58,7 +58,10 @@ function isEqual(words: Int32Array, from: number, page: Page): boolean {
   return true;
 }
 
-/** Most pages of a Go program are zeros. Comparing them with a number instead of another page takes half the time. */
+/**
+ * Whether the page at `from` is all zeros. Most pages of a Go program are zeros. Comparing them with a number instead
+ * of another page takes half the time.
+ */
 function isZero(words: Int32Array, from: number): boolean {
   for (let at = from; at < from + WORDS; at += 4) {
     if (words[at] !== 0 || words[at + 1] !== 0 || words[at + 2] !== 0 || words[at + 3] !== 0) return false;

@@ -15,7 +15,9 @@ const MOST_WORK = 2_000_000_000;
 /** The one event that is for the host. It comes before the start, and says how the program is run: `Seating` in the engine. */
 const SEAT = 200;
 
-/** The environment variables of a process; null in a run that has no seating. Such a run must replay to the letter. */
+/**
+ * The environment variables of a process; null in an older run without the event `SEAT`, which must replay unchanged.
+ */
 type Environment = Readonly<Record<string, string>> | null;
 
 type Phase = "new" | "running" | "over";
@@ -37,6 +39,7 @@ export class Instance {
   /** The last known contents of the memory, with which the next save shares pages. */
   #saved: Contents;
 
+  /** Creates an instance that starts with its first event. All its random numbers come from `seed`. */
   static boot(program: Program, seed: number): Instance {
     const machine = program.takeMachine();
     machine.load(program.birth);
@@ -98,6 +101,7 @@ export class Instance {
     return this.#records.take();
   }
 
+  /** Takes a snapshot of the waiting process, from which `restore` makes a new instance. */
   save(): Saved {
     const process = this.#process.save(this.#saved);
     this.#saved = process.contents;
@@ -110,11 +114,13 @@ export class Instance {
     this.#program.giveBack(this.#process.machine);
   }
 
+  /** Sets the environment variables. Unless they are null, an endless loop is then stopped in the user's own code. */
   #seat(environment: Environment): void {
     this.#environment = environment;
     if (environment && this.#program.lines) this.#process.machine.stopWithin(this.#program.lines.own);
   }
 
+  /** Runs the process: starts it on its first event, hands it a later one, or wakes it if the event is empty. */
   #deliver(event: Uint8Array): void {
     if (event.length > 0) this.#process.inbox = event;
     if (this.#phase === "new") {
@@ -124,6 +130,7 @@ export class Instance {
     else this.#process.wake();
   }
 
+  /** Ends the process after a trap, and adds a record that says why and where it stopped. */
   #tellCrash(error: unknown): void {
     const { isSpent, reason, functions } = crashOf(error, this.#process, this.#program.names);
     this.#phase = "over";

@@ -88,7 +88,10 @@ export function skipOperands(op: number, code: Reader): void {
   else throw new Damaged(`the instruction 0x${op.toString(16)} is unknown`);
 }
 
-/** Conversions that saturate have no operands; what moves a whole range of memory or of a table has one or two. */
+/**
+ * Skips an instruction with the prefix 0xfc. Conversions that saturate have no operands; what moves a whole range of
+ * memory or of a table has one or two.
+ */
 function skipBulk(code: Reader): void {
   const op = code.number();
   if (op > 17) throw new Damaged(`the instruction 0xfc ${op} is unknown`);
@@ -97,7 +100,10 @@ function skipBulk(code: Reader): void {
   if ([8, 10, 12, 14].includes(op)) code.skipNumber();
 }
 
-/** Vectors of 128 bits: loads and stores have a place in memory, some instructions a lane, and constants 16 bytes. */
+/**
+ * Skips an instruction with the prefix 0xfd. Vectors of 128 bits: loads and stores have a place in memory, some
+ * instructions a lane, and constants 16 bytes.
+ */
 function skipVector(code: Reader): void {
   const op = code.number();
   const isConstant = op === 12 || op === 13;

@@ -83,6 +83,7 @@ export class Lines {
     return `${file}:${this.#value(record + FUNCTION.line, block)}`;
   }
 
+  /** The source file of a block, in the function whose record is at `record`; empty if it is not known. */
   #file(record: number, block: number): string {
     const number = this.#value(record + FUNCTION.file, block);
     if (number < 0) return "";
@@ -90,7 +91,11 @@ export class Lines {
     return this.#text(this.#word(HEADER.files) + this.#word(listed));
   }
 
-  /** A table of values is a list of pairs: a change of the value, with the sign in its lowest bit, and the blocks for which it holds. */
+  /**
+   * Looks up a block in the table of values whose offset is stored at `field`; -1 if there is no table. A table of
+   * values is a list of pairs: a change of the value, with the sign in its lowest bit, and the blocks for which it
+   * holds.
+   */
   #value(field: number, block: number): number {
     if (this.#word(field) === 0) return -1;
     const reader = new Reader(this.#bytes, this.#word(HEADER.values) + this.#word(field));

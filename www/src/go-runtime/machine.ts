@@ -51,6 +51,7 @@ export class Machine {
     this.renewViews();
   }
 
+  /** Points `bytes` and `view` at the memory again. Growing the memory makes the old views unusable. */
   renewViews(): void {
     this.bytes = new Uint8Array(this.#memory.buffer);
     this.view = new DataView(this.#memory.buffer);
@@ -81,6 +82,7 @@ export class Machine {
     return this.#stop.at.value;
   }
 
+  /** Copies the memory and the globals. Pages that have not changed are shared with `before`. */
   save(before: Image = EMPTY): Contents {
     return {
       image: takeImage(this.#memory.buffer, this.size, before),
@@ -88,6 +90,7 @@ export class Machine {
     };
   }
 
+  /** Replaces the memory and the globals by saved ones, and clears what the last process left beyond them. */
   load({ image, globals }: Contents): void {
     this.stopWithin({ from: 0, to: 2 ** 31 });
     const used = this.size;

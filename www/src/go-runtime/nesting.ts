@@ -44,6 +44,7 @@ export class Nesting {
     return Math.max(0, this.#set);
   }
 
+  /** Opens a block or an `if`. */
   open(): void {
     this.#starts.push(BLOCK);
   }
@@ -69,6 +70,7 @@ export class Nesting {
     this.#set = variable === this.#jumps?.variable ? constant : -1;
   }
 
+  /** Forgets the constant that `set` noted. It holds only for the instruction right after it. */
   forget(): void {
     this.#set = -1;
   }
@@ -83,6 +85,10 @@ export class Nesting {
     return block === undefined ? start : (this.#jumps.ends[block] ?? null);
   }
 
+  /**
+   * If Go's loop of all jumps begins here, reads its blocks and its branch table. Else returns null and leaves `code`
+   * as it is.
+   */
   #readJumps(code: Reader): Jumps | null {
     const ahead = new Reader(code.bytes, code.at, code.end);
     let count = 0;

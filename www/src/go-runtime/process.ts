@@ -90,7 +90,10 @@ export class Process implements Caller {
     this.#listener = listener;
   }
 
-  /** Only a process that waits can be saved: while it runs, a part of it is on the browser's own stack. */
+  /**
+   * Takes a snapshot that shares unchanged pages with `before`. Only a process that waits can be saved: while it runs,
+   * a part of it is on the browser's own stack.
+   */
   save(before: Contents): SavedProcess {
     return {
       contents: this.machine.save(before.image),
@@ -110,6 +113,7 @@ export class Process implements Caller {
     return timer && Math.ceil(timer.due / MICROSECOND);
   }
 
+  /** The virtual time in microseconds. */
   get now(): number {
     return Math.floor(this.#state.now / MICROSECOND);
   }
@@ -132,6 +136,7 @@ export class Process implements Caller {
 
   // ── Calls into the program ─────────────────────────────────────────────────────────────────────────────────────
 
+  /** Starts the program with these command-line arguments and environment variables, and runs it until it waits. */
   start(values: readonly string[], environment: Readonly<Record<string, string>> = {}): void {
     const { bytes, view } = this.machine;
     let at = ARGUMENTS;
@@ -155,7 +160,10 @@ export class Process implements Caller {
     this.machine.resume();
   }
 
-  /** Calls the first function that the program has handed out. In our Go file that one fetches the event in the inbox, and looks what is new. */
+  /**
+   * Calls the first function that the program has handed out. In splitbrain_test.go it fetches the event in the inbox,
+   * and reports changes of the Raft's state.
+   */
   look(): void {
     this.#signal(LOOK);
   }
@@ -165,12 +173,14 @@ export class Process implements Caller {
     this.#signal(DEADLOCK);
   }
 
+  /** Calls a function that the program has handed out, and returns its result. */
   callGo({ id }: GoFunction, values: readonly Value[]): Value {
     const event = new Thing({ id, this: null, args: [...values], result: undefined });
     this.#signal(event);
     return event.members.get("result");
   }
 
+  /** Hands an event to Go's runtime, and runs the program until it waits again. */
   #signal(event: Thing): void {
     this.#go.members.set("_pendingEvent", event);
     this.machine.resume();
@@ -178,6 +188,10 @@ export class Process implements Caller {
 
   // ── Calls of the program ───────────────────────────────────────────────────────────────────────────────────────
 
+  /**
+   * Returns the virtual time in nanoseconds. Each reading advances it a little, and by the time that the work since the
+   * last one took.
+   */
   readClock(): number {
     const state = this.#state;
     state.now += GLANCE;
@@ -189,12 +203,13 @@ export class Process implements Caller {
     return state.now;
   }
 
+  /** Reads the clock as a date: the time since 1970. */
   readDate(): { readonly seconds: number; readonly nanoseconds: number } {
     const time = this.readClock() + this.#state.skew;
     return { seconds: EPOCH_SECONDS + Math.floor(time / SECOND), nanoseconds: time % SECOND };
   }
 
-  /** Returns the time-out's number. */
+  /** Sets the process's only time-out, in place of an earlier one, and returns its number. */
   setTimer(milliseconds: number): number {
     const id = ++this.#state.timers;
     this.#state.timer = { id, due: this.#state.now + milliseconds * MILLISECOND };
@@ -210,6 +225,7 @@ export class Process implements Caller {
     this.#state.timer = null;
   }
 
+  /** Fills the bytes with random numbers that follow from the seed. */
   fillWithChance(bytes: Uint8Array): void {
     for (let i = 0; i < bytes.length; i += 4) {
       const drawn = this.#draw();
@@ -221,10 +237,12 @@ export class Process implements Caller {
     this.#listener.print(bytes);
   }
 
+  /** Passes on a record that the program has written for the engine. */
   emit(bytes: Uint8Array): void {
     this.#listener.emit(bytes);
   }
 
+  /** The object through which `syscall/js` receives its events. */
   get #go(): Thing {
     return this.references.at(GO) as Thing;
   }

@@ -12,7 +12,7 @@ export { NotAProgram };
 
 /** A function that every program with Go tests has. Its name is in the program even if it was built without debug information. */
 const RUNS_TESTS = "testing.(*M).Run";
-/** A function of the course's tester since 2026. */
+/** A function of MIT's tester since 2026. */
 const STARTS_PROCESSES = "tester1.runDaemon";
 
 /** A machine with a larger memory is not kept for the next process, since a memory cannot shrink. */
@@ -84,11 +84,12 @@ export class Program {
     return Instance.restore(this, saved);
   }
 
-  /** A machine with unknown content. */
+  /** Takes an idle machine, or makes a new one. Its memory may still hold an earlier process. */
   takeMachine(): Machine {
     return this.#idle.pop() ?? new Machine(this.#module, this.#exports);
   }
 
+  /** Takes a machine from its process, and keeps it for the next one unless it has grown too large. */
   giveBack(machine: Machine): void {
     machine.user = null;
     if (machine.bytes.length <= MOST_KEPT) this.#idle.push(machine);

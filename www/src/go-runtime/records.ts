@@ -25,24 +25,25 @@ export class Records implements Listener {
   /** Text that has no record yet. Go writes some lines in many small parts, which become one record. */
   readonly #text = new Writer();
 
-  /** A record of the host itself, with a number or with text. */
+  /** Adds a record of the host itself, with a number or with text. */
   add(kind: keyof typeof RECORD, number: number, text = ""): void {
     this.#endText();
     this.#add(RECORD[kind], number, new TextEncoder().encode(text));
   }
 
+  /** Collects printed text, which becomes one record when another record follows or all are taken. */
   print(bytes: Uint8Array): void {
     this.#text.append(bytes);
   }
 
-  /** A record of the program. */
+  /** Adds a record that the program has written. */
   emit(bytes: Uint8Array): void {
     this.#endText();
     this.#size(bytes.length);
     this.#all.append(bytes);
   }
 
-  /** All records since the last call, each after its length. */
+  /** Removes and returns all records so far, each after its length. */
   take(): Uint8Array<ArrayBuffer> {
     this.#endText();
     const taken = new Uint8Array(this.#all.written);
@@ -50,6 +51,7 @@ export class Records implements Listener {
     return taken;
   }
 
+  /** Turns the collected text, if there is any, into a record. */
   #endText(): void {
     if (this.#text.length > 0) this.#add(RECORD.text, 0, this.#text.written);
     this.#text.length = 0;
@@ -63,6 +65,7 @@ export class Records implements Listener {
     this.#all.append(new Uint8Array(header.buffer)).append(data);
   }
 
+  /** Writes a record's length as four bytes, lowest first. */
   #size(length: number): void {
     this.#all.append([length & 0xff, (length >>> 8) & 0xff, (length >>> 16) & 0xff, length >>> 24]);
   }

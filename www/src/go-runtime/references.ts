@@ -41,6 +41,7 @@ export class References {
     return this.#values[place];
   }
 
+  /** The value of the reference at this address of Go's memory. */
   read(memory: DataView, address: number): Value {
     const number = memory.getFloat64(address, true);
     if (number === 0) return undefined;
@@ -59,6 +60,7 @@ export class References {
     memory.setUint32(address + 4, NAN | kindOf(value), true);
   }
 
+  /** Releases one reference to a value. After the last one, its place is free again. */
   drop(place: number): void {
     const count = (this.#counts[place] ?? 0) - 1;
     this.#counts[place] = count;
@@ -68,6 +70,7 @@ export class References {
     this.#free.push(place);
   }
 
+  /** The place of a value in the table. A new value is added. */
   #placeOf(value: Value): number {
     const known = this.#places.get(value);
     if (known !== undefined) return known;

@@ -40,7 +40,7 @@ export function refuseOthers(bytes: Uint8Array): void {
   throw new NotAProgram(`This file is ${kind?.[1] ?? describeText(bytes) ?? `no WebAssembly program. ${BUILD_IT}.`}`);
 }
 
-/** What a text is; undefined if the bytes are no text. */
+/** Says what kind of text a file is and what to do instead, to follow “This file is”; undefined if it is no text. */
 function describeText(bytes: Uint8Array): string | undefined {
   const start = bytes.subarray(0, 4096);
   if (start.some((byte) => byte < 9 || (byte > 13 && byte < 32))) return undefined;
@@ -51,6 +51,7 @@ function describeText(bytes: Uint8Array): string | undefined {
   return `a text, not a program. ${BUILD_IT}.`;
 }
 
+/** The error for a file that is damaged or incomplete. */
 export const cutShort = (): NotAProgram =>
   new NotAProgram("This file is damaged or incomplete. Build it again, or copy it again.");
 

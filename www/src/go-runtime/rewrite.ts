@@ -34,6 +34,7 @@ export interface Rewritten {
 /** The name under which a global is exported. Go has no names with a space, so it is free. */
 const exportName = (global: number): string => `global ${global}`;
 
+/** Encodes a number as unsigned LEB128. */
 const written = (value: number): Uint8Array => new Writer().number(value).written;
 
 /** What the module imports. */
@@ -49,6 +50,7 @@ export function importsOf(sections: readonly Section[]): Import[] {
   return imports;
 }
 
+/** Returns the module with the changes listed at the top of this file, and the names of its new exports. */
 export function rewrite(bytes: Uint8Array): Rewritten {
   const sections = sectionsOf(bytes);
   const body = (id: number): Reader => {
@@ -112,6 +114,7 @@ function extended(section: Reader, more: number, items: Uint8Array | readonly nu
     .append(items).written;
 }
 
+/** The export section, with these globals added. */
 function exportAll(section: Reader, globals: readonly number[]): Uint8Array {
   const items = new Writer();
   for (const global of globals)
@@ -143,6 +146,7 @@ function mutableGlobals(section: Reader): number[] {
   return mutable;
 }
 
+/** The code section, with each function rewritten to count its work, and with the function bodies `more` added. */
 function rewriteCode(section: Reader, additions: Additions, more: readonly (readonly number[])[]): Uint8Array {
   const count = section.number();
   const out = new Writer(section.end + (section.end >> 3)).number(count + more.length);

@@ -1,4 +1,4 @@
-// Runs the tests in a student's program in virtual time: the course's own ones, as they are. Each test gets a process of its own, so its result
+// Runs the tests in a student's program in virtual time: MIT's own tests, as they are. Each test gets a process of its own, so its result
 // depends on the seed only, and not on the tests before it. A test that crashes does not end the others.
 
 import { crashOf } from "./crash.js";
@@ -33,7 +33,7 @@ const MOST_WORK = 10_000_000_000;
  * time, they would send many times as many.
  */
 const PACE = 0.5;
-/** The virtual time after which a test has failed. The slowest tests of the course take about a minute. */
+/** The virtual time after which a test has failed. The slowest of MIT's tests take about a minute. */
 const TIMEOUT = "5m";
 
 /** The names of the tests in a program, in the order of the source code. */
@@ -82,6 +82,7 @@ export class Suite {
     this.#output = [];
   }
 
+  /** Takes one step of the named test, starting it if needed, and records its result when it ends. */
   #advance(name: string): void {
     const { seed, environment = {}, onLine } = this.#options;
     this.#run ??= new Run(
@@ -156,6 +157,7 @@ class Run implements Listener {
     return true;
   }
 
+  /** Starts the process, or skips ahead to its time-out, or tells it of the deadlock if it has no time-out. */
   #advance(): void {
     const process = this.#process;
     if (!this.#hasStarted) {
@@ -174,12 +176,14 @@ class Run implements Listener {
     for (const line of lines) this.#onLine(line);
   }
 
+  /** Records are for the cluster, so a test's are ignored. */
   emit(): void {}
 
   release(): void {
     this.#program.giveBack(this.#process.machine);
   }
 
+  /** Passes on the unfinished last line of the output, and then these lines. */
   #end(more: readonly string[]): void {
     if (this.#line !== "") this.#onLine(this.#line);
     this.#line = "";

@@ -14,8 +14,11 @@ export interface Caller {
 
 type Call = (caller: Caller, values: readonly Value[]) => Value;
 
+/** An object that programs cannot change. */
 const fixed = (members: Readonly<Record<string, Value>>): Thing => new Thing(members, true);
+/** A function that Go can call. */
 const does = (call: Call): HostFunction => new HostFunction(call);
+/** A function that always returns this value. */
 const gives = (value: Value): HostFunction => does(() => value);
 
 const text = (value: Value): string => (typeof value === "string" ? value : "");
@@ -58,6 +61,7 @@ function range([, buffer, offset, length, position]: readonly Value[]): [Uint8Ar
 const DIRECTORY = 0o40_755;
 const FILE = 0o100_644;
 
+/** A file's status in the form of Node's `fs.Stats`. */
 const statusOf = ({ isDirectory, size }: Status): Thing =>
   new Thing({
     isDirectory: gives(isDirectory),

@@ -55,6 +55,7 @@ export class HostError extends Error {
   }
 }
 
+/** Reads `value[name]` for a Go program: a member of an object, or the length of a text or a list. */
 export function memberOf(value: Value, name: string): Value {
   if (value instanceof Thing) return value.members.get(name);
   const hasLength = typeof value === "string" || value instanceof Uint8Array || Array.isArray(value);

@@ -37,7 +37,8 @@ const RANK: i64 = 100;
 const SHORTEST: i64 = 1_000_000;
 
 impl Clock {
-    /// Returns none if the times are too far apart.
+    /// Creates the clock from the moments of all operations, and the `Start` and `End` of each note. Returns none if the
+    /// times are too far apart.
     pub(super) fn new(
         operations: impl Iterator<Item = Moment>,
         notes: impl Iterator<Item = [i64; 2]>,
@@ -85,7 +86,7 @@ impl Clock {
         Some(clock)
     }
 
-    /// Returns what the times are worth.
+    /// Returns whether the times are exact, estimated, or only tell the order.
     pub(super) fn times(&self) -> Times {
         self.times
     }
@@ -111,12 +112,13 @@ impl Clock {
         self.since_first(at)
     }
 
+    /// Returns the time that is set aside for notes before the first operation, and for those after the last.
     fn margin(&self) -> i64 {
         self.length / 16 + 1
     }
 }
 
-/// Returns the time of a rank between two ranks with these times.
+/// Interpolates the time of `rank` between two pairs of a rank and its time.
 fn between((low, from): (i64, i64), (high, to): (i64, i64), rank: i64) -> i64 {
     let part = i128::from(to - from) * i128::from(rank - low) / i128::from((high - low).max(1));
     from.saturating_add(i64::try_from(part).unwrap_or(0))

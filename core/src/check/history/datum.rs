@@ -34,6 +34,7 @@ impl<'a> Datum<'a> {
         Some(text.strip_prefix(':').unwrap_or(text))
     }
 
+    /// Returns the keys and values of a map. Other data have none.
     pub(super) fn fields(&self) -> &[(Datum<'a>, Datum<'a>)] {
         if let Datum::Map(fields) = self { fields } else { &[] }
     }
@@ -42,6 +43,7 @@ impl<'a> Datum<'a> {
         self.fields().iter().find(|(key, _)| key.name() == Some(name)).map(|(_, value)| value)
     }
 
+    /// Returns the items of a list of exactly two.
     pub(super) fn pair(&self) -> Option<&[Datum<'a>; 2]> {
         if let Datum::List(items) = self { items[..].try_into().ok() } else { None }
     }
@@ -51,6 +53,7 @@ impl<'a> Datum<'a> {
         number::plain(self.name()?)?.parse().ok()
     }
 
+    /// Parses `true` or `false`, in upper or lower case.
     pub(super) fn truth(&self) -> Option<bool> {
         self.name()?.to_ascii_lowercase().parse().ok()
     }
@@ -65,7 +68,7 @@ impl<'a> Datum<'a> {
         }
     }
 
-    /// Returns the values of a set.
+    /// Returns the values of a list or a set, each as text. Nil counts as an empty list.
     pub(super) fn scalars(&self) -> Result<Vec<Value>, Wrong> {
         match self {
             Datum::List(items) | Datum::Set(items) => items.iter().map(Datum::scalar).collect(),
@@ -136,7 +139,7 @@ pub(super) fn quoted(text: &str) -> String {
     serde_json::to_string(text).unwrap_or_default()
 }
 
-/// Returns the beginning of what was found, for an error.
+/// Formats a value for an error: in backticks, and cut after 60 characters.
 pub(super) fn shown(value: &impl ToString) -> String {
     const LONGEST: usize = 60;
     let text = value.to_string();

@@ -33,7 +33,7 @@ impl Display for Operation {
         }
         match self.reply() {
             None => f.write_str(" → ?"),
-            // These are the course's own words, which its students know.
+            // These are the words of MIT's labs, which students know.
             Some(Reply::Refused) if matches!(self.call, Call::Put(..)) => f.write_str(" → ErrVersion"),
             Some(Reply::Value(None)) if matches!(self.call, Call::Put(..)) => f.write_str(" → ErrNoKey"),
             Some(Reply::Maybe) => f.write_str(" → ErrMaybe"),

@@ -38,6 +38,7 @@ pub(super) fn text_of<'a>(bytes: &'a [u8], notes: &mut Vec<String>) -> Result<Co
     Ok(if text.contains('\n') || !text.contains('\r') { text } else { text.replace('\r', "\n").into() })
 }
 
+/// Decodes UTF-16. `unit` joins two bytes in the file's byte order.
 fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<String, &'static str> {
     let (units, rest) = bytes.as_chunks();
     let text: Result<String, _> = char::decode_utf16(units.iter().copied().map(unit)).collect();

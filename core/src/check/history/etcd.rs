@@ -20,6 +20,7 @@ pub(super) fn is_one(text: &str) -> bool {
     first.is_some_and(|first| first.datum.field("Input").is_some() && first.datum.field("Call").is_some())
 }
 
+/// Parses the text of `reading` as etcd's operations, and adds them to `reading`.
 pub(super) fn read_into(reading: &mut Reading<'_>) -> Result<(), Malformed> {
     if reading.model != Model::Etcd {
         return Err(Malformed::at(
@@ -57,13 +58,14 @@ pub(super) fn read_into(reading: &mut Reading<'_>) -> Result<(), Malformed> {
     Ok(())
 }
 
+/// Parses the `Input` of an operation.
 pub(super) fn call(input: &Datum<'_>) -> Result<Call, Wrong> {
     let request: Request = typed(input, "a request to etcd")?;
     let expected = "a request to etcd: range, txn, leaseGrant, leaseRevoke, compact or defragment";
     request.is_whole().then(|| Call::Etcd(Rc::new(request))).ok_or_else(|| input.is_not(expected))
 }
 
-/// Returns none if the client did not learn the outcome.
+/// Parses the `Output` of an operation. Returns none if the client did not learn the outcome.
 pub(super) fn reply(output: &Datum<'_>) -> Result<Option<Reply>, Wrong> {
     let response: Response = typed(output, "a response of etcd")?;
     if response.is_patched() {
@@ -75,11 +77,12 @@ pub(super) fn reply(output: &Datum<'_>) -> Result<Option<Reply>, Wrong> {
     Ok((!response.is_unknown()).then(|| Reply::Etcd(Rc::new(response))))
 }
 
+/// Deserializes a datum. `expected` is what an error calls a `T`.
 fn typed<T: DeserializeOwned>(datum: &Datum<'_>, expected: &str) -> Result<T, Wrong> {
     json::understand(plain(datum)).map_err(|error| (expected.into(), in_plain_words(&error.to_string())))
 }
 
-/// Converts a datum. Fields that are null are left out, since Go writes that for what is absent.
+/// Converts a datum to a JSON value. Fields that are null are left out, since Go writes that for what is absent.
 fn plain(datum: &Datum<'_>) -> Value {
     match datum {
         Datum::Nil => Value::Null,

@@ -65,6 +65,7 @@ impl Events {
         }
     }
 
+    /// Handles an `:invoke`: keeps the call as the open operation of its process.
     fn invoked(&mut self, reading: &mut Reading<'_>, event: &Event<'_>, offset: usize) -> Result<(), Wrong> {
         let Event { process, f, .. } = *event;
         if self.open.contains_key(&process) {
@@ -85,6 +86,7 @@ impl Events {
         Ok(())
     }
 
+    /// Ends the open operation of a process: `:ok` adds it with its answer, `:info` adds it without one, `:fail` drops it.
     fn completed(
         &mut self,
         reading: &mut Reading<'_>,
@@ -131,6 +133,8 @@ impl Events {
         }
     }
 
+    /// Returns an event's key (nil if it has none) and its value. With `splits`, a pair is read as `[key value]`. It is an
+    /// error if earlier events had their keys in another place.
     fn key_and_value<'a>(
         &mut self,
         event: &Event<'a>,
@@ -154,7 +158,7 @@ impl Events {
         Err((expected.into(), shown(event.value)))
     }
 
-    /// Returns the answer in the value of an `:ok`.
+    /// Converts the value of an `:ok` to the kind of reply that the operation's call has.
     fn reply(&self, model: Model, operation: &Operation, value: &Datum<'_>) -> Result<Reply, Wrong> {
         let answer = || self.answer(operation, value);
         Ok(match &operation.call {
@@ -209,11 +213,12 @@ impl Events {
     }
 }
 
-/// Jepsen's tests of queues end with a `:drain`, which takes many values.
+/// Returns true for the call `:drain`, which takes many values from a queue at the end of Jepsen's tests.
 fn is_drain(reading: &Reading<'_>, f: &str) -> bool {
     f == "drain" && reading.model == Model::Queue
 }
 
+/// Returns the error for a `:drain` without an answer.
 fn endless_drain() -> Wrong {
     ("a :drain that tells its values".into(), "one without an answer: judge the history before it".into())
 }

@@ -127,10 +127,12 @@ impl File {
         }
     }
 
+    /// Returns true if each key holds a single value: the model is a register or a key/value store.
     pub(super) fn is_of_values(&self) -> bool {
         matches!(self.model, Model::Register | Model::KeyValue)
     }
 
+    /// Reads a page of Porcupine.
     fn of_record(text: &str, options: &Options) -> Result<File, Malformed> {
         let mut record = record::read(text)?;
         let (model, operations) = match &mut record.history {

@@ -44,6 +44,7 @@ pub fn read(text: &str, model: Model) -> Result<History, Malformed> {
     Reading::new(text, model).strictly(read_into)
 }
 
+/// Parses the text of `reading` as Jepsen's events (EDN, JSON, a table or a log), and adds their operations to `reading`.
 pub(super) fn read_into(reading: &mut Reading<'_>) -> Result<(), Malformed> {
     let (mut events, mut last_index, mut has_values) = (Events::default(), None, false);
     let mut take = |reading: &mut Reading<'_>, map: &Datum<'_>, offset: usize| {
@@ -84,6 +85,7 @@ pub(super) fn read_into(reading: &mut Reading<'_>) -> Result<(), Malformed> {
     events.finish(reading)
 }
 
+/// Checks that an event's `:index`, if it has one, is above `last_index`, and stores it there.
 fn in_order(map: &Datum<'_>, last_index: &mut Option<u64>) -> Result<(), Wrong> {
     // Jepsen writes -1 for an event that has no index yet.
     let Some(index) = map.field("index").filter(|index| !matches!(index, Datum::Nil | Datum::Word("-1")))
@@ -206,6 +208,7 @@ pub fn write(operations: &[Operation]) -> String {
     text
 }
 
+/// Returns the `:f` and the `:value` to write for an operation's call or, with `is_end`, for its completion.
 fn f_and_value(operation: &Operation, is_end: bool) -> (&str, String) {
     let answer = match operation.reply() {
         Some(Reply::Value(value)) if is_end => written(value),

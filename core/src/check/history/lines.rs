@@ -27,6 +27,7 @@ pub fn read(text: &str, model: Model) -> Result<History, Malformed> {
 /// A time: its whole part, and the digits after its point without zeros at their end.
 type Time = (u64, String);
 
+/// Parses the text of `reading` as one JSON object for each operation, and adds the operations to `reading`.
 pub(super) fn read_into(reading: &mut Reading<'_>) -> Result<(), Malformed> {
     let mut times: Vec<Time> = Vec::new();
     reading.records("an operation as a line of JSON", &mut |reading, record, offset| {
@@ -66,6 +67,7 @@ pub(super) fn read_into(reading: &mut Reading<'_>) -> Result<(), Malformed> {
     Ok(())
 }
 
+/// Parses one line. Returns the operation, and the times of its call and its answer with their fractions.
 fn operation(reading: &mut Reading<'_>, record: &Datum<'_>) -> Result<(Operation, [Time; 2]), Wrong> {
     let field =
         |name: &str| record.field(name).ok_or_else(|| record.is_not(format!("an operation with `{name}`")));
@@ -87,6 +89,7 @@ fn operation(reading: &mut Reading<'_>, record: &Datum<'_>) -> Result<(Operation
     ))
 }
 
+/// Parses a time. Adds a note to `reading` if the time has an exponent, since it may have been rounded.
 fn time(reading: &mut Reading<'_>, datum: &Datum<'_>) -> Result<Time, Wrong> {
     let written = datum.name().unwrap_or_default();
     if written.contains(['e', 'E']) {
@@ -100,7 +103,7 @@ fn time(reading: &mut Reading<'_>, datum: &Datum<'_>) -> Result<Time, Wrong> {
     ))
 }
 
-/// Divides `"name"` or `{"name": content}`.
+/// Splits `{"name": content}` into the name and the content. The content of a plain `"name"` is nil.
 fn named<'a>(datum: &'a Datum<'a>) -> Option<(&'a str, &'a Datum<'a>)> {
     match datum.fields() {
         [(name, content)] => Some((name.name()?, content)),
@@ -108,6 +111,7 @@ fn named<'a>(datum: &'a Datum<'a>) -> Option<(&'a str, &'a Datum<'a>)> {
     }
 }
 
+/// Parses the field `call`.
 fn call(model: Model, datum: &Datum<'_>) -> Result<Call, Wrong> {
     let (name, argument) =
         named(datum).ok_or_else(|| datum.is_not("a call such as \"read\" or {\"write\": 1}"))?;
@@ -120,6 +124,7 @@ fn call(model: Model, datum: &Datum<'_>) -> Result<Call, Wrong> {
     }
 }
 
+/// Parses the answer in the field `returned`; none if it is a response of etcd that leaves the outcome unknown.
 fn reply(model: Model, datum: &Datum<'_>) -> Result<Option<Reply>, Wrong> {
     let wrong = || datum.is_not("an answer such as \"done\", \"refused\" or {\"value\": 1}");
     Ok(Some(match (named(datum), model) {

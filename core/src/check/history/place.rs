@@ -53,7 +53,7 @@ pub(super) fn in_plain_words(error: &str) -> String {
     [found, " in place of ", expected].concat()
 }
 
-/// Cuts off what a file repeats at length: a person reads the sentence.
+/// Cuts a text after 200 characters, so that a message which quotes a file stays readable.
 pub(super) fn short(mut text: String) -> String {
     const LONGEST: usize = 200;
     if let Some((end, _)) = text.char_indices().nth(LONGEST) {

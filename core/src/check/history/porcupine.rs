@@ -58,6 +58,7 @@ pub fn write(history: &[Operation], judge: &Judge<'_>) -> String {
     serde_json::to_string(&Drawing { partitions, annotations: [] }).unwrap_or_default()
 }
 
+/// Sorts numbers and removes repetitions, so that a number's index is its rank.
 fn ranked(numbers: impl Iterator<Item = u64>) -> Vec<u64> {
     let mut numbers: Vec<u64> = numbers.collect();
     numbers.sort_unstable();
@@ -65,6 +66,8 @@ fn ranked(numbers: impl Iterator<Item = u64>) -> Vec<u64> {
     numbers
 }
 
+/// Builds the bars and the orders of one key. `end` is the time at which unanswered operations end; `times` and `clients`
+/// are sorted lists in which ranks are looked up.
 fn partition(
     history: &[Operation],
     judge: &Judge<'_>,

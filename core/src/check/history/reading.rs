@@ -26,6 +26,7 @@ const OTHERS: [(&str, &str); 6] = [
 const IRRELEVANT: [&str; 8] =
     ["time", "error", "exception", "node", "debug", "final?", "latency", "duration"];
 
+/// The state of one attempt to read a text: its settings, and the operations and notes so far.
 pub(super) struct Reading<'a> {
     pub(super) text: &'a str,
     pub(super) model: Model,
@@ -104,10 +105,12 @@ impl<'a> Reading<'a> {
         Ok(())
     }
 
+    /// Turns what was expected and found into an error with the line and column of this byte.
     pub(super) fn at(&self, offset: usize, (expected, found): Wrong) -> Malformed {
         Malformed::at(self.text, offset, expected, found)
     }
 
+    /// Adds a sentence to show with the verdict, unless it is already there.
     pub(super) fn note(&mut self, note: &str) {
         if !self.notes.contains(note) {
             self.notes.insert(note.into());
@@ -147,7 +150,8 @@ impl<'a> Reading<'a> {
         self.fields.keys().next()
     }
 
-    /// Returns the history to a caller that gets no notes. So a field that could be a key is an error.
+    /// Runs the parser `read` and returns the history without notes. An unknown field that could be a key is then an error,
+    /// since no note can warn of it.
     pub(super) fn strictly(
         mut self,
         read: fn(&mut Self) -> Result<(), Malformed>,

@@ -1,4 +1,4 @@
-//! Records of tests: the pages `porcupine-*.html` that the course's tester writes since 2025 when a test fails. They have
+//! Records of tests: the pages `porcupine-*.html` that MIT's tester writes since 2025 when a test fails. They have
 //! the operations of the clients, the faults, the results of the tester's checks, and the student's own notes.
 //!
 //! The page may come from anywhere, so its HTML and scripts never run. Only the JSON in `const data = {…}` is read. The pages
@@ -20,7 +20,7 @@ use serde::{Deserialize, Serialize};
 /// What a page tells about a test.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Record {
-    /// The test's function in the course's code, such as `TestReElection3A`, if the page names it.
+    /// The test's function in MIT's code, such as `TestReElection3A`, if the page names it.
     pub test: Option<String>,
     /// The clients' numbers on the page. A process of an operation is a place in this list.
     pub clients: Vec<i64>,
@@ -30,11 +30,11 @@ pub struct Record {
     pub history: Result<(Model, Vec<Operation>), Unclear>,
     /// Faults, checks and notes, in the order of their beginnings.
     pub notes: Vec<Note>,
-    /// What the times of the record are worth.
+    /// How exact the times of the record are.
     pub times: Times,
 }
 
-/// What the times of a record are worth.
+/// How exact the times of a record are.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Times {
@@ -156,7 +156,7 @@ struct Annotation {
     background_color: String,
 }
 
-/// Returns true if a text is a page, or the data of one, and not a history in another format.
+/// Returns true if a text looks like a page of Porcupine, or the data of one, and not like a history in another format.
 pub fn is_one(text: &str) -> bool {
     let text = text.trim_start_matches('\u{feff}').trim_start();
     let inside = text.strip_prefix('[').unwrap_or(text).trim_start().strip_prefix('{').map(str::trim_start);
@@ -255,6 +255,7 @@ fn data_of(text: &str) -> Result<(Data, usize), Malformed> {
 }
 
 impl Element {
+    /// Returns the moments of the call and of the answer; none if `OriginalStart` or `OriginalEnd` is not a number.
     fn times(&self) -> Option<[super::clock::Moment; 2]> {
         let moment = |rank: i64, time: &str| {
             let at = if time.is_empty() { rank } else { time.parse().ok()? };
@@ -264,7 +265,7 @@ impl Element {
     }
 }
 
-/// Returns the operations of all bars, or the descriptions that are not understood.
+/// Parses the descriptions of the bars into operations, and chooses their model. Fails if any is not understood.
 fn understood(bars: &[Bar]) -> Result<(Model, Vec<Operation>), Unclear> {
     let mut told: Vec<Option<told::Told>> = bars.iter().map(|bar| told::read(&bar.description)).collect();
     let has_versions = told.iter().flatten().any(told::Told::has_version);
@@ -301,6 +302,7 @@ fn test_of(annotation: &Annotation) -> Option<String> {
     (annotation.tag == TEST && name.starts_with("Test") && is_function).then(|| name.to_string())
 }
 
+/// Converts annotations to notes, sorted by their beginnings, and adds a note “healed” wherever all faults have ended.
 fn notes(annotations: Vec<Annotation>, last_call: i64, clock: &Clock) -> Vec<Note> {
     let mut notes: Vec<(i64, Note)> = heals(&annotations, last_call)
         .into_iter()
@@ -332,8 +334,9 @@ fn notes(annotations: Vec<Annotation>, last_call: i64, clock: &Clock) -> Vec<Not
     notes.into_iter().map(|(_, note)| note).collect()
 }
 
-/// Returns where a fault ends and no other follows. The page has no annotation for that. A fault that lasts until the end of
-/// the test ends there too, with only the tester's last words after it.
+/// Returns the `End` of each fault that no other fault follows at once: the page has no annotation for such a healing. A
+/// fault that lasts until the end of the test is left out. It is recognised by ending after `last_call`, the `Start` of the
+/// last operation, with at most one annotation after it.
 fn heals(annotations: &[Annotation], last_call: i64) -> Vec<i64> {
     let faults = || annotations.iter().filter(|one| one.tag == FAULT);
     let mut starts: Vec<i64> = annotations.iter().map(|one| one.start).collect();

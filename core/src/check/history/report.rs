@@ -114,6 +114,7 @@ impl File {
         text
     }
 
+    /// Describes the operation at this place of the history, with its line and its client.
     fn operation(&self, place: u32) -> String {
         let operation = &self.history.operations[place as usize];
         // The record of a test has all operations on one line.

@@ -126,6 +126,7 @@ impl<'a> Reader<'a> {
         }
     }
 
+    /// Reads the values from the opening bracket, at which the reader stands, up to `closing`.
     fn items(&mut self, closing: char, depth: u32) -> Result<Vec<Datum<'a>>, String> {
         self.at += 1;
         let mut items = Vec::with_capacity(if depth == 0 { 16 } else { 0 });
@@ -144,6 +145,7 @@ impl<'a> Reader<'a> {
         Ok(items)
     }
 
+    /// Reads a map from its `{` on. A key without a value and a repeated key are errors.
     fn map(&mut self, depth: u32) -> Result<Datum<'a>, String> {
         let mut items = self.items('}', depth)?.into_iter();
         let mut fields: Vec<(Datum<'a>, Datum<'a>)> = Vec::with_capacity(items.len() / 2);
@@ -158,6 +160,7 @@ impl<'a> Reader<'a> {
         Ok(Datum::Map(fields))
     }
 
+    /// Reads a string from its opening quote on, and resolves its escapes.
     fn string(&mut self, quote: char) -> Result<Datum<'a>, String> {
         let (mut rest, mut text) = (&self.rest()[1..], Cow::Borrowed(""));
         loop {
@@ -174,6 +177,7 @@ impl<'a> Reader<'a> {
         }
     }
 
+    /// Reads a number, a keyword or a symbol: everything up to the next white space or delimiter.
     fn word(&mut self) -> &'a str {
         let rest = self.rest();
         let ends = |c: char| {

@@ -63,6 +63,7 @@ impl<'a> Table<'a> {
     }
 }
 
+/// Parses a cell. The usual spellings of a missing value become nil, and a cell in brackets is read as EDN.
 fn datum(cell: &str) -> Datum<'_> {
     match cell {
         "nil" | "null" | "NULL" | "None" | "NA" | "N/A" | "#N/A" | "NaN" => Datum::Nil,

@@ -1,4 +1,4 @@
-//! Operations as the course's tests describe them to Porcupine. Since 2025 puts and gets have a version and an error:
+//! Operations as MIT's tests describe them to Porcupine. Since 2025 puts and gets have a version and an error:
 //!
 //! ```text
 //! put('x', 'a', '0') -> ('OK')

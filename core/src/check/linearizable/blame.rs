@@ -15,7 +15,7 @@ pub(super) fn times(history: &[Operation], places: &[u32]) -> Vec<u64> {
     times
 }
 
-/// Returns the failure at the time of an answer, given an order for earlier answers.
+/// Builds the failure that blames an operation which was answered at `time`. `order` explains the earlier answers.
 pub(super) fn failure(history: &[Operation], places: &[u32], time: u64, mut order: Vec<u32>) -> Failure {
     let at = |place: u32| history[place as usize].returned_at();
     // What follows the last earlier answer explains nothing.

@@ -23,10 +23,12 @@ impl Collection {
         Collection { model, held: Rc::default() }
     }
 
+    /// Searches a set or a priority queue: returns the index of the value, or as an error the index at which it belongs.
     fn find(&self, value: &Value) -> Result<usize, usize> {
         self.held.binary_search_by(|held| priority(self.model, held, value))
     }
 
+    /// Returns true if the model has the operation's call, and its answer is possible with the current contents.
     fn fits(&self, operation: &Operation) -> bool {
         match (&operation.call, operation.reply()) {
             (call, _) if !self.model.has(call) => false,

@@ -177,6 +177,7 @@ impl<'a> Judge<'a> {
         self.is_over()
     }
 
+    /// Frees what all searches remember having tried. If that frees too little, the judge is stuck.
     fn forget(&mut self) {
         self.checks.iter_mut().for_each(|(_, check)| check.forget());
         let kept = self.checks.iter().map(|(_, check)| check.bytes()).sum();
@@ -216,8 +217,8 @@ impl<'a> Judge<'a> {
         all
     }
 
-    /// Tells `look` what a key holds after `from` operations of an order, and after each further one. Of a large collection it
-    /// tells only the first values and `…`.
+    /// Calls `look` with what a key holds after `from` operations of an order, and after each further one. Of a large
+    /// collection it gives only the first values and `…`.
     pub fn glimpses(&self, order: &[u32], from: u32, mut look: impl FnMut(Vec<Value>)) {
         self.initial.replay(self.history, order, from, false, &mut look);
     }
@@ -244,6 +245,7 @@ fn in_order_of_calls(history: &[Operation], of_key: &[u32], reads: &dyn Fn(&Oper
     places
 }
 
+/// Groups the operations by key.
 fn parts_of(history: &[Operation]) -> Vec<Part> {
     let mut keys: BTreeMap<&Value, Vec<u32>> = BTreeMap::new();
     for (place, operation) in (0..).zip(history) {
@@ -256,6 +258,8 @@ fn parts_of(history: &[Operation]) -> Vec<Part> {
 
 /// The initial state of an object of any kind, on which an order can be executed.
 trait Replay {
+    /// Executes `order`, and calls `look` with the contents after `from` operations and after each further one. Large
+    /// contents are shortened unless `whole` is true. Stops at an operation that does not fit.
     fn replay(
         &self,
         history: &[Operation],

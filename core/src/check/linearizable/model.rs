@@ -11,11 +11,11 @@ pub enum Model {
     /// A register with read, write and compare-and-set.
     Register,
     /// A value in a key/value store: like a register, and also with append and delete. A missing key reads as nothing or,
-    /// as in the course, as the empty text.
+    /// as in MIT's labs, as the empty text.
     KeyValue,
     /// A queue: first in, first out. A dequeue from an empty queue returns nothing.
     Queue,
-    /// A value in a key/value store with versions, as in the course since 2025. A put names the version that it replaces.
+    /// A value in a key/value store with versions, as in MIT's labs since 2025. A put names the version that it replaces.
     Versions,
     /// A stack: last in, first out.
     Stack,
@@ -76,7 +76,7 @@ pub(super) trait Object: Clone + Eq {
     /// Returns the contents: one value of a register, any number of a queue, first in first.
     fn held(&self) -> Vec<Value>;
 
-    /// Returns as much of the contents as a person reads.
+    /// Returns the contents for display: of a large state, only the first values.
     fn glimpse(&self) -> Vec<Value> {
         self.held()
     }
@@ -180,6 +180,7 @@ impl Cell {
         matches!(self, Cell::Holds(held) if held == value)
     }
 
+    /// Returns true if a read may return this value. A missing value also reads as the empty text.
     fn reads_as(&self, value: &Value) -> bool {
         self.holds(value) || self.holds(&None) && value.as_ref().is_some_and(Text::is_empty)
     }

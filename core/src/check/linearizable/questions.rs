@@ -75,6 +75,7 @@ impl Questions {
         self.only_reads
     }
 
+    /// Counts one operation more, or one fewer, as asking for the text at this place.
     fn add(&mut self, place: u32, more: bool) {
         let mut place = place as usize + 1;
         while place < self.left.len() {

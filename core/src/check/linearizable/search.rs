@@ -291,6 +291,7 @@ impl<S: Object> Search<'_, S> {
         deadline
     }
 
+    /// Appends an operation to the order, and removes it from the remaining ones.
     fn execute(&mut self, op: u32) {
         let (next, before) = (self.next[op as usize], self.before[op as usize]);
         self.next[before as usize] = next;
@@ -351,10 +352,12 @@ impl<S: Object> Search<'_, S> {
         order
     }
 
+    /// Returns the order of the executed operations, as places in the history.
     fn found(&self) -> Found {
         Found::Order(self.trail.iter().map(|&(op, _)| self.places[op as usize]).collect())
     }
 
+    /// Explains why there is no order, by the furthest point that the finished search has reached.
     fn failure(&self) -> Failure {
         let furthest = self.furthest.as_ref();
         let Furthest { blamed, partial, .. } = furthest.expect("a search that ends has left its first frame");

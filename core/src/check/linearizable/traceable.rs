@@ -64,8 +64,8 @@ struct Traceable<'a> {
 const NEVER: u32 = u32::MAX;
 
 impl<'a> Traceable<'a> {
-    /// Returns none if a text may have been built in more than one way, or if there are other calls than read, write and
-    /// append.
+    /// Traces the reads in these places back to their writes. Returns none if a text may have been built in more than one
+    /// way, or if there are other calls than read, write and append.
     fn new(history: &'a [Operation], places: Vec<u32>) -> Option<Traceable<'a>> {
         let ops: Vec<&Operation> = places.iter().map(|&place| &history[place as usize]).collect();
         let texts = Texts::of(&ops)?;
@@ -226,7 +226,8 @@ struct Written<'a> {
 }
 
 impl<'a> Texts<'a> {
-    /// Returns none if there are other calls than read, write and append, or if an empty text is written or appended.
+    /// Collects the texts and marks the ambiguous ones. Returns none if there are other calls than read, write and append,
+    /// or if an empty text is written or appended.
     fn of(ops: &[&'a Operation]) -> Option<Texts<'a>> {
         let mut texts = Vec::new();
         for (op, &operation) in (0..).zip(ops) {

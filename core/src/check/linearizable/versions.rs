@@ -1,4 +1,4 @@
-//! The model of a key in a store with versions, the service of the course since 2025: a put names the version that it
+//! The model of a key in a store with versions, the service of MIT's labs since 2025: a put names the version that it
 //! replaces, and each put that is done adds one to it.
 //!
 //! A client that repeats a put may learn `ErrMaybe`: the put was done or not done. So the state is a list of everything

@@ -37,6 +37,7 @@ pub fn explains(history: &[Operation], model: Model, order: &[u32]) -> Result<()
     }
 }
 
+/// Executes `order` on one object for each key, which starts as `initial`, and returns the first flaw.
 fn look<S: Object>(initial: &S, history: &[Operation], order: &[u32]) -> Result<(), Flaw> {
     let mut objects: BTreeMap<&Value, Option<S>> = BTreeMap::new();
     let mut seen = BTreeSet::new();

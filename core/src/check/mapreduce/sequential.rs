@@ -55,6 +55,7 @@ impl Sink for Emitted {
 }
 
 impl Run<'_> {
+    /// Maps the records of one input, gathers the emitted values under their keys, and updates the counters.
     fn map(&mut self, name: &str, text: &str) -> Result<(), Failure> {
         let records = self.spec.records.of(name, text);
         let mut all = Emitted::default();
@@ -122,6 +123,7 @@ impl Run<'_> {
             })
     }
 
+    /// Reduces the gathered values of each key, and returns the result of the run.
     fn reduce(mut self) -> Result<Sequential, Failure> {
         let mut groups: Vec<(&str, Vec<&str>)> = Vec::new();
         for (key, values) in &self.gathered {
@@ -158,6 +160,7 @@ impl Run<'_> {
     }
 }
 
+/// Wraps the error of a built-in program as a failure, as if a user's program had thrown it.
 fn complaint(why: &str) -> Failure {
     Failure::new(FailureKind::Thrown, why)
 }

@@ -76,6 +76,7 @@ impl Written {
         Written { disks: Vec::new(), majority_at: 0 }
     }
 
+    /// Returns the record of a server's disk, which is created if there is none.
     fn of(&mut self, server: NodeId) -> &mut Disk {
         if self.disks.len() <= server.index() {
             self.disks.resize_with(server.index() + 1, Disk::default);

@@ -84,7 +84,8 @@ fn new_links<'a, C: Command>(
     new
 }
 
-/// Returns true if an entry is on the log of its term, or comes next. In the second case it is added to that log.
+/// Returns true if the entry in `link` agrees with the recorded log of its term. If the entry lies beyond that log, and
+/// `log` continues that log, the record is extended up to the entry.
 fn matches_or_extends<C: Command>(terms: &mut Terms<C>, past: &Log<C>, log: &Log<C>, link: &Link<C>) -> bool {
     let record = terms.of_mut(link.entry.term);
     if link.index <= record.log.last_index() {

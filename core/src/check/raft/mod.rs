@@ -234,6 +234,7 @@ impl<C: Command> Checker<C> {
         }
     }
 
+    /// Judges a new leader: its term has had no other leader, and its log has all that was committed in earlier terms.
     fn elected(&mut self, server: NodeId, after: &View<C>, verdicts: &mut Verdicts) {
         let term = after.current_term;
         match self.leader_of(term) {
@@ -348,6 +349,8 @@ fn leads<C: Command>(view: &View<C>) -> bool {
     matches!(view.role, Role::Leader { .. })
 }
 
+/// Checks that a view is consistent: applied ≤ committed ≤ last index, the log begins where the snapshot ends, and no entry
+/// is of a later term than the server's.
 fn in_order<C: Command>(server: NodeId, after: &View<C>, verdicts: &mut Verdicts) {
     let (applied, commit, last) = (after.last_applied, after.commit_index, after.log.last_index());
     if applied > commit || commit > last {
@@ -381,6 +384,7 @@ fn in_order<C: Command>(server: NodeId, after: &View<C>, verdicts: &mut Verdicts
     }
 }
 
+/// Reports that a new leader's log lacks some of the `entries` that were committed in the term `earlier`.
 fn incomplete<C: Command>(
     past: &Log<C>,
     server: NodeId,

@@ -111,6 +111,7 @@ impl Promises {
         }
     }
 
+    /// Records that a server has sent a message of this term.
     fn speak(&mut self, server: NodeId, term: Term) {
         if self.spoken(server) < term {
             if self.spoken.len() <= server.index() {
@@ -120,6 +121,7 @@ impl Promises {
         }
     }
 
+    /// Records a vote that leaves the voter. It must be the voter's only one in this term, and must be on its disk.
     fn voted<C: Command>(
         &mut self,
         voter: NodeId,
@@ -194,6 +196,7 @@ fn acknowledged<C: Command>(
     }
 }
 
+/// Reports that a server has sent a promise that is not on its disk. `what` describes the promise.
 fn not_durable(server: NodeId, verdicts: &mut Verdicts, what: impl FnOnce() -> String) {
     verdicts.broken(Property::PromisesDurable, &[server], || {
         format!("{} says that {}: a crash now would make it forget.", Server(server), what())

@@ -79,6 +79,7 @@ impl<C: Command> Court<'_, '_, C> {
         }
     }
 
+    /// Reports a violation by the server of this turn. `why` continues a sentence that begins with the server's name.
     fn broken(&mut self, property: Property, why: impl FnOnce() -> String) {
         let server = self.turn.server;
         self.verdicts.broken(property, &[server], || format!("{} {}.", Server(server), why()));

@@ -67,10 +67,12 @@ impl Reads {
     }
 }
 
+/// Returns the mark of a key's current value.
 fn value_of(store: &Store, key: &Text) -> Mark {
     mark(store.get(key).map(|value| (value, store.version(key))))
 }
 
+/// Reduces a value with its version to what reads are compared by.
 fn mark(value: Option<(&Text, u64)>) -> Mark {
     value.map(|(value, version)| (value.len(), value.hash(), version))
 }

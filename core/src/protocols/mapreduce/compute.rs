@@ -40,7 +40,7 @@ pub(super) struct Computed {
     pub(super) whole: bool,
 }
 
-/// A pair in an intermediate file, in the format of the lab's `enc.Encode(&kv)`: one JSON object per line.
+/// A pair in an intermediate file, in the format of MIT's `enc.Encode(&kv)`: one JSON object per line.
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Pair<'a> {
@@ -51,6 +51,7 @@ struct Pair<'a> {
 }
 
 impl Pair<'_> {
+    /// Appends a pair to a file, as a line of JSON.
     fn write(key: &str, value: &str, file: &mut Vec<u8>) {
         let pair = Pair { key: Cow::Borrowed(key), value: Cow::Borrowed(value) };
         // Two strings always make a JSON object.
@@ -76,6 +77,7 @@ struct Dealer<'a> {
 }
 
 impl Dealer<'_> {
+    /// Counts an emitted pair, and returns the number of the reduce task that gets it.
     fn partition(&mut self, key: &str) -> usize {
         let reduces = self.files.len() as u32;
         let number = if self.rules.has(Rule::PartitionByHash) {
@@ -152,6 +154,8 @@ impl Compute<'_> {
         Ok(Computed { files, counters: dealer.counters, records, sleep, whole: true })
     }
 
+    /// Creates the collector of a map's pairs. For a user's program, `answer` has the pairs that its map emitted, and the
+    /// program's own `partition`, if there is one, is called for their keys.
     fn dealer<'b>(&'b self, answer: Option<&'b Answer>, reduces: u32) -> Result<Dealer<'b>, Failure> {
         let (program, reduces) = (&self.recipe.program, reduces.max(1));
         let mut combines = self.recipe.combine && program.combine(&[]).is_some();
@@ -284,6 +288,7 @@ fn grouped<'a>(pairs: &'a [Pair<'_>]) -> impl Iterator<Item = (&'a str, Vec<&'a 
     })
 }
 
+/// Adds two ranges of time, each given as its least and its most.
 fn longer(one: (Span, Span), other: (Span, Span)) -> (Span, Span) {
     (one.0 + other.0, one.1 + other.1)
 }

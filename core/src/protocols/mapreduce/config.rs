@@ -63,7 +63,7 @@ pub struct Config {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Disks {
-    /// In the shared file system, as in the lab: the output of a completed map survives a crash of its worker.
+    /// In the shared file system, as in MIT's lab: the output of a completed map survives a crash of its worker.
     #[default]
     Shared,
     /// On the disk of the worker that ran the map, as in the paper (§3.1): the output is lost if that disk is lost (§3.3).
@@ -71,7 +71,7 @@ pub enum Disks {
 }
 
 impl Config {
-    /// Returns a configuration with the lab's ten-second time-out and with times that suit a network with a few milliseconds
+    /// Returns a configuration with MIT's ten-second time-out and with times that suit a network with a few milliseconds
     /// of delay.
     pub fn new(coordinator: NodeId, store: NodeId) -> Config {
         Config {
@@ -144,7 +144,7 @@ pub enum Output {
     },
     /// The job was not accepted.
     Refused(Refused),
-    /// The job is done: the output of every reduce task is committed. This is the lab's `Done()`.
+    /// The job is done: the output of every reduce task is committed. This is MIT's `Done()`.
     JobDone {
         /// The job's number.
         job: JobId,

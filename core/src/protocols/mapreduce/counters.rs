@@ -52,6 +52,7 @@ impl Counters {
         other.iter().for_each(|(name, count)| self.add(name, count));
     }
 
+    /// Returns the index of a counter, or as an error the index at which it belongs.
     fn place(&self, name: &str) -> Result<usize, usize> {
         self.0.binary_search_by(|(known, _)| (**known).cmp(name))
     }

@@ -38,7 +38,7 @@ pub struct Recipe {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Records {
-    /// The whole input is one record, and its key is the input's name, as in the lab.
+    /// The whole input is one record, and its key is the input's name, as in MIT's lab.
     #[default]
     Whole,
     /// Each line of the input is a record, and its key is `input:line`, as in the paper.
@@ -226,6 +226,7 @@ impl From<Spec> for Job {
     }
 }
 
+/// Returns true for a default value, which scripts leave out.
 fn is_usual<T: Default + PartialEq>(value: &T) -> bool {
     *value == T::default()
 }
@@ -382,7 +383,7 @@ pub struct FileName {
     pub file: File,
 }
 
-/// A file of a job, under the lab's names.
+/// A file of a job, under MIT's names.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum File {
     /// An input, `split-X`, loaded by the coordinator.

@@ -1,4 +1,4 @@
-//! MapReduce as the paper describes it (Dean and Ghemawat, 2004) and as the course's first lab builds it. Processes communicate
+//! MapReduce as the paper describes it (Dean and Ghemawat, 2004) and as MIT's first lab builds it. Processes communicate
 //! only by messages over an unreliable network.
 //!
 //! A [`job`] is a program, some inputs and a number of reduce tasks. Its [`program`] has two functions: *map* turns an input

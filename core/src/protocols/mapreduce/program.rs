@@ -29,7 +29,7 @@ impl fmt::Display for Phase {
     }
 }
 
-/// The lab's `ihash`: 32-bit FNV-1a of the key, without its sign bit.
+/// MIT's `ihash`: 32-bit FNV-1a of the key, without its sign bit.
 pub fn ihash(key: &str) -> u32 {
     let fnv =
         key.bytes().fold(0x811c_9dc5u32, |hash, byte| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193));
@@ -50,15 +50,15 @@ pub enum Program {
     UrlFrequency,
     /// Lists the inputs that contain each URL (§2.3): `https://example.org/ page_1,page_9`.
     ReverseLinks,
-    /// The lab's `mtiming`: each call of map takes one second.
+    /// MIT's `mtiming`: each call of map takes one second.
     MapTiming,
-    /// The lab's `rtiming`: each call of reduce takes one second.
+    /// MIT's `rtiming`: each call of reduce takes one second.
     ReduceTiming,
-    /// The lab's `jobcount`: each call of map takes two to five seconds.
+    /// MIT's `jobcount`: each call of map takes two to five seconds.
     JobCount,
-    /// The lab's `early_exit`: a call of reduce takes three seconds if the key ends in 3 or 7.
+    /// MIT's `early_exit`: a call of reduce takes three seconds if the key ends in 3 or 7.
     EarlyExit,
-    /// The lab's `crash`: outputs the names and lengths of its inputs. It does not crash workers itself; the tester does that.
+    /// MIT's `crash`: outputs the names and lengths of its inputs. It does not crash workers itself; the tester does that.
     Crash,
     /// Lists every line that contains a text, with the names of the records that contain it (§2.3).
     Grep {
@@ -224,7 +224,7 @@ impl fmt::Display for Program {
     }
 }
 
-/// Splits a text into words. A word is a maximal run of letters, as in the lab: `whale's` is two words. (Rust's alphabetic
+/// Splits a text into words. A word is a maximal run of letters, as in MIT's lab: `whale's` is two words. (Rust's alphabetic
 /// characters are Go's letters plus some marks and letter-like numerals, which English text does not contain.)
 fn words(text: &str) -> impl Iterator<Item = &str> {
     text.split(|character: char| !character.is_alphabetic()).filter(|word| !word.is_empty())

@@ -86,6 +86,7 @@ impl Running {
         }
     }
 
+    /// Stores a task's new state, and updates the sets of idle tasks and of tasks in progress.
     fn set(&mut self, id: TaskId, task: Task) {
         self.idle.remove(&id);
         self.in_progress.remove(&id);
@@ -121,6 +122,7 @@ impl Running {
         self.may_run(task, rules).then_some(task)
     }
 
+    /// Returns true if the job has reached the stage in which this task may be handed out.
     fn may_run(&self, task: TaskId, rules: Rules) -> bool {
         match task.phase {
             Phase::Map => self.view.stage >= Stage::Map,
@@ -172,6 +174,7 @@ impl Running {
         Some(Assignment { job, recipe, task: id, attempt, maps, reduces, input, sources, skip, backup })
     }
 
+    /// Returns for each map the worker and the attempt that have its output; none for a map that is not completed.
     fn sources(&mut self) -> Rc<[Option<Source>]> {
         let source = |task: &Task| match task.state {
             TaskState::Completed { worker, attempt } => Some(Source { worker, attempt }),
@@ -193,8 +196,9 @@ impl Running {
         left.is_none()
     }
 
-    /// Handles the time-out of the attempt for which the timer was armed. Its task becomes idle, unless a backup attempt is in
-    /// progress. If the attempt has already ended, nothing happens: the next attempt keeps its own time-out.
+    /// Handles the time-out of the attempt for which the timer was armed, and returns true if the attempt was still in
+    /// progress. Its task then becomes idle, unless a backup attempt is in progress. Otherwise the next attempt keeps its
+    /// own time-out.
     pub(super) fn expire(&mut self) -> bool {
         let Some((_, id, attempt)) = self.deadlines.pop_front() else { return false };
         let run = self.view.task(id).and_then(|task| task.runs().find(|run| run.attempt == attempt));
@@ -213,8 +217,8 @@ impl Running {
         self.view.task(id).is_some_and(|task| task.runs().any(|run| run.attempt == attempt))
     }
 
-    /// Returns the time until the first time-out, if the timer is not armed yet. All attempts have equally long time-outs, so
-    /// the oldest attempt comes first and one timer is enough.
+    /// Marks the timer as armed and returns the time until the first time-out; none if it was armed already or no attempt
+    /// waits. All attempts have equally long time-outs, so the oldest attempt comes first and one timer is enough.
     pub(super) fn arm(&mut self, at: Time) -> Option<Span> {
         let &(deadline, ..) = self.deadlines.front().filter(|_| !self.armed)?;
         self.armed = true;

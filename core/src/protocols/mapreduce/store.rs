@@ -1,4 +1,4 @@
-//! The lab's shared file system as a node of its own. Files are on its disk. Other nodes create, append, read and rename them
+//! The shared file system, as a node of its own. Files are on its disk. Other nodes create, append, read and rename them
 //! through messages, which may be lost and repeated like all messages.
 //!
 //! Each chunk of a file is a separate file on the disk. If a crash interrupts an append, it damages only a chunk that was not
@@ -107,6 +107,7 @@ impl Store {
         }
     }
 
+    /// Creates empty files in one write. A file that exists is emptied if `truncate` is true, and otherwise left alone.
     fn create(&mut self, files: &[FileName], truncate: bool, out: &mut impl Outbox<Store>) -> FileOutcome {
         let mut puts = Vec::new();
         let mut removes = Vec::new();
@@ -130,6 +131,7 @@ impl Store {
         FileOutcome::Done
     }
 
+    /// Writes chunk number `index` of a file. The file and all chunks before this one must exist.
     fn append(
         &mut self,
         file: FileName,
@@ -220,6 +222,7 @@ impl Store {
         }
     }
 
+    /// Notes that a file or a chunk does not exist, and returns the answer that says so.
     fn missing(&self, out: &mut impl Outbox<Store>) -> FileOutcome {
         out.note(Note::NoSuchFile);
         FileOutcome::Missing

@@ -8,6 +8,7 @@ use crate::check::linearizable::{Call, Operation, Reply};
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 
+/// Returns an order of the lock's operations in `places` that explains all answers up to the time `until`.
 pub(super) fn order(history: &[Operation], places: &[u32], until: u64) -> Result<Vec<u32>, NoOrder> {
     let at = |place: u32| &history[place as usize];
     let mut answers: Vec<u32> =

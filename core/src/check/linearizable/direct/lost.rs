@@ -10,7 +10,8 @@ use alloc::collections::BTreeMap;
 use alloc::vec;
 use alloc::vec::Vec;
 
-/// Returns the lost items with their deadlines, most urgent first; none if the other items have no order.
+/// Returns the deadline and the index of each lost item, most urgent first; none if the other items have no order. `empty`
+/// has the operations that found the collection empty, and `end` is the point after all others.
 pub(super) fn by_deadline(
     model: Model,
     items: &[Item],
@@ -31,7 +32,8 @@ pub(super) fn by_deadline(
     Some(lost)
 }
 
-/// A value must be gone when the collection is empty, and when a priority queue gives out a value that comes after it.
+/// Returns for each item the point by which it must be taken if it is lost; none if the other items have no order. A value
+/// must be gone when the collection is empty, and when a priority queue gives out a value that comes after it.
 fn before_takes(model: Model, items: &[Item], empty: &[Span], end: u32) -> Option<Vec<u32>> {
     let mut free = Free::new(end);
     let mut earliest = vec![0; items.len()];
@@ -63,6 +65,7 @@ impl Takes {
         self.0.range(from..).next().map(|(_, &last)| last)
     }
 
+    /// Adds an operation unless it encloses another, and removes those that enclose it.
     fn add(&mut self, first: u32, last: u32) {
         if self.first_end(first).is_some_and(|other| other <= last) {
             return;
@@ -74,7 +77,8 @@ impl Takes {
     }
 }
 
-/// A value on a stack must be gone before each value that is surely inside at its push. The push is where that is latest.
+/// Tightens the deadlines of the lost values on a stack: a value must be popped before each value that is surely inside at
+/// its push. The push is assumed at the point that gives the latest deadline.
 fn before_those_below(items: &[Item], lost: &[(u32, usize)], end: u32, deadlines: &mut [u32]) {
     let (mut free, mut if_pushed_at) = (Free::new(end), vec![end; end as usize]);
     for (last, item) in sorted(items, |item| item.take.last) {

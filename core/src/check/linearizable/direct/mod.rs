@@ -56,6 +56,8 @@ pub(super) fn check<'a>(
     }))
 }
 
+/// Returns the verdict, given a function that orders the answers up to a time. If not all answers have an order, the one to
+/// blame is found by bisection. Returns none if only a search can decide.
 fn judge(
     history: &[Operation],
     places: &[u32],

@@ -36,6 +36,7 @@ impl<'a> ByValue<'a> {
         ByValue { history, places: places.to_vec(), waiting, search: None, placed: Vec::new(), failed: None }
     }
 
+    /// Merges the orders of all values by time, and returns the verdict on the whole set.
     fn merged(&mut self) -> Found {
         self.placed.sort_by_key(|&(time, _)| time);
         let until = self.failed.unwrap_or(u64::MAX);
@@ -96,7 +97,7 @@ pub(super) struct Growing<'a> {
 }
 
 impl<'a> Growing<'a> {
-    /// Returns none if the set has other operations.
+    /// Collects the additions and the reads. Returns none if there are other operations, or if a value is added twice.
     pub(super) fn new(history: &'a [Operation], places: &[u32]) -> Option<Growing<'a>> {
         let (mut adds, mut reads, mut numbers) = (Vec::new(), Vec::new(), BTreeMap::new());
         for &place in places {
@@ -124,6 +125,7 @@ impl<'a> Growing<'a> {
         })
     }
 
+    /// Returns an order that explains all answers up to the time `until`.
     pub(super) fn order(&self, until: u64) -> Result<Vec<u32>, NoOrder> {
         let at = |place: u32| &self.history[place as usize];
         let (mut is_added, mut size, mut order) = (vec![false; self.adds.len()], 0, Vec::new());

@@ -8,6 +8,7 @@ use super::values::{Item, Step, sorted};
 use alloc::vec;
 use alloc::vec::Vec;
 
+/// Orders the pushes and pops of these values; none if no order fits a stack.
 pub(super) fn order(items: &[Item]) -> Option<Vec<Step>> {
     let stays = |item: usize| items[item].add.last < items[item].take.first;
     // The points at which values begin and cease to be surely inside.
@@ -63,6 +64,7 @@ const CEASES: Node = Node { change: -1, lowest: -1, ..BEGINS };
 const GONE: Node = Node { change: 0, lowest: i32::MAX / 2, ..BEGINS };
 
 impl Node {
+    /// Returns the summary of these edges followed by those of `next`.
     fn then(self, next: Node) -> Node {
         Node {
             change: self.change + next.change,

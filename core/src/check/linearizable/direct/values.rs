@@ -30,6 +30,7 @@ pub(super) struct Item {
 }
 
 impl Item {
+    /// Pairs the two operations, and narrows their spans: a value cannot be taken before it is added.
     fn new(add: Span, take: Span) -> Item {
         Item {
             add: Span { last: add.last.min(take.last), ..add },
@@ -65,7 +66,8 @@ pub(super) struct Values {
 }
 
 impl Values {
-    /// Returns none if a value is added twice, if nil is added, or if there is a peek.
+    /// Groups the operations in these places by their values. Returns none if a value is added twice, if nil is added, or
+    /// if there is a peek.
     pub(super) fn new(history: &[Operation], places: &[u32], model: Model) -> Option<Values> {
         let operations = || places.iter().map(|&place| (place, &history[place as usize]));
         let mut times: Vec<u64> = operations().flat_map(|(_, one)| [one.called, one.returned_at()]).collect();
@@ -175,7 +177,7 @@ impl Values {
     }
 }
 
-/// Returns what is known of an operation before a point.
+/// Clips a span at the point `end`; none if it does not begin before that point.
 fn cut(span: &Span, end: u32) -> Option<Span> {
     (span.first < end).then_some(Span { last: span.last.min(end), ..*span })
 }
@@ -184,6 +186,7 @@ fn cut(span: &Span, end: u32) -> Option<Span> {
 pub(super) struct Free(Vec<u32>);
 
 impl Free {
+    /// Creates the points up to `end`, all of them free.
     pub(super) fn new(end: u32) -> Free {
         Free((0..=end + 1).collect())
     }
@@ -193,7 +196,7 @@ impl Free {
         Some(self.next(span.first)).filter(|&point| point <= span.last)
     }
 
-    /// Blocks the points strictly between two, and tells each that was free.
+    /// Blocks the points strictly between `after` and `before`, and calls `tell` with each that was free until now.
     pub(super) fn block(&mut self, after: u32, before: u32, mut tell: impl FnMut(u32)) {
         let mut point = self.next(after + 1);
         while point < before {
@@ -203,6 +206,7 @@ impl Free {
         }
     }
 
+    /// Returns the first free point from this one on, and shortens the path to it.
     fn next(&mut self, mut point: u32) -> u32 {
         while self.0[point as usize] != point {
             let further = self.0[self.0[point as usize] as usize];

@@ -48,6 +48,7 @@ impl Facts {
         facts
     }
 
+    /// Records what one response shows: what it read, which revision it made, and which of its conditions held.
     fn learn(&mut self, request: &Request, response: &Rc<Response>) {
         if let Some((range, result)) = request.range.as_ref().zip(response.range.as_ref()) {
             let at = if range.revision > 0 { range.revision } else { response.revision };
@@ -71,6 +72,8 @@ impl Facts {
         }
     }
 
+    /// Records for each key in a result read at revision `at` when it was written, with which value, and that it was
+    /// unchanged since.
     fn saw(&mut self, range: &Range, result: &Outcome, at: i64) {
         for pair in list(&result.pairs).iter().filter(|pair| pair.mod_revision <= at && !range.keys_only) {
             if self.lasted(&pair.key, pair.mod_revision, at).replace(pair.value.clone()).is_none() {

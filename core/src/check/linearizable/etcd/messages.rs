@@ -76,16 +76,18 @@ pub(super) enum Kind {
     Delete,
 }
 
-/// Go writes an empty list as null.
+/// Returns the items of a list that may be missing: Go writes an empty list as null.
 pub(super) fn list<T>(list: &Option<Vec<T>>) -> &[T] {
     list.as_deref().unwrap_or_default()
 }
 
 impl Txn {
+    /// Returns the actions that run if a condition fails (`failure`), or else those that run if all hold.
     pub(super) fn branch(&self, failure: bool) -> &[Action] {
         list(if failure { &self.operations_on_failure } else { &self.operations_on_success })
     }
 
+    /// Returns true if this branch only reads.
     fn reads(&self, failure: bool) -> bool {
         self.branch(failure).iter().all(|action| action.r#type == Kind::Range)
     }
@@ -166,6 +168,7 @@ impl Display for Response {
     }
 }
 
+/// Writes `before` and then the items with commas between them. Writes nothing if there are no items.
 fn joined<T: Display>(f: &mut fmt::Formatter<'_>, before: &str, all: &[T]) -> fmt::Result {
     all.iter().enumerate().try_for_each(|(n, one)| write!(f, "{}{one}", if n == 0 { before } else { ", " }))
 }

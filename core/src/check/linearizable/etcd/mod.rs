@@ -61,6 +61,7 @@ impl<'a> Check<'a> {
     }
 }
 
+/// Returns the number of steps after which one search for the answer to blame is given up.
 fn patience(places: &[u32]) -> u64 {
     PATIENCE + 10 * places.len() as u64
 }
@@ -82,6 +83,7 @@ fn turns_back(history: &[Operation], places: &[u32]) -> Option<u64> {
     None
 }
 
+/// Creates a search that explains the answers up to `until`, with the operations that were called by then.
 fn search<'a>(history: &'a [Operation], places: &[u32], until: u64) -> Search<'a, Store> {
     let called = &places[..places.partition_point(|&place| history[place as usize].called <= until)];
     let store = Store::new(called.iter().map(|&place| &history[place as usize]), until);

@@ -38,6 +38,7 @@ impl Store {
         Store { facts: Rc::new(Facts::of(operations, until)), ..Store::default() }
     }
 
+    /// Returns a key's current value, with its version and the revision that wrote it.
     pub(super) fn pair(&self, key: &Text) -> Option<&Pair> {
         self.keys.get(key).map(|(pair, _)| pair)
     }
@@ -72,6 +73,8 @@ impl Store {
         if revision < oldest { Some("compacted") } else { (revision > self.revision).then_some("future") }
     }
 
+    /// Returns true if a read can have this result. Reads of a named revision after the first pass here: `Facts` checks
+    /// them.
     fn read(&self, range: &Range, result: &Outcome) -> bool {
         match range.revision {
             ..=0 => self.shows(range, result),
@@ -81,6 +84,7 @@ impl Store {
         }
     }
 
+    /// Returns true if the key has the version, or else the revision, that a transaction's condition expects.
     fn holds(&self, condition: &Condition) -> bool {
         let (revision, version) =
             self.pair(&condition.key).map_or((0, 0), |pair| (pair.mod_revision, pair.version));
@@ -119,7 +123,7 @@ impl Store {
         Some(changed)
     }
 
-    /// Returns the key if it is written, which it is not with a lease that does not exist.
+    /// Writes a key at the next revision and returns the key. If the lease does not exist, writes nothing and returns none.
     fn put(&mut self, Put { key, value, lease }: &Put) -> Option<Text> {
         if *lease != 0 && !self.leases.contains(lease) {
             return None;
@@ -135,13 +139,14 @@ impl Store {
         Some(key.clone())
     }
 
-    /// Returns the key if it was there.
+    /// Deletes a key. Returns the key if it was there.
     fn delete(&mut self, key: &Text) -> Option<Text> {
         self.hash = self.hash.wrapping_sub(fingerprint(self.keys.get(key)?));
         self.keys.remove_mut(key);
         Some(key.clone())
     }
 
+    /// Describes the state for people: the revision, then each key with its value.
     fn contents(&self) -> impl Iterator<Item = Value> {
         let pairs = self.keys.values().map(|(pair, _)| format!("{pair}"));
         core::iter::once(format!("revision {}", self.revision)).chain(pairs).map(|text| Some(text.into()))
@@ -207,7 +212,8 @@ impl Object for Store {
         revision_of(operation).is_some_and(|named| named < self.revision)
     }
 
-    /// States share their trees, except for the paths to the keys that changed.
+    /// Estimates the bytes that only this state holds. States share their trees, except for the paths to the keys that
+    /// changed.
     fn bytes(&self) -> usize {
         256 + 128 * (self.keys.size() + 1).ilog2() as usize
     }

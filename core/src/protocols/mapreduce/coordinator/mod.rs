@@ -135,6 +135,8 @@ impl Node for Coordinator {
 
 /// Submitting a job, and loading its inputs into the shared file system.
 impl Coordinator {
+    /// Handles a submitted job: refuses it if another job runs or if it is invalid, holds it while this coordinator is not
+    /// in charge, and otherwise accepts it.
     fn submit(&mut self, at: Time, job: Job, out: &mut impl Outbox<Coordinator>) {
         let running = self.job.as_ref().filter(|job| job.view.is_running()).map(|job| job.view.id);
         if let Some(running) = running.or_else(|| self.replica.claiming()) {
@@ -168,11 +170,13 @@ impl Coordinator {
         self.job = Some(Running::new(id, job, 0, submitted_at));
     }
 
+    /// Asks the shared file system to create the file of an input.
     fn create_split(&mut self, file: FileName, out: &mut impl Outbox<Coordinator>) {
         let request = FileRequest::Create { files: Rc::from([file]), truncate: false };
         self.calls.ask(Question::File(self.config.store, request), &self.config, out);
     }
 
+    /// Handles an answer of the shared file system: continues to load the input that it is about.
     fn file_reply(
         &mut self,
         at: Time,
@@ -234,6 +238,7 @@ impl Coordinator {
         }
     }
 
+    /// Writes the journal to disk.
     fn save(&self, out: &mut impl Outbox<Coordinator>) {
         out.write([FileOp::Put(JournalFile, self.journal)].into());
     }
@@ -241,6 +246,7 @@ impl Coordinator {
 
 /// Handing out tasks.
 impl Coordinator {
+    /// Answers a worker's request for a task. A repeated request gets no second task, and an older one is ignored.
     fn ask(&mut self, at: Time, worker: NodeId, call: Call, out: &mut impl Outbox<Coordinator>) {
         let answer = match self.answered.get(&worker) {
             Some((last, _)) if call < *last => {
@@ -266,6 +272,7 @@ impl Coordinator {
         if job.is_some_and(waited_for) { answer.clone() } else { Answer::Wait }
     }
 
+    /// Assigns an idle task to a worker, or else a backup attempt. If there is neither, the worker is told to wait.
     fn next_task(&mut self, at: Time, worker: NodeId, out: &mut impl Outbox<Coordinator>) -> Answer {
         let Some(job) = self.job.as_mut().filter(|job| job.view.is_running()) else { return Answer::NoJob };
         let task = job.next_idle(self.config.rules).or_else(|| {
@@ -280,7 +287,7 @@ impl Coordinator {
         Answer::Run(assignment)
     }
 
-    /// Handles the time-out of a task (§3.3; ten seconds in the lab): the task becomes idle again. The slow worker may still
+    /// Handles the time-out of a task (§3.3; ten seconds in MIT's lab): the task becomes idle again. The slow worker may still
     /// finish; the first attempt that finishes completes the task.
     fn overdue(&mut self, at: Time, out: &mut impl Outbox<Coordinator>) {
         let Some(job) = &mut self.job else { return };
@@ -305,6 +312,7 @@ impl Coordinator {
     }
 }
 
+/// Sets the timer for the time-out of the oldest attempt, unless it is already set.
 fn arm(job: &mut Running, at: Time, rules: Rules, out: &mut impl Outbox<Coordinator>) {
     if rules.has(Rule::ReissueAfterTimeout)
         && let Some(left) = job.arm(at)

@@ -117,6 +117,7 @@ fn recipe(job: &Job) -> String {
 /// The longest state that tasks may produce, in bytes. This leaves room to record the job's failure in the state.
 const LONGEST_STATE: u64 = Job::MAX_RECIPE - (16 << 10);
 
+/// Returns the failure of a job whose state no longer fits into the replicated store.
 fn too_long() -> Failure {
     let message = "what the job's tasks have counted is longer than replicated coordinators keep: count under fewer names, or have a \
                    plain coordinator";
@@ -129,6 +130,7 @@ fn refuse(out: &mut impl Outbox<Coordinator>) {
     out.output(Output::Refused(Refused::NotInCharge));
 }
 
+/// Refuses the submitted job among events that will not be recorded, if there is one.
 fn refuse_claims(events: &[(Event, bool)], out: &mut impl Outbox<Coordinator>) {
     if events.iter().any(|(event, _)| matches!(event, Event::Claimed(_))) {
         refuse(out);
@@ -187,6 +189,7 @@ impl Coordinator {
         self.ask_store(at, change, Asked::Change { value, shared, events }, out);
     }
 
+    /// Sends the request `keep` to the replicated store, and remembers in `asked` what its answer will mean.
     fn ask_store(&mut self, at: Time, keep: Keep, asked: Asked, out: &mut impl Outbox<Coordinator>) {
         out.output(Output::Keep(keep));
         self.replica.silent_since.get_or_insert(at);
@@ -262,6 +265,8 @@ impl Coordinator {
 
 /// Taking charge and stepping back.
 impl Coordinator {
+    /// Sets the timer for taking over, if coordinators are replicated. The first coordinator takes over at once on its
+    /// first boot.
     pub(super) fn start_replica(&mut self, is_first_boot: bool, out: &mut impl Outbox<Coordinator>) {
         if self.replica.seat == Seat::Alone {
             return;
@@ -281,6 +286,8 @@ impl Coordinator {
         }
     }
 
+    /// Continues a take-over with the state that the store returned: stands by if another coordinator was faster, and
+    /// otherwise reads the stored job, if there is one, and claims the next epoch.
     fn read_state(&mut self, at: Time, value: Option<&Rc<str>>, out: &mut impl Outbox<Coordinator>) {
         let replica = &mut self.replica;
         let knew = replica.shared.epoch;
@@ -301,6 +308,8 @@ impl Coordinator {
         }
     }
 
+    /// Tries to write the state with the next epoch, which puts this coordinator in charge. Stands by instead if another
+    /// coordinator has sent `Alive` meanwhile.
     fn take_charge(&mut self, at: Time, out: &mut impl Outbox<Coordinator>) {
         let replica = &mut self.replica;
         if replica.hears {

@@ -93,6 +93,7 @@ impl Coordinator {
         self.job.as_ref().is_none_or(|job| !job.view.is_running() || completed(job))
     }
 
+    /// Counts a task as completed unless it already is, and ends the job after its last reduce.
     pub(super) fn completed(
         &mut self,
         at: Time,
@@ -164,6 +165,7 @@ impl Coordinator {
         }
     }
 
+    /// Makes a map idle again, if the lost output is that of the attempt which completed it.
     pub(super) fn lost(&mut self, map: u32, attempt: u32, out: &mut impl Outbox<Coordinator>) {
         if self.has_left(map, attempt)
             && let Some(job) = self.job.as_mut().filter(|job| job.view.is_running())
@@ -179,6 +181,7 @@ impl Coordinator {
         matches!(state, Some(TaskState::Completed { attempt, .. }) if attempt == sought)
     }
 
+    /// Ends the job as done or failed: saves the journal, tells the host, and removes the temporary files.
     pub(super) fn end(&mut self, at: Time, failure: Option<JobFailure>, out: &mut impl Outbox<Coordinator>) {
         let Some(job) = &mut self.job else { return };
         let id = job.view.id;

@@ -65,6 +65,8 @@ pub(super) struct Writing {
 
 /// The steps of an attempt, from reading to reporting.
 impl Worker {
+    /// Starts an attempt: removes the files of earlier jobs from this worker's disk, and asks for the first chunk of each
+    /// input.
     pub(super) fn begin(&mut self, at: Time, assignment: Assignment, out: &mut impl Outbox<Worker>) {
         let sources = assignment.sources();
         let (job, task) = (assignment.job, assignment.task);
@@ -81,6 +83,7 @@ impl Worker {
         }
     }
 
+    /// Handles the answer to a file request: takes the attempt's next step, or deals with a missing file.
     pub(super) fn file_reply(
         &mut self,
         call: Call,
@@ -124,6 +127,7 @@ impl Worker {
         }
     }
 
+    /// Stores a chunk that has arrived, and asks for the next one. `of` is the number of chunks in the file.
     fn read(&mut self, file: FileName, chunk: u32, bytes: Bytes, of: u32, out: &mut impl Outbox<Worker>) {
         let Some(Stage::Reading(reading)) = self.stage() else { return };
         if chunk == 0 {
@@ -168,6 +172,7 @@ impl Worker {
         out.set_timer(Timer::Work, within);
     }
 
+    /// Handles the end of the computing time: creates the output files, or reports the program's failure.
     pub(super) fn work_done(&mut self, out: &mut impl Outbox<Worker>) {
         let State::Attempting(Attempt { assignment, stage: Stage::Working { outcome, .. }, .. }) =
             &self.state
@@ -232,6 +237,7 @@ impl Worker {
         }
     }
 
+    /// Tells the coordinator how the attempt has ended.
     pub(super) fn report(&mut self, ending: Ending, out: &mut impl Outbox<Worker>) {
         let State::Attempting(Attempt { assignment, .. }) = &self.state else { return };
         let &Assignment { job, task, attempt, .. } = assignment;
@@ -255,6 +261,7 @@ impl Worker {
         self.report(Ending::Unread { map, attempt: source.attempt }, out);
     }
 
+    /// Abandons the attempt without a report, and asks for a new task later.
     fn give_up(&mut self, out: &mut impl Outbox<Worker>) {
         out.note(Note::GivenUp);
         self.calls.forget();
@@ -307,6 +314,7 @@ impl Worker {
         }
     }
 
+    /// Returns the worker's current activity, for its view.
     pub(super) fn doing(&self) -> Doing {
         match &self.state {
             State::Asking => Doing::Asking,

@@ -138,6 +138,7 @@ impl Worker {
         self.calls.ask(Question::Task, &self.config, out);
     }
 
+    /// Handles the answer to one of this worker's open requests. Other messages are ignored with a note.
     fn answer(&mut self, at: Time, body: Message, out: &mut impl Outbox<Worker>) {
         let (Message::Answer { call, .. } | Message::Reported { call } | Message::FileReply { call, .. }) =
             body
@@ -168,6 +169,7 @@ impl Worker {
         }
     }
 
+    /// Follows the coordinator's answer to a request for a task: begins the attempt, or waits.
     fn take(&mut self, at: Time, answer: Answer, out: &mut impl Outbox<Worker>) {
         match answer {
             Answer::Run(assignment) => self.begin(at, assignment, out),
@@ -192,6 +194,8 @@ impl Worker {
         }
     }
 
+    /// Takes over a new configuration. A worker that had stopped asking for tasks resumes if the rule `ask-again` is now
+    /// on.
     fn configure(&mut self, config: Config, out: &mut impl Outbox<Worker>) {
         self.config = config;
         if self.state == State::Gone && self.config.rules.has(Rule::AskAgain) {

@@ -132,7 +132,7 @@ impl<'a, 'js> Program<'a, 'js> {
 
     /// Converts the value that a combine returned into its text in an intermediate file.
     pub(crate) fn value(&self, value: &Value<'js>) -> Judged<String> {
-        match travelling(&self.ctx, &self.ledger, value, &self.asked.write) {
+        match encode(&self.ctx, &self.ledger, value, &self.asked.write) {
             Ok(Ok(text)) => Ok(text),
             Ok(Err(what)) => {
                 Err(failure(FailureKind::Wrong, format!("combine returned {what}: it returns {VALUES}")))
@@ -264,7 +264,7 @@ const VALUES: &str = "a text, a finite number, true, false, or a list or a plain
 /// Encodes a value for an intermediate file. If the value is not allowed there, the inner error says what it is. A text
 /// stays as it is and everything else becomes JSON, so that people can read the files of a job. A text that could be taken
 /// for JSON becomes JSON, too.
-fn travelling<'js>(
+fn encode<'js>(
     ctx: &Ctx<'js>,
     ledger: &Ledger,
     value: &Value<'js>,
@@ -309,7 +309,7 @@ fn emit<'js>(
     let key = text_of(ctx, key)?.map_err(|what| {
         complain(ctx, ledger, format!("the key given to emit is {what}: it takes {TEXTS}"))
     })?;
-    let value = travelling(ctx, ledger, value, write)?.map_err(|what| {
+    let value = encode(ctx, ledger, value, write)?.map_err(|what| {
         complain(ctx, ledger, format!("the value given to emit is {what}: it takes {VALUES}"))
     })?;
     if key.contains('\n') {

@@ -51,7 +51,7 @@ export class Instance {
     const records = new Records();
     const restored = Process.restore(program.takeMachine(), process, records);
     const instance = new Instance(program, records, restored, phase, process.contents);
-    instance.#seat(environment);
+    instance.#setEnvironment(environment);
     return instance;
   }
 
@@ -78,7 +78,7 @@ export class Instance {
     if (event[0] === SEAT) {
       const numbers = new DataView(event.buffer, event.byteOffset + 1);
       process.advanceDate(Number(numbers.getBigInt64(0, true)));
-      this.#seat(numbers.getBigInt64(8, true) === 1n ? { SPLITBRAIN_SNAPSHOTS: "between" } : {});
+      this.#setEnvironment(numbers.getBigInt64(8, true) === 1n ? { SPLITBRAIN_SNAPSHOTS: "between" } : {});
       return new Uint8Array();
     }
     process.now = at;
@@ -115,7 +115,7 @@ export class Instance {
   }
 
   /** Sets the environment variables. Unless they are null, an endless loop is then stopped in the user's own code. */
-  #seat(environment: Environment): void {
+  #setEnvironment(environment: Environment): void {
     this.#environment = environment;
     if (environment && this.#program.lines) this.#process.machine.stopWithin(this.#program.lines.own);
   }

@@ -207,7 +207,7 @@ impl Events {
             reading.add(operation, offset).map_err(|wrong| reading.at(offset, wrong))?;
         }
         if reading.empty_is_nil {
-            reading.operations.retain_mut(|(operation, _)| means_something(operation));
+            reading.operations.retain_mut(|(operation, _)| replace_empty_by_nil(operation));
         }
         Ok(())
     }
@@ -225,7 +225,7 @@ fn endless_drain() -> Wrong {
 
 /// Replaces the empty string by nil, for a store in which a missing key reads as the empty string. Returns false for an
 /// operation that then does nothing: it appends the empty string.
-fn means_something(operation: &mut Operation) -> bool {
+fn replace_empty_by_nil(operation: &mut Operation) -> bool {
     let none_if_empty = |value: &mut Value| {
         if value.as_ref().is_some_and(|text| text.is_empty()) {
             *value = None;

@@ -186,7 +186,7 @@ pub fn read(text: &str) -> Result<Record, Malformed> {
     if elements.len() > MOST || annotations.len() > MOST {
         return Err(wrong("at most 1,000,000 operations and as many notes", "more"));
     }
-    let times = (elements.iter().map(Element::times).collect::<Option<Vec<_>>>())
+    let times = (elements.iter().map(Element::moments).collect::<Option<Vec<_>>>())
         .ok_or_else(|| wrong("whole numbers as `OriginalStart` and `OriginalEnd`", "another text"))?;
     if times.iter().any(|[called, returned]| returned.at < called.at) {
         return Err(wrong("operations that end after their beginning", "one that ends before"));
@@ -208,7 +208,7 @@ pub fn read(text: &str) -> Result<Record, Malformed> {
     bars.sort_by_key(|bar| bar.called);
     Ok(Record {
         test: annotations.iter().find_map(test_of),
-        history: understood(&bars),
+        history: operations_of(&bars),
         notes: notes(annotations, last_call, &clock),
         times: clock.times(),
         clients,
@@ -256,7 +256,7 @@ fn data_of(text: &str) -> Result<(Data, usize), Malformed> {
 
 impl Element {
     /// Returns the moments of the call and of the answer; none if `OriginalStart` or `OriginalEnd` is not a number.
-    fn times(&self) -> Option<[super::clock::Moment; 2]> {
+    fn moments(&self) -> Option<[super::clock::Moment; 2]> {
         let moment = |rank: i64, time: &str| {
             let at = if time.is_empty() { rank } else { time.parse().ok()? };
             Some(super::clock::Moment { rank, at, is_ranked: !time.is_empty() })
@@ -266,7 +266,7 @@ impl Element {
 }
 
 /// Parses the descriptions of the bars into operations, and chooses their model. Fails if any is not understood.
-fn understood(bars: &[Bar]) -> Result<(Model, Vec<Operation>), Unclear> {
+fn operations_of(bars: &[Bar]) -> Result<(Model, Vec<Operation>), Unclear> {
     let mut told: Vec<Option<told::Told>> = bars.iter().map(|bar| told::read(&bar.description)).collect();
     let has_versions = told.iter().flatten().any(told::Told::has_version);
     // A test has one service, so a put without a version is not understood beside puts with versions.
@@ -304,7 +304,7 @@ fn test_of(annotation: &Annotation) -> Option<String> {
 
 /// Converts annotations to notes, sorted by their beginnings, and adds a note “healed” wherever all faults have ended.
 fn notes(annotations: Vec<Annotation>, last_call: i64, clock: &Clock) -> Vec<Note> {
-    let mut notes: Vec<(i64, Note)> = heals(&annotations, last_call)
+    let mut notes: Vec<(i64, Note)> = healed_at(&annotations, last_call)
         .into_iter()
         .map(|at| {
             let (from, text) = (clock.of_rank(at), "healed: no partition and no crash".into());
@@ -337,7 +337,7 @@ fn notes(annotations: Vec<Annotation>, last_call: i64, clock: &Clock) -> Vec<Not
 /// Returns the `End` of each fault that no other fault follows at once: the page has no annotation for such a healing. A
 /// fault that lasts until the end of the test is left out. It is recognised by ending after `last_call`, the `Start` of the
 /// last operation, with at most one annotation after it.
-fn heals(annotations: &[Annotation], last_call: i64) -> Vec<i64> {
+fn healed_at(annotations: &[Annotation], last_call: i64) -> Vec<i64> {
     let faults = || annotations.iter().filter(|one| one.tag == FAULT);
     let mut starts: Vec<i64> = annotations.iter().map(|one| one.start).collect();
     starts.sort_unstable();

@@ -195,7 +195,7 @@ impl<S: Object> Search<'_, S> {
                 return true;
             }
             let deadline = self.gather(first);
-            let Some(&op) = self.candidates[first..].iter().find(|&&op| self.goes_without_saying(op, &state))
+            let Some(&op) = self.candidates[first..].iter().find(|&&op| self.can_place_at_once(op, &state))
             else {
                 break deadline;
             };
@@ -230,7 +230,7 @@ impl<S: Object> Search<'_, S> {
     /// Returns true if an operation can be placed at once, whatever else remains: one that only looked, if it fits and
     /// tells nothing new about the state; or, while no operation can see the value, an operation whose own result is not seen either. The second case needs a history in
     /// which only reads look at the value, because a compare-and-set may be refused for a value that no operation reads.
-    fn goes_without_saying(&self, op: u32, state: &S) -> bool {
+    fn can_place_at_once(&self, op: u32, state: &S) -> bool {
         let operation = self.ops[op as usize];
         let after = || state.step(operation);
         if state.only_looked(operation) {

@@ -53,7 +53,7 @@ pub(super) fn judge<C: Command>(
         }
         // If the last of several entries of a term is on that term's log, so are the others.
         let last_of_term = new.get(place + 1).is_none_or(|next| next.entry.term != term);
-        if last_of_term && !matches_or_extends(terms, past, &after.log, link) {
+        if last_of_term && !match_or_extend_term_log(terms, past, &after.log, link) {
             report_mismatch(terms, past, server, &after.log, link, verdicts);
         }
     }
@@ -86,7 +86,12 @@ fn new_links<'a, C: Command>(
 
 /// Returns true if the entry in `link` agrees with the recorded log of its term. If the entry lies beyond that log, and
 /// `log` continues that log, the record is extended up to the entry.
-fn matches_or_extends<C: Command>(terms: &mut Terms<C>, past: &Log<C>, log: &Log<C>, link: &Link<C>) -> bool {
+fn match_or_extend_term_log<C: Command>(
+    terms: &mut Terms<C>,
+    past: &Log<C>,
+    log: &Log<C>,
+    link: &Link<C>,
+) -> bool {
     let record = terms.of_mut(link.entry.term);
     if link.index <= record.log.last_index() {
         chain_at(past, &record.log, link.index) == Some(link.chain)

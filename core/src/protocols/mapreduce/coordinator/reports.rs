@@ -160,14 +160,14 @@ impl Coordinator {
     ) {
         let Some(job) = self.job.as_mut().filter(|job| job.view.is_running()) else { return };
         job.end_run(task, attempt);
-        if self.has_left(map, sought) && self.config.rules.has(Rule::RerunLostMaps) {
+        if self.is_completed_by(map, sought) && self.config.rules.has(Rule::RerunLostMaps) {
             self.propose(at, Event::Lost { map, attempt: sought }, out);
         }
     }
 
     /// Makes a map idle again, if the lost output is that of the attempt which completed it.
     pub(super) fn lost(&mut self, map: u32, attempt: u32, out: &mut impl Outbox<Coordinator>) {
-        if self.has_left(map, attempt)
+        if self.is_completed_by(map, attempt)
             && let Some(job) = self.job.as_mut().filter(|job| job.view.is_running())
         {
             out.note(Note::OutputLost);
@@ -176,7 +176,7 @@ impl Coordinator {
     }
 
     /// Returns true if a map counts as completed by exactly this attempt.
-    fn has_left(&self, map: u32, sought: u32) -> bool {
+    fn is_completed_by(&self, map: u32, sought: u32) -> bool {
         let state = self.job.as_ref().and_then(|job| job.view.task(TaskId::map(map))).map(|task| task.state);
         matches!(state, Some(TaskState::Completed { attempt, .. }) if attempt == sought)
     }

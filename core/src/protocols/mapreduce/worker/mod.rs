@@ -77,7 +77,7 @@ impl Node for Worker {
     fn handle(&mut self, at: Time, input: Input<Worker>, out: &mut impl Outbox<Worker>) {
         match input {
             Input::Start => {
-                self.number_lives(at);
+                self.choose_incarnation(at);
                 let content = WorkerContent::Incarnation(self.incarnation);
                 out.write([FileOp::Put(WorkerFile::Incarnation, content)].into());
                 self.ask_for_a_task(out);
@@ -126,7 +126,7 @@ impl Worker {
     /// coordinator ignores requests with a lower incarnation than the last one it heard. So counting starts from the time of
     /// the first boot, in microseconds. No earlier incarnation can be as high, because a worker does not boot more than once
     /// per microsecond.
-    fn number_lives(&mut self, at: Time) {
+    fn choose_incarnation(&mut self, at: Time) {
         if self.incarnation == 1 {
             self.incarnation = at.0.saturating_add(1);
             self.calls = Calls::new(self.incarnation);

@@ -77,7 +77,7 @@ impl Node for Worker {
     fn handle(&mut self, at: Time, input: Input<Worker>, out: &mut impl Outbox<Worker>) {
         match input {
             Input::Start => {
-                self.number_lives(at);
+                self.choose_incarnation(at);
                 let content = WorkerContent::Incarnation(self.incarnation);
                 out.write([FileOp::Put(WorkerFile::Incarnation, content)].into());
                 self.ask_for_a_task(out);
@@ -126,7 +126,7 @@ impl Worker {
     /// coordinator ignores requests with a lower incarnation than the last one it heard. So counting starts from the time of
     /// the first boot, in microseconds. No earlier incarnation can be as high, because a worker does not boot more than once
     /// per microsecond.
-    fn number_lives(&mut self, at: Time) {
+    fn choose_incarnation(&mut self, at: Time) {
         if self.incarnation == 1 {
             self.incarnation = at.0.saturating_add(1);
             self.calls = Calls::new(self.incarnation);
@@ -138,6 +138,7 @@ impl Worker {
         self.calls.ask(Question::Task, &self.config, out);
     }
 
+    /// Handles the answer to one of this worker's open requests. Other messages are ignored with a note.
     fn answer(&mut self, at: Time, body: Message, out: &mut impl Outbox<Worker>) {
         let (Message::Answer { call, .. } | Message::Reported { call } | Message::FileReply { call, .. }) =
             body
@@ -168,6 +169,7 @@ impl Worker {
         }
     }
 
+    /// Follows the coordinator's answer to a request for a task: begins the attempt, or waits.
     fn take(&mut self, at: Time, answer: Answer, out: &mut impl Outbox<Worker>) {
         match answer {
             Answer::Run(assignment) => self.begin(at, assignment, out),
@@ -192,6 +194,8 @@ impl Worker {
         }
     }
 
+    /// Takes over a new configuration. A worker that had stopped asking for tasks resumes if the rule `ask-again` is now
+    /// on.
     fn configure(&mut self, config: Config, out: &mut impl Outbox<Worker>) {
         self.config = config;
         if self.state == State::Gone && self.config.rules.has(Rule::AskAgain) {

@@ -66,7 +66,7 @@ test.each([
   expect(courseTests(known, options(words)).map(({ title }) => title)).toEqual(titles);
 });
 
-test("the tests in a program are chosen by their connection, whatever the year", () => {
+test("the tests in a program are chosen by their lab, whatever the year", () => {
   const names = ["TestBasicAgree2B", "TestBasicAgree3B", "TestPersist13C", "TestMine"];
   const titles = (words: string) => ownTests(names, options(words)).map(({ title }) => title);
   expect(titles("")).toEqual(names);

@@ -17,7 +17,7 @@ export function doors(view: View | null, { learn, test, play }: Ways) {
     <h1>Break a real Raft cluster, and see why it survives.</h1>
     <p>Raft keeps several servers in agreement while some of them crash. ${view ? `${view.config.servers} of them run in this tab. ${view.frame.headline}` : "A cluster is starting in this tab."}</p>
     ${door("Learn Raft", "short lessons: see, predict, do", learn)}
-    ${door("Test my own Raft", "the one from your MIT 6.5840 connection, in Go", test)}
+    ${door("Test my own Raft", "the one from your MIT 6.5840 lab, in Go", test)}
     ${door("Just play", "crash a server, or cut the network", play)}
   </div>`;
 }

@@ -7,7 +7,7 @@ import type { BreakMenu } from "./dialogs/break-menu.js";
 import type { Dialog } from "./dialogs/dialog.js";
 import { dialogs } from "./dialogs/dialogs.js";
 import { isNarrow } from "./dom/dom.js";
-import { isForControl, keys, takeFocusBack } from "./dom/focus.js";
+import { consume, isForControl, keys, takeFocusBack } from "./dom/focus.js";
 import { Connection } from "./engine/connection.js";
 import type { View } from "./engine/view.js";
 import type { OpenStory } from "./lessons/open-story.js";
@@ -27,7 +27,7 @@ import { drawHeadline } from "./shell/headline.js";
 import { loadLater, logsLoader, NOT_FETCHED } from "./shell/load-later.js";
 import { busy, notice } from "./shell/notices.js";
 import { isFirstVisit, keepDetails, noteVisit, wantsDetails } from "./shell/offer.js";
-import { labKeys, take } from "./shell/page-keys.js";
+import { labKeys } from "./shell/page-keys.js";
 import { bringBack, keepRun } from "./shell/reload.js";
 import { after, drawScene, loadScene, type Scene, sceneButtons } from "./shell/scene.js";
 import { drawSide, tabsOf } from "./shell/side.js";
@@ -486,7 +486,7 @@ export class Page extends LitElement {
   };
 
   readonly #ownKeys = keys({
-    " ": (event) => take(event, () => this.#connection.toggle()),
+    " ": (event) => consume(event, () => this.#connection.toggle()),
     Escape: () => this.#escape(),
   });
 

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { across, beside, firstUntil, lanesOf, nearest, panned, revealed, zoomed } from "../src/model/bars.js";
+import { across, beside, firstUntil, lanesOf, limitsOf, nearest, revealed } from "../src/chart/bars.js";
+import { panned, zoomed } from "../src/chart/window.js";
 
 const item = (process: number, called: number, returned: number | null) => ({ process, called, returned });
 
@@ -41,16 +42,16 @@ describe("lanes", () => {
 });
 
 test("a window never leaves the extent", () => {
-  const extent = [0, 100_000] as const;
-  expect(zoomed(null, extent, 0.5)).toEqual([25_000, 75_000]);
-  expect(zoomed(null, extent, 0.5, 0)).toEqual([0, 50_000]);
-  expect(zoomed([25_000, 75_000], extent, 4)).toBeNull();
-  expect(zoomed([50_000, 50_001], extent, 0.5)).toEqual([50_000, 50_001]);
-  expect(panned([0, 50_000], extent, -10)).toEqual([0, 50_000]);
-  expect(panned([0, 50_000], extent, 90_000)).toEqual([50_000, 100_000]);
-  expect(panned(null, extent, 5)).toBeNull();
+  const extent = limitsOf([0, 100_000]);
+  expect(zoomed(extent, extent, 0.5)).toEqual({ from: 25_000, to: 75_000 });
+  expect(zoomed(extent, extent, 0.5, 0)).toEqual({ from: 0, to: 50_000 });
+  expect(zoomed({ from: 25_000, to: 75_000 }, extent, 4)).toEqual({ from: 0, to: 100_000 });
+  expect(zoomed({ from: 50_000, to: 50_001 }, extent, 0.5)).toEqual({ from: 50_000, to: 50_001 });
+  expect(panned({ from: 0, to: 50_000 }, extent, -10)).toEqual({ from: 0, to: 50_000 });
+  expect(panned({ from: 0, to: 50_000 }, extent, 90_000)).toEqual({ from: 50_000, to: 100_000 });
+  expect(panned(extent, extent, 5)).toEqual({ from: 0, to: 100_000 });
   const bar = { place: 0, from: 40_000, to: 44_000 };
-  expect(revealed([0, 10_000], extent, bar)).toEqual([34_000, 44_000]);
-  expect(revealed([50_000, 60_000], extent, bar)).toEqual([40_000, 50_000]);
-  expect(revealed(null, extent, bar)).toBeNull();
+  expect(revealed({ from: 0, to: 10_000 }, extent, bar)).toEqual({ from: 34_000, to: 44_000 });
+  expect(revealed({ from: 50_000, to: 60_000 }, extent, bar)).toEqual({ from: 40_000, to: 50_000 });
+  expect(revealed(extent, extent, bar)).toBe(extent);
 });

@@ -1,10 +1,11 @@
 import type { DiagramEvents, DiagramWords } from "splitbrain/extras";
 import { expect, test } from "vitest";
+import { panned, zoomed } from "../src/chart/window.js";
 import { Events } from "../src/diagram/events.js";
 import type { Excerpt } from "../src/diagram/export.js";
 import { SvgInk } from "../src/diagram/ink.js";
 import { mermaid } from "../src/diagram/mermaid.js";
-import { along, followed, panned, revealed, type Scale, timeAt, zoomed } from "../src/diagram/scale.js";
+import { along, followed, LIMITS, revealed, type Scale, timeAt } from "../src/diagram/scale.js";
 import { shiviz } from "../src/diagram/shiviz.js";
 import { trace } from "../src/diagram/trace.js";
 
@@ -82,10 +83,10 @@ test("one moves along a lane, and to the nearest event of another one", () => {
 test("zooming keeps the time under the pointer where it is", () => {
   const scale: Scale = { width: 800, height: 400, down: false, from: 1_000, to: 2_000, lanes: 3 };
   const at = timeAt(scale, 300);
-  expect(along({ ...scale, ...zoomed(scale, 0.25, at) }, at)).toBeCloseTo(300);
-  const out = zoomed(scale, 1e12);
+  expect(along({ ...scale, ...zoomed(scale, LIMITS, 0.25, at) }, at)).toBeCloseTo(300);
+  const out = zoomed(scale, LIMITS, 1e12);
   expect(out.to - out.from).toBe(3_600e6);
-  const inside = zoomed(scale, 1e-12);
+  const inside = zoomed(scale, LIMITS, 1e-12);
   expect(inside.to - inside.from).toBeCloseTo(20);
 });
 
@@ -97,7 +98,7 @@ test("the moment that the page shows stays in view while the run plays, unless t
   expect(followed(stretch, 500, 9_000, false)).toEqual({ from: 8_850, to: 9_850 });
   expect(followed(stretch, 1_500, 1_600, false)).toBe(stretch);
   expect(revealed(stretch, 5_000)).toEqual({ from: 4_500, to: 5_500 });
-  expect(panned(stretch, -500).from).toBe(-50);
+  expect(panned(stretch, LIMITS, -500).from).toBe(-50);
 });
 
 test("a Mermaid sequence has each message that ended, in the order of its end", () => {

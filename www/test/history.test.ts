@@ -60,6 +60,6 @@ test("who is placed, who is to blame and who was not looked at", () => {
 });
 
 test("a window around an operation holds it and stays within the history", () => {
-  expect(windowAround(operation(0, 100, 110), [0, 1000])).toEqual([75, 135]);
-  expect(windowAround(operation(0, 0, null), [0, 1000])).toEqual([0, 1000]);
+  expect(windowAround(operation(0, 100, 110), [0, 1000])).toEqual({ from: 75, to: 135 });
+  expect(windowAround(operation(0, 0, null), [0, 1000])).toEqual({ from: 0, to: 1000 });
 });

@@ -4,6 +4,8 @@
 import { html, LitElement, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import type { DiagramTold } from "splitbrain/extras";
+import { Gestures } from "../chart/gestures.js";
+import { panned, type TimeWindow, zoomed } from "../chart/window.js";
 import { Resized } from "../dom/resized.js";
 import type { Connection } from "../engine/connection.js";
 import { isClaiming, shortName, type View } from "../engine/view.js";
@@ -13,10 +15,9 @@ import { blank } from "../style/canvas.js";
 import { controls } from "../style/controls.js";
 import { drawDiagram, type Picture } from "./draw.js";
 import { FORMS, type Form, save } from "./export.js";
-import { Gestures } from "./gestures.js";
 import { eventAt } from "./messages.js";
-import { followed, laneAt, panned, revealed, type Scale, timeAt, zoomed } from "./scale.js";
-import { endOf, Source, type Stretch } from "./source.js";
+import { followed, LIMITS, laneAt, revealed, type Scale, timeAt } from "./scale.js";
+import { endOf, Source } from "./source.js";
 import { diagramStyle } from "./style.js";
 
 /** The stretch in view at first, on a wide and on a narrow screen. */
@@ -41,7 +42,7 @@ export class Diagram extends LitElement {
   @property({ attribute: false }) view!: View;
   @property() theme: Theme = "light";
   @state() private size = { width: 0, height: 0 };
-  @state() private stretch: Stretch | null = null;
+  @state() private stretch: TimeWindow | null = null;
   @state() private chosen: Chosen | null = null;
   @state() private told: (DiagramTold & { readonly at: number }) | null = null;
   @query("canvas") private canvas!: HTMLCanvasElement | null;
@@ -52,9 +53,10 @@ export class Diagram extends LitElement {
   readonly #gestures = new Gestures({
     pan: (pixels) => this.#pan(pixels),
     zoom: (by, at) => this.#zoom(by, at),
-    point: (x, y) => this.#choose(this.#under(x, y, 14), "mouse"),
-    leave: () => this.chosen?.by === "mouse" && this.#choose(null, "mouse"),
-    press: (x, y, by) => this.#press(x, y, by),
+    fit: () => this.#fit(),
+    hover: (at) => (at || this.chosen?.by === "mouse") && this.#choose(at && this.#under(at.x, at.y, 14), "mouse"),
+    press: ({ x, y }, by) => this.#press(x, y, by),
+    keys: (event) => this.#keys(event),
     isDown: () => this.#scale.down,
   });
   #now = 0;
@@ -85,7 +87,7 @@ export class Diagram extends LitElement {
     const length = this.size.width < NARROW ? FIRST_SPAN.down : FIRST_SPAN.across;
     const { now } = this.view;
     this.#now = now;
-    this.stretch = panned({ from: 0, to: length }, now - length * 0.9);
+    this.stretch = panned({ from: 0, to: length }, LIMITS, now - length * 0.9);
     this.chosen = null;
   }
 
@@ -164,11 +166,10 @@ export class Diagram extends LitElement {
   override render() {
     const { problem, progress, counts } = this.#source;
     const isNowInView = !this.stretch || (this.#now >= this.stretch.from && this.#now <= this.stretch.to);
+    const going = html`<p class="going">Going through the run again: ${Math.floor(progress * 100)} %</p>`;
     return html`
       <div class="tools small" role="toolbar" aria-label="Diagram">
-        <button aria-label="Zoom out" title="Zoom out (−)" @click=${() => this.#zoom(2)}>−</button>
-        <button aria-label="Zoom in" title="Zoom in (+)" @click=${() => this.#zoom(0.5)}>+</button>
-        <button title="The whole run (0)" @click=${() => this.#fit()}>All</button>
+        ${this.#gestures.zoomButtons("The whole run")}
         <button title="Back to the moment that the page shows (n)" ?disabled=${isNowInView} @click=${() => this.#toNow()}>Now</button>
         <select aria-label="Save what is in view" title="Save what is in view" @change=${this.#export}>
           <option value="">Save as…</option>
@@ -176,12 +177,7 @@ export class Diagram extends LitElement {
         </select>
         ${this.stretch ? html`<span class="soft length">${span(this.stretch.to - this.stretch.from)} in view</span>` : nothing}
       </div>
-      <div class="box" role="application" tabindex="0" aria-label="Space-time diagram" aria-describedby="how"
-        @keydown=${this.#key} @wheel=${this.#gestures.wheel} @pointerdown=${this.#gestures.down} @pointermove=${this.#gestures.move}
-        @pointerup=${this.#gestures.up} @pointercancel=${this.#gestures.cancel} @pointerleave=${this.#gestures.cancel}>
-        <canvas aria-hidden="true"></canvas>
-        ${progress < 1 && !problem ? html`<p class="going">Going through the run again: ${Math.floor(progress * 100)} %</p>` : nothing}
-      </div>
+      ${this.#gestures.surface("Space-time diagram", "how", progress < 1 && !problem ? going : nothing)}
       <div class="told">
         <p role="status" aria-live="polite">${problem ?? this.#sentence(counts !== null)}</p>
         ${
@@ -296,12 +292,13 @@ export class Diagram extends LitElement {
     const { from, to } = this.stretch;
     const isNowInView = this.#now >= from && this.#now <= to;
     const at = pixel === undefined ? (isNowInView ? this.#now : (from + to) / 2) : timeAt(this.#scale, pixel);
-    this.stretch = zoomed(this.stretch, by, at);
+    this.stretch = zoomed(this.stretch, LIMITS, by, at);
   }
 
-  #pan(pixels: number): void {
+  #pan(pixels: number): boolean {
     const scale = this.#scale;
-    if (this.stretch) this.stretch = panned(this.stretch, timeAt(scale, pixels) - timeAt(scale, 0));
+    this.stretch &&= panned(this.stretch, LIMITS, timeAt(scale, pixels) - timeAt(scale, 0));
+    return this.stretch !== null;
   }
 
   #fit(): void {
@@ -313,8 +310,7 @@ export class Diagram extends LitElement {
     if (this.stretch) this.stretch = revealed(this.stretch, this.#now);
   }
 
-  #key(event: KeyboardEvent): void {
-    if (event.ctrlKey || event.metaKey || event.altKey) return;
+  #keys(event: KeyboardEvent) {
     const turned = this.#scale.down;
     const arrow = (lanes: -1 | 0 | 1, along: 1 | -1) => () =>
       event.shiftKey && lanes === 0 ? this.#relative(along) : this.#move(lanes, along);
@@ -324,19 +320,12 @@ export class Diagram extends LitElement {
       ArrowDown: turned ? arrow(0, 1) : arrow(1, 1),
       ArrowUp: turned ? arrow(0, -1) : arrow(-1, 1),
       Enter: () => this.#go(),
-      "+": () => this.#zoom(0.5),
-      "=": () => this.#zoom(0.5),
-      "-": () => this.#zoom(2),
-      "0": () => this.#fit(),
       n: () => this.#toNow(),
       PageUp: () => this.#pan(-300),
       PageDown: () => this.#pan(300),
     };
     if (this.chosen) acts.Escape = () => this.#choose(null, "key");
-    if (!Object.hasOwn(acts, event.key)) return;
-    event.preventDefault();
-    event.stopPropagation();
-    acts[event.key]?.();
+    return acts;
   }
 
   readonly #export = (event: Event) => {

@@ -1,15 +1,13 @@
 // Where times and lanes are on the diagram. On a wide screen time runs to the right, as on the timeline below it. On a narrow one it runs
 // down, because there the height has more room for it.
 
-import type { Stretch } from "./source.js";
+import { type Limits, panned, type TimeWindow } from "../chart/window.js";
 
-export interface Scale {
+export interface Scale extends TimeWindow {
   readonly width: number;
   readonly height: number;
   /** Whether time runs down. */
   readonly down: boolean;
-  readonly from: number;
-  readonly to: number;
   /** The number of lanes. */
   readonly lanes: number;
 }
@@ -52,38 +50,25 @@ export const point = (scale: Scale, time: number, lane: number): readonly [x: nu
 
 // ── The stretch in view ──────────────────────────────────────────────────────────────────────────────────────────────
 
-/** The shortest stretch that can be in view, and the longest. */
-const SHORTEST = 20;
-const LONGEST = 3_600e6;
-
-/** The stretch made longer or shorter by a factor, around a time that stays where it is. */
-export function zoomed({ from, to }: Stretch, by: number, at = (from + to) / 2): Stretch {
-  const span = Math.min(LONGEST, Math.max(SHORTEST, (to - from) * by));
-  const start = Math.max(-span / 20, at - (span * (at - from)) / (to - from));
-  return { from: start, to: start + span };
-}
-
-export function panned({ from, to }: Stretch, by: number): Stretch {
-  const start = Math.max(-(to - from) / 20, from + by);
-  return { from: start, to: start + to - from };
-}
+/** The diagram shows from 20 microseconds to an hour of a run, which has no end. */
+export const LIMITS: Limits = { from: 0, to: Number.POSITIVE_INFINITY, shortest: 20, longest: 3_600e6, margin: 1 / 20 };
 
 /** The stretch moved so far that a time is inside, with some room after it. */
-export function revealed(stretch: Stretch, at: number): Stretch {
+export function revealed(stretch: TimeWindow, at: number): TimeWindow {
   const span = stretch.to - stretch.from;
   if (at >= stretch.from && at <= stretch.to) return stretch;
-  return panned(stretch, at - stretch.from - span / 2);
+  return panned(stretch, LIMITS, at - stretch.from - span / 2);
 }
 
 /**
  * The stretch after the moment that the page shows has changed from `was` to `now`. If that was in view, it stays in view. `calm`: instead of
  * gliding along, the stretch moves on when the moment has reached its end.
  */
-export function followed(stretch: Stretch, was: number, now: number, calm: boolean): Stretch {
+export function followed(stretch: TimeWindow, was: number, now: number, calm: boolean): TimeWindow {
   const { from, to } = stretch;
   const span = to - from;
   if (was === now || was < from || was > to) return stretch;
   if (now >= from && now <= from + span * 0.9) return stretch;
   const glides = now > was && now - was < span / 4 && !calm;
-  return panned(stretch, now - from - span * (glides ? 0.9 : now > was ? 0.15 : 0.5));
+  return panned(stretch, LIMITS, now - from - span * (glides ? 0.9 : now > was ? 0.15 : 0.5));
 }

@@ -1,6 +1,7 @@
 // The events that the diagram shows. An engine of its own goes through the run again, so that the run on the page is never held up.
 
 import type { DiagramCounts, DiagramOutage, DiagramTold } from "splitbrain/extras";
+import type { TimeWindow } from "../chart/window.js";
 import type { Connection } from "../engine/connection.js";
 import { textsOf } from "../engine/texts.js";
 import type { View } from "../engine/view.js";
@@ -8,12 +9,6 @@ import { Engine, GivenUp } from "../engine/watchdog.js";
 import { errorText, sentence } from "../model/format.js";
 import { collectionsIn } from "../model/saved.js";
 import { Events } from "./events.js";
-
-/** A stretch of time in microseconds. */
-export interface Stretch {
-  readonly from: number;
-  readonly to: number;
-}
 
 /** The events around the stretch in view are fetched too: at least so much time before and after it. */
 const MARGIN = 60_000;
@@ -36,16 +31,16 @@ export class Source {
   #run: string | null = null;
   /** A run with which there was a problem is not tried again. */
   #failed: string | null = null;
-  #covered: Stretch & { readonly step: number } = { from: 0, to: 0, step: -1 };
+  #covered: TimeWindow & { readonly step: number } = { from: 0, to: 0, step: -1 };
   #isAsking = false;
-  #wanted: { connection: Connection; view: View; stretch: Stretch } | null = null;
+  #wanted: { connection: Connection; view: View; stretch: TimeWindow } | null = null;
 
   constructor(changed: () => void) {
     this.#changed = changed;
   }
 
   /** Makes sure that the events of a stretch are here, or fetches them. */
-  want(connection: Connection, view: View, stretch: Stretch): void {
+  want(connection: Connection, view: View, stretch: TimeWindow): void {
     this.#wanted = { connection, view, stretch };
     if (!this.#isAsking) void this.#fetch();
   }
@@ -85,7 +80,7 @@ export class Source {
   }
 
   /** Returns false if everything is here already. */
-  async #ask(connection: Connection, view: View, { from, to }: Stretch): Promise<boolean> {
+  async #ask(connection: Connection, view: View, { from, to }: TimeWindow): Promise<boolean> {
     const { recorded: script } = connection;
     const end = endOf(view);
     const isNew = script !== this.#run;

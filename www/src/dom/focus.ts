@@ -37,3 +37,10 @@ export const keys = (deeds: Readonly<Record<string, (event: KeyboardEvent) => vo
   // Caps Lock changes nothing.
   deeds[shiftKey || hasName ? key : key.toLowerCase()]?.(event);
 };
+
+/** Keeps an event from the browser and from the elements around, and then calls `act`. */
+export function consume(event: Event, act?: () => void): void {
+  event.preventDefault();
+  event.stopPropagation();
+  act?.();
+}

@@ -2,8 +2,8 @@
 // is more than one; the colour repeats it.
 
 import type { Attempt } from "splitbrain";
+import type { Bar } from "../chart/bars.js";
 import { BAR, type Chart, drawChart, FONT, LANE, outline, xOf, yOf } from "../chart/draw.js";
-import type { Bar } from "../model/bars.js";
 import { reasonOf, signOf } from "../model/gantt.js";
 import { fill, onFill, plain } from "../model/palette.js";
 

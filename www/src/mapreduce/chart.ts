@@ -110,9 +110,9 @@ export class JobChart extends BarChart {
     const place = this.over ?? this.chosen ?? -1;
     const shown = this.#attempts[place];
     return html`<h2>Attempts by worker</h2>
-      ${this.surface("Attempts by worker", "said ways")}
+      ${this.gestures.surface("Attempts by worker", "said ways")}
       <p class="said" id="said" role="status">${shown ? gantt.told(shown, this.#ordinals[place] ?? 1, this.#name) : html`<span class="soft">${this.#attempts.length === 0 ? "No task has been handed out yet: first the inputs are stored." : "Point at a bar, or walk from one to the next with ← and →, to read what it is."}</span>`}</p>
-      <div class="row">${this.zoomButtons("The whole job")}
+      <div class="row">${this.gestures.zoomButtons("The whole job")}
         ${this.chosen === null ? nothing : html`<button title="Go to the moment at which this attempt began (Enter)" @click=${() => this.enter()}>Go to its beginning</button>`}
       </div>
       <p class="hidden-text" id="ways">Left and right arrows walk from attempt to attempt, up and down change lanes, Enter goes to the beginning of one, plus and minus zoom. A table below says the same.</p>

@@ -1,7 +1,7 @@
 // The attempts at a job's tasks: their lanes by worker, the signs that mark them, and how they are told.
 
 import type { Attempt } from "splitbrain";
-import { type Lane, lanesOf } from "./bars.js";
+import { type Lane, lanesOf } from "../chart/bars.js";
 import { seconds, sentence, span } from "./format.js";
 
 /** The lanes of all workers, in their order. A worker without attempts has an empty lane. */

@@ -66,8 +66,8 @@ export function standingsOf(operations: readonly HistoryOperation[], judged: Jud
 }
 
 /** The window that shows an operation and some time around it. */
-export function windowAround(operation: HistoryOperation, [first, last]: readonly [number, number]): [number, number] {
+export function windowAround(operation: HistoryOperation, [first, last]: readonly [number, number]) {
   const end = operation.returned ?? last;
   const length = Math.max(end - operation.called, (last - first) / 400);
-  return [Math.max(first, operation.called - 2.5 * length), Math.min(last, end + 2.5 * length)];
+  return { from: Math.max(first, operation.called - 2.5 * length), to: Math.min(last, end + 2.5 * length) };
 }

@@ -1,8 +1,8 @@
 // The record of a test of the course: its notes as lanes of a chart, and our own test of the same name.
 
 import type { LabTest, TestNote } from "splitbrain/extras";
-import type { Lane } from "./bars.js";
-import { lanesOf } from "./bars.js";
+import type { Lane } from "../chart/bars.js";
+import { lanesOf } from "../chart/bars.js";
 import { cut } from "./format.js";
 
 /** The rows that the tester writes, by their tags. Any other row is the student's. */

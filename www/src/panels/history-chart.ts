@@ -4,8 +4,8 @@ import { css, html, type PropertyValues } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import type { HistoryOperation, TestNote } from "splitbrain/extras";
 import { BarChart, chartStyle } from "../chart/bar-chart.js";
+import { lanesOf } from "../chart/bars.js";
 import type { Scale } from "../chart/draw.js";
-import { lanesOf } from "../model/bars.js";
 import { extentOf, pointsOf, type Standings, windowAround } from "../model/history.js";
 import { noteLanes, rowName, rowsOf } from "../model/record.js";
 import { controls } from "../style/controls.js";
@@ -83,8 +83,8 @@ export class HistoryChart extends BarChart {
   }
 
   override render() {
-    return html`${this.surface("Operations over time", "ways")}
-      <div class="row">${this.zoomButtons("The whole history")}
+    return html`${this.gestures.surface("Operations over time", "ways")}
+      <div class="row">${this.gestures.zoomButtons("The whole history")}
         <p id="ways">Drag to move, pinch or Ctrl and wheel to zoom, ← → to walk from bar to bar, ↑ ↓ to change lanes.</p>
       </div>`;
   }

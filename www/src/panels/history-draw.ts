@@ -1,8 +1,8 @@
 // How the bars of a history look, and the line through the order that the judge found.
 
 import type { HistoryOperation, TestNote } from "splitbrain/extras";
+import type { Bar } from "../chart/bars.js";
 import { BAR, type Chart, drawChart, FONT, LABELS, outline, xOf, yOf } from "../chart/draw.js";
-import type { Bar } from "../model/bars.js";
 import { cut } from "../model/format.js";
 import { isBad, type Standings } from "../model/history.js";
 import { plain, type Theme } from "../model/palette.js";

@@ -1,6 +1,6 @@
 // The keys of the laboratory. The dialog keys.ts lists them.
 
-import { keys } from "../dom/focus.js";
+import { consume, keys } from "../dom/focus.js";
 import type { Connection } from "../engine/connection.js";
 import { headline } from "../engine/view.js";
 import { jump } from "../model/lanes.js";
@@ -21,24 +21,17 @@ interface Deeds {
   toSelected(deed: "crash" | "isolate" | "fire"): void;
 }
 
-/** Does what a key is for. The page around must not do something else with it. */
-export function take(event: KeyboardEvent, act: () => void): void {
-  event.preventDefault();
-  event.stopPropagation();
-  act();
-}
-
 export function labKeys(deeds: Deeds) {
   const { connection } = deeds;
-  const opens = (dialog: DialogName) => (event: KeyboardEvent) => take(event, () => deeds.open(dialog));
+  const opens = (dialog: DialogName) => (event: KeyboardEvent) => consume(event, () => deeds.open(dialog));
   const toElection = (direction: 1 | -1) => () => {
     const { view } = connection;
     const mark = view && jump(view.marks, "election", view.frame.moment.step, direction);
     if (mark) connection.goTo(mark.at, mark.step);
   };
   return keys({
-    ArrowRight: (event) => take(event, () => void connection.step()),
-    ArrowLeft: (event) => take(event, () => void connection.stepBack()),
+    ArrowRight: (event) => consume(event, () => void connection.step()),
+    ArrowLeft: (event) => consume(event, () => void connection.stepBack()),
     ",": () => connection.setSpeed(Math.max(SLOWEST, connection.notch - 1)),
     ".": () => connection.setSpeed(Math.min(FASTEST, connection.notch + 1)),
     a: () => connection.setAuto(!connection.auto),

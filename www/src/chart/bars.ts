@@ -1,5 +1,7 @@
 // Bars in lanes over time, and the part of the time axis that is in view. The chart of a history and the chart of a job share this.
 
+import { type Limits, panned, type TimeWindow } from "./window.js";
+
 /** A bar in its lane. `place` is its place in the list that the chart shows; `to` is infinite while it has no end. */
 export interface Bar {
   readonly place: number;
@@ -15,9 +17,6 @@ export interface Lane {
 
 /** The first and the last time of a chart. */
 export type Extent = readonly [first: number, last: number];
-
-/** The part of the extent that is in view; null for all of it. */
-export type Window = Extent | null;
 
 /** Lanes by process. A process has one lane, and more only while its bars overlap. */
 export function lanesOf(items: readonly { process: number; called: number; returned: number | null }[]): Lane[] {
@@ -79,29 +78,15 @@ export function across(lanes: readonly Lane[], place: number | null, by: 1 | -1)
   return place;
 }
 
-/** The window made longer or shorter by a factor, around a time that stays where it is. */
-export function zoomed(window: Window, [first, last]: Extent, by: number, at?: number): Window {
-  const [from, to] = window ?? [first, last];
-  const middle = at ?? (from + to) / 2;
-  const length = Math.max((to - from) * by, (last - first) / 100_000);
-  if (length >= last - first) return null;
-  const start = middle - (length * (middle - from)) / (to - from);
-  return within([start, start + length], [first, last]);
+/** A window of a chart never leaves its extent. */
+export function limitsOf([from, to]: Extent): Limits {
+  return { from, to, shortest: (to - from) / 100_000, longest: to - from, margin: 0 };
 }
-
-export const panned = (window: Window, extent: Extent, by: number): Window =>
-  window && within([window[0] + by, window[1] + by], extent);
 
 /** The window moved no further than needed to show a bar. */
-export function revealed(window: Window, extent: Extent, bar: Bar): Window {
-  if (!window) return null;
-  const [from, to] = window;
+export function revealed(window: TimeWindow, limits: Limits, bar: Bar): TimeWindow {
+  const { from, to } = window;
   const end = Math.min(bar.to === Number.POSITIVE_INFINITY ? bar.from : bar.to, bar.from + (to - from) * 0.8);
-  if (bar.from < from) return panned(window, extent, bar.from - from);
-  return end > to ? panned(window, extent, end - to) : window;
-}
-
-function within([from, to]: Extent, [first, last]: Extent): Extent {
-  const by = Math.max(first - from, 0) + Math.min(last - to, 0);
-  return [from + by, to + by];
+  if (bar.from < from) return panned(window, limits, bar.from - from);
+  return end > to ? panned(window, limits, end - to) : window;
 }

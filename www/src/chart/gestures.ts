@@ -1,0 +1,125 @@
+// The input of a chart over time: a mouse, a wheel, fingers, keys and buttons point, press, pan and zoom. The charts of bars and the space-time
+// diagram share it.
+
+import { html, nothing } from "lit";
+import { consume } from "../dom/focus.js";
+import { distance, type Point } from "../model/geometry.js";
+
+/** What a chart does for the gestures. Points and lengths are in pixels. */
+interface Target {
+  /** Pans along time. Returns false if there is nothing to pan. */
+  pan(pixels: number): boolean;
+  /** Makes the time in view longer by a factor, around a pixel along time. */
+  zoom(by: number, pixel?: number): void;
+  /** Shows all of the time. */
+  fit(): void;
+  /** Scrolls across the lanes, and returns false at their end. In a chart that scrolls, the wheel zooms only with Ctrl. */
+  scroll?(pixels: number): boolean;
+  /** The mouse is at a point, or has left. */
+  hover(at: Point | null): void;
+  press(at: Point, by: "mouse" | "touch"): void;
+  /** What the chart's own keys do. */
+  keys(event: KeyboardEvent): Record<string, () => void>;
+  /** Whether time runs down, and not to the right. */
+  isDown?(): boolean;
+}
+
+/** A pointer that moves further than this pans, and chooses nothing, in pixels. */
+const SLIP = 4;
+
+export class Gestures {
+  readonly #target: Target;
+  /** The pointers that are pressed: a mouse, or up to two fingers. */
+  readonly #pressed = new Map<number, Point>();
+  #moved = 0;
+
+  constructor(target: Target) {
+    this.#target = target;
+  }
+
+  /** The chart's canvas in a box that takes the input. */
+  surface(label: string, describedBy: string, overlay: unknown = nothing) {
+    return html`<div class="box" role="application" tabindex="0" aria-label=${label} aria-describedby=${describedBy}
+      @keydown=${this.#key} @wheel=${this.#wheel} @pointerdown=${this.#down} @pointermove=${this.#move}
+      @pointerup=${this.#up} @pointercancel=${this.#leave} @pointerleave=${this.#leave}><canvas aria-hidden="true"></canvas>${overlay}</div>`;
+  }
+
+  /** `all` is the title of the button that shows all of the time. */
+  zoomButtons(all: string) {
+    return html`<button aria-label="Zoom out" title="Zoom out (−)" @click=${() => this.#target.zoom(2)}>−</button>
+      <button aria-label="Zoom in" title="Zoom in (+)" @click=${() => this.#target.zoom(0.5)}>+</button>
+      <button title="${all} (0)" @click=${() => this.#target.fit()}>All</button>`;
+  }
+
+  readonly #key = (event: KeyboardEvent) => {
+    if (event.ctrlKey || event.metaKey || event.altKey) return;
+    const act = {
+      "+": () => this.#target.zoom(0.5),
+      "=": () => this.#target.zoom(0.5),
+      "-": () => this.#target.zoom(2),
+      "0": () => this.#target.fit(),
+      ...this.#target.keys(event),
+    }[event.key];
+    if (act) consume(event, act);
+  };
+
+  /** A movement of the wheel that the chart cannot use scrolls the page. */
+  readonly #wheel = (event: WheelEvent) => {
+    const { deltaX, deltaY } = event;
+    const withCtrl = event.ctrlKey || event.metaKey;
+    const isSideways = event.shiftKey || Math.abs(deltaX) > Math.abs(deltaY);
+    let isUsed = true;
+    // Browsers differ in which of the two they report for Shift and the wheel.
+    if (!withCtrl && isSideways) isUsed = this.#target.pan(deltaX || deltaY);
+    else if (!withCtrl && this.#target.scroll) isUsed = this.#target.scroll(deltaY);
+    else this.#target.zoom(1.0025 ** deltaY, this.#alongTime(pointOf(event)));
+    if (isUsed) event.preventDefault();
+  };
+
+  readonly #down = (event: PointerEvent) => {
+    if (event.button !== 0) return;
+    if (this.#pressed.size === 0) this.#moved = 0;
+    this.#pressed.set(event.pointerId, pointOf(event));
+  };
+
+  readonly #move = (event: PointerEvent) => {
+    const at = pointOf(event);
+    const before = this.#pressed.get(event.pointerId);
+    if (!before) {
+      if (event.pointerType === "mouse") this.#target.hover(at);
+      return;
+    }
+    const other = [...this.#pressed].find(([id]) => id !== event.pointerId)?.[1];
+    this.#pressed.set(event.pointerId, at);
+    this.#moved += distance(before, at);
+    if (this.#moved <= SLIP) return;
+    (event.currentTarget as HTMLElement).setPointerCapture(event.pointerId);
+    if (other) {
+      const [was, is] = [distance(before, other), distance(at, other)];
+      if (was > 10 && is > 10) this.#target.zoom(was / is, this.#alongTime(other));
+    } else {
+      this.#target.pan(this.#alongTime(before) - this.#alongTime(at));
+      if (event.pointerType === "mouse") this.#target.scroll?.(before.y - at.y);
+    }
+  };
+
+  readonly #up = (event: PointerEvent) => {
+    const at = this.#pressed.get(event.pointerId);
+    this.#pressed.delete(event.pointerId);
+    if (at && this.#moved <= SLIP) this.#target.press(at, event.pointerType === "mouse" ? "mouse" : "touch");
+  };
+
+  readonly #leave = (event: PointerEvent) => {
+    this.#pressed.delete(event.pointerId);
+    this.#target.hover(null);
+  };
+
+  #alongTime({ x, y }: Point): number {
+    return this.#target.isDown?.() ? y : x;
+  }
+}
+
+function pointOf(event: MouseEvent): Point {
+  const box = (event.currentTarget as HTMLElement).getBoundingClientRect();
+  return { x: event.clientX - box.left, y: event.clientY - box.top };
+}

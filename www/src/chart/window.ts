@@ -1,0 +1,28 @@
+// The window of time that a chart or the diagram has in view, and how it is zoomed and panned.
+
+export interface TimeWindow {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** The times between which a window stays, and the lengths that it may have. */
+export interface Limits extends TimeWindow {
+  readonly shortest: number;
+  readonly longest: number;
+  /** The part of a window that may lie before `from`. */
+  readonly margin: number;
+}
+
+/** The window made longer or shorter by a factor, around a time that stays where it is. */
+export function zoomed({ from, to }: TimeWindow, limits: Limits, by: number, at = (from + to) / 2): TimeWindow {
+  const length = Math.min(limits.longest, Math.max(limits.shortest, (to - from) * by));
+  return within(limits, at - (length * (at - from)) / (to - from), length);
+}
+
+export const panned = ({ from, to }: TimeWindow, limits: Limits, by: number) => within(limits, from + by, to - from);
+
+/** The window of a length that begins as near to `start` as the limits allow. */
+function within(limits: Limits, start: number, length: number): TimeWindow {
+  const from = Math.max(limits.from - length * limits.margin, Math.min(limits.to - length, start));
+  return { from, to: from + length };
+}

@@ -17,7 +17,7 @@ import { toggles, whyNothing } from "./model/toggles.js";
 import type { Highlight, OperationRef } from "./model/way.js";
 import type { KeyValue } from "./panels/key-value.js";
 import type { Steps } from "./panels/steps.js";
-import { panel } from "./panels/tabs.js";
+import { drawPanel } from "./panels/tabs.js";
 import { isLink, linkIn, linkOf, OWN_RAFT, openLink } from "./shell/address.js";
 import { Announcer } from "./shell/announcer.js";
 import { card } from "./shell/card.js";
@@ -328,7 +328,7 @@ export class Page extends LitElement {
       tab,
       panel:
         panelView && tab
-          ? panel(tab, { connection, view: panelView, theme: this.#shown, followed, highlight })
+          ? drawPanel(tab, { connection, view: panelView, theme: this.#shown, followed, highlight })
           : nothing,
       inspector:
         panelView && selected

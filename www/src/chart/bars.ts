@@ -1,5 +1,6 @@
 // Bars in lanes over time, and the part of the time axis that is in view. The chart of a history and the chart of a job share this.
 
+import { bisect } from "../model/bisect.js";
 import { type Limits, panned, type TimeWindow } from "./window.js";
 
 /** A bar in its lane. `place` is its place in the list that the chart shows; `to` is infinite while it has no end. */
@@ -34,15 +35,7 @@ export function lanesOf(items: readonly { process: number; called: number; retur
 }
 
 /** The first bar of a lane that ends at a time or later, as its place in the lane. */
-export function firstUntil(bars: readonly Bar[], at: number): number {
-  let [low, high] = [0, bars.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((bars[middle]?.to ?? 0) < at) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
+export const firstUntil = (bars: readonly Bar[], at: number): number => bisect(bars, ({ to }) => to >= at);
 
 /** The bar of a lane nearest to a time, if it is within reach. Bars without an end are drawn up to `end`. */
 export function nearest(lane: Lane | undefined, at: number, end: number, reach: number): Bar | null {

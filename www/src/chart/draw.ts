@@ -3,7 +3,7 @@
 
 import { ticks } from "../model/format.js";
 import { plain, type Theme } from "../model/palette.js";
-import { blank } from "../style/canvas.js";
+import { blank, FONT } from "../style/canvas.js";
 import { type Bar, firstUntil, type Lane } from "./bars.js";
 
 export const LANE = 28;
@@ -13,7 +13,6 @@ export const AXIS = 22;
 export const LABELS = 46;
 /** Room between two ticks of the axis, at least. */
 const TICK = 80;
-export const FONT = 'system-ui, "Noto Sans", "DejaVu Sans", sans-serif';
 
 /** Which part of time is in view, and in how many pixels. */
 export interface Scale {

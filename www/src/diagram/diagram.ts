@@ -13,10 +13,10 @@ import { span } from "../model/format.js";
 import type { Theme } from "../model/palette.js";
 import { blank } from "../style/canvas.js";
 import { controls } from "../style/controls.js";
-import { drawDiagram, type Picture } from "./draw.js";
+import { drawDiagram } from "./draw.js";
 import { FORMS, type Form, save } from "./export.js";
 import { eventAt } from "./messages.js";
-import { followed, LIMITS, laneAt, revealed, type Scale, timeAt } from "./scale.js";
+import { followed, LIMITS, laneAt, type Picture, revealed, type Scale, timeAt } from "./scale.js";
 import { endOf, Source } from "./source.js";
 import { diagramStyle } from "./style.js";
 

@@ -1,40 +1,13 @@
 // Draws the space-time diagram: lanes, what is on them, the messages between them, and the time.
 
-import type { Mark } from "splitbrain";
-import type { DiagramCounts, DiagramOutage } from "splitbrain/extras";
 import { ticks, trim } from "../model/format.js";
-import { plain, type Theme } from "../model/palette.js";
+import { plain } from "../model/palette.js";
+import { FONT } from "../style/canvas.js";
 import { density, drawCounts } from "./density.js";
-import type { Events } from "./events.js";
 import type { Ink } from "./ink.js";
 import { drawLanes, drawMarks } from "./lanes.js";
 import { drawLit, drawMessages, drawPoints } from "./messages.js";
-import { across, along, gap, length, point, type Scale } from "./scale.js";
-
-export const FONT = 'system-ui, "Noto Sans", "DejaVu Sans", sans-serif';
-
-export interface Lane {
-  readonly node: number;
-  readonly name: string;
-}
-
-export interface Picture {
-  readonly scale: Scale;
-  readonly theme: Theme;
-  readonly lanes: readonly Lane[];
-  /** The number of servers. They have the lowest numbers. */
-  readonly servers: number;
-  readonly marks: readonly Mark[];
-  readonly outages: readonly DiagramOutage[];
-  readonly events: Events | null;
-  readonly counts: DiagramCounts | null;
-  /** The moment that the page shows. */
-  readonly now: number;
-  /** The furthest moment that is known. */
-  readonly end: number;
-  /** The event that is pointed at, with its causes and effects. */
-  readonly lit: { readonly place: number; readonly related: readonly number[] } | null;
-}
+import { across, along, gap, length, type Picture, point } from "./scale.js";
 
 /** More events than this are not drawn one by one: their arrows would be a solid surface. */
 const SINGLY = 1_500;

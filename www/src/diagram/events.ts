@@ -1,6 +1,7 @@
 // The events of a run as the engine lists them, in columns, and what can be found among them.
 
 import type { DiagramEvents, DiagramWords } from "splitbrain/extras";
+import { bisect } from "../model/bisect.js";
 
 export type What = DiagramWords["whats"][number];
 
@@ -84,7 +85,7 @@ export class Events {
 
   /** The first event at a time or later. */
   firstAt(time: number): number {
-    return first(this.length, (place) => (this.columns.at[place] ?? 0) >= time);
+    return bisect(this.columns.at, (at) => at >= time);
   }
 
   /** The event that is a step, if it is among these. */
@@ -167,14 +168,3 @@ export class Events {
 
 /** More effects than this are not looked for. */
 const MOST_EFFECTS = 400;
-
-/** The first place for which something is true. It must be true for all later ones as well. */
-function first(length: number, isTrue: (place: number) => boolean): number {
-  let [low, high] = [0, length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (isTrue(middle)) high = middle;
-    else low = middle + 1;
-  }
-  return low;
-}

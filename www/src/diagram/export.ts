@@ -2,10 +2,11 @@
 
 import { download } from "../dom/dom.js";
 import { plain } from "../model/palette.js";
-import { drawDiagram, type Picture } from "./draw.js";
+import { drawDiagram } from "./draw.js";
 import type { Event } from "./events.js";
 import { SvgInk } from "./ink.js";
 import { mermaid } from "./mermaid.js";
+import type { Picture } from "./scale.js";
 import { shiviz } from "./shiviz.js";
 import { trace } from "./trace.js";
 
@@ -41,7 +42,7 @@ export async function save(form: Form, shown: Picture): Promise<void> {
   }
 }
 
-export function excerpt({ events, scale, lanes }: Picture): Excerpt {
+function excerpt({ events, scale, lanes }: Picture): Excerpt {
   if (!events) throw new Error("There are too many events in view for a file. Zoom in first.");
   const nodes = new Set(lanes.map(({ node }) => node));
   const found: Event[] = [];

@@ -1,5 +1,7 @@
 // What the diagram is drawn with: the part of a canvas that it needs, or the same as the text of an SVG picture.
 
+import { n } from "../model/geometry.js";
+
 type Canvas = CanvasRenderingContext2D;
 
 export type Ink = Pick<
@@ -27,7 +29,6 @@ const ANCHORS: Record<CanvasTextAlign, string> = {
   end: "end",
 };
 
-const n = (value: number) => String(Math.round(value * 10) / 10);
 const escaped = (text: string) =>
   text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;").replaceAll('"', "&quot;");
 

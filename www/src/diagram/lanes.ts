@@ -2,11 +2,11 @@
 // commits, faults and broken properties.
 
 import type { Mark } from "splitbrain";
-import { lanesOf, type Stretch } from "../model/lanes.js";
+import { bisect } from "../model/bisect.js";
+import { lanesOf, type Stretch, shortMark } from "../model/lanes.js";
 import { edge, fill, plain } from "../model/palette.js";
-import type { Picture } from "./draw.js";
 import type { Ink } from "./ink.js";
-import { across, along, gap, point } from "./scale.js";
+import { across, along, gap, type Picture, point } from "./scale.js";
 
 const WIDTHS: Record<Stretch["role"], number> = { follower: 2, candidate: 5, leader: 9, down: 0 };
 
@@ -54,16 +54,8 @@ function dashes(ink: Ink, { scale, theme }: Picture, lane: number, from: number,
 }
 
 /** The marks of a stretch. A list of marks is in the order of time. */
-export function marksBetween(marks: readonly Mark[], from: number, to: number): readonly Mark[] {
-  const place = (time: number) => {
-    let [low, high] = [0, marks.length];
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((marks[middle]?.at ?? 0) < time) low = middle + 1;
-      else high = middle;
-    }
-    return low;
-  };
+function marksBetween(marks: readonly Mark[], from: number, to: number): readonly Mark[] {
+  const place = (time: number) => bisect(marks, ({ at }) => at >= time);
   return marks.slice(place(from), place(to));
 }
 
@@ -116,8 +108,8 @@ export function drawMarks(ink: Ink, picture: Picture): void {
         const words = kind === "leader" ? `leads ${mark.term}` : `candidate ${mark.term}`;
         if (size > 0.7)
           say(words, scale.down ? x : x + 10, scale.down ? y + 15 : y - 12, scale.down ? "center" : "left");
-      } else if (scale.down) say(brief(mark.text), across(scale, -0.5) + 4, t - 7, "left", true);
-      else say(brief(mark.text), t + 4, 9, "left", true);
+      } else if (scale.down) say(shortMark(mark.text), across(scale, -0.5) + 4, t - 7, "left", true);
+      else say(shortMark(mark.text), t + 4, 9, "left", true);
     }
   }
 }
@@ -152,6 +144,3 @@ function drawCommits(ink: Ink, picture: Picture, marks: readonly Mark[], lanes: 
   }
   ink.stroke();
 }
-
-/** Shortens the text of a mark: “S2, the leader of term 1, crashed.” becomes “S2 crashed”. */
-const brief = (text: string) => text.replace(/, the leader of .*?,/, "").replace(/[,:.](\s.*)?$/, "");

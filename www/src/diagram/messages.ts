@@ -1,13 +1,12 @@
 // Draws messages as arrows from the moment of sending to the moment of arrival, and what else happened on the lanes.
 
+import { GONE } from "../model/flight.js";
 import { edge, fill, onFill, plain } from "../model/palette.js";
-import { FONT, type Picture } from "./draw.js";
+import { FONT } from "../style/canvas.js";
 import type { Event, Events } from "./events.js";
 import type { Ink } from "./ink.js";
-import { across, along, gap, point } from "./scale.js";
+import { across, along, gap, type Picture, point } from "./scale.js";
 
-/** Where a message that is lost disappears, as a part of its way; the same as on the stage. */
-const GONE = 0.56;
 /** How long the way of a message seems to be whose link is cut, in microseconds. */
 const CUT = 12_000;
 /** A message that arrives later than this after the stretch in view was sent after it, unless it was held. */
@@ -57,19 +56,14 @@ export function drawMessages(ink: Ink, picture: Picture, events: Events, kinds: 
     ink.strokeStyle = ink.fillStyle = colour;
     ink.lineWidth = beat ? 1 : 1.5;
     ink.globalAlpha = alpha * (beat ? 0.55 : 0.95) * (count > 1_500 ? 0.6 : 1);
-    ink.beginPath();
-    for (const { from, to } of arrows) {
-      ink.moveTo(...from);
-      ink.lineTo(...to);
-    }
-    ink.stroke();
+    drawShafts(ink, arrows);
     if (count < 1_500) heads(ink, arrows, beat ? 5 : 7);
   }
   ink.globalAlpha = alpha;
   crosses(
     ink,
     picture,
-    [...styles.values()].flatMap(({ arrows }) => arrows.filter(({ lost }) => lost)),
+    [...styles.values()].flatMap(({ arrows }) => arrows),
   );
   if (letters.length > LETTERS) return;
   // A letter that would cover another one is left out.
@@ -82,14 +76,13 @@ export function drawMessages(ink: Ink, picture: Picture, events: Events, kinds: 
   }
 }
 
-export type Places = ReadonlyMap<number, number>;
+type Places = ReadonlyMap<number, number>;
 
 /** The place of each node's lane across the diagram, in pixels. */
-export const lanePlaces = ({ lanes, scale }: Picture): Places =>
-  new Map(lanes.map(({ node }, i) => [node, across(scale, i)]));
+const lanePlaces = ({ lanes, scale }: Picture): Places => new Map(lanes.map(({ node }, i) => [node, across(scale, i)]));
 
 /** The part of a message's way that is drawn; null if one of its ends has no lane. */
-export function arrowOf({ scale, now }: Pick<Picture, "scale" | "now">, places: Places, event: Event): Arrow | null {
+function arrowOf({ scale, now }: Pick<Picture, "scale" | "now">, places: Places, event: Event): Arrow | null {
   const { way, what, at } = event;
   if (!way || way.from === way.to) return null;
   const [start, end] = [places.get(way.from), places.get(way.to)];
@@ -110,6 +103,15 @@ export function arrowOf({ scale, now }: Pick<Picture, "scale" | "now">, places: 
     arrives: what === "receive",
     lost: isOver && (what === "lose" || what === "miss"),
   };
+}
+
+function drawShafts(ink: Ink, arrows: readonly Arrow[]): void {
+  ink.beginPath();
+  for (const { from, to } of arrows) {
+    ink.moveTo(...from);
+    ink.lineTo(...to);
+  }
+  ink.stroke();
 }
 
 function heads(ink: Ink, arrows: readonly Arrow[], size: number): void {
@@ -133,7 +135,7 @@ function crosses(ink: Ink, { theme }: Picture, arrows: readonly Arrow[]): void {
   ink.strokeStyle = plain("hold", theme);
   ink.lineWidth = 1.8;
   ink.beginPath();
-  for (const { to } of arrows) {
+  for (const { to } of arrows.filter(({ lost }) => lost)) {
     ink.moveTo(to[0] - 4, to[1] - 4);
     ink.lineTo(to[0] + 4, to[1] + 4);
     ink.moveTo(to[0] + 4, to[1] - 4);
@@ -208,11 +210,7 @@ export function drawPoints(ink: Ink, picture: Picture, events: Events): void {
 }
 
 /** Where an event is: at the end of its message if that did not arrive, else on its lane. */
-export function spotOf(
-  picture: Pick<Picture, "scale" | "now">,
-  places: Places,
-  event: Event,
-): readonly [number, number] {
+function spotOf(picture: Pick<Picture, "scale" | "now">, places: Places, event: Event): readonly [number, number] {
   const { scale } = picture;
   if (event.what === "lose" || event.what === "fly") {
     const arrow = arrowOf(picture, places, event);
@@ -242,18 +240,9 @@ export function drawLit(
   });
   ink.strokeStyle = ink.fillStyle = plain("accent", theme);
   ink.lineWidth = 2.6;
-  ink.beginPath();
-  for (const { from, to } of ways) {
-    ink.moveTo(...from);
-    ink.lineTo(...to);
-  }
-  ink.stroke();
+  drawShafts(ink, ways);
   heads(ink, ways, 9);
-  crosses(
-    ink,
-    picture,
-    ways.filter(({ lost }) => lost),
-  );
+  crosses(ink, picture, ways);
   if (related.length < 60)
     all.forEach((event, i) => {
       const arrow = arrowOf(picture, places, event);

@@ -1,7 +1,11 @@
-// Where times and lanes are on the diagram. On a wide screen time runs to the right, as on the timeline below it. On a narrow one it runs
-// down, because there the height has more room for it.
+// What the diagram shows, and where its times and lanes are. On a wide screen time runs to the right, as on the timeline below it.
+// On a narrow one it runs down, because there the height has more room for it.
 
+import type { Mark } from "splitbrain";
+import type { DiagramCounts, DiagramOutage } from "splitbrain/extras";
 import { type Limits, panned, type TimeWindow } from "../chart/window.js";
+import type { Theme } from "../model/palette.js";
+import type { Events } from "./events.js";
 
 export interface Scale extends TimeWindow {
   readonly width: number;
@@ -10,6 +14,30 @@ export interface Scale extends TimeWindow {
   readonly down: boolean;
   /** The number of lanes. */
   readonly lanes: number;
+}
+
+export interface Lane {
+  readonly node: number;
+  readonly name: string;
+}
+
+/** All that one drawing of the diagram shows. */
+export interface Picture {
+  readonly scale: Scale;
+  readonly theme: Theme;
+  readonly lanes: readonly Lane[];
+  /** The number of servers. They have the lowest numbers. */
+  readonly servers: number;
+  readonly marks: readonly Mark[];
+  readonly outages: readonly DiagramOutage[];
+  readonly events: Events | null;
+  readonly counts: DiagramCounts | null;
+  /** The moment that the page shows. */
+  readonly now: number;
+  /** The furthest moment that is known. */
+  readonly end: number;
+  /** The event that is pointed at, with its causes and effects. */
+  readonly lit: { readonly place: number; readonly related: readonly number[] } | null;
 }
 
 /** Room for the names of lanes and for words on the one side, and for the times on the other, in pixels. */

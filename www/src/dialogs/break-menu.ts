@@ -4,6 +4,7 @@ import { css, html, LitElement, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { Action, Frame, Node, NodeId } from "splitbrain";
 import { send } from "../dom/dom.js";
+import { indexAfterKey } from "../dom/focus.js";
 import type { Connection } from "../engine/connection.js";
 import { nameIn, type View } from "../engine/view.js";
 import { partOf } from "../model/members.js";
@@ -349,12 +350,12 @@ export class BreakMenu extends LitElement {
   #keys(event: KeyboardEvent) {
     const items = [...this.renderRoot.querySelectorAll<HTMLElement>("[role=menuitem]:not(:disabled)")];
     const at = items.indexOf((this.renderRoot as ShadowRoot).activeElement as HTMLElement);
-    const to = { ArrowDown: at + 1, ArrowUp: at - 1 + items.length, Home: 0, End: items.length - 1 }[event.key];
+    const to = indexAfterKey(event.key, at, items.length, { ArrowDown: 1, ArrowUp: -1 });
     event.stopPropagation();
     if (event.key === "Escape") this.#close();
-    else if (to !== undefined) {
+    else if (to !== null) {
       event.preventDefault();
-      items[to % items.length]?.focus();
+      items[to]?.focus();
     }
   }
 

@@ -6,6 +6,7 @@ import type { Connection } from "../engine/connection.js";
 import type { View } from "../engine/view.js";
 import type { Tab } from "../model/parts.js";
 
+/** The elements of all dialogs. Their code is loaded after the first picture. */
 export function dialogs(connection: Connection, view: View | null, openTab: (tab: Tab) => void) {
   const { foreign } = connection;
   return html`<sb-new-run .connection=${connection} .view=${view}></sb-new-run>

@@ -44,3 +44,10 @@ export function consume(event: Event, act?: () => void): void {
   event.stopPropagation();
   act?.();
 }
+
+/** The index that a key moves to from `at` in a list that wraps around; null for other keys. `arrows` has the direction of each arrow key. */
+export function indexAfterKey(key: string, at: number, length: number, arrows: Record<string, 1 | -1>): number | null {
+  if (key === "Home") return 0;
+  if (key === "End") return length - 1;
+  return arrows[key] ? (at + arrows[key] + length) % length : null;
+}

@@ -2,6 +2,7 @@
 
 const SERVERS = 5;
 
+/** The picture of a cluster that has not started, with what the author has put into the element. */
 export function still(): HTMLElement {
   const box = document.createElement("div");
   box.className = "still";

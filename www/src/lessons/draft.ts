@@ -1,6 +1,7 @@
 // The story that the visitor writes. There is one, and this browser keeps it.
 
 import type { ScriptProblem } from "splitbrain";
+import { store, stored } from "../dom/storage.js";
 import { type Connection, Handled } from "../engine/connection.js";
 import { labs } from "../engine/labs.js";
 import { errorText, sentence } from "../model/format.js";
@@ -11,7 +12,7 @@ const KEY = "splitbrain-story";
 const TITLE = "My story";
 
 class Draft {
-  text = "";
+  text = stored(KEY) ?? "";
   /** An error in the text, at its line if it has one. */
   problem: ScriptProblem | null = null;
   busy = false;
@@ -20,22 +21,10 @@ class Draft {
   /** Called whenever any of this changed. */
   changed: () => void = () => {};
 
-  constructor() {
-    try {
-      this.text = localStorage.getItem(KEY) ?? "";
-    } catch {
-      // Without storage the text lasts until the page is closed.
-    }
-  }
-
   set(text: string): void {
     this.text = text;
     this.problem = null;
-    try {
-      localStorage.setItem(KEY, text);
-    } catch {
-      // The storage is full or not allowed.
-    }
+    store(KEY, text);
     this.changed();
   }
 

@@ -1,6 +1,7 @@
 // What a visitor has managed in free play, such as a split vote. It is kept in this browser; without storage it lasts until the page is closed.
 
 import type { Feat, Managed } from "splitbrain";
+import { store, stored } from "../dom/storage.js";
 
 const KEY = "splitbrain.feats";
 
@@ -8,26 +9,14 @@ let known: ReadonlySet<string> | undefined;
 
 /** Returns the names of the feats that were managed in this or an earlier visit. */
 export function managed(): ReadonlySet<string> {
-  known ??= parse(stored());
+  known ??= parse(stored(KEY));
   return known;
 }
 
 export function remember(names: readonly string[]): void {
   if (names.every((name) => managed().has(name))) return;
   known = new Set([...managed(), ...names]);
-  try {
-    localStorage.setItem(KEY, JSON.stringify([...known]));
-  } catch {
-    // The storage is full or not allowed.
-  }
-}
-
-function stored(): string | null {
-  try {
-    return localStorage.getItem(KEY);
-  } catch {
-    return null;
-  }
+  store(KEY, JSON.stringify([...known]));
 }
 
 /** Reads what `remember` has written. What is damaged is left out. */

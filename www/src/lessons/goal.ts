@@ -29,9 +29,7 @@ export class Goal extends LitElement {
     cardStyle,
     css`
       .allowed {
-        list-style: none;
         margin: 0 0 10px;
-        padding: 0;
         display: flex;
         flex-wrap: wrap;
         gap: 6px 18px;

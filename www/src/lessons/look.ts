@@ -39,12 +39,6 @@ export const cardStyle = css`
   .card > :last-child {
     margin-bottom: 0;
   }
-  .row {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 8px;
-    align-items: center;
-  }
   .mark {
     font-weight: 700;
   }

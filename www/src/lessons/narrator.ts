@@ -108,18 +108,10 @@ export class Narrator extends Panel {
         width: calc(100% + 32px);
         height: 3px;
         margin: -12px -16px 10px;
-        appearance: none;
-        border: 0;
         background: none;
       }
       progress::-webkit-progress-bar {
         background: none;
-      }
-      progress::-webkit-progress-value {
-        background: var(--accent);
-      }
-      progress::-moz-progress-bar {
-        background: var(--accent);
       }
       .next {
         white-space: normal;

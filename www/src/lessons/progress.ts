@@ -1,5 +1,6 @@
 // What a visitor has done of the course. It is kept in this browser; without storage it lasts until the page is closed.
 
+import { store, stored } from "../dom/storage.js";
 import { COURSE_KEY } from "../shell/offer.js";
 
 export interface Progress {
@@ -17,7 +18,7 @@ let known: Progress | undefined;
 
 /** Returns the progress. What is damaged in the storage is left out. */
 export function progress(): Progress {
-  known ??= parse(stored());
+  known ??= parse(stored(COURSE_KEY));
   return known;
 }
 
@@ -26,11 +27,7 @@ export const isLaboratory = () => document.querySelector('split-brain[controls="
 
 export function keep(change: Partial<Progress>): void {
   known = { ...progress(), ...change };
-  try {
-    if (isLaboratory()) localStorage.setItem(COURSE_KEY, JSON.stringify({ ...known, done: [...known.done] }));
-  } catch {
-    // The storage is full or not allowed.
-  }
+  if (isLaboratory()) store(COURSE_KEY, JSON.stringify({ ...known, done: [...known.done] }));
 }
 
 /** Notes that a story is finished, with the number of acts if it has a goal. */
@@ -39,14 +36,6 @@ export function finish(name: string, acts: number | null): void {
   const before = done.get(name);
   done.set(name, acts === null ? (before ?? null) : Math.min(acts, before ?? acts));
   keep({ done });
-}
-
-function stored(): string | null {
-  try {
-    return localStorage.getItem(COURSE_KEY);
-  } catch {
-    return null;
-  }
 }
 
 /** Reads what `keep` has written. */

@@ -7,6 +7,7 @@ import { listing } from "../engine/stories.js";
 import { openStory } from "./contents.js";
 import { listedAs } from "./linked.js";
 
+/** Opens a run again after a reload of the page, with the story that was told on it and the guest that it ran. */
 export async function reopen(connection: Connection, { run, story: text }: Pick<Kept, "run" | "story">): Promise<void> {
   await lastRaft();
   if (text === null) return connection.restore(run);

@@ -14,7 +14,7 @@ export interface Spot {
 /** Where a message waits that its link holds, as a part of its way. It has not set off. */
 const HELD = 0.22;
 /** Where a message that will be lost disappears, as a part of its way. */
-const GONE = 0.56;
+export const GONE = 0.56;
 
 /** The part of its way that a message has travelled, 0 to 1. */
 export function travelled(flight: Pick<Flight, "legFrom" | "legSince" | "arrivesAt">, now: number): number {

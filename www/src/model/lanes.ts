@@ -48,3 +48,6 @@ export function jump(marks: readonly Mark[], goal: Goal, step: number, direction
   const fits = (mark: Mark) => mark.kind === goal && (direction > 0 ? mark.step > step : mark.step < step);
   return direction > 0 ? marks.find(fits) : marks.findLast(fits);
 }
+
+/** Shortens the text of a mark: “S2, the leader of term 1, crashed.” becomes “S2 crashed”. */
+export const shortMark = (text: string) => text.replace(/, the leader of .*?,/, "").replace(/[,:.](\s.*)?$/, "");

@@ -4,7 +4,7 @@
 import type { NodeId } from "splitbrain";
 import { angleOf, ellipse } from "./ellipse.js";
 import { type Point, polar } from "./geometry.js";
-import { type Ground, groundBelow, groundHeight, workshop } from "./ground.js";
+import { type Ground, groundBelow, groundHeight, type Party, workshop } from "./ground.js";
 
 export interface Shape {
   readonly servers: number;
@@ -77,32 +77,20 @@ export function layout(room: number, height: number, shape: Shape): Layout {
   const margin = narrow ? 14 : 24;
   const { servers, clients } = shape;
   const onRing = servers + (shape.others ?? 0);
-  const heads = (shape.coordinators ?? 1) + 1;
-  const first = servers + clients;
-
-  const at = new Map<NodeId, Point>();
-  const inset = new Map<NodeId, number>();
-  const cards = new Map<NodeId, Box>();
-  const put: PutCard = (id, box, anchor) => {
-    cards.set(id, box);
-    at.set(id, anchor);
-    inset.set(id, 4);
-  };
-  const party = {
-    heads: Array.from({ length: heads }, (_, i) => first + i),
-    workers: Array.from({ length: shape.workers }, (_, i) => first + heads + i),
-    tasks: shape.tasks,
-  };
-
+  const { at, inset, cards, put } = emptyPlaces();
+  const party = partyOf(shape);
+  const heads = party.heads.length;
   // A run about a job alone has one server, which no client and no coordinator asks. The job then has the whole stage.
   const alone = onRing === 1 && clients === 0 && heads === 2 && shape.workers > 0;
   if (alone) party.heads.push(0);
   if (alone && (!narrow || height > 0)) {
     const zoom = Math.max(SMALLEST_JOB.width / width, SMALLEST_JOB.height / height);
     if (zoom > 1.01) return layout(width * zoom, height * zoom, shape);
-    const ground = workshop({ x: margin, y: 0, width: width - 2 * margin, height: height - margin }, party, put);
-    const ring = { centre: { x: width / 2, y: height / 2 }, r: 0 };
-    return { width, height, narrow, ring, nodeR: SMALLEST, timerR: SMALLEST, at, inset, cards, ground };
+    return jobAlone(
+      { width, height, narrow },
+      { x: margin, y: 0, width: width - 2 * margin, height: height - margin },
+      party,
+    );
   }
 
   const below = shape.workers > 0 ? groundHeight(party, narrow, margin) : 0;
@@ -123,7 +111,7 @@ export function layout(room: number, height: number, shape: Shape): Layout {
     narrow && height > 0 ? low(width, ringHeight, onRing) : ring(ringWidth, ringHeight, onRing, narrow);
   const total = narrow ? Math.max(height, ringHeight + beside) : Math.max(height, ringHeight + below);
 
-  const firstOther = first + (shape.workers > 0 ? heads + shape.workers : 0);
+  const firstOther = servers + clients + (shape.workers > 0 ? heads + shape.workers : 0);
   for (let i = 0; i < onRing && !alone; i++) {
     const id = i < servers ? i : firstOther + i - servers;
     const { x, y } = polar(centre, r, angleOf(i, onRing));
@@ -160,6 +148,32 @@ export function layout(room: number, height: number, shape: Shape): Layout {
     cards,
     ground,
   };
+}
+
+/** The maps of a layout without any node, and a function that adds a card to them. */
+export function emptyPlaces() {
+  const at = new Map<NodeId, Point>();
+  const inset = new Map<NodeId, number>();
+  const cards = new Map<NodeId, Box>();
+  const put: PutCard = (id, box, anchor) => {
+    cards.set(id, box);
+    at.set(id, anchor);
+    inset.set(id, 4);
+  };
+  return { at, inset, cards, put };
+}
+
+/** The nodes of MapReduce. Their numbers follow those of the servers and the clients. */
+export function partyOf({ servers, clients, coordinators = 1, workers, tasks }: Shape) {
+  const ids = (from: number, length: number) => Array.from({ length }, (_, i) => servers + clients + from + i);
+  return { heads: ids(0, coordinators + 1), workers: ids(coordinators + 1, workers), tasks };
+}
+
+/** The layout of a stage that shows a job in `place`, and no ring. */
+export function jobAlone(stage: Pick<Layout, "width" | "height" | "narrow">, place: Box, party: Party): Layout {
+  const { put, ...places } = emptyPlaces();
+  const ring = { centre: { x: stage.width / 2, y: stage.height / 2 }, r: 0 };
+  return { ...stage, ...places, ring, nodeR: SMALLEST, timerR: SMALLEST, ground: workshop(place, party, put) };
 }
 
 function ring(width: number, height: number, servers: number, narrow: boolean) {

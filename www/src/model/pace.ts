@@ -1,6 +1,7 @@
 // How fast virtual time passes by itself: slowly while something happens that is worth following, and quickly in between.
 
 import type { Job, Mark } from "splitbrain";
+import { bisect } from "./bisect.js";
 
 /** A stretch of virtual time that is shown slowly. */
 export interface SlowStretch {
@@ -53,15 +54,8 @@ export function slowStretches(marks: readonly Mark[]): SlowStretch[] {
 
 /** The marks shortly before a moment, from a list in order of time. */
 export function nearby(marks: readonly Mark[], now: number): Mark[] {
-  let [low, high] = [0, marks.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((marks[middle]?.at ?? 0) <= now) low = middle + 1;
-    else high = middle;
-  }
-  let first = low;
-  while (first > 0 && (marks[first - 1]?.at ?? 0) > now - RECENT) first--;
-  return marks.slice(first, low);
+  const firstAfter = (time: number) => bisect(marks, ({ at }) => at > time);
+  return marks.slice(firstAfter(now - RECENT), firstAfter(now));
 }
 
 /** The pace while nothing is followed. */

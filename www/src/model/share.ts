@@ -42,14 +42,8 @@ export async function decode(code: string): Promise<string> {
   if (code.length > LONGEST_CODE)
     throw new ShareError("This link is longer than any that this page makes. Ask for the run as a file.");
   if (code === "" || !/^[A-Za-z0-9_-]+$/.test(code)) throw damaged();
-  let packed: Uint8Array<ArrayBuffer>;
   try {
-    packed = fromBase64url(code);
-  } catch {
-    throw damaged();
-  }
-  try {
-    const stream = new Blob([packed]).stream().pipeThrough(new DecompressionStream("deflate-raw"));
+    const stream = new Blob([fromBase64url(code)]).stream().pipeThrough(new DecompressionStream("deflate-raw"));
     return new TextDecoder("utf-8", { fatal: true }).decode(await collect(stream, LARGEST_SCRIPT, TOO_LARGE));
   } catch (error) {
     if (error instanceof ShareError) throw error;

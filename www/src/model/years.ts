@@ -1,6 +1,8 @@
 // The names of the course's labs over the years. The engine's tests of Raft and of the service with sessions have the names that they had
 // until 2023; those that are new since 2025 have the names of today.
 
+import { store, stored } from "../dom/storage.js";
+
 /** The years in which the labs had the same numbers. */
 export const YEARS = {
   "since-2025": "2025 or later",
@@ -42,18 +44,8 @@ const KEY = "splitbrain-years";
 
 /** The visitor's choice; null if there was none yet. */
 export function storedYears(): Years | null {
-  try {
-    const stored = localStorage.getItem(KEY);
-    return stored !== null && stored in YEARS ? (stored as Years) : null;
-  } catch {
-    return null;
-  }
+  const years = stored(KEY);
+  return years !== null && years in YEARS ? (years as Years) : null;
 }
 
-export function storeYears(years: Years): void {
-  try {
-    localStorage.setItem(KEY, years);
-  } catch {
-    // A browser that keeps nothing asks again.
-  }
-}
+export const storeYears = (years: Years): void => store(KEY, years);

@@ -21,6 +21,20 @@ interface Slider {
   readonly set: (value: number) => Partial<Mix>;
 }
 
+/** The settings that are shares, in thousandths. `only` names the service that has the setting, unless both do. */
+const SHARES: readonly { field: keyof Mix; name: string; title: string; only?: Service }[] = [
+  { field: "hot", name: "On the first key", title: "The share of operations that go to k0 in any case" },
+  { field: "writes", name: "Writes", title: "The share of operations that write; the others read" },
+  { field: "cas", name: "Compare-and-sets", title: "The share of writes that compare and set", only: "sessions" },
+  { field: "deletes", name: "Deletes", title: "The share of writes that delete", only: "sessions" },
+  {
+    field: "locks",
+    name: "Locks",
+    title: "In place of how many operations a client takes the lock “lock”, or gives it back",
+    only: "versions",
+  },
+];
+
 @customElement("sb-load")
 export class LoadSliders extends LitElement {
   static override styles = [
@@ -79,25 +93,15 @@ export class LoadSliders extends LitElement {
         said: String,
         set: (keys) => ({ keys }),
       },
-      {
-        name: "On the first key",
-        title: "The share of operations that go to k0 in any case",
+      ...SHARES.filter(({ only }) => !only || only === this.service).map(({ field, name, title }) => ({
+        name,
+        title,
         max: 1000,
         step: 50,
-        value: mix.hot,
+        value: mix[field],
         said: percent,
-        set: (hot) => ({ hot }),
-      },
-      {
-        name: "Writes",
-        title: "The share of operations that write; the others read",
-        max: 1000,
-        step: 50,
-        value: mix.writes,
-        said: percent,
-        set: (writes) => ({ writes }),
-      },
-      ...(this.service === "versions" ? this.#locking(mix) : this.#changing(mix)),
+        set: (share: number) => ({ [field]: share }),
+      })),
     ];
     const busy = this.wanted ?? this.#busy;
     return html`<details><summary>Steady load: <span class="soft">${inBrief(busy, mix)}</span></summary>
@@ -109,45 +113,6 @@ export class LoadSliders extends LitElement {
           }} @change=${this.#setClients} /><output class="number fine">${busy} of ${this.clients.length}</output>
         ${sliders.map((one, i) => this.#slider(one, i))}
       </div></details>`;
-  }
-
-  /** The kinds of writes that only a service with sessions has. */
-  #changing(mix: Mix): Slider[] {
-    return [
-      {
-        name: "Compare-and-sets",
-        title: "The share of writes that compare and set",
-        max: 1000,
-        step: 50,
-        value: mix.cas,
-        said: percent,
-        set: (cas) => ({ cas }),
-      },
-      {
-        name: "Deletes",
-        title: "The share of writes that delete",
-        max: 1000,
-        step: 50,
-        value: mix.deletes,
-        said: percent,
-        set: (deletes) => ({ deletes }),
-      },
-    ];
-  }
-
-  /** What only a service with versions has. */
-  #locking({ locks }: Mix): Slider[] {
-    return [
-      {
-        name: "Locks",
-        title: "In place of how many operations a client takes the lock “lock”, or gives it back",
-        max: 1000,
-        step: 50,
-        value: locks,
-        said: percent,
-        set: (locks) => ({ locks }),
-      },
-    ];
   }
 
   #slider({ name, title, min = 0, max, step = 1, value, said, set }: Slider, i: number) {

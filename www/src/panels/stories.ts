@@ -24,8 +24,7 @@ const HEADINGS = new Map([
 
 const folderOf = ({ name }: Pick<Listed, "name">) => name.slice(0, name.indexOf("/"));
 
-const heading = (folder: string) =>
-  HEADINGS.get(folder) ?? folder.charAt(0).toUpperCase() + folder.slice(1).replaceAll("-", " ");
+const heading = (folder: string) => HEADINGS.get(folder) ?? inWords(folder);
 
 /** A text as the search compares it: a hyphen is as good as a space, and capitals do not matter. */
 const plain = (text: string) => text.toLowerCase().replaceAll(/[-‑–\s]+/g, " ");
@@ -42,12 +41,6 @@ export class Stories extends Panel {
   static override styles = [
     controls,
     css`
-      ol,
-      ul {
-        list-style: none;
-        margin: 0;
-        padding: 0;
-      }
       summary {
         display: flex;
         align-items: center;

@@ -17,7 +17,8 @@ interface Shown {
   readonly highlight: Highlight | null;
 }
 
-export function panel(tab: Tab, { connection, view, theme, followed, highlight }: Shown) {
+/** The element of a tab. Its code is loaded after the first picture. */
+export function drawPanel(tab: Tab, { connection, view, theme, followed, highlight }: Shown) {
   switch (tab) {
     case "logs":
       return html`<sb-logs .connection=${connection} .view=${view} .highlight=${highlight}></sb-logs>`;

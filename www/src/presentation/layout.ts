@@ -1,11 +1,16 @@
 // The place of every node in a presentation. The subject fills the picture, and what takes no part is left out: clusters are shown
 // without MapReduce, and a job without the servers.
 
-import type { NodeId } from "splitbrain";
 import { ellipse } from "../model/ellipse.js";
-import type { Point } from "../model/geometry.js";
-import { workshop } from "../model/ground.js";
-import { type Box, type Layout, layout as pageLayout, type Shape } from "../model/layout.js";
+import {
+  type Box,
+  emptyPlaces,
+  jobAlone,
+  type Layout,
+  layout as pageLayout,
+  partyOf,
+  type Shape,
+} from "../model/layout.js";
 
 /**
  * The smallest size of the drawing. It is enlarged to fill its room, so that its smallest text, of 10 pixels, is read from afar. In a
@@ -37,24 +42,8 @@ export function layout(width: number, height: number, shape: Shape): Layout {
 type Size = Pick<Box, "width" | "height">;
 
 function jobLayout({ width, height }: Size, shape: Shape): Layout {
-  const at = new Map<NodeId, Point>();
-  const inset = new Map<NodeId, number>();
-  const cards = new Map<NodeId, Box>();
-  const first = shape.servers + shape.clients;
-  const heads = (shape.coordinators ?? 1) + 1;
-  const party = {
-    heads: Array.from({ length: heads }, (_, i) => first + i),
-    workers: Array.from({ length: shape.workers }, (_, i) => first + heads + i),
-    tasks: shape.tasks,
-  };
   const place = { x: MARGIN, y: 22, width: width - 2 * MARGIN, height: height - 22 - MARGIN };
-  const ground = workshop(place, party, (id, box, anchor) => {
-    cards.set(id, box);
-    at.set(id, anchor);
-    inset.set(id, 4);
-  });
-  const ring = { centre: { x: width / 2, y: height / 2 }, r: 0 };
-  return { width, height, narrow: false, ring, nodeR: 0, timerR: 0, at, inset, cards, ground };
+  return jobAlone({ width, height, narrow: false }, place, partyOf(shape));
 }
 
 function clusterLayout({ width, height }: Size, shape: Shape): Layout {
@@ -69,9 +58,7 @@ function clusterLayout({ width, height }: Size, shape: Shape): Layout {
     shape.others ? FIELDS : MARGIN,
   );
 
-  const at = new Map<NodeId, Point>();
-  const inset = new Map<NodeId, number>();
-  const cards = new Map<NodeId, Box>();
+  const { at, inset, cards, put } = emptyPlaces();
   const firstOther = servers + clients + (shape.workers > 0 ? (shape.coordinators ?? 1) + 1 + shape.workers : 0);
   places.forEach((place, i) => {
     const id = i < servers ? i : firstOther + i - servers;
@@ -86,9 +73,7 @@ function clusterLayout({ width, height }: Size, shape: Shape): Layout {
       width: card,
       height: Math.min(CLIENT.height, pitch - 2),
     };
-    cards.set(servers + i, box);
-    at.set(servers + i, { x: box.x, y: box.y + box.height / 2 });
-    inset.set(servers + i, 4);
+    put(servers + i, box, { x: box.x, y: box.y + box.height / 2 });
   }
   return { width, height, narrow: false, ring: { centre, r, wide }, nodeR, timerR, at, inset, cards, ground: null };
 }

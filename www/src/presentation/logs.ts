@@ -54,8 +54,6 @@ export const logsStyle = css`
   }
   table {
     table-layout: fixed;
-    width: 100%;
-    border-collapse: collapse;
     font-size: inherit;
   }
   th,

@@ -5,10 +5,11 @@ import type { Node } from "splitbrain";
 import { inWords, onItsWay } from "../model/commitment.js";
 import { cut } from "../model/format.js";
 import { n, type Point } from "../model/geometry.js";
+import type { Box } from "../model/layout.js";
 import { hue } from "../model/palette.js";
 import { drawClient } from "../stage/cards.js";
-import type { Context } from "../stage/context.js";
-import { crown, described, drawServer, pips, stateOf, timer } from "../stage/server.js";
+import { type Context, nodeButton } from "../stage/context.js";
+import { drawServer, serverButton, stateOf } from "../stage/server.js";
 
 const TILE = 15;
 
@@ -17,9 +18,8 @@ export function drawLargeServer(context: Context, node: Node, withLog = true): S
   if (context.layout.narrow) return drawServer(context, node);
   const server = stateOf(node);
   const at = context.layout.at.get(node.id) as Point;
-  const { nodeR: r, timerR } = context.layout;
+  const r = context.layout.nodeR;
   const isUp = node.status === "up";
-  const selected = context.selected !== null && "node" in context.selected && context.selected.node === node.id;
   const leads = isUp && server.role === "leader";
   const stands = isUp && server.role === "candidate";
   const way = onItsWay(node, context.logs, context.frame.members);
@@ -33,22 +33,11 @@ export function drawLargeServer(context: Context, node: Node, withLog = true): S
           : `${leads ? "leads, " : ""}term ${server.term}`;
   // Without the log there is room for a second line.
   const [first, second] = withLog ? [state] : state.split(/, (?:of an )?/);
-  return svg`
-    <g class=${`server h${hue(server.term)} ${node.status === "down" ? "down" : server.role} ${node.status}${selected ? " selected" : ""}`}
-      role="button" tabindex=${context.focus === node.id ? 0 : -1} data-node=${node.id} aria-pressed=${selected}
-      @click=${() => context.pick(node.id)} @keydown=${(event: KeyboardEvent) => context.key(event, node.id)}>
-      <title>${described(node)}</title>
-      <g aria-hidden="true">
-        <circle class="halo" cx=${n(at.x)} cy=${n(at.y)} r=${n(timerR + 3)} />
-        ${node.status === "down" ? nothing : timer(context, node, at)}
-        <circle class="body" cx=${n(at.x)} cy=${n(at.y)} r=${n(r)} />
-        ${leads ? crown(at, r) : nothing}
+  const face = svg`
         ${stands && r > 30 ? svg`<text class="role" x=${n(at.x)} y=${n(at.y - r * 0.52)} font-size="10">candidate</text>` : nothing}
         ${r < 26 ? nothing : svg`<text class="role" x=${n(at.x)} y=${n(at.y + r * 0.18)} font-size="10">${first}</text>${second ? svg`<text class="role" x=${n(at.x)} y=${n(at.y + r * 0.18 + 12)} font-size="10">${second}</text>` : nothing}${withLog ? tail(context, node, at) : nothing}`}
-        ${r < 12 ? nothing : svg`<text class="name" x=${n(at.x)} y=${n(r < 26 ? at.y + 4 : at.y - r * 0.12)} font-size=${n(Math.max(12, r * 0.48))}>${node.name}</text>`}
-        ${pips(context, node, way, at)}
-      </g>
-    </g>`;
+        ${r < 12 ? nothing : svg`<text class="name" x=${n(at.x)} y=${n(r < 26 ? at.y + 4 : at.y - r * 0.12)} font-size=${n(Math.max(12, r * 0.48))}>${node.name}</text>`}`;
+  return serverButton(context, node, "member", way, face, 3);
 }
 
 /** The last entries of a server's log. An entry that the server does not know to be committed is dashed. */
@@ -67,15 +56,8 @@ function tail(context: Context, node: Node, at: Point) {
 /** A client with its operation. While it waits for nothing, only its name is shown. */
 export function drawLargeClient(context: Context, node: Node): SVGTemplateResult {
   if (node.client?.pending || context.layout.narrow) return drawClient(context, node);
-  const { x, y, width, height } = context.layout.cards.get(node.id) as {
-    x: number;
-    y: number;
-    width: number;
-    height: number;
-  };
+  const { x, y, width, height } = context.layout.cards.get(node.id) as Box;
   const text = node.status === "up" ? node.name : cut(`${node.name} ${node.status}`, 14);
-  return svg`<g class=${`client ${node.status}`} role="button" tabindex=${context.focus === node.id ? 0 : -1} data-node=${node.id}
-    @click=${() => context.pick(node.id)} @keydown=${(event: KeyboardEvent) => context.key(event, node.id)}>
-    <title>${`${node.name}, client, idle`}</title>
-    <text class="soft" aria-hidden="true" x=${n(x + width)} y=${n(y + height / 2 + 4)} text-anchor="end" font-size="12">${text}</text></g>`;
+  const drawing = svg`<text class="soft" x=${n(x + width)} y=${n(y + height / 2 + 4)} text-anchor="end" font-size="12">${text}</text>`;
+  return nodeButton(context, node, "client", `${node.name}, client, idle`, drawing);
 }

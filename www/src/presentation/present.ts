@@ -3,6 +3,7 @@
 import { css, html, LitElement, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import type { Qr } from "../dialogs/qr.js";
+import { consume } from "../dom/focus.js";
 import type { Connection } from "../engine/connection.js";
 import { headline, type View } from "../engine/view.js";
 import type { OpenStory } from "../lessons/open-story.js";
@@ -100,9 +101,6 @@ export class Present extends LitElement {
         display: flex;
         flex-wrap: wrap;
         gap: 0 calc(1.4 * var(--u));
-        margin: 0;
-        padding: 0;
-        list-style: none;
       }
       .choices b {
         color: #ffb27a;
@@ -344,12 +342,7 @@ export class Present extends LitElement {
       Escape: this.#leave,
       q: this.#showCode,
     }[event.key];
-    if (!act) {
-      if (event.key.length === 1 && !PAGE_KEYS.includes(event.key)) event.stopPropagation();
-      return;
-    }
-    event.preventDefault();
-    event.stopPropagation();
-    act();
+    if (act) consume(event, act);
+    else if (event.key.length === 1 && !PAGE_KEYS.includes(event.key)) event.stopPropagation();
   };
 }

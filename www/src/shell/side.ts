@@ -2,6 +2,7 @@
 
 import { html, nothing, type TemplateResult } from "lit";
 import { keyed } from "lit/directives/keyed.js";
+import { consume, indexAfterKey } from "../dom/focus.js";
 import { type Parts, TABS, type Tab } from "../model/parts.js";
 
 interface Side {
@@ -27,8 +28,7 @@ export function drawSide({ parts, tab, panel, inspector, one, show }: Side) {
   const move = (event: KeyboardEvent) => {
     const to = nextTab(event.key, tabs, tab);
     if (to === null) return;
-    event.preventDefault();
-    event.stopPropagation();
+    consume(event);
     if (to !== tab) show(to, false);
     // The tab gets the focus once it is drawn as the chosen one.
     const list = event.currentTarget as HTMLElement;
@@ -71,6 +71,5 @@ const side = (all: boolean, content: TemplateResult) =>
 /** The tab that a key moves to; null for other keys. */
 function nextTab(key: string, tabs: readonly { readonly id: Tab }[], tab: Tab): Tab | null {
   const at = tabs.findIndex(({ id }) => id === tab);
-  const to = { ArrowRight: at + 1, ArrowLeft: at - 1 + tabs.length, Home: 0, End: tabs.length - 1 }[key];
-  return to === undefined ? null : (tabs[to % tabs.length]?.id ?? null);
+  return tabs[indexAfterKey(key, at, tabs.length, { ArrowRight: 1, ArrowLeft: -1 }) ?? -1]?.id ?? null;
 }

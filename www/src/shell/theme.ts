@@ -1,5 +1,6 @@
 // The theme that a visitor has chosen, which this browser keeps, or else that of the page.
 
+import { store, stored } from "../dom/storage.js";
 import type { Theme } from "../model/palette.js";
 
 const THEMES = ["system", "light", "dark"] as const;
@@ -18,22 +19,8 @@ const KEY = "splitbrain.theme";
 
 export const themeOf = (name: string | null): ThemeChoice => THEMES.find((theme) => theme === name) ?? "system";
 
-export function storedTheme(): ThemeChoice | null {
-  try {
-    return THEMES.find((theme) => theme === localStorage.getItem(KEY)) ?? null;
-  } catch {
-    return null;
-  }
-}
-
-/** Without storage the choice lasts until the page is closed. */
-export function storeTheme(theme: ThemeChoice): void {
-  try {
-    localStorage.setItem(KEY, theme);
-  } catch {
-    // The storage is full or not allowed.
-  }
-}
+export const storedTheme = (): ThemeChoice | null => THEMES.find((theme) => theme === stored(KEY)) ?? null;
+export const storeTheme = (theme: ThemeChoice): void => store(KEY, theme);
 
 /** The choice that follows in the button's order. */
 export const themeAfter = (theme: ThemeChoice): ThemeChoice =>

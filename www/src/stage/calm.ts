@@ -6,12 +6,12 @@ import { ringOf } from "../engine/view.js";
 import { inWords, onItsWay } from "../model/commitment.js";
 import { angleOf } from "../model/ellipse.js";
 import { n, type Point, polar } from "../model/geometry.js";
-import { type Box, layout as fullLayout, type Layout, NARROW, type Shape } from "../model/layout.js";
+import { emptyPlaces, layout as fullLayout, type Layout, NARROW, type Shape } from "../model/layout.js";
 import { partOf } from "../model/members.js";
 import { hue } from "../model/palette.js";
 import { drawClient } from "./cards.js";
 import type { Context, Look } from "./context.js";
-import { crown, described, pips, roleOf, stateOf, timer } from "./server.js";
+import { roleOf, serverButton, stateOf } from "./server.js";
 
 const MARGIN = 16;
 const TIMER_GAP = 9;
@@ -47,9 +47,7 @@ function layout(room: number, height: number, shape: Shape): Layout {
   const used = LABEL + 2 * timerR + r * (1 + down);
   const centre = { x: room / 2, y: (high - used) / 2 + LABEL + timerR + r };
 
-  const at = new Map<number, Point>();
-  const inset = new Map<number, number>();
-  const cards = new Map<number, Box>();
+  const { at, inset, cards, put } = emptyPlaces();
   for (let id = 0; id < onRing; id++) {
     at.set(id, polar(centre, r, angleOf(id, onRing)));
     inset.set(id, timerR);
@@ -61,10 +59,8 @@ function layout(room: number, height: number, shape: Shape): Layout {
     const isRight = narrow ? i % 2 === 1 : i < 2;
     const x = isRight ? room - MARGIN - width : MARGIN;
     const y = narrow ? high + Math.floor(i / 2) * pitch : i % 2 === 0 ? 8 : high - CLIENT.height - MARGIN;
-    const id = shape.servers + i;
-    cards.set(id, { x, y, width, height: CLIENT.height });
-    at.set(id, narrow ? { x: x + width / 2, y } : { x: isRight ? x : x + width, y: y + CLIENT.height / 2 });
-    inset.set(id, 4);
+    const anchor = narrow ? { x: x + width / 2, y } : { x: isRight ? x : x + width, y: y + CLIENT.height / 2 };
+    put(shape.servers + i, { x, y, width, height: CLIENT.height }, anchor);
   }
   const total = narrow ? Math.max(height, high + Math.ceil(shape.clients / 2) * pitch) : high;
   return { width: room, height: total, narrow, ring: { centre, r }, nodeR, timerR, at, inset, cards, ground: null };
@@ -73,32 +69,18 @@ function layout(room: number, height: number, shape: Shape): Layout {
 function server(context: Context, node: Node): SVGTemplateResult {
   const state = stateOf(node);
   const at = context.layout.at.get(node.id) as Point;
-  const { nodeR: r, timerR } = context.layout;
+  const r = context.layout.nodeR;
   const isUp = node.status === "up";
   const part = partOf(context.frame, node.id);
   const way = onItsWay(node, context.logs, context.frame.members);
-  const selected = context.selected !== null && "node" in context.selected && context.selected.node === node.id;
-  const marks = [node.status === "down" ? "down" : state.role, node.status, part === "member" ? "" : part];
-  if (selected) marks.push("selected");
-  if (context.highlight?.nodes.includes(node.id)) marks.push("highlighted");
   const entries = tail(context, node, at);
   // What stands in the circle is centred in it, with or without a log.
   const lift = entries === nothing ? 0 : r * 0.2;
-  return svg`
-    <g class=${`server h${hue(state.term)} ${marks.join(" ")}`} role="button" tabindex=${context.focus === node.id ? 0 : -1} data-node=${node.id}
-      aria-pressed=${selected} @click=${() => context.pick(node.id)} @keydown=${(event: KeyboardEvent) => context.key(event, node.id)}>
-      <title>${described(node, part)}</title>
-      <g aria-hidden="true">
-        <circle class="halo" cx=${n(at.x)} cy=${n(at.y)} r=${n(timerR + 6)} />
-        ${node.status === "down" ? nothing : timer(context, node, at)}
-        <circle class="body" cx=${n(at.x)} cy=${n(at.y)} r=${n(r)} />
-        ${isUp && state.role === "leader" ? crown(at, r) : nothing}
+  const face = svg`
         <text class="name" x=${n(at.x)} y=${n(at.y + r * 0.06 - lift)} font-size=${n(Math.max(13, r * 0.44))}>${node.name}</text>
         <text class="role" x=${n(at.x)} y=${n(at.y + r * 0.4 - lift)} font-size=${n(Math.max(10, r * 0.25))}>${roleOf(node, state, part)}</text>
-        ${entries}
-        ${pips(context, node, way, at)}
-      </g>
-    </g>
+        ${entries}`;
+  return svg`${serverButton(context, node, part, way, face)}
     <g class=${isUp ? "beside" : "beside down"} aria-hidden="true">${label(context, node, `term ${state.term}`, way && (context.asks ? way.groups.map(({ held, of }) => `${held} of ${of}`).join(", ") : inWords(way)))}</g>`;
 }
 

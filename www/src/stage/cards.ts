@@ -4,9 +4,9 @@ import { nothing, type SVGTemplateResult, svg } from "lit";
 import type { Node } from "splitbrain";
 import { nth, seatOf, shortName } from "../engine/view.js";
 import { cut } from "../model/format.js";
-import { distance, n } from "../model/geometry.js";
+import { between, distance, n } from "../model/geometry.js";
 import type { Box } from "../model/layout.js";
-import type { Context } from "./context.js";
+import { type Context, nodeButton } from "./context.js";
 import { described } from "./server.js";
 
 export function drawClient(context: Context, node: Node): SVGTemplateResult {
@@ -33,16 +33,12 @@ export function drawClient(context: Context, node: Node): SVGTemplateResult {
   const isLow = box.height < 50;
   const first = isLow && node.status !== "up" ? under : doing;
   const y = isLow || !under ? box.y + box.height / 2 + 4.5 : box.y + 23;
-  return svg`
-    <g class=${classes(context, node, "client")} role="button" tabindex=${context.focus === node.id ? 0 : -1} data-node=${node.id}
-      aria-pressed=${picked(context, node)}
-      @click=${() => context.pick(node.id)} @keydown=${(event: KeyboardEvent) => context.key(event, node.id)}>
-      <title>${`${node.name}, client, ${[node.status === "up" && pending ? pending.text : doing, under].filter(Boolean).join(", ")}`}</title>
-      <g aria-hidden="true"><rect class="card" x=${n(box.x)} y=${n(box.y)} width=${n(box.width)} height=${n(box.height)} rx="10" />
+  const title = `${node.name}, client, ${[node.status === "up" && pending ? pending.text : doing, under].filter(Boolean).join(", ")}`;
+  const drawing = svg`<rect class="card" x=${n(box.x)} y=${n(box.y)} width=${n(box.width)} height=${n(box.height)} rx="10" />
       <text class="bold" x=${n(box.x + 13)} y=${n(y)} font-size="13">${node.name}</text>
       <text class=${pending && first === doing ? "mono" : "mono soft"} x=${n(box.x + 22 + 9 * node.name.length)} y=${n(y)} font-size="12">${first}</text>
-      ${isLow ? nothing : svg`<text class="soft" x=${n(box.x + 13)} y=${n(box.y + 43)} font-size="11.5">${cut(under, Math.floor((box.width - 26) / 6))}</text>`}</g>
-    </g>`;
+      ${isLow ? nothing : svg`<text class="soft" x=${n(box.x + 13)} y=${n(box.y + 43)} font-size="11.5">${cut(under, Math.floor((box.width - 26) / 6))}</text>`}`;
+  return nodeButton(context, node, "client", title, drawing);
 }
 
 /** A dashed line from a client to the server whose answer it waits for. */
@@ -53,7 +49,7 @@ export function drawWaiting(context: Context, node: Node): SVGTemplateResult | t
   const target = context.layout.at.get(to);
   if (!from || !target) return nothing;
   const part = 1 - (context.layout.inset.get(to) ?? 0) / Math.max(1, distance(from, target));
-  const end = { x: from.x + (target.x - from.x) * part, y: from.y + (target.y - from.y) * part };
+  const end = between(from, target, part);
   return svg`<line class="waiting" x1=${n(from.x)} y1=${n(from.y)} x2=${n(end.x)} y2=${n(end.y)} />`;
 }
 
@@ -75,16 +71,12 @@ export function drawCard(context: Context, node: Node): SVGTemplateResult {
   const x = box.x + size * 0.85;
   // Only a large card has room for the whole name of a coordinator or a store, which says what it does.
   const isNamed = size > 13 && doing.endsWith(node.name);
-  return svg`
-    <g class=${classes(context, node, node.worker?.task ? "worker busy" : "worker")} role="button" tabindex=${context.focus === node.id ? 0 : -1} data-node=${node.id}
-      aria-pressed=${picked(context, node)}
-      @click=${() => context.pick(node.id)} @keydown=${(event: KeyboardEvent) => context.key(event, node.id)}>
-      <title>${node.server ? described(node) : [...new Set([node.name, node.kind, doing])].join(", ")}</title>
-      <g aria-hidden="true"><rect class="card" x=${n(box.x)} y=${n(box.y)} width=${n(box.width)} height=${n(box.height)} rx="7" />
+  const title = node.server ? described(node) : [...new Set([node.name, node.kind, doing])].join(", ");
+  const drawing = svg`<rect class="card" x=${n(box.x)} y=${n(box.y)} width=${n(box.width)} height=${n(box.height)} rx="7" />
       <text class="bold" x=${n(x)} y=${n(y)} font-size=${n(size)}>${isNamed ? doing : shortName(node)}</text>
       <text class="soft" x=${n(x + size * 2.3)} y=${n(y)} font-size=${n(size * 0.96)}>${isNamed ? "" : cut(doing, Math.floor((box.width - size * 3.7) / size / 0.49))}</text>
-      ${more ? svg`<text class="soft" x=${n(x)} y=${n(y + size * 1.35)} font-size=${n(size * 0.75)}>${cut(more, Math.floor((box.width - size * 1.7) / size / 0.4))}</text>` : nothing}</g>
-    </g>`;
+      ${more ? svg`<text class="soft" x=${n(x)} y=${n(y + size * 1.35)} font-size=${n(size * 0.75)}>${cut(more, Math.floor((box.width - size * 1.7) / size / 0.4))}</text>` : nothing}`;
+  return nodeButton(context, node, node.worker?.task ? "worker busy" : "worker", title, drawing);
 }
 
 function task(node: Node): string {
@@ -94,7 +86,3 @@ function task(node: Node): string {
 }
 
 const stateWord = (node: Node) => (node.status === "down" ? "crashed" : node.status === "paused" ? "paused" : "");
-const picked = (context: Context, node: Node) =>
-  context.selected !== null && "node" in context.selected && context.selected.node === node.id;
-const classes = (context: Context, node: Node, kind: string) =>
-  `${kind} ${node.status}${picked(context, node) ? " selected" : ""}${context.highlight?.nodes.includes(node.id) ? " highlighted" : ""}`;

@@ -1,6 +1,6 @@
-// What the drawing functions of the stage get.
+// What the drawing functions of the stage get, and the button that every node is drawn in.
 
-import type { SVGTemplateResult } from "lit";
+import { type SVGTemplateResult, svg } from "lit";
 import type { Flight, Frame, LogRow, Node, NodeId } from "splitbrain";
 import type { Point } from "../model/geometry.js";
 import type { Layout, Shape } from "../model/layout.js";
@@ -34,4 +34,15 @@ export interface Context {
   readonly pulled: { readonly flight: Flight["id"] | null; readonly to: Point } | null;
   pick(node: NodeId): void;
   key(event: KeyboardEvent, node: NodeId): void;
+}
+
+/** Makes the drawing of a node a button that selects the node. Screen readers get `title` in place of the drawing. */
+export function nodeButton(context: Context, { id, status }: Node, classes: string, title: string, drawing: unknown) {
+  const isSelected = context.selected !== null && "node" in context.selected && context.selected.node === id;
+  const marks = `${isSelected ? " selected" : ""}${context.highlight?.nodes.includes(id) ? " highlighted" : ""}`;
+  return svg`<g class="${classes} ${status}${marks}" role="button" tabindex=${context.focus === id ? 0 : -1} data-node=${id}
+    aria-pressed=${isSelected} @click=${() => context.pick(id)} @keydown=${(event: KeyboardEvent) => context.key(event, id)}>
+    <title>${title}</title>
+    <g aria-hidden="true">${drawing}</g>
+  </g>`;
 }

@@ -5,7 +5,7 @@ import { type Spot, spotOf } from "../model/flight.js";
 import { span } from "../model/format.js";
 import { distance, type Point } from "../model/geometry.js";
 import { edge, fill, onFill, plain, type Theme } from "../model/palette.js";
-import { blank } from "../style/canvas.js";
+import { blank, FONT } from "../style/canvas.js";
 import type { Context } from "./context.js";
 
 /** A mouse this near to a message takes it, in pixels. A finger covers more. */
@@ -92,7 +92,7 @@ function draw(ink: CanvasRenderingContext2D, flight: Flight, mark: Spot, context
   ink.fill();
   ink.stroke();
   ink.setLineDash([]);
-  ink.font = `700 ${flight.reply ? 13 : 10}px system-ui, "Noto Sans", "DejaVu Sans", sans-serif`;
+  ink.font = `700 ${flight.reply ? 13 : 10}px ${FONT}`;
   ink.fillStyle = flight.reply ? outline : upon;
   ink.fillText(flight.letter, x, y + 0.5);
 }

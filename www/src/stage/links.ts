@@ -1,6 +1,7 @@
 // The links between servers. If a direction is cut or holds messages, the sender's half is dashed and has a sign.
 
 import { nothing, type SVGTemplateResult, svg } from "lit";
+import { consume } from "../dom/focus.js";
 import { between, distance, n, type Point } from "../model/geometry.js";
 import { type Gate, type Pair, pairs, stateOf } from "../model/network.js";
 import type { Context } from "./context.js";
@@ -25,11 +26,8 @@ export function drawLinks(
       <g class="link" role="button" aria-haspopup="dialog" tabindex=${focus === index ? 0 : -1} data-link=${index}
         @click=${() => open(pair, middle)}
         @keydown=${(event: KeyboardEvent) => {
-          if (event.key === "Enter" || event.key === " ") {
-            event.preventDefault();
-            event.stopPropagation();
-            open(pair, middle);
-          } else key(event, index);
+          if (event.key === "Enter" || event.key === " ") consume(event, () => open(pair, middle));
+          else key(event, index);
         }}>
         <title>${name}</title>
         <line class="reach" x1=${n(a.x)} y1=${n(a.y)} x2=${n(b.x)} y2=${n(b.y)} />

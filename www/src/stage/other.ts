@@ -5,7 +5,7 @@ import type { Node } from "splitbrain";
 import { cut } from "../model/format.js";
 import { n, type Point } from "../model/geometry.js";
 import { hue } from "../model/palette.js";
-import type { Context } from "./context.js";
+import { type Context, nodeButton } from "./context.js";
 
 /** The number of fields that have room beside a node. */
 const FIELDS = 3;
@@ -14,22 +14,16 @@ export function drawOther(context: Context, node: Node): SVGTemplateResult {
   const at = context.layout.at.get(node.id) as Point;
   const { nodeR: r, timerR, ring, narrow } = context.layout;
   const role = node.status === "up" ? (node.shown?.role ?? "") : node.status === "down" ? "crashed" : "paused";
-  const selected = context.selected !== null && "node" in context.selected && context.selected.node === node.id;
   const right = at.x >= ring.centre.x - 1;
   const x = n(at.x + (right ? timerR + 10 : -timerR - 10));
   const fields = narrow ? [] : (node.shown?.fields ?? []).slice(0, FIELDS);
-  return svg`
-    <g class=${`server follower h${hue(node.shown?.number ?? 0)} ${node.status}${selected ? " selected" : ""}`} role="button"
-      tabindex=${context.focus === node.id ? 0 : -1} data-node=${node.id} aria-pressed=${selected}
-      @click=${() => context.pick(node.id)} @keydown=${(event: KeyboardEvent) => context.key(event, node.id)}>
-      <title>${[node.name, role, ...(node.shown?.fields ?? []).map(([name, value]) => `${name}: ${value}`)].join(", ")}</title>
-      <g aria-hidden="true">
+  const title = [node.name, role, ...(node.shown?.fields ?? []).map(([name, value]) => `${name}: ${value}`)].join(", ");
+  const drawing = svg`
         <circle class="halo" cx=${n(at.x)} cy=${n(at.y)} r=${n(timerR + 6)} />
         <circle class="body" cx=${n(at.x)} cy=${n(at.y)} r=${n(r)} />
         <text class="name" x=${n(at.x)} y=${n(at.y - r * 0.1)} font-size=${node.name.length > 4 ? 13 : 19}>${node.name}</text>
-        <text class="role" x=${n(at.x)} y=${n(at.y + r * 0.35)} font-size="11">${cut(role, 12)}</text>
-      </g>
-    </g>
+        <text class="role" x=${n(at.x)} y=${n(at.y + r * 0.35)} font-size="11">${cut(role, 12)}</text>`;
+  return svg`${nodeButton(context, node, `server follower h${hue(node.shown?.number ?? 0)}`, title, drawing)}
     <g class=${node.status === "down" ? "beside down" : "beside"} aria-hidden="true">
       ${fields.map(([name, value], line) => svg`<text class="term held" x=${x} y=${n(at.y - 2 + 15 * line)} text-anchor=${right ? "start" : "end"}>${cut(`${name}: ${value}`, 34)}</text>`)}
     </g>`;

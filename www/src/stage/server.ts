@@ -9,39 +9,50 @@ import { angleOf } from "../model/ellipse.js";
 import { arc, n, type Point, polar, segment } from "../model/geometry.js";
 import { type Part, partOf } from "../model/members.js";
 import { hue } from "../model/palette.js";
-import type { Context } from "./context.js";
+import { type Context, nodeButton } from "./context.js";
 
 export function drawServer(context: Context, node: Node): SVGTemplateResult {
   const server = stateOf(node);
   const at = context.layout.at.get(node.id) as Point;
-  const { nodeR: r, timerR } = context.layout;
+  const r = context.layout.nodeR;
   const down = node.status === "down";
   const part = partOf(context.frame, node.id);
-  const selected = context.selected !== null && "node" in context.selected && context.selected.node === node.id;
-  const classes = `server h${hue(server.term)} ${down ? "down" : server.role} ${node.status}${part === "member" ? "" : ` ${part}`}${selected ? " selected" : ""}${context.highlight?.nodes.includes(node.id) ? " highlighted" : ""}`;
   const small = r < 36;
   // Its outline and crown show the role of a server that has no room for the word.
   const tiny = r < 25;
   const way = onItsWay(node, context.logs, context.frame.members);
-  return svg`
-    <g class=${classes} role="button" tabindex=${context.focus === node.id ? 0 : -1} data-node=${node.id}
-      aria-pressed=${selected}
-      @click=${() => context.pick(node.id)} @keydown=${(event: KeyboardEvent) => context.key(event, node.id)}>
-      <title>${described(node, part)}</title>
-      <g aria-hidden="true">
-      <circle class="halo" cx=${n(at.x)} cy=${n(at.y)} r=${n(timerR + 6)} />
-      ${down ? nothing : timer(context, node, at)}
-      <circle class="body" cx=${n(at.x)} cy=${n(at.y)} r=${n(r)} />
-      <path class="durable" d=${segment(at, r, r * 0.3)} />
+  const face = svg`
+        <path class="durable" d=${segment(at, r, r * 0.3)} />
       ${writes(context, node, at)}
-      ${node.status === "up" && server.role === "leader" ? crown(at, r) : nothing}
       <text class="name" x=${n(at.x)} y=${n(at.y + (tiny ? 6 : -r * (server.role === "leader" && !down ? 0.14 : 0.2)))} font-size=${small ? 15 : 19}>${node.name}</text>
       ${tiny ? nothing : svg`<text class="role" x=${n(at.x)} y=${n(at.y + r * 0.2 + (r < 30 ? 5 : small ? -1 : 0))} font-size=${r < 30 ? 9.5 : small ? 10 : 11}>${roleOf(node, server, part)}</text>`}
-      ${r < 30 ? nothing : svg`<text class="disk" x=${n(at.x)} y=${n(at.y + r * 0.64)} font-size=${small ? 9.5 : 10.5}>${server.durable.known ? `${small || server.durable.lastIndex > 999 ? "" : "disk "}t${server.durable.term} · ${server.durable.lastIndex}` : "disk"}</text>`}
-      ${pips(context, node, way, at)}
-      </g>
-    </g>
+      ${r < 30 ? nothing : svg`<text class="disk" x=${n(at.x)} y=${n(at.y + r * 0.64)} font-size=${small ? 9.5 : 10.5}>${server.durable.known ? `${small || server.durable.lastIndex > 999 ? "" : "disk "}t${server.durable.term} · ${server.durable.lastIndex}` : "disk"}</text>`}`;
+  return svg`${serverButton(context, node, part, way, face)}
     <g class=${down ? "beside down" : "beside"} aria-hidden="true">${label(context, node, server, way, at)}</g>`;
+}
+
+/** What every look draws of a server: its circle, timer, crown and votes. `face` stands in the circle, and the halo `haloGap` outside the timer. */
+export function serverButton(
+  context: Context,
+  node: Node,
+  part: Part,
+  way: OnItsWay | null,
+  face: unknown,
+  haloGap = 6,
+) {
+  const { role, term } = stateOf(node);
+  const at = context.layout.at.get(node.id) as Point;
+  const { nodeR: r, timerR } = context.layout;
+  const down = node.status === "down";
+  const classes = `server h${hue(term)} ${down ? "" : role} ${part === "member" ? "" : part}`;
+  const drawing = svg`
+    <circle class="halo" cx=${n(at.x)} cy=${n(at.y)} r=${n(timerR + haloGap)} />
+    ${down ? nothing : timer(context, node, at)}
+    <circle class="body" cx=${n(at.x)} cy=${n(at.y)} r=${n(r)} />
+    ${node.status === "up" && role === "leader" ? crown(at, r) : nothing}
+    ${face}
+    ${pips(context, node, way, at)}`;
+  return nodeButton(context, node, classes, described(node, part), drawing);
 }
 
 /** The state that is drawn: the server's own, or while it is down what is on its disk. */
@@ -69,7 +80,7 @@ export function roleOf(node: Node, server: Shown, part: Part) {
 }
 
 /** The time left on the timer: a full circle that becomes empty when the timer fires. */
-export function timer(context: Context, node: Node, at: Point) {
+function timer(context: Context, node: Node, at: Point) {
   const ring = svg`<circle class="track" cx=${n(at.x)} cy=${n(at.y)} r=${n(context.layout.timerR)} />`;
   const next =
     node.timers.find((timer) => timer.name === "election") ?? node.timers.find((timer) => timer.name === "heartbeat");
@@ -99,7 +110,7 @@ function writes(context: Context, node: Node, at: Point) {
 }
 
 /** The crown of the leader, so that its outline is not the only sign of its role. */
-export function crown(at: Point, r: number) {
+function crown(at: Point, r: number) {
   const k = r / 46;
   return svg`<path class="crown" transform="translate(${n(at.x)} ${n(at.y - r * 0.68)}) scale(${n(k)})" d="M-9-5.5l4.5 4.5 4.5-6.5 4.5 6.5 4.5-4.5-1.8 9h-14.4z" />`;
 }
@@ -108,7 +119,7 @@ export function crown(at: Point, r: number) {
  * What a candidate or a leader counts: the votes that it has, or the servers that hold its next entry. Each stands at the angle at which
  * the other server stands on the ring, so that a majority can be counted.
  */
-export function pips(context: Context, node: Node, way: OnItsWay | null, at: Point) {
+function pips(context: Context, node: Node, way: OnItsWay | null, at: Point) {
   const votes = node.server?.votes ?? [];
   if (node.status !== "up" || (votes.length === 0 && way === null)) return nothing;
   // While the members change, those after the change have a second circle.

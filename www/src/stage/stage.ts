@@ -5,6 +5,7 @@ import { html, LitElement, nothing, svg } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import type { Node, NodeId } from "splitbrain";
 import { send } from "../dom/dom.js";
+import { consume, indexAfterKey } from "../dom/focus.js";
 import { Resized } from "../dom/resized.js";
 import type { Connection } from "../engine/connection.js";
 import { isClaiming, nameIn, ringOf, type View } from "../engine/view.js";
@@ -32,6 +33,7 @@ import { drawTiles } from "./tiles.js";
 /** A shorter stroke counts as a click, in pixels. One that drags something may be shorter. */
 const SHORTEST_STROKE = 40;
 const SHORTEST_DRAG = 10;
+const ARROWS = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 } as const;
 
 const isClick = ({ from, path, line, flight }: Stroke): boolean =>
   path.every((at) => distance(from, at) < (line || flight !== null ? SHORTEST_DRAG : SHORTEST_STROKE));
@@ -236,23 +238,21 @@ export class Stage extends LitElement {
     );
     if (event.key === "Enter" || event.key === " ") this.#select({ node });
     else {
-      const next = moved(event.key, ids.indexOf(node), ids.length);
+      const next = indexAfterKey(event.key, ids.indexOf(node), ids.length, ARROWS);
       if (next === null) return;
       this.focusNode = ids[next] ?? node;
       void this.updateComplete.then(() =>
         this.renderRoot.querySelector<SVGElement>(`[data-node="${this.focusNode}"]`)?.focus(),
       );
     }
-    event.preventDefault();
-    event.stopPropagation();
+    consume(event);
   }
 
   #linkKey(event: KeyboardEvent, index: number) {
     if (!this.view) return;
-    const next = moved(event.key, index, pairs(this.view.frame).length);
+    const next = indexAfterKey(event.key, index, pairs(this.view.frame).length, ARROWS);
     if (next === null) return;
-    event.preventDefault();
-    event.stopPropagation();
+    consume(event);
     this.focusLink = next;
     void this.updateComplete.then(() => this.renderRoot.querySelector<SVGElement>(`[data-link="${next}"]`)?.focus());
   }
@@ -374,23 +374,5 @@ export class Stage extends LitElement {
       },
       { capture: true },
     );
-  }
-}
-
-/** The place that an arrow key moves to from `at` among `length`; null for other keys. */
-function moved(key: string, at: number, length: number): number | null {
-  switch (key) {
-    case "ArrowRight":
-    case "ArrowDown":
-      return (at + 1) % length;
-    case "ArrowLeft":
-    case "ArrowUp":
-      return (at + length - 1) % length;
-    case "Home":
-      return 0;
-    case "End":
-      return length - 1;
-    default:
-      return null;
   }
 }

@@ -1,5 +1,7 @@
 // Canvases with the resolution of the screen.
 
+export const FONT = 'system-ui, "Noto Sans", "DejaVu Sans", sans-serif';
+
 /** Clears a canvas of this size, and returns its context, which is then drawn on in the same unit: `zoom` CSS pixels, usually one. */
 export function blank(
   canvas: HTMLCanvasElement,

@@ -7,8 +7,8 @@ import type { View } from "../engine/view.js";
 import { span } from "../model/format.js";
 import { plain, type Theme } from "../model/palette.js";
 import { inWords, rates } from "../model/served.js";
-import { blank } from "../style/canvas.js";
-import { FONT, type Scale, xOf } from "./draw.js";
+import { blank, FONT } from "../style/canvas.js";
+import { type Scale, xOf } from "./draw.js";
 
 /** The heights of the two parts, in pixels. */
 const WAITS = 38;

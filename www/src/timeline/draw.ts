@@ -1,10 +1,10 @@
 // Draws the timeline: the role and term of each server, commits, faults, violations, branches, and the time that the page shows.
 
 import type { Branch, Mark } from "splitbrain";
-import { tickLabel, ticks } from "../model/format.js";
-import { lanesOf } from "../model/lanes.js";
+import { seconds, tickLabel, ticks } from "../model/format.js";
+import { lanesOf, shortMark } from "../model/lanes.js";
 import { edge, fill, type PLAIN, plain, type Theme } from "../model/palette.js";
-import { blank } from "../style/canvas.js";
+import { blank, FONT } from "../style/canvas.js";
 
 export interface Scale {
   /** Left and right end of the axis, in pixels. */
@@ -49,7 +49,6 @@ const FAULTS = 13;
 const AXIS = 16;
 /** The height that the name of a server needs. */
 const NAME = 9;
-export const FONT = 'system-ui, "Noto Sans", "DejaVu Sans", sans-serif';
 
 export function drawTimeline(canvas: HTMLCanvasElement, picture: Picture): void {
   const { width, height, theme } = picture;
@@ -159,13 +158,10 @@ function drawMarks(ink: CanvasRenderingContext2D, picture: Picture, marks: reado
     // The text of a mark is drawn only if it fits before the next mark and the edge.
     const next = marks[i + 1];
     const room = (next ? Math.min(xOf(scale, next.at) - 6, scale.edge) : scale.edge) - (x + 8);
-    const words = brief(mark.text);
+    const words = shortMark(mark.text);
     if (ink.measureText(words).width < room) ink.fillText(words, x + 8, y + 0.5);
   });
 }
-
-/** Shortens the text of a mark: “S2, the leader of term 1, crashed.” becomes “S2 crashed”. */
-const brief = (text: string) => text.replace(/, the leader of .*?,/, "").replace(/[,:.](\s.*)?$/, "");
 
 /** Draws the other branches as dashed lines that start where they forked. */
 function drawBranches(ink: CanvasRenderingContext2D, picture: Picture, y: number): void {
@@ -215,5 +211,5 @@ function drawAxis(ink: CanvasRenderingContext2D, picture: Picture, y: number): v
   ink.fillStyle = plain("ink", theme);
   ink.font = `600 ${ink.font}`;
   ink.textAlign = "center";
-  ink.fillText(`${(now / 1e6).toFixed(3)} s`, Math.min(Math.max(here, scale.left + 24), scale.right - 24), y);
+  ink.fillText(seconds(now), Math.min(Math.max(here, scale.left + 24), scale.right - 24), y);
 }

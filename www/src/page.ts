@@ -5,7 +5,6 @@ import { html, LitElement, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { BreakMenu } from "./dialogs/break-menu.js";
 import type { Dialog } from "./dialogs/dialog.js";
-import { dialogs } from "./dialogs/dialogs.js";
 import { isNarrow } from "./dom/dom.js";
 import { consume, isForControl, keys, takeFocusBack } from "./dom/focus.js";
 import { Connection } from "./engine/connection.js";
@@ -17,22 +16,20 @@ import { toggles, whyNothing } from "./model/toggles.js";
 import type { Highlight, OperationRef } from "./model/way.js";
 import type { KeyValue } from "./panels/key-value.js";
 import type { Steps } from "./panels/steps.js";
-import { drawPanel } from "./panels/tabs.js";
 import { isLink, linkIn, linkOf, OWN_RAFT, openLink } from "./shell/address.js";
 import { Announcer } from "./shell/announcer.js";
 import { card } from "./shell/card.js";
-import { doors } from "./shell/doors.js";
 import { type DialogName, header } from "./shell/header.js";
-import { drawHeadline } from "./shell/headline.js";
+import { doors, drawHeadline } from "./shell/headline.js";
 import { loadLater, logsLoader, NOT_FETCHED } from "./shell/load-later.js";
-import { busy, notice } from "./shell/notices.js";
-import { isFirstVisit, keepDetails, noteVisit, wantsDetails } from "./shell/offer.js";
+import { busy, dialogs, notice } from "./shell/overlays.js";
 import { labKeys } from "./shell/page-keys.js";
 import { bringBack, keepRun } from "./shell/reload.js";
 import { after, drawScene, loadScene, type Scene, sceneButtons } from "./shell/scene.js";
-import { drawSide, tabsOf } from "./shell/side.js";
+import { drawPanel, drawSide, tabsOf } from "./shell/side-column.js";
 import { DARK, storedTheme, storeTheme, type ThemeChoice, themeAround, themeOf } from "./shell/theme.js";
-import { timeControls } from "./shell/time.js";
+import { timeControls } from "./shell/time-controls.js";
+import { isFirstVisit, keepDetails, noteVisit, wantsDetails } from "./shell/visitor.js";
 import type { Selection } from "./stage/context.js";
 import "./stage/stage.js";
 import { controls } from "./style/controls.js";
@@ -423,7 +420,7 @@ export class Page extends LitElement {
   /** Opens the first lesson that is not done. */
   readonly #learn = async () => {
     try {
-      await (await import("./panels/later.js")).goOn(this.#connection);
+      await (await import("./shell/later.js")).goOn(this.#connection);
       this.offered = null;
     } catch (error) {
       this.#connection.tellError(error);

@@ -2,12 +2,9 @@ import type { DiagramEvents, DiagramWords } from "splitbrain/extras";
 import { expect, test } from "vitest";
 import { panned, zoomed } from "../src/chart/window.js";
 import { Events } from "../src/diagram/events.js";
-import type { Excerpt } from "../src/diagram/export.js";
+import { type Excerpt, mermaid, shiviz, trace } from "../src/diagram/formats.js";
 import { SvgInk } from "../src/diagram/ink.js";
-import { mermaid } from "../src/diagram/mermaid.js";
-import { along, followed, LIMITS, revealed, type Scale, timeAt } from "../src/diagram/scale.js";
-import { shiviz } from "../src/diagram/shiviz.js";
-import { trace } from "../src/diagram/trace.js";
+import { along, followed, LIMITS, revealed, type Scale, timeAt } from "../src/diagram/picture.js";
 
 const WORDS: DiagramWords = {
   whats: ["start", "receive", "miss", "alarm", "write", "configure", "ask", "fault", "crash", "lose", "fly"],

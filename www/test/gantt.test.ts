@@ -1,6 +1,6 @@
 import type { Attempt } from "splitbrain";
 import { describe, expect, test } from "vitest";
-import { extentOf, known, lanesByWorker, ordinals, reasonOf, signOf, titleOf, told } from "../src/model/gantt.js";
+import { extentOf, known, lanesByWorker, ordinals, reasonOf, signOf, titleOf, told } from "../src/mapreduce/gantt.js";
 
 const attempt = (worker: number, from: number, to: number | null, more: Partial<Attempt> = {}): Attempt => ({
   phase: "map",

@@ -1,10 +1,10 @@
 import type { LogRow, Mark } from "splitbrain";
 import { describe, expect, test } from "vitest";
+import { marked } from "../src/editor/load.js";
 import { headline, type View } from "../src/engine/view.js";
 import { choicesFor, completed, parseOperation, warning } from "../src/model/command.js";
 import { bytes, cut, list, seconds, span, tickLabel, ticks } from "../src/model/format.js";
 import { arc, segment, side } from "../src/model/geometry.js";
-import { marked } from "../src/model/invisible.js";
 import { jump, lanes } from "../src/model/lanes.js";
 import { divergent, latest, shorthand } from "../src/model/log-window.js";
 import { type Colour, declarations, EDGE, FILL, hue, ON_FILL, PLAIN } from "../src/model/palette.js";

@@ -1,9 +1,9 @@
 // The drawing that both charts of bars share: the axis, the names of the lanes, the bars in view, and the time that the page shows.
 // Bars that fall on the same pixel are drawn once, so the cost depends on the size of the picture and not on the number of bars.
 
+import { blank, FONT } from "../dom/canvas.js";
 import { ticks } from "../model/format.js";
 import { plain, type Theme } from "../model/palette.js";
-import { blank, FONT } from "../style/canvas.js";
 import { type Bar, firstUntil, type Lane } from "./bars.js";
 
 export const LANE = 28;

@@ -2,10 +2,10 @@
 
 import { css, html } from "lit";
 import { nameIn, type View } from "../engine/view.js";
-import { type Cell, compareLogs } from "../model/beside.js";
 import { cut } from "../model/format.js";
 import { shorthand, WINDOW } from "../model/log-window.js";
 import { hue } from "../model/palette.js";
+import { type Cell, compareLogs } from "./differences.js";
 
 const SIGNS = { same: "", differs: "≠", missing: "∅", saved: "", none: "" } as const;
 const WORDS = { same: "", differs: "differs", missing: "missing", saved: "in a snapshot", none: "" } as const;

@@ -4,7 +4,7 @@ import type { DiagramCounts } from "splitbrain/extras";
 import { plain } from "../model/palette.js";
 import type { Events } from "./events.js";
 import type { Ink } from "./ink.js";
-import { across, along, gap, length, type Picture, point, type Scale } from "./scale.js";
+import { across, along, gap, length, type Picture, point, type Scale } from "./picture.js";
 
 /** Messages of rare kinds matter most, for instance votes. This many are drawn singly among a mass of others. */
 const RARE = 120;

@@ -1,13 +1,13 @@
 // Draws the space-time diagram: lanes, what is on them, the messages between them, and the time.
 
+import { FONT } from "../dom/canvas.js";
 import { ticks, trim } from "../model/format.js";
 import { plain } from "../model/palette.js";
-import { FONT } from "../style/canvas.js";
 import { density, drawCounts } from "./density.js";
 import type { Ink } from "./ink.js";
 import { drawLanes, drawMarks } from "./lanes.js";
 import { drawLit, drawMessages, drawPoints } from "./messages.js";
-import { across, along, gap, length, type Picture, point } from "./scale.js";
+import { across, along, gap, length, type Picture, point } from "./picture.js";
 
 /** More events than this are not drawn one by one: their arrows would be a solid surface. */
 const SINGLY = 1_500;

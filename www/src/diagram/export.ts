@@ -4,11 +4,9 @@ import { download } from "../dom/dom.js";
 import { plain } from "../model/palette.js";
 import { drawDiagram } from "./draw.js";
 import type { Event } from "./events.js";
+import { type Excerpt, mermaid, shiviz, trace } from "./formats.js";
 import { SvgInk } from "./ink.js";
-import { mermaid } from "./mermaid.js";
-import type { Picture } from "./scale.js";
-import { shiviz } from "./shiviz.js";
-import { trace } from "./trace.js";
+import type { Picture } from "./picture.js";
 
 export const FORMS = [
   { id: "svg", name: "SVG picture" },
@@ -18,12 +16,6 @@ export const FORMS = [
   { id: "trace", name: "Perfetto trace" },
 ] as const;
 export type Form = (typeof FORMS)[number]["id"];
-
-/** What the files for other tools are made of: the events of a stretch in the order of time, and the nodes that have a lane. */
-export interface Excerpt {
-  readonly events: readonly Event[];
-  readonly nodes: readonly { readonly node: number; readonly name: string }[];
-}
 
 const TEXTS = {
   mermaid: { write: mermaid, ending: "mmd", type: "text/plain" },

@@ -6,7 +6,7 @@ import { bisect } from "../model/bisect.js";
 import { lanesOf, type Stretch, shortMark } from "../model/lanes.js";
 import { edge, fill, plain } from "../model/palette.js";
 import type { Ink } from "./ink.js";
-import { across, along, gap, type Picture, point } from "./scale.js";
+import { across, along, gap, type Picture, point } from "./picture.js";
 
 const WIDTHS: Record<Stretch["role"], number> = { follower: 2, candidate: 5, leader: 9, down: 0 };
 

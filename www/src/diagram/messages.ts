@@ -1,11 +1,11 @@
 // Draws messages as arrows from the moment of sending to the moment of arrival, and what else happened on the lanes.
 
+import { FONT } from "../dom/canvas.js";
 import { GONE } from "../model/flight.js";
 import { edge, fill, onFill, plain } from "../model/palette.js";
-import { FONT } from "../style/canvas.js";
 import type { Event, Events } from "./events.js";
 import type { Ink } from "./ink.js";
-import { across, along, gap, type Picture, point } from "./scale.js";
+import { across, along, gap, type Picture, point } from "./picture.js";
 
 /** How long the way of a message seems to be whose link is cut, in microseconds. */
 const CUT = 12_000;

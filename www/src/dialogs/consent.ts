@@ -2,10 +2,9 @@
 
 import { css, html, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import { hasEditor, loadEditor } from "../editor/load.js";
+import { hasEditor, loadEditor, marked } from "../editor/load.js";
 import type { Connection } from "../engine/connection.js";
 import { count } from "../model/format.js";
-import { marked } from "../model/invisible.js";
 import { submissions } from "../model/saved.js";
 import { Dialog } from "./dialog.js";
 

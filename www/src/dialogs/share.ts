@@ -2,12 +2,11 @@
 
 import { type CSSResultGroup, css, html, nothing, type TemplateResult } from "lit";
 import { customElement, state } from "lit/decorators.js";
-import { copied } from "../dom/copy.js";
+import { copied, snippet } from "../dom/copy.js";
 import { download, fileOf, send } from "../dom/dom.js";
 import { draft } from "../lessons/draft.js";
 import { bytes, inWords, seconds } from "../model/format.js";
 import { encode, isReachable, LARGEST_FILE, LONGEST_ADDRESS, PREFIX, ShareError } from "../model/share.js";
-import { snippet } from "../model/snippet.js";
 import { Dialog } from "./dialog.js";
 
 @customElement("sb-share")

@@ -1,4 +1,4 @@
-// Copies text for the user, or shows it where the browser does not let a page copy.
+// What the user copies: text for the clipboard, and the snippet that shows a cluster in another page.
 
 import { html, type TemplateResult } from "lit";
 import { ref } from "lit/directives/ref.js";
@@ -14,4 +14,12 @@ export async function copied(text: string, name: string): Promise<string | Templ
     return html`<label class="field">The browser does not let this page copy. Press Ctrl C (⌘ C):
       <textarea readonly rows="2" aria-label=${name} .value=${text} ${ref(select)}></textarea></label>`;
   }
+}
+
+/** A frame with what the fragment of an address names or holds. It works on every site that allows frames. */
+export function snippet(fragment: string, title: string): string {
+  const address = new URL("embed.html", location.href);
+  address.hash = `${fragment}&controls=step,crash`;
+  const quoted = (text: string) => text.replaceAll("&", "&amp;").replaceAll('"', "&quot;");
+  return `<iframe src="${quoted(address.href)}" title="${quoted(title)}" width="100%" height="440" style="border: 0"></iframe>`;
 }

@@ -10,9 +10,9 @@ import { css, LitElement, type PropertyValues } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import type { ScriptProblem } from "splitbrain";
 import type { Forms } from "splitbrain/extras";
-import { INVISIBLE } from "../model/invisible.js";
-import { colours, look } from "./look.js";
+import { INVISIBLE } from "./load.js";
 import { story } from "./story.js";
+import { colours, look } from "./style.js";
 
 @customElement("sb-code")
 export class Code extends LitElement {

@@ -1,9 +1,10 @@
 // A cluster as a part of the author's page: it takes commands one after the other, rests while nobody sees it, and tells what happens.
 
+import type { ClusterEvents } from "splitbrain/element";
 import type { Connection } from "../engine/connection.js";
+import { nameIn } from "../engine/view.js";
 import { loadLater, NOT_FETCHED } from "../shell/load-later.js";
 import { embeddedStyle } from "../style/embedded.js";
-import { reporter, type Tell } from "./report.js";
 
 /** Gives the page the layout of a guest. */
 export function dress({ shadowRoot }: Element): void {
@@ -72,4 +73,31 @@ export class Embedded {
       if (!connection.playing) connection.toggle();
     }
   }
+}
+
+type Tell = <E extends keyof ClusterEvents>(name: E, detail: ClusterEvents[E]["detail"]) => void;
+
+/** Returns a function that looks at the cluster after each change, and tells what is new since the last time. */
+function reporter(connection: Connection, tell: Tell): () => void {
+  const told = new Map<keyof ClusterEvents, string>();
+  const once = <E extends keyof ClusterEvents>(name: E, detail: ClusterEvents[E]["detail"] | null) => {
+    const now = JSON.stringify(detail);
+    if (told.get(name) === now) return;
+    told.set(name, now);
+    if (detail) tell(name, detail);
+  };
+  return () => {
+    const { view, story } = connection;
+    if (!view) return;
+    const { frame, checks } = view;
+    once("beat", story && { beat: story.sceneAt(view) + 1, of: story.scenes.length });
+    const term = frame.nodes.find(({ id }) => id === frame.leader)?.server?.term;
+    once("leader", term === undefined ? null : { name: nameIn(frame, frame.leader), term });
+    const index = Math.max(0, ...frame.nodes.map(({ server }) => server?.commitIndex ?? 0));
+    once("commit", index > 0 ? { index } : null);
+    const broken = checks.find(({ holds }) => !holds);
+    once("violation", broken ? { property: broken.name, means: broken.sentence } : null);
+    const judged = story?.judged;
+    once("solved", judged?.state === "solved" ? { acts: judged.spent } : null);
+  };
 }

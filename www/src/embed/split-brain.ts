@@ -5,7 +5,6 @@ import type { Cluster } from "splitbrain/element";
 import { declarations } from "../model/palette.js";
 import type { Page } from "../page.js";
 import type { Embedded } from "./embedded.js";
-import { still } from "./still.js";
 
 /** A cluster that was removed for this many milliseconds is ended. Notebooks remove what is scrolled away, and put it back later. */
 const GONE = 30_000;
@@ -27,6 +26,22 @@ sheet.replaceSync(`
 .still svg { width: min(100%, 260px); fill: none; stroke: var(--faint); stroke-width: 2; }
 .still text { fill: var(--soft); stroke: none; text-anchor: middle; font-size: 13px; }
 `);
+
+const SERVERS = 5;
+
+/** The picture of a cluster that has not started, with what the author has put into the element. */
+function still(): HTMLElement {
+  const box = document.createElement("div");
+  box.className = "still";
+  const places = Array.from({ length: SERVERS }, (_, i) => {
+    const angle = (2 * Math.PI * i) / SERVERS;
+    return { name: `S${i + 1}`, x: Math.round(130 + 90 * Math.sin(angle)), y: Math.round(110 - 80 * Math.cos(angle)) };
+  });
+  box.innerHTML = `<svg viewBox="0 0 260 210" aria-hidden="true">${places
+    .map(({ name, x, y }) => `<circle cx="${x}" cy="${y}" r="21"/><text x="${x}" y="${y + 5}">${name}</text>`)
+    .join("")}</svg><p><slot>A cluster of servers, which starts when it comes into view.</slot></p>`;
+  return box;
+}
 
 export class SplitBrain extends HTMLElement implements Cluster {
   static readonly observedAttributes = ["story", "theme", "controls", "panel"];

@@ -8,9 +8,9 @@ import type { Connection } from "../engine/connection.js";
 import { count, list, span } from "../model/format.js";
 import { controls } from "../style/controls.js";
 import { kindOf, type Place } from "./acts.js";
-import { cardStyle } from "./look.js";
 import type { OpenStory } from "./open-story.js";
 import { isLaboratory } from "./progress.js";
+import { cardStyle } from "./style.js";
 
 /** Acts up to this number are drawn one by one. */
 const DRAWN = 6;

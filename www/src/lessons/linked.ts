@@ -1,11 +1,12 @@
 // Stories that come with an address or an element: `#story=raft/election` opens one of the page's, `#story=lost-leader.txt` a file beside the
 // page, and a code holds the text of another.
 
-import { storyFile } from "../embed/story-file.js";
 import type { Connection } from "../engine/connection.js";
+import type { Kept } from "../engine/kept.js";
+import { lastRaft } from "../engine/own-kept.js";
 import { type Listed, listing } from "../engine/stories.js";
 import { errorText, sentence } from "../model/format.js";
-import { decode, STORY } from "../model/share.js";
+import { decode, LARGEST_SCRIPT, STORY } from "../model/share.js";
 import { openStory } from "./contents.js";
 
 /** What the list of stories would say of a text that is not in it. */
@@ -48,4 +49,33 @@ async function listedOf(named: string): Promise<Listed> {
   const listed = (await listing()).stories.find(({ name }) => name === named);
   if (!listed) throw new Error(`There is no story “${named.slice(0, 80)}” here. The tab Stories lists all of them.`);
   return listed;
+}
+
+/** Opens a run again after a reload of the page, with the story that was told on it and the guest that it ran. */
+export async function reopen(connection: Connection, { run, story: text }: Pick<Kept, "run" | "story">): Promise<void> {
+  await lastRaft();
+  if (text === null) return connection.restore(run);
+  const { stories } = await listing();
+  await openStory(connection, stories.find((story) => story.text === text) ?? listedAs(text));
+  if (connection.story) await connection.openStory(connection.story, run.script, run);
+}
+
+/** Returns the text of a story's file. Its address is relative to the page. Throws an error that says what is wrong with it. */
+async function storyFile(address: string): Promise<string> {
+  const name = address.slice(0, 80);
+  const url = URL.canParse(address, document.baseURI) ? new URL(address, document.baseURI) : null;
+  if (url?.origin !== location.origin)
+    throw new Error(`The story “${name}” is not on the site of this page. Put its file beside the page.`);
+  // A file that its author has changed is fetched anew when the page is loaded again.
+  const response = await fetch(url, { mode: "same-origin", cache: "no-cache" }).catch(() => null);
+  if (!response)
+    throw new Error(`The story “${name}” could not be fetched. Check the connection, and reload the page.`);
+  if (!response.ok)
+    throw new Error(`There is no file “${name}” here: the site answered ${response.status} for ${url.pathname}.`);
+  const text = await response.text();
+  // Some sites answer with a page of theirs if a file is missing.
+  if (/^\s*</.test(text))
+    throw new Error(`There is a web page and no story at ${url.pathname}. Check the address “${name}”.`);
+  if (text.length > LARGEST_SCRIPT) throw new Error(`“${name}” is too long for a story: at most 4 MB are read.`);
+  return text;
 }

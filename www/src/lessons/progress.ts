@@ -1,7 +1,7 @@
 // What a visitor has done of the course. It is kept in this browser; without storage it lasts until the page is closed.
 
 import { store, stored } from "../dom/storage.js";
-import { COURSE_KEY } from "../shell/offer.js";
+import { COURSE_KEY } from "../shell/visitor.js";
 
 export interface Progress {
   /** The finished stories by name. For a story with a goal, the fewest acts with which it was solved. */

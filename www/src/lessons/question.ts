@@ -8,8 +8,8 @@ import { send } from "../dom/dom.js";
 import type { Connection } from "../engine/connection.js";
 import { seconds } from "../model/format.js";
 import { controls } from "../style/controls.js";
-import { cardStyle } from "./look.js";
 import type { Answered, OpenStory } from "./open-story.js";
+import { cardStyle } from "./style.js";
 
 @customElement("sb-question")
 export class Question extends LitElement {

@@ -4,9 +4,9 @@
 import type { Attempt } from "splitbrain";
 import type { Bar } from "../chart/bars.js";
 import { BAR, type Chart, drawChart, LANE, outline, xOf, yOf } from "../chart/draw.js";
-import { reasonOf, signOf } from "../model/gantt.js";
+import { FONT } from "../dom/canvas.js";
 import { fill, onFill, plain } from "../model/palette.js";
-import { FONT } from "../style/canvas.js";
+import { reasonOf, signOf } from "./gantt.js";
 
 /** Narrower bars carry no text. */
 const READABLE = 15;

@@ -8,10 +8,10 @@ import type { Scale } from "../chart/draw.js";
 import type { Connection } from "../engine/connection.js";
 import { nameIn, type View } from "../engine/view.js";
 import { seconds, trim } from "../model/format.js";
-import * as gantt from "../model/gantt.js";
 import { keyOf } from "../model/jobs.js";
 import { controls } from "../style/controls.js";
 import { type Crash, drawAttempts } from "./chart-draw.js";
+import * as gantt from "./gantt.js";
 
 /** The table lists at most this many, the newest first. */
 const LISTED = 200;

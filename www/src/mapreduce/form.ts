@@ -1,6 +1,6 @@
 // The form for a new job: the application or a program, the text, and the options.
 
-import { html, LitElement, nothing, type PropertyValues } from "lit";
+import { css, html, LitElement, nothing, type PropertyValues } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import type { Job, JobInput, ScriptProblem } from "splitbrain";
 import { isChecked, textOf } from "../dom/dom.js";
@@ -10,14 +10,51 @@ import { type Connection, Handled } from "../engine/connection.js";
 import { errorText } from "../model/format.js";
 import { type AppName, application, GROUPS, isOver } from "../model/jobs.js";
 import { controls } from "../style/controls.js";
-import { appOf, type Draft, draft, type Input } from "./draft.js";
-import { EXAMPLES } from "./examples.js";
-import { formLook } from "./form-look.js";
+import { appOf, type Draft, draft, EXAMPLES, type Input } from "./draft.js";
 import { inputsOf, ownText, TEXTS } from "./text.js";
 
 /** The number of lines on which a program is tried. */
 const LINES = 50;
 const NONE: Input = { name: "an empty text", text: "" };
+
+const formLook = css`
+  .fields {
+    grid-template-columns: 1fr 1.32fr 0.6fr;
+  }
+  form > p {
+    margin: 0;
+  }
+  .coming {
+    min-height: 150px;
+  }
+  .options {
+    gap: 6px 18px;
+  }
+  .options label {
+    min-height: max(32px, var(--touch));
+  }
+  code {
+    font: 12px var(--mono);
+  }
+  textarea {
+    width: 100%;
+    min-height: 90px;
+    resize: vertical;
+  }
+  textarea.mono {
+    min-height: 200px;
+  }
+  @container (max-width: 760px) {
+    .shown {
+      display: inline;
+    }
+  }
+  @container (max-width: 480px) {
+    .fields {
+      grid-template-columns: 1fr 1fr;
+    }
+  }
+`;
 
 @customElement("sb-job-form")
 export class JobForm extends LitElement {

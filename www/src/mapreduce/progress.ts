@@ -3,7 +3,7 @@
 import { css, html, nothing, type TemplateResult } from "lit";
 import type { Job, Task } from "splitbrain";
 import { nameIn, type View } from "../engine/view.js";
-import { seconds, span } from "../model/format.js";
+import { inWords, seconds, span } from "../model/format.js";
 import { again, application, done, isOver, marks, standing, whatNext } from "../model/jobs.js";
 import { place } from "./form.js";
 
@@ -111,6 +111,14 @@ export function diedView(
       <p class="soft">${resubmit ? "Submit the job again, which restarts the coordinator" : "Restart the coordinator and run the job again below"}; or start a new run (n) with a replicated coordinator, and see it survive.</p>
       ${resubmit ? again : nothing}
     </div></section>`;
+}
+
+/** The counters of a job: those of the library, and those of the program itself (§4.9). */
+export function countersView(job: Job): TemplateResult | typeof nothing {
+  if (job.counters.length === 0) return nothing;
+  return html`<section><h2>Counters</h2>
+    <table class="counters" aria-label="Counters"><thead class="hidden-text"><tr><th scope="col">what</th><th scope="col">how many</th></tr></thead>
+    <tbody>${job.counters.map(({ name, value }) => html`<tr><th scope="row">${inWords(name)}</th><td class="number">${value.toLocaleString("en")}</td></tr>`)}</tbody></table></section>`;
 }
 
 export const progressLook = css`

@@ -4,7 +4,7 @@
 import type { NodeId } from "splitbrain";
 import { angleOf, ellipse } from "./ellipse.js";
 import { type Point, polar } from "./geometry.js";
-import { type Ground, groundBelow, groundHeight, type Party, workshop } from "./ground.js";
+import { type Ground, groundBelow, groundHeight, type Party, workshop } from "./job-layout.js";
 
 export interface Shape {
   readonly servers: number;

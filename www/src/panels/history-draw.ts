@@ -3,10 +3,10 @@
 import type { HistoryOperation, TestNote } from "splitbrain/extras";
 import type { Bar } from "../chart/bars.js";
 import { BAR, type Chart, drawChart, LABELS, outline, xOf, yOf } from "../chart/draw.js";
+import { FONT } from "../dom/canvas.js";
 import { cut } from "../model/format.js";
 import { isBad, type Standings } from "../model/history.js";
 import { plain, type Theme } from "../model/palette.js";
-import { FONT } from "../style/canvas.js";
 
 /** What the chart of a history shows. An operation's place is its index in `operations`. */
 export interface Picture extends Chart {

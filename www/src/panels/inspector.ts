@@ -3,8 +3,8 @@
 import { css, html, nothing, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { Action, Flight, Frame, Node, NodeId } from "splitbrain";
+import { crashInWrite } from "../dialogs/break-menu.js";
 import { choose, linkTable, linkTableStyle } from "../dialogs/link-table.js";
-import { crashInWrite } from "../dialogs/mid-write.js";
 import { isNarrow, send } from "../dom/dom.js";
 import { nameIn, nodeOf } from "../engine/view.js";
 import type { Allowed } from "../lessons/acts.js";

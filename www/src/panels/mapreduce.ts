@@ -4,10 +4,11 @@ import { css, html, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import type { Job, JobInput } from "splitbrain";
 import { isClaiming, isInCharge, type View } from "../engine/view.js";
-import { countersView } from "../mapreduce/counters.js";
 import { draft } from "../mapreduce/draft.js";
 import type { JobForm } from "../mapreduce/form.js";
+import { inOrder, type Output, outputView } from "../mapreduce/output.js";
 import {
+  countersView,
   diedView,
   type JobActions,
   progressLook,
@@ -19,7 +20,6 @@ import { workersLook, workersView } from "../mapreduce/workers.js";
 import { keyOf, part } from "../model/jobs.js";
 import type { Theme } from "../model/palette.js";
 import { controls } from "../style/controls.js";
-import { inOrder, type Output, outputView } from "./output.js";
 import { Panel } from "./panel.js";
 import "../mapreduce/chart.js";
 import "../mapreduce/files.js";

@@ -3,13 +3,13 @@
 import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import type { Forms } from "splitbrain/extras";
+import { snippet } from "../dom/copy.js";
 import { download, fileOf, textOf } from "../dom/dom.js";
 import { loadEditor } from "../editor/load.js";
 import { labs } from "../engine/labs.js";
 import { draft } from "../lessons/draft.js";
 import { decodeText } from "../model/decode.js";
 import { encode, LARGEST_SCRIPT, STORY } from "../model/share.js";
-import { snippet } from "../model/snippet.js";
 import { controls } from "../style/controls.js";
 import { Panel } from "./panel.js";
 

@@ -7,7 +7,7 @@ import { shape, type View } from "../engine/view.js";
 import { seconds } from "../model/format.js";
 import type { Parts, Tab } from "../model/parts.js";
 import { type ThemeChoice, themeAfter } from "./theme.js";
-import { timeControls } from "./time.js";
+import { timeControls } from "./time-controls.js";
 
 export type DialogName = "sb-new-run" | "sb-members" | "sb-partition" | "sb-share" | "sb-keys" | "sb-break-menu";
 

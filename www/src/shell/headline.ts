@@ -1,4 +1,4 @@
-// The words above the stage: what matters at the moment, and what to try.
+// The words above the stage: what matters at the moment and what to try, or on the first screen three ways in.
 
 import { html, nothing } from "lit";
 import { headline, type View } from "../engine/view.js";
@@ -26,5 +26,24 @@ export function drawHeadline(view: View | null, { all, told, showChecks, why }: 
       ${step === null ? nothing : html`<button class="link" title="Walk up the causes (w)" @click=${() => why(step)}>Why?</button>`}
       ${section === null ? nothing : html`<span class="soft"> · ${section}</span>`}
       ${frame.rulesOff.length > 0 ? html`<span class="brand" role="note">⚠ ${frame.rulesOff.map((rule) => inWords(rule).toLowerCase()).join(", ")} switched off: not the real protocol</span>` : nothing}</p>
+  </div>`;
+}
+
+/** What the ways in open. */
+interface Ways {
+  learn(): void;
+  test(): void;
+  play(): void;
+}
+
+export function doors(view: View | null, { learn, test, play }: Ways) {
+  const door = (name: string, what: string, open: () => void) =>
+    html`<button class="door" @click=${open}><b>${name}</b><span>${what}</span><i aria-hidden="true">→</i></button>`;
+  return html`<div class="doors">
+    <h1>Break a real Raft cluster, and see why it survives.</h1>
+    <p>Raft keeps several servers in agreement while some of them crash. ${view ? `${view.config.servers} of them run in this tab. ${view.frame.headline}` : "A cluster is starting in this tab."}</p>
+    ${door("Learn Raft", "short lessons: see, predict, do", learn)}
+    ${door("Test my own Raft", "the one from your MIT 6.5840 lab, in Go", test)}
+    ${door("Just play", "crash a server, or cut the network", play)}
   </div>`;
 }

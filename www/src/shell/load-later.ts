@@ -2,7 +2,7 @@
 
 import type { View } from "../engine/view.js";
 
-export const loadLater = () => import("../panels/later.js").catch(() => null);
+export const loadLater = () => import("./later.js").catch(() => null);
 
 /**
  * Loads the logs, which are in view from the beginning. As long as they are empty, the picture of the first leader comes first. The function

@@ -1,11 +1,11 @@
 // Draws the messages on their way, on a canvas over the stage.
 
 import type { Flight } from "splitbrain";
+import { blank, FONT } from "../dom/canvas.js";
 import { type Spot, spotOf } from "../model/flight.js";
 import { span } from "../model/format.js";
 import { distance, type Point } from "../model/geometry.js";
 import { edge, fill, onFill, plain, type Theme } from "../model/palette.js";
-import { blank, FONT } from "../style/canvas.js";
 import type { Context } from "./context.js";
 
 /** A mouse this near to a message takes it, in pixels. A finger covers more. */

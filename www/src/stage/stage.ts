@@ -22,13 +22,12 @@ import { drawCard, drawClient, drawWaiting } from "./cards.js";
 import type { Context, Look, Selection } from "./context.js";
 import { cutInWords, drawPartition } from "./cut-line.js";
 import { drawFlights, FINGER, fate, flightAt } from "./flights.js";
-import { drawStart } from "./ground.js";
-import type * as Hands from "./hands.js";
 import { drawLinks } from "./links.js";
 import { drawOther } from "./other.js";
 import { drawServer } from "./server.js";
+import type * as Hands from "./strokes.js";
 import { stageStyle } from "./style.js";
-import { drawTiles } from "./tiles.js";
+import { drawStart, drawTiles } from "./tiles.js";
 
 /** A shorter stroke counts as a click, in pixels. One that drags something may be shorter. */
 const SHORTEST_STROKE = 40;
@@ -294,7 +293,7 @@ export class Stage extends LitElement {
   #hands: typeof Hands | null = null;
 
   readonly #loadHands = async () => {
-    this.#hands ??= await import("./hands.js").catch(() => null);
+    this.#hands ??= await import("./strokes.js").catch(() => null);
   };
 
   #move(event: PointerEvent) {

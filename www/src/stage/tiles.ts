@@ -1,8 +1,9 @@
-// The MapReduce part of the stage during a job: a tile for each task.
+// The MapReduce part of the stage: a tile for each task of the job, or a button that leads to one.
 
 import { nothing, type SVGTemplateResult, svg } from "lit";
 import type { Job, Task } from "splitbrain";
-import { nameIn } from "../engine/view.js";
+import { consume } from "../dom/focus.js";
+import { isClaiming, nameIn } from "../engine/view.js";
 import { n } from "../model/geometry.js";
 import { again, application, done, marks, standing } from "../model/jobs.js";
 import type { Context } from "./context.js";
@@ -64,3 +65,17 @@ const brief = (job: Job) =>
 
 const summary = (job: Job) =>
   `MapReduce · ${application(job.app).label} · map ${done(job.maps)} of ${job.maps.length} · reduce ${done(job.reduces)} of ${job.reduces.length}${how(job)}`;
+
+/** While there is no job: a button that leads to the form for one. */
+export function drawStart(context: Context, start: () => void): SVGTemplateResult | typeof nothing {
+  const { ground } = context.layout;
+  if (!ground) return nothing;
+  return svg`<text class="soft" x=${n(ground.title.x)} y=${n(ground.title.y)} font-size="12">MapReduce · ${isClaiming(context.frame) ? "submitted" : "no job yet"}</text>
+    <g class="start" role="button" tabindex="0" @click=${start}
+      @keydown=${(event: KeyboardEvent) => {
+        if (event.key === "Enter" || event.key === " ") consume(event, start);
+      }}>
+      <rect class="card" x=${n(ground.tiles.x)} y=${n(ground.tiles.y)} width=${n(Math.min(260, ground.tiles.width))} height=${context.layout.narrow ? 48 : 40} rx="9" />
+      <text x=${n(ground.tiles.x + 14)} y=${n(ground.tiles.y + (context.layout.narrow ? 29 : 25))} font-size="12.5">Count the words of Moby Dick…</text>
+    </g>`;
+}

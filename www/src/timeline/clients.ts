@@ -2,13 +2,13 @@
 
 import { css, html, LitElement } from "lit";
 import { customElement, property, query } from "lit/decorators.js";
+import { blank, FONT } from "../dom/canvas.js";
 import type { Connection } from "../engine/connection.js";
 import type { View } from "../engine/view.js";
 import { span } from "../model/format.js";
 import { plain, type Theme } from "../model/palette.js";
-import { inWords, rates } from "../model/served.js";
-import { blank, FONT } from "../style/canvas.js";
 import { type Scale, xOf } from "./draw.js";
+import { inWords, rates } from "./served.js";
 
 /** The heights of the two parts, in pixels. */
 const WAITS = 38;

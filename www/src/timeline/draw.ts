@@ -1,10 +1,10 @@
 // Draws the timeline: the role and term of each server, commits, faults, violations, branches, and the time that the page shows.
 
 import type { Branch, Mark } from "splitbrain";
+import { blank, FONT } from "../dom/canvas.js";
 import { seconds, tickLabel, ticks } from "../model/format.js";
 import { lanesOf, shortMark } from "../model/lanes.js";
 import { edge, fill, type PLAIN, plain, type Theme } from "../model/palette.js";
-import { blank, FONT } from "../style/canvas.js";
 
 export interface Scale {
   /** Left and right end of the axis, in pixels. */

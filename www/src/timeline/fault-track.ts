@@ -4,14 +4,14 @@
 import { css, html, LitElement, nothing, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { Micros } from "splitbrain";
+import { FONT } from "../dom/canvas.js";
 import { send } from "../dom/dom.js";
 import type { Connection } from "../engine/connection.js";
 import { nameIn, type View } from "../engine/view.js";
 import { count, seconds, span } from "../model/format.js";
-import { moved, type Period, type Place, periods, type Recorded } from "../model/track.js";
-import { FONT } from "../style/canvas.js";
 import { controls } from "../style/controls.js";
 import { type Scale, type Track, xOf } from "./draw.js";
+import { moved, type Period, type Place, periods, type Recorded } from "./periods.js";
 import { packed, type Row } from "./rows.js";
 
 /** The end of a bar that can be dragged on its own, in pixels. A finger needs more. */

@@ -1,8 +1,8 @@
 // Puts the bars of the faults into rows, and finds out which of them have room for their text.
 
 import type { Micros } from "splitbrain";
-import type { Period } from "../model/track.js";
 import { type Scale, xOf } from "./draw.js";
+import type { Period } from "./periods.js";
 
 /** The most rows of bars. */
 const MOST_ROWS = 3;

@@ -11,9 +11,9 @@ import { cut, seconds } from "../model/format.js";
 import { type Goal, jump } from "../model/lanes.js";
 import { isReached } from "../model/narration.js";
 import type { Theme } from "../model/palette.js";
-import { inWords } from "../model/served.js";
 import { controls } from "../style/controls.js";
 import { drawTimeline, type Scale, type Track, xOf } from "./draw.js";
+import { inWords } from "./served.js";
 
 const GOALS: readonly Goal[] = ["election", "commit", "fault", "violation", "feat"];
 

@@ -5,11 +5,11 @@ import type { Action, NodeId } from "splitbrain";
 import { nameIn } from "../engine/view.js";
 import { list } from "../model/format.js";
 import { distance, type Line, n, type Point, polar } from "../model/geometry.js";
-import { caught, isLasso } from "../model/lasso.js";
 import { type Placed, split } from "../model/partition.js";
 import { isAside, pull } from "../model/pull.js";
 import type { Context } from "./context.js";
 import { parted, stretched } from "./cut-line.js";
+import { caught, isLasso } from "./lasso.js";
 
 /** A stroke across the stage. */
 export interface Stroke extends Line {

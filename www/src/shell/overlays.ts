@@ -1,10 +1,24 @@
-// The dialogs of the page. Their code is loaded after the first picture.
+// What lies over the page for a while: a notice, the progress of something long, and the dialogs.
 
 import { html, nothing } from "lit";
 import { keyed } from "lit/directives/keyed.js";
 import type { Connection } from "../engine/connection.js";
 import type { View } from "../engine/view.js";
 import type { Tab } from "../model/parts.js";
+
+export function notice(connection: Connection) {
+  if (!connection.notice) return nothing;
+  const { kind, text } = connection.notice;
+  return html`<div class="notice ${kind}" role=${kind === "info" ? "status" : "alert"}>
+    <p>${text}</p><button aria-label="Dismiss" title="Dismiss (Escape)" @click=${() => connection.dismiss()}>✕</button></div>`;
+}
+
+export function busy(connection: Connection) {
+  if (!connection.busy) return nothing;
+  const { label, fraction } = connection.busy;
+  return html`<div class="busy" role="group" aria-label=${label}><span>${label}…</span><button title="Stop this where it is" @click=${() => connection.cancel()}>Cancel</button>
+    <progress max="1" .value=${fraction} aria-label=${label}></progress></div>`;
+}
 
 /** The elements of all dialogs. Their code is loaded after the first picture. */
 export function dialogs(connection: Connection, view: View | null, openTab: (tab: Tab) => void) {

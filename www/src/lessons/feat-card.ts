@@ -6,7 +6,7 @@ import { send } from "../dom/dom.js";
 import { Panel } from "../panels/panel.js";
 import { controls } from "../style/controls.js";
 import { type Done, remember } from "./feats.js";
-import { cardStyle } from "./look.js";
+import { cardStyle } from "./style.js";
 
 @customElement("sb-feat")
 export class FeatCard extends Panel {

@@ -1,19 +1,19 @@
 // The panels, dialogs and menus that the page loads after its first picture: they are shown only after a click.
 
-import "./checks.js";
-import "./history.js";
-import "./inspector.js";
-import "./key-value.js";
-import "./labs.js";
-import "./logs.js";
-import "./mapreduce.js";
-import "./rules.js";
-import "./steps.js";
-import "./stories.js";
+import "../panels/checks.js";
+import "../panels/history.js";
+import "../panels/inspector.js";
+import "../panels/key-value.js";
+import "../panels/labs.js";
+import "../panels/logs.js";
+import "../panels/mapreduce.js";
+import "../panels/rules.js";
+import "../panels/steps.js";
+import "../panels/stories.js";
 import "../dialogs/break-menu.js";
-import "../lessons/feat.js";
+import "../lessons/feat-card.js";
 import "../dialogs/consent.js";
-import "../dialogs/keys.js";
+import "../dialogs/help.js";
 import "../dialogs/link-menu.js";
 import "../lessons/narrator.js";
 import "../dialogs/new-run.js";
@@ -23,6 +23,5 @@ import "../dialogs/share.js";
 
 export { command } from "../embed/commands.js";
 export { goOn, nextLesson } from "../lessons/contents.js";
-export { openLinked } from "../lessons/linked.js";
+export { openLinked, reopen } from "../lessons/linked.js";
 export { watch } from "../lessons/quiz.js";
-export { reopen } from "../lessons/reopen.js";

@@ -3,7 +3,11 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { keyed } from "lit/directives/keyed.js";
 import { consume, indexAfterKey } from "../dom/focus.js";
+import type { Connection } from "../engine/connection.js";
+import type { View } from "../engine/view.js";
+import type { Theme } from "../model/palette.js";
 import { type Parts, TABS, type Tab } from "../model/parts.js";
+import type { Highlight, OperationRef } from "../model/way.js";
 
 interface Side {
   readonly parts: Parts;
@@ -72,4 +76,38 @@ const side = (all: boolean, content: TemplateResult) =>
 function nextTab(key: string, tabs: readonly { readonly id: Tab }[], tab: Tab): Tab | null {
   const at = tabs.findIndex(({ id }) => id === tab);
   return tabs[indexAfterKey(key, at, tabs.length, { ArrowRight: 1, ArrowLeft: -1 }) ?? -1]?.id ?? null;
+}
+
+/** What the panels show. */
+interface Shown {
+  readonly connection: Connection;
+  readonly view: View;
+  readonly theme: Theme;
+  /** The operation whose way is shown in the key/value panel. */
+  readonly followed: OperationRef | null;
+  readonly highlight: Highlight | null;
+}
+
+/** The element of a tab. Its code is loaded after the first picture. */
+export function drawPanel(tab: Tab, { connection, view, theme, followed, highlight }: Shown) {
+  switch (tab) {
+    case "logs":
+      return html`<sb-logs .connection=${connection} .view=${view} .highlight=${highlight}></sb-logs>`;
+    case "kv":
+      return html`<sb-key-value .connection=${connection} .view=${view} .followed=${followed}></sb-key-value>`;
+    case "history":
+      return html`<sb-history .connection=${connection} .view=${view} .theme=${theme}></sb-history>`;
+    case "mapreduce":
+      return html`<sb-mapreduce .connection=${connection} .view=${view} .theme=${theme}></sb-mapreduce>`;
+    case "checks":
+      return html`<sb-checks .connection=${connection} .view=${view}></sb-checks>`;
+    case "steps":
+      return html`<sb-steps .connection=${connection} .view=${view}></sb-steps>`;
+    case "rules":
+      return html`<sb-rules .connection=${connection} .view=${view}></sb-rules>`;
+    case "stories":
+      return html`<sb-stories .connection=${connection} .view=${view}></sb-stories>`;
+    case "labs":
+      return html`<sb-labs .connection=${connection} .view=${view}></sb-labs>`;
+  }
 }

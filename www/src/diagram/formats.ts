@@ -1,0 +1,127 @@
+// The events of the diagram as text for other tools: Mermaid, ShiViz and Perfetto.
+
+import type { Event, What } from "./events.js";
+
+/** What the files for other tools are made of: the events of a stretch in the order of time, and the nodes that have a lane. */
+export interface Excerpt {
+  readonly events: readonly Event[];
+  readonly nodes: readonly { readonly node: number; readonly name: string }[];
+}
+
+/** Mermaid refuses a text with more than 50,000 characters. */
+const LONGEST = 50_000;
+
+/** The events as a sequence diagram: https://mermaid.js.org/syntax/sequenceDiagram.html */
+export function mermaid({ events, nodes }: Excerpt): string {
+  const { names, name } = namesOf(nodes);
+  const lines = ["sequenceDiagram", ...nodes.map((one) => `  participant ${one.name}`)];
+  for (const event of events) {
+    const { what, way, node, at } = event;
+    const time = `${(at / 1000).toFixed(1)} ms`;
+    if (way) {
+      if (!names.has(way.from) || !names.has(way.to) || what === "fly") continue;
+      const arrow = what === "receive" ? (way.reply ? "-->>" : "->>") : "-x";
+      const term = way.term === null ? "" : ` (term ${way.term})`;
+      lines.push(`  ${name(way.from)}${arrow}${name(way.to)}: ${way.name}${term}, ${time}`);
+    } else if (what !== "write") {
+      const over = node === null ? [nodes[0], nodes.at(-1)].map((one) => one?.name).join(",") : name(node);
+      lines.push(`  Note over ${over}: ${inShort(event, name)}, ${time}`);
+    }
+  }
+  const text = `${lines.join("\n")}\n`;
+  if (text.length > LONGEST) throw new Error("Mermaid draws about a thousand events at most. Zoom in first.");
+  return text;
+}
+
+/** The first line tells ShiViz how to read the others. An empty second line says that there is one run. */
+const PARSER = String.raw`(?<host>\S+) (?<clock>\{[^}]*\}) (?<event>.*)`;
+
+type Clock = Record<string, number>;
+
+/** The events as a log with vector clocks: https://bestchai.bitbucket.io/shiviz/ */
+export function shiviz({ events, nodes }: Excerpt): string {
+  const { name } = namesOf(nodes);
+  const clocks = new Map<string, Clock>();
+  /** The clock of each step, which its messages carry. */
+  const ofStep = new Map<number, Clock>();
+  const lines = [PARSER, ""];
+  for (const event of events) {
+    const { what, node, step, at, way } = event;
+    if (node === null || what === "lose" || what === "fly") continue;
+    const host = name(node);
+    const clock = { ...clocks.get(host) };
+    // What a node does not receive, it cannot know of.
+    const sent = what === "receive" && way ? ofStep.get(event.cause ?? 0) : undefined;
+    for (const [other, count] of Object.entries(sent ?? {})) clock[other] = Math.max(clock[other] ?? 0, count);
+    clock[host] = (clocks.get(host)?.[host] ?? 0) + 1;
+    clocks.set(host, clock);
+    ofStep.set(step, clock);
+    lines.push(`${host} ${JSON.stringify(clock)} ${(at / 1000).toFixed(3)} ms: ${inShort(event, name)}`);
+  }
+  return `${lines.join("\n")}\n`;
+}
+
+/** The length of a slice in microseconds. A step takes no time, but a flow needs a slice at each end. */
+const SLICE = 1;
+
+/** The events in the Trace Event Format of Perfetto and chrome://tracing. A node is a thread, and a message a flow between two slices. */
+export function trace({ events, nodes }: Excerpt): string {
+  const { names, name } = namesOf(nodes);
+  const here = (tid: number, ts: number) => ({ pid: 1, tid: tid + 1, ts });
+  const named: object[] = [{ ph: "M", name: "process_name", pid: 1, args: { name: "Splitbrain" } }];
+  for (const one of nodes)
+    named.push(
+      { ph: "M", name: "thread_name", pid: 1, tid: one.node + 1, args: { name: one.name } },
+      { ph: "M", name: "thread_sort_index", pid: 1, tid: one.node + 1, args: { sort_index: one.node } },
+    );
+  const out: ({ args: { step: number } } & Record<string, unknown>)[] = [];
+  events.forEach((event, id) => {
+    const { what, way, node, at, step, cause } = event;
+    const text = inShort(event, name);
+    if (node === null) {
+      out.push({ ...here(0, at), ph: "i", s: "g", name: text, cat: what, args: { step } });
+      return;
+    }
+    if (what === "fly") return;
+    const slice = { ...here(node, at), ph: "X", name: text, cat: what, dur: SLICE, args: { step, cause } };
+    if ((what !== "receive" && what !== "miss") || !way || !names.has(way.from)) {
+      out.push(slice);
+      return;
+    }
+    // Both slices name the flow. A flow event ("s" or "f") would belong to the last slice of its moment, whichever that is.
+    const flow = { bind_id: `0x${(id + 1).toString(16)}` };
+    const sends = { name: `sends ${way.name} to ${name(way.to)}`, cat: "send", args: { step: cause ?? 0 } };
+    out.push(
+      { ...here(way.from, way.sent), ph: "X", dur: SLICE, ...sends, ...flow, flow_out: true },
+      { ...slice, ...flow, flow_in: true },
+    );
+  });
+  // Slices of the same moment lie in each other in the order of the file.
+  out.sort((a, b) => a.args.step - b.args.step);
+  return `${JSON.stringify({ traceEvents: [...named, ...out] })}\n`;
+}
+
+/** The names of the nodes that have a lane, and a function that names any node. */
+function namesOf(nodes: Excerpt["nodes"]) {
+  const names = new Map(nodes.map(({ node, name }) => [node, name]));
+  return { names, name: (node: number) => names.get(node) ?? `N${node}` };
+}
+
+const PLAIN: Record<Exclude<What, "receive" | "miss" | "lose" | "fly">, string> = {
+  start: "starts",
+  alarm: "a timer ran out",
+  write: "a write is on the disk",
+  configure: "has a new configuration",
+  ask: "is asked for something",
+  fault: "a fault, or its end",
+  crash: "crashes",
+};
+
+/** `receives a vote request from S1`. */
+function inShort({ what, way }: Event, name: (node: number) => string): string {
+  if (!way) return PLAIN[what as keyof typeof PLAIN];
+  const message = way.term === null ? way.name : `${way.name} of term ${way.term}`;
+  if (what === "receive") return `receives ${message} from ${name(way.from)}`;
+  if (what === "miss") return `does not receive ${message} from ${name(way.from)}`;
+  return `${message} to ${name(way.to)} ${what === "lose" ? "is lost" : "is on its way"}`;
+}

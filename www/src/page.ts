@@ -20,12 +20,12 @@ import { isLink, linkIn, linkOf, OWN_RAFT, openLink } from "./shell/address.js";
 import { Announcer } from "./shell/announcer.js";
 import { card } from "./shell/card.js";
 import { type DialogName, header } from "./shell/header.js";
-import { doors, drawHeadline } from "./shell/headline.js";
+import { drawFirstScreen, drawHeadline } from "./shell/headline.js";
 import { loadLater, logsLoader, NOT_FETCHED } from "./shell/load-later.js";
 import { busy, dialogs, notice } from "./shell/overlays.js";
-import { labKeys } from "./shell/page-keys.js";
+import { laboratoryKeys } from "./shell/page-keys.js";
 import { bringBack, keepRun } from "./shell/reload.js";
-import { after, drawScene, loadScene, type Scene, sceneButtons } from "./shell/scene.js";
+import { drawScene, loadScene, type Scene, sceneAfter, sceneButtons } from "./shell/scene.js";
 import { drawPanel, drawSide, tabsOf } from "./shell/side-column.js";
 import { DARK, storedTheme, storeTheme, type ThemeChoice, themeAround, themeOf } from "./shell/theme.js";
 import { timeControls } from "./shell/time-controls.js";
@@ -89,8 +89,8 @@ export class Page extends LitElement {
   readonly started = new Promise<void>((begun) => {
     this.#begun = begun;
   });
-  /** What else follows the run: in the page of an author there is more to do. */
-  #companion: { changed(): void } | null = null;
+  /** Is told of every change of the run. In an author's page it reports the events. */
+  #follower: { changed(): void } | null = null;
   readonly #dark = matchMedia(DARK);
 
   override connectedCallback() {
@@ -99,9 +99,9 @@ export class Page extends LitElement {
     this.addEventListener("keydown", this.#keys);
     this.addEventListener("click", this.#clicked);
     this.addEventListener("fullscreenchange", this.#fullscreen);
-    this.#dark.addEventListener("change", this.#system);
-    window.addEventListener("pagehide", this.#leave);
-    this.#system();
+    this.#dark.addEventListener("change", this.#readThemeAround);
+    window.addEventListener("pagehide", this.#keepRun);
+    this.#readThemeAround();
     if (!this.#started) {
       this.#started = true;
       void this.#begin();
@@ -114,8 +114,8 @@ export class Page extends LitElement {
     this.removeEventListener("keydown", this.#keys);
     this.removeEventListener("click", this.#clicked);
     this.removeEventListener("fullscreenchange", this.#fullscreen);
-    this.#dark.removeEventListener("change", this.#system);
-    window.removeEventListener("pagehide", this.#leave);
+    this.#dark.removeEventListener("change", this.#readThemeAround);
+    window.removeEventListener("pagehide", this.#keepRun);
   }
 
   /** Reads the attributes of <split-brain>. */
@@ -137,11 +137,11 @@ export class Page extends LitElement {
     this.#hash = location.hash;
   }
 
-  /** Lets something else follow the run. */
+  /** Makes a follower with `begin`, and tells it of every change of the run from now on. */
   join<T extends { changed(): void }>(begin: (connection: Connection, started: Promise<void>) => T): T {
-    const companion = begin(this.#connection, this.started);
-    this.#companion = companion;
-    return companion;
+    const follower = begin(this.#connection, this.started);
+    this.#follower = follower;
+    return follower;
   }
 
   /** Gives up the engine. The cluster is not shown again. */
@@ -154,14 +154,15 @@ export class Page extends LitElement {
     await this.#connection.provokeTrap().catch(() => {});
   }
 
-  readonly #system = () => {
+  readonly #readThemeAround = () => {
     this.around = themeAround(this);
   };
 
-  readonly #leave = () => {
+  readonly #keepRun = () => {
     if (this.parts.all) keepRun(this.#connection, this.#hash);
   };
 
+  /** Opens the first run: the one before a reload, the one in the link, or a new one. */
   async #begin() {
     if (this.parts.all) {
       this.theme = storedTheme() ?? this.theme;
@@ -188,11 +189,11 @@ export class Page extends LitElement {
         .catch(() => {});
     if (!all && matchMedia("(prefers-reduced-motion: reduce)").matches) this.#connection.pause();
     this.#begun();
-    if (all) setTimeout(() => void this.#later(), LATER);
+    if (all) setTimeout(() => void this.#loadRest(), LATER);
   }
 
   /** Loads what the first picture does not need, and offers a visitor who returns the next lesson. */
-  async #later() {
+  async #loadRest() {
     const later = await loadLater();
     later?.watch(this.#connection);
     if (later && !this.doors && !this.#connection.story) this.offered = await later.nextLesson().catch(() => null);
@@ -200,7 +201,7 @@ export class Page extends LitElement {
 
   #changed() {
     const [{ view, playing }, now] = [this.#connection, performance.now()];
-    if (playing && !this.#wasPlaying) this.#makeRoom();
+    if (playing && !this.#wasPlaying) this.#restoreStoryPanel();
     this.#wasPlaying = playing;
     if (view && (!playing || now - this.#panelsAt >= PANELS_EVERY_MS || this.panelView === null)) {
       this.#panelsAt = now;
@@ -215,7 +216,7 @@ export class Page extends LitElement {
     }
     if (this.#connection.story !== this.#story) this.#storyChanged(this.#connection.story);
     if (view) this.#loadLogs(view, this.parts.all);
-    this.#companion?.changed();
+    this.#follower?.changed();
     this.requestUpdate();
   }
 
@@ -223,19 +224,19 @@ export class Page extends LitElement {
   #storyChanged(story: OpenStory | null) {
     this.#story = story;
     if (!story || story.isQuiz || !this.parts.all) return;
-    this.#enter();
+    this.#leaveFirstScreen();
     const isDraft = story.context.lesson === null && this.tab === "stories";
     if (!isDraft) this.tab = story.panel ?? this.parts.panels[0] ?? null;
   }
 
-  /** When a story plays on, its panel is back in the place of the inspector or the causes that its reader has asked for. */
-  #makeRoom() {
+  /** Closes the inspector and the list of causes when a story plays on, so that the story's panel is seen again. */
+  #restoreStoryPanel() {
     if (!this.parts.all || !this.#story || this.#story.isQuiz) return;
     this.selected = null;
     if (this.tab === "steps") this.tab = this.#story.panel ?? this.parts.panels[0] ?? null;
   }
 
-  get #shown(): Theme {
+  get #shownTheme(): Theme {
     return this.theme === "system" ? this.around : this.theme;
   }
 
@@ -257,25 +258,25 @@ export class Page extends LitElement {
     const { all, small } = this.parts;
     return html`${
       view && this.presenting
-        ? html`<sb-present .connection=${this.#connection} .view=${view} .selected=${this.selected} .theme=${this.#shown}
+        ? html`<sb-present .connection=${this.#connection} .view=${view} .selected=${this.selected} .theme=${this.#shownTheme}
               @sb-select=${(event: CustomEvent<Selection>) => this.#select(event.detail)} @sb-close=${() => this.#present(false)}></sb-present>`
         : nothing
     }
       <div class="layout" ?inert=${this.presenting} @sb-select=${(event: CustomEvent<Selection>) => this.#select(event.detail)}
-        @sb-tab=${(event: CustomEvent<Tab>) => (this.doors ? this.#enter(event.detail) : this.#openTab(event.detail))}
+        @sb-tab=${(event: CustomEvent<Tab>) => (this.doors ? this.#leaveFirstScreen(event.detail) : this.#openTab(event.detail))}
         @sb-follow=${(event: CustomEvent<OperationRef | null>) => this.#follow(event.detail)}
         @sb-highlight=${(event: CustomEvent<Highlight | null>) => {
           this.highlight = event.detail;
         }}
-        @sb-why=${(event: CustomEvent<number>) => void this.#why(event.detail)}
-        @sb-beside=${() => void this.#setScene("beside")} @sb-members=${() => this.#dialog("sb-members")} @sb-partition=${() => this.#dialog("sb-partition")} @sb-share=${() => this.#dialog("sb-share")}
+        @sb-why=${(event: CustomEvent<number>) => void this.#showCauses(event.detail)}
+        @sb-beside=${() => void this.#setScene("beside")} @sb-members=${() => this.#openDialog("sb-members")} @sb-partition=${() => this.#openDialog("sb-partition")} @sb-share=${() => this.#openDialog("sb-share")}
         @sb-told=${(event: CustomEvent<string>) => this.#announcer.say(event.detail)}>
         ${header({
           connection: this.#connection,
           view,
           parts: this.parts,
           theme: this.theme,
-          open: (dialog) => void this.#dialog(dialog),
+          open: (dialog) => void this.#openDialog(dialog),
           doors: this.doors,
           showTab: (tab) => void this.#openTab(tab),
           present: () => this.#present(true),
@@ -285,29 +286,33 @@ export class Page extends LitElement {
         <div class="main" part="stage" role=${all ? "main" : "group"} aria-label=${all ? nothing : "Cluster"}>
           ${
             this.doors
-              ? doors(view, { learn: this.#learn, test: this.#testOwnRaft, play: () => this.#enter() })
+              ? drawFirstScreen(view, {
+                  learn: this.#learn,
+                  test: this.#testOwnRaft,
+                  play: () => this.#leaveFirstScreen(),
+                })
               : drawHeadline(view, {
                   all,
                   told: this.#connection.story !== null,
-                  showChecks: () => this.#show("checks"),
-                  why: (step) => void this.#why(step),
+                  showChecks: () => this.#showTab("checks"),
+                  why: (step) => void this.#showCauses(step),
                 })
           }
           ${all && !small && view ? sceneButtons(this.scene, (scene) => void this.#setScene(scene)) : nothing}
           ${
             this.scene !== "ring"
-              ? drawScene(this.scene, this.#connection, this.panelView, this.#shown)
+              ? drawScene(this.scene, this.#connection, this.panelView, this.#shownTheme)
               : view
-                ? html`<sb-stage .connection=${this.#connection} .view=${this.presenting ? null : view} .selected=${this.selected} .highlight=${this.highlight} .playing=${playing} .theme=${this.#shown} ?fits=${!all} ?small=${small}></sb-stage>`
+                ? html`<sb-stage .connection=${this.#connection} .view=${this.presenting ? null : view} .selected=${this.selected} .highlight=${this.highlight} .playing=${playing} .theme=${this.#shownTheme} ?fits=${!all} ?small=${small}></sb-stage>`
                 : html`<div class="starting" role="status">Starting the engine…</div>`
           }
         </div>
-        ${view ? card(this.#connection, view, this.parts, this.offered, this.#learn, this.#decline) : nothing}
+        ${view ? card(this.#connection, view, this.parts, this.offered, this.#learn, this.#declineLesson) : nothing}
         ${this.#side()}
         ${
           this.parts.controls.has("timeline")
             ? html`<footer ?hidden=${!view}>${small ? timeControls(this.#connection, this.parts) : nothing}
-                <sb-timeline role="region" aria-label="Timeline" .connection=${this.#connection} .view=${this.panelView} .theme=${this.#shown} .shows=${small ? (this.#connection.story ? "lanes" : "slider") : "all"}></sb-timeline></footer>`
+                <sb-timeline role="region" aria-label="Timeline" .connection=${this.#connection} .view=${this.panelView} .theme=${this.#shownTheme} .shows=${small ? (this.#connection.story ? "lanes" : "slider") : "all"}></sb-timeline></footer>`
             : nothing
         }
       </div>
@@ -325,7 +330,7 @@ export class Page extends LitElement {
       tab,
       panel:
         panelView && tab
-          ? drawPanel(tab, { connection, view: panelView, theme: this.#shown, followed, highlight })
+          ? drawPanel(tab, { connection, view: panelView, theme: this.#shownTheme, followed, highlight })
           : nothing,
       inspector:
         panelView && selected
@@ -333,7 +338,7 @@ export class Page extends LitElement {
           : null,
       one: parts.all && (parts.small || connection.story !== null),
       show: (id, byMouse) => {
-        this.#show(id);
+        this.#showTab(id);
         // A finger would call up a keyboard that covers the panel.
         if (byMouse && id === "kv" && this.tab === "kv") void this.#openTab(id);
       },
@@ -342,7 +347,7 @@ export class Page extends LitElement {
 
   // ── Doing ──────────────────────────────────────────────────────────────────────────────────────────────────────
 
-  async #dialog(name: DialogName) {
+  async #openDialog(name: DialogName) {
     await loadLater();
     const dialog = this.renderRoot.querySelector<Dialog | BreakMenu>(name);
     if (dialog && "show" in dialog) dialog.show();
@@ -350,7 +355,7 @@ export class Page extends LitElement {
   }
 
   /** Shows a panel. One that the author has not chosen is closed by a second click on its tab. */
-  #show(tab: Tab) {
+  #showTab(tab: Tab) {
     const { panels } = this.parts;
     // The inspector would cover the story that is written there.
     if (tab === "stories") this.selected = null;
@@ -374,12 +379,12 @@ export class Page extends LitElement {
 
   #select(selection: Selection) {
     this.selected = selection;
-    if (selection && this.doors) this.#enter();
+    if (selection && this.doors) this.#leaveFirstScreen();
     if (selection) void loadLater().then((later) => later ?? this.#connection.say(NOT_FETCHED, "error"));
     if (selection && "flight" in selection) this.#connection.pause();
   }
 
-  async #why(step: number) {
+  async #showCauses(step: number) {
     this.#connection.pause();
     this.tab = "steps";
     await loadLater();
@@ -406,7 +411,7 @@ export class Page extends LitElement {
   };
 
   /** Leaves the first screen. */
-  #enter(tab: Tab | null = null) {
+  #leaveFirstScreen(tab: Tab | null = null) {
     noteVisit();
     this.doors = false;
     if (tab) void this.#openTab(tab);
@@ -414,7 +419,7 @@ export class Page extends LitElement {
 
   readonly #testOwnRaft = () => {
     this.#hash = location.hash = OWN_RAFT;
-    this.#enter("labs");
+    this.#leaveFirstScreen("labs");
   };
 
   /** Opens the first lesson that is not done. */
@@ -427,13 +432,13 @@ export class Page extends LitElement {
     }
   };
 
-  readonly #decline = () => {
+  readonly #declineLesson = () => {
     this.offered = null;
   };
 
   /** Shows only the cluster, or all details. */
   #setSmall(small: boolean) {
-    this.#enter();
+    this.#leaveFirstScreen();
     keepDetails(!small);
     this.parts = small ? SMALL : ALL;
     this.tab = small ? null : (this.tab ?? "logs");
@@ -450,7 +455,7 @@ export class Page extends LitElement {
     else this.#connection.say(NOT_FETCHED, "error");
   }
 
-  #toSelected(deed: "crash" | "isolate" | "fire") {
+  #actOnSelected(deed: "crash" | "isolate" | "fire") {
     const { view } = this.#connection;
     if (!view || !this.selected || !("node" in this.selected)) {
       this.#connection.say("Select a node first: click it, or Tab to the stage and press Enter on it.");
@@ -466,7 +471,7 @@ export class Page extends LitElement {
     if (this.#connection.notice) this.#connection.dismiss();
     else {
       this.selected = null;
-      if (this.tab && !this.parts.panels.includes(this.tab)) this.#show(this.tab);
+      if (this.tab && !this.parts.panels.includes(this.tab)) this.#showTab(this.tab);
       this.followed = null;
       this.highlight = null;
     }
@@ -477,7 +482,7 @@ export class Page extends LitElement {
   /** Every page has Space and Escape. The laboratory has many more. Elsewhere the arrow keys turn the slides or scroll the text. */
   readonly #keys = (event: KeyboardEvent) => {
     this.#ownKeys(event);
-    if (this.parts.all) this.#labKeys(event);
+    if (this.parts.all) this.#laboratoryKeys(event);
     // What is typed into a field of the cluster is no shortcut of the page around.
     else if (isForControl(event)) event.stopPropagation();
   };
@@ -487,14 +492,14 @@ export class Page extends LitElement {
     Escape: () => this.#escape(),
   });
 
-  readonly #labKeys = labKeys({
+  readonly #laboratoryKeys = laboratoryKeys({
     connection: this.#connection,
-    open: (dialog) => void this.#dialog(dialog),
-    show: (tab) => this.#show(tab),
-    why: (step) => void this.#why(step),
+    open: (dialog) => void this.#openDialog(dialog),
+    show: (tab) => this.#showTab(tab),
+    why: (step) => void this.#showCauses(step),
     present: () => this.#present(true),
-    nextScene: () => void this.#setScene(after(this.scene)),
+    nextScene: () => void this.#setScene(sceneAfter(this.scene)),
     switchDetails: () => this.#setSmall(!this.parts.small),
-    toSelected: (deed) => this.#toSelected(deed),
+    toSelected: (deed) => this.#actOnSelected(deed),
   });
 }

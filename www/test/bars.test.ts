@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { across, beside, firstUntil, lanesOf, limitsOf, nearest, revealed } from "../src/chart/bars.js";
+import { firstUntil, lanesOf, limitsOf, nearest, nearestInNextLane, nextInTime, revealed } from "../src/chart/bars.js";
 import { panned, zoomed } from "../src/chart/window.js";
 
 const item = (process: number, called: number, returned: number | null) => ({ process, called, returned });
@@ -33,11 +33,16 @@ describe("lanes", () => {
   });
 
   test("arrow keys go to the next bar in time, and to the nearest one in another lane", () => {
-    expect([beside(4, null, 1), beside(4, null, -1), beside(4, 3, 1), beside(0, null, 1)]).toEqual([0, 3, 3, null]);
-    expect(across(lanes, 1, 1)).toBe(0);
-    expect(across(lanes, 2, -1)).toBe(3);
-    expect(across(lanes, 4, 1)).toBe(4);
-    expect(across([...lanes, { process: 2, bars: [] }, ...lanesOf([item(3, 0, 1)])], 4, 1)).toBe(0);
+    expect([nextInTime(4, null, 1), nextInTime(4, null, -1), nextInTime(4, 3, 1), nextInTime(0, null, 1)]).toEqual([
+      0,
+      3,
+      3,
+      null,
+    ]);
+    expect(nearestInNextLane(lanes, 1, 1)).toBe(0);
+    expect(nearestInNextLane(lanes, 2, -1)).toBe(3);
+    expect(nearestInNextLane(lanes, 4, 1)).toBe(4);
+    expect(nearestInNextLane([...lanes, { process: 2, bars: [] }, ...lanesOf([item(3, 0, 1)])], 4, 1)).toBe(0);
   });
 });
 

@@ -2,16 +2,15 @@ import type { Job, Task } from "splitbrain";
 import { describe, expect, test } from "vitest";
 import type { View } from "../src/engine/view.js";
 import {
-  again,
   application,
-  done,
+  countDone,
   doneBy,
+  fractionDone,
   GROUPS,
   isOver,
   keyOf,
-  marks,
-  part,
-  standing,
+  repetitions,
+  taskInWords,
   whatNext,
 } from "../src/model/jobs.js";
 
@@ -38,12 +37,12 @@ test("a worker's tasks stay done when it has crashed, for the job has their outp
 
 describe("how a task stands", () => {
   test("in words", () => {
-    expect(standing(task(), name)).toBe("idle");
-    expect(standing(task({ state: "running", worker: 2, backup: 3, attempt: 2 }), name)).toBe(
+    expect(taskInWords(task(), name)).toBe("idle");
+    expect(taskInWords(task({ state: "running", worker: 2, backup: 3, attempt: 2 }), name)).toBe(
       "running by W2, backup on W3, attempt 2",
     );
-    expect(standing(task({ failures: 1, attempt: 1 }), name)).toBe("idle, failed 1 time");
-    expect(standing(task({ state: "done", worker: 1, attempt: 1 }), name)).toBe("done by W1");
+    expect(taskInWords(task({ failures: 1, attempt: 1 }), name)).toBe("idle, failed 1 time");
+    expect(taskInWords(task({ state: "done", worker: 1, attempt: 1 }), name)).toBe("done by W1");
   });
 
   test("as a mark: each state has its own", () => {
@@ -54,7 +53,7 @@ describe("how a task stands", () => {
       task({ state: "done", attempt: 1 }),
       task({ state: "done", attempt: 2 }),
       task({ failures: 2 }),
-    ].map(marks);
+    ].map(tileClasses);
     expect(new Set(all).size).toBe(all.length);
   });
 });
@@ -81,9 +80,9 @@ describe("how a job stands", () => {
   });
 
   test("how much is behind it, and whether it is over", () => {
-    expect(part(job({}))).toBe(0.25);
-    expect(part(null)).toBe(0);
-    expect(done(job({}).maps)).toBe(1);
+    expect(fractionDone(job({}))).toBe(0.25);
+    expect(fractionDone(null)).toBe(0);
+    expect(countDone(job({}).maps)).toBe(1);
     expect([null, job({}), job({ phase: "failed" }), job({ phase: "done" })].map(isOver)).toEqual([
       true,
       false,
@@ -93,8 +92,8 @@ describe("how a job stands", () => {
   });
 
   test("what had to be done again", () => {
-    expect(again(job({}))).toEqual([]);
-    expect(again(job({ reissued: 2, backups: 1, lost: 3 }))).toEqual([
+    expect(repetitions(job({}))).toEqual([]);
+    expect(repetitions(job({ reissued: 2, backups: 1, lost: 3 }))).toEqual([
       "2 re-issued",
       "1 backup",
       "3 lost and run again",

@@ -1,6 +1,6 @@
 import type { Frame } from "splitbrain";
 import { expect, test } from "vitest";
-import { change, differ, partOf, toggled } from "../src/model/members.js";
+import { changeMembers, countDifferent, partOf, toggled } from "../src/model/members.js";
 
 const frame = (voters: number[], next: number[] | null = null, leader: number | null = 0) =>
   ({ leader, members: { voters, next } }) as unknown as Frame;
@@ -12,13 +12,13 @@ test("a server has its part from the members before and after a change", () => {
 });
 
 test("a change is asked of the leader, and of no server if none leads", () => {
-  expect(change(frame([0, 1, 2]), [4, 3, 0], false)).toEqual([{ do: "members", node: 0, voters: [0, 3, 4] }]);
-  expect(change(frame([0, 1, 2], null, null), [0], true)).toEqual([]);
+  expect(changeMembers(frame([0, 1, 2]), [4, 3, 0], false)).toEqual([{ do: "members", node: 0, voters: [0, 3, 4] }]);
+  expect(changeMembers(frame([0, 1, 2], null, null), [0], true)).toEqual([]);
   expect(toggled(frame([0, 1, 2]), 3)).toEqual([{ do: "members", node: 0, voters: [0, 1, 2, 3], single: true }]);
   expect(toggled(frame([0, 1, 2]), 1)).toEqual([{ do: "members", node: 0, voters: [0, 2], single: true }]);
 });
 
 test("servers that are in one list only are counted", () => {
-  expect(differ([0, 1, 2], [1, 2, 3, 4])).toBe(3);
-  expect(differ([0, 1], [1, 0])).toBe(0);
+  expect(countDifferent([0, 1, 2], [1, 2, 3, 4])).toBe(3);
+  expect(countDifferent([0, 1], [1, 0])).toBe(0);
 });

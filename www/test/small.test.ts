@@ -1,6 +1,6 @@
 import type { LogRow, Mark } from "splitbrain";
 import { describe, expect, test } from "vitest";
-import { marked } from "../src/editor/load.js";
+import { markInvisible } from "../src/editor/load.js";
 import { headline, type View } from "../src/engine/view.js";
 import { choicesFor, completed, parseOperation, warning } from "../src/model/command.js";
 import { bytes, cut, list, seconds, span, tickLabel, ticks } from "../src/model/format.js";
@@ -252,8 +252,8 @@ describe("logs", () => {
 
 test("what is not seen in code is marked, and nothing else", () => {
   for (const unseen of ["\u202e", "\u202a", "\u2068", "\u200b", "\u00ad", "\ufeff", "\u2028", "\u0000", "\u001b"])
-    expect(marked(`a${unseen}b`), JSON.stringify(unseen)).toBe("a•b");
-  expect(marked("// a\rb()")).toBe("// a•b()");
+    expect(markInvisible(`a${unseen}b`), JSON.stringify(unseen)).toBe("a•b");
+  expect(markInvisible("// a\rb()")).toBe("// a•b()");
   const plain = "a\tb\r\nc é 🐋 العربية\n";
-  expect(marked(plain)).toBe(plain);
+  expect(markInvisible(plain)).toBe(plain);
 });

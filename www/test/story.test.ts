@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import type { Connection } from "../src/engine/connection.js";
 import type { Listed } from "../src/engine/stories.js";
 import type { View } from "../src/engine/view.js";
-import { current, isChallenge, type Lesson, lessons, minutes } from "../src/lessons/contents.js";
+import { firstUnfinished, isChallenge, type Lesson, lessons, minutes } from "../src/lessons/contents.js";
 import { OpenStory } from "../src/lessons/open-story.js";
 import { parse } from "../src/lessons/progress.js";
 import { nextPlace, sceneAt, scenes } from "../src/model/narration.js";
@@ -147,7 +147,8 @@ describe("the course", () => {
     { title: "Two", about: "", lessons: ["c"] },
   ];
   const all = lessons({ course, stories: ["a", "b", "c", "d"].map((name) => listed(name)) });
-  const next = (...done: string[]) => current(all, { done: new Map(done.map((name) => [name, null])) })?.story.name;
+  const next = (...done: string[]) =>
+    firstUnfinished(all, { done: new Map(done.map((name) => [name, null])) })?.story.name;
 
   test("goes on with the first lesson that is not done", () => {
     expect(all.map(({ story, number }: Lesson) => `${story.name}${number}`)).toEqual(["a1", "b2", "c1"]);

@@ -5,7 +5,7 @@ import { css, LitElement } from "lit";
 import { property, query, state } from "lit/decorators.js";
 import { Resized } from "../dom/resized.js";
 import type { Theme } from "../model/palette.js";
-import { across, beside, type Extent, type Lane, limitsOf, nearest, revealed } from "./bars.js";
+import { type Extent, type Lane, limitsOf, nearest, nearestInNextLane, nextInTime, revealed } from "./bars.js";
 import { AXIS, LABELS, LANE, type Scale, timeAt } from "./draw.js";
 import { Gestures } from "./gestures.js";
 import { panned, type TimeWindow, zoomed } from "./window.js";
@@ -45,8 +45,8 @@ export abstract class BarChart extends LitElement {
     zoom: (by, pixel) => this.#zoom(by, pixel),
     fit: () => this.fit(),
     scroll: (pixels) => this.#scroll(pixels),
-    hover: (at) => this.hover(at && this.#under(at)),
-    press: (at, by) => this.#take(this.#under(at), by),
+    hover: (at) => this.hover(at && this.#barAt(at)),
+    press: (at, by) => this.#revealAndChoose(this.#barAt(at), by),
     keys: () => this.#keys(),
   });
 
@@ -116,7 +116,7 @@ export abstract class BarChart extends LitElement {
     return this.top !== before;
   }
 
-  #take(place: number | null, by: "key" | "mouse" | "touch"): void {
+  #revealAndChoose(place: number | null, by: "key" | "mouse" | "touch"): void {
     if (place === null) return;
     this.reveal(place);
     this.choose(place, by);
@@ -126,18 +126,18 @@ export abstract class BarChart extends LitElement {
     const { lanes, chosen } = this;
     const count = lanes.reduce((sum, { bars }) => sum + bars.length, 0);
     return {
-      ArrowRight: () => this.#take(beside(count, chosen, 1), "key"),
-      ArrowLeft: () => this.#take(beside(count, chosen, -1), "key"),
-      ArrowDown: () => this.#take(across(lanes, chosen, 1), "key"),
-      ArrowUp: () => this.#take(across(lanes, chosen, -1), "key"),
-      Home: () => this.#take(beside(count, null, 1), "key"),
-      End: () => this.#take(beside(count, null, -1), "key"),
+      ArrowRight: () => this.#revealAndChoose(nextInTime(count, chosen, 1), "key"),
+      ArrowLeft: () => this.#revealAndChoose(nextInTime(count, chosen, -1), "key"),
+      ArrowDown: () => this.#revealAndChoose(nearestInNextLane(lanes, chosen, 1), "key"),
+      ArrowUp: () => this.#revealAndChoose(nearestInNextLane(lanes, chosen, -1), "key"),
+      Home: () => this.#revealAndChoose(nextInTime(count, null, 1), "key"),
+      End: () => this.#revealAndChoose(nextInTime(count, null, -1), "key"),
       Enter: () => this.enter(),
     };
   }
 
   /** The place of the bar at a point of the chart. */
-  #under({ x, y }: { x: number; y: number }): number | null {
+  #barAt({ x, y }: { x: number; y: number }): number | null {
     const scale = this.#scale;
     if (x < LABELS - NEAR || y > scale.height - AXIS) return null;
     const lane = this.lanes[Math.floor((y + this.top) / LANE)];

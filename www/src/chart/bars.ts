@@ -51,14 +51,14 @@ export function nearest(lane: Lane | undefined, at: number, end: number, reach: 
 }
 
 /** The place before or after one among `count`; the first or the last if none is chosen. */
-export function beside(count: number, place: number | null, by: 1 | -1): number | null {
+export function nextInTime(count: number, place: number | null, by: 1 | -1): number | null {
   if (count === 0) return null;
   if (place === null) return by > 0 ? 0 : count - 1;
   return Math.max(0, Math.min(count - 1, place + by));
 }
 
 /** The place of the bar in the next lane above or below that begins nearest in time. Empty lanes are skipped. */
-export function across(lanes: readonly Lane[], place: number | null, by: 1 | -1): number | null {
+export function nearestInNextLane(lanes: readonly Lane[], place: number | null, by: 1 | -1): number | null {
   const at = lanes.findIndex(({ bars }) => bars.some((bar) => bar.place === place));
   const from = lanes[at]?.bars.find((bar) => bar.place === place)?.from ?? 0;
   for (let i = at + by; i >= 0 && i < lanes.length; i += by) {

@@ -47,13 +47,13 @@ export interface Painter {
 
 type Range = Pick<Scale, "width" | "from" | "to">;
 
-const shown = (scale: Range) => Math.max(1, scale.width - LABELS - 8);
+const plotWidth = (scale: Range) => Math.max(1, scale.width - LABELS - 8);
 
 export const xOf = (scale: Range, at: number): number =>
-  LABELS + (shown(scale) * (at - scale.from)) / Math.max(1e-9, scale.to - scale.from);
+  LABELS + (plotWidth(scale) * (at - scale.from)) / Math.max(1e-9, scale.to - scale.from);
 
 export const timeAt = (scale: Range, x: number): number =>
-  scale.from + ((x - LABELS) * (scale.to - scale.from)) / shown(scale);
+  scale.from + ((x - LABELS) * (scale.to - scale.from)) / plotWidth(scale);
 
 /** The upper edge of the bars of a lane. */
 export const yOf = ({ top }: Pick<Scale, "top">, lane: number): number => lane * LANE - top + (LANE - BAR) / 2;

@@ -114,7 +114,7 @@ export class Beside extends LitElement {
     const story = this.#story;
     if (story) {
       const name = `${this.view.opened} ${story.name}`;
-      if (name !== this.#held.name) void this.#open(name, (companion) => this.#tell(companion, story));
+      if (name !== this.#held.name) void this.#open(name, (companion) => this.#openStory(companion, story));
       void this.#follow();
       return;
     }
@@ -135,7 +135,7 @@ export class Beside extends LitElement {
     return null;
   }
 
-  #tell(companion: Companion, story: Listed): Promise<Tale> {
+  #openStory(companion: Companion, story: Listed): Promise<Tale> {
     this.connection.pause();
     return openTale(companion, story, this.view.now);
   }
@@ -204,7 +204,7 @@ export class Beside extends LitElement {
   // ── Doing ──────────────────────────────────────────────────────────────────────────────────────────────────────
 
   /** Does something at this moment on a branch of its own. The run as it was is shown beside it. */
-  async #branch(...actions: Action[]) {
+  async #actOnNewBranch(...actions: Action[]) {
     const { connection } = this;
     const { playing } = connection;
     const { now, frame } = this.view;
@@ -219,7 +219,7 @@ export class Beside extends LitElement {
   }
 
   readonly #anotherFuture = async () => {
-    await this.#branch({ do: "reseed", seed: await this.connection.freshSeed() });
+    await this.#actOnNewBranch({ do: "reseed", seed: await this.connection.freshSeed() });
   };
 
   readonly #swap = async () => {
@@ -238,7 +238,7 @@ export class Beside extends LitElement {
   };
 
   /** Brings another beat of the story beside the moment that this run shows. */
-  #beat(by: 1 | -1) {
+  #moveBeat(by: 1 | -1) {
     const { tale, view } = this;
     const to = tale && beatBeside(tale, view.now, by);
     if (!to) return;
@@ -249,9 +249,9 @@ export class Beside extends LitElement {
   // ── Drawing ────────────────────────────────────────────────────────────────────────────────────────────────────
 
   override render() {
-    if (this.#story) return this.#beside(this.#story);
+    if (this.#story) return this.#drawWithStory(this.#story);
     const other = this.#other;
-    if (!other) return this.#empty();
+    if (!other) return this.#drawEmpty();
     const { pair } = this;
     const [here, there] = [pair?.here ?? this.view, pair?.there ?? null];
     const start = this.difference ? startOf(this.difference) : null;
@@ -259,20 +259,20 @@ export class Beside extends LitElement {
       this.difference ? drawDifference(this.difference, side, view?.now ?? 0) : nothing;
     return html`
       <div class="row small bar">
-        ${this.#choice()}
+        ${this.#drawChoice()}
         <button title="Go on with the other branch, and show this one beside it" @click=${this.#swap}>⇄ Swap</button>
         <button title="Draw chance anew from this moment on" @click=${this.#anotherFuture}>Another future from here</button>
       </div>
       ${this.problem ? html`<p class="problem" role="alert">${this.problem}</p>` : nothing}
       <div class="both">
-        ${this.#side("This run", here, this.connection, what("here", here))}
+        ${this.#drawSide("This run", here, this.connection, what("here", here))}
         <div class="between">${
           start
             ? html`<button class=${here.now >= start.at ? "since" : ""} title="Go to the first difference" @click=${() => this.connection.goTo(start.at, start.step)}><b aria-hidden="true">≠</b> ${seconds(start.at)}</button>`
             : html`<span class="soft">${this.difference === null ? "no difference" : "comparing…"}</span>`
         }
         ${pair && pair.highlight.nodes.length > 0 ? html`<small class="soft">ringed: another role or term</small>` : nothing}</div>
-        ${this.#side("The other branch", there, this.#companion, what("there", there))}
+        ${this.#drawSide("The other branch", there, this.#companion, what("there", there))}
       </div>
       <div class="logs scroll">${
         there ? guard([here.logs, there.logs, this.width], () => drawLogs(here, there, this.width)) : nothing
@@ -280,23 +280,23 @@ export class Beside extends LitElement {
   }
 
   /** This run and a story, each below its headline. */
-  #beside({ title }: Listed) {
+  #drawWithStory({ title }: Listed) {
     const { pair, tale } = this;
     const [here, there] = [pair?.here ?? this.view, pair?.there ?? null];
     const beat = (by: 1 | -1, name: string, sign: string) =>
-      html`<button aria-label=${name} title="${name} beside this moment" ?disabled=${!tale || !beatBeside(tale, here.now, by)} @click=${() => this.#beat(by)}>${sign}</button>`;
+      html`<button aria-label=${name} title="${name} beside this moment" ?disabled=${!tale || !beatBeside(tale, here.now, by)} @click=${() => this.#moveBeat(by)}>${sign}</button>`;
     return html`
-      <div class="row small bar">${this.#choice()} ${beat(-1, "Its previous beat", "◂")} ${beat(1, "Its next beat", "▸")}</div>
+      <div class="row small bar">${this.#drawChoice()} ${beat(-1, "Its previous beat", "◂")} ${beat(1, "Its next beat", "▸")}</div>
       ${this.problem ? html`<p class="problem" role="alert">${this.problem}</p>` : nothing}
       <div class="both">
-        ${this.#side("This run", here, this.connection, html`<b>${headline(here).text}</b>`)}
+        ${this.#drawSide("This run", here, this.connection, html`<b>${headline(here).text}</b>`)}
         <div class="between"><span class="soft">one clock</span></div>
-        ${this.#side(title, there, this.#companion, there && tale ? html`<b>${headline(there).text}</b><span class="soft">${saidBeside(tale, here.now)}</span>` : nothing)}
+        ${this.#drawSide(title, there, this.#companion, there && tale ? html`<b>${headline(there).text}</b><span class="soft">${saidBeside(tale, here.now)}</span>` : nothing)}
       </div>`;
   }
 
   /** What can stand beside this run. */
-  #choice() {
+  #drawChoice() {
     const shown = this.#story?.name ?? String(this.#other?.id ?? "");
     const option = (value: string, text: string) =>
       html`<option value=${value} .selected=${value === shown}>${cut(text, 60)}</option>`;
@@ -310,9 +310,9 @@ export class Beside extends LitElement {
     </select></label>`;
   }
 
-  #side(name: string, view: View | null, connection: Connection | null, what: unknown) {
+  #drawSide(name: string, view: View | null, connection: Connection | null, what: unknown) {
     const leader = view && nodeOf(view.frame, view.frame.leader);
-    const shown = connection === this.connection ? nothing : this.#onlyShown;
+    const shown = connection === this.connection ? nothing : this.#refuseInput;
     // Beside a story each side has its headline.
     const isCompared = !this.#story;
     return html`<section role="group" aria-label=${name}>
@@ -332,7 +332,7 @@ export class Beside extends LitElement {
   }
 
   /** The inspector and the menus are about this run, so nothing can be selected or done in the other one. */
-  readonly #onlyShown = {
+  readonly #refuseInput = {
     capture: true,
     handleEvent: (event: Event) => {
       const isPressed = event instanceof KeyboardEvent ? event.key === "Enter" || event.key === " " : true;
@@ -344,20 +344,20 @@ export class Beside extends LitElement {
     },
   };
 
-  #empty() {
+  #drawEmpty() {
     const leader = nodeOf(this.view.frame, this.view.frame.leader);
     return html`<div class="empty">
       <p>There is only one run so far. Go back in time and do something else: the old run stays as a branch, and both are shown here.</p>
       <p class="row">
         <button class="primary" @click=${this.#anotherFuture}>Another future from here</button>
-        ${leader ? html`<button @click=${() => void this.#branch({ do: "crash", node: leader.id })}>What if ${leader.name} crashed now?</button>` : nothing}
+        ${leader ? html`<button @click=${() => void this.#actOnNewBranch({ do: "crash", node: leader.id })}>What if ${leader.name} crashed now?</button>` : nothing}
       </p>
       <p>Or put another system beside this one, and let both go on by one clock.</p>
       <p class="row">
         <button @click=${() => {
           this.chosen = TWO_PHASE_COMMIT;
         }}>Two-phase commit</button>
-        ${this.#choice()}
+        ${this.#drawChoice()}
       </p>
     </div>`;
   }

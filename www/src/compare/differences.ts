@@ -69,8 +69,8 @@ export function compareLogs(
 function cells(row: LogRow, other: LogRow, from: number, count: number): Cell[] {
   return Array.from({ length: count }, (_, i) => {
     const index = from + i;
-    const entry = at(row, index);
-    const facing = at(other, index);
+    const entry = entryAt(row, index);
+    const facing = entryAt(other, index);
     const isSaved = index < row.first;
     const state = isSaved
       ? "saved"
@@ -85,7 +85,7 @@ function cells(row: LogRow, other: LogRow, from: number, count: number): Cell[] 
   });
 }
 
-const at = (row: LogRow, index: number) => row.entries.find((entry) => entry.index === index) ?? null;
+const entryAt = (row: LogRow, index: number) => row.entries.find((entry) => entry.index === index) ?? null;
 
 const isSame = (a: Entry, b: Entry) =>
   a.term === b.term && a.text === b.text && a.client === b.client && a.number === b.number;

@@ -17,7 +17,7 @@ const SHADES = 6;
  * Counts the events in view for each bar, and draws the counts. Returns 1 for each kind of message that is rare enough to be drawn one
  * by one, and 0 for the others.
  */
-export function density(ink: Ink, picture: Picture, events: Events): Uint8Array {
+export function drawDensity(ink: Ink, picture: Picture, events: Events): Uint8Array {
   const { scale, lanes } = picture;
   const { at, node, kind } = events.columns;
   const bars = Math.ceil(length(scale) / WIDE);

@@ -49,12 +49,12 @@ export class Diagram extends LitElement {
   @query(".box") private box!: HTMLElement | null;
 
   readonly #source = new Source(() => this.requestUpdate());
-  readonly #calm = matchMedia("(prefers-reduced-motion: reduce)");
+  readonly #reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
   readonly #gestures = new Gestures({
     pan: (pixels) => this.#pan(pixels),
     zoom: (by, at) => this.#zoom(by, at),
     fit: () => this.#fit(),
-    hover: (at) => (at || this.chosen?.by === "mouse") && this.#choose(at && this.#under(at.x, at.y, 14), "mouse"),
+    hover: (at) => (at || this.chosen?.by === "mouse") && this.#choose(at && this.#eventAt(at.x, at.y, 14), "mouse"),
     press: ({ x, y }, by) => this.#press(x, y, by),
     keys: (event) => this.#keys(event),
     isDown: () => this.#scale.down,
@@ -110,7 +110,7 @@ export class Diagram extends LitElement {
   get #picture(): Picture {
     const { events, counts, outages } = this.#source;
     const view = this.connection.view ?? this.view;
-    const place = this.#place;
+    const place = this.#chosenRow;
     return {
       scale: this.#scale,
       theme: this.theme,
@@ -127,7 +127,7 @@ export class Diagram extends LitElement {
   }
 
   /** The row of the chosen event, if it is among those that are here. */
-  get #place(): number | null {
+  get #chosenRow(): number | null {
     const { events } = this.#source;
     return events && this.chosen ? events.find(this.chosen.step, this.chosen.to) : null;
   }
@@ -151,7 +151,7 @@ export class Diagram extends LitElement {
   #follow(): boolean {
     const { stretch } = this;
     const now = this.connection.view?.now ?? this.#now;
-    if (stretch) this.stretch = followed(stretch, this.#now, now, this.#calm.matches);
+    if (stretch) this.stretch = followed(stretch, this.#now, now, this.#reducedMotion.matches);
     this.#now = now;
     return this.stretch !== stretch;
   }
@@ -183,9 +183,9 @@ export class Diagram extends LitElement {
         ${
           this.chosen && this.chosen.by !== "mouse"
             ? html`<span class="small">
-                <button title="To the event that caused this one (Shift and the arrow back)" @click=${() => this.#relative(-1)}>Cause</button>
-                <button title="To the first event that came of it (Shift and the arrow forward)" @click=${() => this.#relative(1)}>Effect</button>
-                <button class="primary" title="Show this moment (Enter)" @click=${() => this.#go()}>Go there</button></span>`
+                <button title="To the event that caused this one (Shift and the arrow back)" @click=${() => this.#chooseCauseOrEffect(-1)}>Cause</button>
+                <button title="To the first event that came of it (Shift and the arrow forward)" @click=${() => this.#chooseCauseOrEffect(1)}>Effect</button>
+                <button class="primary" title="Show this moment (Enter)" @click=${() => this.#goToChosen()}>Go there</button></span>`
             : nothing
         }
       </div>
@@ -205,7 +205,7 @@ export class Diagram extends LitElement {
 
   // ── Choosing ───────────────────────────────────────────────────────────────────────────────────────────────────
 
-  #under(x: number, y: number, reach: number): number | null {
+  #eventAt(x: number, y: number, reach: number): number | null {
     const { events } = this.#source;
     return events && eventAt(this.#picture, events, x, y, reach);
   }
@@ -232,10 +232,10 @@ export class Diagram extends LitElement {
   }
 
   /** Chooses the nearest event at the moment that the page shows, or else one beside the chosen one. */
-  #move(lanes: number, along: 1 | -1): void {
+  #chooseNeighbour(lanes: number, along: 1 | -1): void {
     const { events } = this.#source;
     if (!events) return;
-    const place = this.#place;
+    const place = this.#chosenRow;
     const all = this.#lanes;
     if (place === null) {
       const first = all[0]?.node;
@@ -257,27 +257,27 @@ export class Diagram extends LitElement {
   }
 
   /** Chooses the cause of the chosen event, or the first event that came of it. */
-  #relative(by: 1 | -1): void {
+  #chooseCauseOrEffect(by: 1 | -1): void {
     const { events } = this.#source;
-    const place = this.#place;
+    const place = this.#chosenRow;
     if (!events || place === null) return;
     const [next] = by < 0 ? events.causes(place) : events.effects(place);
     if (next !== undefined) this.#choose(next, "key");
   }
 
-  #go(): void {
+  #goToChosen(): void {
     const { events } = this.#source;
-    const place = this.#place;
+    const place = this.#chosenRow;
     if (!events || place === null) return;
     const { at, step, way } = events.event(place);
     this.connection.goTo(events.isAstray(place) ? (way?.sent ?? at) : at, step);
   }
 
   #press(x: number, y: number, by: "mouse" | "touch"): void {
-    const place = this.#under(x, y, by === "touch" ? 26 : 14);
+    const place = this.#eventAt(x, y, by === "touch" ? 26 : 14);
     if (place !== null) {
       this.#choose(place, by);
-      if (by === "mouse") this.#go();
+      if (by === "mouse") this.#goToChosen();
     } else if (by === "mouse") {
       const scale = this.#scale;
       if (laneAt(scale, scale.down ? x : y) !== null)
@@ -313,13 +313,13 @@ export class Diagram extends LitElement {
   #keys(event: KeyboardEvent) {
     const turned = this.#scale.down;
     const arrow = (lanes: -1 | 0 | 1, along: 1 | -1) => () =>
-      event.shiftKey && lanes === 0 ? this.#relative(along) : this.#move(lanes, along);
+      event.shiftKey && lanes === 0 ? this.#chooseCauseOrEffect(along) : this.#chooseNeighbour(lanes, along);
     const acts: Record<string, () => void> = {
       ArrowRight: turned ? arrow(1, 1) : arrow(0, 1),
       ArrowLeft: turned ? arrow(-1, 1) : arrow(0, -1),
       ArrowDown: turned ? arrow(0, 1) : arrow(1, 1),
       ArrowUp: turned ? arrow(0, -1) : arrow(-1, 1),
-      Enter: () => this.#go(),
+      Enter: () => this.#goToChosen(),
       n: () => this.#toNow(),
       PageUp: () => this.#pan(-300),
       PageDown: () => this.#pan(300),

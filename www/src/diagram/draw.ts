@@ -3,7 +3,7 @@
 import { FONT } from "../dom/canvas.js";
 import { ticks, trim } from "../model/format.js";
 import { plain } from "../model/palette.js";
-import { density, drawCounts } from "./density.js";
+import { drawCounts, drawDensity } from "./density.js";
 import type { Ink } from "./ink.js";
 import { drawLanes, drawMarks } from "./lanes.js";
 import { drawLit, drawMessages, drawPoints } from "./messages.js";
@@ -22,13 +22,13 @@ export function drawDiagram(ink: Ink, picture: Picture): void {
   drawAxis(ink, picture);
   const rows = events ? events.firstAt(scale.to) - events.firstAt(scale.from) : 0;
   if (picture.counts) drawCounts(ink, picture, picture.counts);
-  const rare = events && rows > SINGLY ? density(ink, picture, events) : null;
+  const rare = events && rows > SINGLY ? drawDensity(ink, picture, events) : null;
   drawLanes(ink, picture);
   ink.globalAlpha = lit ? 0.35 : 1;
   if (events) drawMessages(ink, picture, events, rare);
   if (events && rows <= POINTS) drawPoints(ink, picture, events);
   ink.globalAlpha = 1;
-  drawLater(ink, picture);
+  fadeFuture(ink, picture);
   drawMarks(ink, picture);
   if (events && lit) drawLit(ink, picture, events, lit);
   drawNow(ink, picture);
@@ -36,14 +36,14 @@ export function drawDiagram(ink: Ink, picture: Picture): void {
 }
 
 /** Times in the unit that suits the distance of the ticks and the end of the axis. */
-function label(at: number, step: number, end: number): string {
+function timeLabel(at: number, step: number, end: number): string {
   if (step >= 60e6) return `${trim(at / 60e6, 1)} min`;
   if (end >= 1e6) return `${trim(at / 1e6, step >= 1_000 ? 3 : 6)} s`;
   return `${trim(at / 1_000, 3)} ms`;
 }
 
 /** What is later than the moment that the page shows is paler. */
-function drawLater(ink: Ink, { scale, theme, now }: Picture): void {
+function fadeFuture(ink: Ink, { scale, theme, now }: Picture): void {
   if (now >= scale.to) return;
   const start = along(scale, Math.max(now, scale.from));
   const [x, y] = point(scale, start, across(scale, -0.5));
@@ -88,8 +88,8 @@ function drawAxis(ink: Ink, { scale, theme }: Picture): void {
   ink.textAlign = scale.down ? "right" : "center";
   for (const at of all) {
     const t = along(scale, at);
-    if (scale.down) ink.fillText(label(at, step, scale.to), start - 4, t);
-    else if (t > 30 && t < scale.width - 20) ink.fillText(label(at, step, scale.to), t, end + 11);
+    if (scale.down) ink.fillText(timeLabel(at, step, scale.to), start - 4, t);
+    else if (t > 30 && t < scale.width - 20) ink.fillText(timeLabel(at, step, scale.to), t, end + 11);
   }
 }
 

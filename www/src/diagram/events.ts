@@ -130,8 +130,8 @@ export class Events {
   }
 
   /**
-   * What came of an event, in the order of time. A timer that ran out is the last of its line: what a server does then, it would have done
-   * sooner or later.
+   * What came of an event, in the order of time. The search stops at a timer that ran out, because the server would have
+   * done the same sooner or later without this event.
    */
   effects(place: number): number[] {
     const { step, what } = this.event(place);

@@ -36,13 +36,13 @@ export function drawLanes(ink: Ink, picture: Picture): void {
     for (const { from, to } of down) {
       ink.fillStyle = plain("ground", theme);
       bar(from, to ?? known, 10);
-      dashes(ink, picture, lane, from, to ?? known);
+      drawDashedLane(ink, picture, lane, from, to ?? known);
     }
   });
 }
 
 /** A node that is down has a dashed lane. */
-function dashes(ink: Ink, { scale, theme }: Picture, lane: number, from: number, to: number): void {
+function drawDashedLane(ink: Ink, { scale, theme }: Picture, lane: number, from: number, to: number): void {
   ink.strokeStyle = plain("soft", theme);
   ink.lineWidth = 1.2;
   ink.setLineDash([2, 5]);

@@ -57,10 +57,10 @@ export function drawMessages(ink: Ink, picture: Picture, events: Events, kinds: 
     ink.lineWidth = beat ? 1 : 1.5;
     ink.globalAlpha = alpha * (beat ? 0.55 : 0.95) * (count > 1_500 ? 0.6 : 1);
     drawShafts(ink, arrows);
-    if (count < 1_500) heads(ink, arrows, beat ? 5 : 7);
+    if (count < 1_500) drawHeads(ink, arrows, beat ? 5 : 7);
   }
   ink.globalAlpha = alpha;
-  crosses(
+  drawCrosses(
     ink,
     picture,
     [...styles.values()].flatMap(({ arrows }) => arrows),
@@ -72,7 +72,7 @@ export function drawMessages(ink: Ink, picture: Picture, events: Events, kinds: 
     const at = middle(arrow);
     if (taken.some(([x, y]) => Math.hypot(x - at[0], y - at[1]) < 13)) continue;
     taken.push(at);
-    letter(ink, picture, arrow, event);
+    drawLetter(ink, picture, arrow, event);
   }
 }
 
@@ -114,7 +114,7 @@ function drawShafts(ink: Ink, arrows: readonly Arrow[]): void {
   ink.stroke();
 }
 
-function heads(ink: Ink, arrows: readonly Arrow[], size: number): void {
+function drawHeads(ink: Ink, arrows: readonly Arrow[], size: number): void {
   ink.beginPath();
   for (const { from, to, arrives } of arrows) {
     if (!arrives) continue;
@@ -131,7 +131,7 @@ function heads(ink: Ink, arrows: readonly Arrow[], size: number): void {
 }
 
 /** A message that did not arrive ends with a cross. */
-function crosses(ink: Ink, { theme }: Picture, arrows: readonly Arrow[]): void {
+function drawCrosses(ink: Ink, { theme }: Picture, arrows: readonly Arrow[]): void {
   ink.strokeStyle = plain("hold", theme);
   ink.lineWidth = 1.8;
   ink.beginPath();
@@ -148,7 +148,7 @@ function crosses(ink: Ink, { theme }: Picture, arrows: readonly Arrow[]): void {
 const middle = ({ from, to }: Arrow): Point => [from[0] + (to[0] - from[0]) * 0.42, from[1] + (to[1] - from[1]) * 0.42];
 
 /** The letter of a message's kind, filled for requests and hollow for replies, as on the stage. */
-function letter(ink: Ink, { theme }: Picture, arrow: Arrow, { way }: Event): void {
+function drawLetter(ink: Ink, { theme }: Picture, arrow: Arrow, { way }: Event): void {
   const { from, to } = arrow;
   if (!way || Math.hypot(to[0] - from[0], to[1] - from[1]) < 36) return;
   const [x, y] = middle(arrow);
@@ -241,13 +241,13 @@ export function drawLit(
   ink.strokeStyle = ink.fillStyle = plain("accent", theme);
   ink.lineWidth = 2.6;
   drawShafts(ink, ways);
-  heads(ink, ways, 9);
-  crosses(ink, picture, ways);
+  drawHeads(ink, ways, 9);
+  drawCrosses(ink, picture, ways);
   if (related.length < 60)
     all.forEach((event, i) => {
       const arrow = arrowOf(picture, places, event);
-      if (arrow && event.way?.letter) letter(ink, picture, arrow, event);
-      if (i > 0) dot(ink, spotOf(picture, places, event), 3.5);
+      if (arrow && event.way?.letter) drawLetter(ink, picture, arrow, event);
+      if (i > 0) drawDot(ink, spotOf(picture, places, event), 3.5);
     });
   const [x, y] = spotOf(picture, places, events.event(place));
   ink.strokeStyle = plain("accent", theme);
@@ -257,10 +257,10 @@ export function drawLit(
   ink.arc(x, y, 8, 0, 2 * Math.PI);
   ink.fill();
   ink.stroke();
-  dot(ink, [x, y], 3);
+  drawDot(ink, [x, y], 3);
 }
 
-function dot(ink: Ink, [x, y]: readonly [number, number], r: number): void {
+function drawDot(ink: Ink, [x, y]: readonly [number, number], r: number): void {
   ink.fillStyle = ink.strokeStyle;
   ink.beginPath();
   ink.arc(x, y, r, 0, 2 * Math.PI);
@@ -283,7 +283,7 @@ export function eventAt(picture: Picture, events: Events, x: number, y: number, 
     // An arrow counts as a little further away, so that what is on the lanes can be reached.
     const far = Math.min(
       Math.hypot(spot[0] - x, spot[1] - y),
-      arrow ? distance([x, y], arrow.from, arrow.to) + 4 : Number.POSITIVE_INFINITY,
+      arrow ? distanceToSegment([x, y], arrow.from, arrow.to) + 4 : Number.POSITIVE_INFINITY,
     );
     if (far < least) [best, least] = [i, far];
   }
@@ -292,7 +292,7 @@ export function eventAt(picture: Picture, events: Events, x: number, y: number, 
 
 type Point = readonly [x: number, y: number];
 
-function distance([x, y]: Point, from: Point, to: Point): number {
+function distanceToSegment([x, y]: Point, from: Point, to: Point): number {
   const [dx, dy] = [to[0] - from[0], to[1] - from[1]];
   const part = ((x - from[0]) * dx + (y - from[1]) * dy) / Math.max(1e-9, dx * dx + dy * dy);
   const on = Math.min(1, Math.max(0, part));

@@ -52,6 +52,7 @@ export const length = (scale: Scale): number => {
   return Math.max(1, (scale.down ? scale.height : scale.width) - names - end);
 };
 
+/** The pixel of a time, along the axis of time. */
 export const along = (scale: Scale, at: number): number =>
   room(scale).names + ((at - scale.from) / (scale.to - scale.from)) * length(scale);
 
@@ -64,6 +65,7 @@ export const gap = (scale: Scale): number => {
   return ((scale.down ? scale.width : scale.height) - words - times) / Math.max(1, scale.lanes);
 };
 
+/** The pixel of the middle of a lane, across the axis of time. */
 export const across = (scale: Scale, lane: number): number => room(scale).words + gap(scale) * (lane + 0.5);
 
 /** The lane at a distance from the edge, if there is one. */

@@ -174,7 +174,7 @@ const GROUPS: readonly { readonly name: string; readonly items: readonly Item[] 
 ];
 
 /** Undoes all faults: opens the links, starts the nodes, and resets disks, clocks and the network to the configuration. */
-function mend(view: View): Action[] {
+function mendEverything(view: View): Action[] {
   const { frame, config } = view;
   return [
     { do: "heal" },
@@ -301,7 +301,7 @@ export class BreakMenu extends LitElement {
       this.#close();
       return;
     }
-    this.#turn(true);
+    this.#setOpen(true);
     void this.updateComplete.then(() =>
       this.renderRoot.querySelector<HTMLElement>("[role=menuitem]:not(:disabled)")?.focus(),
     );
@@ -309,11 +309,11 @@ export class BreakMenu extends LitElement {
 
   /** Closes the menu. The focus goes back to the button that opened it, which stands before this element. */
   #close(refocus = true) {
-    this.#turn(false);
+    this.#setOpen(false);
     if (refocus && this.previousElementSibling instanceof HTMLElement) this.previousElementSibling.focus();
   }
 
-  #turn(open: boolean) {
+  #setOpen(open: boolean) {
     this.open = open;
     this.previousElementSibling?.setAttribute("aria-expanded", String(open));
   }
@@ -338,12 +338,12 @@ export class BreakMenu extends LitElement {
         found === null ? null : () => this.#do(found),
       );
     };
-    return html`<div class="list" role="menu" aria-label="Break something" @keydown=${this.#keys} @focusout=${this.#left}>
+    return html`<div class="list" role="menu" aria-label="Break something" @keydown=${this.#keys} @focusout=${this.#closeOnFocusOut}>
       ${GROUPS.map(({ name, items }) => group(name, items.map(offered)))}
       ${group("Repair", [
         item("Heal all links", "Open every link (h)", () => this.#do([{ do: "heal" }])),
         item("Mend everything", "Opens all links, starts all nodes, resets disks and the network", () =>
-          this.#do(mend(view)),
+          this.#do(mendEverything(view)),
         ),
         item("Change the members…", "Add, remove or replace servers (m)", () => {
           this.#close();
@@ -375,7 +375,7 @@ export class BreakMenu extends LitElement {
     }
   }
 
-  #left(event: FocusEvent) {
+  #closeOnFocusOut(event: FocusEvent) {
     const to = event.relatedTarget;
     if (to instanceof Node && (this.renderRoot.contains(to) || to === this.previousElementSibling)) return;
     this.#close(false);

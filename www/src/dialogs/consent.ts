@@ -2,7 +2,7 @@
 
 import { css, html, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import { hasEditor, loadEditor, marked } from "../editor/load.js";
+import { hasEditor, loadEditor, markInvisible } from "../editor/load.js";
 import type { Connection } from "../engine/connection.js";
 import { count } from "../model/format.js";
 import { submissions } from "../model/saved.js";
@@ -12,7 +12,7 @@ import { Dialog } from "./dialog.js";
 const READ_FIRST_MS = 1_000;
 
 @customElement("sb-foreign")
-export class Foreign extends Dialog {
+export class ConsentDialog extends Dialog {
   static override styles = [
     Dialog.styles,
     css`
@@ -63,7 +63,7 @@ export class Foreign extends Dialog {
     return html`<div><h3>${label}</h3>${
       this.editor
         ? html`<sb-code readonly .label=${label} .code=${code}></sb-code>`
-        : html`<pre tabindex="0" aria-label=${label}>${marked(code)}</pre>`
+        : html`<pre tabindex="0" aria-label=${label}>${markInvisible(code)}</pre>`
     }</div>`;
   }
 

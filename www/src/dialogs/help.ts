@@ -4,7 +4,7 @@ import { type CSSResultGroup, css, html } from "lit";
 import { customElement } from "lit/decorators.js";
 import { Dialog } from "./dialog.js";
 
-/** The keys as people read them. What they do is in page.ts. */
+/** The keys as people read them. What they do is in shell/page-keys.ts. */
 const KEYS: readonly (readonly [string, string])[] = [
   ["space", "Play or pause"],
   ["→", "One step forward"],

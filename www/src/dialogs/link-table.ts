@@ -41,7 +41,7 @@ export function linkTable(frame: Frame, config: Config, { a, b }: Pair, act: (ac
     <thead><tr><td></td>${ways.map(([from, to]) => html`<th scope="col">${nameIn(frame, from)} → ${nameIn(frame, to)}</th>`)}</tr></thead>
     <tbody>
       ${row("link", ([from, to]) =>
-        choose(
+        choiceList(
           `Link ${name([from, to])}`,
           GATES,
           stateOf(frame, from, to),
@@ -53,7 +53,7 @@ export function linkTable(frame: Frame, config: Config, { a, b }: Pair, act: (ac
       ${row("takes", ([from, to]) => {
         const { latency } = qualityOf(frame, config, from, to);
         const usual = String(latency) === String(config.latency);
-        return choose(
+        return choiceList(
           `Latency ${name([from, to])}`,
           LATENCIES,
           usual ? null : latency,
@@ -66,7 +66,7 @@ export function linkTable(frame: Frame, config: Config, { a, b }: Pair, act: (ac
         row(title, ([from, to]) => {
           const now = qualityOf(frame, config, from, to)[measure];
           const changed = now !== (config[measure] ?? 0);
-          return choose(`Messages ${title}, ${name([from, to])}`, SHARES, now, `${now} in 1000`, changed, (value) =>
+          return choiceList(`Messages ${title}, ${name([from, to])}`, SHARES, now, `${now} in 1000`, changed, (value) =>
             act({ do: "quality", from, to, [measure]: value }),
           );
         }),
@@ -76,7 +76,7 @@ export function linkTable(frame: Frame, config: Config, { a, b }: Pair, act: (ac
 }
 
 /** A list that shows the current value. It is marked if that is not the value of the run's configuration. */
-export function choose<T>(
+export function choiceList<T>(
   label: string,
   choices: readonly Choice<T>[],
   now: T,

@@ -5,7 +5,7 @@ import { customElement, state } from "lit/decorators.js";
 import type { Node, NodeId } from "splitbrain";
 import { isChecked } from "../dom/dom.js";
 import { nameIn } from "../engine/view.js";
-import { change, differ, whyNot } from "../model/members.js";
+import { changeMembers, countDifferent, whyNoChange } from "../model/members.js";
 import { Dialog } from "./dialog.js";
 
 @customElement("sb-members")
@@ -58,10 +58,10 @@ export class MembersDialog extends Dialog {
     if (!view) return html`<p class="soft">The engine is still starting.</p>`;
     const { leader, members } = view.frame;
     const servers = this.#servers;
-    const count = differ(members.voters, [...this.chosen]);
+    const count = countDifferent(members.voters, [...this.chosen]);
     const single = this.single && count === 1;
     const why =
-      whyNot(view) ??
+      whyNoChange(view) ??
       (this.chosen.size === 0
         ? "A cluster needs at least one member."
         : count === 0
@@ -101,6 +101,6 @@ export class MembersDialog extends Dialog {
   #change(single: boolean) {
     const frame = this.view?.frame;
     this.close();
-    if (frame) void this.connection.act(...change(frame, [...this.chosen], single));
+    if (frame) void this.connection.act(...changeMembers(frame, [...this.chosen], single));
   }
 }

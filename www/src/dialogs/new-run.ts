@@ -111,8 +111,8 @@ const GROUPS: readonly [Group, ...Group[]] = [
 ];
 
 /**
- * The usual settings, with those of the last run if it is given, as far as the form has them. The others are as usual, or the cluster of a
- * test, or without a rule, would go on unseen.
+ * The usual settings, with those of the last run if it is given, as far as the form has them. Settings without a field are
+ * reset: otherwise the new run would inherit a test's cluster or a switched-off rule, and the form would not show it.
  */
 function settings(usual: Config, last: Config | null): Config {
   // The engine leaves these out if they are as usual.
@@ -122,8 +122,8 @@ function settings(usual: Config, last: Config | null): Config {
     const value = last[name as keyof Config];
     return value !== undefined && !(typeof value === "number" && max !== undefined && value > max);
   });
-  const own = last.program ? { program: last.program, host: last.host, seating: SEATING } : {};
-  return { ...first, ...Object.fromEntries(kept.map(([name]) => [name, last[name as keyof Config]])), ...own };
+  const guest = last.program ? { program: last.program, host: last.host, seating: SEATING } : {};
+  return { ...first, ...Object.fromEntries(kept.map(([name]) => [name, last[name as keyof Config]])), ...guest };
 }
 
 @customElement("sb-new-run")
@@ -133,10 +133,10 @@ export class NewRun extends Dialog {
 
   override show() {
     super.show();
-    void this.#begin(null);
+    void this.#fillForm(null);
   }
 
-  async #begin(last: Config | null) {
+  async #fillForm(last: Config | null) {
     this.config = settings(await this.connection.defaults(), last);
   }
 
@@ -148,8 +148,8 @@ export class NewRun extends Dialog {
         ${this.#group(GROUPS[0], config)}
         <details><summary>Network, disks, protocol and jobs</summary>${GROUPS.slice(1).map((group) => this.#group(group, config))}</details>
         <p class="soft">The same settings, seed and actions always give the same run. Share or save the current run if you want to keep it.</p>
-        <div class="row end"><button type="button" title="Take the settings of the run on the stage" @click=${() => void this.#begin(this.view?.config ?? null)}>Like the last run</button>
-          <button type="button" title="Draw a fresh seed" @click=${this.#draw}>Another seed</button>
+        <div class="row end"><button type="button" title="Take the settings of the run on the stage" @click=${() => void this.#fillForm(this.view?.config ?? null)}>Like the last run</button>
+          <button type="button" title="Draw a fresh seed" @click=${this.#drawSeed}>Another seed</button>
           <button type="button" title="Keep this run (Escape)" @click=${() => this.close()}>Cancel</button><button class="primary" type="submit" title="Begin at time 0 (Enter)">Start</button></div>
       </form>`;
   }
@@ -168,15 +168,15 @@ export class NewRun extends Dialog {
           ${Object.entries(choices).map(([value, name]) => html`<option value=${value} ?selected=${value === String(now)}>${name}</option>`)}</select>`
       : Array.isArray(now)
         ? html`<span class="pair">${["shortest", "longest"].map((which, end) =>
-            this.#number(setting, `${label}, ${which}`, now[end], (value) =>
+            this.#numberField(setting, `${label}, ${which}`, now[end], (value) =>
               set(now.map((old, i) => (i === end ? value : old))),
             ),
           )}</span>`
-        : this.#number(setting, label, now, set);
+        : this.#numberField(setting, label, now, set);
     return html`<label title=${title ?? nothing}>${label}${field}</label>`;
   }
 
-  #number(
+  #numberField(
     { min = 0, max = 60_000, unit = 1, empty }: Setting,
     label: string,
     now: unknown,
@@ -191,7 +191,7 @@ export class NewRun extends Dialog {
     if (this.config) this.config = { ...this.config, ...change };
   }
 
-  async #draw() {
+  async #drawSeed() {
     this.#set({ seed: await this.connection.freshSeed() });
   }
 

@@ -47,8 +47,8 @@ export class PartitionDialog extends Dialog {
     const frame = this.view?.frame;
     const now = frame ? groups(frame) : [];
     // Shows the partition in force, or suggests one in which the leader has a minority.
-    if (now.length > 1) this.#take(now);
-    else this.#minority();
+    if (now.length > 1) this.#setSides(now);
+    else this.#suggestMinority();
     super.show();
   }
 
@@ -60,7 +60,7 @@ export class PartitionDialog extends Dialog {
     return this.view?.frame.nodes.filter((node) => node.kind === "server" || node.kind === "client") ?? [];
   }
 
-  #take(groups: readonly (readonly NodeId[])[]) {
+  #setSides(groups: readonly (readonly NodeId[])[]) {
     this.count = Math.max(2, groups.length);
     this.sides = new Map(groups.flatMap((group, side) => group.map((id) => [id, side] as const)));
   }
@@ -73,17 +73,17 @@ export class PartitionDialog extends Dialog {
   }
 
   /** The leader gets a minority. */
-  #minority() {
+  #suggestMinority() {
     const ids = this.#fromLeader;
     const few = Math.floor((ids.length - 1) / 2);
-    this.#take([ids.slice(0, few), ids.slice(few)]);
+    this.#setSides([ids.slice(0, few), ids.slice(few)]);
   }
 
   /** One server is on no side, so it is the only one that reaches both sides. */
-  #bridge() {
+  #suggestBridge() {
     const ids = this.#fromLeader;
     const half = Math.ceil(ids.length / 2) - 1;
-    this.#take([ids.slice(0, half), ids.slice(half + 1)]);
+    this.#setSides([ids.slice(0, half), ids.slice(half + 1)]);
   }
 
   protected body() {
@@ -106,9 +106,9 @@ export class PartitionDialog extends Dialog {
     const alone = nodes.filter((node) => !this.sides.has(node.id));
     return html`
       <div class="row" role="group" aria-label="Begin with">
-        <button title="The leader with fewer than half" @click=${() => this.#minority()}>Leader in a minority</button>
-        <button ?disabled=${this.#servers.length < 3} title="One server reaches both sides, which cannot reach each other" @click=${() => this.#bridge()}>Bridge</button>
-        <button title="No server reaches any other" @click=${() => this.#take(this.#servers.map((node) => [node.id]))}>Everyone alone</button>
+        <button title="The leader with fewer than half" @click=${() => this.#suggestMinority()}>Leader in a minority</button>
+        <button ?disabled=${this.#servers.length < 3} title="One server reaches both sides, which cannot reach each other" @click=${() => this.#suggestBridge()}>Bridge</button>
+        <button title="No server reaches any other" @click=${() => this.#setSides(this.#servers.map((node) => [node.id]))}>Everyone alone</button>
         ${this.count < Math.min(LETTERS.length, this.#servers.length) ? html`<button title="One more set of nodes" @click=${() => this.count++}>Add a side</button>` : nothing}
       </div>
       <div class="scroll"><table aria-label="Sides">

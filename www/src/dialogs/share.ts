@@ -2,7 +2,7 @@
 
 import { type CSSResultGroup, css, html, nothing, type TemplateResult } from "lit";
 import { customElement, state } from "lit/decorators.js";
-import { copied, snippet } from "../dom/copy.js";
+import { copyOrShow, snippet } from "../dom/copy.js";
 import { download, fileOf, send } from "../dom/dom.js";
 import { draft } from "../lessons/draft.js";
 import { bytes, inWords, seconds } from "../model/format.js";
@@ -45,10 +45,10 @@ export class Share extends Dialog {
     super.show();
     // Without its code the dialog has a link all the same.
     void import("./qr.js").catch(() => {});
-    void this.#make();
+    void this.#makeLink();
   }
 
-  async #make() {
+  async #makeLink() {
     this.connection.pause();
     try {
       const code = await encode(await this.connection.script());
@@ -69,10 +69,10 @@ export class Share extends Dialog {
         <button class="primary" ?disabled=${!this.link} @click=${this.#copy}>Copy link</button>
         <button title="Lines of HTML that show the run in a page of yours" ?disabled=${!this.link} @click=${this.#copySnippet}>Copy snippet</button>
         <button @click=${this.#save}>Save as file</button>
-        <button @click=${this.#choose}>Open a file…</button>
-        <input type="file" accept="application/json,.json" hidden aria-label="Run file" @change=${this.#opened} />
+        <button @click=${this.#chooseFile}>Open a file…</button>
+        <input type="file" accept="application/json,.json" hidden aria-label="Run file" @change=${this.#openFile} />
       </div>
-      <p>You can also put words to this run: <button class="link" title="Writes all that was done as a text, in the tab Stories" @click=${this.#story}>Make this a story</button></p>
+      <p>You can also put words to this run: <button class="link" title="Writes all that was done as a text, in the tab Stories" @click=${this.#makeStory}>Make this a story</button></p>
       <p class="soft" role="status">${this.said || (this.link ? `${bytes(this.link.length)}. Nothing is sent anywhere: the run travels inside the link.` : "")}</p>`;
   }
 
@@ -87,17 +87,17 @@ export class Share extends Dialog {
   }
 
   async #copySnippet() {
-    this.said = await copied(snippet(new URL(this.link ?? "").hash, "A cluster to break"), "Snippet");
+    this.said = await copyOrShow(snippet(new URL(this.link ?? "").hash, "A cluster to break"), "Snippet");
   }
 
-  #story() {
+  #makeStory() {
     this.close();
     send(this, "sb-tab", "stories");
     void draft.write(this.connection);
   }
 
   async #copy() {
-    this.said = await copied(this.link ?? "", "Link to copy");
+    this.said = await copyOrShow(this.link ?? "", "Link to copy");
   }
 
   async #save() {
@@ -108,11 +108,11 @@ export class Share extends Dialog {
     this.said = "Saved.";
   }
 
-  #choose() {
+  #chooseFile() {
     this.renderRoot.querySelector<HTMLInputElement>('input[type="file"]')?.click();
   }
 
-  async #opened(event: Event) {
+  async #openFile(event: Event) {
     const file = fileOf(event);
     if (!file) return;
     if (file.size > LARGEST_FILE) {

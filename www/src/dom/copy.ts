@@ -4,7 +4,7 @@ import { html, type TemplateResult } from "lit";
 import { ref } from "lit/directives/ref.js";
 
 /** Copies text, and returns what to tell the user: that it is copied, or a field with the text in it, selected. `name` says what it is. */
-export async function copied(text: string, name: string): Promise<string | TemplateResult> {
+export async function copyOrShow(text: string, name: string): Promise<string | TemplateResult> {
   try {
     await navigator.clipboard.writeText(text);
     return "Copied.";

@@ -25,7 +25,7 @@ export function takeFocusBack(page: HTMLElement, event: Event): void {
 }
 
 /**
- * Does what the typed character is for, unless a control needs it. Some keyboards type "[", "?" or "1" only with Shift or AltGr, so these two
+ * Makes a handler that calls a key's deed, unless a control needs the key. Some keyboards type "[", "?" or "1" only with Shift or AltGr, so these two
  * belong to the character. Keys with Ctrl, Alt or ⌘ belong to the browser.
  */
 export const keys = (deeds: Readonly<Record<string, (event: KeyboardEvent) => void>>) => (event: KeyboardEvent) => {

@@ -42,7 +42,7 @@ export class Code extends LitElement {
       parent: this.renderRoot,
       state: EditorState.create({ doc: this.code, extensions: this.#extensions() }),
     });
-    this.#show();
+    this.#showProblem();
   }
 
   #extensions() {
@@ -63,13 +63,13 @@ export class Code extends LitElement {
       look,
       lintGutter(),
       keymap.of([
-        { key: "Mod-Enter", run: () => this.#wants("run") },
+        { key: "Mod-Enter", run: () => this.#dispatch("run") },
         ...defaultKeymap,
         ...historyKeymap,
         ...(this.readonly ? [] : [indentWithTab]),
       ]),
       // Keys typed here are not shortcuts of the page.
-      EditorView.domEventHandlers({ keydown: (event) => this.#keep(event), beforeinput: overwrite }),
+      EditorView.domEventHandlers({ keydown: (event) => this.#stopKey(event), beforeinput: overwrite }),
       EditorView.updateListener.of((update) => {
         if (!update.docChanged) return;
         this.code = update.state.doc.toString();
@@ -82,12 +82,12 @@ export class Code extends LitElement {
     return EditorView.contentAttributes.of({ "aria-label": this.label, "aria-readonly": String(this.readonly) });
   }
 
-  #keep(event: KeyboardEvent): boolean {
+  #stopKey(event: KeyboardEvent): boolean {
     event.stopPropagation();
     return false;
   }
 
-  #wants(what: "run"): boolean {
+  #dispatch(what: "run"): boolean {
     this.dispatchEvent(new CustomEvent(what));
     return true;
   }
@@ -98,14 +98,14 @@ export class Code extends LitElement {
     if (changed.has("label")) view.dispatch({ effects: this.#naming.reconfigure(this.#attributes()) });
     if (changed.has("code") && view.state.doc.toString() !== this.code)
       view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: this.code } });
-    if (changed.has("problem")) this.#show();
+    if (changed.has("problem")) this.#showProblem();
   }
 
-  #show() {
+  #showProblem() {
     const view = this.#view;
     if (!view) return;
     const { problem } = this;
-    const at = problem && this.#place(problem);
+    const at = problem && this.#rangeOf(problem);
     const found: Diagnostic[] =
       problem && at ? [{ from: at.from, to: at.to, severity: "error", message: problem.message }] : [];
     view.dispatch(setDiagnostics(view.state, found));
@@ -113,7 +113,7 @@ export class Code extends LitElement {
   }
 
   /** The range of a problem: the word at its column, or its whole line. */
-  #place({ line, column }: ScriptProblem): { from: number; to: number } | null {
+  #rangeOf({ line, column }: ScriptProblem): { from: number; to: number } | null {
     const doc = this.#view?.state.doc;
     if (!doc || line === null || line < 1) return null;
     const { from, to, text } = doc.line(Math.min(line, doc.lines));
@@ -125,7 +125,7 @@ export class Code extends LitElement {
 
   /** Puts the caret at the error, if there is one. */
   override focus() {
-    const at = this.problem && this.#place(this.problem);
+    const at = this.problem && this.#rangeOf(this.problem);
     if (at) this.#view?.dispatch({ selection: { anchor: at.from }, scrollIntoView: true });
     this.#view?.focus();
   }

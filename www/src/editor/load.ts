@@ -23,4 +23,4 @@ export async function loadEditor(connection: Connection): Promise<boolean> {
 export const INVISIBLE = /[\p{Cf}\p{Zl}\p{Zp}]|(?![\t\n\r])\p{Cc}|\r(?!\n)/gu;
 
 /** The text with a dot for each invisible character, as in the editor. */
-export const marked = (text: string): string => text.replace(INVISIBLE, "•");
+export const markInvisible = (text: string): string => text.replace(INVISIBLE, "•");

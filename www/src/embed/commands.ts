@@ -1,4 +1,4 @@
-// The commands of an author's text: `beat 3`, `crash leader`. What is not a word of time is a deed of the scenario language.
+// The commands of an author's text: `beat 3`, `crash leader`. A command either moves in time (`TIME`), or is a deed of the scenario language.
 
 import type { Action } from "splitbrain";
 import type { Connection } from "../engine/connection.js";
@@ -29,13 +29,14 @@ export async function command(connection: Connection, text: string): Promise<voi
       // A server that boots at this very moment has yet to set its timers.
       if (word === "fire" || word === "postpone") await connection.seek(connection.view?.now ?? 0);
       await connection.enact(...(await actsOf(connection, text, word)));
-      // What follows is worth seeing.
+      // The reader should see what the deed causes.
       connection.play();
   }
 }
 
 const TIME = ["beat", "play", "pause", "step", "back", "open"];
 
+/** Translates a deed into actions. For an unknown first word it throws an error that lists all commands. */
 async function actsOf(connection: Connection, text: string, word: string): Promise<Action[]> {
   try {
     return await labs.acts(await connection.script(), text);

@@ -15,15 +15,15 @@ class Frame extends EventTarget implements Cluster {
   readonly #frame: HTMLIFrameElement;
   readonly #open = new Map<number, (error: string | null) => void>();
   #asked = 0;
-  #isReady: () => void = () => {};
-  #ready = this.#promise();
+  #resolveReady: () => void = () => {};
+  #ready = this.#untilReady();
 
   constructor(frame: HTMLIFrameElement) {
     super();
     this.#frame = frame;
-    window.addEventListener("message", this.#hear);
+    window.addEventListener("message", this.#onMessage);
     // If the frame is still loading, it does not hear this, and says by itself when it has loaded.
-    this.#ask({ splitbrain: "hello" });
+    this.#post({ splitbrain: "hello" });
   }
 
   async do(command: string): Promise<void> {
@@ -33,24 +33,24 @@ class Frame extends EventTarget implements Cluster {
     const id = ++this.#asked;
     const error = await new Promise<string | null>((done) => {
       this.#open.set(id, done);
-      this.#ask({ splitbrain: "do", id, command });
+      this.#post({ splitbrain: "do", id, command });
     });
     if (error !== null) throw new Error(error);
   }
 
-  #promise(): Promise<void> {
+  #untilReady(): Promise<void> {
     return new Promise((ready) => {
-      this.#isReady = ready;
+      this.#resolveReady = ready;
     });
   }
 
-  #ask(message: Asked) {
+  #post(message: Asked) {
     this.#frame.contentWindow?.postMessage(message, "*");
   }
 
-  readonly #hear = (event: MessageEvent) => {
+  readonly #onMessage = (event: MessageEvent) => {
     if (!this.#frame.isConnected) {
-      window.removeEventListener("message", this.#hear);
+      window.removeEventListener("message", this.#onMessage);
       known.delete(this.#frame);
       return;
     }
@@ -59,10 +59,10 @@ class Frame extends EventTarget implements Cluster {
       case "loaded":
         for (const done of this.#open.values()) done("the frame has been loaded anew");
         this.#open.clear();
-        this.#ready = this.#promise();
-        return this.#ask({ splitbrain: "hello" });
+        this.#ready = this.#untilReady();
+        return this.#post({ splitbrain: "hello" });
       case "ready":
-        return this.#isReady();
+        return this.#resolveReady();
       case "done":
         this.#open.get(message.id)?.(message.error);
         this.#open.delete(message.id);

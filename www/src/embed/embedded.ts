@@ -1,4 +1,4 @@
-// A cluster as a part of the author's page: it takes commands one after the other, rests while nobody sees it, and tells what happens.
+// A cluster as a part of the author's page: it takes commands one after the other, pauses while it is out of view, and reports events.
 
 import type { ClusterEvents } from "splitbrain/element";
 import type { Connection } from "../engine/connection.js";
@@ -6,8 +6,8 @@ import { nameIn } from "../engine/view.js";
 import { loadLater, NOT_FETCHED } from "../shell/load-later.js";
 import { embeddedStyle } from "../style/embedded.js";
 
-/** Gives the page the layout of a guest. */
-export function dress({ shadowRoot }: Element): void {
+/** Adds the styles and the scrolling that a cluster needs inside an author's page. */
+export function applyEmbeddedLayout({ shadowRoot }: Element): void {
   const { styleSheet } = embeddedStyle;
   if (shadowRoot && styleSheet) shadowRoot.adoptedStyleSheets = [...shadowRoot.adoptedStyleSheets, styleSheet];
   // In a single column the selected node is shown right below the stage, wherever the reader has scrolled to.
@@ -54,16 +54,16 @@ export class Embedded {
       if (playedOn) connection.play();
       throw error;
     }
-    this.#look();
+    this.#pauseOrResume();
   }
 
   /** Pauses while the cluster is away from the window, and goes on when it is back. */
   rest(away: boolean): void {
     this.#away = away;
-    void this.#turns.then(() => this.#look());
+    void this.#turns.then(() => this.#pauseOrResume());
   }
 
-  #look(): void {
+  #pauseOrResume(): void {
     const connection = this.#connection;
     if (this.#away && connection.playing) {
       this.#rests = true;

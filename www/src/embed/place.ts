@@ -5,7 +5,7 @@ import type { SplitBrain } from "./split-brain.js";
 export const FRAMES = "iframe[src*='embed.html']";
 
 /** A node and all that it stands in, the outermost first. A shadow root stands in its host. */
-function placeOf(node: Node): Node[] {
+function pathFromRoot(node: Node): Node[] {
   const place: Node[] = [];
   for (let at: Node | null = node; at; at = at.parentNode ?? (at instanceof ShadowRoot ? at.host : null))
     place.push(at);
@@ -14,7 +14,7 @@ function placeOf(node: Node): Node[] {
 
 /** Whether `b` comes after `a` in the page. */
 export function follows(a: Node, b: Node): boolean {
-  const [one, other] = [placeOf(a), placeOf(b)];
+  const [one, other] = [pathFromRoot(a), pathFromRoot(b)];
   const parted = one.findIndex((node, i) => node !== other[i]);
   const [left, right] = [one[parted], other[parted]];
   return !!left && !!right && (left.compareDocumentPosition(right) & Node.DOCUMENT_POSITION_FOLLOWING) !== 0;
@@ -24,14 +24,14 @@ export function follows(a: Node, b: Node): boolean {
 const elements = () => [...((customElements.get("split-brain") as typeof SplitBrain | undefined)?.connected ?? [])];
 
 /** The cluster with this id. */
-export const named = (id: string): Element | null =>
+export const clusterById = (id: string): Element | null =>
   elements().find((cluster) => cluster.id === id) ?? document.getElementById(id);
 
 /** The cluster in the smallest part of the page that has one besides this element. Of several it is the last one before the element. */
 export function nearest(from: Element): Element | null {
-  const around = placeOf(from).slice(0, -1).reverse() as (Element | Document | ShadowRoot)[];
+  const around = pathFromRoot(from).slice(0, -1).reverse() as (Element | Document | ShadowRoot)[];
   for (const part of around) {
-    const inside = elements().filter((cluster) => placeOf(cluster).includes(part));
+    const inside = elements().filter((cluster) => pathFromRoot(cluster).includes(part));
     const found = [...inside, ...part.querySelectorAll(FRAMES)].sort((a, b) => (follows(a, b) ? -1 : 1));
     if (found.length > 0) return found.findLast((cluster) => follows(cluster, from)) ?? found[0] ?? null;
   }

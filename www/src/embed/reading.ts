@@ -7,16 +7,16 @@ export interface Order {
   readonly cluster: Element | null;
 }
 
-/** What is clicked on purpose is not done by reading. */
+/** Elements whose command waits for a click, and is not given by scrolling. */
 export const CLICKED = "a, button, input, select, summary, [role=button]";
 export const TEXT = `[data-splitbrain]:not(${CLICKED})`;
 
 /** Text takes effect when it has passed this line of the window, a little below the middle, where a reader's eyes are. */
 const READ = { rootMargin: "1000000px 0px -45% 0px" };
-/** What is done again whenever the reader comes by. A deed is done once. */
+/** Commands that are given each time the reader passes their text. All others are given once. */
 const MOVES = /^(open|play|pause|beat)\b/;
 
-/** The slides of reveal.js, what it says when it shows something else of them, and what it does not show. */
+/** The slides of reveal.js, its events for a change of slide or fragment, and the parts that it hides. */
 const SLIDES = ".reveal .slides";
 const TURNS = ["ready", "slidechanged", "fragmentshown", "fragmenthidden"];
 const UNSHOWN = "section:not(.present), .fragment:not(.visible)";
@@ -32,7 +32,7 @@ export class Reading {
   readonly #scrolled = new IntersectionObserver((seen) => {
     // On slides the place in the window says nothing.
     const texts = seen.filter(({ target }) => !target.closest(SLIDES));
-    this.#turn(new Map(texts.map(({ target, isIntersecting }) => [target, isIntersecting])));
+    this.#notePassed(new Map(texts.map(({ target, isIntersecting }) => [target, isIntersecting])));
   }, READ);
 
   constructor(orderOf: (text: Element) => Order, give: (order: Order) => void) {
@@ -49,14 +49,14 @@ export class Reading {
   followSlides(): void {
     const look = () => {
       const texts = document.querySelectorAll(`${SLIDES} ${TEXT}`);
-      this.#turn(new Map([...texts].map((text) => [text, !text.closest(UNSHOWN)])));
+      this.#notePassed(new Map([...texts].map((text) => [text, !text.closest(UNSHOWN)])));
     };
     for (const turn of TURNS) document.addEventListener(turn, look);
     look();
   }
 
   /** Notes which texts have now been passed, and which no longer are. */
-  #turn(texts: ReadonlyMap<Element, boolean>) {
+  #notePassed(texts: ReadonlyMap<Element, boolean>) {
     const changed = new Set<Element | null>();
     for (const [text, isPassed] of texts) {
       const known = this.#passed.get(text);
@@ -66,10 +66,10 @@ export class Reading {
       if (isPassed) this.#passed.set(text, order);
       else this.#passed.delete(text);
     }
-    for (const cluster of changed) this.#tell(cluster);
+    for (const cluster of changed) this.#giveCommands(cluster);
   }
 
-  #tell(cluster: Element | null) {
+  #giveCommands(cluster: Element | null) {
     const mine = [...this.#passed].filter(([, order]) => order.cluster === cluster);
     mine.sort(([a], [b]) => (follows(a, b) ? -1 : 1));
     const [text] = mine.at(-1) ?? [];

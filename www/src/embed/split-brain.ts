@@ -30,7 +30,7 @@ sheet.replaceSync(`
 const SERVERS = 5;
 
 /** The picture of a cluster that has not started, with what the author has put into the element. */
-function still(): HTMLElement {
+function stillPicture(): HTMLElement {
   const box = document.createElement("div");
   box.className = "still";
   const places = Array.from({ length: SERVERS }, (_, i) => {
@@ -53,22 +53,22 @@ export class SplitBrain extends HTMLElement implements Cluster {
   readonly #root = this.attachShadow({ mode: "open" });
   /** What is shown, once its code is there. */
   #page: Page | null = null;
-  #guest: Embedded | null = null;
-  #coming: Promise<Page> | null = null;
+  #embedded: Embedded | null = null;
+  #loading: Promise<Page> | null = null;
   #isNear = false;
-  #gone: ReturnType<typeof setTimeout> | undefined;
-  readonly #window = new IntersectionObserver((seen) => this.#seen(seen.at(-1)?.isIntersecting ?? false), {
+  #endTimer: ReturnType<typeof setTimeout> | undefined;
+  readonly #window = new IntersectionObserver((seen) => this.#setNear(seen.at(-1)?.isIntersecting ?? false), {
     rootMargin: NEAR,
   });
 
   constructor() {
     super();
     this.#root.adoptedStyleSheets = [sheet];
-    this.#root.append(still());
+    this.#root.append(stillPicture());
   }
 
   connectedCallback() {
-    clearTimeout(this.#gone);
+    clearTimeout(this.#endTimer);
     SplitBrain.connected.add(this);
     SplitBrain.joined();
     if (this.#isLaboratory) void this.start();
@@ -78,35 +78,35 @@ export class SplitBrain extends HTMLElement implements Cluster {
   disconnectedCallback() {
     this.#window.disconnect();
     SplitBrain.connected.delete(this);
-    this.#gone = setTimeout(() => {
+    this.#endTimer = setTimeout(() => {
       this.#page?.end();
       this.#page = null;
-      this.#guest = null;
-      this.#coming = null;
-      this.#root.replaceChildren(still());
+      this.#embedded = null;
+      this.#loading = null;
+      this.#root.replaceChildren(stillPicture());
     }, GONE);
   }
 
   attributeChangedCallback(name: string, before: string | null, now: string | null) {
     if (before === now || !this.#page) return;
     if (name !== "story") this.#page.read(this);
-    else if (now && this.#guest) this.#guest.do(`open ${now}`).catch(() => {});
+    else if (now && this.#embedded) this.#embedded.do(`open ${now}`).catch(() => {});
     else if (now) void this.#page.open(now);
   }
 
   async do(command: string): Promise<void> {
     await this.start();
-    await this.#guest?.do(command);
+    await this.#embedded?.do(command);
   }
 
   /** Fetches the code and shows the cluster. */
   start(): Promise<Page> {
-    this.#coming ??= this.#fetch().catch((error: unknown) => {
+    this.#loading ??= this.#fetch().catch((error: unknown) => {
       // The next call tries again.
-      this.#coming = null;
+      this.#loading = null;
       throw error;
     });
-    return this.#coming;
+    return this.#loading;
   }
 
   get #isLaboratory(): boolean {
@@ -114,8 +114,8 @@ export class SplitBrain extends HTMLElement implements Cluster {
   }
 
   async #fetch(): Promise<Page> {
-    // The laboratory stands for itself. A guest in the page of an author has more to do.
-    const [{ Page }, visit] = await Promise.all([
+    // Only a cluster in an author's page takes commands and reports events.
+    const [{ Page }, embedding] = await Promise.all([
       import("../page.js"),
       this.#isLaboratory ? null : import("./embedded.js"),
     ]);
@@ -123,19 +123,19 @@ export class SplitBrain extends HTMLElement implements Cluster {
     page.setAttribute("exportparts", "stage, story, panel, controls");
     page.read(this);
     this.#root.replaceChildren(page);
-    if (visit) {
+    if (embedding) {
       const tell = (name: string, detail: unknown) => this.dispatchEvent(new CustomEvent(name, { detail }));
-      this.#guest = page.join((connection, started) => new visit.Embedded(connection, started, tell));
-      this.#guest.rest(!this.#isNear);
-      visit.dress(page);
+      this.#embedded = page.join((connection, started) => new embedding.Embedded(connection, started, tell));
+      this.#embedded.rest(!this.#isNear);
+      embedding.applyEmbeddedLayout(page);
     }
     this.#page = page;
     return page;
   }
 
-  #seen(isNear: boolean) {
+  #setNear(isNear: boolean) {
     this.#isNear = isNear;
-    this.#guest?.rest(!isNear);
+    this.#embedded?.rest(!isNear);
     if (!isNear || this.#page) return;
     this.start().catch(() => {
       const words = this.#root.querySelector("p");

@@ -2,7 +2,7 @@
 // as does a link to `#splitbrain:`.
 
 import { connect } from "./connect.js";
-import { FRAMES, named, nearest } from "./place.js";
+import { clusterById, FRAMES, nearest } from "./place.js";
 import { CLICKED, type Order, Reading, TEXT } from "./reading.js";
 import type { SplitBrain } from "./split-brain.js";
 
@@ -11,7 +11,7 @@ const LINK = "#splitbrain:";
 /** The cluster that a command is for is the one that it names, as in `#east crash leader`, or the nearest. */
 function orderOf(text: string, from: Element): Order {
   const [, id, command = text] = /^#(\S+)\s+(.*)$/.exec(text) ?? [];
-  return { command, cluster: id ? named(id) : nearest(from) };
+  return { command, cluster: id ? clusterById(id) : nearest(from) };
 }
 
 async function give({ command, cluster }: Order): Promise<void> {

@@ -92,7 +92,7 @@ const ACTS: ReadonlyMap<string, Kind> = new Map([
 export const kindOf = (word: string): Kind => ACTS.get(word) ?? { name: inWords(word).toLowerCase(), at: "node" };
 
 /** Whether an action does to one direction of a link what the one before did to the other. Together they count once. */
-const isReturn = (before: Action | undefined, now: Action): boolean =>
+const isOtherDirection = (before: Action | undefined, now: Action): boolean =>
   before?.do === "link" &&
   now.do === "link" &&
   before.from === now.to &&
@@ -110,7 +110,7 @@ export class Allowed {
     this.#done = done;
   }
 
-  #place(word: string): number {
+  #indexOf(word: string): number {
     const named = (name: string) => this.#allowance.findIndex(({ what }) => what === name);
     const own = named(word);
     return own >= 0 ? own : named("anything");
@@ -118,13 +118,13 @@ export class Allowed {
 
   /** How often an act is allowed in all: 0 if never, infinity if there is no limit. */
   most(word: string): number {
-    const item = this.#allowance[this.#place(word)];
+    const item = this.#allowance[this.#indexOf(word)];
     return item ? (item.most ?? Number.POSITIVE_INFINITY) : 0;
   }
 
   /** How often it can still be done. */
   left(word: string): number {
-    return this.most(word) - (this.#done[this.#place(word)] ?? 0);
+    return this.most(word) - (this.#done[this.#indexOf(word)] ?? 0);
   }
 
   /** Whether one of these acts is allowed at all. */
@@ -142,13 +142,13 @@ export class Allowed {
     const spent = new Map<number, number>();
     let before: Action | undefined;
     for (const action of actions) {
-      const isSecond = isReturn(before, action);
+      const isSecond = isOtherDirection(before, action);
       before = isSecond ? undefined : action;
       if (isSecond) continue;
       const word = wordOf(action);
       const { name } = kindOf(word);
       if (this.most(word) === 0) return `This task does not let you ${name}. ${this.may()}`;
-      const place = this.#place(word);
+      const place = this.#indexOf(word);
       const now = (spent.get(place) ?? 0) + 1;
       spent.set(place, now);
       if (this.left(word) < now)

@@ -1,13 +1,13 @@
-// The course as a table of contents: which story comes where, which one is next, and how one is opened.
+// The lessons as a table of contents: which story comes where, which one is next, and how one is opened.
 
 import type { Connection } from "../engine/connection.js";
 import { labs } from "../engine/labs.js";
 import { type Chapter, type Listed, type Listing, listing } from "../engine/stories.js";
 import { OpenStory } from "./open-story.js";
-import { isLaboratory, keep, type Progress, progress } from "./progress.js";
+import { isLaboratory, type Progress, progress, saveProgress } from "./progress.js";
 import { watch } from "./quiz.js";
 
-/** The place of a story in the course. */
+/** The place of a story among the lessons. */
 export interface Lesson {
   readonly story: Listed;
   readonly chapter: Chapter;
@@ -15,7 +15,7 @@ export interface Lesson {
   readonly number: number;
 }
 
-/** The lessons of the course in order. */
+/** The lessons of all chapters in order. */
 export function lessons({ course, stories }: Listing): Lesson[] {
   const named = new Map(stories.map((story) => [story.name, story]));
   return course.flatMap((chapter) =>
@@ -31,10 +31,10 @@ export const isChallenge = ({ questions, goal }: Pick<Listed, "questions" | "goa
   questions === 0 && goal !== "";
 
 /** The lesson at which to go on: the first one that is not done. Returns null if all are done. */
-export const current = (all: readonly Lesson[], { done }: Pick<Progress, "done">): Lesson | null =>
+export const firstUnfinished = (all: readonly Lesson[], { done }: Pick<Progress, "done">): Lesson | null =>
   all.find(({ story }) => !done.has(story.name)) ?? null;
 
-/** The words of a minute, and the seconds that a question or a task takes. */
+/** The words read in a minute, and the seconds that a question or a task takes. */
 const WORDS = 160;
 const QUESTION = 25;
 const TASK = 60;
@@ -60,7 +60,7 @@ export async function openStory(
     next: (at >= 0 && all[at + 1]) || null,
   });
   watch(connection);
-  if (at >= 0) keep({ last: listed.name });
+  if (at >= 0) saveProgress({ last: listed.name });
   await connection.openStory(open, story.script, (from === "task" ? story.goal : open.scenes[0]) ?? story.end);
   if (story.corrected && isLaboratory() && !list.stories.some(({ name }) => name === listed.name))
     connection.say(story.corrected);
@@ -69,13 +69,13 @@ export async function openStory(
 /** Opens the lesson at which the visitor stopped. */
 export async function goOn(connection: Connection): Promise<void> {
   const all = lessons(await listing());
-  const lesson = current(all, progress()) ?? all[0];
+  const lesson = firstUnfinished(all, progress()) ?? all[0];
   if (lesson) await openStory(connection, lesson.story);
 }
 
-/** The title of the lesson at which a visitor who has begun the course can go on; null if nothing is begun or all is done. */
+/** The title of the lesson at which a visitor who has begun the lessons can go on; null if nothing is begun or all is done. */
 export async function nextLesson(): Promise<string | null> {
   const { done, last } = progress();
   if (done.size === 0 && last === null) return null;
-  return current(lessons(await listing()), progress())?.story.title ?? null;
+  return firstUnfinished(lessons(await listing()), progress())?.story.title ?? null;
 }

@@ -41,7 +41,7 @@ export class Narrator extends Panel {
       header span:first-child {
         flex: 1;
       }
-      /* In a page of somebody else the story stands for itself, and its page must not be scrolled. */
+      /* In an author's page the story is not part of a chapter, and that page must not be scrolled. */
       :host([embedded]) header {
         display: none;
       }
@@ -220,7 +220,7 @@ export class Narrator extends Panel {
       ${isTask ? html`<sb-goal .connection=${this.connection} .story=${story} .goal=${story.goal} .judged=${story.judged} .hints=${story.hints}></sb-goal>` : nothing}
       ${isCommitment && isEnd ? html`<p><button class="link" title="The same clock, and a cluster of Raft servers" @click=${() => send(this, "sb-beside", null)}>Show Raft beside it</button></p>` : nothing}
       ${isEnd && story.take ? html`<p class="take"><b>To take along</b>${story.take}</p>` : nothing}
-      ${isEnd || !isTask ? html`<footer>${isTask ? nothing : this.#steps(story, now)} ${isEnd ? this.#onward(story) : nothing}</footer>` : nothing}
+      ${isEnd || !isTask ? html`<footer>${isTask ? nothing : this.#beatButtons(story, now)} ${isEnd ? this.#nextButtons(story) : nothing}</footer>` : nothing}
     </div>`;
   }
 
@@ -236,7 +236,7 @@ export class Narrator extends Panel {
   }
 
   /** The inspector would hide the list. */
-  readonly #showCourse = () => {
+  readonly #showLessons = () => {
     send(this, "sb-select", null);
     send(this, "sb-tab", "stories");
   };
@@ -246,12 +246,12 @@ export class Narrator extends Panel {
     this.connection.play();
   };
 
-  /** Where the story stands in the course, and the way out of it. */
+  /** Where the story stands among the lessons, and the way out of it. */
   #header({ context: { lesson }, paper }: OpenStory) {
     const { done } = progress();
     const names = lesson?.chapter.lessons ?? [];
     return html`<header>
-      <span>${lesson ? html`<button class="link" title="All lessons" @click=${this.#showCourse}>☰ ${lesson.chapter.title} · ${lesson.number} of ${names.length}</button>` : paper}</span>
+      <span>${lesson ? html`<button class="link" title="All lessons" @click=${this.#showLessons}>☰ ${lesson.chapter.title} · ${lesson.number} of ${names.length}</button>` : paper}</span>
       ${
         lesson
           ? html`<span class="dots" role="img" aria-label="${names.filter((name) => done.has(name)).length} of ${names.length} done">${names.map(
@@ -262,7 +262,7 @@ export class Narrator extends Panel {
       <button title="Keep the run, and play with it as you like" @click=${() => this.connection.endStory()}>Free play</button></header>`;
   }
 
-  #steps(story: OpenStory, now: number) {
+  #beatButtons(story: OpenStory, now: number) {
     const { view, connection } = this;
     if (!story.isFollowed(view))
       return html`<span class="soft">You changed this run, so it no longer follows the story.</span>
@@ -280,7 +280,7 @@ export class Narrator extends Panel {
   }
 
   /** What to do after the story. */
-  #onward(story: OpenStory) {
+  #nextButtons(story: OpenStory) {
     const { next } = story.context;
     const idea = nextTry(this.view.frame);
     return html`${next ? html`<button class="primary next" title="${next.chapter.title} (Enter)" @click=${() => void openStory(this.connection, next.story)}>Next: ${next.story.title}</button>` : nothing}

@@ -32,7 +32,7 @@ const JUDGE_EVERY_MS = 200;
 export interface Context {
   /** Its entry in the list of stories; null for a quiz, which is in no list. */
   readonly listed: Listed | null;
-  /** Its place in the course; null if it is in none of its chapters. */
+  /** Its place among the lessons; null if it is in no chapter. */
   readonly lesson: Lesson | null;
   /** The lesson after it. */
   readonly next: Lesson | null;
@@ -295,6 +295,7 @@ export class OpenStory {
     if (end) this.#connection.playTo(end.at, end.step);
   }
 
+  /** Opens a run of this story at a moment. */
   async #open(script: string, from: Place): Promise<void> {
     this.#left = null;
     this.branch = 0;
@@ -302,7 +303,7 @@ export class OpenStory {
     this.changed();
   }
 
-  /** While only time is missing, the run hurries to the moment at which the task is solved. If something comes in between, it does so no longer. */
+  /** Plays quickly to `due`, when waiting until then solves the task. With null it returns to the usual speed. */
   #hurry(due: number | null): void {
     const connection = this.#connection;
     if (due !== null && connection.playsOn) connection.playTo(due, undefined, HASTE_MS);

@@ -1,7 +1,7 @@
-// What a visitor has done of the course. It is kept in this browser; without storage it lasts until the page is closed.
+// The visitor's progress through the lessons. It is kept in this browser; without storage it lasts until the page is closed.
 
 import { store, stored } from "../dom/storage.js";
-import { COURSE_KEY } from "../shell/visitor.js";
+import { LESSONS_KEY } from "../shell/visitor.js";
 
 export interface Progress {
   /** The finished stories by name. For a story with a goal, the fewest acts with which it was solved. */
@@ -18,16 +18,16 @@ let known: Progress | undefined;
 
 /** Returns the progress. What is damaged in the storage is left out. */
 export function progress(): Progress {
-  known ??= parse(stored(COURSE_KEY));
+  known ??= parse(stored(LESSONS_KEY));
   return known;
 }
 
 /** Whether this page is the laboratory. In the page of an author a cluster keeps nothing in the storage. */
 export const isLaboratory = () => document.querySelector('split-brain[controls="all"]') !== null;
 
-export function keep(change: Partial<Progress>): void {
+export function saveProgress(change: Partial<Progress>): void {
   known = { ...progress(), ...change };
-  if (isLaboratory()) store(COURSE_KEY, JSON.stringify({ ...known, done: [...known.done] }));
+  if (isLaboratory()) store(LESSONS_KEY, JSON.stringify({ ...known, done: [...known.done] }));
 }
 
 /** Notes that a story is finished, with the number of acts if it has a goal. */
@@ -35,10 +35,10 @@ export function finish(name: string, acts: number | null): void {
   const done = new Map(progress().done);
   const before = done.get(name);
   done.set(name, acts === null ? (before ?? null) : Math.min(acts, before ?? acts));
-  keep({ done });
+  saveProgress({ done });
 }
 
-/** Reads what `keep` has written. */
+/** Reads what `saveProgress` has written. */
 export function parse(text: string | null): Progress {
   let read: unknown;
   try {

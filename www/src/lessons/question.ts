@@ -143,17 +143,17 @@ export class Answer extends LitElement {
     return html`<div class="card hold" role="group" aria-label="Answer">
       <p role="status"><span class="mark">✗ You said:</span> ${said.text}${because(said.why)}</p>
       <p><b>What happened:</b> ${right?.text}${because(right?.why)}</p>
-      ${this.isLed ? nothing : this.#where(!said.why)}</div>`;
+      ${this.isLed ? nothing : this.#drawDecision(!said.why)}</div>`;
   }
 
   /** Where the question was decided. A story that does not say why an answer is wrong leaves that to this step. */
-  #where(isReason: boolean) {
+  #drawDecision(isReason: boolean) {
     const { decided } = this;
     return html`${decided && isReason ? html`<p class="soft">Decided at ${seconds(decided.at)}: ${decided.text}</p>` : nothing}
-      <button title="Go back to the step that decided it, with its causes" ?disabled=${!decided} @click=${this.#lead}>Show me where and why</button>`;
+      <button title="Go back to the step that decided it, with its causes" ?disabled=${!decided} @click=${this.#goToDecision}>Show me where and why</button>`;
   }
 
-  readonly #lead = () => {
+  readonly #goToDecision = () => {
     const { decided } = this;
     if (!decided) return;
     this.isLed = true;

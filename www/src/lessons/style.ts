@@ -1,4 +1,4 @@
-// The styles that the cards of the course share.
+// The styles that the cards of lessons share.
 
 import { css } from "lit";
 

@@ -16,7 +16,7 @@ export interface Example {
 }
 
 /** The name of an example: the comment in its first line, or else its file name. */
-const named = (path: string, code: string) => {
+const exampleName = (path: string, code: string) => {
   const name =
     /^\/\/ (\S.{2,60})\n/.exec(code)?.[1] ?? (/([^/]+)\.js$/.exec(path)?.[1] ?? path).replaceAll(/[-_]/g, " ");
   return name.charAt(0).toUpperCase() + name.slice(1);
@@ -24,7 +24,7 @@ const named = (path: string, code: string) => {
 
 /** The examples. Word count comes first, since it is the best known. */
 export const EXAMPLES: readonly Example[] = Object.entries(files)
-  .map(([path, code]): Example => ({ name: named(path, code), code }))
+  .map(([path, code]): Example => ({ name: exampleName(path, code), code }))
   .sort((one, other) => Number(/^word count/i.test(other.name)) - Number(/^word count/i.test(one.name)));
 
 export type Input = JobInput["inputs"][number];

@@ -163,16 +163,16 @@ export class JobForm extends LitElement {
   #program() {
     const problem = this.#problem;
     return html`
-      <label class="field">Begin with<select aria-label="Example" title="Replaces the program by an example; Ctrl Z undoes that" @change=${this.#begin}>
+      <label class="field">Begin with<select aria-label="Example" title="Replaces the program by an example; Ctrl Z undoes that" @change=${this.#takeExample}>
         <option value="" ?selected=${!EXAMPLES.some(({ code }) => code === draft.code)}>the program below</option>
         ${EXAMPLES.map(({ name, code }, i) => html`<option value=${i} ?selected=${code === draft.code}>${name}</option>`)}</select></label>
       ${this.#editor(problem)}
       <p class="fine">Define <code>map(key, value, emit)</code> and <code>reduce(key, values)</code>; <code>combine</code>, <code>partition(key, n)</code> and <code>count(name)</code> if you like. Keys are texts. Values are texts, numbers, true, false, lists or plain objects, and <code>reduce</code> gets them as they were emitted. <kbd class="shown">Ctrl Enter</kbd> (<kbd class="shown">⌘ Enter</kbd>) runs it. Tab indents: press Escape, then Tab, to leave the editor.</p>
-      ${problem ? html`<p class="hold problem" role=${this.found ? "alert" : nothing}>${place(problem)}${problem.message}</p>` : nothing}
+      ${problem ? html`<p class="hold problem" role=${this.found ? "alert" : nothing}>${positionText(problem)}${problem.message}</p>` : nothing}
       ${
         problem && this.found?.job
           ? html`<p class="fine">The program was tried on “${sample(this.found.job).name}” alone, before the job begins.
-            <button type="button" title="It may be right about the whole text" @click=${this.#anyway}>Run it all the same</button></p>`
+            <button type="button" title="It may be right about the whole text" @click=${this.#runAnyway}>Run it all the same</button></p>`
           : nothing
       }`;
   }
@@ -193,7 +193,7 @@ export class JobForm extends LitElement {
     this.editor = (await loadEditor(this.connection)) ? "here" : "missing";
   }
 
-  #begin(event: Event) {
+  #takeExample(event: Event) {
     const example = EXAMPLES[Number(textOf(event) || -1)];
     if (example) this.#set({ code: example.code });
   }
@@ -221,7 +221,7 @@ export class JobForm extends LitElement {
       const { reduceTasks, records, combine, skipBadRecords } = draft;
       const inputs = await inputsOf(draft);
       const job = { app: appOf(draft), reduceTasks, records, combine, skipBadRecords, inputs };
-      if (draft.app === "script" && !(await this.#isProgram(job))) return;
+      if (draft.app === "script" && !(await this.#checkProgram(job))) return;
       await this.submit(job);
     } catch (error) {
       if (!(error instanceof Handled)) this.wrong = errorText(error);
@@ -231,7 +231,7 @@ export class JobForm extends LitElement {
   }
 
   /** Checks the program, and tries it on one small text: a mistake in `reduce` would otherwise show only after all maps. */
-  async #isProgram(job: JobInput): Promise<boolean> {
+  async #checkProgram(job: JobInput): Promise<boolean> {
     const { code } = draft;
     const wrong = await this.connection.checkScript(code);
     const problem = wrong ?? (await this.connection.tryJob({ ...job, inputs: [sample(job)] }));
@@ -239,7 +239,7 @@ export class JobForm extends LitElement {
     return !problem;
   }
 
-  readonly #anyway = async () => {
+  readonly #runAnyway = async () => {
     const job = this.found?.job;
     this.found = null;
     if (job) await this.submit(job).catch(() => {});
@@ -254,7 +254,7 @@ function sample({ inputs, records }: JobInput): Input {
 }
 
 /** `line 3, column 7: `, or what is known of it. */
-export function place({ line, column }: { line: number | null; column: number | null }): string {
+export function positionText({ line, column }: { line: number | null; column: number | null }): string {
   if (line === null) return "";
   return column === null ? `line ${line}: ` : `line ${line}, column ${column}: `;
 }

@@ -41,8 +41,8 @@ function matching(lines: readonly string[], sought: string): readonly string[] {
   if (wanted === "") return lines;
   const found = lines.filter((line) => line.toLowerCase().includes(wanted));
   // Whole words come first: a search for whale should not begin with whaleboat.
-  return found.sort((a, b) => Number(starts(b, wanted)) - Number(starts(a, wanted)));
+  return found.sort((a, b) => Number(startsWithWord(b, wanted)) - Number(startsWithWord(a, wanted)));
 }
 
-const starts = (line: string, word: string) =>
+const startsWithWord = (line: string, word: string) =>
   line.toLowerCase().startsWith(`${word} `) || line.toLowerCase().startsWith(`${word}\t`);

@@ -4,38 +4,38 @@ import { css, html, nothing, type TemplateResult } from "lit";
 import type { Job, Task } from "splitbrain";
 import { nameIn, type View } from "../engine/view.js";
 import { inWords, seconds, span } from "../model/format.js";
-import { again, application, done, isOver, marks, standing, whatNext } from "../model/jobs.js";
-import { place } from "./form.js";
+import { application, countDone, isOver, repetitions, taskInWords, tileClasses, whatNext } from "../model/jobs.js";
+import { positionText } from "./form.js";
 
 export interface JobActions {
   /** Whether this run may run no programs. */
   readonly refused: boolean;
-  ahead(): void;
+  runToEnd(): void;
   edit(code: string): void;
   resubmit: (() => void) | null;
 }
 
 export function progressView(view: View, job: Job, actions: JobActions): TemplateResult {
   const name = (node: number) => nameIn(view.frame, node);
-  const repeated = again(job);
+  const repeated = repetitions(job);
   return html`<section>
-    <h2>${application(job.app).label}, submitted at ${seconds(job.submittedAt)}${when(view, job)}</h2>
+    <h2>${application(job.app).label}, submitted at ${seconds(job.submittedAt)}${durationText(view, job)}</h2>
     ${loading(job)}${phase("map", job.maps)}${phase("reduce", job.reduces)}
-    <div class="tiles" role="img" aria-label="Tasks: ${done(job.maps)} of ${job.maps.length} maps and ${done(job.reduces)} of ${job.reduces.length} reduces done, ${job.reissued} re-issued, ${job.backups} backups, ${job.lost} lost">
-      ${[...job.maps, ...job.reduces].map((task, i) => html`<i class="${marks(task)}${i < job.maps.length ? "" : " reduce"}" title="${task.input}: ${standing(task, name)}"></i>`)}
+    <div class="tiles" role="img" aria-label="Tasks: ${countDone(job.maps)} of ${job.maps.length} maps and ${countDone(job.reduces)} of ${job.reduces.length} reduces done, ${job.reissued} re-issued, ${job.backups} backups, ${job.lost} lost">
+      ${[...job.maps, ...job.reduces].map((task, i) => html`<i class="${tileClasses(task)}${i < job.maps.length ? "" : " reduce"}" title="${task.input}: ${taskInWords(task, name)}"></i>`)}
     </div>
     <div class="legend" aria-hidden="true"><span><i></i>idle map</span><span><i class="reduce"></i>idle reduce</span><span><i class="running"></i>running</span><span><i class="done"></i>done</span><span><i class="again"></i>given out again</span><span><i class="running backup"></i>with a backup</span><span><i class="failed"></i>failed</span></div>
     ${repeated.length > 0 ? html`<p class="hold">${repeated.join(" · ")}</p>` : nothing}
     ${failure(job, actions)}${verdict(job)}
     ${job.unportable ? html`<p class="soft">The program reached a limit of memory or stack, or was not run here. Such limits differ between machines, so from this moment on the run may differ on another machine.</p>` : nothing}
-    ${isOver(job) ? nothing : ahead(actions)}
+    ${isOver(job) ? nothing : runToEndButton(actions)}
   </section>`;
 }
 
-const ahead = (actions: JobActions) =>
-  html`<div class="row"><button title="As fast as this machine can; it can be cancelled at any time" @click=${actions.ahead}>Run to the end</button></div>`;
+const runToEndButton = (actions: JobActions) =>
+  html`<div class="row"><button title="As fast as this machine can; it can be cancelled at any time" @click=${actions.runToEnd}>Run to the end</button></div>`;
 
-function when(view: View, job: Job): string {
+function durationText(view: View, job: Job): string {
   const took = span((job.doneAt ?? view.now) - job.submittedAt);
   if (job.phase === "failed") return `, failed after ${took}`;
   return job.doneAt === null ? `, running for ${took}` : `, done in ${took}`;
@@ -47,14 +47,14 @@ const loading = (job: Job) =>
     : nothing;
 
 function phase(name: string, tasks: readonly Task[]) {
-  const finished = done(tasks);
+  const finished = countDone(tasks);
   return html`<div class="phase"><span>${name}</span><progress max=${Math.max(1, tasks.length)} .value=${finished} aria-label="${name} tasks done"></progress><span class="number fine">${finished} of ${tasks.length}</span></div>`;
 }
 
 function failure(job: Job, actions: JobActions) {
   const { failure, code } = job;
   if (job.phase !== "failed" || !failure) return nothing;
-  return html`<div class="trouble" role="alert"><p><b>The job failed</b> in ${failure.task}: ${place(failure)}${failure.message}</p>
+  return html`<div class="trouble" role="alert"><p><b>The job failed</b> in ${failure.task}: ${positionText(failure)}${failure.message}</p>
     <p class="soft">${whatNext(job, actions.refused)}</p>
     <div class="row">${code === null || actions.refused ? nothing : html`<button class="primary" title="The program, at the line that failed" @click=${() => actions.edit(code)}>Edit</button>`}
     ${actions.resubmit ? html`<button title="The same job once more" @click=${actions.resubmit}>Submit again</button>` : nothing}</div></div>`;
@@ -86,7 +86,7 @@ const WAITS = {
 /** The state of a job while no coordinator hands out its tasks. */
 export function waitingView(wait: Wait, actions: JobActions): TemplateResult {
   const [title, words] = WAITS[wait];
-  return html`<section><h2>${title}</h2><p role="status">${words}</p>${wait === "restart" ? nothing : ahead(actions)}</section>`;
+  return html`<section><h2>${title}</h2><p role="status">${words}</p>${wait === "restart" ? nothing : runToEndButton(actions)}</section>`;
 }
 
 /** The state of a job that was lost when its coordinator crashed. */

@@ -21,24 +21,24 @@ export function workersView(view: View, connection: Connection): TemplateResult 
     <table class="workers" aria-label="Workers"><thead><tr><th scope="col">node</th><th scope="col">doing</th><th scope="col">done</th><th scope="col">speed</th><th scope="col"><span class="hidden-text">Crash or restart</span></th></tr></thead>
     <tbody>${nodes.map(
       (node) => html`<tr><th scope="row" title=${node.name}><b>${shortName(node)}</b></th>
-      <td>${node.status === "down" ? html`<span class="hold">crashed</span>` : node.kind === "coordinator" ? coordinator(node) : work(node)}</td>
+      <td>${node.status === "down" ? html`<span class="hold">crashed</span>` : node.kind === "coordinator" ? coordinatorState(node) : workerState(node)}</td>
       <td>${node.kind === "worker" ? doneBy(view.frame.job, node.id) : ""}</td>
-      <td>${node.kind === "worker" && node.status !== "down" ? speed(node, connection) : nothing}</td>
-      <td>${crash(node, connection)}</td></tr>`,
+      <td>${node.kind === "worker" && node.status !== "down" ? speedChoice(node, connection) : nothing}</td>
+      <td>${crashButton(node, connection)}</td></tr>`,
     )}</tbody></table></section>`;
 }
 
-const coordinator = (node: Node) =>
+const coordinatorState = (node: Node) =>
   html`${seatOf(node)}${node.coordinator?.seat === "in-charge" ? html`<div class="fine">keeps its state in the servers' log</div>` : nothing}`;
 
-function work(node: Node) {
+function workerState(node: Node) {
   const task = node.worker?.task;
   const doing = node.worker?.doing ?? "";
   if (!task) return html`<span class="soft">${doing || "no task"}</span>`;
   return html`${task.phase} ${task.number}${nth(task.attempt) > 1 ? ", again" : ""}${doing ? html`<div class="fine">${doing}</div>` : nothing}`;
 }
 
-function speed(node: Node, connection: Connection) {
+function speedChoice(node: Node, connection: Connection) {
   const now = node.worker?.speed ?? 100;
   const offered = SPEEDS.some(([percent]) => percent === now) ? SPEEDS : [...SPEEDS, [now, `${now}%`] as const];
   return html`<select aria-label="Speed of ${node.name}" title="How fast ${node.name} computes. Backup tasks help against slow workers (§3.6)" class=${now === 100 ? nothing : "changed"}
@@ -46,7 +46,7 @@ function speed(node: Node, connection: Connection) {
     ${offered.map(([percent, words]) => html`<option value=${percent} .selected=${percent === now}>${words}</option>`)}</select>`;
 }
 
-function crash(node: Node, connection: Connection) {
+function crashButton(node: Node, connection: Connection) {
   const down = node.status === "down";
   return html`<button aria-label="${down ? "Restart" : "Crash"} ${node.name}" title="${down ? `${node.name} starts again with the contents of its disk` : `${node.name} stops at once and loses what is not on its disk`}"
     @click=${() => void connection.act({ do: down ? "restart" : "crash", node: node.id })}>${down ? "Restart" : "Crash"}</button>`;

@@ -1,4 +1,4 @@
-// What can be done to a node or a message, as a list of buttons: the usual things first, the rest for whoever looks for it.
+// What can be done to a node or a message, as a list of buttons: the common ones first, then the rare ones.
 
 import type { Action, Flight, Frame, Node } from "splitbrain";
 import { nameIn } from "../engine/view.js";

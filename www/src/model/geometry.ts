@@ -16,6 +16,7 @@ export const polar = (centre: Point, r: number, angle: number): Point => ({
   y: centre.y - r * Math.cos(angle),
 });
 
+/** The point at the part `t` of the way from `a` to `b`. */
 export const between = (a: Point, b: Point, t: number): Point => ({
   x: a.x + (b.x - a.x) * t,
   y: a.y + (b.y - a.y) * t,

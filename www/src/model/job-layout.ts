@@ -13,6 +13,7 @@ export interface Ground {
   readonly pitch: { readonly x: number; readonly y: number };
 }
 
+/** The nodes of MapReduce, and the number of tasks. */
 export interface Party {
   /** The nodes that workers talk to: the coordinators and the store. */
   readonly heads: readonly NodeId[];
@@ -84,7 +85,7 @@ export function groundBelow(place: Box, party: Party, narrow: boolean, put: PutC
 const WORDED = { width: 84, most: 150, height: 50 };
 
 /** Places MapReduce on the whole stage: a few tasks with words on their tiles, and large cards for the workers. */
-export function workshop(place: Box, { heads, workers, tasks }: Party, put: PutCard): Ground {
+export function groundOnWholeStage(place: Box, { heads, workers, tasks }: Party, put: PutCard): Ground {
   const wide = Math.min(WORDED.most, place.width / Math.max(1, tasks));
   const isWorded = wide >= WORDED.width;
   const tiles = {

@@ -81,15 +81,15 @@ export const application = (name: string): Application =>
 export const keyOf = ({ opened, frame: { moment, job } }: View): string =>
   job ? `${opened} ${moment.branch} ${job.id} ${job.submittedAt}` : "";
 
-export const done = (tasks: readonly Task[]): number => tasks.filter((task) => task.state === "done").length;
+export const countDone = (tasks: readonly Task[]): number => tasks.filter((task) => task.state === "done").length;
 
 /** How many of a job's tasks count as done by a worker. That does not change when the worker crashes. */
 export const doneBy = (job: Job | null, worker: number): number =>
-  done([...(job?.maps ?? []), ...(job?.reduces ?? [])].filter((task) => task.worker === worker));
+  countDone([...(job?.maps ?? []), ...(job?.reduces ?? [])].filter((task) => task.worker === worker));
 
 /** The progress of a job, from 0 to 1. */
-export const part = (job: Job | null): number =>
-  job ? (done(job.maps) + done(job.reduces)) / Math.max(1, job.maps.length + job.reduces.length) : 0;
+export const fractionDone = (job: Job | null): number =>
+  job ? (countDone(job.maps) + countDone(job.reduces)) / Math.max(1, job.maps.length + job.reduces.length) : 0;
 
 export const isOver = (job: Job | null): boolean => job === null || job.phase === "done" || job.phase === "failed";
 
@@ -116,7 +116,7 @@ export function whatNext({ code, failure }: Job, refused: boolean): string {
 }
 
 /** The CSS classes of a task's tile. Each has a shape besides its colour. */
-export function marks(task: Task): string {
+export function tileClasses(task: Task): string {
   const again = nth(task.attempt) > 1 ? " again" : "";
   if (task.state === "done") return `done${again}`;
   if (task.state === "running") return `running${task.backup === null ? "" : " backup"}${again}`;
@@ -124,7 +124,7 @@ export function marks(task: Task): string {
 }
 
 /** The state of a task in words. */
-export function standing(task: Task, name: (node: number) => string): string {
+export function taskInWords(task: Task, name: (node: number) => string): string {
   const by = task.worker !== null && task.state !== "idle" ? ` by ${name(task.worker)}` : "";
   const backup = task.backup !== null ? `, backup on ${name(task.backup)}` : "";
   const attempt = nth(task.attempt) > 1 ? `, attempt ${nth(task.attempt)}` : "";
@@ -133,7 +133,7 @@ export function standing(task: Task, name: (node: number) => string): string {
 }
 
 /** How many tasks were repeated, and why; empty if none was. */
-export function again(job: Job): string[] {
+export function repetitions(job: Job): string[] {
   const told: string[] = [];
   if (job.reissued > 0) told.push(`${job.reissued} re-issued`);
   if (job.backups > 0) told.push(count(job.backups, "backup"));

@@ -4,7 +4,7 @@
 import type { NodeId } from "splitbrain";
 import { angleOf, ellipse } from "./ellipse.js";
 import { type Point, polar } from "./geometry.js";
-import { type Ground, groundBelow, groundHeight, type Party, workshop } from "./job-layout.js";
+import { type Ground, groundBelow, groundHeight, groundOnWholeStage, type Party } from "./job-layout.js";
 
 export interface Shape {
   readonly servers: number;
@@ -108,7 +108,7 @@ export function layout(room: number, height: number, shape: Shape): Layout {
   const ringHeight = alone ? 0 : narrow ? Math.min(width - 30, free) : Math.max(240, height - below - 6);
   const ringWidth = narrow || clients === 0 ? width : width - CLIENT.width - margin;
   const { centre, r, wide, nodeR, timerR } =
-    narrow && height > 0 ? low(width, ringHeight, onRing) : ring(ringWidth, ringHeight, onRing, narrow);
+    narrow && height > 0 ? flatRing(width, ringHeight, onRing) : ring(ringWidth, ringHeight, onRing, narrow);
   const total = narrow ? Math.max(height, ringHeight + beside) : Math.max(height, ringHeight + below);
 
   const firstOther = servers + clients + (shape.workers > 0 ? heads + shape.workers : 0);
@@ -173,9 +173,17 @@ export function partyOf({ servers, clients, coordinators = 1, workers, tasks }: 
 export function jobAlone(stage: Pick<Layout, "width" | "height" | "narrow">, place: Box, party: Party): Layout {
   const { put, ...places } = emptyPlaces();
   const ring = { centre: { x: stage.width / 2, y: stage.height / 2 }, r: 0 };
-  return { ...stage, ...places, ring, nodeR: SMALLEST, timerR: SMALLEST, ground: workshop(place, party, put) };
+  return {
+    ...stage,
+    ...places,
+    ring,
+    nodeR: SMALLEST,
+    timerR: SMALLEST,
+    ground: groundOnWholeStage(place, party, put),
+  };
 }
 
+/** The centre and the radius of the largest ring that fits with its labels, and the size of its servers. */
 function ring(width: number, height: number, servers: number, narrow: boolean) {
   // With an odd number of servers the ring reaches less far down than up. What is centred is the ring as it is drawn, not its circle.
   const down = servers > 1 && servers % 2 === 1 ? Math.cos(Math.PI / servers) : 1;
@@ -198,7 +206,7 @@ function ring(width: number, height: number, servers: number, narrow: boolean) {
 }
 
 /** A ring that has to be wider than high, with labels above its first server and under the others. */
-function low(width: number, height: number, servers: number) {
+function flatRing(width: number, height: number, servers: number) {
   const found = ellipse(servers, 33, { width, height: height - 2 * LABEL }, 8);
   return { ...found, centre: { x: found.centre.x, y: found.centre.y + LABEL } };
 }

@@ -18,7 +18,7 @@ export function tellLosses(rows: readonly LogRow[], now: number, name: (node: No
     if (!lost) continue;
     const many = lost.entries.length > 1;
     const what = `${entries(lost.entries)} ${many ? "are" : "is"} gone from`;
-    const why = lost.leader === null ? crashed(many) : replaced(row, lost, name(lost.leader));
+    const why = lost.leader === null ? crashReason(many) : replacementReason(row, lost, name(lost.leader));
     const key = JSON.stringify([what, why]);
     servers.set(key, [...(servers.get(key) ?? []), name(row.server)]);
   }
@@ -35,9 +35,9 @@ function entries(lost: readonly Entry[]): string {
   return `${first === last ? `Entry ${first}` : `Entries ${first} to ${last}`} of term${terms.length > 1 ? "s" : ""} ${list(terms)}`;
 }
 
-const crashed = (many: boolean) => `the server crashed before ${many ? "they were" : "it was"} on its disk`;
+const crashReason = (many: boolean) => `the server crashed before ${many ? "they were" : "it was"} on its disk`;
 
-function replaced(row: LogRow, lost: Lost, leader: string): string {
+function replacementReason(row: LogRow, lost: Lost, leader: string): string {
   const places = new Set(lost.entries.map(({ index }) => index));
   const [first, ...more] = row.entries.filter(({ index }) => places.has(index));
   if (!first) return `the leader ${leader} does not have ${lost.entries.length > 1 ? "them" : "it"}`;

@@ -11,11 +11,11 @@ export function partOf({ members: { voters, next } }: Pick<Frame, "members">, se
 }
 
 /** How many servers are in one of these lists and not in the other. */
-export const differ = (some: readonly NodeId[], others: readonly NodeId[]): number =>
+export const countDifferent = (some: readonly NodeId[], others: readonly NodeId[]): number =>
   some.filter((one) => !others.includes(one)).length + others.filter((one) => !some.includes(one)).length;
 
 /** Why the members cannot change at this moment, as a sentence; null if they can. */
-export const whyNot = ({ frame, config }: { frame: Frame; config: Config }): string | null =>
+export const whyNoChange = ({ frame, config }: { frame: Frame; config: Config }): string | null =>
   config.program
     ? "The servers run a program of yours, which cannot change its members."
     : frame.leader === null
@@ -25,7 +25,7 @@ export const whyNot = ({ frame, config }: { frame: Frame; config: Config }): str
         : null;
 
 /** The leader is asked to make these servers the members; nothing if no server leads. */
-export const change = ({ leader }: Frame, voters: NodeId[], single: boolean): Action[] =>
+export const changeMembers = ({ leader }: Frame, voters: NodeId[], single: boolean): Action[] =>
   leader === null
     ? []
     : [{ do: "members", node: leader, voters: voters.sort((a, b) => a - b), ...(single ? { single } : {}) }];
@@ -34,5 +34,5 @@ export const change = ({ leader }: Frame, voters: NodeId[], single: boolean): Ac
 export function toggled(frame: Frame, server: NodeId): Action[] {
   const { voters } = frame.members;
   const others = voters.filter((one) => one !== server);
-  return change(frame, others.length < voters.length ? others : [...others, server], true);
+  return changeMembers(frame, others.length < voters.length ? others : [...others, server], true);
 }

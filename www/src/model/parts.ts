@@ -26,9 +26,9 @@ export const CONTROLS = {
 export type Control = keyof typeof CONTROLS;
 
 export interface Parts {
-  /** Whether this is the laboratory. It also has the keys, the course and all dialogs. */
+  /** Whether this is the laboratory. It also has the keys, the lessons and all dialogs. */
   readonly all: boolean;
-  /** Whether the laboratory shows only the cluster until somebody asks for more. */
+  /** Whether the laboratory shows only the cluster until the visitor asks for more. */
   readonly small: boolean;
   readonly controls: ReadonlySet<Control>;
   readonly panels: readonly Tab[];
@@ -56,18 +56,18 @@ export const PANELS = ALL.panels.filter((panel) => panel !== "stories" && panel 
 
 export const NONE: Parts = { all: false, small: false, controls: new Set(), panels: [] };
 
-/** Reads what an author has written, such as `step, crash`. Throws if it has a name that there is not. */
+/** Reads what an author has written, such as `step, crash`. Throws if it has an unknown name. */
 export function partsOf(controls: string | null, panels: string | null): Parts {
   if (controls === "all") return ALL;
   return {
     all: false,
     small: false,
-    controls: new Set(chosen(controls, names, "control")),
-    panels: chosen(panels, PANELS, "panel"),
+    controls: new Set(parseNames(controls, names, "control")),
+    panels: parseNames(panels, PANELS, "panel"),
   };
 }
 
-function chosen<T extends string>(text: string | null, known: readonly T[], what: string): T[] {
+function parseNames<T extends string>(text: string | null, known: readonly T[], what: string): T[] {
   return (text ?? "")
     .split(/[\s,]+/)
     .filter(Boolean)

@@ -1,4 +1,4 @@
-// The record of a test of the course: its notes as lanes of a chart, and our own test of the same name.
+// The record of one of MIT's tests: its notes as lanes of a chart, and our own test of the same name.
 
 import type { LabTest, TestNote } from "splitbrain/extras";
 import type { Lane } from "../chart/bars.js";
@@ -38,19 +38,19 @@ export function noteLanes(notes: readonly TestNote[], rows: readonly string[], a
 const BEFORE: Readonly<Record<string, string>> = { "3A": "2A", "3B": "2B", "3C": "2C", "3D": "2D" };
 
 /** A test's function without the part that it belongs to: `TestReElection3A` is `reelection` of `3A`. */
-function named(test: string): [name: string, part: string] {
+function splitTestName(test: string): [name: string, part: string] {
   const [, name = test, part = ""] = /^Test(.*?)(\d[A-D])?$/.exec(test) ?? [];
-  // The course itself writes a name with and without its last `s`.
+  // MIT itself writes a name with and without its last `s`.
   return [name.toLowerCase().replace(/s$/, ""), part];
 }
 
-/** Our tests of the function that a record names. One function of the course can be several tests. */
+/** Our tests of the function that a record names. One of MIT's functions can be several tests. */
 export function ourTests(tests: readonly LabTest[], test: string): LabTest[] {
   const same = tests.filter((one) => one.function === test);
   if (same.length > 0) return same;
-  const [name, part] = named(test);
+  const [name, part] = splitTestName(test);
   return tests.filter((one) => {
-    const [ours, of] = named(one.function);
+    const [ours, of] = splitTestName(one.function);
     return ours === name && of === (BEFORE[part] ?? part);
   });
 }

@@ -29,7 +29,7 @@ export function whyNothing(frame: Frame, id: NodeId, key: keyof ReturnType<typeo
     : `${name} waits for nothing at this moment, so it has no timer that could run out.`;
 }
 
-/** The timers of a node that mean something, the election timer first. A program of the visitor's own wakes up whenever it likes. */
+/** The timers of a node that a user can fire, the election timer first. A guest's "wake" timer is left out: it has no meaning in Raft. */
 export const timersOf = ({ timers }: Node): Node["timers"] =>
   timers
     .filter(({ name }) => name !== "wake")

@@ -1,4 +1,4 @@
-// The names of the course's labs over the years. The engine's tests of Raft and of the service with sessions have the names that they had
+// The names of MIT's labs over the years. The engine's tests of Raft and of the service with sessions have the names that they had
 // until 2023; those that are new since 2025 have the names of today.
 
 import { store, stored } from "../dom/storage.js";

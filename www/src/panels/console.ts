@@ -74,16 +74,18 @@ export class Console extends LitElement {
         </div>
         ${
           this.typed.trim() === ""
-            ? this.#offer("Example", examples, "Write this into the line", (example) => this.#put(example))
+            ? this.#suggestions("Example", examples, "Write this into the line", (example) =>
+                this.#writeAndFocus(example),
+              )
             : choices.length === 0 || isComplete
               ? nothing
-              : this.#offer("Completion", choices, "Complete it (Tab)", (word) => this.#complete([word]))
+              : this.#suggestions("Completion", choices, "Complete it (Tab)", (word) => this.#complete([word]))
         }
         <p id="remark" class="hold" role="alert" ?hidden=${this.remark === ""}>${this.remark}</p>
       </form>`;
   }
 
-  #offer(name: string, texts: readonly string[], title: string, choose: (text: string) => void) {
+  #suggestions(name: string, texts: readonly string[], title: string, choose: (text: string) => void) {
     return html`<div class="row small" role="group" aria-label="${name}s">${texts
       .slice(0, OFFERED)
       .map(
@@ -118,10 +120,10 @@ export class Console extends LitElement {
   }
 
   #complete(choices: readonly string[]) {
-    this.#put(completed(this.typed, choices));
+    this.#writeAndFocus(completed(this.typed, choices));
   }
 
-  #put(line: string) {
+  #writeAndFocus(line: string) {
     this.#write(line);
     this.line?.focus();
   }

@@ -136,7 +136,7 @@ export class Facts extends Panel {
   }
 
   /** A link from a client's pending operation to its way. */
-  #followed(client: number, life: number, { number, text }: { number: number; text: string }) {
+  #operationLink(client: number, life: number, { number, text }: { number: number; text: string }) {
     return html`<button class="link" title="Follow its way" @click=${() => send(this, "sb-follow", { client, life, number })}>#${number} ${text}</button>`;
   }
 
@@ -147,7 +147,7 @@ export class Facts extends Panel {
     return html`
       <dt>session</dt><dd>${client.session}</dd>
       <dt>next number</dt><dd>${client.next}</dd>
-      <dt>pending</dt><dd>${client.pending ? this.#followed(node.id, client.life, client.pending) : "nothing"}</dd>
+      <dt>pending</dt><dd>${client.pending ? this.#operationLink(node.id, client.life, client.pending) : "nothing"}</dd>
       <dt>attempt</dt><dd>${client.pending ? `${client.pending.attempt}, to ${nameIn(frame, client.pending.to)}` : "–"}</dd>
       <dt>leader known</dt><dd>${nameIn(frame, client.leaderHint)}</dd>
       <dt>queued</dt><dd>${client.queued}</dd>

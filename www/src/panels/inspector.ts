@@ -4,14 +4,14 @@ import { css, html, nothing, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { Action, Flight, Frame, Node, NodeId } from "splitbrain";
 import { crashInWrite } from "../dialogs/break-menu.js";
-import { choose, linkTable, linkTableStyle } from "../dialogs/link-table.js";
+import { choiceList, linkTable, linkTableStyle } from "../dialogs/link-table.js";
 import { isNarrow, send } from "../dom/dom.js";
 import { nameIn, nodeOf } from "../engine/view.js";
 import type { Allowed } from "../lessons/acts.js";
 import { type Deed, deedsTo, deedsToFlight, moreDeedsTo } from "../model/deeds.js";
 import { DISKS, DRIFTS, driftName, peersOf, rangeName, SLOWNESS } from "../model/faults.js";
 import { span } from "../model/format.js";
-import { toggled, whyNot } from "../model/members.js";
+import { toggled, whyNoChange } from "../model/members.js";
 import { stateOf } from "../model/network.js";
 import type { Selection } from "../stage/context.js";
 import { fate } from "../stage/flights.js";
@@ -24,7 +24,7 @@ import { Panel } from "./panel.js";
 const ROOM = 800;
 
 /** Whether one direction of a link differs from the run's configuration. */
-const unlike = (frame: Frame, from: NodeId, to: NodeId) =>
+const isLinkChanged = (frame: Frame, from: NodeId, to: NodeId) =>
   stateOf(frame, from, to) !== "open" || frame.qualities.some((link) => link.from === from && link.to === to);
 
 @customElement("sb-inspector")
@@ -93,10 +93,10 @@ export class Inspector extends Panel {
 
   #frame(title: string, body: TemplateResult) {
     return html`<section aria-label="Inspector"><div class="row small"><h2>${title}</h2>
-      <button aria-label="Close the inspector" title="Deselect (Escape)" @click=${() => this.#choose(null)}>✕</button></div>${body}</section>`;
+      <button aria-label="Close the inspector" title="Deselect (Escape)" @click=${() => this.#select(null)}>✕</button></div>${body}</section>`;
   }
 
-  #choose(selection: Selection) {
+  #select(selection: Selection) {
     send(this, "sb-select", selection);
   }
 
@@ -109,12 +109,12 @@ export class Inspector extends Panel {
     return this.connection.story?.allowed(this.view) ?? null;
   }
 
-  #deed({ name, title, key, actions, why }: Deed) {
+  #deedButton({ name, title, key, actions, why }: Deed) {
     const no = why ?? this.#allowed?.refusal(actions) ?? null;
     const act = () => {
       this.#act(...actions);
       // On a phone the inspector covers the task, which says how to go on.
-      if (this.#allowed && isNarrow()) this.#choose(null);
+      if (this.#allowed && isNarrow()) this.#select(null);
     };
     return html`<button class=${this.#allowed && !no ? "primary" : ""} ?disabled=${no !== null} title=${no ?? (key ? `${title} (${key})` : title)} @click=${act}>${name}${key ? html` <kbd aria-hidden="true">${key}</kbd>` : nothing}</button>`;
   }
@@ -123,7 +123,7 @@ export class Inspector extends Panel {
   #task(to: string, deeds: readonly Deed[], allowed: Allowed) {
     const mine = deeds.filter(({ actions }) => allowed.has(actions));
     const reason = mine.map(({ why, actions }) => why ?? allowed.refusal(actions)).find(Boolean);
-    return html`${mine.length > 0 ? html`<div class="row task" role="group" aria-label="Do to ${to}">${mine.map((deed) => this.#deed(deed))}</div>` : nothing}
+    return html`${mine.length > 0 ? html`<div class="row task" role="group" aria-label="Do to ${to}">${mine.map((deed) => this.#deedButton(deed))}</div>` : nothing}
       ${reason || mine.length === 0 ? html`<p class="soft">${reason ?? `In this task nothing can be done to ${to}. ${allowed.may()}`}</p>` : nothing}`;
   }
 
@@ -139,7 +139,7 @@ export class Inspector extends Panel {
     const hasRoom = allowed === null && !isNarrow() && innerHeight >= ROOM;
     return this.#frame(
       title,
-      html`${allowed ? this.#task(node.name, [...deedsTo(this.view.frame, node), ...moreDeedsTo(node)], allowed) : this.#free(node)}
+      html`${allowed ? this.#task(node.name, [...deedsTo(this.view.frame, node), ...moreDeedsTo(node)], allowed) : this.#freePlayButtons(node)}
         ${this.#lostEntries(node)}
         ${allowed ? this.#pace(node, allowed) : nothing}
         ${allowed?.some("wipe") ? this.#wipe(node) : nothing}
@@ -155,15 +155,15 @@ export class Inspector extends Panel {
     return html`<sb-inside .connection=${this.connection} .node=${id} .step=${this.view.frame.moment.step} ?down=${status === "down"} ?playing=${this.playing}></sb-inside>`;
   }
 
-  #free(node: Node) {
-    return html`<div class="row small" role="group" aria-label="Do to ${node.name}">${deedsTo(this.view.frame, node).map((deed) => this.#deed(deed))}</div>
+  #freePlayButtons(node: Node) {
+    return html`<div class="row small" role="group" aria-label="Do to ${node.name}">${deedsTo(this.view.frame, node).map((deed) => this.#deedButton(deed))}</div>
       <details><summary>More to do to ${node.name}</summary>${this.#more(node)}</details>`;
   }
 
   #more(node: Node) {
     const { id, name, kind } = node;
     return html`<div class="row small" role="group" aria-label="More to do to ${name}">
-        ${moreDeedsTo(node).map((deed) => this.#deed(deed))}
+        ${moreDeedsTo(node).map((deed) => this.#deedButton(deed))}
         ${kind === "client" ? nothing : html`<button ?disabled=${node.status === "down"} title="Waits for its next write and crashes it there: what is not on disk is lost, and a large file is only partly written" @click=${() => void crashInWrite(this.connection, (one) => one.id === id)}>Crash in mid-write</button>`}
         ${kind === "server" ? this.#membership(node) : nothing}
       </div>
@@ -178,9 +178,9 @@ export class Inspector extends Panel {
     const may = (word: string) => !allowed || allowed.some(word);
     if (!(may("disk") || may("slow") || may("drift"))) return nothing;
     return html`<div class="fields small" role="group" aria-label="Pace of ${name}">
-        ${may("disk") && node.kind !== "client" ? html`<label>Disk write${choose(`Disk of ${name}`, DISKS, usualDisk ? null : node.disk, rangeName(node.disk), !usualDisk, (value) => this.#act({ do: "disk", node: id, latency: [...(value ?? config.diskLatency)] }))}</label>` : nothing}
-        ${may("slow") ? html`<label>Thinks for${choose(`Handling delay of ${name}`, SLOWNESS, node.slow, span(node.slow), node.slow > 0, (by) => this.#act({ do: "slow", node: id, by }))}</label>` : nothing}
-        ${may("drift") ? html`<label>Clock${choose(`Clock of ${name}`, DRIFTS, node.drift, driftName(node.drift), node.drift !== 0, (ppm) => this.#act({ do: "drift", node: id, ppm }))}</label>` : nothing}
+        ${may("disk") && node.kind !== "client" ? html`<label>Disk write${choiceList(`Disk of ${name}`, DISKS, usualDisk ? null : node.disk, rangeName(node.disk), !usualDisk, (value) => this.#act({ do: "disk", node: id, latency: [...(value ?? config.diskLatency)] }))}</label>` : nothing}
+        ${may("slow") ? html`<label>Thinks for${choiceList(`Handling delay of ${name}`, SLOWNESS, node.slow, span(node.slow), node.slow > 0, (by) => this.#act({ do: "slow", node: id, by }))}</label>` : nothing}
+        ${may("drift") ? html`<label>Clock${choiceList(`Clock of ${name}`, DRIFTS, node.drift, driftName(node.drift), node.drift !== 0, (ppm) => this.#act({ do: "drift", node: id, ppm }))}</label>` : nothing}
       </div>`;
   }
 
@@ -197,7 +197,8 @@ export class Inspector extends Panel {
     if (config.program) return nothing;
     const { voters } = frame.members;
     const isMember = voters.includes(id);
-    const why = whyNot(this.view) ?? (isMember && voters.length === 1 ? "A cluster needs at least one member." : null);
+    const why =
+      whyNoChange(this.view) ?? (isMember && voters.length === 1 ? "A cluster needs at least one member." : null);
     return html`<button ?disabled=${why !== null} title=${why ?? (isMember ? "The others go on without its vote (§6)" : "It gets the log, and then it votes (§6)")}
         @click=${() => this.#act(...toggled(frame, id))}>${isMember ? "Remove from" : "Add to"} the cluster</button>
       <button title="Choose who votes (m)" @click=${() => send(this, "sb-members", null)}>Members…<span class="hidden-text"> of the cluster</span> <kbd aria-hidden="true">m</kbd></button>`;
@@ -216,7 +217,9 @@ export class Inspector extends Panel {
   #links(node: Node) {
     const { frame, config } = this.view;
     const peers = peersOf(frame, node);
-    const unusual = peers.filter((peer) => unlike(frame, node.id, peer.id) || unlike(frame, peer.id, node.id));
+    const unusual = peers.filter(
+      (peer) => isLinkChanged(frame, node.id, peer.id) || isLinkChanged(frame, peer.id, node.id),
+    );
     const chosen = peers.find((peer) => peer.id === this.peer) ?? unusual[0] ?? peers[0];
     if (!chosen) return nothing;
     return html`<details><summary>Links, each direction on its own${unusual.length > 0 ? html`: <span class="hold">${unusual.length} changed</span>` : nothing}</summary>
@@ -239,7 +242,7 @@ export class Inspector extends Panel {
         (flight) =>
           html`<button @click=${() => {
             this.connection.pause();
-            this.#choose({ flight: flight.id });
+            this.#select({ flight: flight.id });
           }}>${nameIn(frame, flight.from)} → ${nameIn(frame, flight.to)}: ${flight.text}</button>`,
       )}</details>`;
   }
@@ -252,7 +255,7 @@ export class Inspector extends Panel {
     const allowed = this.#allowed;
     return this.#frame(
       `Message from ${nameIn(frame, flight.from)} to ${nameIn(frame, flight.to)}`,
-      html`${allowed ? this.#task("this message", deeds, allowed) : html`<div class="row small" role="group" aria-label="Do to this message">${deeds.map((deed) => this.#deed(deed))}</div>`}
+      html`${allowed ? this.#task("this message", deeds, allowed) : html`<div class="row small" role="group" aria-label="Do to this message">${deeds.map((deed) => this.#deedButton(deed))}</div>`}
         <dl><dt>kind</dt><dd>${flight.kind}</dd><dt>term</dt><dd>${flight.term ?? "–"}</dd><dt>says</dt><dd>${flight.text}</dd><dt>fate</dt><dd>${fate(flight, now)}</dd></dl>`,
     );
   }

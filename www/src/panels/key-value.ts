@@ -104,8 +104,8 @@ export class KeyValue extends Panel {
   }
 
   protected override willUpdate(changed: PropertyValues) {
-    if (this.connection.operations !== this.#many) {
-      this.connection.operations = this.#many;
+    if (this.connection.operations !== this.#operationsWanted) {
+      this.connection.operations = this.#operationsWanted;
       void this.connection.refresh();
     }
     if (changed.has("followed") && this.followed && "client" in this.followed) this.chosen = this.followed.client;
@@ -117,7 +117,7 @@ export class KeyValue extends Panel {
   protected override updated() {
     if (!this.#followedWay || this.followed === this.#shown) return;
     this.#shown = this.followed;
-    this.#light(this.#highlight);
+    this.#setHighlight(this.#highlight);
     this.renderRoot.querySelector(".follows")?.scrollIntoView({ block: "nearest" });
   }
 
@@ -126,7 +126,7 @@ export class KeyValue extends Panel {
     void this.updateComplete.then(() => this.renderRoot.querySelector<Console>("sb-console")?.focus());
   }
 
-  get #many(): number {
+  get #operationsWanted(): number {
     return this.all ? FURTHER : FOLLOWED;
   }
 
@@ -135,7 +135,7 @@ export class KeyValue extends Panel {
     return meant ? this.view.operations.find((one) => isOperation(one, meant)) : undefined;
   }
 
-  #light(highlight: Highlight | null) {
+  #setHighlight(highlight: Highlight | null) {
     send(this, "sb-highlight", highlight);
   }
 
@@ -206,10 +206,10 @@ export class KeyValue extends Panel {
   #history(node: Node) {
     const mine = this.view.operations.filter((way) => way.client === node.id);
     if (mine.length === 0) {
-      const far = (node.client?.next ?? 1) > 1 && !this.#coming;
+      const far = (node.client?.next ?? 1) > 1 && !this.#isLoading;
       return html`<section><div class="empty"><p>${
         far
-          ? `${node.name}'s operations lie further back than the last ${this.#many} of all clients. The History panel has them.`
+          ? `${node.name}'s operations lie further back than the last ${this.#operationsWanted} of all clients. The History panel has them.`
           : html`${node.name} has not sent an operation yet. Type <span class="mono">${this.#service === "versions" ? "put x 1 at 0" : "put x 1"}</span> and press Enter, then <span class="mono">get x</span>.`
       }</p></div></section>`;
     }
@@ -233,8 +233,8 @@ export class KeyValue extends Panel {
     const open = this.followed !== null && isOperation(way, this.followed);
     const reply = way.returned?.reply;
     const index = (way.logged.find((one) => one.node === way.committed?.node) ?? way.logged[0])?.index;
-    const light = () => this.#light(highlightOf(way));
-    const dim = () => this.#light(this.#highlight);
+    const light = () => this.#setHighlight(highlightOf(way));
+    const dim = () => this.#setHighlight(this.#highlight);
     return html`<tr class=${open ? "open" : ""} @pointerenter=${light} @pointerleave=${dim} @focusin=${light} @focusout=${dim}>
         <td class="mono soft" title="called at ${seconds(way.called.at)}">${way.number}</td>
         <td class="mono"><button class="link" aria-expanded=${open} title="Follow its way" @click=${() => this.#follow(way)}>${cut(way.text, 80)}</button></td>
@@ -254,12 +254,12 @@ export class KeyValue extends Panel {
   #follow(way: Way) {
     const { client, number, life } = way;
     const detail = this.followed && isOperation(way, this.followed) ? null : { client, number, life };
-    this.#light(detail && highlightOf(way));
+    this.#setHighlight(detail && highlightOf(way));
     send(this, "sb-follow", detail);
   }
 
   /** Whether the engine has not reported the operations yet. */
-  get #coming(): boolean {
+  get #isLoading(): boolean {
     return this.connection.operations === 0 || this.view.operations.length === 0;
   }
 
@@ -287,7 +287,7 @@ export class KeyValue extends Panel {
                 ? "no sessions"
                 : server.sessions.map(
                     (one) =>
-                      html`<div>last of ${nameIn(this.view.frame, one.client)}: ${this.#numbered(one.client, one.number)}${one.reply === null ? "" : html`, reply <span class="mono">${cut(one.reply, 18) || "(empty)"}</span>`}</div>`,
+                      html`<div>last of ${nameIn(this.view.frame, one.client)}: ${this.#operationLink(one.client, one.number)}${one.reply === null ? "" : html`, reply <span class="mono">${cut(one.reply, 18) || "(empty)"}</span>`}</div>`,
                   )
             }</div>
           </article>`;
@@ -297,7 +297,7 @@ export class KeyValue extends Panel {
   }
 
   /** The number of an operation, as a link to its way if the engine still reports it. */
-  #numbered(client: number, number: number) {
+  #operationLink(client: number, number: number) {
     const detail: OperationRef = { client, number };
     if (!this.view.operations.some((way) => isOperation(way, detail))) return `operation ${number}`;
     return html`<button class="link" title="Follow its way" @click=${() => send(this, "sb-follow", detail)}>operation ${number}</button>`;

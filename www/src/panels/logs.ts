@@ -27,7 +27,7 @@ const NARROWEST = 46;
 const LOST = 13;
 
 /** The room for the term of an entry. */
-const strip = ({ term }: Entry) => 6 + 7 * String(term).length;
+const termWidth = ({ term }: Entry) => 6 + 7 * String(term).length;
 
 interface Cursor {
   readonly row: number;
@@ -323,7 +323,7 @@ export class Logs extends Panel {
     return svg`<g class=${down ? "down" : ""}>
       <text class="server" x="0" y=${y + 10}>${nameIn(frame, row.server)}</text>
       ${this.#onDisk(row, y)}
-      ${this.#base(row, y, at)}
+      ${this.#snapshotBlock(row, y, at)}
       ${row.entries
         .filter((entry) => shown(entry.index))
         .map((entry) => {
@@ -332,12 +332,12 @@ export class Logs extends Panel {
           );
           const follow = entry.client === null ? nothing : () => this.#follow({ node: row.server, ...entry });
           return svg`<g class=${`entry h${hue(entry.term)} ${entry.index <= row.commitIndex ? "" : "open"} ${entry.client === null ? "" : "asked"}`} @click=${follow}>
-            <title>${this.#told(entry)}</title>
+            <title>${this.#entryText(entry)}</title>
             <rect x=${x(entry.index)} y=${y} width=${width} height=${CELL} rx="5" />
             ${at.differing.has(`${row.server}:${entry.index}`) ? svg`<rect class="differs" x=${x(entry.index)} y=${y} width=${width} height=${CELL} rx="5" />` : nothing}
-            <text class="term" x=${x(entry.index) + strip(entry) / 2} y=${y + 15}>${entry.term}</text>
-            <line class="rule" x1=${x(entry.index) + strip(entry)} x2=${x(entry.index) + strip(entry)} y1=${y + 1} y2=${y + CELL - 1} />
-            <text x=${x(entry.index) + (strip(entry) + width - ghost(entry.index)) / 2} y=${y + 14.5}>${cut(shorthand(entry.text), Math.max(1, Math.floor((width - strip(entry) - ghost(entry.index) - 2) / 6.6)))}</text>
+            <text class="term" x=${x(entry.index) + termWidth(entry) / 2} y=${y + 15}>${entry.term}</text>
+            <line class="rule" x1=${x(entry.index) + termWidth(entry)} x2=${x(entry.index) + termWidth(entry)} y1=${y + 1} y2=${y + CELL - 1} />
+            <text x=${x(entry.index) + (termWidth(entry) + width - ghost(entry.index)) / 2} y=${y + 14.5}>${cut(shorthand(entry.text), Math.max(1, Math.floor((width - termWidth(entry) - ghost(entry.index) - 2) / 6.6)))}</text>
             ${highlight || (this.cursor?.index === entry.index && logs.rows[this.cursor.row] === row) ? svg`<rect class="ring" x=${x(entry.index) - 1} y=${y - 1} width=${width + 2} height=${CELL + 2} rx="6" />` : nothing}
             ${entry.index > row.durableIndex ? svg`<circle class="unsaved" cx=${x(entry.index) + width - 3} cy=${y + 3} r="3.2" />` : nothing}
           </g>`;
@@ -357,7 +357,7 @@ export class Logs extends Panel {
 
   /** An entry that this log no longer has: small, crossed out, with its term. */
   #lost(entry: Entry, x: number, y: number) {
-    return svg`<g class=${`lost h${hue(entry.term)}`}><title>No longer here: ${this.#told(entry)}</title>
+    return svg`<g class=${`lost h${hue(entry.term)}`}><title>No longer here: ${this.#entryText(entry)}</title>
       <rect x=${x} y=${y + 3} width=${LOST} height=${CELL - 6} rx="3" />
       <text x=${x + LOST / 2} y=${y + 14}>${entry.term}</text>
       <line x1=${x + 2} x2=${x + LOST - 2} y1=${y + CELL - 5} y2=${y + 5} /></g>`;
@@ -365,7 +365,7 @@ export class Logs extends Panel {
 
   // ── Entries: their text, and the arrow keys ────────────────────────────────────────────────────────────────────────
 
-  #told(entry: Entry): string {
+  #entryText(entry: Entry): string {
     const { client, number } = entry;
     const asked = client === null ? "" : `, operation ${number ?? "?"} of ${nameIn(this.view.frame, client)}`;
     return `index ${entry.index}, term ${entry.term}: ${entry.text}${asked}`;
@@ -382,7 +382,7 @@ export class Logs extends Panel {
   get #underCursor(): string | undefined {
     const row = this.cursor && this.view.logs.rows[this.cursor.row];
     const entry = this.cursor && this.#entry(this.cursor.row, this.cursor.index);
-    return row && entry ? `${nameIn(this.view.frame, row.server)}, ${this.#told(entry)}` : undefined;
+    return row && entry ? `${nameIn(this.view.frame, row.server)}, ${this.#entryText(entry)}` : undefined;
   }
 
   readonly #key = (event: KeyboardEvent) => {
@@ -431,7 +431,7 @@ export class Logs extends Panel {
       : write.doneAt === null
         ? 1
         : Math.min(1, Math.max(0, (this.view.now - write.startedAt) / Math.max(1, write.doneAt - write.startedAt)));
-    // What a program of the visitor's own has saved is known to that program alone.
+    // What a guest has saved is known to the guest alone.
     const upto = this.view.config.program ? "" : `disk ${row.durableIndex}`;
     return svg`<text class=${row.durableIndex < row.lastIndex ? "saved behind" : "saved"} x="0" y=${y + 20}>${upto}</text>
       ${
@@ -444,7 +444,7 @@ export class Logs extends Panel {
   }
 
   /** The entries that a snapshot has replaced, as one block. */
-  #base(row: LogRow, y: number, { first, columns, pitch }: { first: number; columns: number; pitch: number }) {
+  #snapshotBlock(row: LogRow, y: number, { first, columns, pitch }: { first: number; columns: number; pitch: number }) {
     const base = row.first - 1;
     const last = Math.min(base, first + columns - 1);
     if (last < first) return nothing;

@@ -17,7 +17,7 @@ import {
   waitingView,
 } from "../mapreduce/progress.js";
 import { workersLook, workersView } from "../mapreduce/workers.js";
-import { keyOf, part } from "../model/jobs.js";
+import { fractionDone, keyOf } from "../model/jobs.js";
 import type { Theme } from "../model/palette.js";
 import { controls } from "../style/controls.js";
 import { Panel } from "./panel.js";
@@ -90,8 +90,8 @@ export class MapReduce extends Panel {
       return html`<section><div class="empty"><p>This cluster has no MapReduce workers. Start a new run (n) with some: four are enough to count the words of a book.</p></div></section>`;
     }
     const wait = waitsFor(view);
-    return html`${wait ? waitingView(wait, this.#actions) : nothing}${job ? this.#job(job) : wait ? nothing : this.#died()}
-      <section><sb-job-form .connection=${connection} .job=${job} ?claiming=${wait === "number"} @submitted=${this.#watch}></sb-job-form></section>
+    return html`${wait ? waitingView(wait, this.#actions) : nothing}${job ? this.#job(job) : wait ? nothing : this.#drawLostJob()}
+      <section><sb-job-form .connection=${connection} .job=${job} ?claiming=${wait === "number"} @submitted=${this.#onSubmitted}></sb-job-form></section>
       ${job ? nothing : workersView(view, connection)}`;
   }
 
@@ -103,7 +103,7 @@ export class MapReduce extends Panel {
       <section><sb-job-files .connection=${connection} .view=${view}></sb-job-files></section>`;
   }
 
-  #died() {
+  #drawLostJob() {
     const { config, frame, marks } = this.view;
     const coordinators = frame.nodes.filter((node) => node.kind === "coordinator");
     const replicated = config.coordinator === "replicated";
@@ -121,7 +121,7 @@ export class MapReduce extends Panel {
     const { last } = draft;
     return {
       refused: this.connection.programs === "refuse",
-      ahead: () => this.#ahead(),
+      runToEnd: () => this.#runToEnd(),
       edit: (code) => void this.form?.edit(code),
       resubmit: last && (() => void this.#resubmit(last)),
     };
@@ -134,7 +134,7 @@ export class MapReduce extends Panel {
     await this.form?.submit(last).catch(() => {});
   }
 
-  readonly #watch = () => {
+  readonly #onSubmitted = () => {
     this.#submitted = true;
     this.requestUpdate();
   };
@@ -146,12 +146,12 @@ export class MapReduce extends Panel {
     this.renderRoot.querySelector("section")?.scrollIntoView({ block: "nearest" });
   }
 
-  #ahead() {
+  #runToEnd() {
     void this.connection.runUntil(
       "Running the job",
       (view) => [null, "restart"].includes(waitsFor(view)) && isJudged(view.frame.job),
       PATIENCE,
-      (view) => part(view.frame.job),
+      (view) => fractionDone(view.frame.job),
     );
   }
 
@@ -160,7 +160,7 @@ export class MapReduce extends Panel {
   #output(job: Job) {
     if (job.phase !== "done") return nothing;
     if (this.output?.of !== keyOf(this.view)) {
-      void this.#fetch(keyOf(this.view));
+      void this.#fetchOutput(keyOf(this.view));
       return html`<section><p class="soft">Reading the output…</p></section>`;
     }
     return outputView(this.output.result, this.sought, (sought) => {
@@ -168,7 +168,7 @@ export class MapReduce extends Panel {
     });
   }
 
-  async #fetch(wanted: string) {
+  async #fetchOutput(wanted: string) {
     if (this.#asking) return;
     this.#asking = true;
     try {

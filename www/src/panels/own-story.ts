@@ -63,14 +63,14 @@ export class OwnStory extends Panel {
 
   override render() {
     const { problem, busy } = draft;
-    if (draft.text) void this.#fetch();
+    if (draft.text) void this.#fetchEditor();
     return html`<section aria-label="Your own story">
       <h2>Your own story</h2>
       <p class="soft">A story says how a cluster begins and what is done to it. Make one of the run on the stage, and put your words to it.</p>
       <div class="row">
         <button title="Writes the cluster and all that was done to it, up to this moment" ?disabled=${busy} @click=${() => void draft.write(this.connection)}>Make this run a story</button>
         <button title="Opens a story that was saved as a file" @click=${() => this.renderRoot.querySelector<HTMLInputElement>("input[type=file]")?.click()}>Open a file…</button>
-        <input type="file" accept="text/plain,.txt" hidden aria-label="Story file" @change=${this.#opened} />
+        <input type="file" accept="text/plain,.txt" hidden aria-label="Story file" @change=${this.#openFile} />
       </div>
       ${draft.text ? this.#draft() : nothing}
       ${problem ? html`<p class="hold" role="alert">${problem.line === null ? "" : `Line ${problem.line}: `}${withCode(problem.message)}</p>` : nothing}</section>`;
@@ -105,7 +105,7 @@ export class OwnStory extends Panel {
       @keydown=${(event: KeyboardEvent) => event.stopPropagation()}></textarea>`;
   }
 
-  async #fetch() {
+  async #fetchEditor() {
     if (this.editor !== "none") return;
     this.editor = "coming";
     const forms = labs.language().catch(() => null);
@@ -129,7 +129,7 @@ export class OwnStory extends Panel {
     });
   }
 
-  async #opened(event: Event) {
+  async #openFile(event: Event) {
     const file = fileOf(event);
     if (!file) return;
     const text =

@@ -1,4 +1,4 @@
-// The stories panel: the course with its chapters and how far the visitor has come, then all other stories.
+// The stories panel: the lessons by chapter and how far the visitor has come, then all other stories.
 
 import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
@@ -6,9 +6,9 @@ import { isChecked, textOf } from "../dom/dom.js";
 import { Handled } from "../engine/connection.js";
 import { type Listed, type Listing, listing } from "../engine/stories.js";
 import { ANSWERS } from "../lessons/answers.js";
-import { current, isChallenge, type Lesson, lessons, minutes, openStory } from "../lessons/contents.js";
+import { firstUnfinished, isChallenge, type Lesson, lessons, minutes, openStory } from "../lessons/contents.js";
 import { managed } from "../lessons/feats.js";
-import { keep, progress } from "../lessons/progress.js";
+import { progress, saveProgress } from "../lessons/progress.js";
 import { watch } from "../lessons/quiz.js";
 import { count, errorText, inWords } from "../model/format.js";
 import { controls } from "../style/controls.js";
@@ -201,14 +201,14 @@ export class Stories extends Panel {
       return html`<section><div class="empty"><p>${this.problem}</p><p><button title="Fetch the stories again" @click=${() => void this.#load()}>Try again</button></p></div></section>`;
     if (!this.listing) return html`<section><p class="soft" role="status">Fetching the course…</p></section>`;
     const all = lessons(this.listing);
-    return html`${this.#course(all, this.listing)} ${this.#feats()} ${this.#quiz()}
+    return html`${this.#chapters(all, this.listing)} ${this.#feats()} ${this.#quiz()}
       <sb-own-story .connection=${this.connection} .view=${this.view}></sb-own-story> ${this.#others(this.listing, all)}`;
   }
 
-  #course(all: readonly Lesson[], { course: chapters, stories }: Listing) {
+  #chapters(all: readonly Lesson[], { course: chapters, stories }: Listing) {
     const { done, last } = progress();
     const open = this.connection.story?.context.lesson ?? null;
-    const next = current(all, progress());
+    const next = firstUnfinished(all, progress());
     const begun = done.size > 0 || last !== null;
     return html`<section aria-label="Course">
       ${
@@ -264,17 +264,17 @@ export class Stories extends Panel {
     return html`<section><label class="quiz"><input type="checkbox" role="switch" .checked=${progress().quiz} aria-label="Quiz me" @change=${(
       event: Event,
     ) => {
-      keep({ quiz: isChecked(event) });
+      saveProgress({ quiz: isChecked(event) });
       watch(this.connection);
       this.requestUpdate();
     }} /><b>Quiz me in free play</b>
       <span>Before a crash, a cut or a heal plays out, the page asks what will happen.</span></label></section>`;
   }
 
-  /** The stories that are in no chapter, by folder. A search looks at those of the course too. */
+  /** The stories that are in no chapter, by folder. A search looks at the lessons too. */
   #others({ stories }: Listing, all: readonly Lesson[]) {
-    const inCourse = new Set(all.map(({ story }) => story));
-    const others = stories.filter((story) => !inCourse.has(story));
+    const inChapters = new Set(all.map(({ story }) => story));
+    const others = stories.filter((story) => !inChapters.has(story));
     const sought = plain(this.sought.trim());
     const found = (sought === "" ? others : stories).filter(({ name, title, paper, claim, text }) =>
       plain(`${heading(folderOf({ name }))} ${title} ${paper} ${claim} ${text}`).includes(sought),

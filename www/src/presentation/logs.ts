@@ -1,4 +1,4 @@
-// The logs as a presentation shows them: the last entries of each server with their terms, large enough for the last row.
+// The logs as a presentation shows them: the last entries of each server with their terms, large enough for the back of a room.
 
 import { css, html, nothing } from "lit";
 import type { LogRow } from "splitbrain";

@@ -1,5 +1,5 @@
 // What stands beside the stage without being asked for: the card of an open story, or in free play what the visitor has managed, or the way
-// back into the course.
+// back into the lessons.
 
 import { html, nothing } from "lit";
 import type { Connection } from "../engine/connection.js";

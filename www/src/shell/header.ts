@@ -29,20 +29,20 @@ interface Bar {
 export function header(bar: Bar) {
   const { connection, view } = bar;
   const { all, controls } = bar.parts;
-  if (bar.parts.small) return small(bar);
+  if (bar.parts.small) return smallHeader(bar);
   return html`<header part="controls" role=${all ? nothing : "group"} aria-label=${all ? nothing : "Controls"}>
     ${all ? LOGO : nothing}
     ${timeControls(connection, bar.parts)}
-    ${controls.has("crash") && view ? crash(connection, view) : nothing}
+    ${controls.has("crash") && view ? crashButtons(connection, view) : nothing}
     <span class="space"></span>
     ${all ? wayBack(connection) : nothing}
-    <span class="facts">${all && view ? run(view) : nothing} ${controls.has("checks") && view ? verdict(bar, view) : nothing}</span>
+    <span class="facts">${all && view ? runSummary(view) : nothing} ${controls.has("checks") && view ? verdict(bar, view) : nothing}</span>
     ${controls.has("break") ? breakSomething(bar) : nothing}
     ${
       all
-        ? html`${newRun(bar)} ${share(bar)}
+        ? html`${newRunButton(bar)} ${shareButton(bar)}
             <button class="icon present" aria-label="Present" title="Fill the screen, for a projector (e)" ?disabled=${!view} @click=${() => bar.present()}><svg viewBox="0 0 14 14" width="14" aria-hidden="true"><path d="M1 5V1h4M9 1h4v4M13 9v4H9M5 13H1V9" fill="none" stroke="currentColor" stroke-width="1.6" /></svg></button>
-            ${theme(bar)} ${everything(bar)} ${keys(bar)}`
+            ${themeButton(bar)} ${detailsButton(bar)} ${keysButton(bar)}`
         : nothing
     }
   </header>`;
@@ -51,10 +51,10 @@ export function header(bar: Bar) {
 const LOGO = html`<span class="logo">split<b>/</b>brain</span>`;
 
 /** The bar of the laboratory while only the cluster is shown. A story brings what its reader needs, so there is less. */
-function small(bar: Bar) {
+function smallHeader(bar: Bar) {
   const { connection, view, doors } = bar;
-  if (doors) return html`<header>${LOGO}<span class="space"></span>${share(bar)} ${keys(bar)}</header>`;
-  const deeds = html`${view ? crash(connection, view) : nothing}
+  if (doors) return html`<header>${LOGO}<span class="space"></span>${shareButton(bar)} ${keysButton(bar)}</header>`;
+  const deeds = html`${view ? crashButtons(connection, view) : nothing}
     <button title="Let a client write a key, and follow it to every server (2)" ?disabled=${!view} @click=${() => bar.showTab("kv")}>Put a key</button>
     <button class="job" title="Count the words of a book with MapReduce, on workers that may crash (4)" ?disabled=${!view} @click=${() => bar.showTab("mapreduce")}>Run a job</button>`;
   return html`<header>${LOGO} ${connection.story ? nothing : deeds} ${breakSomething(bar)}
@@ -65,14 +65,14 @@ function small(bar: Bar) {
         ? nothing
         : html`<button title="Short lessons that ask before they show (8)" @click=${() => bar.showTab("stories")}>Learn</button>
             <button class="own" title="Run and judge the Raft that you wrote for the MIT labs (9)" @click=${() => bar.showTab("labs")}>Your Raft</button>
-            ${newRun(bar)}`
+            ${newRunButton(bar)}`
     }
     <button class="present" title="Fill the screen, for a projector (e)" ?disabled=${!view} @click=${() => bar.present()}>Present</button>
-    ${share(bar)} ${everything(bar)} ${keys(bar)}</header>`;
+    ${shareButton(bar)} ${detailsButton(bar)} ${keysButton(bar)}</header>`;
 }
 
 /** Buttons that crash the leader, and restart a crashed server. */
-function crash(connection: Connection, { frame }: View) {
+function crashButtons(connection: Connection, { frame }: View) {
   const leader = frame.nodes.find(({ id }) => id === frame.leader);
   const down = frame.nodes.find(({ kind, status }) => kind === "server" && status === "down");
   return html`<button title="It forgets all that is not on its disk" ?disabled=${!leader} @click=${() => leader && void connection.act({ do: "crash", node: leader.id })}>Crash ${leader ? leader.name : "the leader"}</button>
@@ -91,7 +91,7 @@ function wayBack(connection: Connection) {
     : nothing;
 }
 
-const run = ({ config }: View) =>
+const runSummary = ({ config }: View) =>
   html`<span class="shape"><span class="seed">seed <b class="mono">${config.seed}</b> · </span>${shape(config)}</span>`;
 
 /** How many properties hold, or are broken. A narrow page leaves out the middle word. */
@@ -103,19 +103,19 @@ function verdict(bar: Bar, { frame }: View) {
     <i aria-hidden="true">${bad ? "✕" : "✓"}</i> <span>${n}<span class="rest"> ${n === 1 ? "property" : "properties"}</span> ${bad ? "broken" : n === 1 ? "holds" : "hold"}</span></button>`;
 }
 
-const newRun = ({ view, open }: Bar) =>
+const newRunButton = ({ view, open }: Bar) =>
   html`<button title="Choose the servers, the clients, the network and the disks of a new run (n)" ?disabled=${!view} @click=${() => open("sb-new-run")}><span>New<span class="rest"> run</span></span> <kbd aria-hidden="true">n</kbd></button>`;
 
-const share = ({ view, open }: Bar) =>
+const shareButton = ({ view, open }: Bar) =>
   html`<button title="Share, save or open a run (s)" ?disabled=${!view} @click=${() => open("sb-share")}>Share <kbd aria-hidden="true">s</kbd></button>`;
 
-const keys = ({ open }: Bar) =>
+const keysButton = ({ open }: Bar) =>
   html`<button class="icon" aria-label="Keys" title="All keys (?)" @click=${() => open("sb-keys")}>?</button>`;
 
-const everything = ({ parts: { small }, setSmall }: Bar) =>
+const detailsButton = ({ parts: { small }, setSmall }: Bar) =>
   html`<button title=${small ? "Show the logs, the checks, the rules, the workers and every control (x)" : "Show only the cluster (x)"} @click=${() => setSmall(!small)}><span>${small ? "All" : "Fewer"}<span class="rest"> details</span></span></button>`;
 
-function theme({ theme, setTheme }: Bar) {
+function themeButton({ theme, setTheme }: Bar) {
   const next = themeAfter(theme);
   return html`<button class="icon theme" aria-label="Theme: ${theme}" title="Theme: ${theme}. Change to ${next}" @click=${() => setTheme(next)}>${theme === "system" ? "◐" : theme === "light" ? "☀" : "☾"}</button>`;
 }

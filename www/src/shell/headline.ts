@@ -36,7 +36,7 @@ interface Ways {
   play(): void;
 }
 
-export function doors(view: View | null, { learn, test, play }: Ways) {
+export function drawFirstScreen(view: View | null, { learn, test, play }: Ways) {
   const door = (name: string, what: string, open: () => void) =>
     html`<button class="door" @click=${open}><b>${name}</b><span>${what}</span><i aria-hidden="true">→</i></button>`;
   return html`<div class="doors">

@@ -1,4 +1,4 @@
-// The keys of the laboratory. The dialog keys.ts lists them.
+// The keys of the laboratory. dialogs/help.ts lists them.
 
 import { consume, keys } from "../dom/focus.js";
 import type { Connection } from "../engine/connection.js";
@@ -21,7 +21,7 @@ interface Deeds {
   toSelected(deed: "crash" | "isolate" | "fire"): void;
 }
 
-export function labKeys(deeds: Deeds) {
+export function laboratoryKeys(deeds: Deeds) {
   const { connection } = deeds;
   const opens = (dialog: DialogName) => (event: KeyboardEvent) => consume(event, () => deeds.open(dialog));
   const toElection = (direction: 1 | -1) => () => {

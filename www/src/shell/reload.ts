@@ -24,7 +24,7 @@ export async function bringBack(connection: Connection): Promise<boolean> {
     connection.say("Your last run was too large for the browser to keep. Share can save such a run as a file.");
   if (last === null || last === "too large") return false;
   try {
-    // A story and a Raft of the visitor's need code that the first picture does not.
+    // A story and a guest need code that the first picture does not.
     if (last.story === null && !last.run.script.includes('"program":{')) await connection.restore(last.run);
     else {
       const later = await loadLater();

@@ -12,7 +12,7 @@ const SCENES = [
 ] as const;
 export type Scene = (typeof SCENES)[number]["id"];
 
-export const after = (scene: Scene): Scene =>
+export const sceneAfter = (scene: Scene): Scene =>
   SCENES[(SCENES.findIndex(({ id }) => id === scene) + 1) % SCENES.length]?.id ?? "ring";
 
 export function sceneButtons(shown: Scene, choose: (scene: Scene) => void) {

@@ -2,15 +2,15 @@
 
 import { store, stored } from "../dom/storage.js";
 
-/** Where the browser keeps the progress of the course. */
-export const COURSE_KEY = "splitbrain.course";
+/** Where the browser keeps the progress through the lessons. */
+export const LESSONS_KEY = "splitbrain.course";
 const DETAILS_KEY = "splitbrain.details";
 
-/** Whether this is a first visit: nobody has begun the course or chosen a way in. */
-export const isFirstVisit = (): boolean => stored(COURSE_KEY) === null;
+/** Whether this is a first visit: the visitor has neither begun a lesson nor chosen a way in. */
+export const isFirstVisit = (): boolean => stored(LESSONS_KEY) === null;
 
 export function noteVisit(): void {
-  if (isFirstVisit()) store(COURSE_KEY, "{}");
+  if (isFirstVisit()) store(LESSONS_KEY, "{}");
 }
 
 export const wantsDetails = (): boolean => stored(DETAILS_KEY) === "all";

@@ -1,4 +1,4 @@
-// The stage while only the cluster is shown: large servers with the ends of their logs, and nobody who takes no part.
+// The stage while only the cluster is shown: large servers with the ends of their logs, and no idle clients or workers.
 
 import { nothing, type SVGTemplateResult, svg } from "lit";
 import type { Node } from "splitbrain";

@@ -7,7 +7,7 @@ import { cut } from "../model/format.js";
 import { between, distance, n } from "../model/geometry.js";
 import type { Box } from "../model/layout.js";
 import { type Context, nodeButton } from "./context.js";
-import { described } from "./server.js";
+import { serverInWords } from "./server.js";
 
 export function drawClient(context: Context, node: Node): SVGTemplateResult {
   const client = node.client;
@@ -71,7 +71,7 @@ export function drawCard(context: Context, node: Node): SVGTemplateResult {
   const x = box.x + size * 0.85;
   // Only a large card has room for the whole name of a coordinator or a store, which says what it does.
   const isNamed = size > 13 && doing.endsWith(node.name);
-  const title = node.server ? described(node) : [...new Set([node.name, node.kind, doing])].join(", ");
+  const title = node.server ? serverInWords(node) : [...new Set([node.name, node.kind, doing])].join(", ");
   const drawing = svg`<rect class="card" x=${n(box.x)} y=${n(box.y)} width=${n(box.width)} height=${n(box.height)} rx="7" />
       <text class="bold" x=${n(x)} y=${n(y)} font-size=${n(size)}>${isNamed ? doing : shortName(node)}</text>
       <text class="soft" x=${n(x + size * 2.3)} y=${n(y)} font-size=${n(size * 0.96)}>${isNamed ? "" : cut(doing, Math.floor((box.width - size * 3.7) / size / 0.49))}</text>

@@ -20,7 +20,7 @@ export function cutInWords(frame: Frame): string {
 
 /** Draws the line of the partition. `moved` is how far it has been dragged. */
 export function drawPartition(context: Context, moved: Point | null): SVGTemplateResult | typeof nothing {
-  const angles = parted(context);
+  const angles = cutAngles(context);
   if (angles.length === 0) return nothing;
   const { centre, r } = context.layout.ring;
   const { timerR } = context.layout;
@@ -37,7 +37,7 @@ export function drawPartition(context: Context, moved: Point | null): SVGTemplat
 }
 
 /** The angles on the ring at which the partition in force passes between two servers. */
-export function parted(context: Context): number[] {
+export function cutAngles(context: Context): number[] {
   const found = groups(context.frame);
   if (found.length < 2 || context.layout.ring.r === 0) return [];
   const count = ringOf(context.frame).length;

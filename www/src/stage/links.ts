@@ -21,7 +21,7 @@ export function drawLinks(
     const near = Math.min(0.45, Math.max(0.32, (context.layout.timerR + 10) / Math.max(1, distance(a, b))));
     const there = stateOf(context.frame, pair.a, pair.b);
     const back = stateOf(context.frame, pair.b, pair.a);
-    const name = `Link S${pair.a + 1} – S${pair.b + 1}, ${told(there, back, pair)}`;
+    const name = `Link S${pair.a + 1} – S${pair.b + 1}, ${linkInWords(there, back, pair)}`;
     return svg`
       <g class="link" role="button" aria-haspopup="dialog" tabindex=${focus === index ? 0 : -1} data-link=${index}
         @click=${() => open(pair, middle)}
@@ -45,7 +45,7 @@ function sign(state: Gate, at: Point) {
   return svg`<circle class="sign-back" cx=${n(at.x)} cy=${n(at.y)} r="6.5" /><path class=${`sign ${state}`} d=${d} />`;
 }
 
-function told(there: Gate, back: Gate, { a, b }: Pair): string {
+function linkInWords(there: Gate, back: Gate, { a, b }: Pair): string {
   const word = { open: "open", cut: "cut", hold: "holding messages" };
   if (there === back) return word[there];
   return `S${a + 1} to S${b + 1} ${word[there]}, S${b + 1} to S${a + 1} ${word[back]}`;

@@ -52,7 +52,7 @@ export function serverButton(
     ${node.status === "up" && role === "leader" ? crown(at, r) : nothing}
     ${face}
     ${pips(context, node, way, at)}`;
-  return nodeButton(context, node, classes, described(node, part), drawing);
+  return nodeButton(context, node, classes, serverInWords(node, part), drawing);
 }
 
 /** The state that is drawn: the server's own, or while it is down what is on its disk. */
@@ -65,7 +65,7 @@ export function stateOf(node: Node): Shown {
 }
 
 /** The server in words, for screen readers. */
-export function described(node: Node, part: Part = "member"): string {
+export function serverInWords(node: Node, part: Part = "member"): string {
   const server = stateOf(node);
   const held = `term ${server.term}, log ${server.lastIndex}, committed ${server.commitIndex}`;
   return `${node.name}, ${roleOf(node, server, part)}, ${held}`;
@@ -159,7 +159,7 @@ function label(context: Context, node: Node, server: Shown, way: OnItsWay | null
   const term = `${part === "member" ? "" : `${PARTS[part]} · `}term ${server.term}`;
   const counted = way && inWords(way);
   if (top) {
-    return svg`<text class="term" x=${n(at.x)} y=${n(at.y - away - 3)} text-anchor="middle">${term}${layout.narrow ? (counted ? ` · ${counted}` : nothing) : held(server, counted)}</text>`;
+    return svg`<text class="term" x=${n(at.x)} y=${n(at.y - away - 3)} text-anchor="middle">${term}${layout.narrow ? (counted ? ` · ${counted}` : nothing) : logSuffix(server, counted)}</text>`;
   }
   // On the outer side, where there are no links.
   const right = across > -1e-9;
@@ -175,8 +175,8 @@ function label(context: Context, node: Node, server: Shown, way: OnItsWay | null
     ${counted ? svg`<text class="term counted" x=${x} y=${n(y + 30)} text-anchor=${anchor}>${counted}</text>` : nothing}`;
 }
 
-/** One string, because the background of a text node would cover the end of the node before it. */
+/** The length of the log and its commit index. It is one string, because the background of a text node would cover the end of the node before it. */
 const log = (server: Shown) => `log ${server.lastIndex}, committed ${server.commitIndex}`;
 
-const held = (server: Shown, more: string | null) =>
+const logSuffix = (server: Shown, more: string | null) =>
   svg`<tspan class="held">${` · ${log(server)}${more ? ` · ${more}` : ""}`}</tspan>`;

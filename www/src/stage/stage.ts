@@ -1,5 +1,5 @@
 // The stage: the cluster at the moment shown. Nodes and links are SVG, with the messages on a canvas above them. Clicks select; what a
-// stroke means is in hands.ts.
+// stroke means is in strokes.ts.
 
 import { html, LitElement, nothing, svg } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
@@ -25,7 +25,7 @@ import { drawFlights, FINGER, fate, flightAt } from "./flights.js";
 import { drawLinks } from "./links.js";
 import { drawOther } from "./other.js";
 import { drawServer } from "./server.js";
-import type * as Hands from "./strokes.js";
+import type * as Strokes from "./strokes.js";
 import { stageStyle } from "./style.js";
 import { drawStart, drawTiles } from "./tiles.js";
 
@@ -37,7 +37,7 @@ const ARROWS = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 } as co
 const isClick = ({ from, path, line, flight }: Stroke): boolean =>
   path.every((at) => distance(from, at) < (line || flight !== null ? SHORTEST_DRAG : SHORTEST_STROKE));
 
-interface Stroke extends Hands.Stroke {
+interface Stroke extends Strokes.Stroke {
   /** Whether the run goes on after the stroke. It stands still meanwhile, so that a message does not arrive before the click is over. */
   readonly resumes: boolean;
 }
@@ -57,7 +57,7 @@ export class Stage extends LitElement {
   @property() theme: Theme = "light";
   /** How the nodes are placed and drawn; null for the page's own ways. */
   @property({ attribute: false }) look: Look | null = null;
-  /** Whether only the cluster is shown, without those who take no part. */
+  /** Whether only the cluster is shown, without idle clients and workers. */
   @property({ type: Boolean }) small = false;
   /** Whether the drawing fits into the given room on a narrow stage too, and does not take the height that it needs. */
   @property({ type: Boolean }) fits = false;
@@ -145,10 +145,10 @@ export class Stage extends LitElement {
     const { layout: place, frame } = context;
     const { stroke } = this;
     const moved = stroke?.line ? { x: stroke.to.x - stroke.from.x, y: stroke.to.y - stroke.from.y } : null;
-    const meaning = stroke && !isClick(stroke) ? this.#hands?.meaning(context, stroke) : null;
+    const meaning = stroke && !isClick(stroke) ? this.#strokes?.meaning(context, stroke) : null;
     return html`
-      ${this.#chip()}
-      <div class="box" @pointerenter=${this.#loadHands} @pointerdown=${this.#down} @pointermove=${this.#move} @pointerup=${this.#up} @pointercancel=${this.#forget} @pointerleave=${this.#leave}>
+      ${this.#healChip()}
+      <div class="box" @pointerenter=${this.#loadStrokes} @pointerdown=${this.#down} @pointermove=${this.#move} @pointerup=${this.#up} @pointercancel=${this.#cancelStroke} @pointerleave=${this.#leave}>
         <svg viewBox="0 0 ${place.width} ${place.height}" role="group" aria-label="The cluster">
           <g role="group" aria-label="Links">
             ${drawLinks(
@@ -189,10 +189,10 @@ export class Stage extends LitElement {
     if (this.canvas) drawFlights(this.canvas, context, this.theme, this.#zoom);
     this.#placeTip();
     this.toggleAttribute("large", this.look !== null);
-    this.#ownHeight(context.layout.narrow && !this.fits ? context.layout.height : null);
+    this.#setHeight(context.layout.narrow && !this.fits ? context.layout.height : null);
   }
 
-  /** Beside the pointer, within the stage. */
+  /** Puts the tip beside the pointer, within the stage. */
   #placeTip() {
     const tip = this.renderRoot.querySelector<HTMLElement>(".tip");
     if (!tip || !this.pointer) return;
@@ -202,7 +202,7 @@ export class Stage extends LitElement {
     tip.style.top = `${y > tip.offsetHeight + 16 ? y - tip.offsetHeight - 12 : y + 18}px`;
   }
 
-  #ownHeight(height: number | null) {
+  #setHeight(height: number | null) {
     this.toggleAttribute("narrow", height !== null);
     const box = this.renderRoot.querySelector<HTMLElement>(".box");
     const wanted = height === null ? "" : `${height}px`;
@@ -211,7 +211,7 @@ export class Stage extends LitElement {
 
   // ── Links ──────────────────────────────────────────────────────────────────────────────────────────────────────
 
-  #chip() {
+  #healChip() {
     const frame = this.view?.frame;
     if (!frame || frame.links.length === 0) return nothing;
     return html`<div class="chip"><span>${cutInWords(frame)}</span>
@@ -290,10 +290,10 @@ export class Stage extends LitElement {
   /** Whether the next click is ignored, because its press selected a message or ended a stroke. */
   #skipClick = false;
 
-  #hands: typeof Hands | null = null;
+  #strokes: typeof Strokes | null = null;
 
-  readonly #loadHands = async () => {
-    this.#hands ??= await import("./strokes.js").catch(() => null);
+  readonly #loadStrokes = async () => {
+    this.#strokes ??= await import("./strokes.js").catch(() => null);
   };
 
   #move(event: PointerEvent) {
@@ -322,8 +322,8 @@ export class Stage extends LitElement {
       return;
     }
     this.#skipClick = true;
-    await this.#loadHands();
-    const meaning = this.#hands?.meaning(context, stroke);
+    await this.#loadStrokes();
+    const meaning = this.#strokes?.meaning(context, stroke);
     if (!meaning) this.connection.say(NOT_FETCHED, "error");
     else if (meaning.actions.length > 0) {
       void this.connection.act(...meaning.actions);
@@ -332,7 +332,7 @@ export class Stage extends LitElement {
     if (stroke.resumes) this.connection.toggle();
   }
 
-  #forget() {
+  #cancelStroke() {
     if (this.stroke?.resumes) this.connection.toggle();
     this.stroke = null;
     this.pointer = null;

@@ -8,7 +8,7 @@ import { distance, type Line, n, type Point, polar } from "../model/geometry.js"
 import { type Placed, split } from "../model/partition.js";
 import { isAside, pull } from "../model/pull.js";
 import type { Context } from "./context.js";
-import { parted, stretched } from "./cut-line.js";
+import { cutAngles, stretched } from "./cut-line.js";
 import { caught, isLasso } from "./lasso.js";
 
 /** A stroke across the stage. */
@@ -34,8 +34,8 @@ export function meaning(context: Context, stroke: Stroke): Meaning {
   const servers = context.frame.nodes
     .filter((node) => node.kind === "server" && context.layout.at.has(node.id))
     .map((node) => ({ id: node.id, at: context.layout.at.get(node.id) as Point }));
-  if (stroke.flight !== null && !isAcross(context, stroke, servers)) return pulled(context, stroke, stroke.flight);
-  if (stroke.line) return shifted(context, stroke, servers);
+  if (stroke.flight !== null && !isAcross(context, stroke, servers)) return pullMessage(context, stroke, stroke.flight);
+  if (stroke.line) return movePartition(context, stroke, servers);
   const lasso = isLasso(stroke.path);
   const sides = lasso ? caught(stroke.path, servers) : split(stroke.from, stroke.to, servers);
   const points = lasso ? stroke.path : [stroke.from, stroke.to];
@@ -55,7 +55,7 @@ function isAcross({ frame, layout }: Context, { from, to, flight }: Stroke, serv
   return isAside({ from: ends[0], to: ends[1] }, to) && split(from, to, servers) !== null;
 }
 
-function pulled(context: Context, stroke: Stroke, id: number): Meaning {
+function pullMessage(context: Context, stroke: Stroke, id: number): Meaning {
   const { frame, now, layout } = context;
   const flight = frame.flights.find((one) => one.id === id);
   const from = flight && layout.at.get(flight.from);
@@ -68,7 +68,7 @@ function pulled(context: Context, stroke: Stroke, id: number): Meaning {
 }
 
 /** The line of a partition is dragged: between other servers, or off the ring. */
-function shifted(context: Context, { from, to }: Stroke, servers: readonly Placed[]): Meaning {
+function movePartition(context: Context, { from, to }: Stroke, servers: readonly Placed[]): Meaning {
   const old = chord(context);
   const shift = (at: Point): Point => ({ x: at.x + to.x - from.x, y: at.y + to.y - from.y });
   const sides = old && split(shift(old.from), shift(old.to), servers);
@@ -83,7 +83,7 @@ function partition(context: Context, groups: [NodeId[], NodeId[]]): Meaning {
 
 /** The straight line that separates the two sides of the partition in force; null unless neighbours form two sides. */
 function chord(context: Context): Line | null {
-  const angles = parted(context);
+  const angles = cutAngles(context);
   if (angles.length !== 2) return null;
   const { centre, r } = context.layout.ring;
   const at = (angle: number) => stretched(context, polar(centre, r, angle));

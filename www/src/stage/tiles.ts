@@ -5,7 +5,7 @@ import type { Job, Task } from "splitbrain";
 import { consume } from "../dom/focus.js";
 import { isClaiming, nameIn } from "../engine/view.js";
 import { n } from "../model/geometry.js";
-import { again, application, done, marks, standing } from "../model/jobs.js";
+import { application, countDone, repetitions, taskInWords, tileClasses } from "../model/jobs.js";
 import type { Context } from "./context.js";
 
 export function drawTiles(context: Context, job: Job): SVGTemplateResult | typeof nothing {
@@ -24,8 +24,8 @@ export function drawTiles(context: Context, job: Job): SVGTemplateResult | typeo
       ${tasks.map(({ task, phase, i }, at) => {
         const x = ground.tiles.x + (at % ground.columns) * wide;
         const y = ground.tiles.y + Math.floor(at / ground.columns) * high;
-        const state = marks(task);
-        return svg`<g class=${`tile ${state} ${phase}`}><title>${phase} ${i}, ${task.input}: ${standing(task, (node) => nameIn(context.frame, node))}</title>
+        const state = tileClasses(task);
+        return svg`<g class=${`tile ${state} ${phase}`}><title>${phase} ${i}, ${task.input}: ${taskInWords(task, (node) => nameIn(context.frame, node))}</title>
           <rect x=${n(x)} y=${n(y)} width=${n(size.width)} height=${n(size.height)} rx=${high > 20 ? 8 : 2.5} />
           ${high > 20 ? words(`${phase} ${i}`, task, context, x, y) : sign(state, x, y, size.width)}</g>`;
       })}
@@ -53,18 +53,18 @@ function sign(state: string, x: number, y: number, size: number): SVGTemplateRes
   return svg`<path class="cross" d="M${n(left)} ${n(top)}L${n(right)} ${n(bottom)}M${n(right)} ${n(top)}L${n(left)} ${n(bottom)}" />`;
 }
 
-const how = (job: Job) =>
-  [job.phase === "failed" ? "failed" : "", ...again(job)]
+const troubleSuffix = (job: Job) =>
+  [job.phase === "failed" ? "failed" : "", ...repetitions(job)]
     .filter(Boolean)
     .map((one) => ` · ${one}`)
     .join("");
 
 /** A shorter summary for a narrow stage. */
 const brief = (job: Job) =>
-  `${application(job.app).label} · map ${done(job.maps)}/${job.maps.length} · reduce ${done(job.reduces)}/${job.reduces.length}${job.phase === "failed" ? " · failed" : job.reissued > 0 ? ` · ${job.reissued} again` : ""}`;
+  `${application(job.app).label} · map ${countDone(job.maps)}/${job.maps.length} · reduce ${countDone(job.reduces)}/${job.reduces.length}${job.phase === "failed" ? " · failed" : job.reissued > 0 ? ` · ${job.reissued} again` : ""}`;
 
 const summary = (job: Job) =>
-  `MapReduce · ${application(job.app).label} · map ${done(job.maps)} of ${job.maps.length} · reduce ${done(job.reduces)} of ${job.reduces.length}${how(job)}`;
+  `MapReduce · ${application(job.app).label} · map ${countDone(job.maps)} of ${job.maps.length} · reduce ${countDone(job.reduces)} of ${job.reduces.length}${troubleSuffix(job)}`;
 
 /** While there is no job: a button that leads to the form for one. */
 export function drawStart(context: Context, start: () => void): SVGTemplateResult | typeof nothing {

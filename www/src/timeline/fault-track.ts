@@ -162,7 +162,7 @@ export class FaultTrack extends LitElement {
   override render() {
     const list = this.#periods;
     const rows = packed(list, this.scale, this.#end, widthOf);
-    return html`<div role="group" aria-label="Faults">${list.map((one, i) => this.#bar(one, i, rows[i]?.name ?? null))}</div>${this.#words()}`;
+    return html`<div role="group" aria-label="Faults">${list.map((one, i) => this.#bar(one, i, rows[i]?.name ?? null))}</div>${this.#tipOrMenu()}`;
   }
 
   #bar(period: Period, place: number, name: Row["name"]) {
@@ -175,7 +175,7 @@ export class FaultTrack extends LitElement {
       aria-keyshortcuts="ArrowLeft ArrowRight Delete"
       title="${period.text}, ${times({ at, until })}. Drag it to another time${canEnd ? ", or its end" : ""}; Delete removes it"
       @pointerdown=${(event: PointerEvent) => this.#grab(event, period, place)} @pointermove=${this.#pull} @pointerup=${this.#drop}
-      @pointercancel=${this.#forget} @click=${() => this.#choose(place)} @focus=${() => {
+      @pointercancel=${this.#cancelDrag} @click=${() => this.#choose(place)} @focus=${() => {
         this.focused = place;
       }} @keydown=${(event: KeyboardEvent) => this.#key(event, period, place)}>
       ${name ? html`<b>${period.text}</b>` : nothing}${canEnd ? html`<span class="grip"></span>` : nothing}</div>`;
@@ -186,12 +186,12 @@ export class FaultTrack extends LitElement {
   }
 
   /** What would change if the bar were put down here; or the menu of the bar that was clicked. */
-  #words() {
+  #tipOrMenu() {
     const { draft } = this;
     const chosen = this.#periods[this.#focused];
-    if (draft) return html`<div class="tip" aria-hidden="true">${change(draft.period, draft.to)}</div>`;
+    if (draft) return html`<div class="tip" aria-hidden="true">${changeInWords(draft.period, draft.to)}</div>`;
     if (!this.menu || !chosen) return nothing;
-    return html`<div class="menu small" role="dialog" aria-label=${chosen.text} @keydown=${this.#menuKey} @focusout=${this.#left}>
+    return html`<div class="menu small" role="dialog" aria-label=${chosen.text} @keydown=${this.#menuKey} @focusout=${this.#closeOnFocusOut}>
       <p>${chosen.text}, ${times(chosen)}</p>
       <div class="row">
         <button title="Show the moment at which it began" @click=${() => this.connection.goTo(chosen.at)}>Go there</button>
@@ -219,12 +219,12 @@ export class FaultTrack extends LitElement {
       this.#told = JSON.stringify(told);
       this.dispatchEvent(new CustomEvent<Track>("sb-track", { detail: told }));
     }
-    this.#placeWords();
+    this.#placeTipOrMenu();
     if (changed.has("menu") && this.menu) this.renderRoot.querySelector<HTMLElement>(".menu button")?.focus();
   }
 
-  /** Above its bar, within the timeline. */
-  #placeWords() {
+  /** Puts the tip or the menu above its bar, within the timeline. */
+  #placeTipOrMenu() {
     const words = this.renderRoot.querySelector<HTMLElement>(".tip, .menu");
     const bar = this.draft?.to ?? this.#periods[this.#focused];
     if (!words || !bar) return;
@@ -255,10 +255,10 @@ export class FaultTrack extends LitElement {
 
   readonly #drop = () => {
     this.drag = null;
-    if (this.draft) this.#settle();
+    if (this.draft) this.#applyDraft();
   };
 
-  readonly #forget = () => {
+  readonly #cancelDrag = () => {
     clearTimeout(this.#timer);
     this.drag = null;
     this.draft = null;
@@ -280,12 +280,12 @@ export class FaultTrack extends LitElement {
       const from = this.draft?.period === period ? this.draft.to : period;
       this.#draft({ ...period, ...from }, event.shiftKey ? "end" : "bar", (way * this.scale.end) / 200, period);
       clearTimeout(this.#timer);
-      this.#timer = setTimeout(() => this.#settle(), REST);
+      this.#timer = setTimeout(() => this.#applyDraft(), REST);
     } else if (next !== undefined) this.#focus(Math.max(0, Math.min(next, this.#periods.length - 1)));
     else if (event.key === "Enter" || event.key === " ") this.#choose(place);
     else if (event.key === "Delete" || event.key === "Backspace") this.#apply(period, null);
     else if (event.key === "Escape" && (this.draft || this.menu)) {
-      this.#forget();
+      this.#cancelDrag();
       this.menu = false;
     } else return;
     event.preventDefault();
@@ -298,7 +298,7 @@ export class FaultTrack extends LitElement {
   };
 
   /** The menu closes when something else is used. */
-  readonly #left = (event: FocusEvent) => {
+  readonly #closeOnFocusOut = (event: FocusEvent) => {
     if (!(event.currentTarget as Element).contains(event.relatedTarget as Element | null)) this.menu = false;
   };
 
@@ -318,9 +318,10 @@ export class FaultTrack extends LitElement {
 
   // ── Changing the run ───────────────────────────────────────────────────────────────────────────────────────────
 
-  /** Whether a drag has just ended, so that the click that follows is none. */
+  /** Whether a drag has just ended, so that the click that follows it is ignored. */
   #dropped = false;
 
+  /** Shows where a bar would go if it, or its end, were moved by some time. The run does not change yet. */
   #draft(from: Period, hold: Hold, by: Micros, period = from) {
     const least = this.scale.end / 500;
     const { at, until } = from;
@@ -339,7 +340,7 @@ export class FaultTrack extends LitElement {
   }
 
   /** Lets the run go as the bar stands now. */
-  #settle() {
+  #applyDraft() {
     clearTimeout(this.#timer);
     const { draft } = this;
     if (!draft) return;
@@ -353,7 +354,7 @@ export class FaultTrack extends LitElement {
   /** Starts a branch in which a fault has another place, lets it run as far as this one, and shows it where the fault now begins or ends. */
   async #apply(period: Period, to: Place) {
     this.menu = false;
-    const told = change(period, to);
+    const told = changeInWords(period, to);
     const moment = (to?.at === period.at ? to.until : to?.at) ?? period.at;
     try {
       const { json, from, left } = moved(await this.connection.script(), period, to, this.#end);
@@ -383,7 +384,7 @@ const times = ({ at, until }: Pick<Period, "at" | "until">): string =>
   until === null ? `since ${seconds(at)}` : `from ${seconds(at)} to ${seconds(until)}`;
 
 /** What is different after a change, as a sentence without its full stop. */
-function change({ text, at, until, ended }: Period, to: Place): string {
+function changeInWords({ text, at, until, ended }: Period, to: Place): string {
   if (!to) return `Without “${text}”`;
   const by = to.at - at;
   if (by !== 0) return `${text} ${span(Math.abs(by))} ${by < 0 ? "earlier" : "later"}, at ${seconds(to.at)}`;

@@ -47,6 +47,7 @@ export interface Cluster {
   name(node: NodeId): string;
 }
 
+/** Finds the faults among the acts of a script, each with the acts that began and ended it. */
 export function periods(acts: readonly Recorded[], cluster: Cluster): Period[] {
   const found: (Omit<Period, "isAlone"> & { begun: number[]; ended: number[]; parts: Set<string> })[] = [];
   acts.forEach(({ at, act }, place) => {
@@ -103,17 +104,17 @@ export function moved(
   const isNew = ended.length === 0 && mend !== null && to !== null && to.until !== null;
   const all = changes.flatMap(([place, at]) => [script.acts[place]?.at ?? end, at ?? end]);
   const from = Math.min(...all, isNew ? (to.until ?? end) : end);
-  const isStrange = ({ at, act }: Recorded) => act.do === "flight" && at >= from;
+  const isOnLaterMessage = ({ at, act }: Recorded) => act.do === "flight" && at >= from;
   const acts = script.acts.flatMap((one, place) => {
     const at = times.has(place) ? (times.get(place) ?? null) : one.at;
-    return at === null || isStrange(one) ? [] : [{ ...one, at }];
+    return at === null || isOnLaterMessage(one) ? [] : [{ ...one, at }];
   });
   if (isNew) acts.push({ at: to.until ?? end, after: LAST, act: mend });
   const sorted = acts.sort((a, b) => a.at - b.at).map((one) => (one.at < from ? one : { ...one, after: LAST }));
   return {
     json: JSON.stringify({ ...script, acts: sorted, saved: { at: end, step: LAST } }),
     from,
-    left: script.acts.filter(isStrange).length,
+    left: script.acts.filter(isOnLaterMessage).length,
   };
 }
 

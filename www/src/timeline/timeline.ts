@@ -230,7 +230,7 @@ export class Timeline extends LitElement {
 
   #jump(goal: Goal) {
     const view = this.view;
-    // What a story has brought about, the visitor has not managed.
+    // Feats count only in free play.
     if (!view || (goal === "feat" && this.connection.story)) return nothing;
     const step = view.frame.moment.step;
     const back = jump(view.marks, goal, step, -1);

@@ -262,15 +262,22 @@ export class Page extends LitElement {
               @sb-select=${(event: CustomEvent<Selection>) => this.#select(event.detail)} @sb-close=${() => this.#present(false)}></sb-present>`
         : nothing
     }
-      <div class="layout" ?inert=${this.presenting} @sb-select=${(event: CustomEvent<Selection>) => this.#select(event.detail)}
+      <div
+        class="layout"
+        ?inert=${this.presenting}
+        @sb-select=${(event: CustomEvent<Selection>) => this.#select(event.detail)}
         @sb-tab=${(event: CustomEvent<Tab>) => (this.doors ? this.#leaveFirstScreen(event.detail) : this.#openTab(event.detail))}
         @sb-follow=${(event: CustomEvent<OperationRef | null>) => this.#follow(event.detail)}
         @sb-highlight=${(event: CustomEvent<Highlight | null>) => {
           this.highlight = event.detail;
         }}
         @sb-why=${(event: CustomEvent<number>) => void this.#showCauses(event.detail)}
-        @sb-beside=${() => void this.#setScene("beside")} @sb-members=${() => this.#openDialog("sb-members")} @sb-partition=${() => this.#openDialog("sb-partition")} @sb-share=${() => this.#openDialog("sb-share")}
-        @sb-told=${(event: CustomEvent<string>) => this.#announcer.say(event.detail)}>
+        @sb-beside=${() => void this.#setScene("beside")}
+        @sb-members=${() => this.#openDialog("sb-members")}
+        @sb-partition=${() => this.#openDialog("sb-partition")}
+        @sb-share=${() => this.#openDialog("sb-share")}
+        @sb-told=${(event: CustomEvent<string>) => this.#announcer.say(event.detail)}
+      >
         ${header({
           connection: this.#connection,
           view,
@@ -303,7 +310,16 @@ export class Page extends LitElement {
             this.scene !== "ring"
               ? drawScene(this.scene, this.#connection, this.panelView, this.#shownTheme)
               : view
-                ? html`<sb-stage .connection=${this.#connection} .view=${this.presenting ? null : view} .selected=${this.selected} .highlight=${this.highlight} .playing=${playing} .theme=${this.#shownTheme} ?fits=${!all} ?small=${small}></sb-stage>`
+                ? html`<sb-stage
+                    .connection=${this.#connection}
+                    .view=${this.presenting ? null : view}
+                    .selected=${this.selected}
+                    .highlight=${this.highlight}
+                    .playing=${playing}
+                    .theme=${this.#shownTheme}
+                    ?fits=${!all}
+                    ?small=${small}
+                  ></sb-stage>`
                 : html`<div class="starting" role="status">Starting the engine…</div>`
           }
         </div>
@@ -312,7 +328,14 @@ export class Page extends LitElement {
         ${
           this.parts.controls.has("timeline")
             ? html`<footer ?hidden=${!view}>${small ? timeControls(this.#connection, this.parts) : nothing}
-                <sb-timeline role="region" aria-label="Timeline" .connection=${this.#connection} .view=${this.panelView} .theme=${this.#shownTheme} .shows=${small ? (this.#connection.story ? "lanes" : "slider") : "all"}></sb-timeline></footer>`
+                <sb-timeline
+                  role="region"
+                  aria-label="Timeline"
+                  .connection=${this.#connection}
+                  .view=${this.panelView}
+                  .theme=${this.#shownTheme}
+                  .shows=${small ? (this.#connection.story ? "lanes" : "slider") : "all"}
+                ></sb-timeline></footer>`
             : nothing
         }
       </div>

@@ -11,6 +11,7 @@ import {
   keyOf,
   repetitions,
   taskInWords,
+  tileClasses,
   whatNext,
 } from "../src/model/jobs.js";
 

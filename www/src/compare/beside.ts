@@ -268,7 +268,11 @@ export class Beside extends LitElement {
         ${this.#drawSide("This run", here, this.connection, what("here", here))}
         <div class="between">${
           start
-            ? html`<button class=${here.now >= start.at ? "since" : ""} title="Go to the first difference" @click=${() => this.connection.goTo(start.at, start.step)}><b aria-hidden="true">≠</b> ${seconds(start.at)}</button>`
+            ? html`<button
+                class=${here.now >= start.at ? "since" : ""}
+                title="Go to the first difference"
+                @click=${() => this.connection.goTo(start.at, start.step)}
+              ><b aria-hidden="true">≠</b> ${seconds(start.at)}</button>`
             : html`<span class="soft">${this.difference === null ? "no difference" : "comparing…"}</span>`
         }
         ${pair && pair.highlight.nodes.length > 0 ? html`<small class="soft">ringed: another role or term</small>` : nothing}</div>
@@ -284,14 +288,26 @@ export class Beside extends LitElement {
     const { pair, tale } = this;
     const [here, there] = [pair?.here ?? this.view, pair?.there ?? null];
     const beat = (by: 1 | -1, name: string, sign: string) =>
-      html`<button aria-label=${name} title="${name} beside this moment" ?disabled=${!tale || !beatBeside(tale, here.now, by)} @click=${() => this.#moveBeat(by)}>${sign}</button>`;
+      html`<button
+        aria-label=${name}
+        title="${name} beside this moment"
+        ?disabled=${!tale || !beatBeside(tale, here.now, by)}
+        @click=${() => this.#moveBeat(by)}
+      >${sign}</button>`;
     return html`
       <div class="row small bar">${this.#drawChoice()} ${beat(-1, "Its previous beat", "◂")} ${beat(1, "Its next beat", "▸")}</div>
       ${this.problem ? html`<p class="problem" role="alert">${this.problem}</p>` : nothing}
       <div class="both">
         ${this.#drawSide("This run", here, this.connection, html`<b>${headline(here).text}</b>`)}
         <div class="between"><span class="soft">one clock</span></div>
-        ${this.#drawSide(title, there, this.#companion, there && tale ? html`<b>${headline(there).text}</b><span class="soft">${saidBeside(tale, here.now)}</span>` : nothing)}
+        ${this.#drawSide(
+          title,
+          there,
+          this.#companion,
+          there && tale
+            ? html`<b>${headline(there).text}</b><span class="soft">${saidBeside(tale, here.now)}</span>`
+            : nothing,
+        )}
       </div>`;
   }
 
@@ -318,14 +334,27 @@ export class Beside extends LitElement {
     return html`<section role="group" aria-label=${name}>
       <h2>${name}${
         view
-          ? html` <time>${seconds(view.now)}</time> ${isCompared ? html`<span>${leader ? `${leader.name} leads in term ${leader.server?.term}` : "no leader"}</span>` : nothing}`
+          ? html` <time>${seconds(view.now)}</time> ${
+              isCompared
+                ? html`<span>${leader ? `${leader.name} leads in term ${leader.server?.term}` : "no leader"}</span>`
+                : nothing
+            }`
           : nothing
       }</h2>
       <p class="what ${isCompared ? "" : "told"}">${what}</p>
       ${
         view
-          ? html`<sb-stage fits .connection=${connection} .view=${view} .highlight=${this.pair?.highlight ?? null} .playing=${this.connection.playing} .theme=${this.theme}
-              @click=${shown} @keydown=${shown} @sb-select=${shown}></sb-stage>`
+          ? html`<sb-stage
+              fits
+              .connection=${connection}
+              .view=${view}
+              .highlight=${this.pair?.highlight ?? null}
+              .playing=${this.connection.playing}
+              .theme=${this.theme}
+              @click=${shown}
+              @keydown=${shown}
+              @sb-select=${shown}
+            ></sb-stage>`
           : html`<p class="soft" role="status">Replaying it…</p>`
       }
     </section>`;
@@ -350,7 +379,11 @@ export class Beside extends LitElement {
       <p>There is only one run so far. Go back in time and do something else: the old run stays as a branch, and both are shown here.</p>
       <p class="row">
         <button class="primary" @click=${this.#anotherFuture}>Another future from here</button>
-        ${leader ? html`<button @click=${() => void this.#actOnNewBranch({ do: "crash", node: leader.id })}>What if ${leader.name} crashed now?</button>` : nothing}
+        ${
+          leader
+            ? html`<button @click=${() => void this.#actOnNewBranch({ do: "crash", node: leader.id })}>What if ${leader.name} crashed now?</button>`
+            : nothing
+        }
       </p>
       <p>Or put another system beside this one, and let both go on by one clock.</p>
       <p class="row">

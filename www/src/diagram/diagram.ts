@@ -200,7 +200,8 @@ export class Diagram extends LitElement {
       return html`<span class="mono soft">${(told.at / 1e6).toFixed(4)} s</span> ${told.text}<span class="soft">${section}</span>`;
     }
     if (isDense) return "There are too many events here to show them one by one. Zoom in for more.";
-    return html`<span class="soft legend">V asks for a vote · A sends entries · + yes · – no · ▽ timer ran out · ▫ written to disk · ✕ lost or crashed · ┃ committed</span>`;
+    return html`<span class="soft legend">V asks for a vote · A sends entries · + yes · – no · ▽ timer ran out · ▫ written to disk · ✕ lost or crashed
+      · ┃ committed</span>`;
   }
 
   // ── Choosing ───────────────────────────────────────────────────────────────────────────────────────────────────

@@ -95,8 +95,9 @@ export class SvgInk implements Ink {
   fillText(text: string, x: number, y: number): void {
     const [, weight = "", size = "11"] = /^(\d+ )?([\d.]+)px/.exec(this.font) ?? [];
     const bold = weight && ` font-weight="${weight.trim()}"`;
+    const alignment = `text-anchor="${ANCHORS[this.textAlign]}" dominant-baseline="central"`;
     this.#add(
-      `<text x="${n(x)}" y="${n(y)}" font-size="${size}"${bold} text-anchor="${ANCHORS[this.textAlign]}" dominant-baseline="central" fill="${this.fillStyle}"${this.#opacity}>${escaped(text)}</text>`,
+      `<text x="${n(x)}" y="${n(y)}" font-size="${size}"${bold} ${alignment} fill="${this.fillStyle}"${this.#opacity}>${escaped(text)}</text>`,
     );
   }
 
@@ -118,6 +119,8 @@ export class SvgInk implements Ink {
   /** The picture, with a title for readers who do not see it. */
   picture(width: number, height: number, ground: string, title: string): string {
     this.#flush();
-    return `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" role="img" font-family="system-ui, sans-serif"><title>${escaped(title)}</title><rect width="100%" height="100%" fill="${ground}"/>${this.#parts.join("")}</svg>\n`;
+    const size = `width="${width}" height="${height}" viewBox="0 0 ${width} ${height}"`;
+    const content = `<title>${escaped(title)}</title><rect width="100%" height="100%" fill="${ground}"/>${this.#parts.join("")}`;
+    return `<svg xmlns="http://www.w3.org/2000/svg" ${size} role="img" font-family="system-ui, sans-serif">${content}</svg>\n`;
   }
 }

@@ -49,13 +49,28 @@ export class ConsentDialog extends Dialog {
 
   protected body() {
     const { programs } = this.run;
-    return html`<p>This run holds ${programs.length === 1 ? "a program" : count(programs.length, "program")} for MapReduce that its author wrote. Programs run in a sandbox, without network, clock or access to this page. Read it first: nothing has been run yet.</p>
-      ${programs.map((program, i) => this.#program(program.code, `Program${programs.length > 1 ? ` ${i + 1} of ${programs.length}` : ""}${submissions(program)}`))}
+    return html`<p>This run holds ${programs.length === 1 ? "a program" : count(programs.length, "program")} for MapReduce that its author wrote.
+      Programs run in a sandbox, without network, clock or access to this page. Read it first: nothing has been run yet.</p>
+      ${programs.map((program, i) =>
+        this.#program(
+          program.code,
+          `Program${programs.length > 1 ? ` ${i + 1} of ${programs.length}` : ""}${submissions(program)}`,
+        ),
+      )}
       <p class="soft">If you do not run the code, the run opens at its beginning, and a job that needs the code fails.</p>
       <div class="row end">
         <button title="Keep the current run (Escape)" @click=${() => this.close()}>Do not open it</button>
-        <button ?disabled=${!this.ready} title="Opens the run at its beginning; no code can run" @click=${() => this.#open("refuse")}>Open without running</button>
-        <button class="primary" ?disabled=${!this.ready} title="Runs the code and opens the run at the moment at which it was saved" @click=${() => this.#open("run")}>Run this code</button>
+        <button
+          ?disabled=${!this.ready}
+          title="Opens the run at its beginning; no code can run"
+          @click=${() => this.#open("refuse")}
+        >Open without running</button>
+        <button
+          class="primary"
+          ?disabled=${!this.ready}
+          title="Runs the code and opens the run at the moment at which it was saved"
+          @click=${() => this.#open("run")}
+        >Run this code</button>
       </div>`;
   }
 

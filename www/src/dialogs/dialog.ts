@@ -105,7 +105,8 @@ export abstract class Dialog extends LitElement {
       ${
         this.open
           ? // The heading has the focus at first, so that Enter does not press the button that closes the dialog.
-            html`<div class="row top"><h2 tabindex="-1" autofocus>${this.heading}</h2><button aria-label="Close" title="Close (Escape)" @click=${() => this.close()}>✕</button></div>
+            html`<div class="row top"><h2 tabindex="-1" autofocus>${this.heading}</h2>
+              <button aria-label="Close" title="Close (Escape)" @click=${() => this.close()}>✕</button></div>
             <div class="inside">${this.body()}</div>`
           : ""
       }

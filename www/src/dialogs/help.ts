@@ -63,7 +63,9 @@ export class Keys extends Dialog {
     const table = (label: string, rows: typeof KEYS) =>
       html`<table aria-label=${label}>${rows.map(([key, what]) => html`<tr><th scope="row" class="mono">${key}</th><td>${what}</td></tr>`)}</table>`;
     return html`${table("Keys", KEYS)}
-      <p class="soft">With a mouse or a finger: drag a line between servers or a loop around some to separate them; drag a message along its way, to its receiver or off its line; drag a fault above the timeline to another time. Click a link to cut it or to change its quality, and a message for all that can be done to it. Keys work while Splitbrain has the focus.</p>
+      <p class="soft">With a mouse or a finger: drag a line between servers or a loop around some to separate them;
+        drag a message along its way, to its receiver or off its line; drag a fault above the timeline to another time.
+        Click a link to cut it or to change its quality, and a message for all that can be done to it. Keys work while Splitbrain has the focus.</p>
       <h3>What the signs mean</h3>
       ${table("Signs", SIGNS)}`;
   }

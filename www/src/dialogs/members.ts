@@ -72,22 +72,37 @@ export class MembersDialog extends Dialog {
       .checked=${single === value} ?disabled=${value && count > 1} @change=${() => {
         this.single = value;
       }} /><span>${name} <span class="soft">${value && count > 1 ? `not for ${count} servers at once` : told}</span></span></label>`;
+    const notes = (node: Node) =>
+      [
+        node.id === leader ? "leads" : "",
+        node.status === "down" ? "crashed" : "",
+        members.voters.includes(node.id) ? "" : "stands by",
+      ]
+        .filter(Boolean)
+        .join(", ");
+    const checkbox = (
+      node: Node,
+    ) => html`<label><input type="checkbox" .checked=${this.chosen.has(node.id)} @change=${(event: Event) => this.#toggle(node.id, isChecked(event))} />
+          <span>${node.name} <span class="soft">${notes(node)}</span></span></label>`;
     return html`
       <p>Members vote, for a leader and for each entry. The other servers stand by.</p>
-      <fieldset><legend>Members after the change</legend><div class="servers">${servers.map(
-        (
-          node,
-        ) => html`<label><input type="checkbox" .checked=${this.chosen.has(node.id)} @change=${(event: Event) => this.#toggle(node.id, isChecked(event))} />
-          <span>${node.name} <span class="soft">${[node.id === leader ? "leads" : "", node.status === "down" ? "crashed" : "", members.voters.includes(node.id) ? "" : "stands by"].filter(Boolean).join(", ")}</span></span></label>`,
-      )}</div></fieldset>
+      <fieldset><legend>Members after the change</legend><div class="servers">${servers.map(checkbox)}</div></fieldset>
       <fieldset class="ways"><legend>How</legend>
         ${way(false, "Joint consensus", "two entries; in between, a majority of the old members and one of the new must agree (§6)")}
         ${way(true, "One server at a time", "one entry; any two majorities then share a server (dissertation §4.1)")}</fieldset>
       ${servers.length === members.voters.length ? html`<p class="soft">No server stands by. “New run…” can add spare servers.</p>` : nothing}
-      <p class="soft" role="status">${why ?? `${nameIn(view.frame, leader)} begins the change. After it, ${majority} of ${this.chosen.size} members are a majority.`}</p>
+      <p class="soft" role="status">${
+        why ??
+        `${nameIn(view.frame, leader)} begins the change. After it, ${majority} of ${this.chosen.size} members are a majority.`
+      }</p>
       <div class="row end">
         <button title="Change nothing (Escape)" @click=${() => this.close()}>Cancel</button>
-        <button class="primary" ?disabled=${why !== null} title=${why ?? "Ask the leader to change the members"} @click=${() => this.#change(single)}>Change the members</button>
+        <button
+          class="primary"
+          ?disabled=${why !== null}
+          title=${why ?? "Ask the leader to change the members"}
+          @click=${() => this.#change(single)}
+        >Change the members</button>
       </div>`;
   }
 

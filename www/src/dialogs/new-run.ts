@@ -57,7 +57,8 @@ const GROUPS: readonly [Group, ...Group[]] = [
     service: {
       label: "Key/value service",
       title:
-        "With sessions the servers remember each client's last request (§8). With versions a put names the version that it replaces, as in the course since 2025",
+        "With sessions the servers remember each client's last request (§8). " +
+        "With versions a put names the version that it replaces, as in the course since 2025",
       choices: { sessions: "with sessions", versions: "with versions" },
     },
     reads: {
@@ -148,15 +149,23 @@ export class NewRun extends Dialog {
         ${this.#group(GROUPS[0], config)}
         <details><summary>Network, disks, protocol and jobs</summary>${GROUPS.slice(1).map((group) => this.#group(group, config))}</details>
         <p class="soft">The same settings, seed and actions always give the same run. Share or save the current run if you want to keep it.</p>
-        <div class="row end"><button type="button" title="Take the settings of the run on the stage" @click=${() => void this.#fillForm(this.view?.config ?? null)}>Like the last run</button>
+        <div class="row end"><button
+          type="button"
+          title="Take the settings of the run on the stage"
+          @click=${() => void this.#fillForm(this.view?.config ?? null)}
+        >Like the last run</button>
           <button type="button" title="Draw a fresh seed" @click=${this.#drawSeed}>Another seed</button>
-          <button type="button" title="Keep this run (Escape)" @click=${() => this.close()}>Cancel</button><button class="primary" type="submit" title="Begin at time 0 (Enter)">Start</button></div>
+          <button type="button" title="Keep this run (Escape)" @click=${() => this.close()}>Cancel</button>
+          <button class="primary" type="submit" title="Begin at time 0 (Enter)">Start</button></div>
       </form>`;
   }
 
   #group(group: Group, config: Config) {
     // A group that disappeared would move the button that is being clicked.
-    return html`<fieldset class="fields" ?disabled=${"coordinator" in group && config.workers === 0}>${Object.entries(group).map(([name, one]) => this.#setting(name as keyof Config, one))}</fieldset>`;
+    return html`<fieldset
+      class="fields"
+      ?disabled=${"coordinator" in group && config.workers === 0}
+    >${Object.entries(group).map(([name, one]) => this.#setting(name as keyof Config, one))}</fieldset>`;
   }
 
   #setting(name: keyof Config, setting: Setting) {

@@ -107,9 +107,17 @@ export class PartitionDialog extends Dialog {
     return html`
       <div class="row" role="group" aria-label="Begin with">
         <button title="The leader with fewer than half" @click=${() => this.#suggestMinority()}>Leader in a minority</button>
-        <button ?disabled=${this.#servers.length < 3} title="One server reaches both sides, which cannot reach each other" @click=${() => this.#suggestBridge()}>Bridge</button>
+        <button
+          ?disabled=${this.#servers.length < 3}
+          title="One server reaches both sides, which cannot reach each other"
+          @click=${() => this.#suggestBridge()}
+        >Bridge</button>
         <button title="No server reaches any other" @click=${() => this.#setSides(this.#servers.map((node) => [node.id]))}>Everyone alone</button>
-        ${this.count < Math.min(LETTERS.length, this.#servers.length) ? html`<button title="One more set of nodes" @click=${() => this.count++}>Add a side</button>` : nothing}
+        ${
+          this.count < Math.min(LETTERS.length, this.#servers.length)
+            ? html`<button title="One more set of nodes" @click=${() => this.count++}>Add a side</button>`
+            : nothing
+        }
       </div>
       <div class="scroll"><table aria-label="Sides">
         <thead><tr><td></td>${letters.map((letter) => html`<th scope="col"><span class="hidden-text">Side</span> ${letter}</th>`)}</tr></thead>
@@ -119,10 +127,17 @@ export class PartitionDialog extends Dialog {
           ) => html`<tr><th scope="row">${node.name}${node.id === this.view?.frame.leader ? html` <span class="soft">leader</span>` : nothing}</th>
             ${letters.map((letter, i) => box(node, letter, i))}</tr>`,
         )}</tbody></table></div>
-      <p class="soft">No message passes between the sides. ${alone.length === 0 ? "" : `On no side, so they reach every node: ${alone.map((node) => node.name).join(", ")}.`}</p>
+      <p class="soft">No message passes between the sides. ${
+        alone.length === 0 ? "" : `On no side, so they reach every node: ${alone.map((node) => node.name).join(", ")}.`
+      }</p>
       <div class="row end">
         <button title="Change nothing (Escape)" @click=${() => this.close()}>Cancel</button>
-        <button class="primary" ?disabled=${groups.length < 2} title=${groups.length < 2 ? "At least two sides need a node" : "Cut every link between the sides"} @click=${this.#cut}>Partition</button>
+        <button
+          class="primary"
+          ?disabled=${groups.length < 2}
+          title=${groups.length < 2 ? "At least two sides need a node" : "Cut every link between the sides"}
+          @click=${this.#cut}
+        >Partition</button>
       </div>`;
   }
 

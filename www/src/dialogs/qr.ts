@@ -80,8 +80,14 @@ export class Qr extends LitElement {
   override render() {
     const { code } = this;
     if (!code) return nothing;
-    return html`<button type="button" aria-label="QR code of the link" aria-pressed=${this.large} title=${this.large ? "Smaller" : "As large as the window"}
-      @click=${this.#resize} @keydown=${this.#key}>${svg`<svg viewBox="0 0 ${code.size} ${code.size}" aria-hidden="true"><path d=${code.path} /></svg>`}</button>`;
+    return html`<button
+      type="button"
+      aria-label="QR code of the link"
+      aria-pressed=${this.large}
+      title=${this.large ? "Smaller" : "As large as the window"}
+      @click=${this.#resize}
+      @keydown=${this.#key}
+    >${svg`<svg viewBox="0 0 ${code.size} ${code.size}" aria-hidden="true"><path d=${code.path} /></svg>`}</button>`;
   }
 
   readonly #resize = () => {

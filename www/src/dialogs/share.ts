@@ -61,9 +61,16 @@ export class Share extends Dialog {
 
   protected body() {
     const off = this.view?.frame.rulesOff ?? [];
+    const names = off.map((rule) => inWords(rule).toLowerCase()).join(", ");
     return html`
-      <p>The link holds the run up to ${seconds(this.view?.now ?? 0)}: the cluster, its seed and everything that was done to it until then. It opens paused there, and shows everybody the same.</p>
-      ${off.length > 0 ? html`<p class="hold">This run has ${off.length === 1 ? "a rule" : "rules"} switched off: ${off.map((rule) => inWords(rule).toLowerCase()).join(", ")}. The page shows this to everybody who opens it.</p>` : nothing}
+      <p>The link holds the run up to ${seconds(this.view?.now ?? 0)}: the cluster, its seed and everything that was done to it until then.
+        It opens paused there, and shows everybody the same.</p>
+      ${
+        off.length > 0
+          ? html`<p class="hold">This run has ${off.length === 1 ? "a rule" : "rules"} switched off: ${names}.
+              The page shows this to everybody who opens it.</p>`
+          : nothing
+      }
       ${this.problem ? html`<p class="hold" role="alert">${this.problem}</p>` : this.#drawLink()}
       <div class="row">
         <button class="primary" ?disabled=${!this.link} @click=${this.#copy}>Copy link</button>
@@ -72,8 +79,15 @@ export class Share extends Dialog {
         <button @click=${this.#chooseFile}>Open a file…</button>
         <input type="file" accept="application/json,.json" hidden aria-label="Run file" @change=${this.#openFile} />
       </div>
-      <p>You can also put words to this run: <button class="link" title="Writes all that was done as a text, in the tab Stories" @click=${this.#makeStory}>Make this a story</button></p>
-      <p class="soft" role="status">${this.said || (this.link ? `${bytes(this.link.length)}. Nothing is sent anywhere: the run travels inside the link.` : "")}</p>`;
+      <p>You can also put words to this run: <button
+        class="link"
+        title="Writes all that was done as a text, in the tab Stories"
+        @click=${this.#makeStory}
+      >Make this a story</button></p>
+      <p class="soft" role="status">${
+        this.said ||
+        (this.link ? `${bytes(this.link.length)}. Nothing is sent anywhere: the run travels inside the link.` : "")
+      }</p>`;
   }
 
   /** The link as text and as a code. */
@@ -82,7 +96,12 @@ export class Share extends Dialog {
     return html`<div class="link">
       ${link && link.length > LONGEST_ADDRESS ? nothing : html`<sb-qr .address=${link ?? ""}></sb-qr>`}
       <div><label class="field">Link
-        <input readonly aria-label="Link to this run" .value=${link ?? "Packing the run…"} @focus=${(event: Event) => (event.target as HTMLInputElement).select()} /></label>
+        <input
+          readonly
+          aria-label="Link to this run"
+          .value=${link ?? "Packing the run…"}
+          @focus=${(event: Event) => (event.target as HTMLInputElement).select()}
+        /></label>
       ${link ? html`<p class="soft">${aboutCode(link)}</p>` : nothing}</div></div>`;
   }
 
@@ -131,8 +150,9 @@ export class Share extends Dialog {
 
 /** What the code is for, or why there is none. */
 function aboutCode(link: string): string {
+  const [most, length] = [LONGEST_ADDRESS, link.length].map((one) => one.toLocaleString("en"));
   if (link.length > LONGEST_ADDRESS)
-    return `A QR code holds ${LONGEST_ADDRESS.toLocaleString("en")} characters, and this link has ${link.length.toLocaleString("en")}. Send the link, or save the run as a file.`;
+    return `A QR code holds ${most} characters, and this link has ${length}. Send the link, or save the run as a file.`;
   if (!isReachable(location))
     return "The QR code opens the page on this computer only. For phones, open the page from a server that they can reach.";
   return "Phones open the run with the QR code. Click the code to make it as large as the window.";

@@ -13,7 +13,8 @@ const NEAR = "300px";
 
 const sheet = new CSSStyleSheet();
 sheet.replaceSync(`
-:host { ${declarations()} display: block; position: relative; container-type: inline-size; height: 440px; min-width: min(100%, 300px); --stage: initial; --rows: initial;
+:host { ${declarations()} display: block; position: relative; container-type: inline-size; height: 440px; min-width: min(100%, 300px);
+    --stage: initial; --rows: initial;
   direction: ltr; text-align: start; letter-spacing: normal; text-transform: none; white-space: normal; }
 :host([controls*="timeline"]) { height: 600px; }
 :host([controls="all"]) { height: auto; }

@@ -32,7 +32,8 @@ export const ANSWERS: readonly Asked[] = [
   {
     question: "A server was cut off for a minute. What does its return do?",
     answer:
-      "Without pre-votes its term has risen with every time-out, so its return makes the leader step down and costs an election. With pre-votes its term has stayed, and it simply follows again.",
+      "Without pre-votes its term has risen with every time-out, so its return makes the leader step down and costs an election. " +
+      "With pre-votes its term has stayed, and it simply follows again.",
     story: "raft/pre-vote",
   },
   {
@@ -50,7 +51,8 @@ export const ANSWERS: readonly Asked[] = [
   {
     question: "A disk loses its last write. What can break?",
     answer:
-      "A server that forgets its vote can vote twice, and then a term has two leaders: election safety breaks. A server that forgets entries can make a committed one disappear: leader completeness breaks.",
+      "A server that forgets its vote can vote twice, and then a term has two leaders: election safety breaks. " +
+      "A server that forgets entries can make a committed one disappear: leader completeness breaks.",
     story: "raft/persistence-rule-off",
   },
   {

@@ -87,7 +87,11 @@ export class Goal extends LitElement {
       <div class="row">
         ${
           state === "failed" || story.shown
-            ? html`<button class="primary" title="Go back to where the task begins" @click=${() => void story.again()}>${story.shown ? "Try it yourself" : "Try again"}</button>`
+            ? html`<button
+                class="primary"
+                title="Go back to where the task begins"
+                @click=${() => void story.again()}
+              >${story.shown ? "Try it yourself" : "Try again"}</button>`
             : nothing
         }
         ${
@@ -97,10 +101,17 @@ export class Goal extends LitElement {
         }
         ${
           this.hints < goal.hints.length && !story.shown
-            ? html`<button title="Show ${this.hints === 0 ? "a hint" : "one more hint"}" @click=${() => story.hint()}>Hint <span class="soft">${this.hints + 1} of ${goal.hints.length}</span></button>`
+            ? html`<button
+                title="Show ${this.hints === 0 ? "a hint" : "one more hint"}"
+                @click=${() => story.hint()}
+              >Hint <span class="soft">${this.hints + 1} of ${goal.hints.length}</span></button>`
             : nothing
         }
-        ${state === "open" && !story.shown && this.connection.view && story.hasBegun(this.connection.view) ? html`<button title="Go back to where the task begins" @click=${() => void story.again()}>Start again</button>` : nothing}
+        ${
+          state === "open" && !story.shown && this.connection.view && story.hasBegun(this.connection.view)
+            ? html`<button title="Go back to where the task begins" @click=${() => void story.again()}>Start again</button>`
+            : nothing
+        }
         ${story.shown ? nothing : html`<button title="Open a run that reaches the goal" @click=${() => void story.solve()}>Watch a solution</button>`}
       </div></div>`;
   }
@@ -109,7 +120,11 @@ export class Goal extends LitElement {
   #state() {
     const { goal, judged } = this;
     if (judged?.due)
-      return html`<p class="state soft">It must stay so for ${span(judged.due - judged.at)} more. ${this.connection.playing ? "You only need to wait, so time runs faster." : "You only need to wait: let time go on."}</p>`;
+      return html`<p class="state soft">It must stay so for ${span(judged.due - judged.at)} more. ${
+        this.connection.playing
+          ? "You only need to wait, so time runs faster."
+          : "You only need to wait: let time go on."
+      }</p>`;
     const places = new Set(goal.allowance.filter(({ most }) => most !== 0).map(({ what }) => kindOf(what).at));
     const onStage = [...places].flatMap((place) => ON_STAGE[place] ?? []);
     const where = onStage.length > 0 ? `Click ${list(onStage, "or")} to act on it.` : "Click what you want to do.";
@@ -163,7 +178,11 @@ export class Goal extends LitElement {
           : `It can be done with ${par}.`;
     return html`<div class="card good" role="group" aria-label="Task">
       <h3><span class="mark">★</span> Well done. The task is solved.</h3>
-      <p role="status">You needed ${count(spent, "act")}${this.goal.allowance.some(({ most }) => most === null) ? ", not counting what you may do as often as you like" : ""}. ${against}</p>
+      <p role="status">You needed ${count(spent, "act")}${
+        this.goal.allowance.some(({ most }) => most === null)
+          ? ", not counting what you may do as often as you like"
+          : ""
+      }. ${against}</p>
       <div class="row">
         ${isLaboratory() ? html`<button title="A link that opens this run" @click=${() => send(this, "sb-share", null)}>Share your solution</button>` : nothing}
         ${spent > par ? html`<button title="Go back to where the task begins" @click=${() => void this.story.again()}>Try with fewer</button>` : nothing}

@@ -215,10 +215,26 @@ export class Narrator extends Panel {
       ${this.#header(story)}
       <h2>${story.title}</h2>
       ${answered && !asked && !isBusy ? html`<sb-answer .connection=${this.connection} .given=${answered} ?brief=${isTask}></sb-answer>` : nothing}
-      ${isBusy || isRead ? nothing : html`<div class="words ${isPast ? "past" : ""}" aria-live="polite">${scene?.paragraphs.map((one) => html`<p>${one}</p>`)}</div>`}
+      ${
+        isBusy || isRead
+          ? nothing
+          : html`<div class="words ${isPast ? "past" : ""}" aria-live="polite">${scene?.paragraphs.map((one) => html`<p>${one}</p>`)}</div>`
+      }
       ${asked ? html`<sb-question .story=${story} .question=${asked} .picked=${story.picked}></sb-question>` : nothing}
-      ${isTask ? html`<sb-goal .connection=${this.connection} .story=${story} .goal=${story.goal} .judged=${story.judged} .hints=${story.hints}></sb-goal>` : nothing}
-      ${isCommitment && isEnd ? html`<p><button class="link" title="The same clock, and a cluster of Raft servers" @click=${() => send(this, "sb-beside", null)}>Show Raft beside it</button></p>` : nothing}
+      ${
+        isTask
+          ? html`<sb-goal .connection=${this.connection} .story=${story} .goal=${story.goal} .judged=${story.judged} .hints=${story.hints}></sb-goal>`
+          : nothing
+      }
+      ${
+        isCommitment && isEnd
+          ? html`<p><button
+              class="link"
+              title="The same clock, and a cluster of Raft servers"
+              @click=${() => send(this, "sb-beside", null)}
+            >Show Raft beside it</button></p>`
+          : nothing
+      }
       ${isEnd && story.take ? html`<p class="take"><b>To take along</b>${story.take}</p>` : nothing}
       ${isEnd || !isTask ? html`<footer>${isTask ? nothing : this.#beatButtons(story, now)} ${isEnd ? this.#nextButtons(story) : nothing}</footer>` : nothing}
     </div>`;
@@ -251,7 +267,11 @@ export class Narrator extends Panel {
     const { done } = progress();
     const names = lesson?.chapter.lessons ?? [];
     return html`<header>
-      <span>${lesson ? html`<button class="link" title="All lessons" @click=${this.#showLessons}>☰ ${lesson.chapter.title} · ${lesson.number} of ${names.length}</button>` : paper}</span>
+      <span>${
+        lesson
+          ? html`<button class="link" title="All lessons" @click=${this.#showLessons}>☰ ${lesson.chapter.title} · ${lesson.number} of ${names.length}</button>`
+          : paper
+      }</span>
       ${
         lesson
           ? html`<span class="dots" role="img" aria-label="${names.filter((name) => done.has(name)).length} of ${names.length} done">${names.map(
@@ -270,11 +290,22 @@ export class Narrator extends Panel {
     const isFirst = now === 0 && isReached(story.scenes[0] ?? story.end, view.frame.moment);
     const next = story.next(view);
     if (isFirst && story.asked(view)) return nothing;
-    return html`<button ?disabled=${isFirst} aria-label="Back a beat" title="Back to the beginning of this beat, or to the one before" @click=${() => story.back()}>◂ Back</button>
+    return html`<button
+      ?disabled=${isFirst}
+      aria-label="Back a beat"
+      title="Back to the beginning of this beat, or to the one before"
+      @click=${() => story.back()}
+    >◂ Back</button>
       ${
         story.asked(view) || !next
           ? nothing
-          : html`<button class="primary" ?disabled=${connection.playing} aria-label=${connection.playing ? nothing : "Next beat"} title="Play to the next beat (Enter)" @click=${() => story.goOn()}>${connection.playing ? "Playing…" : "Next ▸"}</button>
+          : html`<button
+              class="primary"
+              ?disabled=${connection.playing}
+              aria-label=${connection.playing ? nothing : "Next beat"}
+              title="Play to the next beat (Enter)"
+              @click=${() => story.goOn()}
+            >${connection.playing ? "Playing…" : "Next ▸"}</button>
               <button aria-label="Skip to the next beat" title="Go there at once" @click=${() => connection.goTo(next.at, next.step)}>Skip</button>`
       }`;
   }
@@ -283,8 +314,24 @@ export class Narrator extends Panel {
   #nextButtons(story: OpenStory) {
     const { next } = story.context;
     const idea = nextTry(this.view.frame);
-    return html`${next ? html`<button class="primary next" title="${next.chapter.title} (Enter)" @click=${() => void openStory(this.connection, next.story)}>Next: ${next.story.title}</button>` : nothing}
-      ${idea ? html`<button class="next" title="Leave the story and try it on this run" @click=${() => this.#try(idea.actions)}>${next ? "Or try: " : "Try: "}${idea.text}</button>` : nothing}`;
+    return html`${
+      next
+        ? html`<button
+            class="primary next"
+            title="${next.chapter.title} (Enter)"
+            @click=${() => void openStory(this.connection, next.story)}
+          >Next: ${next.story.title}</button>`
+        : nothing
+    }
+      ${
+        idea
+          ? html`<button
+              class="next"
+              title="Leave the story and try it on this run"
+              @click=${() => this.#try(idea.actions)}
+            >${next ? "Or try: " : "Try: "}${idea.text}</button>`
+          : nothing
+      }`;
   }
 
   #try(actions: Parameters<Panel["connection"]["act"]>) {

@@ -111,12 +111,26 @@ export class JobChart extends BarChart {
     const shown = this.#attempts[place];
     return html`<h2>Attempts by worker</h2>
       ${this.gestures.surface("Attempts by worker", "said ways")}
-      <p class="said" id="said" role="status">${shown ? gantt.told(shown, this.#ordinals[place] ?? 1, this.#name) : html`<span class="soft">${this.#attempts.length === 0 ? "No task has been handed out yet: first the inputs are stored." : "Point at a bar, or walk from one to the next with ← and →, to read what it is."}</span>`}</p>
+      <p class="said" id="said" role="status">${
+        shown
+          ? gantt.told(shown, this.#ordinals[place] ?? 1, this.#name)
+          : html`<span class="soft">${
+              this.#attempts.length === 0
+                ? "No task has been handed out yet: first the inputs are stored."
+                : "Point at a bar, or walk from one to the next with ← and →, to read what it is."
+            }</span>`
+      }</p>
       <div class="row">${this.gestures.zoomButtons("The whole job")}
-        ${this.chosen === null ? nothing : html`<button title="Go to the moment at which this attempt began (Enter)" @click=${() => this.enter()}>Go to its beginning</button>`}
+        ${
+          this.chosen === null
+            ? nothing
+            : html`<button title="Go to the moment at which this attempt began (Enter)" @click=${() => this.enter()}>Go to its beginning</button>`
+        }
       </div>
-      <p class="hidden-text" id="ways">Left and right arrows walk from attempt to attempt, up and down change lanes, Enter goes to the beginning of one, plus and minus zoom. A table below says the same.</p>
-      <div class="legend" aria-hidden="true"><span><i></i>map</span><span><i class="pill"></i>reduce</span>${gantt.LEGEND.map(([sign, words]) => html`<span><b>${sign}</b> ${words}</span>`)}</div>
+      <p class="hidden-text" id="ways">Left and right arrows walk from attempt to attempt, up and down change lanes, Enter goes to the beginning of
+        one, plus and minus zoom. A table below says the same.</p>
+      <div class="legend" aria-hidden="true"><span><i></i>map</span><span><i class="pill"></i>reduce</span>
+        ${gantt.LEGEND.map(([sign, words]) => html`<span><b>${sign}</b> ${words}</span>`)}</div>
       <details @toggle=${(event: Event) => {
         this.listed = (event.target as HTMLDetailsElement).open;
       }}><summary title="The attempts, the newest first">As a table</summary>${this.listed ? this.#table() : nothing}</details>`;
@@ -127,13 +141,21 @@ export class JobChart extends BarChart {
       .map((attempt, place) => ({ attempt, place }))
       .slice(-LISTED)
       .reverse();
-    return html`<div class="scroll" tabindex="0" role="group" aria-label="Table of attempts"><table aria-label="Attempts"><thead><tr><th scope="col">task</th><th scope="col">worker</th><th scope="col">from</th><th scope="col">to</th><th scope="col">end</th></tr></thead>
+    return html`<div class="scroll" tabindex="0" role="group" aria-label="Table of attempts"><table aria-label="Attempts"><thead><tr>
+      <th scope="col">task</th>
+      <th scope="col">worker</th>
+      <th scope="col">from</th>
+      <th scope="col">to</th>
+      <th scope="col">end</th>
+    </tr></thead>
       <tbody>${newest.map(
-        ({
-          attempt,
-          place,
-        }) => html`<tr><td><button class="link" title="Go to its beginning" @click=${() => this.choose(place, "mouse")}>${gantt.titleOf(attempt, this.#ordinals[place] ?? 1)}</button></td>
-          <td>${this.#name(attempt.worker)}</td><td>${seconds(attempt.from)}</td><td>${attempt.to === null ? "" : seconds(attempt.to)}</td><td>${gantt.endOf(attempt)}</td></tr>`,
+        ({ attempt, place }) => html`<tr><td><button
+          class="link"
+          title="Go to its beginning"
+          @click=${() => this.choose(place, "mouse")}
+        >${gantt.titleOf(attempt, this.#ordinals[place] ?? 1)}</button></td>
+          <td>${this.#name(attempt.worker)}</td><td>${seconds(attempt.from)}</td>
+          <td>${attempt.to === null ? "" : seconds(attempt.to)}</td><td>${gantt.endOf(attempt)}</td></tr>`,
       )}</tbody></table></div>${this.#attempts.length > LISTED ? html`<p class="soft">The newest ${LISTED} of ${this.#attempts.length}.</p>` : nothing}`;
   }
 

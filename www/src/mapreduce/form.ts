@@ -8,7 +8,7 @@ import type { Code } from "../editor/code.js";
 import { hasEditor, loadEditor } from "../editor/load.js";
 import { type Connection, Handled } from "../engine/connection.js";
 import { errorText } from "../model/format.js";
-import { type AppName, application, GROUPS, isOver } from "../model/jobs.js";
+import { type Application, type AppName, application, GROUPS, isOver } from "../model/jobs.js";
 import { controls } from "../style/controls.js";
 import { appOf, type Draft, draft, EXAMPLES, type Input } from "./draft.js";
 import { inputsOf, ownText, TEXTS } from "./text.js";
@@ -107,15 +107,37 @@ export class JobForm extends LitElement {
   override render() {
     const { job } = this;
     const running = this.claiming || !isOver(job);
+    const option = (app: Application) =>
+      html`<option value=${app.name} ?selected=${draft.app === app.name}>${app.label}</option>`;
     const { about } = application(draft.app);
     return html`<h2>${job ? "Another job" : "A job: map and reduce as messages on the same faulty network"}</h2>
       <form @submit=${this.#run}>
         <div class="fields">
-          <label>Application<select aria-label="Application" aria-describedby="about" title="What map and reduce do" @change=${(event: Event) => this.#set({ app: textOf(event) as AppName })}>
-            ${GROUPS.map(({ name, apps }) => html`<optgroup label=${name}>${apps.map((app) => html`<option value=${app.name} ?selected=${draft.app === app.name}>${app.label}</option>`)}</optgroup>`)}</select></label>
-          <label>Text<select aria-label="Text" title="The input; each file is one map task" @change=${(event: Event) => this.#set({ text: textOf(event) as Draft["text"] })}>
+          <label>Application<select
+            aria-label="Application"
+            aria-describedby="about"
+            title="What map and reduce do"
+            @change=${(event: Event) => this.#set({ app: textOf(event) as AppName })}
+          >
+            ${GROUPS.map(
+              ({ name, apps }) => html`<optgroup label=${name}>${apps.map(option)}</optgroup>`,
+            )}</select></label>
+          <label>Text<select
+            aria-label="Text"
+            title="The input; each file is one map task"
+            @change=${(event: Event) => this.#set({ text: textOf(event) as Draft["text"] })}
+          >
             ${TEXTS.map(({ name, label }) => html`<option value=${name} ?selected=${draft.text === name}>${label}</option>`)}</select></label>
-          <label>Reduce tasks<input type="number" aria-label="Reduce tasks" title="The number of reduce tasks, each of which writes one output file: 1 to 100" min="1" max="100" required .value=${String(draft.reduceTasks)} @change=${this.#setReduces} /></label>
+          <label>Reduce tasks<input
+            type="number"
+            aria-label="Reduce tasks"
+            title="The number of reduce tasks, each of which writes one output file: 1 to 100"
+            min="1"
+            max="100"
+            required
+            .value=${String(draft.reduceTasks)}
+            @change=${this.#setReduces}
+          /></label>
         </div>
         <p class="fine" id="about">${about}</p>
         ${draft.app === "grep" ? this.#pattern() : nothing}
@@ -138,23 +160,52 @@ export class JobForm extends LitElement {
         ${this.#options()}
         <p class="hold" role="alert" ?hidden=${this.wrong === ""}>${this.wrong}</p>
         <div class="row">
-          <button class="primary" ?disabled=${this.preparing || running} title=${running ? "One job at a time: let this one finish" : "Submit the job to the coordinator"}>${this.preparing ? "Getting ready…" : "Run"}</button>
+          <button
+            class="primary"
+            ?disabled=${this.preparing || running}
+            title=${running ? "One job at a time: let this one finish" : "Submit the job to the coordinator"}
+          >${this.preparing ? "Getting ready…" : "Run"}</button>
           <span class="soft">Then crash a worker half-way.</span>
         </div>
       </form>`;
   }
 
   #pattern() {
-    return html`<label class="field">Pattern<input aria-label="Pattern" title="What to look for in each line" required autocomplete="off" autocapitalize="off" spellcheck="false" .value=${draft.pattern}
-      @input=${(event: Event) => this.#set({ pattern: textOf(event) })} /></label>`;
+    return html`<label class="field">Pattern<input
+      aria-label="Pattern"
+      title="What to look for in each line"
+      required
+      autocomplete="off"
+      autocapitalize="off"
+      spellcheck="false"
+      .value=${draft.pattern}
+      @input=${(event: Event) => this.#set({ pattern: textOf(event) })}
+    /></label>`;
   }
 
   #options() {
     return html`<div class="row options">
-      <label class="row" title="What map is called with: each file as a whole, or each of its lines">Records<select aria-label="Records" @change=${(event: Event) => this.#set({ records: textOf(event) as Draft["records"] })}>
-        <option value="whole" ?selected=${draft.records === "whole"}>whole files</option><option value="lines" ?selected=${draft.records === "lines"}>lines</option></select></label>
-      <label class="row" title="Each map task combines its values for the same key before they are sent, if the application can: less traffic, the same output (§4.3)"><input type="checkbox" aria-label="Combiner" .checked=${draft.combine} @change=${(event: Event) => this.#set({ combine: isChecked(event) })} />Combiner</label>
-      <label class="row" title="Skips a record at which the program failed more than once, instead of failing the job (§4.6)"><input type="checkbox" aria-label="Skip bad records" .checked=${draft.skipBadRecords} @change=${(event: Event) => this.#set({ skipBadRecords: isChecked(event) })} />Skip bad records</label>
+      <label class="row" title="What map is called with: each file as a whole, or each of its lines">Records<select
+        aria-label="Records"
+        @change=${(event: Event) => this.#set({ records: textOf(event) as Draft["records"] })}
+      >
+        <option value="whole" ?selected=${draft.records === "whole"}>whole files</option>
+        <option value="lines" ?selected=${draft.records === "lines"}>lines</option></select></label>
+      <label
+        class="row"
+        title="Each map task combines its values for the same key before they are sent, if the application can: less traffic, the same output (§4.3)"
+      ><input
+        type="checkbox"
+        aria-label="Combiner"
+        .checked=${draft.combine}
+        @change=${(event: Event) => this.#set({ combine: isChecked(event) })}
+      />Combiner</label>
+      <label class="row" title="Skips a record at which the program failed more than once, instead of failing the job (§4.6)"><input
+        type="checkbox"
+        aria-label="Skip bad records"
+        .checked=${draft.skipBadRecords}
+        @change=${(event: Event) => this.#set({ skipBadRecords: isChecked(event) })}
+      />Skip bad records</label>
     </div>`;
   }
 
@@ -167,7 +218,10 @@ export class JobForm extends LitElement {
         <option value="" ?selected=${!EXAMPLES.some(({ code }) => code === draft.code)}>the program below</option>
         ${EXAMPLES.map(({ name, code }, i) => html`<option value=${i} ?selected=${code === draft.code}>${name}</option>`)}</select></label>
       ${this.#editor(problem)}
-      <p class="fine">Define <code>map(key, value, emit)</code> and <code>reduce(key, values)</code>; <code>combine</code>, <code>partition(key, n)</code> and <code>count(name)</code> if you like. Keys are texts. Values are texts, numbers, true, false, lists or plain objects, and <code>reduce</code> gets them as they were emitted. <kbd class="shown">Ctrl Enter</kbd> (<kbd class="shown">⌘ Enter</kbd>) runs it. Tab indents: press Escape, then Tab, to leave the editor.</p>
+      <p class="fine">Define <code>map(key, value, emit)</code> and <code>reduce(key, values)</code>;
+        <code>combine</code>, <code>partition(key, n)</code> and <code>count(name)</code> if you like. Keys are texts.
+        Values are texts, numbers, true, false, lists or plain objects, and <code>reduce</code> gets them as they were emitted.
+        <kbd class="shown">Ctrl Enter</kbd> (<kbd class="shown">⌘ Enter</kbd>) runs it. Tab indents: press Escape, then Tab, to leave the editor.</p>
       ${problem ? html`<p class="hold problem" role=${this.found ? "alert" : nothing}>${positionText(problem)}${problem.message}</p>` : nothing}
       ${
         problem && this.found?.job
@@ -183,8 +237,14 @@ export class JobForm extends LitElement {
         @run=${() => this.renderRoot.querySelector("form")?.requestSubmit()}></sb-code>`;
     if (this.editor !== "missing") return html`<p class="fine coming" role="status">Fetching the editor…</p>`;
     // If the editor could not be fetched, a plain text field replaces it.
-    return html`<textarea class="mono" aria-label="Program" spellcheck="false" .value=${draft.code} @input=${(event: Event) => this.#set({ code: textOf(event) })}
-      @keydown=${(event: KeyboardEvent) => event.stopPropagation()}></textarea>`;
+    return html`<textarea
+      class="mono"
+      aria-label="Program"
+      spellcheck="false"
+      .value=${draft.code}
+      @input=${(event: Event) => this.#set({ code: textOf(event) })}
+      @keydown=${(event: KeyboardEvent) => event.stopPropagation()}
+    ></textarea>`;
   }
 
   async #fetchEditor() {

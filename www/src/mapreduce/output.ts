@@ -28,7 +28,13 @@ export function outputView({ files, lines }: Output, sought: string, search: (te
   return html`<section>
     <h2>Output: ${count(lines.length, "line")} from ${count(files, "file")}, sorted</h2>
     <div class="row">
-      <input type="search" aria-label="Search the output" placeholder="Search, such as whale" .value=${sought} @input=${(event: Event) => search(textOf(event))} />
+      <input
+        type="search"
+        aria-label="Search the output"
+        placeholder="Search, such as whale"
+        .value=${sought}
+        @input=${(event: Event) => search(textOf(event))}
+      />
       <button title="All lines as one text file" @click=${() => download("mapreduce-output.txt", [`${lines.join("\n")}\n`])}>Download</button>
     </div>
     <pre tabindex="0" aria-label="Output">${found.slice(0, SHOWN).join("\n") || "No line contains that."}</pre>

@@ -15,19 +15,39 @@ export interface JobActions {
   resubmit: (() => void) | null;
 }
 
+/** The classes of each kind of tile, and what it means. */
+const LEGEND = [
+  ["", "idle map"],
+  ["reduce", "idle reduce"],
+  ["running", "running"],
+  ["done", "done"],
+  ["again", "given out again"],
+  ["running backup", "with a backup"],
+  ["failed", "failed"],
+];
+
 export function progressView(view: View, job: Job, actions: JobActions): TemplateResult {
   const name = (node: number) => nameIn(view.frame, node);
   const repeated = repetitions(job);
+  const finished = `${countDone(job.maps)} of ${job.maps.length} maps and ${countDone(job.reduces)} of ${job.reduces.length} reduces done`;
   return html`<section>
     <h2>${application(job.app).label}, submitted at ${seconds(job.submittedAt)}${durationText(view, job)}</h2>
     ${loading(job)}${phase("map", job.maps)}${phase("reduce", job.reduces)}
-    <div class="tiles" role="img" aria-label="Tasks: ${countDone(job.maps)} of ${job.maps.length} maps and ${countDone(job.reduces)} of ${job.reduces.length} reduces done, ${job.reissued} re-issued, ${job.backups} backups, ${job.lost} lost">
-      ${[...job.maps, ...job.reduces].map((task, i) => html`<i class="${tileClasses(task)}${i < job.maps.length ? "" : " reduce"}" title="${task.input}: ${taskInWords(task, name)}"></i>`)}
+    <div class="tiles" role="img" aria-label="Tasks: ${finished}, ${job.reissued} re-issued, ${job.backups} backups, ${job.lost} lost">
+      ${[...job.maps, ...job.reduces].map(
+        (task, i) =>
+          html`<i class="${tileClasses(task)}${i < job.maps.length ? "" : " reduce"}" title="${task.input}: ${taskInWords(task, name)}"></i>`,
+      )}
     </div>
-    <div class="legend" aria-hidden="true"><span><i></i>idle map</span><span><i class="reduce"></i>idle reduce</span><span><i class="running"></i>running</span><span><i class="done"></i>done</span><span><i class="again"></i>given out again</span><span><i class="running backup"></i>with a backup</span><span><i class="failed"></i>failed</span></div>
+    <div class="legend" aria-hidden="true">${LEGEND.map(([classes, words]) => html`<span><i class=${classes}></i>${words}</span>`)}</div>
     ${repeated.length > 0 ? html`<p class="hold">${repeated.join(" · ")}</p>` : nothing}
     ${failure(job, actions)}${verdict(job)}
-    ${job.unportable ? html`<p class="soft">The program reached a limit of memory or stack, or was not run here. Such limits differ between machines, so from this moment on the run may differ on another machine.</p>` : nothing}
+    ${
+      job.unportable
+        ? html`<p class="soft">The program reached a limit of memory or stack, or was not run here.
+            Such limits differ between machines, so from this moment on the run may differ on another machine.</p>`
+        : nothing
+    }
     ${isOver(job) ? nothing : runToEndButton(actions)}
   </section>`;
 }
@@ -42,13 +62,17 @@ function durationText(view: View, job: Job): string {
 }
 
 const loading = (job: Job) =>
-  job.phase === "loading"
-    ? html`<div class="phase"><span>loading</span><progress max=${Math.max(1, job.maps.length)} .value=${job.loaded} aria-label="inputs stored"></progress><span class="number fine">${job.loaded} of ${job.maps.length}</span></div>`
-    : nothing;
+  job.phase === "loading" ? progressBar("loading", "inputs stored", job.loaded, job.maps.length) : nothing;
 
-function phase(name: string, tasks: readonly Task[]) {
-  const finished = countDone(tasks);
-  return html`<div class="phase"><span>${name}</span><progress max=${Math.max(1, tasks.length)} .value=${finished} aria-label="${name} tasks done"></progress><span class="number fine">${finished} of ${tasks.length}</span></div>`;
+const phase = (name: string, tasks: readonly Task[]) =>
+  progressBar(name, `${name} tasks done`, countDone(tasks), tasks.length);
+
+function progressBar(name: string, label: string, done: number, all: number) {
+  return html`<div class="phase">
+    <span>${name}</span>
+    <progress max=${Math.max(1, all)} .value=${done} aria-label=${label}></progress>
+    <span class="number fine">${done} of ${all}</span>
+  </div>`;
 }
 
 function failure(job: Job, actions: JobActions) {
@@ -56,14 +80,20 @@ function failure(job: Job, actions: JobActions) {
   if (job.phase !== "failed" || !failure) return nothing;
   return html`<div class="trouble" role="alert"><p><b>The job failed</b> in ${failure.task}: ${positionText(failure)}${failure.message}</p>
     <p class="soft">${whatNext(job, actions.refused)}</p>
-    <div class="row">${code === null || actions.refused ? nothing : html`<button class="primary" title="The program, at the line that failed" @click=${() => actions.edit(code)}>Edit</button>`}
+    <div class="row">${
+      code === null || actions.refused
+        ? nothing
+        : html`<button class="primary" title="The program, at the line that failed" @click=${() => actions.edit(code)}>Edit</button>`
+    }
     ${actions.resubmit ? html`<button title="The same job once more" @click=${actions.resubmit}>Submit again</button>` : nothing}</div></div>`;
 }
 
 const verdict = (job: Job) =>
   job.equal === null
     ? nothing
-    : html`<p class="verdict ${job.equal ? "good" : "broken"}" role="status">${job.equal ? "✓ The output equals the sequential run's." : "✕ The output differs from the sequential run's."}</p>`;
+    : html`<p class="verdict ${job.equal ? "good" : "broken"}" role="status">${
+        job.equal ? "✓ The output equals the sequential run's." : "✕ The output differs from the sequential run's."
+      }</p>`;
 
 /** What a job waits for: its number, a standby that takes over, or the restart of a coordinator. */
 export type Wait = "number" | "standby" | "restart";
@@ -71,11 +101,13 @@ export type Wait = "number" | "standby" | "restart";
 const WAITS = {
   number: [
     "The job is submitted",
-    "It gets its number when the coordinator in charge has put it into the servers' log. Until then it is only in the memory of one coordinator, and a crash loses it.",
+    "It gets its number when the coordinator in charge has put it into the servers' log. " +
+      "Until then it is only in the memory of one coordinator, and a crash loses it.",
   ],
   standby: [
     "No coordinator is in charge",
-    "The standby takes over when it has heard nothing for two to three seconds. It reads from the servers' log which tasks are finished, and continues from there (§3.3).",
+    "The standby takes over when it has heard nothing for two to three seconds. " +
+      "It reads from the servers' log which tasks are finished, and continues from there (§3.3).",
   ],
   restart: [
     "Every coordinator is down",
@@ -96,19 +128,31 @@ export function diedView(
   at: number | null,
   resubmit: (() => void) | null,
 ): TemplateResult {
-  const again = html`<div class="row"><button class="primary" title="Submits the same job to a coordinator that is up" @click=${resubmit}>Submit again</button></div>`;
+  const again = html`<div class="row"><button
+    class="primary"
+    title="Submits the same job to a coordinator that is up"
+    @click=${resubmit}
+  >Submit again</button></div>`;
   if (replicated) {
     return html`<section><h2>The job died with its coordinator</h2>
     <div class="trouble" role="alert">
-      <p>Another coordinator took over while the inputs of the job were being stored, and only the previous coordinator has them. Once the inputs are stored, a job survives the crash of its coordinator.</p>
+      <p>Another coordinator took over while the inputs of the job were being stored, and only the previous coordinator has them.
+        Once the inputs are stored, a job survives the crash of its coordinator.</p>
       ${resubmit ? again : nothing}
     </div></section>`;
   }
   return html`<section><h2>${died ? "The job died with its coordinator" : "The coordinator is down"}</h2>
     <div class="trouble" role="alert">
-      <p>The coordinator crashed${at === null ? "" : ` at ${seconds(at)}`}. What it knew about the job was only in its memory, and the workers get no more tasks.</p>
-      <blockquote cite="https://research.google/pubs/pub62/">“However, given that there is only a single master, its failure is unlikely; therefore our current implementation aborts the MapReduce computation if the master fails. Clients can check for this condition and retry the MapReduce operation if they desire.” <span class="soft">§3.3</span></blockquote>
-      <p class="soft">${resubmit ? "Submit the job again, which restarts the coordinator" : "Restart the coordinator and run the job again below"}; or start a new run (n) with a replicated coordinator, and see it survive.</p>
+      <p>The coordinator crashed${at === null ? "" : ` at ${seconds(at)}`}.
+        What it knew about the job was only in its memory, and the workers get no more tasks.</p>
+      <blockquote cite="https://research.google/pubs/pub62/">“However, given that there is only a single master, its failure is unlikely;
+        therefore our current implementation aborts the MapReduce computation if the master fails.
+        Clients can check for this condition and retry the MapReduce operation if they desire.” <span class="soft">§3.3</span></blockquote>
+      <p class="soft">${
+        resubmit
+          ? "Submit the job again, which restarts the coordinator"
+          : "Restart the coordinator and run the job again below"
+      }; or start a new run (n) with a replicated coordinator, and see it survive.</p>
       ${resubmit ? again : nothing}
     </div></section>`;
 }
@@ -118,7 +162,10 @@ export function countersView(job: Job): TemplateResult | typeof nothing {
   if (job.counters.length === 0) return nothing;
   return html`<section><h2>Counters</h2>
     <table class="counters" aria-label="Counters"><thead class="hidden-text"><tr><th scope="col">what</th><th scope="col">how many</th></tr></thead>
-    <tbody>${job.counters.map(({ name, value }) => html`<tr><th scope="row">${inWords(name)}</th><td class="number">${value.toLocaleString("en")}</td></tr>`)}</tbody></table></section>`;
+    <tbody>${job.counters.map(
+      ({ name, value }) =>
+        html`<tr><th scope="row">${inWords(name)}</th><td class="number">${value.toLocaleString("en")}</td></tr>`,
+    )}</tbody></table></section>`;
 }
 
 export const progressLook = css`

@@ -18,7 +18,13 @@ const SPEEDS: readonly (readonly [percent: number, words: string])[] = [
 export function workersView(view: View, connection: Connection): TemplateResult {
   const nodes = view.frame.nodes.filter(({ kind }) => kind === "coordinator" || kind === "worker");
   return html`<section><h2>Workers</h2>
-    <table class="workers" aria-label="Workers"><thead><tr><th scope="col">node</th><th scope="col">doing</th><th scope="col">done</th><th scope="col">speed</th><th scope="col"><span class="hidden-text">Crash or restart</span></th></tr></thead>
+    <table class="workers" aria-label="Workers"><thead><tr>
+      <th scope="col">node</th>
+      <th scope="col">doing</th>
+      <th scope="col">done</th>
+      <th scope="col">speed</th>
+      <th scope="col"><span class="hidden-text">Crash or restart</span></th>
+    </tr></thead>
     <tbody>${nodes.map(
       (node) => html`<tr><th scope="row" title=${node.name}><b>${shortName(node)}</b></th>
       <td>${node.status === "down" ? html`<span class="hold">crashed</span>` : node.kind === "coordinator" ? coordinatorState(node) : workerState(node)}</td>
@@ -41,15 +47,22 @@ function workerState(node: Node) {
 function speedChoice(node: Node, connection: Connection) {
   const now = node.worker?.speed ?? 100;
   const offered = SPEEDS.some(([percent]) => percent === now) ? SPEEDS : [...SPEEDS, [now, `${now}%`] as const];
-  return html`<select aria-label="Speed of ${node.name}" title="How fast ${node.name} computes. Backup tasks help against slow workers (§3.6)" class=${now === 100 ? nothing : "changed"}
-    @change=${(event: Event) => void connection.act({ do: "speed", node: node.id, percent: Number(textOf(event)) })}>
+  return html`<select
+    aria-label="Speed of ${node.name}"
+    title="How fast ${node.name} computes. Backup tasks help against slow workers (§3.6)"
+    class=${now === 100 ? nothing : "changed"}
+    @change=${(event: Event) => void connection.act({ do: "speed", node: node.id, percent: Number(textOf(event)) })}
+  >
     ${offered.map(([percent, words]) => html`<option value=${percent} .selected=${percent === now}>${words}</option>`)}</select>`;
 }
 
 function crashButton(node: Node, connection: Connection) {
   const down = node.status === "down";
-  return html`<button aria-label="${down ? "Restart" : "Crash"} ${node.name}" title="${down ? `${node.name} starts again with the contents of its disk` : `${node.name} stops at once and loses what is not on its disk`}"
-    @click=${() => void connection.act({ do: down ? "restart" : "crash", node: node.id })}>${down ? "Restart" : "Crash"}</button>`;
+  return html`<button
+    aria-label="${down ? "Restart" : "Crash"} ${node.name}"
+    title="${down ? `${node.name} starts again with the contents of its disk` : `${node.name} stops at once and loses what is not on its disk`}"
+    @click=${() => void connection.act({ do: down ? "restart" : "crash", node: node.id })}
+  >${down ? "Restart" : "Crash"}</button>`;
 }
 
 export const workersLook = css`

@@ -34,8 +34,11 @@ function numbered(servers: string): string {
   return `S${numbers.join(numbers.some((number) => number.length > 1) ? "," : "")}`;
 }
 
-/** An operation as short as a log cell: `put x 1` becomes `x=1`, `append x 1` becomes `x+1`, `get x` becomes `x?`, `cas x 1 2` becomes `x~2`, `delete x` becomes `x−`,
- * `members S1 S2 S3` becomes `S123`, and `members S1 S2 S3 → S3 S4 S5`, the way to them, becomes `→S345`. */
+/**
+ * An operation as short as a log cell: `put x 1` becomes `x=1`, `append x 1` becomes `x+1`, `get x` becomes `x?`,
+ * `cas x 1 2` becomes `x~2`, `delete x` becomes `x−`,
+ * `members S1 S2 S3` becomes `S123`, and `members S1 S2 S3 → S3 S4 S5`, the way to them, becomes `→S345`.
+ */
 export function shorthand(text: string): string {
   const [verb, key, ...rest] = text.split(" ");
   if (verb === "put" && key !== undefined) return `${key}=${rest.join(" ")}`;

@@ -64,7 +64,8 @@ export function programsIn(json: string): Program[] {
   }
   if (found.size > MOST_PROGRAMS)
     throw new Error(
-      `This run holds ${count(found.size, "different program")}, and this page opens runs with up to ${MOST_PROGRAMS}, because each must be read before it runs. Ask for a run with fewer`,
+      `This run holds ${count(found.size, "different program")}, and this page opens runs with up to ${MOST_PROGRAMS}, ` +
+        "because each must be read before it runs. Ask for a run with fewer",
     );
   return [...found].map(([code, times]) => ({ code, times }));
 }

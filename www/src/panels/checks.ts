@@ -62,9 +62,16 @@ export class Checks extends Panel {
         shown.searches = searches;
       }}>${name}</button>`;
     return html`<section class="row" role="group" aria-label="What is checked">
-        ${choose(false, "This run", "The properties of the run so far")}${choose(true, "Its futures", "Search the futures of this moment for one that breaks a property")}
+        ${choose(false, "This run", "The properties of the run so far")}
+        ${choose(true, "Its futures", "Search the futures of this moment for one that breaks a property")}
       </section>
-      ${this.searches ? html`<sb-hunt .connection=${this.connection} .view=${this.view}></sb-hunt><sb-futures .connection=${this.connection} .view=${this.view}></sb-futures><sb-orders .connection=${this.connection}></sb-orders>` : this.#properties()}`;
+      ${
+        this.searches
+          ? html`<sb-hunt .connection=${this.connection} .view=${this.view}></sb-hunt>
+            <sb-futures .connection=${this.connection} .view=${this.view}></sb-futures>
+            <sb-orders .connection=${this.connection}></sb-orders>`
+          : this.#properties()
+      }`;
   }
 
   #properties() {
@@ -89,7 +96,11 @@ export class Checks extends Panel {
         )}
       </ul>
       <p>To see a check fail, switch off a rule under
-        <button class="link" title="Open the rules (7)" @click=${() => send(this, "sb-tab", "rules")}>Rules</button>, and click “Find a run that breaks it” there.</p>
+        <button
+          class="link"
+          title="Open the rules (7)"
+          @click=${() => send(this, "sb-tab", "rules")}
+        >Rules</button>, and click “Find a run that breaks it” there.</p>
     </section>`;
   }
 }

@@ -68,8 +68,18 @@ export class Console extends LitElement {
     const examples = examplesOf(this.service);
     return html`<form @submit=${this.#send}>
         <div class="line">
-          <input id="line" aria-label="Operation" placeholder=${examples[0]} autocomplete="off" autocapitalize="off" spellcheck="false" aria-describedby="remark"
-            title="↑ and ↓ bring back what was sent, Tab completes" @input=${this.#input} @keydown=${this.#keydown} />
+          <input
+            id="line"
+            aria-label="Operation"
+            placeholder=${examples[0]}
+            autocomplete="off"
+            autocapitalize="off"
+            spellcheck="false"
+            aria-describedby="remark"
+            title="↑ and ↓ bring back what was sent, Tab completes"
+            @input=${this.#input}
+            @keydown=${this.#keydown}
+          />
           <button class="primary" title="Send (Enter)">Send</button>
         </div>
         ${

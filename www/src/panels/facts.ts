@@ -58,7 +58,9 @@ export class Facts extends Panel {
   override render() {
     const { node } = this;
     if (node.server) return this.#server(node, node.server);
-    return html`<dl aria-label="State of ${node.name}">${(node.shown?.fields ?? []).map(([name, value]) => html`<dt>${name}</dt><dd>${value}</dd>`)}${this.#client(node)}${node.worker ? this.#worker(node) : nothing}${this.#disk(node)}${this.#common(node)}</dl>`;
+    const fields = (node.shown?.fields ?? []).map(([name, value]) => html`<dt>${name}</dt><dd>${value}</dd>`);
+    const worker = node.worker ? this.#worker(node) : nothing;
+    return html`<dl aria-label="State of ${node.name}">${fields}${this.#client(node)}${worker}${this.#disk(node)}${this.#common(node)}</dl>`;
   }
 
   /** The value of a field and, while stepping, its value before the last step if that was different. */
@@ -77,10 +79,16 @@ export class Facts extends Panel {
       html`<dt>${name}</dt><dd>${this.#fact(old, server, read)}</dd>`;
     const kept = (name: string, volatile: (server: Server) => string, durable: (disk: Durable) => string) => {
       if (!server.durable.known)
-        return html`<tr><th scope="row">${name}</th><td>${this.#fact(old, server, volatile)}</td><td class="soft" title="Only your program can read what it saved. A restart shows what it finds there">its own</td></tr>`;
+        return html`<tr><th scope="row">${name}</th><td>${this.#fact(old, server, volatile)}</td><td
+          class="soft"
+          title="Only your program can read what it saved. A restart shows what it finds there"
+        >its own</td></tr>`;
       const behind = volatile(server) !== durable(server.durable);
       return html`<tr><th scope="row">${name}</th><td>${this.#fact(old, server, volatile)}</td>
-        <td class=${behind ? "behind" : ""} title=${behind ? "A crash now would lose the difference" : nothing}>${this.#fact(old, server, (one) => durable(one.durable))}</td></tr>`;
+        <td
+          class=${behind ? "behind" : ""}
+          title=${behind ? "A crash now would lose the difference" : nothing}
+        >${this.#fact(old, server, (one) => durable(one.durable))}</td></tr>`;
     };
     const log = (base: number, last: number, term: number | null) =>
       last === 0 ? "empty" : `${base > 0 ? `${base + 1} ` : ""}to ${last}${term === null ? "" : `, term ${term}`}`;
@@ -120,7 +128,15 @@ export class Facts extends Panel {
       ${fact("commitIndex", (s) => String(s.commitIndex))}
       ${fact("leader known", (s) => nameIn(frame, s.leaderHint))}
       ${fact("lastApplied", (s) => String(s.lastApplied))}
-      ${server.role === "candidate" ? fact("votes", (s) => `${s.votes.filter((one) => one.vote === "granted").length} granted`) : fact("waiting", (s) => (s.waiting.length === 0 ? "nobody" : s.waiting.map((one) => `${nameIn(frame, one.client)} #${one.number}`).join(", ")))}
+      ${
+        server.role === "candidate"
+          ? fact("votes", (s) => `${s.votes.filter((one) => one.vote === "granted").length} granted`)
+          : fact("waiting", (s) =>
+              s.waiting.length === 0
+                ? "nobody"
+                : s.waiting.map((one) => `${nameIn(frame, one.client)} #${one.number}`).join(", "),
+            )
+      }
       ${server.base > 0 ? fact("snapshot", (s) => `${bytes(s.snapshotBytes)}, of term ${s.baseTerm}`) : nothing}
       ${server.receiving === null ? nothing : fact("receiving", (s) => `${bytes(s.receiving ?? 0)} so far`)}
       ${this.#common(node)}</dl>`;
@@ -131,7 +147,11 @@ export class Facts extends Panel {
     if (node.server || !node.durable) return nothing;
     const { known, term, votedFor, lastIndex } = node.durable;
     return html`
-      <dt>on disk</dt><dd>${known ? `term ${term}, vote ${nameIn(this.view.frame, votedFor)}, log to ${lastIndex}` : "what your program saved; a restart shows what it finds there"}</dd>
+      <dt>on disk</dt><dd>${
+        known
+          ? `term ${term}, vote ${nameIn(this.view.frame, votedFor)}, log to ${lastIndex}`
+          : "what your program saved; a restart shows what it finds there"
+      }</dd>
       <dt>in memory</dt><dd>nothing: it crashed</dd>`;
   }
 
@@ -163,8 +183,14 @@ export class Facts extends Panel {
   #common(node: Node) {
     const { now, config } = this.view;
     return html`
-      ${timersOf(node).map((timer) => html`<dt>${timer.name} timer</dt><dd>${node.status === "up" ? `${span(Math.max(0, timer.firesAt - now))} left` : "stopped"}</dd>`)}
-      ${node.writes.map((write) => html`<dt>writing</dt><dd>${write.what}${write.doneAt === null ? ", stalled" : `, ${span(Math.max(0, write.doneAt - now))} left`}</dd>`)}
+      ${timersOf(node).map(
+        (timer) =>
+          html`<dt>${timer.name} timer</dt><dd>${node.status === "up" ? `${span(Math.max(0, timer.firesAt - now))} left` : "stopped"}</dd>`,
+      )}
+      ${node.writes.map(
+        (write) =>
+          html`<dt>writing</dt><dd>${write.what}${write.doneAt === null ? ", stalled" : `, ${span(Math.max(0, write.doneAt - now))} left`}</dd>`,
+      )}
       ${node.slow > 0 ? html`<dt>slowed by</dt><dd>${span(node.slow)}</dd>` : nothing}
       ${node.drift === 0 ? nothing : html`<dt>clock</dt><dd>${driftName(node.drift)}</dd>`}
       ${String(node.disk) === String(config.diskLatency) ? nothing : html`<dt>disk write</dt><dd>${rangeName(node.disk)}</dd>`}

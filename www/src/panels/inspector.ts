@@ -116,14 +116,23 @@ export class Inspector extends Panel {
       // On a phone the inspector covers the task, which says how to go on.
       if (this.#allowed && isNarrow()) this.#select(null);
     };
-    return html`<button class=${this.#allowed && !no ? "primary" : ""} ?disabled=${no !== null} title=${no ?? (key ? `${title} (${key})` : title)} @click=${act}>${name}${key ? html` <kbd aria-hidden="true">${key}</kbd>` : nothing}</button>`;
+    return html`<button
+      class=${this.#allowed && !no ? "primary" : ""}
+      ?disabled=${no !== null}
+      title=${no ?? (key ? `${title} (${key})` : title)}
+      @click=${act}
+    >${name}${key ? html` <kbd aria-hidden="true">${key}</kbd>` : nothing}</button>`;
   }
 
   /** The deeds that the open task allows, with a sentence if there are none or if they must wait. */
   #task(to: string, deeds: readonly Deed[], allowed: Allowed) {
     const mine = deeds.filter(({ actions }) => allowed.has(actions));
     const reason = mine.map(({ why, actions }) => why ?? allowed.refusal(actions)).find(Boolean);
-    return html`${mine.length > 0 ? html`<div class="row task" role="group" aria-label="Do to ${to}">${mine.map((deed) => this.#deedButton(deed))}</div>` : nothing}
+    return html`${
+      mine.length > 0
+        ? html`<div class="row task" role="group" aria-label="Do to ${to}">${mine.map((deed) => this.#deedButton(deed))}</div>`
+        : nothing
+    }
       ${reason || mine.length === 0 ? html`<p class="soft">${reason ?? `In this task nothing can be done to ${to}. ${allowed.may()}`}</p>` : nothing}`;
   }
 
@@ -152,11 +161,21 @@ export class Inspector extends Panel {
   }
 
   #inside({ id, status }: Node) {
-    return html`<sb-inside .connection=${this.connection} .node=${id} .step=${this.view.frame.moment.step} ?down=${status === "down"} ?playing=${this.playing}></sb-inside>`;
+    return html`<sb-inside
+      .connection=${this.connection}
+      .node=${id}
+      .step=${this.view.frame.moment.step}
+      ?down=${status === "down"}
+      ?playing=${this.playing}
+    ></sb-inside>`;
   }
 
   #freePlayButtons(node: Node) {
-    return html`<div class="row small" role="group" aria-label="Do to ${node.name}">${deedsTo(this.view.frame, node).map((deed) => this.#deedButton(deed))}</div>
+    return html`<div
+      class="row small"
+      role="group"
+      aria-label="Do to ${node.name}"
+    >${deedsTo(this.view.frame, node).map((deed) => this.#deedButton(deed))}</div>
       <details><summary>More to do to ${node.name}</summary>${this.#more(node)}</details>`;
   }
 
@@ -164,7 +183,15 @@ export class Inspector extends Panel {
     const { id, name, kind } = node;
     return html`<div class="row small" role="group" aria-label="More to do to ${name}">
         ${moreDeedsTo(node).map((deed) => this.#deedButton(deed))}
-        ${kind === "client" ? nothing : html`<button ?disabled=${node.status === "down"} title="Waits for its next write and crashes it there: what is not on disk is lost, and a large file is only partly written" @click=${() => void crashInWrite(this.connection, (one) => one.id === id)}>Crash in mid-write</button>`}
+        ${
+          kind === "client"
+            ? nothing
+            : html`<button
+                ?disabled=${node.status === "down"}
+                title="Waits for its next write and crashes it there: what is not on disk is lost, and a large file is only partly written"
+                @click=${() => void crashInWrite(this.connection, (one) => one.id === id)}
+              >Crash in mid-write</button>`
+        }
         ${kind === "server" ? this.#membership(node) : nothing}
       </div>
       ${this.#pace(node, null)} ${this.#wipe(node)}`;
@@ -177,18 +204,33 @@ export class Inspector extends Panel {
     const usualDisk = String(node.disk) === String(config.diskLatency);
     const may = (word: string) => !allowed || allowed.some(word);
     if (!(may("disk") || may("slow") || may("drift"))) return nothing;
+    const disk = choiceList(
+      `Disk of ${name}`,
+      DISKS,
+      usualDisk ? null : node.disk,
+      rangeName(node.disk),
+      !usualDisk,
+      (value) => this.#act({ do: "disk", node: id, latency: [...(value ?? config.diskLatency)] }),
+    );
+    const delay = choiceList(`Handling delay of ${name}`, SLOWNESS, node.slow, span(node.slow), node.slow > 0, (by) =>
+      this.#act({ do: "slow", node: id, by }),
+    );
+    const clock = choiceList(`Clock of ${name}`, DRIFTS, node.drift, driftName(node.drift), node.drift !== 0, (ppm) =>
+      this.#act({ do: "drift", node: id, ppm }),
+    );
     return html`<div class="fields small" role="group" aria-label="Pace of ${name}">
-        ${may("disk") && node.kind !== "client" ? html`<label>Disk write${choiceList(`Disk of ${name}`, DISKS, usualDisk ? null : node.disk, rangeName(node.disk), !usualDisk, (value) => this.#act({ do: "disk", node: id, latency: [...(value ?? config.diskLatency)] }))}</label>` : nothing}
-        ${may("slow") ? html`<label>Thinks for${choiceList(`Handling delay of ${name}`, SLOWNESS, node.slow, span(node.slow), node.slow > 0, (by) => this.#act({ do: "slow", node: id, by }))}</label>` : nothing}
-        ${may("drift") ? html`<label>Clock${choiceList(`Clock of ${name}`, DRIFTS, node.drift, driftName(node.drift), node.drift !== 0, (ppm) => this.#act({ do: "drift", node: id, ppm }))}</label>` : nothing}
+        ${may("disk") && node.kind !== "client" ? html`<label>Disk write${disk}</label>` : nothing}
+        ${may("slow") ? html`<label>Thinks for${delay}</label>` : nothing}
+        ${may("drift") ? html`<label>Clock${clock}</label>` : nothing}
       </div>`;
   }
 
   #wipe({ kind, id, name }: Node) {
     if (kind !== "server") return nothing;
     return html`<details><summary>Wipe its disk…</summary>
-        <p class="note">${name} crashes and boots without its term, its vote and its log. Raft does not survive this: it may vote twice in a term, and entries that
-          it acknowledged may no longer be on a majority. A server that lost its disk should join as a new one.</p>
+        <p class="note">${name} crashes and boots without its term, its vote and its log. Raft does not survive this:
+          it may vote twice in a term, and entries that it acknowledged may no longer be on a majority.
+          A server that lost its disk should join as a new one.</p>
         <button class="danger" @click=${() => this.#act({ do: "wipe", node: id })}>Wipe disk of ${name}</button></details>`;
   }
 
@@ -199,9 +241,15 @@ export class Inspector extends Panel {
     const isMember = voters.includes(id);
     const why =
       whyNoChange(this.view) ?? (isMember && voters.length === 1 ? "A cluster needs at least one member." : null);
-    return html`<button ?disabled=${why !== null} title=${why ?? (isMember ? "The others go on without its vote (§6)" : "It gets the log, and then it votes (§6)")}
-        @click=${() => this.#act(...toggled(frame, id))}>${isMember ? "Remove from" : "Add to"} the cluster</button>
-      <button title="Choose who votes (m)" @click=${() => send(this, "sb-members", null)}>Members…<span class="hidden-text"> of the cluster</span> <kbd aria-hidden="true">m</kbd></button>`;
+    return html`<button
+      ?disabled=${why !== null}
+      title=${why ?? (isMember ? "The others go on without its vote (§6)" : "It gets the log, and then it votes (§6)")}
+      @click=${() => this.#act(...toggled(frame, id))}
+    >${isMember ? "Remove from" : "Add to"} the cluster</button>
+      <button
+        title="Choose who votes (m)"
+        @click=${() => send(this, "sb-members", null)}
+      >Members…<span class="hidden-text"> of the cluster</span> <kbd aria-hidden="true">m</kbd></button>`;
   }
 
   /** A warning if a server lost entries that it had acknowledged, for Raft cannot repair that. */
@@ -222,13 +270,19 @@ export class Inspector extends Panel {
     );
     const chosen = peers.find((peer) => peer.id === this.peer) ?? unusual[0] ?? peers[0];
     if (!chosen) return nothing;
-    return html`<details><summary>Links, each direction on its own${unusual.length > 0 ? html`: <span class="hold">${unusual.length} changed</span>` : nothing}</summary>
+    return html`<details>
+      <summary>Links, each direction on its own${unusual.length > 0 ? html`: <span class="hold">${unusual.length} changed</span>` : nothing}</summary>
       <div class="row small" role="group" aria-label="Link of ${node.name} with">
         ${peers.map(
           (peer) =>
-            html`<button aria-pressed=${peer === chosen} title="The link between ${node.name} and ${peer.name}" class=${unusual.includes(peer) ? "hold" : ""} @click=${() => {
-              this.peer = peer.id;
-            }}>${peer.name}</button>`,
+            html`<button
+              aria-pressed=${peer === chosen}
+              title="The link between ${node.name} and ${peer.name}"
+              class=${unusual.includes(peer) ? "hold" : ""}
+              @click=${() => {
+                this.peer = peer.id;
+              }}
+            >${peer.name}</button>`,
         )}
       </div>
       ${linkTable(frame, config, { a: node.id, b: chosen.id }, (action) => this.#act(action))}</details>`;
@@ -255,8 +309,16 @@ export class Inspector extends Panel {
     const allowed = this.#allowed;
     return this.#frame(
       `Message from ${nameIn(frame, flight.from)} to ${nameIn(frame, flight.to)}`,
-      html`${allowed ? this.#task("this message", deeds, allowed) : html`<div class="row small" role="group" aria-label="Do to this message">${deeds.map((deed) => this.#deedButton(deed))}</div>`}
-        <dl><dt>kind</dt><dd>${flight.kind}</dd><dt>term</dt><dd>${flight.term ?? "–"}</dd><dt>says</dt><dd>${flight.text}</dd><dt>fate</dt><dd>${fate(flight, now)}</dd></dl>`,
+      html`${
+        allowed
+          ? this.#task("this message", deeds, allowed)
+          : html`<div class="row small" role="group" aria-label="Do to this message">${deeds.map((deed) => this.#deedButton(deed))}</div>`
+      }
+        <dl>
+          <dt>kind</dt><dd>${flight.kind}</dd>
+          <dt>term</dt><dd>${flight.term ?? "–"}</dd>
+          <dt>says</dt><dd>${flight.text}</dd>
+          <dt>fate</dt><dd>${fate(flight, now)}</dd></dl>`,
     );
   }
 }

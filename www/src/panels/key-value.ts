@@ -164,14 +164,24 @@ export class KeyValue extends Panel {
               this.chosen = client.id;
             }}>${client.name}</button>`,
         )}
-        <label class="row"><input type="checkbox" role="switch" .checked=${live(loaded !== null)} ?disabled=${!node.client} aria-label="Steady load by ${node.name}" @change=${() =>
-          void this.connection.act(toggled(node, this.load?.mix ?? USUAL))} />
+        <label class="row"><input
+          type="checkbox"
+          role="switch"
+          .checked=${live(loaded !== null)}
+          ?disabled=${!node.client}
+          aria-label="Steady load by ${node.name}"
+          @change=${() => void this.connection.act(toggled(node, this.load?.mix ?? USUAL))}
+        />
           steady load</label>
         <span class="soft">${node.client ? waits(node.client) : "crashed: operations are lost until it is restarted"}</span>
       </div>
       ${node.client?.locks.map(
         (lock) =>
-          html`<p>Lock <span class="mono">${cut(lock.key, 24)}</span>: ${node.name} ${lock.state}.${lock.held ? html` <span class="soft">Its key holds the name of this client's session, <span class="mono">${sessionOf(node)}</span>.</span>` : nothing}</p>`,
+          html`<p>Lock <span class="mono">${cut(lock.key, 24)}</span>: ${node.name} ${lock.state}.${
+            lock.held
+              ? html` <span class="soft">Its key holds the name of this client's session, <span class="mono">${sessionOf(node)}</span>.</span>`
+              : nothing
+          }</p>`,
       )}
       ${keyed(
         // Another run may have another service, which refuses what was chosen for this one.
@@ -210,13 +220,22 @@ export class KeyValue extends Panel {
       return html`<section><div class="empty"><p>${
         far
           ? `${node.name}'s operations lie further back than the last ${this.#operationsWanted} of all clients. The History panel has them.`
-          : html`${node.name} has not sent an operation yet. Type <span class="mono">${this.#service === "versions" ? "put x 1 at 0" : "put x 1"}</span> and press Enter, then <span class="mono">get x</span>.`
+          : html`${node.name} has not sent an operation yet.
+              Type <span class="mono">${this.#service === "versions" ? "put x 1 at 0" : "put x 1"}</span> and press Enter,
+              then <span class="mono">get x</span>.`
       }</p></div></section>`;
     }
     return html`<section>
       <h2>${node.name}'s operations, newest first: choose one to follow its way</h2>
       <div class="scroll"><table aria-label="Operations of ${node.name}">
-        <thead><tr><th scope="col">#</th><th scope="col">operation</th><th scope="col">reply</th><th scope="col" class="number">attempts</th><th scope="col" class="number">took</th><th scope="col" class="number">index</th></tr></thead>
+        <thead><tr>
+          <th scope="col">#</th>
+          <th scope="col">operation</th>
+          <th scope="col">reply</th>
+          <th scope="col" class="number">attempts</th>
+          <th scope="col" class="number">took</th>
+          <th scope="col" class="number">index</th>
+        </tr></thead>
         <tbody>${mine.filter((way, i) => this.all || i < NEWEST || way === this.#followedWay).map((way) => this.#operation(way))}</tbody>
       </table></div>
       ${
@@ -238,7 +257,13 @@ export class KeyValue extends Panel {
     return html`<tr class=${open ? "open" : ""} @pointerenter=${light} @pointerleave=${dim} @focusin=${light} @focusout=${dim}>
         <td class="mono soft" title="called at ${seconds(way.called.at)}">${way.number}</td>
         <td class="mono"><button class="link" aria-expanded=${open} title="Follow its way" @click=${() => this.#follow(way)}>${cut(way.text, 80)}</button></td>
-        <td class="mono">${reply === undefined ? html`<span class="soft">waiting</span>` : reply === "" ? html`<span class="soft">(empty)</span>` : cut(reply, 80)}</td>
+        <td class="mono">${
+          reply === undefined
+            ? html`<span class="soft">waiting</span>`
+            : reply === ""
+              ? html`<span class="soft">(empty)</span>`
+              : cut(reply, 80)
+        }</td>
         <td class="number ${way.attempts.length > 1 ? "again" : ""}">${way.attempts.length}</td>
         <td class="number">${way.returned ? span(way.returned.at - way.called.at) : "…"}</td>
         <td class="number">${index ?? "–"}</td></tr>
@@ -266,7 +291,11 @@ export class KeyValue extends Panel {
   #stores() {
     const servers = this.view.frame.nodes.filter((node) => node.kind === "server");
     return html`<section>
-      <h2>${this.#service === "versions" ? "The store of each server: a put must name the version that its key has" : "The store of each server, and its session table, by which it recognises repeated requests"}</h2>
+      <h2>${
+        this.#service === "versions"
+          ? "The store of each server: a put must name the version that its key has"
+          : "The store of each server, and its session table, by which it recognises repeated requests"
+      }</h2>
       <div class="servers">
         ${servers.map((node) => {
           const server = node.server;
@@ -279,7 +308,7 @@ export class KeyValue extends Panel {
             ${
               server.store.length === 0
                 ? html`<p class="soft">empty</p>`
-                : html`<dl>${server.store.map(([key, value, version]) => html`<dt>${cut(key, 24)}</dt><dd title=${value}>${version > 0 ? html`<span class="fine" title="Version ${version}">v${version}</span> ` : nothing}${value === "" ? html`<span class="soft">(empty)</span>` : cut(value, 200)}</dd>`)}</dl>`
+                : html`<dl>${server.store.map(([key, value, version]) => storedKey(key, value, version))}</dl>`
             }
             ${server.storeSize > server.store.length ? html`<p class="soft">and ${server.storeSize - server.store.length} more keys</p>` : nothing}
             <div class="sessions fine" ?hidden=${this.#service === "versions"}>${
@@ -287,7 +316,11 @@ export class KeyValue extends Panel {
                 ? "no sessions"
                 : server.sessions.map(
                     (one) =>
-                      html`<div>last of ${nameIn(this.view.frame, one.client)}: ${this.#operationLink(one.client, one.number)}${one.reply === null ? "" : html`, reply <span class="mono">${cut(one.reply, 18) || "(empty)"}</span>`}</div>`,
+                      html`<div>last of ${nameIn(this.view.frame, one.client)}: ${this.#operationLink(one.client, one.number)}${
+                        one.reply === null
+                          ? ""
+                          : html`, reply <span class="mono">${cut(one.reply, 18) || "(empty)"}</span>`
+                      }</div>`,
                   )
             }</div>
           </article>`;
@@ -302,6 +335,13 @@ export class KeyValue extends Panel {
     if (!this.view.operations.some((way) => isOperation(way, detail))) return `operation ${number}`;
     return html`<button class="link" title="Follow its way" @click=${() => send(this, "sb-follow", detail)}>operation ${number}</button>`;
   }
+}
+
+/** A key in a server's store, with its value and its version if it has one. */
+function storedKey(key: string, value: string, version: number) {
+  const badge = version > 0 ? html`<span class="fine" title="Version ${version}">v${version}</span> ` : nothing;
+  const text = value === "" ? html`<span class="soft">(empty)</span>` : cut(value, 200);
+  return html`<dt>${cut(key, 24)}</dt><dd title=${value}>${badge}${text}</dd>`;
 }
 
 /** A client's session as clients write it into keys: its node, and its life if it has crashed before. */

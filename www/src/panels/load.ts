@@ -107,10 +107,19 @@ export class LoadSliders extends LitElement {
     return html`<details><summary>Steady load: <span class="soft">${inBrief(busy, mix)}</span></summary>
       <div class="sliders" role="group" aria-label="Steady load">
         <label class="fine" for="clients">Clients under load</label>
-        <input id="clients" type="range" min="0" max=${this.clients.length} .value=${String(busy)} title="How many clients are under load" aria-valuetext=${count(busy, "client")}
+        <input
+          id="clients"
+          type="range"
+          min="0"
+          max=${this.clients.length}
+          .value=${String(busy)}
+          title="How many clients are under load"
+          aria-valuetext=${count(busy, "client")}
           @input=${(event: Event) => {
             this.wanted = numberOf(event);
-          }} @change=${this.#setClients} /><output class="number fine">${busy} of ${this.clients.length}</output>
+          }}
+          @change=${this.#setClients}
+        /><output class="number fine">${busy} of ${this.clients.length}</output>
         ${sliders.map((one, i) => this.#slider(one, i))}
       </div></details>`;
   }

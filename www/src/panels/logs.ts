@@ -229,7 +229,11 @@ export class Logs extends Panel {
           ${gone.length > 0 ? html`<p class="gone">${gone.join(" ")}</p>` : nothing}
           <button aria-label="Earlier entries" title="Earlier entries" ?disabled=${logs.from <= 1} @click=${() => this.#scroll(-6)}>◂</button>
           <button aria-label="Later entries" title="Later entries" ?disabled=${this.connection.logsFrom === "latest"} @click=${() => this.#scroll(6)}>▸</button>
-          <button title="Follow the end of the logs" aria-pressed=${this.connection.logsFrom === "latest"} @click=${() => this.connection.showLogs("latest")}>Latest</button>
+          <button
+            title="Follow the end of the logs"
+            aria-pressed=${this.connection.logsFrom === "latest"}
+            @click=${() => this.connection.showLogs("latest")}
+          >Latest</button>
         </div>
         ${logs.longest === 0 ? this.#empty() : this.#table()}
       </section>
@@ -279,11 +283,24 @@ export class Logs extends Panel {
     const x = (index: number) => LABEL + (index - first) * pitch;
     const line = commit >= first && commit < first + columns ? x(commit + 1) - 1.5 : null;
     return html`
-      <div class="keys" role="application" tabindex="0" aria-label="Entries: arrow keys go from one to the next, Enter follows its operation" @keydown=${this.#key} @blur=${() => {
-        this.cursor = null;
-      }}>
+      <div
+        class="keys"
+        role="application"
+        tabindex="0"
+        aria-label="Entries: arrow keys go from one to the next, Enter follows its operation"
+        @keydown=${this.#key}
+        @blur=${() => {
+          this.cursor = null;
+        }}
+      >
       <svg viewBox="0 0 ${this.width} ${height}" height=${height} role="img" aria-label=${this.#described(first, columns)}>
-        <defs><pattern id="hatch" width="6" height="6" patternTransform="rotate(45)" patternUnits="userSpaceOnUse"><line class="hatch" x1="0" x2="0" y1="0" y2="6" /></pattern></defs>
+        <defs><pattern
+          id="hatch"
+          width="6"
+          height="6"
+          patternTransform="rotate(45)"
+          patternUnits="userSpaceOnUse"
+        ><line class="hatch" x1="0" x2="0" y1="0" y2="6" /></pattern></defs>
         ${Array.from({ length: columns }, (_, i) => svg`<text class="head" x=${x(first + i) + pitch / 2 - 1.5} y="11">${first + i}</text>`)}
         ${logs.rows.map((row, i) => this.#row(row, TOP + i * ROW, { first, columns, pitch, differing, commit }))}
         ${line === null ? nothing : svg`<line class="commit" x1=${line} x2=${line} y1=${TOP - 3} y2=${height - 4} />`}
@@ -296,7 +313,11 @@ export class Logs extends Panel {
         <li><svg viewBox="0 0 14 12"><path class="match" d="M7 2l4 7H3z" /></svg>matchIndex</li>
         <li><svg viewBox="0 0 14 12"><path class="next" d="M7 2l4 7H3z" /></svg>nextIndex</li>
         <li><svg viewBox="0 0 14 12"><circle class="unsaved" cx="7" cy="6" r="3" /></svg>not on disk yet</li>
-        ${logs.rows.some((row) => row.first > 1) ? html`<li><svg viewBox="0 0 14 12"><g class="base"><rect x="1" y="1" width="12" height="10" rx="3" /></g></svg>in a snapshot</li>` : nothing}
+        ${
+          logs.rows.some((row) => row.first > 1)
+            ? html`<li><svg viewBox="0 0 14 12"><g class="base"><rect x="1" y="1" width="12" height="10" rx="3" /></g></svg>in a snapshot</li>`
+            : nothing
+        }
       </ul>`;
   }
 
@@ -331,14 +352,24 @@ export class Logs extends Panel {
             (one) => one.node === row.server && one.index === entry.index && one.term === entry.term,
           );
           const follow = entry.client === null ? nothing : () => this.#follow({ node: row.server, ...entry });
-          return svg`<g class=${`entry h${hue(entry.term)} ${entry.index <= row.commitIndex ? "" : "open"} ${entry.client === null ? "" : "asked"}`} @click=${follow}>
+          const classes = `entry h${hue(entry.term)} ${entry.index <= row.commitIndex ? "" : "open"} ${entry.client === null ? "" : "asked"}`;
+          const letters = Math.max(1, Math.floor((width - termWidth(entry) - ghost(entry.index) - 2) / 6.6));
+          return svg`<g class=${classes} @click=${follow}>
             <title>${this.#entryText(entry)}</title>
             <rect x=${x(entry.index)} y=${y} width=${width} height=${CELL} rx="5" />
-            ${at.differing.has(`${row.server}:${entry.index}`) ? svg`<rect class="differs" x=${x(entry.index)} y=${y} width=${width} height=${CELL} rx="5" />` : nothing}
+            ${
+              at.differing.has(`${row.server}:${entry.index}`)
+                ? svg`<rect class="differs" x=${x(entry.index)} y=${y} width=${width} height=${CELL} rx="5" />`
+                : nothing
+            }
             <text class="term" x=${x(entry.index) + termWidth(entry) / 2} y=${y + 15}>${entry.term}</text>
             <line class="rule" x1=${x(entry.index) + termWidth(entry)} x2=${x(entry.index) + termWidth(entry)} y1=${y + 1} y2=${y + CELL - 1} />
-            <text x=${x(entry.index) + (termWidth(entry) + width - ghost(entry.index)) / 2} y=${y + 14.5}>${cut(shorthand(entry.text), Math.max(1, Math.floor((width - termWidth(entry) - ghost(entry.index) - 2) / 6.6)))}</text>
-            ${highlight || (this.cursor?.index === entry.index && logs.rows[this.cursor.row] === row) ? svg`<rect class="ring" x=${x(entry.index) - 1} y=${y - 1} width=${width + 2} height=${CELL + 2} rx="6" />` : nothing}
+            <text x=${x(entry.index) + (termWidth(entry) + width - ghost(entry.index)) / 2} y=${y + 14.5}>${cut(shorthand(entry.text), letters)}</text>
+            ${
+              highlight || (this.cursor?.index === entry.index && logs.rows[this.cursor.row] === row)
+                ? svg`<rect class="ring" x=${x(entry.index) - 1} y=${y - 1} width=${width + 2} height=${CELL + 2} rx="6" />`
+                : nothing
+            }
             ${entry.index > row.durableIndex ? svg`<circle class="unsaved" cx=${x(entry.index) + width - 3} cy=${y + 3} r="3.2" />` : nothing}
           </g>`;
         })}
@@ -346,12 +377,27 @@ export class Logs extends Panel {
       ${
         missingTo >= missingFrom
           ? svg`<rect class="missing" x=${x(missingFrom)} y=${y - 1} width=${(missingTo - missingFrom + 1) * pitch - 3} height=${CELL + 2} rx="6" />
-            ${missingTo > missingFrom ? svg`<text class="note" text-anchor="middle" x=${(x(missingFrom) + x(missingTo + 1)) / 2} y=${y + 14.5}>missing</text>` : nothing}`
+            ${
+              missingTo > missingFrom
+                ? svg`<text class="note" text-anchor="middle" x=${(x(missingFrom) + x(missingTo + 1)) / 2} y=${y + 14.5}>missing</text>`
+                : nothing
+            }`
           : nothing
       }
       ${applied >= first ? svg`<line class="applied" x1=${x(first) + 1} x2=${x(applied) + width - 1} y1=${y + CELL + 3} y2=${y + CELL + 3} />` : nothing}
-      ${progress && shown(progress.matchIndex) ? svg`<path class="match" d=${`M${x(progress.matchIndex) + width / 2} ${y + CELL + 1}l4 6h-8z`}><title>matchIndex ${progress.matchIndex}</title></path>` : nothing}
-      ${progress && shown(progress.nextIndex) ? svg`<path class="next" d=${`M${x(progress.nextIndex) + width / 2} ${y + CELL + 1}l4 6h-8z`}><title>nextIndex ${progress.nextIndex}</title></path>` : nothing}
+      ${
+        progress && shown(progress.matchIndex)
+          ? svg`<path
+              class="match"
+              d=${`M${x(progress.matchIndex) + width / 2} ${y + CELL + 1}l4 6h-8z`}
+            ><title>matchIndex ${progress.matchIndex}</title></path>`
+          : nothing
+      }
+      ${
+        progress && shown(progress.nextIndex)
+          ? svg`<path class="next" d=${`M${x(progress.nextIndex) + width / 2} ${y + CELL + 1}l4 6h-8z`}><title>nextIndex ${progress.nextIndex}</title></path>`
+          : nothing
+      }
     </g>`;
   }
 
@@ -438,7 +484,14 @@ export class Logs extends Panel {
         write
           ? svg`<g><title>Writing ${write.what}${write.doneAt === null ? ": the disk is stalled" : ""}</title>
             <line class="track" x1="1" x2=${whole} y1=${y + 24} y2=${y + 24} />
-            <line class="writing" x1="1" x2=${1 + (whole - 1) * part} y1=${y + 24} y2=${y + 24} stroke-dasharray=${write.doneAt === null ? "2 4" : nothing} /></g>`
+            <line
+              class="writing"
+              x1="1"
+              x2=${1 + (whole - 1) * part}
+              y1=${y + 24}
+              y2=${y + 24}
+              stroke-dasharray=${write.doneAt === null ? "2 4" : nothing}
+            /></g>`
           : nothing
       }`;
   }
@@ -462,7 +515,10 @@ export class Logs extends Panel {
       const entries = row.entries
         .filter((entry) => entry.index >= first && entry.index < first + columns)
         .map((entry) => `${entry.index}: ${entry.text} (term ${entry.term})`);
-      return `${nameIn(this.view.frame, row.server)}, ${row.first > 1 ? `a snapshot to ${row.first - 1} and entries to ${row.lastIndex}` : `${row.lastIndex} entries`}, committed ${row.commitIndex}, applied ${row.lastApplied}: ${entries.join(", ") || "none in view"}`;
+      const length =
+        row.first > 1 ? `a snapshot to ${row.first - 1} and entries to ${row.lastIndex}` : `${row.lastIndex} entries`;
+      const progress = `committed ${row.commitIndex}, applied ${row.lastApplied}`;
+      return `${nameIn(this.view.frame, row.server)}, ${length}, ${progress}: ${entries.join(", ") || "none in view"}`;
     });
     return rows.join(". ");
   }

@@ -87,7 +87,8 @@ export class MapReduce extends Panel {
     const { connection, view } = this;
     const { job, nodes } = view.frame;
     if (!nodes.some((node) => node.kind === "worker")) {
-      return html`<section><div class="empty"><p>This cluster has no MapReduce workers. Start a new run (n) with some: four are enough to count the words of a book.</p></div></section>`;
+      return html`<section><div class="empty">
+        <p>This cluster has no MapReduce workers. Start a new run (n) with some: four are enough to count the words of a book.</p></div></section>`;
     }
     const wait = waitsFor(view);
     return html`${wait ? waitingView(wait, this.#actions) : nothing}${job ? this.#job(job) : wait ? nothing : this.#drawLostJob()}

@@ -68,19 +68,36 @@ export class OwnStory extends Panel {
       <h2>Your own story</h2>
       <p class="soft">A story says how a cluster begins and what is done to it. Make one of the run on the stage, and put your words to it.</p>
       <div class="row">
-        <button title="Writes the cluster and all that was done to it, up to this moment" ?disabled=${busy} @click=${() => void draft.write(this.connection)}>Make this run a story</button>
-        <button title="Opens a story that was saved as a file" @click=${() => this.renderRoot.querySelector<HTMLInputElement>("input[type=file]")?.click()}>Open a file…</button>
+        <button
+          title="Writes the cluster and all that was done to it, up to this moment"
+          ?disabled=${busy}
+          @click=${() => void draft.write(this.connection)}
+        >Make this run a story</button>
+        <button
+          title="Opens a story that was saved as a file"
+          @click=${() => this.renderRoot.querySelector<HTMLInputElement>("input[type=file]")?.click()}
+        >Open a file…</button>
         <input type="file" accept="text/plain,.txt" hidden aria-label="Story file" @change=${this.#openFile} />
       </div>
       ${draft.text ? this.#draft() : nothing}
-      ${problem ? html`<p class="hold" role="alert">${problem.line === null ? "" : `Line ${problem.line}: `}${withCode(problem.message)}</p>` : nothing}</section>`;
+      ${
+        problem
+          ? html`<p class="hold" role="alert">${problem.line === null ? "" : `Line ${problem.line}: `}${withCode(problem.message)}</p>`
+          : nothing
+      }</section>`;
   }
 
   #draft() {
     const { busy } = draft;
     return html`${this.#editor()}
       <div class="row">
-        <button class="primary" title="Opens it as a run, with your words (Ctrl Enter)" aria-busy=${busy} ?disabled=${busy} @click=${() => void draft.run(this.connection)}>${busy ? "Running…" : "Run the story"}</button>
+        <button
+          class="primary"
+          title="Opens it as a run, with your words (Ctrl Enter)"
+          aria-busy=${busy}
+          ?disabled=${busy}
+          @click=${() => void draft.run(this.connection)}
+        >${busy ? "Running…" : "Run the story"}</button>
         ${busy ? html`<button title="Stops it. The text stays" @click=${() => labs.cancel()}>Cancel</button>` : nothing}
         <button title="Saves the text as a file" @click=${() => download("story.txt", [draft.text])}>Save as file</button>
         <button title="A link that opens the page with this story" ?disabled=${busy} @click=${() => void this.#copy("link")}>Copy link</button>
@@ -97,8 +114,14 @@ export class OwnStory extends Panel {
 
   #editor() {
     if (this.editor === "here" && this.forms)
-      return html`<sb-code label="Story" .forms=${this.forms} .code=${draft.text} .problem=${draft.problem} @edit=${(event: CustomEvent<string>) => draft.set(event.detail)}
-        @run=${() => void draft.run(this.connection)}></sb-code>`;
+      return html`<sb-code
+        label="Story"
+        .forms=${this.forms}
+        .code=${draft.text}
+        .problem=${draft.problem}
+        @edit=${(event: CustomEvent<string>) => draft.set(event.detail)}
+        @run=${() => void draft.run(this.connection)}
+      ></sb-code>`;
     if (this.editor !== "missing") return html`<p class="fine" role="status">Fetching the editor…</p>`;
     // If the editor could not be fetched, a plain text field replaces it.
     return html`<textarea class="mono" aria-label="Story" spellcheck="false" .value=${draft.text} @input=${(event: Event) => draft.set(textOf(event))}

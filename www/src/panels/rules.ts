@@ -106,7 +106,12 @@ export class Rules extends Panel {
           )}
         </div>
       </section>
-      ${found.length === 0 ? html`<section><div class="empty"><p>No rule was found. Search for a word in its name or description, or for a section such as §5.4.</p></div></section>` : nothing}
+      ${
+        found.length === 0
+          ? html`<section><div class="empty">
+              <p>No rule was found. Search for a word in its name or description, or for a section such as §5.4.</p></div></section>`
+          : nothing
+      }
       ${[...new Set(found.map((rule) => rule.protocol))].map((protocol) => {
         const mine = found.filter((rule) => rule.protocol === protocol);
         return html`<section><h2>${protocol}</h2>${KINDS.map((kind) =>
@@ -135,7 +140,14 @@ export class Rules extends Panel {
       <b>${inWords(rule.name)}${rule.on ? nothing : " (off)"}</b><span class="soft">${rule.section}</span>
       <span class="meaning fine">${rule.sentence}</span>
     </label>
-    ${rule.on ? nothing : html`<div class="small find"><button title="Looks for the crashes, splits and late messages that break a property now" @click=${this.#find}>Find a run that breaks without it</button></div>`}`;
+    ${
+      rule.on
+        ? nothing
+        : html`<div class="small find"><button
+            title="Looks for the crashes, splits and late messages that break a property now"
+            @click=${this.#find}
+          >Find a run that breaks without it</button></div>`
+    }`;
   }
 
   /** Begins the search, and shows how it goes. */

@@ -65,21 +65,40 @@ export class Steps extends Panel {
         <div class="row small" role="group" aria-label="Kinds of step">
           ${KINDS.map(
             ({ kind, name }) =>
-              html`<button aria-pressed=${!this.unlisted.has(kind)} title="Show or hide ${name.toLowerCase()}" @click=${() => this.#toggle(kind)}>${name}</button>`,
+              html`<button
+                aria-pressed=${!this.unlisted.has(kind)}
+                title="Show or hide ${name.toLowerCase()}"
+                @click=${() => this.#toggle(kind)}
+              >${name}</button>`,
           )}
         </div>
       </section>
       <section>
         ${
           shown.length === 0
-            ? html`<div class="empty"><p>${steps.length === 0 ? "No step yet. Press Play or Step." : `None of the last ${count(steps.length, "step")} is of these kinds. Show routine steps too, or drag the timeline back.`}</p></div>`
-            : html`<ol class="steps" reversed aria-label="Steps">${shown.map((step) => stepRow(step, { ...options, now: step.number === frame.moment.step }))}</ol>`
+            ? html`<div class="empty"><p>${
+                steps.length === 0
+                  ? "No step yet. Press Play or Step."
+                  : `None of the last ${count(steps.length, "step")} is of these kinds. Show routine steps too, or drag the timeline back.`
+              }</p></div>`
+            : html`<ol
+                class="steps"
+                reversed
+                aria-label="Steps"
+              >${shown.map((step) => stepRow(step, { ...options, now: step.number === frame.moment.step }))}</ol>`
         }
-        ${told.length > SHOWN ? html`<p class="soft">${count(told.length - SHOWN, "earlier step")} not shown. Drag the timeline back to read them.</p>` : nothing}
+        ${
+          told.length > SHOWN
+            ? html`<p class="soft">${count(told.length - SHOWN, "earlier step")} not shown. Drag the timeline back to read them.</p>`
+            : nothing
+        }
       </section>`;
   }
 
   #why(causes: readonly ToldStep[]) {
+    const rows = causes.map((step) =>
+      stepRow(step, { go: (one) => this.connection.goTo(one.at, one.number), detail: true }),
+    );
     return html`<section class="why" aria-label="Why">
       <div class="row"><h2>Why? Each line was caused by the one below it.</h2><button aria-label="Close why" title="Close" @click=${() => {
         this.causes = null;
@@ -87,7 +106,7 @@ export class Steps extends Panel {
       ${
         causes.length === 0
           ? html`<p class="soft">That step is too long ago: its causes are no longer known. Go back to a time near it and ask again.</p>`
-          : html`<ol class="steps" aria-label="Causes">${causes.map((step) => stepRow(step, { go: (one) => this.connection.goTo(one.at, one.number), detail: true }))}</ol>`
+          : html`<ol class="steps" aria-label="Causes">${rows}</ol>`
       }</section>`;
   }
 

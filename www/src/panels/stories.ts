@@ -198,7 +198,8 @@ export class Stories extends Panel {
 
   override render() {
     if (this.problem)
-      return html`<section><div class="empty"><p>${this.problem}</p><p><button title="Fetch the stories again" @click=${() => void this.#load()}>Try again</button></p></div></section>`;
+      return html`<section><div class="empty"><p>${this.problem}</p>
+        <p><button title="Fetch the stories again" @click=${() => void this.#load()}>Try again</button></p></div></section>`;
     if (!this.listing) return html`<section><p class="soft" role="status">Fetching the course…</p></section>`;
     const all = lessons(this.listing);
     return html`${this.#chapters(all, this.listing)} ${this.#feats()} ${this.#quiz()}
@@ -215,7 +216,11 @@ export class Stories extends Panel {
         open && !done.has(open.story.name)
           ? nothing
           : next
-            ? html`<p><button class="primary go" title="${next.chapter.title}" @click=${() => void this.#open(next.story)}>${begun ? "Go on" : "Begin the course"}: ${next.story.title}</button></p>`
+            ? html`<p><button
+                class="primary go"
+                title="${next.chapter.title}"
+                @click=${() => void this.#open(next.story)}
+              >${begun ? "Go on" : "Begin the course"}: ${next.story.title}</button></p>`
             : html`<p class="soft" role="status">You have done the whole course. Each lesson can be opened again.</p>`
       }
       <p class="read">Or read <a href="learn/${FIRST_TUTORIAL.file}.html">${FIRST_TUTORIAL.title}</a>, with clusters that follow the text.</p>
@@ -223,7 +228,8 @@ export class Stories extends Panel {
       ${chapters.map((chapter) => {
         const mine = all.filter((lesson) => lesson.chapter === chapter);
         const finished = mine.filter(({ story }) => done.has(story.name)).length;
-        return html`<details ?open=${chapter === (open ?? next)?.chapter}><summary>${chapter.title}<span>${finished === mine.length ? "✓ done" : `${finished} of ${mine.length}`}</span></summary>
+        return html`<details ?open=${chapter === (open ?? next)?.chapter}>
+          <summary>${chapter.title}<span>${finished === mine.length ? "✓ done" : `${finished} of ${mine.length}`}</span></summary>
           <p>${chapter.about}</p>
           <ol class="list" aria-label="Lessons of ${chapter.title}">${mine.map(({ story }) => this.#lesson(story, story === open?.story))}</ol></details>`;
       })}
@@ -235,16 +241,27 @@ export class Stories extends Panel {
     const acts = done.get(story.name);
     const mark = isOpen ? "▸" : !done.has(story.name) ? "" : isChallenge(story) ? "★" : "✓";
     const kind = isChallenge(story) ? "Challenge: " : "";
-    return html`<li><button title=${story.claim} aria-current=${isOpen ? "step" : nothing} aria-busy=${this.opening === story.name} @click=${() => void this.#open(story)}>
+    return html`<li><button
+      title=${story.claim}
+      aria-current=${isOpen ? "step" : nothing}
+      aria-busy=${this.opening === story.name}
+      @click=${() => void this.#open(story)}
+    >
       <span class="mark">${mark}${done.has(story.name) ? html`<span class="hidden-text">done</span>` : nothing}</span><span>${kind}${story.title}</span>
-      <span class="aside">${this.opening === story.name ? "opening…" : acts ? `solved in ${count(acts, "act")}` : `${minutes(story)} min`}</span></button></li>`;
+      <span class="aside">${
+        this.opening === story.name ? "opening…" : acts ? `solved in ${count(acts, "act")}` : `${minutes(story)} min`
+      }</span></button></li>`;
   }
 
   #answers(stories: readonly Listed[]) {
     return html`<details><summary>Questions<span>${ANSWERS.length} short answers</span></summary>
       <dl class="answers" aria-label="Questions and answers">${ANSWERS.map(({ question, answer, story: name }) => {
         const story = stories.find((one) => one.name === name);
-        return html`<dt>${question}</dt><dd>${answer} ${story ? html`<button class="link" title=${story.title} @click=${() => void this.#open(story)}>A story about this</button>` : nothing}</dd>`;
+        return html`<dt>${question}</dt><dd>${answer} ${
+          story
+            ? html`<button class="link" title=${story.title} @click=${() => void this.#open(story)}>A story about this</button>`
+            : nothing
+        }</dd>`;
       })}</dl></details>`;
   }
 
@@ -252,7 +269,8 @@ export class Stories extends Panel {
   #feats() {
     const { feats } = this.view;
     const missing = feats.filter(({ name }) => !managed().has(name));
-    return html`<section aria-label="Free play"><details><summary>Free play<span>${feats.length - missing.length} of ${feats.length} things managed</span></summary>
+    return html`<section aria-label="Free play"><details>
+      <summary>Free play<span>${feats.length - missing.length} of ${feats.length} things managed</span></summary>
       <p>${missing.length > 0 ? "Can you bring this about? Do it in a run of your own, with every rule on." : "You have managed all of it."}</p>
       <ul class="list ideas" aria-label="Ideas for free play">${missing.map(
         ({ name, section, hint }) =>
@@ -286,18 +304,28 @@ export class Stories extends Panel {
         ) => {
           this.sought = textOf(event);
         }} />
-        ${found.length === 0 ? html`<div class="empty"><p>No story was found. Search for a word such as “snapshot”, or for a section such as §5.4.</p></div>` : nothing}</section>
+        ${
+          found.length === 0
+            ? html`<div class="empty"><p>No story was found. Search for a word such as “snapshot”, or for a section such as §5.4.</p></div>`
+            : nothing
+        }</section>
       ${Array.from(folders, (folder) => {
         const mine = found.filter((story) => folderOf(story) === folder);
         return mine.length === 0
           ? nothing
-          : html`<section><h2>${heading(folder)}</h2><ul class="list" aria-label="Stories of ${heading(folder)}">${mine.map((story) => this.#other(story))}</ul></section>`;
+          : html`<section><h2>${heading(folder)}</h2>
+              <ul class="list" aria-label="Stories of ${heading(folder)}">${mine.map((story) => this.#other(story))}</ul></section>`;
       })}`;
   }
 
   #other(story: Listed) {
     const isOpen = this.connection.story?.context.listed === story;
-    return html`<li><button title="Open this story as a run" aria-current=${isOpen ? "step" : nothing} aria-busy=${this.opening === story.name} @click=${() => void this.#open(story)}>
+    return html`<li><button
+      title="Open this story as a run"
+      aria-current=${isOpen ? "step" : nothing}
+      aria-busy=${this.opening === story.name}
+      @click=${() => void this.#open(story)}
+    >
       <span class="mark">${isOpen ? "▸" : ""}</span><span>${story.title}</span>
       <span class="aside">${this.opening === story.name ? "opening…" : story.paper}</span><span class="claim">${story.claim}</span></button></li>`;
   }

@@ -43,6 +43,10 @@ export function drawWay(way: Way, connection: Connection, view: View): TemplateR
                 stop.note === "" ? nothing : html`<span class="mono">${stop.note}</span>`
               }<span class="soft">${part.name === "called" ? seconds(stop.at) : later === 0 ? "at once" : `+${span(later)}`}</span></button>`;
             })
-      }${part.name === "returned" && way.returned ? html`<span class="soft">with <span class="mono">${way.returned.reply === "" ? "(empty)" : way.returned.reply}</span></span>` : nothing}</dd>`,
+      }${
+        part.name === "returned" && way.returned
+          ? html`<span class="soft">with <span class="mono">${way.returned.reply === "" ? "(empty)" : way.returned.reply}</span></span>`
+          : nothing
+      }</dd>`,
   )}</dl>`;
 }

@@ -33,9 +33,10 @@ function drawEntry(row: LogRow, index: number, now: number) {
   const entry = row.entries.find((one) => one.index === index);
   const lost = lostBy(row, now)?.entries.find((one) => one.index === index);
   const isOpen = index > row.commitIndex;
+  const note = isOpen ? html`<span class="hidden-text"> not committed</span>` : nothing;
   return html`${
     entry
-      ? html`<span class="entry h${hue(entry.term)} ${isOpen ? "open" : ""}"><b>${entry.term}</b> ${cut(shorthand(entry.text), LETTERS)}${isOpen ? html`<span class="hidden-text"> not committed</span>` : nothing}</span>`
+      ? html`<span class="entry h${hue(entry.term)} ${isOpen ? "open" : ""}"><b>${entry.term}</b> ${cut(shorthand(entry.text), LETTERS)}${note}</span>`
       : index < row.first
         ? html`<span class="hidden-text">in a snapshot</span>`
         : nothing

@@ -33,10 +33,16 @@ export function drawLargeServer(context: Context, node: Node, withLog = true): S
           : `${leads ? "leads, " : ""}term ${server.term}`;
   // Without the log there is room for a second line.
   const [first, second] = withLog ? [state] : state.split(/, (?:of an )?/);
+  const line = (text: string | undefined, down: number) =>
+    text ? svg`<text class="role" x=${n(at.x)} y=${n(at.y + r * 0.18 + down)} font-size="10">${text}</text>` : nothing;
   const face = svg`
         ${stands && r > 30 ? svg`<text class="role" x=${n(at.x)} y=${n(at.y - r * 0.52)} font-size="10">candidate</text>` : nothing}
-        ${r < 26 ? nothing : svg`<text class="role" x=${n(at.x)} y=${n(at.y + r * 0.18)} font-size="10">${first}</text>${second ? svg`<text class="role" x=${n(at.x)} y=${n(at.y + r * 0.18 + 12)} font-size="10">${second}</text>` : nothing}${withLog ? tail(context, node, at) : nothing}`}
-        ${r < 12 ? nothing : svg`<text class="name" x=${n(at.x)} y=${n(r < 26 ? at.y + 4 : at.y - r * 0.12)} font-size=${n(Math.max(12, r * 0.48))}>${node.name}</text>`}`;
+        ${r < 26 ? nothing : [line(first, 0), line(second, 12), withLog ? tail(context, node, at) : nothing]}
+        ${
+          r < 12
+            ? nothing
+            : svg`<text class="name" x=${n(at.x)} y=${n(r < 26 ? at.y + 4 : at.y - r * 0.12)} font-size=${n(Math.max(12, r * 0.48))}>${node.name}</text>`
+        }`;
   return serverButton(context, node, "member", way, face, 3);
 }
 

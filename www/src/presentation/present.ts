@@ -250,7 +250,14 @@ export class Present extends LitElement {
     const place = story ? `${story.paper} · ${now + 1} of ${story.scenes.length}` : (headline(this.view).section ?? "");
     return html`
       <div class="picture">
-        <sb-stage .connection=${this.connection} .view=${this.view} .look=${showsLogs ? LOOK_BESIDE_LOGS : LOOK} .selected=${this.selected} .playing=${this.connection.playing} .theme=${this.theme}></sb-stage>
+        <sb-stage
+          .connection=${this.connection}
+          .view=${this.view}
+          .look=${showsLogs ? LOOK_BESIDE_LOGS : LOOK}
+          .selected=${this.selected}
+          .playing=${this.connection.playing}
+          .theme=${this.theme}
+        ></sb-stage>
         ${showsLogs ? drawLogs(this.view) : nothing}
       </div>
       ${story ? html`<div class="beats" aria-hidden="true">${story.scenes.map((_, i) => html`<i class=${i <= now ? "past" : ""}></i>`)}</div>` : nothing}

@@ -41,13 +41,22 @@ export function header(bar: Bar) {
     ${
       all
         ? html`${newRunButton(bar)} ${shareButton(bar)}
-            <button class="icon present" aria-label="Present" title="Fill the screen, for a projector (e)" ?disabled=${!view} @click=${() => bar.present()}><svg viewBox="0 0 14 14" width="14" aria-hidden="true"><path d="M1 5V1h4M9 1h4v4M13 9v4H9M5 13H1V9" fill="none" stroke="currentColor" stroke-width="1.6" /></svg></button>
+            <button
+              class="icon present"
+              aria-label="Present"
+              title="Fill the screen, for a projector (e)"
+              ?disabled=${!view}
+              @click=${() => bar.present()}
+            >${PRESENT_ICON}</button>
             ${themeButton(bar)} ${detailsButton(bar)} ${keysButton(bar)}`
         : nothing
     }
   </header>`;
 }
 
+const PRESENT_ICON = html`<svg viewBox="0 0 14 14" width="14" aria-hidden="true">
+  <path d="M1 5V1h4M9 1h4v4M13 9v4H9M5 13H1V9" fill="none" stroke="currentColor" stroke-width="1.6" />
+</svg>`;
 const LOGO = html`<span class="logo">split<b>/</b>brain</span>`;
 
 /** The bar of the laboratory while only the cluster is shown. A story brings what its reader needs, so there is less. */
@@ -56,7 +65,12 @@ function smallHeader(bar: Bar) {
   if (doors) return html`<header>${LOGO}<span class="space"></span>${shareButton(bar)} ${keysButton(bar)}</header>`;
   const deeds = html`${view ? crashButtons(connection, view) : nothing}
     <button title="Let a client write a key, and follow it to every server (2)" ?disabled=${!view} @click=${() => bar.showTab("kv")}>Put a key</button>
-    <button class="job" title="Count the words of a book with MapReduce, on workers that may crash (4)" ?disabled=${!view} @click=${() => bar.showTab("mapreduce")}>Run a job</button>`;
+    <button
+      class="job"
+      title="Count the words of a book with MapReduce, on workers that may crash (4)"
+      ?disabled=${!view}
+      @click=${() => bar.showTab("mapreduce")}
+    >Run a job</button>`;
   return html`<header>${LOGO} ${connection.story ? nothing : deeds} ${breakSomething(bar)}
     <span class="space"></span>
     ${wayBack(connection)}
@@ -75,19 +89,44 @@ function smallHeader(bar: Bar) {
 function crashButtons(connection: Connection, { frame }: View) {
   const leader = frame.nodes.find(({ id }) => id === frame.leader);
   const down = frame.nodes.find(({ kind, status }) => kind === "server" && status === "down");
-  return html`<button title="It forgets all that is not on its disk" ?disabled=${!leader} @click=${() => leader && void connection.act({ do: "crash", node: leader.id })}>Crash ${leader ? leader.name : "the leader"}</button>
-    ${down ? html`<button title="It comes back with what is on its disk" @click=${() => void connection.act({ do: "restart", node: down.id })}>Restart ${down.name}</button>` : nothing}`;
+  return html`<button
+    title="It forgets all that is not on its disk"
+    ?disabled=${!leader}
+    @click=${() => leader && void connection.act({ do: "crash", node: leader.id })}
+  >Crash ${leader ? leader.name : "the leader"}</button>
+    ${
+      down
+        ? html`<button
+            title="It comes back with what is on its disk"
+            @click=${() => void connection.act({ do: "restart", node: down.id })}
+          >Restart ${down.name}</button>`
+        : nothing
+    }`;
 }
 
 const breakSomething = ({ connection, view, parts, open }: Bar) =>
-  html`<span class="break"><button aria-haspopup="menu" aria-expanded="false" title="Break something (f)" ?disabled=${!view} @click=${() => open("sb-break-menu")}>
-    <span>Break<span class="rest"> something</span></span><kbd aria-hidden="true">f</kbd></button><sb-break-menu .connection=${connection} .view=${view} ?embedded=${!parts.all}></sb-break-menu></span>`;
+  html`<span class="break"><button
+    aria-haspopup="menu"
+    aria-expanded="false"
+    title="Break something (f)"
+    ?disabled=${!view}
+    @click=${() => open("sb-break-menu")}
+  >
+    <span>Break<span class="rest"> something</span></span><kbd aria-hidden="true">f</kbd></button><sb-break-menu
+      .connection=${connection}
+      .view=${view}
+      ?embedded=${!parts.all}
+    ></sb-break-menu></span>`;
 
 /** The way back to the visitor's own run, while something else has its place. */
 function wayBack(connection: Connection) {
   const run = connection.left.at(-1);
   return run
-    ? html`<button class="back" title="Go on with your own run, which you left at ${seconds(run.at)}" @click=${() => void connection.takeBack()}>◂<span class="hidden-text">Back to</span> my run</button>`
+    ? html`<button
+        class="back"
+        title="Go on with your own run, which you left at ${seconds(run.at)}"
+        @click=${() => void connection.takeBack()}
+      >◂<span class="hidden-text">Back to</span> my run</button>`
     : nothing;
 }
 
@@ -99,12 +138,17 @@ function verdict(bar: Bar, { frame }: View) {
   const { holds, broken } = frame.verdict;
   const bad = broken > 0;
   const n = bad ? broken : holds;
+  const verb = bad ? "broken" : n === 1 ? "holds" : "hold";
   return html`<button class="verdict ${bad ? "bad" : ""}" title="Open the checks" @click=${() => bar.showTab("checks")}>
-    <i aria-hidden="true">${bad ? "✕" : "✓"}</i> <span>${n}<span class="rest"> ${n === 1 ? "property" : "properties"}</span> ${bad ? "broken" : n === 1 ? "holds" : "hold"}</span></button>`;
+    <i aria-hidden="true">${bad ? "✕" : "✓"}</i> <span>${n}<span class="rest"> ${n === 1 ? "property" : "properties"}</span> ${verb}</span></button>`;
 }
 
 const newRunButton = ({ view, open }: Bar) =>
-  html`<button title="Choose the servers, the clients, the network and the disks of a new run (n)" ?disabled=${!view} @click=${() => open("sb-new-run")}><span>New<span class="rest"> run</span></span> <kbd aria-hidden="true">n</kbd></button>`;
+  html`<button
+    title="Choose the servers, the clients, the network and the disks of a new run (n)"
+    ?disabled=${!view}
+    @click=${() => open("sb-new-run")}
+  ><span>New<span class="rest"> run</span></span> <kbd aria-hidden="true">n</kbd></button>`;
 
 const shareButton = ({ view, open }: Bar) =>
   html`<button title="Share, save or open a run (s)" ?disabled=${!view} @click=${() => open("sb-share")}>Share <kbd aria-hidden="true">s</kbd></button>`;
@@ -113,9 +157,17 @@ const keysButton = ({ open }: Bar) =>
   html`<button class="icon" aria-label="Keys" title="All keys (?)" @click=${() => open("sb-keys")}>?</button>`;
 
 const detailsButton = ({ parts: { small }, setSmall }: Bar) =>
-  html`<button title=${small ? "Show the logs, the checks, the rules, the workers and every control (x)" : "Show only the cluster (x)"} @click=${() => setSmall(!small)}><span>${small ? "All" : "Fewer"}<span class="rest"> details</span></span></button>`;
+  html`<button
+    title=${small ? "Show the logs, the checks, the rules, the workers and every control (x)" : "Show only the cluster (x)"}
+    @click=${() => setSmall(!small)}
+  ><span>${small ? "All" : "Fewer"}<span class="rest"> details</span></span></button>`;
 
 function themeButton({ theme, setTheme }: Bar) {
   const next = themeAfter(theme);
-  return html`<button class="icon theme" aria-label="Theme: ${theme}" title="Theme: ${theme}. Change to ${next}" @click=${() => setTheme(next)}>${theme === "system" ? "◐" : theme === "light" ? "☀" : "☾"}</button>`;
+  return html`<button
+    class="icon theme"
+    aria-label="Theme: ${theme}"
+    title="Theme: ${theme}. Change to ${next}"
+    @click=${() => setTheme(next)}
+  >${theme === "system" ? "◐" : theme === "light" ? "☀" : "☾"}</button>`;
 }

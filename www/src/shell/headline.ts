@@ -15,9 +15,11 @@ interface Around {
 
 export function drawHeadline(view: View | null, { all, told, showChecks, why }: Around) {
   if (!view)
-    return html`<div class="say"><h1 role=${all ? nothing : "presentation"}>A cluster is starting</h1><p>In a moment its servers will elect a leader.</p></div>`;
+    return html`<div class="say"><h1 role=${all ? nothing : "presentation"}>A cluster is starting</h1>
+      <p>In a moment its servers will elect a leader.</p></div>`;
   const { frame } = view;
   const { text, step, section } = headline(view);
+  const off = frame.rulesOff.map((rule) => inWords(rule).toLowerCase()).join(", ");
   const broken = frame.verdict.broken > 0;
   return html`<div class="say ${told ? "told" : ""}">
     <h1 role=${all ? nothing : "presentation"}>${text}</h1>
@@ -25,7 +27,11 @@ export function drawHeadline(view: View | null, { all, told, showChecks, why }: 
       ${broken ? html`<button class="link" title="Which property it is, and where it broke (5)" @click=${() => showChecks()}>Checks</button>` : nothing}
       ${step === null ? nothing : html`<button class="link" title="Walk up the causes (w)" @click=${() => why(step)}>Why?</button>`}
       ${section === null ? nothing : html`<span class="soft"> · ${section}</span>`}
-      ${frame.rulesOff.length > 0 ? html`<span class="brand" role="note">⚠ ${frame.rulesOff.map((rule) => inWords(rule).toLowerCase()).join(", ")} switched off: not the real protocol</span>` : nothing}</p>
+      ${
+        frame.rulesOff.length > 0
+          ? html`<span class="brand" role="note">⚠ ${off} switched off: not the real protocol</span>`
+          : nothing
+      }</p>
   </div>`;
 }
 
@@ -41,7 +47,11 @@ export function drawFirstScreen(view: View | null, { learn, test, play }: Ways) 
     html`<button class="door" @click=${open}><b>${name}</b><span>${what}</span><i aria-hidden="true">→</i></button>`;
   return html`<div class="doors">
     <h1>Break a real Raft cluster, and see why it survives.</h1>
-    <p>Raft keeps several servers in agreement while some of them crash. ${view ? `${view.config.servers} of them run in this tab. ${view.frame.headline}` : "A cluster is starting in this tab."}</p>
+    <p>Raft keeps several servers in agreement while some of them crash. ${
+      view
+        ? `${view.config.servers} of them run in this tab. ${view.frame.headline}`
+        : "A cluster is starting in this tab."
+    }</p>
     ${door("Learn Raft", "short lessons: see, predict, do", learn)}
     ${door("Test my own Raft", "the one from your MIT 6.5840 lab, in Go", test)}
     ${door("Just play", "crash a server, or cut the network", play)}

@@ -16,7 +16,10 @@ export function notice(connection: Connection) {
 export function busy(connection: Connection) {
   if (!connection.busy) return nothing;
   const { label, fraction } = connection.busy;
-  return html`<div class="busy" role="group" aria-label=${label}><span>${label}…</span><button title="Stop this where it is" @click=${() => connection.cancel()}>Cancel</button>
+  return html`<div class="busy" role="group" aria-label=${label}><span>${label}…</span><button
+    title="Stop this where it is"
+    @click=${() => connection.cancel()}
+  >Cancel</button>
     <progress max="1" .value=${fraction} aria-label=${label}></progress></div>`;
 }
 

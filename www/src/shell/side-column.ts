@@ -42,13 +42,21 @@ export function drawSide({ parts, tab, panel, inspector, one, show }: Side) {
     all,
     html`<div class="tabs" ?hidden=${tabs.length < 2 && !all} role="tablist" aria-label="Panels" @keydown=${move}>
         ${tabs.map(
-          (
-            { id, name },
-            i,
-          ) => html`<button role="tab" id="tab-${id}" aria-controls="panel" aria-selected=${tab === id} tabindex=${tab === id ? 0 : -1}
-            title=${all && !small ? `${name} (${i + 1})` : name} @click=${(event: PointerEvent) => show(id, event.pointerType === "mouse")}>${(small && SMALL_NAMES[id]) || name}</button>`,
+          ({ id, name }, i) => html`<button
+            role="tab"
+            id="tab-${id}"
+            aria-controls="panel"
+            aria-selected=${tab === id}
+            tabindex=${tab === id ? 0 : -1}
+            title=${all && !small ? `${name} (${i + 1})` : name}
+            @click=${(event: PointerEvent) => show(id, event.pointerType === "mouse")}
+          >${(small && SMALL_NAMES[id]) || name}</button>`,
         )}
-        ${small ? html`<button class="icon close" aria-label="Close the panel" title="Close the panel (Escape)" @click=${() => show(tab, false)}>✕</button>` : nothing}
+        ${
+          small
+            ? html`<button class="icon close" aria-label="Close the panel" title="Close the panel (Escape)" @click=${() => show(tab, false)}>✕</button>`
+            : nothing
+        }
       </div>
       ${
         // Another panel begins at its top, wherever this one was scrolled to.

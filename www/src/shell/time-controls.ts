@@ -12,8 +12,16 @@ export function timeControls(connection: Connection, { all, controls }: Parts) {
       ${playing ? "Pause" : "Play"} <kbd aria-hidden="true">space</kbd></button>
     ${
       controls.has("step")
-        ? html`<button title=${all ? "One step back (←)" : "One step back"} ?disabled=${!view} @click=${() => void connection.stepBack()}><span class="wide">Step back</span><span class="narrow" aria-hidden="true">◂</span><kbd aria-hidden="true">←</kbd></button>
-            <button title=${all ? "One step forward (→)" : "One step forward"} ?disabled=${!view} @click=${() => void connection.step()}><span class="wide">Step</span><span class="narrow" aria-hidden="true">▸</span><kbd aria-hidden="true">→</kbd></button>`
+        ? html`<button
+            title=${all ? "One step back (←)" : "One step back"}
+            ?disabled=${!view}
+            @click=${() => void connection.stepBack()}
+          ><span class="wide">Step back</span><span class="narrow" aria-hidden="true">◂</span><kbd aria-hidden="true">←</kbd></button>
+            <button
+              title=${all ? "One step forward (→)" : "One step forward"}
+              ?disabled=${!view}
+              @click=${() => void connection.step()}
+            ><span class="wide">Step</span><span class="narrow" aria-hidden="true">▸</span><kbd aria-hidden="true">→</kbd></button>`
         : nothing
     }
     ${controls.has("speed") ? speed(connection) : nothing}`;
@@ -21,7 +29,12 @@ export function timeControls(connection: Connection, { all, controls }: Parts) {
 
 function speed(connection: Connection) {
   const label = speedLabel(connection.notch);
-  return html`<button class="auto" aria-pressed=${connection.auto} title="Slow where something happens, and quick in between (a)" @click=${() => connection.setAuto(!connection.auto)}>auto</button>
+  return html`<button
+    class="auto"
+    aria-pressed=${connection.auto}
+    title="Slow where something happens, and quick in between (a)"
+    @click=${() => connection.setAuto(!connection.auto)}
+  >auto</button>
     <label class="speed" title="How fast the cluster's time passes: ${label} of real time (, and .)"><b>${label}</b>
       <input type="range" min=${SLOWEST} max=${FASTEST} step="1" .value=${String(connection.notch)} aria-label="Speed" aria-valuetext="${label} of real time"
         @input=${(event: Event) => connection.setSpeed(Number(textOf(event)))} /></label>`;

@@ -80,8 +80,10 @@ function server(context: Context, node: Node): SVGTemplateResult {
         <text class="name" x=${n(at.x)} y=${n(at.y + r * 0.06 - lift)} font-size=${n(Math.max(13, r * 0.44))}>${node.name}</text>
         <text class="role" x=${n(at.x)} y=${n(at.y + r * 0.4 - lift)} font-size=${n(Math.max(10, r * 0.25))}>${roleOf(node, state, part)}</text>
         ${entries}`;
+  const counted =
+    way && (context.asks ? way.groups.map(({ held, of }) => `${held} of ${of}`).join(", ") : inWords(way));
   return svg`${serverButton(context, node, part, way, face)}
-    <g class=${isUp ? "beside" : "beside down"} aria-hidden="true">${label(context, node, `term ${state.term}`, way && (context.asks ? way.groups.map(({ held, of }) => `${held} of ${of}`).join(", ") : inWords(way)))}</g>`;
+    <g class=${isUp ? "beside" : "beside down"} aria-hidden="true">${label(context, node, `term ${state.term}`, counted)}</g>`;
 }
 
 /** The last entries of a server's log, each with its term. One that the server does not know to be committed is dashed. */

@@ -37,7 +37,11 @@ export function drawClient(context: Context, node: Node): SVGTemplateResult {
   const drawing = svg`<rect class="card" x=${n(box.x)} y=${n(box.y)} width=${n(box.width)} height=${n(box.height)} rx="10" />
       <text class="bold" x=${n(box.x + 13)} y=${n(y)} font-size="13">${node.name}</text>
       <text class=${pending && first === doing ? "mono" : "mono soft"} x=${n(box.x + 22 + 9 * node.name.length)} y=${n(y)} font-size="12">${first}</text>
-      ${isLow ? nothing : svg`<text class="soft" x=${n(box.x + 13)} y=${n(box.y + 43)} font-size="11.5">${cut(under, Math.floor((box.width - 26) / 6))}</text>`}`;
+      ${
+        isLow
+          ? nothing
+          : svg`<text class="soft" x=${n(box.x + 13)} y=${n(box.y + 43)} font-size="11.5">${cut(under, Math.floor((box.width - 26) / 6))}</text>`
+      }`;
   return nodeButton(context, node, "client", title, drawing);
 }
 
@@ -74,8 +78,22 @@ export function drawCard(context: Context, node: Node): SVGTemplateResult {
   const title = node.server ? serverInWords(node) : [...new Set([node.name, node.kind, doing])].join(", ");
   const drawing = svg`<rect class="card" x=${n(box.x)} y=${n(box.y)} width=${n(box.width)} height=${n(box.height)} rx="7" />
       <text class="bold" x=${n(x)} y=${n(y)} font-size=${n(size)}>${isNamed ? doing : shortName(node)}</text>
-      <text class="soft" x=${n(x + size * 2.3)} y=${n(y)} font-size=${n(size * 0.96)}>${isNamed ? "" : cut(doing, Math.floor((box.width - size * 3.7) / size / 0.49))}</text>
-      ${more ? svg`<text class="soft" x=${n(x)} y=${n(y + size * 1.35)} font-size=${n(size * 0.75)}>${cut(more, Math.floor((box.width - size * 1.7) / size / 0.4))}</text>` : nothing}`;
+      <text
+        class="soft"
+        x=${n(x + size * 2.3)}
+        y=${n(y)}
+        font-size=${n(size * 0.96)}
+      >${isNamed ? "" : cut(doing, Math.floor((box.width - size * 3.7) / size / 0.49))}</text>
+      ${
+        more
+          ? svg`<text
+              class="soft"
+              x=${n(x)}
+              y=${n(y + size * 1.35)}
+              font-size=${n(size * 0.75)}
+            >${cut(more, Math.floor((box.width - size * 1.7) / size / 0.4))}</text>`
+          : nothing
+      }`;
   return nodeButton(context, node, node.worker?.task ? "worker busy" : "worker", title, drawing);
 }
 

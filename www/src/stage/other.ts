@@ -25,6 +25,9 @@ export function drawOther(context: Context, node: Node): SVGTemplateResult {
         <text class="role" x=${n(at.x)} y=${n(at.y + r * 0.35)} font-size="11">${cut(role, 12)}</text>`;
   return svg`${nodeButton(context, node, `server follower h${hue(node.shown?.number ?? 0)}`, title, drawing)}
     <g class=${node.status === "down" ? "beside down" : "beside"} aria-hidden="true">
-      ${fields.map(([name, value], line) => svg`<text class="term held" x=${x} y=${n(at.y - 2 + 15 * line)} text-anchor=${right ? "start" : "end"}>${cut(`${name}: ${value}`, 34)}</text>`)}
+      ${fields.map(
+        ([name, value], line) =>
+          svg`<text class="term held" x=${x} y=${n(at.y - 2 + 15 * line)} text-anchor=${right ? "start" : "end"}>${cut(`${name}: ${value}`, 34)}</text>`,
+      )}
     </g>`;
 }

@@ -21,12 +21,17 @@ export function drawServer(context: Context, node: Node): SVGTemplateResult {
   // Its outline and crown show the role of a server that has no room for the word.
   const tiny = r < 25;
   const way = onItsWay(node, context.logs, context.frame.members);
+  const nameY = at.y + (tiny ? 6 : -r * (server.role === "leader" && !down ? 0.14 : 0.2));
+  const roleY = at.y + r * 0.2 + (r < 30 ? 5 : small ? -1 : 0);
+  const disk = server.durable.known
+    ? `${small || server.durable.lastIndex > 999 ? "" : "disk "}t${server.durable.term} · ${server.durable.lastIndex}`
+    : "disk";
   const face = svg`
-        <path class="durable" d=${segment(at, r, r * 0.3)} />
+      <path class="durable" d=${segment(at, r, r * 0.3)} />
       ${writes(context, node, at)}
-      <text class="name" x=${n(at.x)} y=${n(at.y + (tiny ? 6 : -r * (server.role === "leader" && !down ? 0.14 : 0.2)))} font-size=${small ? 15 : 19}>${node.name}</text>
-      ${tiny ? nothing : svg`<text class="role" x=${n(at.x)} y=${n(at.y + r * 0.2 + (r < 30 ? 5 : small ? -1 : 0))} font-size=${r < 30 ? 9.5 : small ? 10 : 11}>${roleOf(node, server, part)}</text>`}
-      ${r < 30 ? nothing : svg`<text class="disk" x=${n(at.x)} y=${n(at.y + r * 0.64)} font-size=${small ? 9.5 : 10.5}>${server.durable.known ? `${small || server.durable.lastIndex > 999 ? "" : "disk "}t${server.durable.term} · ${server.durable.lastIndex}` : "disk"}</text>`}`;
+      <text class="name" x=${n(at.x)} y=${n(nameY)} font-size=${small ? 15 : 19}>${node.name}</text>
+      ${tiny ? nothing : svg`<text class="role" x=${n(at.x)} y=${n(roleY)} font-size=${r < 30 ? 9.5 : small ? 10 : 11}>${roleOf(node, server, part)}</text>`}
+      ${r < 30 ? nothing : svg`<text class="disk" x=${n(at.x)} y=${n(at.y + r * 0.64)} font-size=${small ? 9.5 : 10.5}>${disk}</text>`}`;
   return svg`${serverButton(context, node, part, way, face)}
     <g class=${down ? "beside down" : "beside"} aria-hidden="true">${label(context, node, server, way, at)}</g>`;
 }
@@ -112,7 +117,11 @@ function writes(context: Context, node: Node, at: Point) {
 /** The crown of the leader, so that its outline is not the only sign of its role. */
 function crown(at: Point, r: number) {
   const k = r / 46;
-  return svg`<path class="crown" transform="translate(${n(at.x)} ${n(at.y - r * 0.68)}) scale(${n(k)})" d="M-9-5.5l4.5 4.5 4.5-6.5 4.5 6.5 4.5-4.5-1.8 9h-14.4z" />`;
+  return svg`<path
+    class="crown"
+    transform="translate(${n(at.x)} ${n(at.y - r * 0.68)}) scale(${n(k)})"
+    d="M-9-5.5l4.5 4.5 4.5-6.5 4.5 6.5 4.5-4.5-1.8 9h-14.4z"
+  />`;
 }
 
 /**
@@ -142,7 +151,13 @@ function pips(context: Context, node: Node, way: OnItsWay | null, at: Point) {
     return svg`<g class=${`pip ${vote}`}>
       <title>${name}: ${told}</title>
       <circle cx=${n(p.x)} cy=${n(p.y)} r="5" />
-      ${vote === "granted" ? svg`<path d=${`M${n(p.x - 2.4)} ${n(p.y)}l1.8 2 3-3.8`} />` : vote === "refused" ? svg`<path d=${`M${n(p.x - 2)} ${n(p.y - 2)}l4 4m0-4l-4 4`} />` : nothing}
+      ${
+        vote === "granted"
+          ? svg`<path d=${`M${n(p.x - 2.4)} ${n(p.y)}l1.8 2 3-3.8`} />`
+          : vote === "refused"
+            ? svg`<path d=${`M${n(p.x - 2)} ${n(p.y - 2)}l4 4m0-4l-4 4`} />`
+            : nothing
+      }
     </g>`;
   };
   return [...voters.map((id) => pip(id, 6)), ...(next ?? []).map((id) => pip(id, 18))];
@@ -159,7 +174,12 @@ function label(context: Context, node: Node, server: Shown, way: OnItsWay | null
   const term = `${part === "member" ? "" : `${PARTS[part]} · `}term ${server.term}`;
   const counted = way && inWords(way);
   if (top) {
-    return svg`<text class="term" x=${n(at.x)} y=${n(at.y - away - 3)} text-anchor="middle">${term}${layout.narrow ? (counted ? ` · ${counted}` : nothing) : logSuffix(server, counted)}</text>`;
+    return svg`<text
+      class="term"
+      x=${n(at.x)}
+      y=${n(at.y - away - 3)}
+      text-anchor="middle"
+    >${term}${layout.narrow ? (counted ? ` · ${counted}` : nothing) : logSuffix(server, counted)}</text>`;
   }
   // On the outer side, where there are no links.
   const right = across > -1e-9;

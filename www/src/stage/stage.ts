@@ -148,7 +148,15 @@ export class Stage extends LitElement {
     const meaning = stroke && !isClick(stroke) ? this.#strokes?.meaning(context, stroke) : null;
     return html`
       ${this.#healChip()}
-      <div class="box" @pointerenter=${this.#loadStrokes} @pointerdown=${this.#down} @pointermove=${this.#move} @pointerup=${this.#up} @pointercancel=${this.#cancelStroke} @pointerleave=${this.#leave}>
+      <div
+        class="box"
+        @pointerenter=${this.#loadStrokes}
+        @pointerdown=${this.#down}
+        @pointermove=${this.#move}
+        @pointerup=${this.#up}
+        @pointercancel=${this.#cancelStroke}
+        @pointerleave=${this.#leave}
+      >
         <svg viewBox="0 0 ${place.width} ${place.height}" role="group" aria-label="The cluster">
           <g role="group" aria-label="Links">
             ${drawLinks(
@@ -221,7 +229,13 @@ export class Stage extends LitElement {
   #linkMenu() {
     const { menu, view } = this;
     if (!menu || !view) return nothing;
-    return html`<sb-link-menu .connection=${this.connection} .view=${view} .pair=${menu.pair} .at=${menu.at} @sb-close=${() => this.#closeMenu()}></sb-link-menu>`;
+    return html`<sb-link-menu
+      .connection=${this.connection}
+      .view=${view}
+      .pair=${menu.pair}
+      .at=${menu.at}
+      @sb-close=${() => this.#closeMenu()}
+    ></sb-link-menu>`;
   }
 
   #closeMenu() {
@@ -348,7 +362,8 @@ export class Stage extends LitElement {
     const flight = at && !this.stroke ? flightAt(context, at) : undefined;
     if (!at || !flight) return nothing;
     const ways = `${nameIn(context.frame, flight.from)} → ${nameIn(context.frame, flight.to)}`;
-    return html`<div class="tip" aria-hidden="true"><b>${ways}</b> ${flight.text}<span>${fate(flight, context.now)} · drag it along its way or off it, or click it</span></div>`;
+    const hint = `${fate(flight, context.now)} · drag it along its way or off it, or click it`;
+    return html`<div class="tip" aria-hidden="true"><b>${ways}</b> ${flight.text}<span>${hint}</span></div>`;
   }
 
   override firstUpdated() {

@@ -60,22 +60,40 @@ const troubleSuffix = (job: Job) =>
     .join("");
 
 /** A shorter summary for a narrow stage. */
-const brief = (job: Job) =>
-  `${application(job.app).label} · map ${countDone(job.maps)}/${job.maps.length} · reduce ${countDone(job.reduces)}/${job.reduces.length}${job.phase === "failed" ? " · failed" : job.reissued > 0 ? ` · ${job.reissued} again` : ""}`;
+function brief(job: Job): string {
+  const trouble = job.phase === "failed" ? " · failed" : job.reissued > 0 ? ` · ${job.reissued} again` : "";
+  return `${application(job.app).label} · ${tasksDone(job, "/")}${trouble}`;
+}
+
+/** `map 3 of 8 · reduce 0 of 2`, with `of` between the numbers. */
+const tasksDone = ({ maps, reduces }: Job, of: string) =>
+  `map ${countDone(maps)}${of}${maps.length} · reduce ${countDone(reduces)}${of}${reduces.length}`;
 
 const summary = (job: Job) =>
-  `MapReduce · ${application(job.app).label} · map ${countDone(job.maps)} of ${job.maps.length} · reduce ${countDone(job.reduces)} of ${job.reduces.length}${troubleSuffix(job)}`;
+  `MapReduce · ${application(job.app).label} · ${tasksDone(job, " of ")}${troubleSuffix(job)}`;
 
 /** While there is no job: a button that leads to the form for one. */
 export function drawStart(context: Context, start: () => void): SVGTemplateResult | typeof nothing {
   const { ground } = context.layout;
   if (!ground) return nothing;
-  return svg`<text class="soft" x=${n(ground.title.x)} y=${n(ground.title.y)} font-size="12">MapReduce · ${isClaiming(context.frame) ? "submitted" : "no job yet"}</text>
+  return svg`<text
+    class="soft"
+    x=${n(ground.title.x)}
+    y=${n(ground.title.y)}
+    font-size="12"
+  >MapReduce · ${isClaiming(context.frame) ? "submitted" : "no job yet"}</text>
     <g class="start" role="button" tabindex="0" @click=${start}
       @keydown=${(event: KeyboardEvent) => {
         if (event.key === "Enter" || event.key === " ") consume(event, start);
       }}>
-      <rect class="card" x=${n(ground.tiles.x)} y=${n(ground.tiles.y)} width=${n(Math.min(260, ground.tiles.width))} height=${context.layout.narrow ? 48 : 40} rx="9" />
+      <rect
+        class="card"
+        x=${n(ground.tiles.x)}
+        y=${n(ground.tiles.y)}
+        width=${n(Math.min(260, ground.tiles.width))}
+        height=${context.layout.narrow ? 48 : 40}
+        rx="9"
+      />
       <text x=${n(ground.tiles.x + 14)} y=${n(ground.tiles.y + (context.layout.narrow ? 29 : 25))} font-size="12.5">Count the words of Moby Dick…</text>
     </g>`;
 }

@@ -362,7 +362,8 @@ export class FaultTrack extends LitElement {
       await this.connection.seek(moment);
       if (left > 0)
         this.connection.say(
-          `What you did to ${count(left, "message")} after ${seconds(from)} is left out: other messages are on their way now. The run as it was is still among the branches.`,
+          `What you did to ${count(left, "message")} after ${seconds(from)} is left out: other messages are on their way now. ` +
+            "The run as it was is still among the branches.",
         );
       send(this, "sb-told", `${told}. The run goes another way from ${seconds(from)}, as a new branch`);
     } catch {

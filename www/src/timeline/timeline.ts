@@ -170,8 +170,16 @@ export class Timeline extends LitElement {
     const known = Math.max(view.frame.end.at, view.now);
     return html`
       ${this.shows === "all" ? this.#bar(view) : nothing}
-      ${this.shows === "slider" ? nothing : html`<div class="picture"><canvas aria-hidden="true"></canvas>${this.shows === "all" ? this.#faults(view) : nothing}</div>`}
-      ${this.clients && this.canvas ? html`<sb-clients .connection=${this.connection} .view=${view} .scale=${this.#scale(this.canvas.clientWidth)} .theme=${this.theme}></sb-clients>` : nothing}
+      ${
+        this.shows === "slider"
+          ? nothing
+          : html`<div class="picture"><canvas aria-hidden="true"></canvas>${this.shows === "all" ? this.#faults(view) : nothing}</div>`
+      }
+      ${
+        this.clients && this.canvas
+          ? html`<sb-clients .connection=${this.connection} .view=${view} .scale=${this.#scale(this.canvas.clientWidth)} .theme=${this.theme}></sb-clients>`
+          : nothing
+      }
       <input type="range" min="0" max=${this.#end} step="1"
         aria-label="Time" aria-valuetext=${`${seconds(this.dragging ?? view.now)} of ${seconds(known)}`} title="Drag to any moment of this run"
         @input=${this.#drag} @change=${this.#drop} @keydown=${this.#keys} />
@@ -182,7 +190,11 @@ export class Timeline extends LitElement {
   #bar(view: View) {
     return html`<div class="bar" role="group" aria-label="Jump">
         ${GOALS.map((goal) => this.#jump(goal))}
-        <button aria-expanded=${this.clients} title="How long clients wait for answers, over time" @click=${this.#unfold}>${this.clients ? "▾" : "▸"} clients</button>
+        <button
+          aria-expanded=${this.clients}
+          title="How long clients wait for answers, over time"
+          @click=${this.#unfold}
+        >${this.clients ? "▾" : "▸"} clients</button>
         ${this.clients && view.service ? html`<span>${inWords(view.service)}</span>` : nothing}
         <span class="space"></span>
         ${
@@ -237,7 +249,12 @@ export class Timeline extends LitElement {
     const on = jump(view.marks, goal, step, 1);
     if (!back && !on && (goal === "violation" || goal === "feat")) return nothing;
     return html`<span class="jump">
-      <button ?disabled=${!back} aria-label="Previous ${goal}" title="Previous ${goal}" @click=${() => back && this.connection.goTo(back.at, back.step)}>◂</button>
+      <button
+        ?disabled=${!back}
+        aria-label="Previous ${goal}"
+        title="Previous ${goal}"
+        @click=${() => back && this.connection.goTo(back.at, back.step)}
+      >◂</button>
       ${goal}
       <button ?disabled=${!on} aria-label="Next ${goal}" title="Next ${goal}" @click=${() => on && this.connection.goTo(on.at, on.step)}>▸</button>
     </span>`;

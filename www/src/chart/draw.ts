@@ -1,10 +1,10 @@
 // The drawing that both charts of bars share: the axis, the names of the lanes, the bars in view, and the time that the page shows.
 // Bars that fall on the same pixel are drawn once, so the cost depends on the size of the picture and not on the number of bars.
 
-import { type Bar, firstUntil, type Lane } from "../model/bars.js";
+import { blank, FONT } from "../dom/canvas.js";
 import { ticks } from "../model/format.js";
 import { plain, type Theme } from "../model/palette.js";
-import { blank } from "../style/canvas.js";
+import { type Bar, firstUntil, type Lane } from "./bars.js";
 
 export const LANE = 28;
 export const BAR = 20;
@@ -13,7 +13,6 @@ export const AXIS = 22;
 export const LABELS = 46;
 /** Room between two ticks of the axis, at least. */
 const TICK = 80;
-export const FONT = 'system-ui, "Noto Sans", "DejaVu Sans", sans-serif';
 
 /** Which part of time is in view, and in how many pixels. */
 export interface Scale {
@@ -48,13 +47,13 @@ export interface Painter {
 
 type Range = Pick<Scale, "width" | "from" | "to">;
 
-const shown = (scale: Range) => Math.max(1, scale.width - LABELS - 8);
+const plotWidth = (scale: Range) => Math.max(1, scale.width - LABELS - 8);
 
 export const xOf = (scale: Range, at: number): number =>
-  LABELS + (shown(scale) * (at - scale.from)) / Math.max(1e-9, scale.to - scale.from);
+  LABELS + (plotWidth(scale) * (at - scale.from)) / Math.max(1e-9, scale.to - scale.from);
 
 export const timeAt = (scale: Range, x: number): number =>
-  scale.from + ((x - LABELS) * (scale.to - scale.from)) / shown(scale);
+  scale.from + ((x - LABELS) * (scale.to - scale.from)) / plotWidth(scale);
 
 /** The upper edge of the bars of a lane. */
 export const yOf = ({ top }: Pick<Scale, "top">, lane: number): number => lane * LANE - top + (LANE - BAR) / 2;

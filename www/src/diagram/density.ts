@@ -2,10 +2,9 @@
 
 import type { DiagramCounts } from "splitbrain/extras";
 import { plain } from "../model/palette.js";
-import type { Picture } from "./draw.js";
 import type { Events } from "./events.js";
 import type { Ink } from "./ink.js";
-import { across, along, gap, length, point, type Scale } from "./scale.js";
+import { across, along, gap, length, type Picture, point, type Scale } from "./picture.js";
 
 /** Messages of rare kinds matter most, for instance votes. This many are drawn singly among a mass of others. */
 const RARE = 120;
@@ -18,7 +17,7 @@ const SHADES = 6;
  * Counts the events in view for each bar, and draws the counts. Returns 1 for each kind of message that is rare enough to be drawn one
  * by one, and 0 for the others.
  */
-export function density(ink: Ink, picture: Picture, events: Events): Uint8Array {
+export function drawDensity(ink: Ink, picture: Picture, events: Events): Uint8Array {
   const { scale, lanes } = picture;
   const { at, node, kind } = events.columns;
   const bars = Math.ceil(length(scale) / WIDE);

@@ -4,19 +4,20 @@
 import { html, LitElement, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import type { DiagramTold } from "splitbrain/extras";
+import { Gestures } from "../chart/gestures.js";
+import { panned, type TimeWindow, zoomed } from "../chart/window.js";
+import { blank } from "../dom/canvas.js";
 import { Resized } from "../dom/resized.js";
 import type { Connection } from "../engine/connection.js";
 import { isClaiming, shortName, type View } from "../engine/view.js";
 import { span } from "../model/format.js";
 import type { Theme } from "../model/palette.js";
-import { blank } from "../style/canvas.js";
 import { controls } from "../style/controls.js";
-import { drawDiagram, type Picture } from "./draw.js";
+import { drawDiagram } from "./draw.js";
 import { FORMS, type Form, save } from "./export.js";
-import { Gestures } from "./gestures.js";
 import { eventAt } from "./messages.js";
-import { followed, laneAt, panned, revealed, type Scale, timeAt, zoomed } from "./scale.js";
-import { endOf, Source, type Stretch } from "./source.js";
+import { followed, LIMITS, laneAt, type Picture, revealed, type Scale, timeAt } from "./picture.js";
+import { endOf, Source } from "./source.js";
 import { diagramStyle } from "./style.js";
 
 /** The stretch in view at first, on a wide and on a narrow screen. */
@@ -41,20 +42,21 @@ export class Diagram extends LitElement {
   @property({ attribute: false }) view!: View;
   @property() theme: Theme = "light";
   @state() private size = { width: 0, height: 0 };
-  @state() private stretch: Stretch | null = null;
+  @state() private stretch: TimeWindow | null = null;
   @state() private chosen: Chosen | null = null;
   @state() private told: (DiagramTold & { readonly at: number }) | null = null;
   @query("canvas") private canvas!: HTMLCanvasElement | null;
   @query(".box") private box!: HTMLElement | null;
 
   readonly #source = new Source(() => this.requestUpdate());
-  readonly #calm = matchMedia("(prefers-reduced-motion: reduce)");
+  readonly #reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
   readonly #gestures = new Gestures({
     pan: (pixels) => this.#pan(pixels),
     zoom: (by, at) => this.#zoom(by, at),
-    point: (x, y) => this.#choose(this.#under(x, y, 14), "mouse"),
-    leave: () => this.chosen?.by === "mouse" && this.#choose(null, "mouse"),
-    press: (x, y, by) => this.#press(x, y, by),
+    fit: () => this.#fit(),
+    hover: (at) => (at || this.chosen?.by === "mouse") && this.#choose(at && this.#eventAt(at.x, at.y, 14), "mouse"),
+    press: ({ x, y }, by) => this.#press(x, y, by),
+    keys: (event) => this.#keys(event),
     isDown: () => this.#scale.down,
   });
   #now = 0;
@@ -85,7 +87,7 @@ export class Diagram extends LitElement {
     const length = this.size.width < NARROW ? FIRST_SPAN.down : FIRST_SPAN.across;
     const { now } = this.view;
     this.#now = now;
-    this.stretch = panned({ from: 0, to: length }, now - length * 0.9);
+    this.stretch = panned({ from: 0, to: length }, LIMITS, now - length * 0.9);
     this.chosen = null;
   }
 
@@ -108,7 +110,7 @@ export class Diagram extends LitElement {
   get #picture(): Picture {
     const { events, counts, outages } = this.#source;
     const view = this.connection.view ?? this.view;
-    const place = this.#place;
+    const place = this.#chosenRow;
     return {
       scale: this.#scale,
       theme: this.theme,
@@ -125,7 +127,7 @@ export class Diagram extends LitElement {
   }
 
   /** The row of the chosen event, if it is among those that are here. */
-  get #place(): number | null {
+  get #chosenRow(): number | null {
     const { events } = this.#source;
     return events && this.chosen ? events.find(this.chosen.step, this.chosen.to) : null;
   }
@@ -149,7 +151,7 @@ export class Diagram extends LitElement {
   #follow(): boolean {
     const { stretch } = this;
     const now = this.connection.view?.now ?? this.#now;
-    if (stretch) this.stretch = followed(stretch, this.#now, now, this.#calm.matches);
+    if (stretch) this.stretch = followed(stretch, this.#now, now, this.#reducedMotion.matches);
     this.#now = now;
     return this.stretch !== stretch;
   }
@@ -164,11 +166,10 @@ export class Diagram extends LitElement {
   override render() {
     const { problem, progress, counts } = this.#source;
     const isNowInView = !this.stretch || (this.#now >= this.stretch.from && this.#now <= this.stretch.to);
+    const going = html`<p class="going">Going through the run again: ${Math.floor(progress * 100)} %</p>`;
     return html`
       <div class="tools small" role="toolbar" aria-label="Diagram">
-        <button aria-label="Zoom out" title="Zoom out (−)" @click=${() => this.#zoom(2)}>−</button>
-        <button aria-label="Zoom in" title="Zoom in (+)" @click=${() => this.#zoom(0.5)}>+</button>
-        <button title="The whole run (0)" @click=${() => this.#fit()}>All</button>
+        ${this.#gestures.zoomButtons("The whole run")}
         <button title="Back to the moment that the page shows (n)" ?disabled=${isNowInView} @click=${() => this.#toNow()}>Now</button>
         <select aria-label="Save what is in view" title="Save what is in view" @change=${this.#export}>
           <option value="">Save as…</option>
@@ -176,20 +177,15 @@ export class Diagram extends LitElement {
         </select>
         ${this.stretch ? html`<span class="soft length">${span(this.stretch.to - this.stretch.from)} in view</span>` : nothing}
       </div>
-      <div class="box" role="application" tabindex="0" aria-label="Space-time diagram" aria-describedby="how"
-        @keydown=${this.#key} @wheel=${this.#gestures.wheel} @pointerdown=${this.#gestures.down} @pointermove=${this.#gestures.move}
-        @pointerup=${this.#gestures.up} @pointercancel=${this.#gestures.cancel} @pointerleave=${this.#gestures.cancel}>
-        <canvas aria-hidden="true"></canvas>
-        ${progress < 1 && !problem ? html`<p class="going">Going through the run again: ${Math.floor(progress * 100)} %</p>` : nothing}
-      </div>
+      ${this.#gestures.surface("Space-time diagram", "how", progress < 1 && !problem ? going : nothing)}
       <div class="told">
         <p role="status" aria-live="polite">${problem ?? this.#sentence(counts !== null)}</p>
         ${
           this.chosen && this.chosen.by !== "mouse"
             ? html`<span class="small">
-                <button title="To the event that caused this one (Shift and the arrow back)" @click=${() => this.#relative(-1)}>Cause</button>
-                <button title="To the first event that came of it (Shift and the arrow forward)" @click=${() => this.#relative(1)}>Effect</button>
-                <button class="primary" title="Show this moment (Enter)" @click=${() => this.#go()}>Go there</button></span>`
+                <button title="To the event that caused this one (Shift and the arrow back)" @click=${() => this.#chooseCauseOrEffect(-1)}>Cause</button>
+                <button title="To the first event that came of it (Shift and the arrow forward)" @click=${() => this.#chooseCauseOrEffect(1)}>Effect</button>
+                <button class="primary" title="Show this moment (Enter)" @click=${() => this.#goToChosen()}>Go there</button></span>`
             : nothing
         }
       </div>
@@ -204,12 +200,13 @@ export class Diagram extends LitElement {
       return html`<span class="mono soft">${(told.at / 1e6).toFixed(4)} s</span> ${told.text}<span class="soft">${section}</span>`;
     }
     if (isDense) return "There are too many events here to show them one by one. Zoom in for more.";
-    return html`<span class="soft legend">V asks for a vote · A sends entries · + yes · – no · ▽ timer ran out · ▫ written to disk · ✕ lost or crashed · ┃ committed</span>`;
+    return html`<span class="soft legend">V asks for a vote · A sends entries · + yes · – no · ▽ timer ran out · ▫ written to disk · ✕ lost or crashed
+      · ┃ committed</span>`;
   }
 
   // ── Choosing ───────────────────────────────────────────────────────────────────────────────────────────────────
 
-  #under(x: number, y: number, reach: number): number | null {
+  #eventAt(x: number, y: number, reach: number): number | null {
     const { events } = this.#source;
     return events && eventAt(this.#picture, events, x, y, reach);
   }
@@ -236,10 +233,10 @@ export class Diagram extends LitElement {
   }
 
   /** Chooses the nearest event at the moment that the page shows, or else one beside the chosen one. */
-  #move(lanes: number, along: 1 | -1): void {
+  #chooseNeighbour(lanes: number, along: 1 | -1): void {
     const { events } = this.#source;
     if (!events) return;
-    const place = this.#place;
+    const place = this.#chosenRow;
     const all = this.#lanes;
     if (place === null) {
       const first = all[0]?.node;
@@ -261,27 +258,27 @@ export class Diagram extends LitElement {
   }
 
   /** Chooses the cause of the chosen event, or the first event that came of it. */
-  #relative(by: 1 | -1): void {
+  #chooseCauseOrEffect(by: 1 | -1): void {
     const { events } = this.#source;
-    const place = this.#place;
+    const place = this.#chosenRow;
     if (!events || place === null) return;
     const [next] = by < 0 ? events.causes(place) : events.effects(place);
     if (next !== undefined) this.#choose(next, "key");
   }
 
-  #go(): void {
+  #goToChosen(): void {
     const { events } = this.#source;
-    const place = this.#place;
+    const place = this.#chosenRow;
     if (!events || place === null) return;
     const { at, step, way } = events.event(place);
     this.connection.goTo(events.isAstray(place) ? (way?.sent ?? at) : at, step);
   }
 
   #press(x: number, y: number, by: "mouse" | "touch"): void {
-    const place = this.#under(x, y, by === "touch" ? 26 : 14);
+    const place = this.#eventAt(x, y, by === "touch" ? 26 : 14);
     if (place !== null) {
       this.#choose(place, by);
-      if (by === "mouse") this.#go();
+      if (by === "mouse") this.#goToChosen();
     } else if (by === "mouse") {
       const scale = this.#scale;
       if (laneAt(scale, scale.down ? x : y) !== null)
@@ -296,12 +293,13 @@ export class Diagram extends LitElement {
     const { from, to } = this.stretch;
     const isNowInView = this.#now >= from && this.#now <= to;
     const at = pixel === undefined ? (isNowInView ? this.#now : (from + to) / 2) : timeAt(this.#scale, pixel);
-    this.stretch = zoomed(this.stretch, by, at);
+    this.stretch = zoomed(this.stretch, LIMITS, by, at);
   }
 
-  #pan(pixels: number): void {
+  #pan(pixels: number): boolean {
     const scale = this.#scale;
-    if (this.stretch) this.stretch = panned(this.stretch, timeAt(scale, pixels) - timeAt(scale, 0));
+    this.stretch &&= panned(this.stretch, LIMITS, timeAt(scale, pixels) - timeAt(scale, 0));
+    return this.stretch !== null;
   }
 
   #fit(): void {
@@ -313,30 +311,22 @@ export class Diagram extends LitElement {
     if (this.stretch) this.stretch = revealed(this.stretch, this.#now);
   }
 
-  #key(event: KeyboardEvent): void {
-    if (event.ctrlKey || event.metaKey || event.altKey) return;
+  #keys(event: KeyboardEvent) {
     const turned = this.#scale.down;
     const arrow = (lanes: -1 | 0 | 1, along: 1 | -1) => () =>
-      event.shiftKey && lanes === 0 ? this.#relative(along) : this.#move(lanes, along);
+      event.shiftKey && lanes === 0 ? this.#chooseCauseOrEffect(along) : this.#chooseNeighbour(lanes, along);
     const acts: Record<string, () => void> = {
       ArrowRight: turned ? arrow(1, 1) : arrow(0, 1),
       ArrowLeft: turned ? arrow(-1, 1) : arrow(0, -1),
       ArrowDown: turned ? arrow(0, 1) : arrow(1, 1),
       ArrowUp: turned ? arrow(0, -1) : arrow(-1, 1),
-      Enter: () => this.#go(),
-      "+": () => this.#zoom(0.5),
-      "=": () => this.#zoom(0.5),
-      "-": () => this.#zoom(2),
-      "0": () => this.#fit(),
+      Enter: () => this.#goToChosen(),
       n: () => this.#toNow(),
       PageUp: () => this.#pan(-300),
       PageDown: () => this.#pan(300),
     };
     if (this.chosen) acts.Escape = () => this.#choose(null, "key");
-    if (!Object.hasOwn(acts, event.key)) return;
-    event.preventDefault();
-    event.stopPropagation();
-    acts[event.key]?.();
+    return acts;
   }
 
   readonly #export = (event: Event) => {

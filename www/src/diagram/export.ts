@@ -2,12 +2,11 @@
 
 import { download } from "../dom/dom.js";
 import { plain } from "../model/palette.js";
-import { drawDiagram, type Picture } from "./draw.js";
+import { drawDiagram } from "./draw.js";
 import type { Event } from "./events.js";
+import { type Excerpt, mermaid, shiviz, trace } from "./formats.js";
 import { SvgInk } from "./ink.js";
-import { mermaid } from "./mermaid.js";
-import { shiviz } from "./shiviz.js";
-import { trace } from "./trace.js";
+import type { Picture } from "./picture.js";
 
 export const FORMS = [
   { id: "svg", name: "SVG picture" },
@@ -17,12 +16,6 @@ export const FORMS = [
   { id: "trace", name: "Perfetto trace" },
 ] as const;
 export type Form = (typeof FORMS)[number]["id"];
-
-/** What the files for other tools are made of: the events of a stretch in the order of time, and the nodes that have a lane. */
-export interface Excerpt {
-  readonly events: readonly Event[];
-  readonly nodes: readonly { readonly node: number; readonly name: string }[];
-}
 
 const TEXTS = {
   mermaid: { write: mermaid, ending: "mmd", type: "text/plain" },
@@ -41,7 +34,7 @@ export async function save(form: Form, shown: Picture): Promise<void> {
   }
 }
 
-export function excerpt({ events, scale, lanes }: Picture): Excerpt {
+function excerpt({ events, scale, lanes }: Picture): Excerpt {
   if (!events) throw new Error("There are too many events in view for a file. Zoom in first.");
   const nodes = new Set(lanes.map(({ node }) => node));
   const found: Event[] = [];

@@ -1,13 +1,12 @@
 // Draws messages as arrows from the moment of sending to the moment of arrival, and what else happened on the lanes.
 
+import { FONT } from "../dom/canvas.js";
+import { GONE } from "../model/flight.js";
 import { edge, fill, onFill, plain } from "../model/palette.js";
-import { FONT, type Picture } from "./draw.js";
 import type { Event, Events } from "./events.js";
 import type { Ink } from "./ink.js";
-import { across, along, gap, point } from "./scale.js";
+import { across, along, gap, type Picture, point } from "./picture.js";
 
-/** Where a message that is lost disappears, as a part of its way; the same as on the stage. */
-const GONE = 0.56;
 /** How long the way of a message seems to be whose link is cut, in microseconds. */
 const CUT = 12_000;
 /** A message that arrives later than this after the stretch in view was sent after it, unless it was held. */
@@ -57,19 +56,14 @@ export function drawMessages(ink: Ink, picture: Picture, events: Events, kinds: 
     ink.strokeStyle = ink.fillStyle = colour;
     ink.lineWidth = beat ? 1 : 1.5;
     ink.globalAlpha = alpha * (beat ? 0.55 : 0.95) * (count > 1_500 ? 0.6 : 1);
-    ink.beginPath();
-    for (const { from, to } of arrows) {
-      ink.moveTo(...from);
-      ink.lineTo(...to);
-    }
-    ink.stroke();
-    if (count < 1_500) heads(ink, arrows, beat ? 5 : 7);
+    drawShafts(ink, arrows);
+    if (count < 1_500) drawHeads(ink, arrows, beat ? 5 : 7);
   }
   ink.globalAlpha = alpha;
-  crosses(
+  drawCrosses(
     ink,
     picture,
-    [...styles.values()].flatMap(({ arrows }) => arrows.filter(({ lost }) => lost)),
+    [...styles.values()].flatMap(({ arrows }) => arrows),
   );
   if (letters.length > LETTERS) return;
   // A letter that would cover another one is left out.
@@ -78,18 +72,17 @@ export function drawMessages(ink: Ink, picture: Picture, events: Events, kinds: 
     const at = middle(arrow);
     if (taken.some(([x, y]) => Math.hypot(x - at[0], y - at[1]) < 13)) continue;
     taken.push(at);
-    letter(ink, picture, arrow, event);
+    drawLetter(ink, picture, arrow, event);
   }
 }
 
-export type Places = ReadonlyMap<number, number>;
+type Places = ReadonlyMap<number, number>;
 
 /** The place of each node's lane across the diagram, in pixels. */
-export const lanePlaces = ({ lanes, scale }: Picture): Places =>
-  new Map(lanes.map(({ node }, i) => [node, across(scale, i)]));
+const lanePlaces = ({ lanes, scale }: Picture): Places => new Map(lanes.map(({ node }, i) => [node, across(scale, i)]));
 
 /** The part of a message's way that is drawn; null if one of its ends has no lane. */
-export function arrowOf({ scale, now }: Pick<Picture, "scale" | "now">, places: Places, event: Event): Arrow | null {
+function arrowOf({ scale, now }: Pick<Picture, "scale" | "now">, places: Places, event: Event): Arrow | null {
   const { way, what, at } = event;
   if (!way || way.from === way.to) return null;
   const [start, end] = [places.get(way.from), places.get(way.to)];
@@ -112,7 +105,16 @@ export function arrowOf({ scale, now }: Pick<Picture, "scale" | "now">, places: 
   };
 }
 
-function heads(ink: Ink, arrows: readonly Arrow[], size: number): void {
+function drawShafts(ink: Ink, arrows: readonly Arrow[]): void {
+  ink.beginPath();
+  for (const { from, to } of arrows) {
+    ink.moveTo(...from);
+    ink.lineTo(...to);
+  }
+  ink.stroke();
+}
+
+function drawHeads(ink: Ink, arrows: readonly Arrow[], size: number): void {
   ink.beginPath();
   for (const { from, to, arrives } of arrows) {
     if (!arrives) continue;
@@ -129,11 +131,11 @@ function heads(ink: Ink, arrows: readonly Arrow[], size: number): void {
 }
 
 /** A message that did not arrive ends with a cross. */
-function crosses(ink: Ink, { theme }: Picture, arrows: readonly Arrow[]): void {
+function drawCrosses(ink: Ink, { theme }: Picture, arrows: readonly Arrow[]): void {
   ink.strokeStyle = plain("hold", theme);
   ink.lineWidth = 1.8;
   ink.beginPath();
-  for (const { to } of arrows) {
+  for (const { to } of arrows.filter(({ lost }) => lost)) {
     ink.moveTo(to[0] - 4, to[1] - 4);
     ink.lineTo(to[0] + 4, to[1] + 4);
     ink.moveTo(to[0] + 4, to[1] - 4);
@@ -146,7 +148,7 @@ function crosses(ink: Ink, { theme }: Picture, arrows: readonly Arrow[]): void {
 const middle = ({ from, to }: Arrow): Point => [from[0] + (to[0] - from[0]) * 0.42, from[1] + (to[1] - from[1]) * 0.42];
 
 /** The letter of a message's kind, filled for requests and hollow for replies, as on the stage. */
-function letter(ink: Ink, { theme }: Picture, arrow: Arrow, { way }: Event): void {
+function drawLetter(ink: Ink, { theme }: Picture, arrow: Arrow, { way }: Event): void {
   const { from, to } = arrow;
   if (!way || Math.hypot(to[0] - from[0], to[1] - from[1]) < 36) return;
   const [x, y] = middle(arrow);
@@ -208,11 +210,7 @@ export function drawPoints(ink: Ink, picture: Picture, events: Events): void {
 }
 
 /** Where an event is: at the end of its message if that did not arrive, else on its lane. */
-export function spotOf(
-  picture: Pick<Picture, "scale" | "now">,
-  places: Places,
-  event: Event,
-): readonly [number, number] {
+function spotOf(picture: Pick<Picture, "scale" | "now">, places: Places, event: Event): readonly [number, number] {
   const { scale } = picture;
   if (event.what === "lose" || event.what === "fly") {
     const arrow = arrowOf(picture, places, event);
@@ -242,23 +240,14 @@ export function drawLit(
   });
   ink.strokeStyle = ink.fillStyle = plain("accent", theme);
   ink.lineWidth = 2.6;
-  ink.beginPath();
-  for (const { from, to } of ways) {
-    ink.moveTo(...from);
-    ink.lineTo(...to);
-  }
-  ink.stroke();
-  heads(ink, ways, 9);
-  crosses(
-    ink,
-    picture,
-    ways.filter(({ lost }) => lost),
-  );
+  drawShafts(ink, ways);
+  drawHeads(ink, ways, 9);
+  drawCrosses(ink, picture, ways);
   if (related.length < 60)
     all.forEach((event, i) => {
       const arrow = arrowOf(picture, places, event);
-      if (arrow && event.way?.letter) letter(ink, picture, arrow, event);
-      if (i > 0) dot(ink, spotOf(picture, places, event), 3.5);
+      if (arrow && event.way?.letter) drawLetter(ink, picture, arrow, event);
+      if (i > 0) drawDot(ink, spotOf(picture, places, event), 3.5);
     });
   const [x, y] = spotOf(picture, places, events.event(place));
   ink.strokeStyle = plain("accent", theme);
@@ -268,10 +257,10 @@ export function drawLit(
   ink.arc(x, y, 8, 0, 2 * Math.PI);
   ink.fill();
   ink.stroke();
-  dot(ink, [x, y], 3);
+  drawDot(ink, [x, y], 3);
 }
 
-function dot(ink: Ink, [x, y]: readonly [number, number], r: number): void {
+function drawDot(ink: Ink, [x, y]: readonly [number, number], r: number): void {
   ink.fillStyle = ink.strokeStyle;
   ink.beginPath();
   ink.arc(x, y, r, 0, 2 * Math.PI);
@@ -294,7 +283,7 @@ export function eventAt(picture: Picture, events: Events, x: number, y: number, 
     // An arrow counts as a little further away, so that what is on the lanes can be reached.
     const far = Math.min(
       Math.hypot(spot[0] - x, spot[1] - y),
-      arrow ? distance([x, y], arrow.from, arrow.to) + 4 : Number.POSITIVE_INFINITY,
+      arrow ? distanceToSegment([x, y], arrow.from, arrow.to) + 4 : Number.POSITIVE_INFINITY,
     );
     if (far < least) [best, least] = [i, far];
   }
@@ -303,7 +292,7 @@ export function eventAt(picture: Picture, events: Events, x: number, y: number, 
 
 type Point = readonly [x: number, y: number];
 
-function distance([x, y]: Point, from: Point, to: Point): number {
+function distanceToSegment([x, y]: Point, from: Point, to: Point): number {
   const [dx, dy] = [to[0] - from[0], to[1] - from[1]];
   const part = ((x - from[0]) * dx + (y - from[1]) * dy) / Math.max(1e-9, dx * dx + dy * dy);
   const on = Math.min(1, Math.max(0, part));

@@ -4,11 +4,11 @@ import { css, html, LitElement, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { Action, Frame, Node, NodeId } from "splitbrain";
 import { send } from "../dom/dom.js";
+import { indexAfterKey } from "../dom/focus.js";
 import type { Connection } from "../engine/connection.js";
 import { nameIn, type View } from "../engine/view.js";
 import { partOf } from "../model/members.js";
 import { controls } from "../style/controls.js";
-import { crashInWrite } from "./mid-write.js";
 
 /** Actions, or one of the things that need more than that. */
 type Doing = Action[] | "partition" | "mid-write";
@@ -174,7 +174,7 @@ const GROUPS: readonly { readonly name: string; readonly items: readonly Item[] 
 ];
 
 /** Undoes all faults: opens the links, starts the nodes, and resets disks, clocks and the network to the configuration. */
-function mend(view: View): Action[] {
+function mendEverything(view: View): Action[] {
   const { frame, config } = view;
   return [
     { do: "heal" },
@@ -199,6 +199,23 @@ function mend(view: View): Action[] {
         : []),
     ]),
   ];
+}
+
+/** How many steps are taken to wait for a write. */
+const MOST_STEPS = 600;
+
+/** Steps until one of the nodes that `isWanted` accepts writes something, and crashes it there. What is not on disk yet is lost. */
+export async function crashInWrite(connection: Connection, isWanted: (node: Node) => boolean): Promise<void> {
+  const crashed = await connection.actWhen(
+    "Waiting for a write",
+    ({ frame }) => {
+      const node = frame.nodes.find((one) => isWanted(one) && one.writes.length > 0);
+      return node ? [{ do: "crash", node: node.id }] : null;
+    },
+    MOST_STEPS,
+  );
+  if (!crashed)
+    connection.say(`Nothing was written in the next ${MOST_STEPS} steps. Put a key or run a job, and try again.`);
 }
 
 @customElement("sb-break-menu")
@@ -284,7 +301,7 @@ export class BreakMenu extends LitElement {
       this.#close();
       return;
     }
-    this.#turn(true);
+    this.#setOpen(true);
     void this.updateComplete.then(() =>
       this.renderRoot.querySelector<HTMLElement>("[role=menuitem]:not(:disabled)")?.focus(),
     );
@@ -292,11 +309,11 @@ export class BreakMenu extends LitElement {
 
   /** Closes the menu. The focus goes back to the button that opened it, which stands before this element. */
   #close(refocus = true) {
-    this.#turn(false);
+    this.#setOpen(false);
     if (refocus && this.previousElementSibling instanceof HTMLElement) this.previousElementSibling.focus();
   }
 
-  #turn(open: boolean) {
+  #setOpen(open: boolean) {
     this.open = open;
     this.previousElementSibling?.setAttribute("aria-expanded", String(open));
   }
@@ -321,12 +338,12 @@ export class BreakMenu extends LitElement {
         found === null ? null : () => this.#do(found),
       );
     };
-    return html`<div class="list" role="menu" aria-label="Break something" @keydown=${this.#keys} @focusout=${this.#left}>
+    return html`<div class="list" role="menu" aria-label="Break something" @keydown=${this.#keys} @focusout=${this.#closeOnFocusOut}>
       ${GROUPS.map(({ name, items }) => group(name, items.map(offered)))}
       ${group("Repair", [
         item("Heal all links", "Open every link (h)", () => this.#do([{ do: "heal" }])),
         item("Mend everything", "Opens all links, starts all nodes, resets disks and the network", () =>
-          this.#do(mend(view)),
+          this.#do(mendEverything(view)),
         ),
         item("Change the members…", "Add, remove or replace servers (m)", () => {
           this.#close();
@@ -349,16 +366,16 @@ export class BreakMenu extends LitElement {
   #keys(event: KeyboardEvent) {
     const items = [...this.renderRoot.querySelectorAll<HTMLElement>("[role=menuitem]:not(:disabled)")];
     const at = items.indexOf((this.renderRoot as ShadowRoot).activeElement as HTMLElement);
-    const to = { ArrowDown: at + 1, ArrowUp: at - 1 + items.length, Home: 0, End: items.length - 1 }[event.key];
+    const to = indexAfterKey(event.key, at, items.length, { ArrowDown: 1, ArrowUp: -1 });
     event.stopPropagation();
     if (event.key === "Escape") this.#close();
-    else if (to !== undefined) {
+    else if (to !== null) {
       event.preventDefault();
-      items[to % items.length]?.focus();
+      items[to]?.focus();
     }
   }
 
-  #left(event: FocusEvent) {
+  #closeOnFocusOut(event: FocusEvent) {
     const to = event.relatedTarget;
     if (to instanceof Node && (this.renderRoot.contains(to) || to === this.previousElementSibling)) return;
     this.#close(false);

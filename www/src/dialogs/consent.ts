@@ -2,10 +2,9 @@
 
 import { css, html, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import { hasEditor, loadEditor } from "../editor/load.js";
+import { hasEditor, loadEditor, markInvisible } from "../editor/load.js";
 import type { Connection } from "../engine/connection.js";
 import { count } from "../model/format.js";
-import { marked } from "../model/invisible.js";
 import { submissions } from "../model/saved.js";
 import { Dialog } from "./dialog.js";
 
@@ -13,7 +12,7 @@ import { Dialog } from "./dialog.js";
 const READ_FIRST_MS = 1_000;
 
 @customElement("sb-foreign")
-export class Foreign extends Dialog {
+export class ConsentDialog extends Dialog {
   static override styles = [
     Dialog.styles,
     css`
@@ -50,13 +49,28 @@ export class Foreign extends Dialog {
 
   protected body() {
     const { programs } = this.run;
-    return html`<p>This run holds ${programs.length === 1 ? "a program" : count(programs.length, "program")} for MapReduce that its author wrote. Programs run in a sandbox, without network, clock or access to this page. Read it first: nothing has been run yet.</p>
-      ${programs.map((program, i) => this.#program(program.code, `Program${programs.length > 1 ? ` ${i + 1} of ${programs.length}` : ""}${submissions(program)}`))}
+    return html`<p>This run holds ${programs.length === 1 ? "a program" : count(programs.length, "program")} for MapReduce that its author wrote.
+      Programs run in a sandbox, without network, clock or access to this page. Read it first: nothing has been run yet.</p>
+      ${programs.map((program, i) =>
+        this.#program(
+          program.code,
+          `Program${programs.length > 1 ? ` ${i + 1} of ${programs.length}` : ""}${submissions(program)}`,
+        ),
+      )}
       <p class="soft">If you do not run the code, the run opens at its beginning, and a job that needs the code fails.</p>
       <div class="row end">
         <button title="Keep the current run (Escape)" @click=${() => this.close()}>Do not open it</button>
-        <button ?disabled=${!this.ready} title="Opens the run at its beginning; no code can run" @click=${() => this.#open("refuse")}>Open without running</button>
-        <button class="primary" ?disabled=${!this.ready} title="Runs the code and opens the run at the moment at which it was saved" @click=${() => this.#open("run")}>Run this code</button>
+        <button
+          ?disabled=${!this.ready}
+          title="Opens the run at its beginning; no code can run"
+          @click=${() => this.#open("refuse")}
+        >Open without running</button>
+        <button
+          class="primary"
+          ?disabled=${!this.ready}
+          title="Runs the code and opens the run at the moment at which it was saved"
+          @click=${() => this.#open("run")}
+        >Run this code</button>
       </div>`;
   }
 
@@ -64,7 +78,7 @@ export class Foreign extends Dialog {
     return html`<div><h3>${label}</h3>${
       this.editor
         ? html`<sb-code readonly .label=${label} .code=${code}></sb-code>`
-        : html`<pre tabindex="0" aria-label=${label}>${marked(code)}</pre>`
+        : html`<pre tabindex="0" aria-label=${label}>${markInvisible(code)}</pre>`
     }</div>`;
   }
 

@@ -5,7 +5,7 @@ import { customElement, state } from "lit/decorators.js";
 import type { Node, NodeId } from "splitbrain";
 import { isChecked } from "../dom/dom.js";
 import { nameIn } from "../engine/view.js";
-import { change, differ, whyNot } from "../model/members.js";
+import { changeMembers, countDifferent, whyNoChange } from "../model/members.js";
 import { Dialog } from "./dialog.js";
 
 @customElement("sb-members")
@@ -58,10 +58,10 @@ export class MembersDialog extends Dialog {
     if (!view) return html`<p class="soft">The engine is still starting.</p>`;
     const { leader, members } = view.frame;
     const servers = this.#servers;
-    const count = differ(members.voters, [...this.chosen]);
+    const count = countDifferent(members.voters, [...this.chosen]);
     const single = this.single && count === 1;
     const why =
-      whyNot(view) ??
+      whyNoChange(view) ??
       (this.chosen.size === 0
         ? "A cluster needs at least one member."
         : count === 0
@@ -72,22 +72,37 @@ export class MembersDialog extends Dialog {
       .checked=${single === value} ?disabled=${value && count > 1} @change=${() => {
         this.single = value;
       }} /><span>${name} <span class="soft">${value && count > 1 ? `not for ${count} servers at once` : told}</span></span></label>`;
+    const notes = (node: Node) =>
+      [
+        node.id === leader ? "leads" : "",
+        node.status === "down" ? "crashed" : "",
+        members.voters.includes(node.id) ? "" : "stands by",
+      ]
+        .filter(Boolean)
+        .join(", ");
+    const checkbox = (
+      node: Node,
+    ) => html`<label><input type="checkbox" .checked=${this.chosen.has(node.id)} @change=${(event: Event) => this.#toggle(node.id, isChecked(event))} />
+          <span>${node.name} <span class="soft">${notes(node)}</span></span></label>`;
     return html`
       <p>Members vote, for a leader and for each entry. The other servers stand by.</p>
-      <fieldset><legend>Members after the change</legend><div class="servers">${servers.map(
-        (
-          node,
-        ) => html`<label><input type="checkbox" .checked=${this.chosen.has(node.id)} @change=${(event: Event) => this.#toggle(node.id, isChecked(event))} />
-          <span>${node.name} <span class="soft">${[node.id === leader ? "leads" : "", node.status === "down" ? "crashed" : "", members.voters.includes(node.id) ? "" : "stands by"].filter(Boolean).join(", ")}</span></span></label>`,
-      )}</div></fieldset>
+      <fieldset><legend>Members after the change</legend><div class="servers">${servers.map(checkbox)}</div></fieldset>
       <fieldset class="ways"><legend>How</legend>
         ${way(false, "Joint consensus", "two entries; in between, a majority of the old members and one of the new must agree (§6)")}
         ${way(true, "One server at a time", "one entry; any two majorities then share a server (dissertation §4.1)")}</fieldset>
       ${servers.length === members.voters.length ? html`<p class="soft">No server stands by. “New run…” can add spare servers.</p>` : nothing}
-      <p class="soft" role="status">${why ?? `${nameIn(view.frame, leader)} begins the change. After it, ${majority} of ${this.chosen.size} members are a majority.`}</p>
+      <p class="soft" role="status">${
+        why ??
+        `${nameIn(view.frame, leader)} begins the change. After it, ${majority} of ${this.chosen.size} members are a majority.`
+      }</p>
       <div class="row end">
         <button title="Change nothing (Escape)" @click=${() => this.close()}>Cancel</button>
-        <button class="primary" ?disabled=${why !== null} title=${why ?? "Ask the leader to change the members"} @click=${() => this.#change(single)}>Change the members</button>
+        <button
+          class="primary"
+          ?disabled=${why !== null}
+          title=${why ?? "Ask the leader to change the members"}
+          @click=${() => this.#change(single)}
+        >Change the members</button>
       </div>`;
   }
 
@@ -101,6 +116,6 @@ export class MembersDialog extends Dialog {
   #change(single: boolean) {
     const frame = this.view?.frame;
     this.close();
-    if (frame) void this.connection.act(...change(frame, [...this.chosen], single));
+    if (frame) void this.connection.act(...changeMembers(frame, [...this.chosen], single));
   }
 }

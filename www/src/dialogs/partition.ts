@@ -47,8 +47,8 @@ export class PartitionDialog extends Dialog {
     const frame = this.view?.frame;
     const now = frame ? groups(frame) : [];
     // Shows the partition in force, or suggests one in which the leader has a minority.
-    if (now.length > 1) this.#take(now);
-    else this.#minority();
+    if (now.length > 1) this.#setSides(now);
+    else this.#suggestMinority();
     super.show();
   }
 
@@ -60,7 +60,7 @@ export class PartitionDialog extends Dialog {
     return this.view?.frame.nodes.filter((node) => node.kind === "server" || node.kind === "client") ?? [];
   }
 
-  #take(groups: readonly (readonly NodeId[])[]) {
+  #setSides(groups: readonly (readonly NodeId[])[]) {
     this.count = Math.max(2, groups.length);
     this.sides = new Map(groups.flatMap((group, side) => group.map((id) => [id, side] as const)));
   }
@@ -73,17 +73,17 @@ export class PartitionDialog extends Dialog {
   }
 
   /** The leader gets a minority. */
-  #minority() {
+  #suggestMinority() {
     const ids = this.#fromLeader;
     const few = Math.floor((ids.length - 1) / 2);
-    this.#take([ids.slice(0, few), ids.slice(few)]);
+    this.#setSides([ids.slice(0, few), ids.slice(few)]);
   }
 
   /** One server is on no side, so it is the only one that reaches both sides. */
-  #bridge() {
+  #suggestBridge() {
     const ids = this.#fromLeader;
     const half = Math.ceil(ids.length / 2) - 1;
-    this.#take([ids.slice(0, half), ids.slice(half + 1)]);
+    this.#setSides([ids.slice(0, half), ids.slice(half + 1)]);
   }
 
   protected body() {
@@ -106,10 +106,18 @@ export class PartitionDialog extends Dialog {
     const alone = nodes.filter((node) => !this.sides.has(node.id));
     return html`
       <div class="row" role="group" aria-label="Begin with">
-        <button title="The leader with fewer than half" @click=${() => this.#minority()}>Leader in a minority</button>
-        <button ?disabled=${this.#servers.length < 3} title="One server reaches both sides, which cannot reach each other" @click=${() => this.#bridge()}>Bridge</button>
-        <button title="No server reaches any other" @click=${() => this.#take(this.#servers.map((node) => [node.id]))}>Everyone alone</button>
-        ${this.count < Math.min(LETTERS.length, this.#servers.length) ? html`<button title="One more set of nodes" @click=${() => this.count++}>Add a side</button>` : nothing}
+        <button title="The leader with fewer than half" @click=${() => this.#suggestMinority()}>Leader in a minority</button>
+        <button
+          ?disabled=${this.#servers.length < 3}
+          title="One server reaches both sides, which cannot reach each other"
+          @click=${() => this.#suggestBridge()}
+        >Bridge</button>
+        <button title="No server reaches any other" @click=${() => this.#setSides(this.#servers.map((node) => [node.id]))}>Everyone alone</button>
+        ${
+          this.count < Math.min(LETTERS.length, this.#servers.length)
+            ? html`<button title="One more set of nodes" @click=${() => this.count++}>Add a side</button>`
+            : nothing
+        }
       </div>
       <div class="scroll"><table aria-label="Sides">
         <thead><tr><td></td>${letters.map((letter) => html`<th scope="col"><span class="hidden-text">Side</span> ${letter}</th>`)}</tr></thead>
@@ -119,10 +127,17 @@ export class PartitionDialog extends Dialog {
           ) => html`<tr><th scope="row">${node.name}${node.id === this.view?.frame.leader ? html` <span class="soft">leader</span>` : nothing}</th>
             ${letters.map((letter, i) => box(node, letter, i))}</tr>`,
         )}</tbody></table></div>
-      <p class="soft">No message passes between the sides. ${alone.length === 0 ? "" : `On no side, so they reach every node: ${alone.map((node) => node.name).join(", ")}.`}</p>
+      <p class="soft">No message passes between the sides. ${
+        alone.length === 0 ? "" : `On no side, so they reach every node: ${alone.map((node) => node.name).join(", ")}.`
+      }</p>
       <div class="row end">
         <button title="Change nothing (Escape)" @click=${() => this.close()}>Cancel</button>
-        <button class="primary" ?disabled=${groups.length < 2} title=${groups.length < 2 ? "At least two sides need a node" : "Cut every link between the sides"} @click=${this.#cut}>Partition</button>
+        <button
+          class="primary"
+          ?disabled=${groups.length < 2}
+          title=${groups.length < 2 ? "At least two sides need a node" : "Cut every link between the sides"}
+          @click=${this.#cut}
+        >Partition</button>
       </div>`;
   }
 

@@ -2,12 +2,11 @@
 
 import { type CSSResultGroup, css, html, nothing, type TemplateResult } from "lit";
 import { customElement, state } from "lit/decorators.js";
-import { copied } from "../dom/copy.js";
+import { copyOrShow, snippet } from "../dom/copy.js";
 import { download, fileOf, send } from "../dom/dom.js";
 import { draft } from "../lessons/draft.js";
 import { bytes, inWords, seconds } from "../model/format.js";
 import { encode, isReachable, LARGEST_FILE, LONGEST_ADDRESS, PREFIX, ShareError } from "../model/share.js";
-import { snippet } from "../model/snippet.js";
 import { Dialog } from "./dialog.js";
 
 @customElement("sb-share")
@@ -46,10 +45,10 @@ export class Share extends Dialog {
     super.show();
     // Without its code the dialog has a link all the same.
     void import("./qr.js").catch(() => {});
-    void this.#make();
+    void this.#makeLink();
   }
 
-  async #make() {
+  async #makeLink() {
     this.connection.pause();
     try {
       const code = await encode(await this.connection.script());
@@ -62,19 +61,33 @@ export class Share extends Dialog {
 
   protected body() {
     const off = this.view?.frame.rulesOff ?? [];
+    const names = off.map((rule) => inWords(rule).toLowerCase()).join(", ");
     return html`
-      <p>The link holds the run up to ${seconds(this.view?.now ?? 0)}: the cluster, its seed and everything that was done to it until then. It opens paused there, and shows everybody the same.</p>
-      ${off.length > 0 ? html`<p class="hold">This run has ${off.length === 1 ? "a rule" : "rules"} switched off: ${off.map((rule) => inWords(rule).toLowerCase()).join(", ")}. The page shows this to everybody who opens it.</p>` : nothing}
+      <p>The link holds the run up to ${seconds(this.view?.now ?? 0)}: the cluster, its seed and everything that was done to it until then.
+        It opens paused there, and shows everybody the same.</p>
+      ${
+        off.length > 0
+          ? html`<p class="hold">This run has ${off.length === 1 ? "a rule" : "rules"} switched off: ${names}.
+              The page shows this to everybody who opens it.</p>`
+          : nothing
+      }
       ${this.problem ? html`<p class="hold" role="alert">${this.problem}</p>` : this.#drawLink()}
       <div class="row">
         <button class="primary" ?disabled=${!this.link} @click=${this.#copy}>Copy link</button>
         <button title="Lines of HTML that show the run in a page of yours" ?disabled=${!this.link} @click=${this.#copySnippet}>Copy snippet</button>
         <button @click=${this.#save}>Save as file</button>
-        <button @click=${this.#choose}>Open a file…</button>
-        <input type="file" accept="application/json,.json" hidden aria-label="Run file" @change=${this.#opened} />
+        <button @click=${this.#chooseFile}>Open a file…</button>
+        <input type="file" accept="application/json,.json" hidden aria-label="Run file" @change=${this.#openFile} />
       </div>
-      <p>You can also put words to this run: <button class="link" title="Writes all that was done as a text, in the tab Stories" @click=${this.#story}>Make this a story</button></p>
-      <p class="soft" role="status">${this.said || (this.link ? `${bytes(this.link.length)}. Nothing is sent anywhere: the run travels inside the link.` : "")}</p>`;
+      <p>You can also put words to this run: <button
+        class="link"
+        title="Writes all that was done as a text, in the tab Stories"
+        @click=${this.#makeStory}
+      >Make this a story</button></p>
+      <p class="soft" role="status">${
+        this.said ||
+        (this.link ? `${bytes(this.link.length)}. Nothing is sent anywhere: the run travels inside the link.` : "")
+      }</p>`;
   }
 
   /** The link as text and as a code. */
@@ -83,22 +96,27 @@ export class Share extends Dialog {
     return html`<div class="link">
       ${link && link.length > LONGEST_ADDRESS ? nothing : html`<sb-qr .address=${link ?? ""}></sb-qr>`}
       <div><label class="field">Link
-        <input readonly aria-label="Link to this run" .value=${link ?? "Packing the run…"} @focus=${(event: Event) => (event.target as HTMLInputElement).select()} /></label>
+        <input
+          readonly
+          aria-label="Link to this run"
+          .value=${link ?? "Packing the run…"}
+          @focus=${(event: Event) => (event.target as HTMLInputElement).select()}
+        /></label>
       ${link ? html`<p class="soft">${aboutCode(link)}</p>` : nothing}</div></div>`;
   }
 
   async #copySnippet() {
-    this.said = await copied(snippet(new URL(this.link ?? "").hash, "A cluster to break"), "Snippet");
+    this.said = await copyOrShow(snippet(new URL(this.link ?? "").hash, "A cluster to break"), "Snippet");
   }
 
-  #story() {
+  #makeStory() {
     this.close();
     send(this, "sb-tab", "stories");
     void draft.write(this.connection);
   }
 
   async #copy() {
-    this.said = await copied(this.link ?? "", "Link to copy");
+    this.said = await copyOrShow(this.link ?? "", "Link to copy");
   }
 
   async #save() {
@@ -109,11 +127,11 @@ export class Share extends Dialog {
     this.said = "Saved.";
   }
 
-  #choose() {
+  #chooseFile() {
     this.renderRoot.querySelector<HTMLInputElement>('input[type="file"]')?.click();
   }
 
-  async #opened(event: Event) {
+  async #openFile(event: Event) {
     const file = fileOf(event);
     if (!file) return;
     if (file.size > LARGEST_FILE) {
@@ -132,8 +150,9 @@ export class Share extends Dialog {
 
 /** What the code is for, or why there is none. */
 function aboutCode(link: string): string {
+  const [most, length] = [LONGEST_ADDRESS, link.length].map((one) => one.toLocaleString("en"));
   if (link.length > LONGEST_ADDRESS)
-    return `A QR code holds ${LONGEST_ADDRESS.toLocaleString("en")} characters, and this link has ${link.length.toLocaleString("en")}. Send the link, or save the run as a file.`;
+    return `A QR code holds ${most} characters, and this link has ${length}. Send the link, or save the run as a file.`;
   if (!isReachable(location))
     return "The QR code opens the page on this computer only. For phones, open the page from a server that they can reach.";
   return "Phones open the run with the QR code. Click the code to make it as large as the window.";

@@ -25,7 +25,7 @@ export function takeFocusBack(page: HTMLElement, event: Event): void {
 }
 
 /**
- * Does what the typed character is for, unless a control needs it. Some keyboards type "[", "?" or "1" only with Shift or AltGr, so these two
+ * Makes a handler that calls a key's deed, unless a control needs the key. Some keyboards type "[", "?" or "1" only with Shift or AltGr, so these two
  * belong to the character. Keys with Ctrl, Alt or ⌘ belong to the browser.
  */
 export const keys = (deeds: Readonly<Record<string, (event: KeyboardEvent) => void>>) => (event: KeyboardEvent) => {
@@ -37,3 +37,17 @@ export const keys = (deeds: Readonly<Record<string, (event: KeyboardEvent) => vo
   // Caps Lock changes nothing.
   deeds[shiftKey || hasName ? key : key.toLowerCase()]?.(event);
 };
+
+/** Keeps an event from the browser and from the elements around, and then calls `act`. */
+export function consume(event: Event, act?: () => void): void {
+  event.preventDefault();
+  event.stopPropagation();
+  act?.();
+}
+
+/** The index that a key moves to from `at` in a list that wraps around; null for other keys. `arrows` has the direction of each arrow key. */
+export function indexAfterKey(key: string, at: number, length: number, arrows: Record<string, 1 | -1>): number | null {
+  if (key === "Home") return 0;
+  if (key === "End") return length - 1;
+  return arrows[key] ? (at + arrows[key] + length) % length : null;
+}

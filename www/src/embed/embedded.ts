@@ -1,12 +1,13 @@
-// A cluster as a part of the author's page: it takes commands one after the other, rests while nobody sees it, and tells what happens.
+// A cluster as a part of the author's page: it takes commands one after the other, pauses while it is out of view, and reports events.
 
+import type { ClusterEvents } from "splitbrain/element";
 import type { Connection } from "../engine/connection.js";
+import { nameIn } from "../engine/view.js";
 import { loadLater, NOT_FETCHED } from "../shell/load-later.js";
 import { embeddedStyle } from "../style/embedded.js";
-import { reporter, type Tell } from "./report.js";
 
-/** Gives the page the layout of a guest. */
-export function dress({ shadowRoot }: Element): void {
+/** Adds the styles and the scrolling that a cluster needs inside an author's page. */
+export function applyEmbeddedLayout({ shadowRoot }: Element): void {
   const { styleSheet } = embeddedStyle;
   if (shadowRoot && styleSheet) shadowRoot.adoptedStyleSheets = [...shadowRoot.adoptedStyleSheets, styleSheet];
   // In a single column the selected node is shown right below the stage, wherever the reader has scrolled to.
@@ -53,16 +54,16 @@ export class Embedded {
       if (playedOn) connection.play();
       throw error;
     }
-    this.#look();
+    this.#pauseOrResume();
   }
 
   /** Pauses while the cluster is away from the window, and goes on when it is back. */
   rest(away: boolean): void {
     this.#away = away;
-    void this.#turns.then(() => this.#look());
+    void this.#turns.then(() => this.#pauseOrResume());
   }
 
-  #look(): void {
+  #pauseOrResume(): void {
     const connection = this.#connection;
     if (this.#away && connection.playing) {
       this.#rests = true;
@@ -72,4 +73,31 @@ export class Embedded {
       if (!connection.playing) connection.toggle();
     }
   }
+}
+
+type Tell = <E extends keyof ClusterEvents>(name: E, detail: ClusterEvents[E]["detail"]) => void;
+
+/** Returns a function that looks at the cluster after each change, and tells what is new since the last time. */
+function reporter(connection: Connection, tell: Tell): () => void {
+  const told = new Map<keyof ClusterEvents, string>();
+  const once = <E extends keyof ClusterEvents>(name: E, detail: ClusterEvents[E]["detail"] | null) => {
+    const now = JSON.stringify(detail);
+    if (told.get(name) === now) return;
+    told.set(name, now);
+    if (detail) tell(name, detail);
+  };
+  return () => {
+    const { view, story } = connection;
+    if (!view) return;
+    const { frame, checks } = view;
+    once("beat", story && { beat: story.sceneAt(view) + 1, of: story.scenes.length });
+    const term = frame.nodes.find(({ id }) => id === frame.leader)?.server?.term;
+    once("leader", term === undefined ? null : { name: nameIn(frame, frame.leader), term });
+    const index = Math.max(0, ...frame.nodes.map(({ server }) => server?.commitIndex ?? 0));
+    once("commit", index > 0 ? { index } : null);
+    const broken = checks.find(({ holds }) => !holds);
+    once("violation", broken ? { property: broken.name, means: broken.sentence } : null);
+    const judged = story?.judged;
+    once("solved", judged?.state === "solved" ? { acts: judged.spent } : null);
+  };
 }

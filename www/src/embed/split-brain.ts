@@ -5,7 +5,6 @@ import type { Cluster } from "splitbrain/element";
 import { declarations } from "../model/palette.js";
 import type { Page } from "../page.js";
 import type { Embedded } from "./embedded.js";
-import { still } from "./still.js";
 
 /** A cluster that was removed for this many milliseconds is ended. Notebooks remove what is scrolled away, and put it back later. */
 const GONE = 30_000;
@@ -14,7 +13,8 @@ const NEAR = "300px";
 
 const sheet = new CSSStyleSheet();
 sheet.replaceSync(`
-:host { ${declarations()} display: block; position: relative; container-type: inline-size; height: 440px; min-width: min(100%, 300px); --stage: initial; --rows: initial;
+:host { ${declarations()} display: block; position: relative; container-type: inline-size; height: 440px; min-width: min(100%, 300px);
+    --stage: initial; --rows: initial;
   direction: ltr; text-align: start; letter-spacing: normal; text-transform: none; white-space: normal; }
 :host([controls*="timeline"]) { height: 600px; }
 :host([controls="all"]) { height: auto; }
@@ -28,6 +28,22 @@ sheet.replaceSync(`
 .still text { fill: var(--soft); stroke: none; text-anchor: middle; font-size: 13px; }
 `);
 
+const SERVERS = 5;
+
+/** The picture of a cluster that has not started, with what the author has put into the element. */
+function stillPicture(): HTMLElement {
+  const box = document.createElement("div");
+  box.className = "still";
+  const places = Array.from({ length: SERVERS }, (_, i) => {
+    const angle = (2 * Math.PI * i) / SERVERS;
+    return { name: `S${i + 1}`, x: Math.round(130 + 90 * Math.sin(angle)), y: Math.round(110 - 80 * Math.cos(angle)) };
+  });
+  box.innerHTML = `<svg viewBox="0 0 260 210" aria-hidden="true">${places
+    .map(({ name, x, y }) => `<circle cx="${x}" cy="${y}" r="21"/><text x="${x}" y="${y + 5}">${name}</text>`)
+    .join("")}</svg><p><slot>A cluster of servers, which starts when it comes into view.</slot></p>`;
+  return box;
+}
+
 export class SplitBrain extends HTMLElement implements Cluster {
   static readonly observedAttributes = ["story", "theme", "controls", "panel"];
   /** All that are in the page, in shadow roots too. */
@@ -38,22 +54,22 @@ export class SplitBrain extends HTMLElement implements Cluster {
   readonly #root = this.attachShadow({ mode: "open" });
   /** What is shown, once its code is there. */
   #page: Page | null = null;
-  #guest: Embedded | null = null;
-  #coming: Promise<Page> | null = null;
+  #embedded: Embedded | null = null;
+  #loading: Promise<Page> | null = null;
   #isNear = false;
-  #gone: ReturnType<typeof setTimeout> | undefined;
-  readonly #window = new IntersectionObserver((seen) => this.#seen(seen.at(-1)?.isIntersecting ?? false), {
+  #endTimer: ReturnType<typeof setTimeout> | undefined;
+  readonly #window = new IntersectionObserver((seen) => this.#setNear(seen.at(-1)?.isIntersecting ?? false), {
     rootMargin: NEAR,
   });
 
   constructor() {
     super();
     this.#root.adoptedStyleSheets = [sheet];
-    this.#root.append(still());
+    this.#root.append(stillPicture());
   }
 
   connectedCallback() {
-    clearTimeout(this.#gone);
+    clearTimeout(this.#endTimer);
     SplitBrain.connected.add(this);
     SplitBrain.joined();
     if (this.#isLaboratory) void this.start();
@@ -63,35 +79,35 @@ export class SplitBrain extends HTMLElement implements Cluster {
   disconnectedCallback() {
     this.#window.disconnect();
     SplitBrain.connected.delete(this);
-    this.#gone = setTimeout(() => {
+    this.#endTimer = setTimeout(() => {
       this.#page?.end();
       this.#page = null;
-      this.#guest = null;
-      this.#coming = null;
-      this.#root.replaceChildren(still());
+      this.#embedded = null;
+      this.#loading = null;
+      this.#root.replaceChildren(stillPicture());
     }, GONE);
   }
 
   attributeChangedCallback(name: string, before: string | null, now: string | null) {
     if (before === now || !this.#page) return;
     if (name !== "story") this.#page.read(this);
-    else if (now && this.#guest) this.#guest.do(`open ${now}`).catch(() => {});
+    else if (now && this.#embedded) this.#embedded.do(`open ${now}`).catch(() => {});
     else if (now) void this.#page.open(now);
   }
 
   async do(command: string): Promise<void> {
     await this.start();
-    await this.#guest?.do(command);
+    await this.#embedded?.do(command);
   }
 
   /** Fetches the code and shows the cluster. */
   start(): Promise<Page> {
-    this.#coming ??= this.#fetch().catch((error: unknown) => {
+    this.#loading ??= this.#fetch().catch((error: unknown) => {
       // The next call tries again.
-      this.#coming = null;
+      this.#loading = null;
       throw error;
     });
-    return this.#coming;
+    return this.#loading;
   }
 
   get #isLaboratory(): boolean {
@@ -99,8 +115,8 @@ export class SplitBrain extends HTMLElement implements Cluster {
   }
 
   async #fetch(): Promise<Page> {
-    // The laboratory stands for itself. A guest in the page of an author has more to do.
-    const [{ Page }, visit] = await Promise.all([
+    // Only a cluster in an author's page takes commands and reports events.
+    const [{ Page }, embedding] = await Promise.all([
       import("../page.js"),
       this.#isLaboratory ? null : import("./embedded.js"),
     ]);
@@ -108,19 +124,19 @@ export class SplitBrain extends HTMLElement implements Cluster {
     page.setAttribute("exportparts", "stage, story, panel, controls");
     page.read(this);
     this.#root.replaceChildren(page);
-    if (visit) {
+    if (embedding) {
       const tell = (name: string, detail: unknown) => this.dispatchEvent(new CustomEvent(name, { detail }));
-      this.#guest = page.join((connection, started) => new visit.Embedded(connection, started, tell));
-      this.#guest.rest(!this.#isNear);
-      visit.dress(page);
+      this.#embedded = page.join((connection, started) => new embedding.Embedded(connection, started, tell));
+      this.#embedded.rest(!this.#isNear);
+      embedding.applyEmbeddedLayout(page);
     }
     this.#page = page;
     return page;
   }
 
-  #seen(isNear: boolean) {
+  #setNear(isNear: boolean) {
     this.#isNear = isNear;
-    this.#guest?.rest(!isNear);
+    this.#embedded?.rest(!isNear);
     if (!isNear || this.#page) return;
     this.start().catch(() => {
       const words = this.#root.querySelector("p");

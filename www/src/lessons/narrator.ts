@@ -2,17 +2,19 @@
 
 import { css, html, nothing } from "lit";
 import { customElement } from "lit/decorators.js";
+import type { Action, Frame } from "splitbrain";
+import { nameIn } from "../engine/view.js";
+import { isOver } from "../model/jobs.js";
 import { openStory } from "./contents.js";
 import "./goal.js";
-import { cardStyle } from "./look.js";
 import type { OpenStory } from "./open-story.js";
 import { finish, progress } from "./progress.js";
+import { cardStyle } from "./style.js";
 import "./question.js";
 import { isNarrow, send } from "../dom/dom.js";
 import { isReached } from "../model/narration.js";
 import { Panel } from "../panels/panel.js";
 import { controls } from "../style/controls.js";
-import { nextTry } from "./tries.js";
 
 @customElement("sb-narrator")
 export class Narrator extends Panel {
@@ -39,7 +41,7 @@ export class Narrator extends Panel {
       header span:first-child {
         flex: 1;
       }
-      /* In a page of somebody else the story stands for itself, and its page must not be scrolled. */
+      /* In an author's page the story is not part of a chapter, and that page must not be scrolled. */
       :host([embedded]) header {
         display: none;
       }
@@ -108,18 +110,10 @@ export class Narrator extends Panel {
         width: calc(100% + 32px);
         height: 3px;
         margin: -12px -16px 10px;
-        appearance: none;
-        border: 0;
         background: none;
       }
       progress::-webkit-progress-bar {
         background: none;
-      }
-      progress::-webkit-progress-value {
-        background: var(--accent);
-      }
-      progress::-moz-progress-bar {
-        background: var(--accent);
       }
       .next {
         white-space: normal;
@@ -221,12 +215,28 @@ export class Narrator extends Panel {
       ${this.#header(story)}
       <h2>${story.title}</h2>
       ${answered && !asked && !isBusy ? html`<sb-answer .connection=${this.connection} .given=${answered} ?brief=${isTask}></sb-answer>` : nothing}
-      ${isBusy || isRead ? nothing : html`<div class="words ${isPast ? "past" : ""}" aria-live="polite">${scene?.paragraphs.map((one) => html`<p>${one}</p>`)}</div>`}
+      ${
+        isBusy || isRead
+          ? nothing
+          : html`<div class="words ${isPast ? "past" : ""}" aria-live="polite">${scene?.paragraphs.map((one) => html`<p>${one}</p>`)}</div>`
+      }
       ${asked ? html`<sb-question .story=${story} .question=${asked} .picked=${story.picked}></sb-question>` : nothing}
-      ${isTask ? html`<sb-goal .connection=${this.connection} .story=${story} .goal=${story.goal} .judged=${story.judged} .hints=${story.hints}></sb-goal>` : nothing}
-      ${isCommitment && isEnd ? html`<p><button class="link" title="The same clock, and a cluster of Raft servers" @click=${() => send(this, "sb-beside", null)}>Show Raft beside it</button></p>` : nothing}
+      ${
+        isTask
+          ? html`<sb-goal .connection=${this.connection} .story=${story} .goal=${story.goal} .judged=${story.judged} .hints=${story.hints}></sb-goal>`
+          : nothing
+      }
+      ${
+        isCommitment && isEnd
+          ? html`<p><button
+              class="link"
+              title="The same clock, and a cluster of Raft servers"
+              @click=${() => send(this, "sb-beside", null)}
+            >Show Raft beside it</button></p>`
+          : nothing
+      }
       ${isEnd && story.take ? html`<p class="take"><b>To take along</b>${story.take}</p>` : nothing}
-      ${isEnd || !isTask ? html`<footer>${isTask ? nothing : this.#steps(story, now)} ${isEnd ? this.#onward(story) : nothing}</footer>` : nothing}
+      ${isEnd || !isTask ? html`<footer>${isTask ? nothing : this.#beatButtons(story, now)} ${isEnd ? this.#nextButtons(story) : nothing}</footer>` : nothing}
     </div>`;
   }
 
@@ -242,7 +252,7 @@ export class Narrator extends Panel {
   }
 
   /** The inspector would hide the list. */
-  readonly #showCourse = () => {
+  readonly #showLessons = () => {
     send(this, "sb-select", null);
     send(this, "sb-tab", "stories");
   };
@@ -252,12 +262,16 @@ export class Narrator extends Panel {
     this.connection.play();
   };
 
-  /** Where the story stands in the course, and the way out of it. */
+  /** Where the story stands among the lessons, and the way out of it. */
   #header({ context: { lesson }, paper }: OpenStory) {
     const { done } = progress();
     const names = lesson?.chapter.lessons ?? [];
     return html`<header>
-      <span>${lesson ? html`<button class="link" title="All lessons" @click=${this.#showCourse}>☰ ${lesson.chapter.title} · ${lesson.number} of ${names.length}</button>` : paper}</span>
+      <span>${
+        lesson
+          ? html`<button class="link" title="All lessons" @click=${this.#showLessons}>☰ ${lesson.chapter.title} · ${lesson.number} of ${names.length}</button>`
+          : paper
+      }</span>
       ${
         lesson
           ? html`<span class="dots" role="img" aria-label="${names.filter((name) => done.has(name)).length} of ${names.length} done">${names.map(
@@ -268,7 +282,7 @@ export class Narrator extends Panel {
       <button title="Keep the run, and play with it as you like" @click=${() => this.connection.endStory()}>Free play</button></header>`;
   }
 
-  #steps(story: OpenStory, now: number) {
+  #beatButtons(story: OpenStory, now: number) {
     const { view, connection } = this;
     if (!story.isFollowed(view))
       return html`<span class="soft">You changed this run, so it no longer follows the story.</span>
@@ -276,21 +290,48 @@ export class Narrator extends Panel {
     const isFirst = now === 0 && isReached(story.scenes[0] ?? story.end, view.frame.moment);
     const next = story.next(view);
     if (isFirst && story.asked(view)) return nothing;
-    return html`<button ?disabled=${isFirst} aria-label="Back a beat" title="Back to the beginning of this beat, or to the one before" @click=${() => story.back()}>◂ Back</button>
+    return html`<button
+      ?disabled=${isFirst}
+      aria-label="Back a beat"
+      title="Back to the beginning of this beat, or to the one before"
+      @click=${() => story.back()}
+    >◂ Back</button>
       ${
         story.asked(view) || !next
           ? nothing
-          : html`<button class="primary" ?disabled=${connection.playing} aria-label=${connection.playing ? nothing : "Next beat"} title="Play to the next beat (Enter)" @click=${() => story.goOn()}>${connection.playing ? "Playing…" : "Next ▸"}</button>
+          : html`<button
+              class="primary"
+              ?disabled=${connection.playing}
+              aria-label=${connection.playing ? nothing : "Next beat"}
+              title="Play to the next beat (Enter)"
+              @click=${() => story.goOn()}
+            >${connection.playing ? "Playing…" : "Next ▸"}</button>
               <button aria-label="Skip to the next beat" title="Go there at once" @click=${() => connection.goTo(next.at, next.step)}>Skip</button>`
       }`;
   }
 
   /** What to do after the story. */
-  #onward(story: OpenStory) {
+  #nextButtons(story: OpenStory) {
     const { next } = story.context;
     const idea = nextTry(this.view.frame);
-    return html`${next ? html`<button class="primary next" title="${next.chapter.title} (Enter)" @click=${() => void openStory(this.connection, next.story)}>Next: ${next.story.title}</button>` : nothing}
-      ${idea ? html`<button class="next" title="Leave the story and try it on this run" @click=${() => this.#try(idea.actions)}>${next ? "Or try: " : "Try: "}${idea.text}</button>` : nothing}`;
+    return html`${
+      next
+        ? html`<button
+            class="primary next"
+            title="${next.chapter.title} (Enter)"
+            @click=${() => void openStory(this.connection, next.story)}
+          >Next: ${next.story.title}</button>`
+        : nothing
+    }
+      ${
+        idea
+          ? html`<button
+              class="next"
+              title="Leave the story and try it on this run"
+              @click=${() => this.#try(idea.actions)}
+            >${next ? "Or try: " : "Try: "}${idea.text}</button>`
+          : nothing
+      }`;
   }
 
   #try(actions: Parameters<Panel["connection"]["act"]>) {
@@ -320,3 +361,29 @@ export class Narrator extends Panel {
     event.stopPropagation();
   };
 }
+
+export interface Try {
+  /** What to try, as an instruction. */
+  readonly text: string;
+  readonly actions: Action[];
+}
+
+/** Returns what would be most interesting at a moment; null if there is nothing to do it to. */
+export function nextTry(frame: Frame): Try | null {
+  const down = frame.nodes.filter((node) => node.status === "down");
+  const busy = frame.nodes.find((node) => node.worker && node.status === "up" && node.worker.task !== null);
+  if (busy && !isOver(frame.job)) return { text: `Crash ${busy.name}, which is at work`, actions: [crash(busy.id)] };
+  if (frame.links.length > 0) return { text: "Heal the network and see who follows whom", actions: [{ do: "heal" }] };
+  if (frame.leader !== null && down.length === 0)
+    return {
+      text: `Crash ${nameIn(frame, frame.leader)}, the leader, and see who leads next`,
+      actions: [crash(frame.leader)],
+    };
+  const [first] = down;
+  if (first)
+    return { text: `Restart ${first.name} and see how it catches up`, actions: [{ do: "restart", node: first.id }] };
+  const other = frame.nodes.find((node) => node.status === "up");
+  return other ? { text: `Crash ${other.name} and see what the others do`, actions: [crash(other.id)] } : null;
+}
+
+const crash = (node: number): Action => ({ do: "crash", node });

@@ -2,10 +2,11 @@
 // is more than one; the colour repeats it.
 
 import type { Attempt } from "splitbrain";
-import { BAR, type Chart, drawChart, FONT, LANE, outline, xOf, yOf } from "../chart/draw.js";
-import type { Bar } from "../model/bars.js";
-import { reasonOf, signOf } from "../model/gantt.js";
+import type { Bar } from "../chart/bars.js";
+import { BAR, type Chart, drawChart, LANE, outline, xOf, yOf } from "../chart/draw.js";
+import { FONT } from "../dom/canvas.js";
 import { fill, onFill, plain } from "../model/palette.js";
+import { reasonOf, signOf } from "./gantt.js";
 
 /** Narrower bars carry no text. */
 const READABLE = 15;

@@ -1,6 +1,6 @@
 // The form for a new job: the application or a program, the text, and the options.
 
-import { html, LitElement, nothing, type PropertyValues } from "lit";
+import { css, html, LitElement, nothing, type PropertyValues } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import type { Job, JobInput, ScriptProblem } from "splitbrain";
 import { isChecked, textOf } from "../dom/dom.js";
@@ -8,16 +8,53 @@ import type { Code } from "../editor/code.js";
 import { hasEditor, loadEditor } from "../editor/load.js";
 import { type Connection, Handled } from "../engine/connection.js";
 import { errorText } from "../model/format.js";
-import { type AppName, application, GROUPS, isOver } from "../model/jobs.js";
+import { type Application, type AppName, application, GROUPS, isOver } from "../model/jobs.js";
 import { controls } from "../style/controls.js";
-import { appOf, type Draft, draft, type Input } from "./draft.js";
-import { EXAMPLES } from "./examples.js";
-import { formLook } from "./form-look.js";
+import { appOf, type Draft, draft, EXAMPLES, type Input } from "./draft.js";
 import { inputsOf, ownText, TEXTS } from "./text.js";
 
 /** The number of lines on which a program is tried. */
 const LINES = 50;
 const NONE: Input = { name: "an empty text", text: "" };
+
+const formLook = css`
+  .fields {
+    grid-template-columns: 1fr 1.32fr 0.6fr;
+  }
+  form > p {
+    margin: 0;
+  }
+  .coming {
+    min-height: 150px;
+  }
+  .options {
+    gap: 6px 18px;
+  }
+  .options label {
+    min-height: max(32px, var(--touch));
+  }
+  code {
+    font: 12px var(--mono);
+  }
+  textarea {
+    width: 100%;
+    min-height: 90px;
+    resize: vertical;
+  }
+  textarea.mono {
+    min-height: 200px;
+  }
+  @container (max-width: 760px) {
+    .shown {
+      display: inline;
+    }
+  }
+  @container (max-width: 480px) {
+    .fields {
+      grid-template-columns: 1fr 1fr;
+    }
+  }
+`;
 
 @customElement("sb-job-form")
 export class JobForm extends LitElement {
@@ -70,15 +107,37 @@ export class JobForm extends LitElement {
   override render() {
     const { job } = this;
     const running = this.claiming || !isOver(job);
+    const option = (app: Application) =>
+      html`<option value=${app.name} ?selected=${draft.app === app.name}>${app.label}</option>`;
     const { about } = application(draft.app);
     return html`<h2>${job ? "Another job" : "A job: map and reduce as messages on the same faulty network"}</h2>
       <form @submit=${this.#run}>
         <div class="fields">
-          <label>Application<select aria-label="Application" aria-describedby="about" title="What map and reduce do" @change=${(event: Event) => this.#set({ app: textOf(event) as AppName })}>
-            ${GROUPS.map(({ name, apps }) => html`<optgroup label=${name}>${apps.map((app) => html`<option value=${app.name} ?selected=${draft.app === app.name}>${app.label}</option>`)}</optgroup>`)}</select></label>
-          <label>Text<select aria-label="Text" title="The input; each file is one map task" @change=${(event: Event) => this.#set({ text: textOf(event) as Draft["text"] })}>
+          <label>Application<select
+            aria-label="Application"
+            aria-describedby="about"
+            title="What map and reduce do"
+            @change=${(event: Event) => this.#set({ app: textOf(event) as AppName })}
+          >
+            ${GROUPS.map(
+              ({ name, apps }) => html`<optgroup label=${name}>${apps.map(option)}</optgroup>`,
+            )}</select></label>
+          <label>Text<select
+            aria-label="Text"
+            title="The input; each file is one map task"
+            @change=${(event: Event) => this.#set({ text: textOf(event) as Draft["text"] })}
+          >
             ${TEXTS.map(({ name, label }) => html`<option value=${name} ?selected=${draft.text === name}>${label}</option>`)}</select></label>
-          <label>Reduce tasks<input type="number" aria-label="Reduce tasks" title="The number of reduce tasks, each of which writes one output file: 1 to 100" min="1" max="100" required .value=${String(draft.reduceTasks)} @change=${this.#setReduces} /></label>
+          <label>Reduce tasks<input
+            type="number"
+            aria-label="Reduce tasks"
+            title="The number of reduce tasks, each of which writes one output file: 1 to 100"
+            min="1"
+            max="100"
+            required
+            .value=${String(draft.reduceTasks)}
+            @change=${this.#setReduces}
+          /></label>
         </div>
         <p class="fine" id="about">${about}</p>
         ${draft.app === "grep" ? this.#pattern() : nothing}
@@ -101,23 +160,52 @@ export class JobForm extends LitElement {
         ${this.#options()}
         <p class="hold" role="alert" ?hidden=${this.wrong === ""}>${this.wrong}</p>
         <div class="row">
-          <button class="primary" ?disabled=${this.preparing || running} title=${running ? "One job at a time: let this one finish" : "Submit the job to the coordinator"}>${this.preparing ? "Getting ready…" : "Run"}</button>
+          <button
+            class="primary"
+            ?disabled=${this.preparing || running}
+            title=${running ? "One job at a time: let this one finish" : "Submit the job to the coordinator"}
+          >${this.preparing ? "Getting ready…" : "Run"}</button>
           <span class="soft">Then crash a worker half-way.</span>
         </div>
       </form>`;
   }
 
   #pattern() {
-    return html`<label class="field">Pattern<input aria-label="Pattern" title="What to look for in each line" required autocomplete="off" autocapitalize="off" spellcheck="false" .value=${draft.pattern}
-      @input=${(event: Event) => this.#set({ pattern: textOf(event) })} /></label>`;
+    return html`<label class="field">Pattern<input
+      aria-label="Pattern"
+      title="What to look for in each line"
+      required
+      autocomplete="off"
+      autocapitalize="off"
+      spellcheck="false"
+      .value=${draft.pattern}
+      @input=${(event: Event) => this.#set({ pattern: textOf(event) })}
+    /></label>`;
   }
 
   #options() {
     return html`<div class="row options">
-      <label class="row" title="What map is called with: each file as a whole, or each of its lines">Records<select aria-label="Records" @change=${(event: Event) => this.#set({ records: textOf(event) as Draft["records"] })}>
-        <option value="whole" ?selected=${draft.records === "whole"}>whole files</option><option value="lines" ?selected=${draft.records === "lines"}>lines</option></select></label>
-      <label class="row" title="Each map task combines its values for the same key before they are sent, if the application can: less traffic, the same output (§4.3)"><input type="checkbox" aria-label="Combiner" .checked=${draft.combine} @change=${(event: Event) => this.#set({ combine: isChecked(event) })} />Combiner</label>
-      <label class="row" title="Skips a record at which the program failed more than once, instead of failing the job (§4.6)"><input type="checkbox" aria-label="Skip bad records" .checked=${draft.skipBadRecords} @change=${(event: Event) => this.#set({ skipBadRecords: isChecked(event) })} />Skip bad records</label>
+      <label class="row" title="What map is called with: each file as a whole, or each of its lines">Records<select
+        aria-label="Records"
+        @change=${(event: Event) => this.#set({ records: textOf(event) as Draft["records"] })}
+      >
+        <option value="whole" ?selected=${draft.records === "whole"}>whole files</option>
+        <option value="lines" ?selected=${draft.records === "lines"}>lines</option></select></label>
+      <label
+        class="row"
+        title="Each map task combines its values for the same key before they are sent, if the application can: less traffic, the same output (§4.3)"
+      ><input
+        type="checkbox"
+        aria-label="Combiner"
+        .checked=${draft.combine}
+        @change=${(event: Event) => this.#set({ combine: isChecked(event) })}
+      />Combiner</label>
+      <label class="row" title="Skips a record at which the program failed more than once, instead of failing the job (§4.6)"><input
+        type="checkbox"
+        aria-label="Skip bad records"
+        .checked=${draft.skipBadRecords}
+        @change=${(event: Event) => this.#set({ skipBadRecords: isChecked(event) })}
+      />Skip bad records</label>
     </div>`;
   }
 
@@ -126,16 +214,19 @@ export class JobForm extends LitElement {
   #program() {
     const problem = this.#problem;
     return html`
-      <label class="field">Begin with<select aria-label="Example" title="Replaces the program by an example; Ctrl Z undoes that" @change=${this.#begin}>
+      <label class="field">Begin with<select aria-label="Example" title="Replaces the program by an example; Ctrl Z undoes that" @change=${this.#takeExample}>
         <option value="" ?selected=${!EXAMPLES.some(({ code }) => code === draft.code)}>the program below</option>
         ${EXAMPLES.map(({ name, code }, i) => html`<option value=${i} ?selected=${code === draft.code}>${name}</option>`)}</select></label>
       ${this.#editor(problem)}
-      <p class="fine">Define <code>map(key, value, emit)</code> and <code>reduce(key, values)</code>; <code>combine</code>, <code>partition(key, n)</code> and <code>count(name)</code> if you like. Keys are texts. Values are texts, numbers, true, false, lists or plain objects, and <code>reduce</code> gets them as they were emitted. <kbd class="shown">Ctrl Enter</kbd> (<kbd class="shown">⌘ Enter</kbd>) runs it. Tab indents: press Escape, then Tab, to leave the editor.</p>
-      ${problem ? html`<p class="hold problem" role=${this.found ? "alert" : nothing}>${place(problem)}${problem.message}</p>` : nothing}
+      <p class="fine">Define <code>map(key, value, emit)</code> and <code>reduce(key, values)</code>;
+        <code>combine</code>, <code>partition(key, n)</code> and <code>count(name)</code> if you like. Keys are texts.
+        Values are texts, numbers, true, false, lists or plain objects, and <code>reduce</code> gets them as they were emitted.
+        <kbd class="shown">Ctrl Enter</kbd> (<kbd class="shown">⌘ Enter</kbd>) runs it. Tab indents: press Escape, then Tab, to leave the editor.</p>
+      ${problem ? html`<p class="hold problem" role=${this.found ? "alert" : nothing}>${positionText(problem)}${problem.message}</p>` : nothing}
       ${
         problem && this.found?.job
           ? html`<p class="fine">The program was tried on “${sample(this.found.job).name}” alone, before the job begins.
-            <button type="button" title="It may be right about the whole text" @click=${this.#anyway}>Run it all the same</button></p>`
+            <button type="button" title="It may be right about the whole text" @click=${this.#runAnyway}>Run it all the same</button></p>`
           : nothing
       }`;
   }
@@ -146,8 +237,14 @@ export class JobForm extends LitElement {
         @run=${() => this.renderRoot.querySelector("form")?.requestSubmit()}></sb-code>`;
     if (this.editor !== "missing") return html`<p class="fine coming" role="status">Fetching the editor…</p>`;
     // If the editor could not be fetched, a plain text field replaces it.
-    return html`<textarea class="mono" aria-label="Program" spellcheck="false" .value=${draft.code} @input=${(event: Event) => this.#set({ code: textOf(event) })}
-      @keydown=${(event: KeyboardEvent) => event.stopPropagation()}></textarea>`;
+    return html`<textarea
+      class="mono"
+      aria-label="Program"
+      spellcheck="false"
+      .value=${draft.code}
+      @input=${(event: Event) => this.#set({ code: textOf(event) })}
+      @keydown=${(event: KeyboardEvent) => event.stopPropagation()}
+    ></textarea>`;
   }
 
   async #fetchEditor() {
@@ -156,7 +253,7 @@ export class JobForm extends LitElement {
     this.editor = (await loadEditor(this.connection)) ? "here" : "missing";
   }
 
-  #begin(event: Event) {
+  #takeExample(event: Event) {
     const example = EXAMPLES[Number(textOf(event) || -1)];
     if (example) this.#set({ code: example.code });
   }
@@ -184,7 +281,7 @@ export class JobForm extends LitElement {
       const { reduceTasks, records, combine, skipBadRecords } = draft;
       const inputs = await inputsOf(draft);
       const job = { app: appOf(draft), reduceTasks, records, combine, skipBadRecords, inputs };
-      if (draft.app === "script" && !(await this.#isProgram(job))) return;
+      if (draft.app === "script" && !(await this.#checkProgram(job))) return;
       await this.submit(job);
     } catch (error) {
       if (!(error instanceof Handled)) this.wrong = errorText(error);
@@ -194,7 +291,7 @@ export class JobForm extends LitElement {
   }
 
   /** Checks the program, and tries it on one small text: a mistake in `reduce` would otherwise show only after all maps. */
-  async #isProgram(job: JobInput): Promise<boolean> {
+  async #checkProgram(job: JobInput): Promise<boolean> {
     const { code } = draft;
     const wrong = await this.connection.checkScript(code);
     const problem = wrong ?? (await this.connection.tryJob({ ...job, inputs: [sample(job)] }));
@@ -202,7 +299,7 @@ export class JobForm extends LitElement {
     return !problem;
   }
 
-  readonly #anyway = async () => {
+  readonly #runAnyway = async () => {
     const job = this.found?.job;
     this.found = null;
     if (job) await this.submit(job).catch(() => {});
@@ -217,7 +314,7 @@ function sample({ inputs, records }: JobInput): Input {
 }
 
 /** `line 3, column 7: `, or what is known of it. */
-export function place({ line, column }: { line: number | null; column: number | null }): string {
+export function positionText({ line, column }: { line: number | null; column: number | null }): string {
   if (line === null) return "";
   return column === null ? `line ${line}: ` : `line ${line}, column ${column}: `;
 }

@@ -68,22 +68,34 @@ export class Console extends LitElement {
     const examples = examplesOf(this.service);
     return html`<form @submit=${this.#send}>
         <div class="line">
-          <input id="line" aria-label="Operation" placeholder=${examples[0]} autocomplete="off" autocapitalize="off" spellcheck="false" aria-describedby="remark"
-            title="↑ and ↓ bring back what was sent, Tab completes" @input=${this.#input} @keydown=${this.#keydown} />
+          <input
+            id="line"
+            aria-label="Operation"
+            placeholder=${examples[0]}
+            autocomplete="off"
+            autocapitalize="off"
+            spellcheck="false"
+            aria-describedby="remark"
+            title="↑ and ↓ bring back what was sent, Tab completes"
+            @input=${this.#input}
+            @keydown=${this.#keydown}
+          />
           <button class="primary" title="Send (Enter)">Send</button>
         </div>
         ${
           this.typed.trim() === ""
-            ? this.#offer("Example", examples, "Write this into the line", (example) => this.#put(example))
+            ? this.#suggestions("Example", examples, "Write this into the line", (example) =>
+                this.#writeAndFocus(example),
+              )
             : choices.length === 0 || isComplete
               ? nothing
-              : this.#offer("Completion", choices, "Complete it (Tab)", (word) => this.#complete([word]))
+              : this.#suggestions("Completion", choices, "Complete it (Tab)", (word) => this.#complete([word]))
         }
         <p id="remark" class="hold" role="alert" ?hidden=${this.remark === ""}>${this.remark}</p>
       </form>`;
   }
 
-  #offer(name: string, texts: readonly string[], title: string, choose: (text: string) => void) {
+  #suggestions(name: string, texts: readonly string[], title: string, choose: (text: string) => void) {
     return html`<div class="row small" role="group" aria-label="${name}s">${texts
       .slice(0, OFFERED)
       .map(
@@ -118,10 +130,10 @@ export class Console extends LitElement {
   }
 
   #complete(choices: readonly string[]) {
-    this.#put(completed(this.typed, choices));
+    this.#writeAndFocus(completed(this.typed, choices));
   }
 
-  #put(line: string) {
+  #writeAndFocus(line: string) {
     this.#write(line);
     this.line?.focus();
   }

@@ -104,8 +104,8 @@ export class KeyValue extends Panel {
   }
 
   protected override willUpdate(changed: PropertyValues) {
-    if (this.connection.operations !== this.#many) {
-      this.connection.operations = this.#many;
+    if (this.connection.operations !== this.#operationsWanted) {
+      this.connection.operations = this.#operationsWanted;
       void this.connection.refresh();
     }
     if (changed.has("followed") && this.followed && "client" in this.followed) this.chosen = this.followed.client;
@@ -117,7 +117,7 @@ export class KeyValue extends Panel {
   protected override updated() {
     if (!this.#followedWay || this.followed === this.#shown) return;
     this.#shown = this.followed;
-    this.#light(this.#highlight);
+    this.#setHighlight(this.#highlight);
     this.renderRoot.querySelector(".follows")?.scrollIntoView({ block: "nearest" });
   }
 
@@ -126,7 +126,7 @@ export class KeyValue extends Panel {
     void this.updateComplete.then(() => this.renderRoot.querySelector<Console>("sb-console")?.focus());
   }
 
-  get #many(): number {
+  get #operationsWanted(): number {
     return this.all ? FURTHER : FOLLOWED;
   }
 
@@ -135,7 +135,7 @@ export class KeyValue extends Panel {
     return meant ? this.view.operations.find((one) => isOperation(one, meant)) : undefined;
   }
 
-  #light(highlight: Highlight | null) {
+  #setHighlight(highlight: Highlight | null) {
     send(this, "sb-highlight", highlight);
   }
 
@@ -164,14 +164,24 @@ export class KeyValue extends Panel {
               this.chosen = client.id;
             }}>${client.name}</button>`,
         )}
-        <label class="row"><input type="checkbox" role="switch" .checked=${live(loaded !== null)} ?disabled=${!node.client} aria-label="Steady load by ${node.name}" @change=${() =>
-          void this.connection.act(toggled(node, this.load?.mix ?? USUAL))} />
+        <label class="row"><input
+          type="checkbox"
+          role="switch"
+          .checked=${live(loaded !== null)}
+          ?disabled=${!node.client}
+          aria-label="Steady load by ${node.name}"
+          @change=${() => void this.connection.act(toggled(node, this.load?.mix ?? USUAL))}
+        />
           steady load</label>
         <span class="soft">${node.client ? waits(node.client) : "crashed: operations are lost until it is restarted"}</span>
       </div>
       ${node.client?.locks.map(
         (lock) =>
-          html`<p>Lock <span class="mono">${cut(lock.key, 24)}</span>: ${node.name} ${lock.state}.${lock.held ? html` <span class="soft">Its key holds the name of this client's session, <span class="mono">${sessionOf(node)}</span>.</span>` : nothing}</p>`,
+          html`<p>Lock <span class="mono">${cut(lock.key, 24)}</span>: ${node.name} ${lock.state}.${
+            lock.held
+              ? html` <span class="soft">Its key holds the name of this client's session, <span class="mono">${sessionOf(node)}</span>.</span>`
+              : nothing
+          }</p>`,
       )}
       ${keyed(
         // Another run may have another service, which refuses what was chosen for this one.
@@ -206,17 +216,26 @@ export class KeyValue extends Panel {
   #history(node: Node) {
     const mine = this.view.operations.filter((way) => way.client === node.id);
     if (mine.length === 0) {
-      const far = (node.client?.next ?? 1) > 1 && !this.#coming;
+      const far = (node.client?.next ?? 1) > 1 && !this.#isLoading;
       return html`<section><div class="empty"><p>${
         far
-          ? `${node.name}'s operations lie further back than the last ${this.#many} of all clients. The History panel has them.`
-          : html`${node.name} has not sent an operation yet. Type <span class="mono">${this.#service === "versions" ? "put x 1 at 0" : "put x 1"}</span> and press Enter, then <span class="mono">get x</span>.`
+          ? `${node.name}'s operations lie further back than the last ${this.#operationsWanted} of all clients. The History panel has them.`
+          : html`${node.name} has not sent an operation yet.
+              Type <span class="mono">${this.#service === "versions" ? "put x 1 at 0" : "put x 1"}</span> and press Enter,
+              then <span class="mono">get x</span>.`
       }</p></div></section>`;
     }
     return html`<section>
       <h2>${node.name}'s operations, newest first: choose one to follow its way</h2>
       <div class="scroll"><table aria-label="Operations of ${node.name}">
-        <thead><tr><th scope="col">#</th><th scope="col">operation</th><th scope="col">reply</th><th scope="col" class="number">attempts</th><th scope="col" class="number">took</th><th scope="col" class="number">index</th></tr></thead>
+        <thead><tr>
+          <th scope="col">#</th>
+          <th scope="col">operation</th>
+          <th scope="col">reply</th>
+          <th scope="col" class="number">attempts</th>
+          <th scope="col" class="number">took</th>
+          <th scope="col" class="number">index</th>
+        </tr></thead>
         <tbody>${mine.filter((way, i) => this.all || i < NEWEST || way === this.#followedWay).map((way) => this.#operation(way))}</tbody>
       </table></div>
       ${
@@ -233,12 +252,18 @@ export class KeyValue extends Panel {
     const open = this.followed !== null && isOperation(way, this.followed);
     const reply = way.returned?.reply;
     const index = (way.logged.find((one) => one.node === way.committed?.node) ?? way.logged[0])?.index;
-    const light = () => this.#light(highlightOf(way));
-    const dim = () => this.#light(this.#highlight);
+    const light = () => this.#setHighlight(highlightOf(way));
+    const dim = () => this.#setHighlight(this.#highlight);
     return html`<tr class=${open ? "open" : ""} @pointerenter=${light} @pointerleave=${dim} @focusin=${light} @focusout=${dim}>
         <td class="mono soft" title="called at ${seconds(way.called.at)}">${way.number}</td>
         <td class="mono"><button class="link" aria-expanded=${open} title="Follow its way" @click=${() => this.#follow(way)}>${cut(way.text, 80)}</button></td>
-        <td class="mono">${reply === undefined ? html`<span class="soft">waiting</span>` : reply === "" ? html`<span class="soft">(empty)</span>` : cut(reply, 80)}</td>
+        <td class="mono">${
+          reply === undefined
+            ? html`<span class="soft">waiting</span>`
+            : reply === ""
+              ? html`<span class="soft">(empty)</span>`
+              : cut(reply, 80)
+        }</td>
         <td class="number ${way.attempts.length > 1 ? "again" : ""}">${way.attempts.length}</td>
         <td class="number">${way.returned ? span(way.returned.at - way.called.at) : "…"}</td>
         <td class="number">${index ?? "–"}</td></tr>
@@ -254,19 +279,23 @@ export class KeyValue extends Panel {
   #follow(way: Way) {
     const { client, number, life } = way;
     const detail = this.followed && isOperation(way, this.followed) ? null : { client, number, life };
-    this.#light(detail && highlightOf(way));
+    this.#setHighlight(detail && highlightOf(way));
     send(this, "sb-follow", detail);
   }
 
   /** Whether the engine has not reported the operations yet. */
-  get #coming(): boolean {
+  get #isLoading(): boolean {
     return this.connection.operations === 0 || this.view.operations.length === 0;
   }
 
   #stores() {
     const servers = this.view.frame.nodes.filter((node) => node.kind === "server");
     return html`<section>
-      <h2>${this.#service === "versions" ? "The store of each server: a put must name the version that its key has" : "The store of each server, and its session table, by which it recognises repeated requests"}</h2>
+      <h2>${
+        this.#service === "versions"
+          ? "The store of each server: a put must name the version that its key has"
+          : "The store of each server, and its session table, by which it recognises repeated requests"
+      }</h2>
       <div class="servers">
         ${servers.map((node) => {
           const server = node.server;
@@ -279,7 +308,7 @@ export class KeyValue extends Panel {
             ${
               server.store.length === 0
                 ? html`<p class="soft">empty</p>`
-                : html`<dl>${server.store.map(([key, value, version]) => html`<dt>${cut(key, 24)}</dt><dd title=${value}>${version > 0 ? html`<span class="fine" title="Version ${version}">v${version}</span> ` : nothing}${value === "" ? html`<span class="soft">(empty)</span>` : cut(value, 200)}</dd>`)}</dl>`
+                : html`<dl>${server.store.map(([key, value, version]) => storedKey(key, value, version))}</dl>`
             }
             ${server.storeSize > server.store.length ? html`<p class="soft">and ${server.storeSize - server.store.length} more keys</p>` : nothing}
             <div class="sessions fine" ?hidden=${this.#service === "versions"}>${
@@ -287,7 +316,11 @@ export class KeyValue extends Panel {
                 ? "no sessions"
                 : server.sessions.map(
                     (one) =>
-                      html`<div>last of ${nameIn(this.view.frame, one.client)}: ${this.#numbered(one.client, one.number)}${one.reply === null ? "" : html`, reply <span class="mono">${cut(one.reply, 18) || "(empty)"}</span>`}</div>`,
+                      html`<div>last of ${nameIn(this.view.frame, one.client)}: ${this.#operationLink(one.client, one.number)}${
+                        one.reply === null
+                          ? ""
+                          : html`, reply <span class="mono">${cut(one.reply, 18) || "(empty)"}</span>`
+                      }</div>`,
                   )
             }</div>
           </article>`;
@@ -297,11 +330,18 @@ export class KeyValue extends Panel {
   }
 
   /** The number of an operation, as a link to its way if the engine still reports it. */
-  #numbered(client: number, number: number) {
+  #operationLink(client: number, number: number) {
     const detail: OperationRef = { client, number };
     if (!this.view.operations.some((way) => isOperation(way, detail))) return `operation ${number}`;
     return html`<button class="link" title="Follow its way" @click=${() => send(this, "sb-follow", detail)}>operation ${number}</button>`;
   }
+}
+
+/** A key in a server's store, with its value and its version if it has one. */
+function storedKey(key: string, value: string, version: number) {
+  const badge = version > 0 ? html`<span class="fine" title="Version ${version}">v${version}</span> ` : nothing;
+  const text = value === "" ? html`<span class="soft">(empty)</span>` : cut(value, 200);
+  return html`<dt>${cut(key, 24)}</dt><dd title=${value}>${badge}${text}</dd>`;
 }
 
 /** A client's session as clients write it into keys: its node, and its life if it has crashed before. */

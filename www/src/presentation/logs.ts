@@ -1,4 +1,4 @@
-// The logs as a presentation shows them: the last entries of each server with their terms, large enough for the last row.
+// The logs as a presentation shows them: the last entries of each server with their terms, large enough for the back of a room.
 
 import { css, html, nothing } from "lit";
 import type { LogRow } from "splitbrain";
@@ -33,9 +33,10 @@ function drawEntry(row: LogRow, index: number, now: number) {
   const entry = row.entries.find((one) => one.index === index);
   const lost = lostBy(row, now)?.entries.find((one) => one.index === index);
   const isOpen = index > row.commitIndex;
+  const note = isOpen ? html`<span class="hidden-text"> not committed</span>` : nothing;
   return html`${
     entry
-      ? html`<span class="entry h${hue(entry.term)} ${isOpen ? "open" : ""}"><b>${entry.term}</b> ${cut(shorthand(entry.text), LETTERS)}${isOpen ? html`<span class="hidden-text"> not committed</span>` : nothing}</span>`
+      ? html`<span class="entry h${hue(entry.term)} ${isOpen ? "open" : ""}"><b>${entry.term}</b> ${cut(shorthand(entry.text), LETTERS)}${note}</span>`
       : index < row.first
         ? html`<span class="hidden-text">in a snapshot</span>`
         : nothing
@@ -54,8 +55,6 @@ export const logsStyle = css`
   }
   table {
     table-layout: fixed;
-    width: 100%;
-    border-collapse: collapse;
     font-size: inherit;
   }
   th,

@@ -1,10 +1,11 @@
 // The stage: the cluster at the moment shown. Nodes and links are SVG, with the messages on a canvas above them. Clicks select; what a
-// stroke means is in hands.ts.
+// stroke means is in strokes.ts.
 
 import { html, LitElement, nothing, svg } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import type { Node, NodeId } from "splitbrain";
 import { send } from "../dom/dom.js";
+import { consume, indexAfterKey } from "../dom/focus.js";
 import { Resized } from "../dom/resized.js";
 import type { Connection } from "../engine/connection.js";
 import { isClaiming, nameIn, ringOf, type View } from "../engine/view.js";
@@ -21,22 +22,22 @@ import { drawCard, drawClient, drawWaiting } from "./cards.js";
 import type { Context, Look, Selection } from "./context.js";
 import { cutInWords, drawPartition } from "./cut-line.js";
 import { drawFlights, FINGER, fate, flightAt } from "./flights.js";
-import { drawStart } from "./ground.js";
-import type * as Hands from "./hands.js";
 import { drawLinks } from "./links.js";
 import { drawOther } from "./other.js";
 import { drawServer } from "./server.js";
+import type * as Strokes from "./strokes.js";
 import { stageStyle } from "./style.js";
-import { drawTiles } from "./tiles.js";
+import { drawStart, drawTiles } from "./tiles.js";
 
 /** A shorter stroke counts as a click, in pixels. One that drags something may be shorter. */
 const SHORTEST_STROKE = 40;
 const SHORTEST_DRAG = 10;
+const ARROWS = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 } as const;
 
 const isClick = ({ from, path, line, flight }: Stroke): boolean =>
   path.every((at) => distance(from, at) < (line || flight !== null ? SHORTEST_DRAG : SHORTEST_STROKE));
 
-interface Stroke extends Hands.Stroke {
+interface Stroke extends Strokes.Stroke {
   /** Whether the run goes on after the stroke. It stands still meanwhile, so that a message does not arrive before the click is over. */
   readonly resumes: boolean;
 }
@@ -56,7 +57,7 @@ export class Stage extends LitElement {
   @property() theme: Theme = "light";
   /** How the nodes are placed and drawn; null for the page's own ways. */
   @property({ attribute: false }) look: Look | null = null;
-  /** Whether only the cluster is shown, without those who take no part. */
+  /** Whether only the cluster is shown, without idle clients and workers. */
   @property({ type: Boolean }) small = false;
   /** Whether the drawing fits into the given room on a narrow stage too, and does not take the height that it needs. */
   @property({ type: Boolean }) fits = false;
@@ -144,10 +145,18 @@ export class Stage extends LitElement {
     const { layout: place, frame } = context;
     const { stroke } = this;
     const moved = stroke?.line ? { x: stroke.to.x - stroke.from.x, y: stroke.to.y - stroke.from.y } : null;
-    const meaning = stroke && !isClick(stroke) ? this.#hands?.meaning(context, stroke) : null;
+    const meaning = stroke && !isClick(stroke) ? this.#strokes?.meaning(context, stroke) : null;
     return html`
-      ${this.#chip()}
-      <div class="box" @pointerenter=${this.#loadHands} @pointerdown=${this.#down} @pointermove=${this.#move} @pointerup=${this.#up} @pointercancel=${this.#forget} @pointerleave=${this.#leave}>
+      ${this.#healChip()}
+      <div
+        class="box"
+        @pointerenter=${this.#loadStrokes}
+        @pointerdown=${this.#down}
+        @pointermove=${this.#move}
+        @pointerup=${this.#up}
+        @pointercancel=${this.#cancelStroke}
+        @pointerleave=${this.#leave}
+      >
         <svg viewBox="0 0 ${place.width} ${place.height}" role="group" aria-label="The cluster">
           <g role="group" aria-label="Links">
             ${drawLinks(
@@ -188,10 +197,10 @@ export class Stage extends LitElement {
     if (this.canvas) drawFlights(this.canvas, context, this.theme, this.#zoom);
     this.#placeTip();
     this.toggleAttribute("large", this.look !== null);
-    this.#ownHeight(context.layout.narrow && !this.fits ? context.layout.height : null);
+    this.#setHeight(context.layout.narrow && !this.fits ? context.layout.height : null);
   }
 
-  /** Beside the pointer, within the stage. */
+  /** Puts the tip beside the pointer, within the stage. */
   #placeTip() {
     const tip = this.renderRoot.querySelector<HTMLElement>(".tip");
     if (!tip || !this.pointer) return;
@@ -201,7 +210,7 @@ export class Stage extends LitElement {
     tip.style.top = `${y > tip.offsetHeight + 16 ? y - tip.offsetHeight - 12 : y + 18}px`;
   }
 
-  #ownHeight(height: number | null) {
+  #setHeight(height: number | null) {
     this.toggleAttribute("narrow", height !== null);
     const box = this.renderRoot.querySelector<HTMLElement>(".box");
     const wanted = height === null ? "" : `${height}px`;
@@ -210,7 +219,7 @@ export class Stage extends LitElement {
 
   // ── Links ──────────────────────────────────────────────────────────────────────────────────────────────────────
 
-  #chip() {
+  #healChip() {
     const frame = this.view?.frame;
     if (!frame || frame.links.length === 0) return nothing;
     return html`<div class="chip"><span>${cutInWords(frame)}</span>
@@ -220,7 +229,13 @@ export class Stage extends LitElement {
   #linkMenu() {
     const { menu, view } = this;
     if (!menu || !view) return nothing;
-    return html`<sb-link-menu .connection=${this.connection} .view=${view} .pair=${menu.pair} .at=${menu.at} @sb-close=${() => this.#closeMenu()}></sb-link-menu>`;
+    return html`<sb-link-menu
+      .connection=${this.connection}
+      .view=${view}
+      .pair=${menu.pair}
+      .at=${menu.at}
+      @sb-close=${() => this.#closeMenu()}
+    ></sb-link-menu>`;
   }
 
   #closeMenu() {
@@ -236,23 +251,21 @@ export class Stage extends LitElement {
     );
     if (event.key === "Enter" || event.key === " ") this.#select({ node });
     else {
-      const next = moved(event.key, ids.indexOf(node), ids.length);
+      const next = indexAfterKey(event.key, ids.indexOf(node), ids.length, ARROWS);
       if (next === null) return;
       this.focusNode = ids[next] ?? node;
       void this.updateComplete.then(() =>
         this.renderRoot.querySelector<SVGElement>(`[data-node="${this.focusNode}"]`)?.focus(),
       );
     }
-    event.preventDefault();
-    event.stopPropagation();
+    consume(event);
   }
 
   #linkKey(event: KeyboardEvent, index: number) {
     if (!this.view) return;
-    const next = moved(event.key, index, pairs(this.view.frame).length);
+    const next = indexAfterKey(event.key, index, pairs(this.view.frame).length, ARROWS);
     if (next === null) return;
-    event.preventDefault();
-    event.stopPropagation();
+    consume(event);
     this.focusLink = next;
     void this.updateComplete.then(() => this.renderRoot.querySelector<SVGElement>(`[data-link="${next}"]`)?.focus());
   }
@@ -291,10 +304,10 @@ export class Stage extends LitElement {
   /** Whether the next click is ignored, because its press selected a message or ended a stroke. */
   #skipClick = false;
 
-  #hands: typeof Hands | null = null;
+  #strokes: typeof Strokes | null = null;
 
-  readonly #loadHands = async () => {
-    this.#hands ??= await import("./hands.js").catch(() => null);
+  readonly #loadStrokes = async () => {
+    this.#strokes ??= await import("./strokes.js").catch(() => null);
   };
 
   #move(event: PointerEvent) {
@@ -323,8 +336,8 @@ export class Stage extends LitElement {
       return;
     }
     this.#skipClick = true;
-    await this.#loadHands();
-    const meaning = this.#hands?.meaning(context, stroke);
+    await this.#loadStrokes();
+    const meaning = this.#strokes?.meaning(context, stroke);
     if (!meaning) this.connection.say(NOT_FETCHED, "error");
     else if (meaning.actions.length > 0) {
       void this.connection.act(...meaning.actions);
@@ -333,7 +346,7 @@ export class Stage extends LitElement {
     if (stroke.resumes) this.connection.toggle();
   }
 
-  #forget() {
+  #cancelStroke() {
     if (this.stroke?.resumes) this.connection.toggle();
     this.stroke = null;
     this.pointer = null;
@@ -349,7 +362,8 @@ export class Stage extends LitElement {
     const flight = at && !this.stroke ? flightAt(context, at) : undefined;
     if (!at || !flight) return nothing;
     const ways = `${nameIn(context.frame, flight.from)} → ${nameIn(context.frame, flight.to)}`;
-    return html`<div class="tip" aria-hidden="true"><b>${ways}</b> ${flight.text}<span>${fate(flight, context.now)} · drag it along its way or off it, or click it</span></div>`;
+    const hint = `${fate(flight, context.now)} · drag it along its way or off it, or click it`;
+    return html`<div class="tip" aria-hidden="true"><b>${ways}</b> ${flight.text}<span>${hint}</span></div>`;
   }
 
   override firstUpdated() {
@@ -374,23 +388,5 @@ export class Stage extends LitElement {
       },
       { capture: true },
     );
-  }
-}
-
-/** The place that an arrow key moves to from `at` among `length`; null for other keys. */
-function moved(key: string, at: number, length: number): number | null {
-  switch (key) {
-    case "ArrowRight":
-    case "ArrowDown":
-      return (at + 1) % length;
-    case "ArrowLeft":
-    case "ArrowUp":
-      return (at + length - 1) % length;
-    case "Home":
-      return 0;
-    case "End":
-      return length - 1;
-    default:
-      return null;
   }
 }

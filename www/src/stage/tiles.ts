@@ -1,10 +1,11 @@
-// The MapReduce part of the stage during a job: a tile for each task.
+// The MapReduce part of the stage: a tile for each task of the job, or a button that leads to one.
 
 import { nothing, type SVGTemplateResult, svg } from "lit";
 import type { Job, Task } from "splitbrain";
-import { nameIn } from "../engine/view.js";
+import { consume } from "../dom/focus.js";
+import { isClaiming, nameIn } from "../engine/view.js";
 import { n } from "../model/geometry.js";
-import { again, application, done, marks, standing } from "../model/jobs.js";
+import { application, countDone, repetitions, taskInWords, tileClasses } from "../model/jobs.js";
 import type { Context } from "./context.js";
 
 export function drawTiles(context: Context, job: Job): SVGTemplateResult | typeof nothing {
@@ -23,8 +24,8 @@ export function drawTiles(context: Context, job: Job): SVGTemplateResult | typeo
       ${tasks.map(({ task, phase, i }, at) => {
         const x = ground.tiles.x + (at % ground.columns) * wide;
         const y = ground.tiles.y + Math.floor(at / ground.columns) * high;
-        const state = marks(task);
-        return svg`<g class=${`tile ${state} ${phase}`}><title>${phase} ${i}, ${task.input}: ${standing(task, (node) => nameIn(context.frame, node))}</title>
+        const state = tileClasses(task);
+        return svg`<g class=${`tile ${state} ${phase}`}><title>${phase} ${i}, ${task.input}: ${taskInWords(task, (node) => nameIn(context.frame, node))}</title>
           <rect x=${n(x)} y=${n(y)} width=${n(size.width)} height=${n(size.height)} rx=${high > 20 ? 8 : 2.5} />
           ${high > 20 ? words(`${phase} ${i}`, task, context, x, y) : sign(state, x, y, size.width)}</g>`;
       })}
@@ -52,15 +53,47 @@ function sign(state: string, x: number, y: number, size: number): SVGTemplateRes
   return svg`<path class="cross" d="M${n(left)} ${n(top)}L${n(right)} ${n(bottom)}M${n(right)} ${n(top)}L${n(left)} ${n(bottom)}" />`;
 }
 
-const how = (job: Job) =>
-  [job.phase === "failed" ? "failed" : "", ...again(job)]
+const troubleSuffix = (job: Job) =>
+  [job.phase === "failed" ? "failed" : "", ...repetitions(job)]
     .filter(Boolean)
     .map((one) => ` · ${one}`)
     .join("");
 
 /** A shorter summary for a narrow stage. */
-const brief = (job: Job) =>
-  `${application(job.app).label} · map ${done(job.maps)}/${job.maps.length} · reduce ${done(job.reduces)}/${job.reduces.length}${job.phase === "failed" ? " · failed" : job.reissued > 0 ? ` · ${job.reissued} again` : ""}`;
+function brief(job: Job): string {
+  const trouble = job.phase === "failed" ? " · failed" : job.reissued > 0 ? ` · ${job.reissued} again` : "";
+  return `${application(job.app).label} · ${tasksDone(job, "/")}${trouble}`;
+}
+
+/** `map 3 of 8 · reduce 0 of 2`, with `of` between the numbers. */
+const tasksDone = ({ maps, reduces }: Job, of: string) =>
+  `map ${countDone(maps)}${of}${maps.length} · reduce ${countDone(reduces)}${of}${reduces.length}`;
 
 const summary = (job: Job) =>
-  `MapReduce · ${application(job.app).label} · map ${done(job.maps)} of ${job.maps.length} · reduce ${done(job.reduces)} of ${job.reduces.length}${how(job)}`;
+  `MapReduce · ${application(job.app).label} · ${tasksDone(job, " of ")}${troubleSuffix(job)}`;
+
+/** While there is no job: a button that leads to the form for one. */
+export function drawStart(context: Context, start: () => void): SVGTemplateResult | typeof nothing {
+  const { ground } = context.layout;
+  if (!ground) return nothing;
+  return svg`<text
+    class="soft"
+    x=${n(ground.title.x)}
+    y=${n(ground.title.y)}
+    font-size="12"
+  >MapReduce · ${isClaiming(context.frame) ? "submitted" : "no job yet"}</text>
+    <g class="start" role="button" tabindex="0" @click=${start}
+      @keydown=${(event: KeyboardEvent) => {
+        if (event.key === "Enter" || event.key === " ") consume(event, start);
+      }}>
+      <rect
+        class="card"
+        x=${n(ground.tiles.x)}
+        y=${n(ground.tiles.y)}
+        width=${n(Math.min(260, ground.tiles.width))}
+        height=${context.layout.narrow ? 48 : 40}
+        rx="9"
+      />
+      <text x=${n(ground.tiles.x + 14)} y=${n(ground.tiles.y + (context.layout.narrow ? 29 : 25))} font-size="12.5">Count the words of Moby Dick…</text>
+    </g>`;
+}

@@ -1,17 +1,43 @@
-// Where times and lanes are on the diagram. On a wide screen time runs to the right, as on the timeline below it. On a narrow one it runs
-// down, because there the height has more room for it.
+// What the diagram shows, and where its times and lanes are. On a wide screen time runs to the right, as on the timeline below it.
+// On a narrow one it runs down, because there the height has more room for it.
 
-import type { Stretch } from "./source.js";
+import type { Mark } from "splitbrain";
+import type { DiagramCounts, DiagramOutage } from "splitbrain/extras";
+import { type Limits, panned, type TimeWindow } from "../chart/window.js";
+import type { Theme } from "../model/palette.js";
+import type { Events } from "./events.js";
 
-export interface Scale {
+export interface Scale extends TimeWindow {
   readonly width: number;
   readonly height: number;
   /** Whether time runs down. */
   readonly down: boolean;
-  readonly from: number;
-  readonly to: number;
   /** The number of lanes. */
   readonly lanes: number;
+}
+
+export interface Lane {
+  readonly node: number;
+  readonly name: string;
+}
+
+/** All that one drawing of the diagram shows. */
+export interface Picture {
+  readonly scale: Scale;
+  readonly theme: Theme;
+  readonly lanes: readonly Lane[];
+  /** The number of servers. They have the lowest numbers. */
+  readonly servers: number;
+  readonly marks: readonly Mark[];
+  readonly outages: readonly DiagramOutage[];
+  readonly events: Events | null;
+  readonly counts: DiagramCounts | null;
+  /** The moment that the page shows. */
+  readonly now: number;
+  /** The furthest moment that is known. */
+  readonly end: number;
+  /** The event that is pointed at, with its causes and effects. */
+  readonly lit: { readonly place: number; readonly related: readonly number[] } | null;
 }
 
 /** Room for the names of lanes and for words on the one side, and for the times on the other, in pixels. */
@@ -26,6 +52,7 @@ export const length = (scale: Scale): number => {
   return Math.max(1, (scale.down ? scale.height : scale.width) - names - end);
 };
 
+/** The pixel of a time, along the axis of time. */
 export const along = (scale: Scale, at: number): number =>
   room(scale).names + ((at - scale.from) / (scale.to - scale.from)) * length(scale);
 
@@ -38,6 +65,7 @@ export const gap = (scale: Scale): number => {
   return ((scale.down ? scale.width : scale.height) - words - times) / Math.max(1, scale.lanes);
 };
 
+/** The pixel of the middle of a lane, across the axis of time. */
 export const across = (scale: Scale, lane: number): number => room(scale).words + gap(scale) * (lane + 0.5);
 
 /** The lane at a distance from the edge, if there is one. */
@@ -52,38 +80,25 @@ export const point = (scale: Scale, time: number, lane: number): readonly [x: nu
 
 // ── The stretch in view ──────────────────────────────────────────────────────────────────────────────────────────────
 
-/** The shortest stretch that can be in view, and the longest. */
-const SHORTEST = 20;
-const LONGEST = 3_600e6;
-
-/** The stretch made longer or shorter by a factor, around a time that stays where it is. */
-export function zoomed({ from, to }: Stretch, by: number, at = (from + to) / 2): Stretch {
-  const span = Math.min(LONGEST, Math.max(SHORTEST, (to - from) * by));
-  const start = Math.max(-span / 20, at - (span * (at - from)) / (to - from));
-  return { from: start, to: start + span };
-}
-
-export function panned({ from, to }: Stretch, by: number): Stretch {
-  const start = Math.max(-(to - from) / 20, from + by);
-  return { from: start, to: start + to - from };
-}
+/** The diagram shows from 20 microseconds to an hour of a run, which has no end. */
+export const LIMITS: Limits = { from: 0, to: Number.POSITIVE_INFINITY, shortest: 20, longest: 3_600e6, margin: 1 / 20 };
 
 /** The stretch moved so far that a time is inside, with some room after it. */
-export function revealed(stretch: Stretch, at: number): Stretch {
+export function revealed(stretch: TimeWindow, at: number): TimeWindow {
   const span = stretch.to - stretch.from;
   if (at >= stretch.from && at <= stretch.to) return stretch;
-  return panned(stretch, at - stretch.from - span / 2);
+  return panned(stretch, LIMITS, at - stretch.from - span / 2);
 }
 
 /**
  * The stretch after the moment that the page shows has changed from `was` to `now`. If that was in view, it stays in view. `calm`: instead of
  * gliding along, the stretch moves on when the moment has reached its end.
  */
-export function followed(stretch: Stretch, was: number, now: number, calm: boolean): Stretch {
+export function followed(stretch: TimeWindow, was: number, now: number, calm: boolean): TimeWindow {
   const { from, to } = stretch;
   const span = to - from;
   if (was === now || was < from || was > to) return stretch;
   if (now >= from && now <= from + span * 0.9) return stretch;
   const glides = now > was && now - was < span / 4 && !calm;
-  return panned(stretch, now - from - span * (glides ? 0.9 : now > was ? 0.15 : 0.5));
+  return panned(stretch, LIMITS, now - from - span * (glides ? 0.9 : now > was ? 0.15 : 0.5));
 }

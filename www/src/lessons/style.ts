@@ -1,4 +1,4 @@
-// The styles that the cards of the course share.
+// The styles that the cards of lessons share.
 
 import { css } from "lit";
 
@@ -38,12 +38,6 @@ export const cardStyle = css`
   }
   .card > :last-child {
     margin-bottom: 0;
-  }
-  .row {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 8px;
-    align-items: center;
   }
   .mark {
     font-weight: 700;

@@ -1,0 +1,17 @@
+// What this browser remembers of a visitor from the first screen: whether the ways in were shown, and whether all details are.
+
+import { store, stored } from "../dom/storage.js";
+
+/** Where the browser keeps the progress through the lessons. */
+export const LESSONS_KEY = "splitbrain.course";
+const DETAILS_KEY = "splitbrain.details";
+
+/** Whether this is a first visit: the visitor has neither begun a lesson nor chosen a way in. */
+export const isFirstVisit = (): boolean => stored(LESSONS_KEY) === null;
+
+export function noteVisit(): void {
+  if (isFirstVisit()) store(LESSONS_KEY, "{}");
+}
+
+export const wantsDetails = (): boolean => stored(DETAILS_KEY) === "all";
+export const keepDetails = (all: boolean): void => store(DETAILS_KEY, all ? "all" : "few");

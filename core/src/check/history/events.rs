@@ -184,6 +184,8 @@ impl Events {
             Call::Acquire | Call::Release if answer().is_ok_and(|answer| answer.truth() == Some(false)) => {
                 Reply::Refused
             }
+            // The value does not matter, but a key in it must be that of the call.
+            _ if value.pair().is_some() => answer().map(|_| Reply::Done)?,
             _ => Reply::Done,
         })
     }

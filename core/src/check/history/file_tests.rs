@@ -156,3 +156,27 @@ fn each_model_is_recognised_by_its_calls_and_read_again_as_it_is_written() {
     assert_eq!(own[0].to_string(), r#"move {"to":"b"} → [1.5,"9007199254740993"]"#);
     assert_eq!(read(&lines::write(&own), Model::Own).unwrap().operations, own);
 }
+
+#[test]
+fn a_column_of_keys_is_found_in_any_case_and_leading_zeros_count() {
+    let table = "Process,Type,F,Value,Account\n0,invoke,write,007,a\n0,ok,write,007,a\n";
+    let options = Options { key: Some("Account".into()), ..Options::default() };
+    let file = File::read(table.as_bytes(), &options).unwrap();
+    assert_eq!(file.history.operations[0].to_string(), "a: write 007");
+}
+
+#[test]
+fn a_write_that_ends_with_another_key_is_refused() {
+    let text =
+        "{:process 0 :type :invoke :f :write :value [1 5]}\n{:process 0 :type :ok :f :write :value [2 5]}";
+    assert!(said(text, &Options::default()).contains("the key of the call"));
+}
+
+#[test]
+fn a_client_that_calls_again_before_its_answer_is_saved_as_events_that_can_be_read() {
+    let mut operations = File::read(EDN.as_bytes(), &Options::default()).unwrap().history.operations;
+    (operations[0].returned, operations[1].process) = (None, 0);
+    let mut again = told(jepsen::write(&operations).as_bytes());
+    again.sort();
+    assert_eq!(again, ["read → 10", "write 10 → ?"]);
+}

@@ -31,6 +31,7 @@ use super::syntax::Reader;
 use super::table::Table;
 use super::{History, Malformed};
 use crate::check::linearizable::{Call, Model, Operation, Reply, Value};
+use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -186,6 +187,7 @@ pub fn write(operations: &[Operation]) -> String {
     }
     // What happens at one time overlaps, so calls come first.
     events.sort_unstable();
+    let processes = sequential_processes(operations, &events);
     let mut text = String::new();
     for (index, (at, is_end, place)) in events.into_iter().enumerate() {
         let operation = &operations[place];
@@ -198,7 +200,7 @@ pub fn write(operations: &[Operation]) -> String {
         };
         let (f, value) = f_and_value(operation, is_end);
         let value = if keyed { format!("[{} {value}]", written(&operation.key)) } else { value };
-        let process = operation.process;
+        let process = processes[place];
         // Writing to a string cannot fail.
         let _ = writeln!(
             text,
@@ -206,6 +208,27 @@ pub fn write(operations: &[Operation]) -> String {
         );
     }
     text
+}
+
+/// Returns the process to write for each operation. Jepsen allows a process one open call, so a client that calls again before its
+/// answer goes on under a new number. An event is a time, whether it is an answer, and the place of its operation.
+fn sequential_processes(operations: &[Operation], events: &[(u64, bool, usize)]) -> Vec<u64> {
+    let mut processes: Vec<u64> = operations.iter().map(|operation| operation.process).collect();
+    let taken: BTreeSet<u64> = processes.iter().copied().collect();
+    let mut unused = (0..).filter(|number| !taken.contains(number));
+    let (mut current, mut open) = (BTreeMap::new(), BTreeSet::new());
+    for &(_, is_end, place) in events {
+        if is_end {
+            open.remove(&processes[place]);
+            continue;
+        }
+        let process = current.entry(processes[place]).or_insert(processes[place]);
+        while !open.insert(*process) {
+            *process = unused.next().expect("there are more numbers than operations");
+        }
+        processes[place] = *process;
+    }
+    processes
 }
 
 /// Returns the `:f` and the `:value` to write for an operation's call or, with `is_end`, for its completion.

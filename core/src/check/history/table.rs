@@ -39,6 +39,10 @@ impl<'a> Table<'a> {
         reading: &mut Reading<'_>,
         mut take: impl FnMut(&mut Reading<'_>, &Datum<'_>, usize) -> Result<(), Wrong>,
     ) -> Result<(), Malformed> {
+        // Column names count in any case, also that of the keys.
+        for name in self.names.iter_mut().filter(|name| name.eq_ignore_ascii_case(reading.key)) {
+            *name = reading.key.into();
+        }
         while !self.rows.is_empty() {
             let offset = reading.text.len() - self.rows.len();
             let wrong = |expected: String, found: &str| Malformed::at(reading.text, offset, expected, found);
@@ -52,7 +56,7 @@ impl<'a> Table<'a> {
                 Some(_) => reading.has_events = true,
             }
             if row.iter().any(|cell| is_ambiguous(cell.trim())) {
-                reading.note("Numbers such as 1.000, 1,5 or 1 000 differ by country, so they are compared as they are written. For a priority queue, save them without separators.");
+                reading.note("Numbers such as 1.000, 1,5, 1 000 or 007 can be read in two ways, so they are compared as they are written. For a priority queue, save them without separators and leading zeros.");
             }
             let fields = self.names.iter().zip(&row).filter(|(_, cell)| !cell.trim().is_empty());
             let map =
@@ -73,12 +77,12 @@ fn datum(cell: &str) -> Datum<'_> {
     }
 }
 
-/// Returns true for a number with a decimal comma, or with what may separate thousands.
+/// Returns true for a number with a decimal comma, with leading zeros, or with what may separate thousands.
 fn is_ambiguous(cell: &str) -> bool {
     const SEPARATORS: [char; 6] = ['.', ',', '\'', ' ', '\u{a0}', '\u{202f}'];
     let groups: Vec<&str> = cell.trim_start_matches('-').split(SEPARATORS).collect();
     let is_plain = match groups[..] {
-        [_] => true,
+        [whole] => whole == "0" || !whole.starts_with('0'),
         [whole, fraction] => cell.contains('.') && (whole == "0" || whole.len() > 3 || fraction.len() != 3),
         _ => false,
     };

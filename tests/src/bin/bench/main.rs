@@ -27,6 +27,9 @@ use measure::{Row, median};
 /// The name of a group of benchmarks, and the function that measures it.
 type Group = (&'static str, fn() -> Vec<Row>);
 
+#[global_allocator]
+static MEMORY: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
 fn main() {
     let wanted: Vec<String> = std::env::args().skip(1).collect();
     let groups: [Group; 11] = [

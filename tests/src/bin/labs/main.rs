@@ -13,6 +13,9 @@ use std::io::{self, Write};
 use std::process::ExitCode;
 use table::Table;
 
+#[global_allocator]
+static MEMORY: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
 fn main() -> ExitCode {
     let done = args::parse().map_err(Failed::Asked).and_then(|args| match args.command {
         Command::Help => say(args::USAGE),

@@ -15,6 +15,9 @@ use splitbrain::swarm::{Plan, Run};
 use std::io::{self, Write};
 use std::process::ExitCode;
 
+#[global_allocator]
+static MEMORY: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
 fn main() -> ExitCode {
     let args = match args::parse() {
         Ok(args) => args,

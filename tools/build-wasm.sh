@@ -14,7 +14,7 @@ rm -rf "$bound" && mkdir -p "$bound"
 # source files. The path of cargo's folder is replaced, because the bytes must not depend on the machine.
 cargo build --locked --package splitbrain-web --package splitbrain-extras --package splitbrain-script --lib \
     --target wasm32-unknown-unknown --profile wasm \
-    --config "target.wasm32-unknown-unknown.rustflags=['--remap-path-prefix=${CARGO_HOME:-$HOME/.cargo}=cargo', '-Cllvm-args=-inline-threshold=40']"
+    --config "target.wasm32-unknown-unknown.rustflags=['--remap-path-prefix=${CARGO_HOME:-$HOME/.cargo}=cargo', '-Cllvm-args=-inline-threshold=100']"
 
 # Creates NAME.js, NAME.d.ts and NAME_bg.wasm of each.
 cargo run --locked --manifest-path tools/bindgen/Cargo.toml --target-dir target/bindgen -- "$bound" \

@@ -183,7 +183,7 @@ $(OUT)/promises.ok: $(RUST) $(ELEMENT) $(CLI) $(PAGE) $(wildcard web/pkg/*.json 
 		env CHROME="$$(tools/browser.sh)" $(BIN)/vitest run --root tests/released
 
 $(OUT)/page.ok: $(DIST) $(CLI) $(call files,tests/page) tools/serve.mjs
-	@$(stage) "the page in a real browser" env CHROME="$$(tools/browser.sh)" $(BIN)/vitest run --root tests/page
+	@$(stage) "the page in a real browser" env CHROME="$$(tools/browser.sh --headless)" $(BIN)/vitest run --root tests/page
 
 $(OUT)/first-load.ok: $(DIST) tools/first-load.mjs tools/serve.mjs
 	@$(stage) "the first load is small enough" env CHROME="$$(tools/browser.sh)" node tools/first-load.mjs

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Prints the path of an installed Chromium or Chrome, with --driver the path of its chromedriver, and with --firefox
 # that of Firefox. The environment variables CHROME, CHROMEDRIVER and FIREFOX have priority.
+# --headless prefers the build of Chromium without windows, in which a visit takes half the CPU time.
 set -euo pipefail
 
 first() {
@@ -15,6 +16,9 @@ first() {
 if [ "${1:-}" = --driver ]; then
     first "${CHROMEDRIVER:-}" chromedriver /usr/lib/chromium/chromedriver /usr/lib/chromium-browser/chromedriver && exit
     echo "  chromedriver is missing: install the package chromium-driver (Debian), chromium-chromedriver (Ubuntu, Alpine), chromedriver (brew)" >&2
+elif [ "${1:-}" = --headless ]; then
+    first "${CHROME:-}" chromium-headless-shell chrome-headless-shell || exec "$0"
+    exit
 elif [ "${1:-}" = --firefox ]; then
     first "${FIREFOX:-}" firefox-esr firefox "/Applications/Firefox.app/Contents/MacOS/firefox" && exit
     echo "  no Firefox found: install it, or set FIREFOX to its path" >&2

@@ -125,6 +125,12 @@ browser() {
     [ "$missing" -eq 0 ] || give_up "The tests that run in a browser need both."
 }
 
+# The tests also run without it, more slowly.
+headless_shell() {
+    [ -n "${CHROME:-}" ] || has chromium-headless-shell || ! apt-cache show chromium-headless-shell >/dev/null 2>&1 ||
+        apt_install "Chromium without windows, for the tests of the page" chromium-headless-shell
+}
+
 firefox() {
     tools/browser.sh --firefox >/dev/null 2>&1 && return
     apt_install "Firefox, in which the element is tested too" firefox-esr
@@ -141,7 +147,7 @@ for part in "$@"; do
         semver-checks) semver_checks ;;
         node) node_js ;;
         go) go_lang ;;
-        browser) browser ;;
+        browser) browser; headless_shell ;;
         firefox) firefox ;;
         *) give_up "setup.sh does not know '$part'; it knows rust, wasm-target, clang, wasm-bindgen, wasm-pack, semver-checks, node, go, browser and firefox." ;;
     esac

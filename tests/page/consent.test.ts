@@ -185,7 +185,7 @@ test("what is not seen in code is marked, with and without the editor", async ({
   const page = await arrive({ hash });
   await page.locator("sb-foreign .cm-specialChar").waitFor();
 
-  const without = await arrive({ excused: /ERR_FAILED/, serviceWorkers: "block" });
+  const without = await arrive({ excused: /ERR_FAILED/ });
   await without.context().route(/assets\/code-/, (route) => route.abort());
   await without.goto(without.url() + hash);
   await without.locator("sb-foreign pre").getByText("/* • */ function map").waitFor();

@@ -66,7 +66,7 @@ for (const size of EVERY_SIZE) {
 }
 
 test("after the first visit a tutorial needs no network", async ({ arrive }) => {
-  const page = await arrive({ hash: "learn/raft.html" });
+  const page = await arrive({ serviceWorkers: "allow", hash: "learn/raft.html" });
   // All files are kept, the stories and their engine too.
   await until(
     () => page.evaluate(async () => (await (await caches.open("splitbrain")).keys()).map(({ url }) => url).join()),

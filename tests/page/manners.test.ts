@@ -62,7 +62,7 @@ test("a finger does what a mouse does: taps select and crash, a stroke parts the
 });
 
 test("after the first visit the page works without a network", async ({ arrive }) => {
-  const page = await arrive();
+  const page = await arrive({ serviceWorkers: "allow" });
   await Lab.at(page);
   await page.evaluate(async () => {
     await navigator.serviceWorker.ready;

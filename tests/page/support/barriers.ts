@@ -5,7 +5,7 @@ import type { Page } from "playwright-core";
 
 /** What axe-core calls serious or critical, or all that it finds. */
 export async function barriers(page: Page, all = false): Promise<string[]> {
-  await page.evaluate(axe.source);
+  if (!(await page.evaluate(() => "axe" in window))) await page.evaluate(axe.source);
   return page.evaluate(async (all) => {
     const { axe } = window as unknown as { axe: typeof import("axe-core") };
     const { violations } = await axe.run(document, { resultTypes: ["violations"] });

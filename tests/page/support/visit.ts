@@ -61,7 +61,8 @@ export function visits(): Visits {
   const pages: Page[] = [];
   const home = new URL(inject("address"));
   const arrive: Arrive = async ({ size = "desk", hash = "", excused, first = false, ...options } = {}) => {
-    const context = await (await browser()).newContext({ viewport: SIZES[size], ...options });
+    // The service worker would copy the whole page into each new profile. The tests of use without a network allow it.
+    const context = await (await browser()).newContext({ viewport: SIZES[size], serviceWorkers: "block", ...options });
     context.setDefaultTimeout(45_000);
     await context.addInitScript(() => {
       document.addEventListener("securitypolicyviolation", (event) => {

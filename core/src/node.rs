@@ -26,7 +26,7 @@ impl NodeId {
     }
 }
 
-/// Writes `n3`. The lab has friendlier names for people.
+/// Writes `n3`. A cluster's roster has the names that users see, such as `S4`.
 impl fmt::Display for NodeId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "n{}", self.0)
@@ -68,7 +68,7 @@ pub trait Node: Clone + Debug + Eq {
     /// Returns what checkers and the page see of the node now.
     fn view(&self) -> Self::View;
 
-    /// The name by which people fire or postpone a timer.
+    /// Returns the name by which users fire or postpone a timer.
     fn timer_name(timer: Self::Timer) -> String {
         alloc::format!("{timer:?}")
     }
@@ -122,7 +122,7 @@ pub enum Effect<N: Node> {
     /// Start a timer, or start it again. The world draws the delay from the range, both ends included, on the node's own
     /// clock.
     SetTimer {
-        /// Which timer.
+        /// The timer.
         which: N::Timer,
         /// The shortest and the longest delay.
         within: (Span, Span),
@@ -174,7 +174,7 @@ pub struct Kind {
     pub class: u8,
     /// Its name, such as `vote request`. Several kinds may have the same name.
     pub name: &'static str,
-    /// The letter on its mark on the page: a plus or a minus for replies. A message that only says that its sender lives has none.
+    /// The letter on its mark on the page: a plus or a minus for replies. A heartbeat has none.
     pub letter: &'static str,
     /// True if it answers another message: a link may treat requests and replies differently.
     pub is_reply: bool,

@@ -31,7 +31,7 @@ pub struct Violation {
     pub at: Micros,
     /// The names of the nodes.
     pub r#where: String,
-    /// What happened.
+    /// A sentence that describes the violation.
     pub why: String,
 }
 

@@ -27,7 +27,7 @@ pub struct Client {
     pub locks: Vec<Lock>,
     /// The operation for which it waits.
     pub pending: Option<Pending>,
-    /// How many operations are queued behind that one.
+    /// The number of operations that are queued behind that one.
     pub queued: u32,
 }
 
@@ -38,15 +38,15 @@ pub struct Load {
     pub every: Micros,
     /// The number of different keys.
     pub keys: u32,
-    /// How many operations in a thousand are writes.
+    /// The share of operations that are writes, per mille.
     pub writes: u32,
-    /// How many operations in a thousand always use the first key.
+    /// The share of operations that always use the first key, per mille.
     pub hot: u32,
-    /// How many writes in a thousand are compare-and-set operations.
+    /// The share of writes that are compare-and-set operations, per mille.
     pub cas: u32,
-    /// How many writes in a thousand are deletions.
+    /// The share of writes that are deletions, per mille.
     pub deletes: u32,
-    /// In place of how many operations in a thousand it takes a lock, or gives it back.
+    /// The share of operations that take or release a lock instead, per mille.
     pub locks: u32,
 }
 
@@ -55,7 +55,7 @@ pub struct Load {
 pub struct Lock {
     /// Its key.
     pub key: String,
-    /// How far the client is with it, for example `has it`.
+    /// The client's progress with the lock, for example `has it`.
     pub state: &'static str,
     /// True if the client holds it.
     pub held: bool,
@@ -68,11 +68,11 @@ pub struct Pending {
     pub number: u64,
     /// The operation as users type it, for example `put x 1`.
     pub text: String,
-    /// How often it was sent.
+    /// The number of times that it was sent.
     pub attempt: u32,
     /// The server that was asked last, or that will be asked next.
     pub to: NodeId,
-    /// When it was first sent.
+    /// The time at which it was first sent.
     pub since: Micros,
 }
 

@@ -1,4 +1,4 @@
-//! How values cross between JavaScript and Rust: with `serde-wasm-bindgen`, both ways.
+//! Converts values between JavaScript and Rust, with `serde-wasm-bindgen`.
 //!
 //! A foreign value may be an object whose getter throws, or a proxy. An exception that unwinds through a call of ours would leave the
 //! playground borrowed for ever. So JavaScript's own `structuredClone` makes plain data of the value first, and its exception is
@@ -41,8 +41,8 @@ pub(crate) fn take<T: DeserializeOwned>(what: &str, value: &JsValue) -> Result<T
     json::understand(value).map_err(|error| wrong(error.to_string()))
 }
 
-/// Converts a value into a JavaScript value. What may be absent is `null`. A map is a `Map`: in an object, a key such as `__proto__`
-/// would do harm.
+/// Converts a value into a JavaScript value. `None` becomes `null`. A map becomes a `Map`, because a key such as `__proto__` would do
+/// harm in an object.
 pub(crate) fn give<T: Serialize + ?Sized>(value: &T) -> Result<JsValue, Mistake> {
     let serializer = serde_wasm_bindgen::Serializer::new().serialize_missing_as_null(true);
     value.serialize(&serializer).map_err(|error| Mistake(format!("this cannot be shown: {error}")))

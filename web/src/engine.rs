@@ -32,7 +32,7 @@ pub fn set_interpreter(
     Ok(())
 }
 
-/// The interpreter that is set at the time of each call.
+/// Forwards each call to the JavaScript function that [`set_interpreter`] set last.
 struct Foreign;
 
 #[derive(Serialize)]

@@ -1,30 +1,30 @@
-//! What people can bring about in free play, and what of it has happened in a run.
+//! Feats: instructive events that a user can cause in free play, and which of them have happened in a run.
 
 use crate::run::Run;
 use serde::Serialize;
 use tsify::Tsify;
 
-/// Something that a person can bring about, such as a split vote.
+/// An instructive event that a user can cause, such as a split vote.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
 pub struct Feat {
     /// The name of the feat.
     pub name: &'static str,
     /// The section of the paper that explains it.
     pub section: &'static str,
-    /// What the person has managed.
+    /// The sentence that announces the feat to the user.
     pub sentence: &'static str,
-    /// How to bring it about.
+    /// Instructions for causing the feat.
     pub hint: &'static str,
-    /// How it happened in this run, up to the present moment; null if it did not.
+    /// Its occurrence in this run, up to the present moment; null if it has not happened.
     pub managed: Option<Managed>,
 }
 
-/// How a feat happened.
+/// The occurrence of a feat.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
 pub struct Managed {
     /// The number of the step.
     pub step: u64,
-    /// What happened, in a few sentences.
+    /// A description in a few sentences.
     pub text: String,
 }
 

@@ -18,13 +18,13 @@ pub struct Flight {
     pub from: NodeId,
     /// Its receiver.
     pub to: NodeId,
-    /// When it left.
+    /// The time at which it was sent.
     pub sent_at: Micros,
-    /// When it arrives, or would arrive if it were not lost; null while it is held.
+    /// The time at which it arrives, or would arrive if it were not lost; null while it is held.
     pub arrives_at: Option<Micros>,
-    /// When the rest of its way began, which it travels at one pace.
+    /// The time since which it has moved at its present speed.
     pub leg_since: Micros,
-    /// Where it was then, in thousandths of its way. A held message stays there.
+    /// Its position at that time, in thousandths of its way. A held message stays there.
     pub leg_from: u16,
     /// True if it will be lost on the way.
     pub lost: bool,

@@ -32,7 +32,7 @@ pub struct Frame {
     pub members: Members,
     /// The latest event in one sentence.
     pub headline: String,
-    /// What the event means, or what the user can try next.
+    /// An explanation of the event, or a suggestion what to try next.
     pub hint: String,
     /// The section of the paper that has the relevant rule.
     pub section: Option<&'static str>,
@@ -50,7 +50,7 @@ pub struct Frame {
     pub links: Vec<Link>,
     /// The links whose quality differs from the run's configuration.
     pub qualities: Vec<LinkQuality>,
-    /// How many properties hold and how many are violated.
+    /// The number of properties that hold and that are violated.
     pub verdict: Verdict,
     /// The job that is running, or the last job that ran.
     pub job: Option<Job>,
@@ -59,9 +59,9 @@ pub struct Frame {
 /// The members of the cluster. The other servers stand by.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
 pub struct Members {
-    /// Those that vote.
+    /// The servers that vote.
     pub voters: Vec<NodeId>,
-    /// While a joint change is under way: those that vote after it. Until then a decision needs a majority of both. Otherwise null.
+    /// The servers that will vote after the present joint change, or null. Until then a decision needs a majority of both sets.
     pub next: Option<Vec<NodeId>>,
 }
 
@@ -72,7 +72,7 @@ pub struct Link {
     pub from: NodeId,
     /// The receiver.
     pub to: NodeId,
-    /// What happens to messages on this link.
+    /// The state of the link.
     pub state: Closed,
 }
 
@@ -86,11 +86,11 @@ pub struct LinkQuality {
     /// The shortest and the longest time that a message takes.
     #[tsify(type = "[Micros, Micros]")]
     pub latency: (Micros, Micros),
-    /// How many messages are lost.
+    /// The share of messages that are lost.
     pub loss: u32,
-    /// How many messages arrive twice.
+    /// The share of messages that arrive twice.
     pub duplication: u32,
-    /// How many messages are delayed, so that later ones overtake them.
+    /// The share of messages that are delayed, so that later ones overtake them.
     pub reordering: u32,
 }
 
@@ -107,9 +107,9 @@ pub enum Closed {
 /// The number of properties that hold and that are violated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Tsify)]
 pub struct Verdict {
-    /// How many of the checked properties have held so far.
+    /// The number of checked properties that have held so far.
     pub holds: u32,
-    /// How many properties are violated.
+    /// The number of properties that are violated.
     pub broken: u32,
 }
 

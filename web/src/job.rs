@@ -25,8 +25,7 @@ pub struct JobInput {
     pub app: Program,
     /// The number of reduce tasks, and so of output files: 1 to 1,000.
     pub reduce_tasks: u32,
-    /// How an input is divided into records for the map function: the whole input is one record, or each line is one. The
-    /// default is whole inputs.
+    /// The records that the map function gets: whole inputs, which is the default, or single lines.
     #[serde(default)]
     #[tsify(optional, type = "\"whole\" | \"lines\"")]
     pub records: Records,
@@ -50,7 +49,7 @@ pub struct Text {
     pub name: String,
     /// Its text.
     pub text: String,
-    /// True if every page has this text. A script then contains only its hash.
+    /// True if this text is bundled with the page. A script then contains only its hash.
     #[serde(default)]
     #[tsify(optional)]
     pub bundled: bool,
@@ -69,23 +68,23 @@ pub struct Job {
     /// The stage that the job has reached.
     #[tsify(type = "\"loading\" | \"map\" | \"reduce\" | \"done\" | \"failed\"")]
     pub phase: Stage,
-    /// How many inputs are in the shared file system.
+    /// The number of inputs that are in the shared file system.
     pub loaded: u32,
     /// The map tasks, by number.
     pub maps: Vec<Task>,
     /// The reduce tasks, by number.
     pub reduces: Vec<Task>,
-    /// When the job was submitted.
+    /// The time at which the job was submitted.
     pub submitted_at: Micros,
-    /// When the job ended.
+    /// The time at which the job ended.
     pub done_at: Option<Micros>,
-    /// How many times a task became idle again because of a time-out.
+    /// The number of times that a task became idle again because of a time-out.
     pub reissued: u32,
-    /// How many backup attempts were started.
+    /// The number of backup attempts that were started.
     pub backups: u32,
-    /// How many completed maps ran again because their output was lost.
+    /// The number of completed maps that ran again because their output was lost.
     pub lost: u32,
-    /// Why the job failed, if it did.
+    /// The reason why the job failed, if it did.
     pub failure: Option<Failure>,
     /// The counters of the completed tasks.
     pub counters: Vec<Counter>,
@@ -96,14 +95,14 @@ pub struct Job {
     pub unportable: bool,
 }
 
-/// Why a job failed.
+/// The reason why a job failed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
 pub struct Failure {
     /// A sentence that says what was wrong.
     pub message: String,
     /// The task that failed.
     pub task: String,
-    /// What kind of failure it is.
+    /// The kind of failure.
     #[tsify(
         type = "\"program\" | \"thrown\" | \"wrong\" | \"fuel\" | \"output\" | \"nondeterministic\" | \"memory\" | \"stack\" | \"unavailable\""
     )]
@@ -135,7 +134,7 @@ pub struct Task {
     pub backup: Option<NodeId>,
     /// The number of the last attempt.
     pub attempt: u32,
-    /// How often the program failed in this task.
+    /// The number of times that the program failed in this task.
     pub failures: u32,
     /// The name of its input (for a map) or of its output file (for a reduce).
     pub input: String,
@@ -148,7 +147,7 @@ pub struct Worker {
     pub task: Option<Assignment>,
     /// Its present activity in a few words.
     pub doing: String,
-    /// How many attempts it has finished since it booted.
+    /// The number of attempts that it has finished since it booted.
     pub done: u32,
     /// The computing speed in percent of the usual speed.
     pub speed: u32,
@@ -165,7 +164,7 @@ pub struct Assignment {
     pub number: u32,
     /// The number of the attempt.
     pub attempt: u32,
-    /// When the worker received it.
+    /// The time at which the worker received it.
     pub started_at: Micros,
 }
 
@@ -184,7 +183,7 @@ impl JobInput {
         })
     }
 
-    /// Returns the hashes of the texts that every page has.
+    /// Returns the hashes of the texts that are bundled with the page.
     pub(crate) fn bundled(&self) -> impl Iterator<Item = Hash> {
         let bundled = self.inputs.iter().filter(|input| input.bundled);
         bundled.map(|input| mapreduce::Bytes::from(input.text.as_str()).hash())

@@ -30,8 +30,8 @@ impl Playground {
         }
     }
 
-    /// Runs a job in one place, one task after another and without a cluster. Returns the problem of its program, or undefined if
-    /// there is none. If the job skips bad records, a problem with a record is none.
+    /// Runs a job sequentially, without a cluster. Returns the problem of its program, or undefined if there is none. A failure on a
+    /// single record is not reported if the job skips bad records.
     #[wasm_bindgen(js_name = tryJob, unchecked_return_type = "ScriptProblem | undefined")]
     pub fn try_job(&self, #[wasm_bindgen(unchecked_param_type = "JobInput")] job: &JsValue) -> Answer {
         let input: job::JobInput = take("a job", job)?;
@@ -44,7 +44,7 @@ impl Playground {
         }
     }
 
-    /// Runs a job in one place, one task after another and without a cluster. Returns the lines of its output.
+    /// Runs a job sequentially, without a cluster. Returns the lines of its output.
     #[wasm_bindgen(js_name = runLocally)]
     pub fn run_locally(
         #[wasm_bindgen(unchecked_param_type = "JobInput")] job: &JsValue,
@@ -115,11 +115,11 @@ pub struct Attempt {
     pub worker: NodeId,
     /// True if another worker was working on the task when this attempt began.
     pub backup: bool,
-    /// When it began.
+    /// The time at which the attempt began.
     pub from: Micros,
-    /// When the worker finished the attempt or crashed.
+    /// The time at which the worker finished the attempt or crashed.
     pub to: Option<Micros>,
-    /// When the attempt reached its time-out.
+    /// The time at which the attempt timed out.
     pub overdue_at: Option<Micros>,
     /// The result of the attempt.
     #[tsify(type = "\"running\" | \"committed\" | \"late\" | \"failed\" | \"crashed\" | \"lost\"")]

@@ -35,14 +35,14 @@ pub struct LogRow {
     pub durable_index: u64,
     /// The entries in this section.
     pub entries: Vec<Entry>,
-    /// What the log has lost last; none if it has lost nothing, or has everything again.
+    /// The entries that the log lost last; none if it has lost nothing, or has all of them again.
     pub lost: Option<Lost>,
 }
 
 /// Entries that a server's log no longer has.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
 pub struct Lost {
-    /// When the log lost them.
+    /// The time at which the log lost them.
     pub at: Micros,
     /// The step in which it lost them.
     pub step: u64,

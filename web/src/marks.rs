@@ -34,10 +34,10 @@ pub struct Mark {
     pub text: String,
 }
 
-/// What will happen next if nobody acts.
+/// A forecast of the run, which holds if the user does not act.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
 pub struct Ahead {
-    /// The time up to which it is known.
+    /// The time up to which the forecast goes.
     pub until: Micros,
     /// The marks that the timeline will get.
     pub marks: Vec<Mark>,

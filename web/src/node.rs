@@ -23,9 +23,9 @@ pub struct Node {
     /// The kind of node.
     #[tsify(type = "string")]
     pub kind: Kind,
-    /// Whether it is up, down or paused.
+    /// Its status: up, down or paused.
     pub status: State,
-    /// How often it has booted.
+    /// The number of times that it has booted.
     pub incarnation: u64,
     /// The timers that are running.
     pub timers: Vec<Timer>,
@@ -33,7 +33,7 @@ pub struct Node {
     pub writes: Vec<Write>,
     /// Additional time that the node needs to handle a message.
     pub slow: Micros,
-    /// How much its clock is too fast, in parts per million; negative if it is too slow.
+    /// The drift of its clock, in parts per million: positive if it is too fast.
     pub drift: i32,
     /// The shortest and the longest time that a disk write takes.
     #[tsify(type = "[Micros, Micros]")]
@@ -52,11 +52,11 @@ pub struct Node {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[tsify(optional)]
     pub client: Option<Client>,
-    /// What a node of a kind shows that the page has no drawing for.
+    /// The state of a node whose kind has no special drawing on the page.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[tsify(optional)]
     pub shown: Option<Shown>,
-    /// What a person can ask of the node: names for the action `ask`, and titles.
+    /// The requests that a user can make to the node with the action `ask`.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[tsify(optional)]
     pub asks: Vec<Asked>,
@@ -70,10 +70,10 @@ pub struct Node {
     pub worker: Option<Worker>,
 }
 
-/// The state of a node of any kind.
+/// A node's state in a generic form, which the page can draw without knowing the kind of node.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
 pub struct Shown {
-    /// What the node does, in a word or two.
+    /// The node's role or activity, in a word or two.
     pub role: String,
     /// The number that colours the node.
     pub number: u64,
@@ -81,12 +81,12 @@ pub struct Shown {
     pub fields: Vec<(String, String)>,
 }
 
-/// Something that a person can ask of a node.
+/// A request that a user can make to a node by name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Tsify)]
 pub struct Asked {
     /// Its name, as the action `ask` takes it.
     pub name: &'static str,
-    /// Its name on a button.
+    /// The label of its button.
     pub title: &'static str,
 }
 
@@ -122,9 +122,9 @@ pub enum State {
 pub struct Timer {
     /// The name, as the actions `fire` and `postpone` use it.
     pub name: String,
-    /// When it was set.
+    /// The time at which it was set.
     pub armed_at: Micros,
-    /// When it fires.
+    /// The time at which it fires.
     pub fires_at: Micros,
 }
 
@@ -132,9 +132,9 @@ pub struct Timer {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub struct Write {
-    /// When the node began the write.
+    /// The time at which the node began the write.
     pub started_at: Micros,
-    /// When the write will be durable; null while the disk is stalled.
+    /// The time at which the write will be durable; null while the disk is stalled.
     pub done_at: Option<Micros>,
     /// A few words that say what is written.
     pub what: String,

@@ -21,7 +21,7 @@ pub struct Way {
     pub number: u64,
     /// The operation as users type it, for example `put x 1`.
     pub text: String,
-    /// When the client called it.
+    /// The moment at which the client called it.
     pub called: When,
     /// The servers to which the client sent it.
     pub attempts: Vec<Station>,
@@ -66,7 +66,7 @@ pub struct Logged {
     pub index: u64,
     /// Its term.
     pub term: u64,
-    /// When it was added to the log.
+    /// The time at which it was added to the log.
     pub at: Micros,
     /// The step in which it was added.
     pub step: u64,
@@ -79,7 +79,7 @@ pub struct Answer {
     pub node: NodeId,
     /// True if the reply says that the operation is done; false if it only names the leader to ask.
     pub done: bool,
-    /// When the reply was sent.
+    /// The time at which the reply was sent.
     pub at: Micros,
     /// The step in which it was sent.
     pub step: u64,
@@ -90,13 +90,13 @@ pub struct Answer {
 pub struct Returned {
     /// The reply.
     pub reply: String,
-    /// When the client received it.
+    /// The time at which the client received it.
     pub at: Micros,
     /// The step in which the client received it.
     pub step: u64,
 }
 
-/// How clients were served over time, in periods of equal length. The lists have one item for each period.
+/// Statistics of the answers to clients, in periods of equal length. The lists have one item for each period.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
 pub struct Service {
     /// The length of a period.

@@ -130,8 +130,8 @@ impl Playground {
         Ok(give(&self.run.act(act)?)?)
     }
 
-    /// Starts a branch that goes as a script does, and stands where it leaves the present branch: seek from there. The script must
-    /// be of a run that began as this one. `label` is what the branch is called. `texts` are as in `fromScript`.
+    /// Creates a branch named `label` with the acts of a script, and goes to the moment at which it leaves the present branch. Call
+    /// `seek` next. The script must have the same config as this run. `texts` are as in `fromScript`.
     #[wasm_bindgen(js_name = branchAs, unchecked_return_type = "Moment")]
     pub fn branch_as(
         &mut self,
@@ -217,7 +217,7 @@ impl Playground {
         Ok(give(&checks::checks(&self.run))?)
     }
 
-    /// Returns what a person can bring about in free play, and how each of it happened in this run.
+    /// Returns all feats, the instructive events that a user can cause in free play, with their occurrences in this run.
     #[wasm_bindgen(unchecked_return_type = "Feat[]")]
     pub fn feats(&self) -> Answer {
         Ok(give(&feats::feats(&self.run))?)
@@ -231,7 +231,7 @@ impl Playground {
         Ok(give(&marks::marks(&self.run, since))?)
     }
 
-    /// Looks ahead: returns the marks that will follow up to a time if nobody acts before. The run stays where it is.
+    /// Returns the marks that will follow up to a time if the user does not act before. The run stays where it is.
     #[wasm_bindgen(unchecked_return_type = "Ahead")]
     pub fn ahead(
         &self,

@@ -17,7 +17,7 @@ pub struct Rule {
     pub sentence: &'static str,
     /// The protocol to which the rule belongs.
     pub protocol: &'static str,
-    /// What the rule protects: safety, liveness or cost.
+    /// The kind of guarantee that the rule protects: safety, liveness or cost.
     #[tsify(type = "\"safety\" | \"liveness\" | \"cost\"")]
     pub kind: Promise,
     /// True if the rule is on now.

@@ -20,7 +20,7 @@ pub struct Run {
     timeline: Timeline<Watch>,
     /// The action with which each branch began, except for the first branch.
     labels: Vec<String>,
-    /// The hashes of texts that every page has. A script contains only the hashes of these texts.
+    /// The hashes of the texts that are bundled with the page. A script contains only the hashes of these texts.
     bundled: BTreeSet<Hash>,
     trip: Option<Trip>,
 }
@@ -54,8 +54,8 @@ impl Run {
         Ok(Run::of(Timeline::from_script(script)?, bundled))
     }
 
-    /// Starts a branch that goes as a script does, and stands where it leaves the present branch. The script must be of a run
-    /// that began as this one. `label` is what the branch is called.
+    /// Creates a branch named `label` with the acts of a script, and goes to the moment at which it leaves the present branch. The
+    /// script must have the same config as this run.
     pub fn branch(&mut self, json: &str, texts: Vec<String>, label: String) -> Result<Moment, Mistake> {
         let mut script = Script::<Watch>::from_json(json).map_err(|error| Mistake(error.0))?;
         let config = self.timeline.config();
@@ -67,7 +67,7 @@ impl Run {
         Ok(self.now())
     }
 
-    /// Returns the timeline alone, for those who only look at a run.
+    /// Returns the timeline, and drops the data for the page.
     pub fn into_timeline(self) -> Timeline<Watch> {
         self.timeline
     }

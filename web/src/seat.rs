@@ -1,5 +1,5 @@
-//! The program that takes the servers' seats, for runs whose servers are a user's. This module does not know how to run one: the
-//! labs do, which contain this whole crate and set it here.
+//! Holds the guest, a user's own Raft program, for the runs whose config names one. This crate cannot run a guest. The extras module
+//! can: it includes this crate, and sets the guest here.
 
 use splitbrain::protocols::kv::Guests;
 use std::cell::RefCell;
@@ -8,7 +8,7 @@ thread_local! {
     static SEATED: RefCell<Option<Guests>> = const { RefCell::new(None) };
 }
 
-/// Sets the program for the runs that are opened from now on.
+/// Sets the guest for the runs that are opened from now on.
 pub fn seat(guests: Option<Guests>) {
     SEATED.set(guests);
 }

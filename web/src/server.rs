@@ -41,7 +41,7 @@ pub struct Server {
     pub base_term: u64,
     /// The size of that snapshot, in bytes.
     pub snapshot_bytes: u64,
-    /// How many bytes have arrived of a snapshot that is sent in chunks; null if no snapshot is arriving.
+    /// The number of bytes received of a snapshot that is sent in chunks; null if no snapshot is arriving.
     pub receiving: Option<u64>,
     /// For a candidate: the servers that it asked for a vote, and their replies.
     pub votes: Vec<Ballot>,
@@ -71,7 +71,7 @@ pub enum Role {
     Leader,
 }
 
-/// What a candidate knows of a voter.
+/// The state of a candidate's request for one vote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Tsify)]
 pub struct Ballot {
     /// The voter.
@@ -81,7 +81,7 @@ pub struct Ballot {
     pub vote: &'static str,
 }
 
-/// What a leader knows of a follower.
+/// A leader's record of one follower's log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub struct FollowerProgress {
@@ -91,7 +91,7 @@ pub struct FollowerProgress {
     pub next_index: u64,
     /// The highest index that is known to be replicated on the follower.
     pub match_index: u64,
-    /// How the leader sends entries to this follower.
+    /// The mode in which the leader sends entries to this follower.
     #[tsify(type = "\"replicating\" | \"probing\" | \"installing\"")]
     pub sending: &'static str,
 }
@@ -100,7 +100,7 @@ pub struct FollowerProgress {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub struct Durable {
-    /// False if a user's program saved the state. Only that program can read it, so the other fields say nothing.
+    /// False if a guest, a user's own Raft, saved the state. Only the guest can read it, so the other fields mean nothing.
     pub known: bool,
     /// The current term.
     pub term: u64,

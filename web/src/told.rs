@@ -21,11 +21,11 @@ const CAUSES: usize = 64;
 pub struct ToldStep {
     /// The number of the step.
     pub number: u64,
-    /// When it happened.
+    /// The time of the step.
     pub at: Micros,
     /// The node, if the step concerns a single node.
     pub node: Option<NodeId>,
-    /// What happened.
+    /// The sentence that describes the step.
     pub text: String,
     /// The topic of the step.
     #[tsify(

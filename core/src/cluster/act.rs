@@ -1,7 +1,6 @@
-//! What people do to a cluster, in their words: what a script holds and the page sends.
+//! Acts: the things that a user can do to a cluster. Scripts store them, and the page sends them.
 //!
-//! An act is made of the world's own actions. It names nodes by number and rules by name, and it is checked against
-//! the cluster before anything is done.
+//! An act names nodes by number and rules by name. It is first checked against the cluster, and then translated into actions of the simulated world.
 
 use super::config::Config;
 use super::member::{self, Kind, Member, MemberConfig, View};
@@ -25,7 +24,7 @@ use alloc::vec;
 use alloc::vec::Vec;
 
 tagged! {
-    /// One thing a person does.
+    /// One thing that a user does to a cluster.
     #[expect(missing_docs, reason = "each field is named in the sentence of its variant")]
     pub enum Act by "do" {
         /// A worker computes at this many per cent of the usual speed, from its next task on.
@@ -52,9 +51,9 @@ tagged! {
         Lock "lock" { client: NodeId, key: Text }
         /// A client gives a lock back.
         Unlock "unlock" { client: NodeId, key: Text }
-        /// A client executes random operations over `keys` keys, with a pause of `every` between two. In a thousand operations
-        /// `hot` are on the first key and `writes` write; in a thousand of those, `cas` compare and set and `deletes` delete. In
-        /// place of `locks` in a thousand operations it takes a lock, or gives it back.
+        /// A client executes random operations over `keys` keys, with a pause of `every` between two. Of a thousand operations, `hot`
+        /// use the first key, `writes` are writes, and `locks` take or release a lock instead. Of a thousand writes, `cas` are
+        /// compare-and-sets and `deletes` are deletes.
         Load "load" {
             client: NodeId,
             every: Span,
@@ -71,9 +70,9 @@ tagged! {
         }
         /// A client's load ends.
         Quiet "quiet" { client: NodeId }
-        /// The tester, where there is one, hands a server a command to replicate: the labs' `Start`.
+        /// The tester hands a server a command to replicate, like `Start` in MIT's labs. Only for a cluster with a tester.
         Start "start" { node: NodeId, command: Text }
-        /// The tester hands a server what it holds after an index: the labs' `Snapshot`.
+        /// The tester hands a server a snapshot of all commands up to an index, like `Snapshot` in MIT's labs.
         Snapshot "snapshot" { node: NodeId, index: u64 }
         /// A leader is asked to hand leadership to another server.
         Transfer "transfer" { node: NodeId, to: NodeId }
@@ -84,9 +83,9 @@ tagged! {
             #[serde(default, skip_serializing_if = "is_false")]
             single: bool,
         }
-        /// A node is asked for something that only its kind can do.
+        /// A node gets a request that is specific to its kind. `what` is a name from [`Kind::asks`].
         Ask "ask" { node: NodeId, what: String }
-        /// Every link works as those of the course's network do.
+        /// All links take on a mode of the network of MIT's tests.
         Network "network" { mode: Course }
         /// A MapReduce job is submitted.
         Submit "submit" { job: Job }
@@ -94,12 +93,12 @@ tagged! {
         Rule "rule" { rule: String, on: bool }
     }
     or
-    /// Something goes wrong, or is put right again.
+    /// A fault is injected or repaired.
     Fault(Fault)
 }
 
 impl Act {
-    /// A client is asked for an operation.
+    /// Returns the act that asks a client to execute this operation.
     pub fn ask(client: NodeId, op: Op) -> Act {
         match op {
             Op::Get { key } => Act::Get { client, key },
@@ -111,7 +110,7 @@ impl Act {
         }
     }
 
-    /// The world's actions that this act is made of, or why it cannot be done.
+    /// Translates this act into actions of the world. The error says why the act is not possible now.
     pub fn translate(&self, config: &Config, world: &World<Member>) -> Result<Vec<Action<Member>>, String> {
         let roster = config.roster();
         let client = |node: NodeId, request: Request| match roster.kind(node) {
@@ -125,9 +124,9 @@ impl Act {
         let one = |action: Action<Member>| Ok(vec![action]);
         let asked = |op: Op| asked(op, config.service);
         let has_lock = |node, key: &Text| match world.view(node) {
-            // It may have a request for the lock in its queue.
+            // The client may have a request for the lock in its queue.
             Some(View::Client(view)) => view.queued > 0 || view.locks.iter().any(|lock| lock.key == *key),
-            // A node that is down, or is no client, takes no request.
+            // The request is refused later, with a better reason: the node is down or is not a client.
             _ => true,
         };
         match self.clone() {
@@ -255,7 +254,7 @@ impl From<Fault> for Act {
     }
 }
 
-/// An operation that a client is asked for, if the service has it and its texts are as long as the store allows.
+/// Returns the client's request for an operation. Fails if the service does not support the operation, or a text is too long.
 fn asked(op: Op, service: Service) -> Result<Request, String> {
     match (service, &op) {
         (_, Op::Get { .. }) | (Service::Versions, Op::PutAt { .. }) => {}
@@ -275,7 +274,7 @@ fn asked(op: Op, service: Service) -> Result<Request, String> {
     Ok(Request::Do(op))
 }
 
-/// How a number that may be left out is left out.
+/// Returns true for a field that has its default value. Scripts omit such fields.
 fn is_zero(number: &u32) -> bool {
     *number == 0
 }

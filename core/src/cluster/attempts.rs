@@ -1,6 +1,6 @@
-//! Every attempt at a task of the last job: who made it, from when to when, and what came of it.
+//! The attempts at the tasks of the latest MapReduce job, each with its worker, its times and its result.
 //!
-//! Read from steps and views alone: a worker's view says when it begins and ends an attempt, a coordinator's whether that counted.
+//! Only steps and views are read. A worker's view shows when an attempt begins and ends; the coordinator's shows whether it counted.
 
 use super::member::{Member, Message, View};
 use crate::base::time::Time;
@@ -15,21 +15,21 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use serde::Serialize;
 
-/// How many attempts are remembered: the last ones.
+/// The number of attempts that are kept. Older ones are dropped.
 pub const KEPT: u64 = 4_096;
 
 /// The attempts at the tasks of one job.
 #[derive(Clone, Debug, Default)]
 pub struct Attempts {
     job: JobId,
-    /// In the order in which they began.
+    /// The attempts, numbered in the order in which they began.
     all: Tree<u64, Attempt>,
-    /// Those whose worker is at them still, or of which it is not known what comes of them.
+    /// The numbers of the attempts that are still running, or whose result is not known yet.
     open: Tree<u64, ()>,
     begun: u64,
-    /// How many completed maps the coordinator knows to be lost.
+    /// The number of completed map tasks whose output the coordinator knows to be lost.
     lost: u32,
-    /// How often charge of coordinators has changed hands.
+    /// The highest coordinator epoch seen. It grows each time a coordinator takes over.
     epoch: u32,
 }
 
@@ -38,49 +38,49 @@ pub struct Attempts {
 pub struct Attempt {
     /// The task.
     pub task: TaskId,
-    /// Which attempt at it.
+    /// The number of this attempt at the task.
     pub attempt: u32,
-    /// Who made it.
+    /// The worker that made the attempt.
     pub worker: NodeId,
-    /// Whether another worker was at the task when it began (§3.6).
+    /// True if another worker was running the task when this attempt began (§3.6).
     pub backup: bool,
-    /// When the worker began.
+    /// The time at which the worker began.
     pub from: Time,
-    /// When it was done with it, or crashed.
+    /// The time at which the worker finished or crashed.
     pub to: Option<Time>,
-    /// When its time ran out, and the task was given to another.
+    /// The time at which the attempt timed out, so that another worker could get the task.
     pub overdue_at: Option<Time>,
-    /// What came of it.
+    /// The result.
     pub end: End,
-    /// Why, where there is more to say.
+    /// The reason for a failure; empty if there is nothing to add.
     pub why: String,
 }
 
-/// What came of an attempt.
+/// The result of an attempt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum End {
-    /// Nothing yet.
+    /// The attempt has no result yet.
     Running,
-    /// Its output is the task's.
+    /// The coordinator accepted its output as the task's output.
     Committed,
-    /// Another was first.
+    /// Another attempt completed the task first.
     Late,
     /// The program failed.
     Failed,
     /// Its worker crashed.
     Crashed,
-    /// What it had read or written is gone.
+    /// Its input or its output was lost.
     Lost,
 }
 
 impl Attempts {
-    /// All that are remembered, in the order in which they began.
+    /// Returns the attempts that are kept, in the order in which they began.
     pub fn iter(&self) -> impl Iterator<Item = &Attempt> {
         self.all.iter().map(|(_, attempt)| attempt)
     }
 
-    /// Looks at the step just taken.
+    /// Updates the attempts from the world's last step.
     pub fn observe(&mut self, world: &World<Member>) {
         let step = world.last_step();
         if let Cause::Arrival { from, body: Message::MapReduce(message), .. } = &step.cause {
@@ -93,7 +93,7 @@ impl Attempts {
                 self.worker(step.at, change.node, before, Some(after));
             }
             (Some(View::Worker(before)), None) => self.worker(step.at, change.node, Some(before), None),
-            // One that does not know yet that another has taken over is no longer of interest.
+            // A coordinator of an earlier epoch has been replaced, so its view is ignored.
             (_, Some(View::Coordinator(view))) if view.seat != Seat::Standby && view.epoch >= self.epoch => {
                 self.epoch = view.epoch;
                 self.coordinator(step.at, view)
@@ -119,9 +119,9 @@ impl Attempts {
                 if (attempt.task, attempt.attempt, attempt.worker) == (task, number, worker) {
                     attempt.to = Some(at);
                     match (after, reported) {
-                        // The coordinator has said already what it makes of it.
+                        // The result is known already.
                         _ if attempt.end != End::Running => {}
-                        // It has yet to say: the report may be on its way.
+                        // The report may still be in flight, so the coordinator decides later.
                         (_, true) => {}
                         (None, false) => attempt.end = End::Crashed,
                         (Some(_), false) => attempt.end = End::Lost,
@@ -146,7 +146,7 @@ impl Attempts {
         }
     }
 
-    /// A coordinator heard how an attempt ended.
+    /// Records the failure of an attempt, if this message to a coordinator reports one.
     fn heard(&mut self, from: NodeId, message: &mapreduce::Message) {
         let mapreduce::Message::Report { job, task, attempt: number, ending, .. } = message else { return };
         let (end, why) = match ending {
@@ -163,7 +163,7 @@ impl Attempts {
         }
     }
 
-    /// What the coordinator in charge now thinks of the attempts that are open.
+    /// Marks open attempts as committed, late or overdue, according to the view of the coordinator in charge.
     fn coordinator(&mut self, at: Time, view: &CoordinatorView) {
         let Some(job) = view.job.as_ref().filter(|job| job.id == self.job) else { return };
         if job.lost > self.lost {
@@ -188,7 +188,7 @@ impl Attempts {
                     let mut waited_for = waited_for.filter(|run| run.attempt == attempt.attempt);
                     if attempt.overdue_at.is_none() && waited_for.next().is_none() {
                         attempt.overdue_at = Some(at);
-                        // Its report has not come, and its worker is not there to repeat it.
+                        // The report has not arrived, and the worker will not send it again.
                         if attempt.to.is_some() {
                             attempt.end = End::Crashed;
                         }
@@ -198,7 +198,7 @@ impl Attempts {
         });
     }
 
-    /// Completed maps have to run again: what the attempts had written that counted is gone (§3.3).
+    /// Marks committed attempts as lost if their map task has to run again (§3.3).
     fn look_for_the_lost(&mut self, job: &JobView) {
         let counts = |attempt: &Attempt| {
             let first = TaskState::Completed { worker: attempt.worker, attempt: attempt.attempt };
@@ -215,8 +215,8 @@ impl Attempts {
         }
     }
 
-    /// Changes the open attempts; those are closed whose worker is done with them and of which it is known what came of them.
-    /// A coordinator counts a report before the worker hears of it.
+    /// Applies `change` to each open attempt, and closes those that have both a result and an end time. The result can come first,
+    /// because a coordinator accepts a report before the worker learns that.
     fn each_open(&mut self, mut change: impl FnMut(&mut Attempt)) {
         let mut closed = Vec::new();
         for (&number, ()) in self.open.iter() {

@@ -1,4 +1,4 @@
-//! How a cluster begins: its size, its network and disks, and the settings of its protocols.
+//! The configuration of a cluster: its size, its network and disks, and the settings of its protocols.
 
 use crate::base::chance::Ratio;
 use crate::base::time::Span;
@@ -14,35 +14,35 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
 
-/// All that a run needs to begin.
+/// The settings with which a run begins.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 pub struct Config {
-    /// How many Raft servers, 1 to 101; a cluster with nodes of other kinds may have none.
+    /// The number of Raft servers, 1 to 101. It may be 0 if the cluster has `others`.
     pub servers: u16,
-    /// How many more servers stand by, which a change of the members can add; at most 101.
+    /// The number of spare servers, which a membership change can add. Servers and spares together are at most 101.
     #[serde(skip_serializing_if = "is_zero")]
     pub spares: u16,
-    /// How many clients of the key/value service, 0 to 32.
+    /// The number of clients of the key/value service, 0 to 32.
     pub clients: u16,
-    /// How many MapReduce workers, 0 to 32. With any there are a coordinator and a store too.
+    /// The number of MapReduce workers, 0 to 32. A cluster with workers also has a coordinator and a store.
     pub workers: u16,
-    /// How many nodes there are of each further kind, by the kind's name; at most 32 of each.
+    /// The number of nodes of each other kind, by the kind's name; at most 32 of each.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub others: BTreeMap<String, u16>,
-    /// All chance is drawn from this number; at most 2^53 - 1, which JSON can hold exactly.
+    /// The seed of all random numbers; at most 2^53 - 1, which JSON can hold exactly.
     pub seed: u64,
     /// The shortest and the longest time a message takes.
     pub latency: (Span, Span),
-    /// How many messages in a thousand are lost.
+    /// The share of messages that are lost, per mille.
     pub loss: u32,
-    /// How many messages in a thousand arrive twice.
+    /// The share of messages that arrive twice, per mille.
     pub duplication: u32,
-    /// How many messages in a thousand take up to two seconds more.
+    /// The share of messages that take up to two seconds longer, per mille.
     pub reordering: u32,
     /// The shortest and the longest time a write takes.
     pub disk_latency: (Span, Span),
-    /// How often an idle leader sends heartbeats.
+    /// The interval between the heartbeats of an idle leader.
     pub heartbeat: Span,
     /// The shortest and the longest election time-out.
     pub election_timeout: (Span, Span),
@@ -50,50 +50,49 @@ pub struct Config {
     pub max_raft_state: Option<u64>,
     /// The most bytes of a snapshot that one message carries; `null` if snapshots are sent whole.
     pub snapshot_chunk: Option<u32>,
-    /// Whether a server asks if it would be elected before it raises its term.
+    /// True if a server asks whether it would be elected before it raises its term.
     pub pre_vote: bool,
-    /// Whether a leader that no majority answers steps down.
+    /// True if a leader steps down when no majority answers it.
     pub check_quorum: bool,
-    /// What keeps a repeated request from doing harm: sessions, or versions of the keys.
+    /// The protection against repeated requests: client sessions, or versions of the keys.
     #[serde(skip_serializing_if = "Service::is_usual")]
     pub service: Service,
-    /// How reads are answered: by way of the log, by asking a majority who leads, under a lease, or locally, which
-    /// switches the rule `reads-through-the-log` off.
+    /// The way to answer reads: through the log, after a majority has confirmed the leader, under a lease, or locally. Local reads
+    /// switch the rule `reads-through-the-log` off.
     pub reads: Reads,
-    /// The bound on clocks that leases rely on: by how many parts in a million one may gain on another.
+    /// The largest drift between two clocks that leases allow for, in parts per million.
     pub lease_drift: u32,
-    /// How long a MapReduce task may be in progress before another worker gets it.
+    /// The time-out after which a MapReduce task is given to another worker.
     pub task_timeout: Span,
-    /// How long a MapReduce task must be in progress before an idle worker makes a backup attempt at it; `null` for none.
+    /// The time after which an idle worker may begin a backup attempt at a running task; `null` for no backups.
     pub backup_after: Option<Span>,
-    /// Where maps keep their output.
+    /// The disks on which map tasks keep their output.
     pub intermediate: Disks,
-    /// Whether a MapReduce job dies with its coordinator, as in the paper, or a second one can take over, for which there must
-    /// be servers: what the two share lives in their key/value service.
+    /// One MapReduce coordinator as in the paper, or two. Two need servers, because they keep their state in the key/value service.
     pub coordinator: Coordination,
-    /// Who executes what the servers have committed: the key/value service, or a tester that proposes commands itself.
+    /// The host that executes committed commands: the key/value service, or a tester that proposes commands itself.
     pub host: Host,
-    /// The user's program that takes the seats of the servers; left out if they run our Raft.
+    /// The guest, a user's own Raft program, that all servers run; left out if they run our Raft.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub program: Option<Program>,
-    /// How that program is run.
+    /// The options with which the guest is run.
     #[serde(skip_serializing_if = "Seating::is_default")]
     pub seating: Seating,
     /// The names of rules that are off from the beginning.
     pub without: Vec<String>,
-    /// Who runs the programs of MapReduce that users write: brought by whoever opens the run, and no part of it.
+    /// Runs the MapReduce programs that users write. The caller who opens the run supplies it; it is not saved with the run.
     #[serde(skip)]
     pub engine: Engine,
-    /// Runs the user's Raft that `program` names. The caller who opens the run supplies it, because a saved run has no code.
+    /// Runs the guest that `program` names. The caller who opens the run supplies it, because a saved run has no code.
     #[serde(skip)]
     pub guests: Option<Guests>,
 }
 
-/// A user's program. Only who has the file can open the run.
+/// Identifies the file of a guest, a user's own Raft program. A run with a guest can be opened only with that file.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Program {
-    /// The name of its file, for people.
+    /// The name of the file, for messages to the user.
     pub name: String,
     /// The hash of its file.
     pub hash: String,
@@ -136,14 +135,14 @@ impl Default for Config {
     }
 }
 
-/// What becomes of a MapReduce job whose coordinator crashes.
+/// The choice between a single MapReduce coordinator and a replicated one.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Coordination {
-    /// It dies (§3.3).
+    /// A job is lost when its coordinator crashes (§3.3).
     #[default]
     Plain,
-    /// A standby takes over.
+    /// A standby takes over when the coordinator crashes.
     Replicated,
 }
 
@@ -152,12 +151,12 @@ fn is_zero(count: &u16) -> bool {
 }
 
 impl Config {
-    /// How many nodes there are of a further kind.
+    /// Returns the number of nodes of a kind in [`Config::others`].
     pub fn other(&self, kind: &str) -> u16 {
         self.others.get(kind).copied().unwrap_or(0)
     }
 
-    /// Refuses sizes and times that make no cluster, and says what would.
+    /// Checks that the settings are in range and fit together. The error says what is allowed.
     pub fn check(&self) -> Result<(), String> {
         let most = |what: &str, n: u16, from: u16, to: u16| {
             if (from..=to).contains(&n) {
@@ -239,12 +238,12 @@ impl Config {
         Ok(())
     }
 
-    /// How its world begins.
+    /// Returns the settings of the simulated world.
     pub fn settings(&self) -> Settings {
         Settings { seed: self.seed, quality: self.quality(), disk_latency: self.disk_latency }
     }
 
-    /// How well its links work at first.
+    /// Returns the quality that all links have at the beginning.
     pub fn quality(&self) -> Quality {
         Quality {
             latency: self.latency,

@@ -1,7 +1,7 @@
 //! Compares two runs of one cluster, and names the first thing that differs.
 //!
-//! The runs are replayed side by side. What a step does must be the same in both; its number, and those of its message, only
-//! say how much happened before it. An act that one run lacks is named first, then what came of it.
+//! The runs are replayed side by side. Steps are compared without the numbers of steps and messages, which only count what happened
+//! before. The result names the first act that one run lacks, and then its first consequence.
 
 use super::tell::{Told, Topic, tell};
 use super::{Member, Watch};
@@ -12,15 +12,15 @@ use alloc::rc::Rc;
 use alloc::string::String;
 use serde::Serialize;
 
-/// How far the runs are followed beyond the later of the moments at which they were saved.
+/// The runs are compared for this long after the later of their saved moments.
 const BEYOND: Span = Span::secs(60);
 
 /// The first difference between two runs.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Difference {
-    /// What happened in the first run.
+    /// The first run's side of the difference.
     pub here: Side,
-    /// What happened in the second run.
+    /// The second run's side of the difference.
     pub there: Side,
 }
 
@@ -29,25 +29,24 @@ pub struct Difference {
 pub struct Side {
     /// The first act that the other run does not have.
     pub act: Option<Event>,
-    /// The first step that differs and is no act. If the acts made no difference, neither run has one.
+    /// The first step that differs and is not an act. If the acts made no difference, neither run has one.
     pub step: Option<Event>,
 }
 
 /// A step of a run in words.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Event {
-    /// When it happened.
+    /// The time of the step.
     pub at: Time,
-    /// Its number.
+    /// The number of the step.
     pub step: u64,
-    /// What happened, in a sentence.
+    /// The sentence that describes the step.
     pub text: String,
 }
 
 /// Returns the first difference between two runs that began with the same configuration; none if they are equal.
 ///
-/// Of the steps that differ after an act, the first one worth telling is named: after a change of chance, heartbeats arrive at
-/// other times long before another server wins an election.
+/// Routine steps are skipped: with another seed, heartbeats arrive at other times long before another server wins an election.
 pub fn difference(ours: Script<Watch>, theirs: Script<Watch>) -> Result<Option<Difference>, String> {
     let limit = ours.saved.at.max(theirs.saved.at) + BEYOND;
     let saved = Target { at: ours.saved.at, step: Some(ours.saved.step) };
@@ -80,7 +79,7 @@ pub fn difference(ours: Script<Watch>, theirs: Script<Watch>) -> Result<Option<D
     Ok(Some(Difference { here: Side { act: ours, step: here }, there: Side { act: theirs, step: there } }))
 }
 
-/// Returns the first steps with different sentences that are no routine. A run without one gives the step at hand.
+/// Returns the first pair of steps that are not routine and have different sentences. A run without one gives its current step.
 fn first_news(here: &mut Walk, there: &mut Walk) -> [Option<Event>; 2] {
     let routine = [here.event(), there.event()];
     loop {
@@ -103,7 +102,7 @@ fn first_news(here: &mut Walk, there: &mut Walk) -> [Option<Event>; 2] {
 struct Walk {
     run: Timeline<Watch>,
     limit: Time,
-    /// The step that is looked at; none if the limit is reached.
+    /// The step to compare next; none if the limit is reached.
     next: Option<Rc<Step<Member>>>,
     /// The first act that the other run does not have.
     act: Option<Event>,
@@ -127,7 +126,7 @@ impl Walk {
         self.next.as_ref().map_or(self.limit, |step| step.at)
     }
 
-    /// Passes over an act that was done by `now`, and keeps the first one. Returns false if there is none.
+    /// Skips the step `next` if it is an act at or before `now`, and returns true if so. The first skipped act is kept.
     fn pass_act(&mut self, now: Time) -> bool {
         let is_act = self.at() <= now && self.next.as_deref().is_some_and(is_act);
         if is_act {
@@ -137,7 +136,7 @@ impl Walk {
         is_act
     }
 
-    /// Goes to the next step that is neither an act nor routine.
+    /// Skips acts and routine steps, and returns the first other step.
     fn news(&mut self) -> Option<Event> {
         while let Some(step) = &self.next {
             let Told { text, topic, .. } = tell(step, self.run.subject().roster());

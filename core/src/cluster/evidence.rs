@@ -1,5 +1,5 @@
-//! What helps a user to find the cause of a failure in their own Raft: what its servers printed, which of them wait for a lock,
-//! and which request a leader repeats in vain. None of it changes a run.
+//! Evidence that helps to find the cause of a failure in a guest, a user's own Raft: what its servers printed, which of them wait for
+//! a lock, and which request a leader repeats without success. Collecting it does not change a run.
 
 use super::member::{Member, Message};
 use super::quorum::Quorum;
@@ -19,32 +19,32 @@ use alloc::vec::Vec;
 /// Of each server, the last texts are kept up to this number, and up to about this many bytes. Going back in the run shows earlier ones.
 const KEPT: (usize, usize) = (200, 32 << 10);
 
-/// A request that was sent this often in a row is worth telling.
+/// An explanation mentions a request that was sent this often in a row.
 const AGAIN: u32 = 5;
 
-/// A request that was refused this often in a row will not be accepted later.
+/// A request that was refused this often in a row counts as a livelock.
 const LIVELOCK: u32 = 1_000;
 
 /// The evidence of one run. It is cheap to clone.
 #[derive(Clone, Debug, Default)]
 pub struct Evidence {
     printed: BTreeMap<NodeId, Rc<VecDeque<Printed>>>,
-    /// By leader and follower.
+    /// The last request for each pair of leader and follower.
     requests: BTreeMap<(NodeId, NodeId), Repeated>,
 }
 
-/// What a program printed in one step.
+/// The text that a guest printed in one step.
 #[derive(Clone, Debug)]
 pub struct Printed {
     /// The step.
     pub moment: Moment,
     /// The text.
     pub text: Rc<str>,
-    /// The hash of the process after it.
+    /// The hash of the guest's process after it printed the text. It keeps a text from being recorded twice.
     chain: u64,
 }
 
-/// A leader's last request to a follower.
+/// A leader's last request to a follower, and how often in a row it was sent and refused.
 #[derive(Clone, Debug)]
 struct Repeated {
     call: Rc<Call>,
@@ -52,13 +52,13 @@ struct Repeated {
     refused: u32,
 }
 
-/// Returns the user's program that runs as this server.
+/// Returns the guest that runs as this server; none if the server is down or runs our Raft.
 pub fn guest(world: &World<Member>, node: NodeId) -> Option<&dyn Guest> {
     if let Member::Server(server) = world.node(node)? { server.guest() } else { None }
 }
 
 impl Evidence {
-    /// Observes the step just taken.
+    /// Records what a guest printed and sent in the world's last step.
     pub(super) fn observe(&mut self, world: &World<Member>) {
         let step = world.last_step();
         let Some(node) = step.node() else { return };
@@ -94,7 +94,7 @@ impl Evidence {
     fn print(&mut self, node: NodeId, printed: Printed) {
         let all = Rc::make_mut(self.printed.entry(node).or_default());
         all.push_back(printed);
-        // The last two stay, because the program still shows them.
+        // The last two must stay: the guest still reports them, so they would be recorded again.
         while all.len() > KEPT.0
             || all.len() > 2 && all.iter().map(|one| one.text.len()).sum::<usize>() > KEPT.1
         {
@@ -123,7 +123,7 @@ impl Evidence {
         self.requests.iter().any(|(&(from, _), last)| last.refused >= LIVELOCK && leader(world) == Some(from))
     }
 
-    /// Adds to the sentence about a lack of progress which server is stuck or behind.
+    /// Returns `why`, a sentence about a lack of progress, followed by a sentence about the server that is stuck or behind.
     pub fn explain(&self, why: &str, world: &World<Member>, roster: Roster) -> String {
         let stuck = roster.servers().find_map(|node| {
             let [_, stacks] = guest(world, node)?.tell(world.now());
@@ -135,7 +135,7 @@ impl Evidence {
         }
     }
 
-    /// Names the follower that the leader reaches and that has come least far.
+    /// Describes the reachable follower that is furthest behind, with the leader's last request to it.
     fn behind(&self, world: &World<Member>, roster: Roster) -> Option<String> {
         let leader = leader(world)?;
         let end = server(world, leader)?.raft.log.last_index();

@@ -1,15 +1,15 @@
-//! The network of the course's labs (labrpc).
+//! The network of MIT's tests (labrpc).
 
 use crate::base::chance::Ratio;
 use crate::base::time::Span;
 use crate::sim::{Quality, Replies};
 use serde::{Deserialize, Serialize};
 
-/// How the course's network works, of which requests and replies have a different experience.
+/// A mode of the network of MIT's tests. That network treats requests and replies differently.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Course {
-    /// Nothing is lost. The course's has no latency at all; this one takes up to 2 ms, or nothing could be seen.
+    /// No message is lost. MIT's network has no latency; here a message takes up to 2 ms, so that the page can show it.
     Reliable,
     /// A request takes up to 26 ms more, and one message in ten is lost.
     Unreliable,
@@ -18,10 +18,10 @@ pub enum Course {
 }
 
 impl Course {
-    /// The quality of every link.
+    /// Returns the quality that every link has in this mode.
     ///
-    /// The program of a user works for a millisecond on a message. If messages took no longer than that, clients that wait for each
-    /// other would agree on thousands of commands where the course's tests see hundreds.
+    /// Links are slower for a guest, a user's own Raft, which needs a millisecond for each message. With equally fast links, clients
+    /// that wait for each other would agree on thousands of commands where MIT's tests see hundreds.
     pub(super) fn quality(self, is_program: bool) -> Quality {
         let hop = (Span::ZERO, Span::millis(if is_program { 12 } else { 2 }));
         let reliable = self == Course::Reliable;

@@ -1,13 +1,13 @@
-//! How clients were served over time: the number of answers and the waiting times, in periods of equal length. There is a limit on the
-//! number of periods, so a step costs the same however long the run is.
+//! Statistics of the service over time: the number of answers to clients and their waiting times, in periods of equal length. The
+//! number of periods is limited, so a step costs the same however long the run is.
 
 use crate::base::time::{Span, Time};
 use alloc::vec::Vec;
 
-/// The largest number of periods. When a run outgrows them, each two become one.
+/// The largest number of periods. When a run needs more, neighbouring periods are merged in pairs.
 const MOST: usize = 128;
 
-/// The length of a period at the beginning of a run.
+/// The length of a period at the beginning of a run, in microseconds.
 const FIRST: u64 = 20_000;
 
 /// The periods from the beginning of a run to the last answer.
@@ -17,7 +17,7 @@ pub struct Periods {
     periods: Vec<Period>,
 }
 
-/// What clients received in one period.
+/// The answers that clients received in one period.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Period {
     /// The number of answers.

@@ -1,4 +1,4 @@
-//! Who decides in a cluster at this moment: the members in force, and which servers reach enough of them.
+//! Majorities at one moment: the current members of the Raft cluster, and which servers can reach a majority of them.
 
 use super::member::{Content, File, Member, MemberConfig};
 use super::roster::{Roster, leader, server};
@@ -11,7 +11,7 @@ use crate::protocols::raft::members::Members;
 use crate::sim::{Gate, Status, World};
 use alloc::vec::Vec;
 
-/// The members in force, and the cluster in which they are.
+/// The current members of a cluster, with queries about their connections and votes.
 pub struct Quorum<'a> {
     world: &'a World<Member>,
     members: Members,
@@ -19,7 +19,7 @@ pub struct Quorum<'a> {
 }
 
 impl<'a> Quorum<'a> {
-    /// Looks at a cluster. The members are those of the leader's log. Without a leader they are those of the log that would win an election.
+    /// Finds the current members: those in the leader's log or, without a leader, those in the most up-to-date log on any disk.
     pub fn of(world: &'a World<Member>, roster: Roster) -> Quorum<'a> {
         let led = leader(world).and_then(|node| Some(&server(world, node)?.raft.log));
         let saved = || roster.servers().map(|node| durable(world, node).log);
@@ -32,18 +32,18 @@ impl<'a> Quorum<'a> {
         }
     }
 
-    /// The members in force.
+    /// Returns the current members.
     pub fn members(&self) -> &Members {
         &self.members
     }
 
-    /// The members with which this server can exchange messages, itself included. A leader commits by counting answers, so messages must
-    /// pass in both directions, and the other server must be able to write.
+    /// Returns the members with which this server can exchange messages, itself included. A leader commits by counting answers, so
+    /// messages must pass in both directions, and the other server must be able to write.
     pub fn reached(&self, node: NodeId) -> Vec<NodeId> {
         self.members.all().into_iter().filter(|&other| self.answers(node, other)).collect()
     }
 
-    /// Returns true if a server runs, and its disk does too.
+    /// Returns true if a server is up and its disk is not stalled.
     pub fn works(&self, node: NodeId) -> bool {
         let world = self.world;
         world.status(node) == Status::Up && world.disk(node).is_some_and(|disk| !disk.stalled)
@@ -54,12 +54,12 @@ impl<'a> Quorum<'a> {
         from == to || self.world.gate(from, to) == Gate::Open
     }
 
-    /// Returns true if one server can ask the other for something, and hear its answer.
+    /// Returns true if both servers work and messages pass between them in both directions.
     fn answers(&self, node: NodeId, other: NodeId) -> bool {
         self.works(node) && self.works(other) && self.is_open(node, other) && self.is_open(other, node)
     }
 
-    /// Returns true if a server could have this member's vote: the member can answer it, and has no later entries.
+    /// Returns true if the candidate could get this vote: the voter can answer it, and the voter's log is not more up to date.
     fn supports(&self, candidate: NodeId, voter: NodeId) -> bool {
         let end = |node| {
             server(self.world, node).map(|view| (view.raft.log.last_term(), view.raft.log.last_index()))
@@ -67,8 +67,8 @@ impl<'a> Quorum<'a> {
         self.answers(candidate, voter) && end(voter) <= end(candidate)
     }
 
-    /// Returns true if the heartbeats of a leader reach another running server and count there. A server whose disk is stopped sends
-    /// them until it has something to save.
+    /// Returns true if `node` is up, and receives and accepts the heartbeats of `leader`. A leader with a stalled disk sends
+    /// heartbeats until it has something to save.
     pub fn hears(&self, node: NodeId, leader: NodeId) -> bool {
         let world = self.world;
         let term = |node| server(world, node).map(|view| view.raft.current_term);
@@ -80,8 +80,8 @@ impl<'a> Quorum<'a> {
             && !is_silent()
     }
 
-    /// A server that can be elected as things are. It hears no leader, and it can have the votes of a majority of the members that its
-    /// log names. Members that hear a leader do not count, if they refuse their votes for that.
+    /// Returns a server that could be elected without any repair: it hears no leader, and can get the votes of a majority of the
+    /// members in its log. Members that refuse to vote while they hear a leader are not counted.
     pub fn heir(&self) -> Option<NodeId> {
         let (world, leader) = (self.world, leader(self.world));
         let hears = |node| leader.is_some_and(|leader| leader != node && self.hears(node, leader));
@@ -92,7 +92,8 @@ impl<'a> Quorum<'a> {
             }
             _ => true,
         };
-        // A server that hears no leader stands, and who learns of its term follows the old leader no longer. Nor does the leader lead on.
+        // A rival hears no leader, so it starts an election. Its higher term makes a follower leave the old leader, and makes the old
+        // leader step down.
         let mut rivals = self.members.all();
         rivals.retain(|&node| Some(node) != leader && self.works(node) && !hears(node) && !is_loyal(node));
         let frees = |rival: &NodeId, node| {
@@ -111,7 +112,7 @@ impl<'a> Quorum<'a> {
         self.roster.servers().find(can_win)
     }
 
-    /// Each member's vote in the latest term, as its disk has it, if that term has no leader and no candidate can win it any more.
+    /// Returns the latest term and its saved votes, as pairs of voter and candidate, if no candidate can win that term any more.
     pub fn split_vote(&self) -> Option<(Term, Vec<(NodeId, NodeId)>)> {
         let all = self.members.all();
         let term = all.iter().map(|&node| durable(self.world, node).current_term).max()?;
@@ -136,8 +137,7 @@ impl<'a> Quorum<'a> {
         self.members.decide(&mut self.reached(node).into_iter())
     }
 
-    /// Returns true if enough members have voted for an election, and no candidate has enough of their votes. Each vote is a voter and its
-    /// candidate.
+    /// Returns true if a majority has voted, but no candidate has a majority. Each vote is a pair of voter and candidate.
     pub fn is_split(&self, votes: &[(NodeId, NodeId)]) -> bool {
         let of =
             |candidate| votes.iter().filter(move |(_, voted)| *voted == candidate).map(|&(voter, _)| voter);
@@ -145,8 +145,8 @@ impl<'a> Quorum<'a> {
             && !votes.iter().any(|&(_, candidate)| self.members.decide(&mut of(candidate)))
     }
 
-    /// The server that matters for the question whether anything can be committed: the leader, or else one that reaches a majority, or
-    /// else the one that reaches the most members.
+    /// Returns the server with the best chance to commit: the leader, or else one that reaches a majority, or else the one that
+    /// reaches the most members.
     pub fn centre(&self) -> Option<NodeId> {
         let best = || {
             self.members.all().into_iter().max_by_key(|&node| (self.reaches(node), self.reached(node).len()))
@@ -155,7 +155,7 @@ impl<'a> Quorum<'a> {
     }
 }
 
-/// What a server has on its disk.
+/// Returns the term, vote and log on a server's disk; the initial state if the disk is empty.
 pub fn durable(world: &World<Member>, server: NodeId) -> Durable<'_, Command> {
     const NOTHING: &Log<Command> = &Log::new();
     let file =
@@ -166,7 +166,7 @@ pub fn durable(world: &World<Member>, server: NodeId) -> Durable<'_, Command> {
     }
 }
 
-/// The part of a server's saved state that is judged.
+/// Returns the term, vote and log of a saved state, in the form that the checkers take.
 pub fn saved(state: &HardState<Command>) -> Durable<'_, Command> {
     Durable { current_term: state.current_term, voted_for: state.voted_for, log: &state.log }
 }

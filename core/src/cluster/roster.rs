@@ -15,16 +15,16 @@ use alloc::rc::Rc;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// The kinds of the nodes of one cluster. The nodes of a kind have numbers in a row, in the order of the list of kinds.
+/// The nodes of a cluster by kind. The nodes of one kind have consecutive ids, and the kinds are in the order of [`Kind::ALL`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Roster {
     counts: [u16; Kind::ALL.len()],
-    /// How many of the servers are members at the beginning.
+    /// The number of servers that are members at the beginning. The others are spares.
     members: u16,
 }
 
 impl Roster {
-    /// The number of nodes.
+    /// Returns the number of nodes.
     pub fn len(self) -> u16 {
         self.counts.iter().sum()
     }
@@ -34,44 +34,44 @@ impl Roster {
         self.len() == 0
     }
 
-    /// The nodes of a kind.
+    /// Returns the nodes of a kind.
     pub fn all(self, kind: Kind) -> impl Iterator<Item = NodeId> + Clone {
         let place = kind as usize;
         let first: u16 = self.counts[..place].iter().sum();
         (first..first + self.counts[place]).map(NodeId)
     }
 
-    /// The Raft servers.
+    /// Returns the Raft servers, including the spares.
     pub fn servers(self) -> impl Iterator<Item = NodeId> + Clone {
         self.all(Kind::Server)
     }
 
-    /// The members of the cluster at the beginning. The other servers stand by.
+    /// Returns the members at the beginning of the run: all servers but the spares.
     pub fn first_members(self) -> Members {
         Members::new(self.servers().take(self.members.into()))
     }
 
-    /// The clients.
+    /// Returns the clients of the key/value service.
     pub fn clients(self) -> impl Iterator<Item = NodeId> + Clone {
         self.all(Kind::Client)
     }
 
-    /// The workers.
+    /// Returns the MapReduce workers.
     pub fn workers(self) -> impl Iterator<Item = NodeId> + Clone {
         self.all(Kind::Worker)
     }
 
-    /// The MapReduce coordinators, if there are workers: one, or two that share their state.
+    /// Returns the MapReduce coordinators: none without workers, otherwise one, or two that share their state.
     pub fn coordinators(self) -> impl Iterator<Item = NodeId> + Clone {
         self.all(Kind::Coordinator)
     }
 
-    /// MapReduce's shared file system, if there are workers.
+    /// Returns the node with MapReduce's shared file system, if there are workers.
     pub fn store(self) -> Option<NodeId> {
         self.all(Kind::Store).next()
     }
 
-    /// A node's kind; none if there is no such node.
+    /// Returns a node's kind; none if there is no such node.
     pub fn kind(self, node: NodeId) -> Option<Kind> {
         let mut end = 0;
         let ends = Kind::ALL.iter().zip(self.counts).map(|(&kind, count)| {
@@ -81,7 +81,7 @@ impl Roster {
         ends.into_iter().find(|&(_, end)| node.0 < end).map(|(kind, _)| kind)
     }
 
-    /// A node's name: S1, C1, coordinator, store, W1.
+    /// Returns a node's name: S1, C1, coordinator, store, W1.
     pub fn name(self, node: NodeId) -> String {
         let Some(kind) = self.kind(node) else { return format!("node {}", node.0) };
         let place = self.all(kind).take_while(|&one| one != node).count();
@@ -91,7 +91,7 @@ impl Roster {
         }
     }
 
-    /// A node's name within a sentence: S1, the store.
+    /// Returns a node's name for use in a sentence: S1, the store.
     pub fn name_in_sentence(self, node: NodeId) -> String {
         let name = self.name(node);
         match self.kind(node).map(Kind::called) {
@@ -100,14 +100,14 @@ impl Roster {
         }
     }
 
-    /// The node of that name, in any case.
+    /// Returns the node with this name, ignoring upper and lower case.
     pub fn named(self, name: &str) -> Option<NodeId> {
         (0..self.len()).map(NodeId).find(|&node| self.name(node).eq_ignore_ascii_case(name))
     }
 }
 
 impl Kind {
-    /// The kinds that a configuration counts by name, in [`Config::others`].
+    /// Returns the kinds whose number is set in [`Config::others`].
     pub fn others() -> impl Iterator<Item = Kind> {
         let counted = |kind: &Kind| {
             let others = [(kind.name().into(), 1)].into();
@@ -118,7 +118,7 @@ impl Kind {
 }
 
 impl Config {
-    /// Refuses nodes of kinds that a configuration does not count by name.
+    /// Checks that [`Config::others`] has only known kinds, with at most 32 nodes of each.
     pub fn check_others(&self) -> Result<(), String> {
         for (name, &count) in &self.others {
             if !Kind::others().any(|kind| kind.name() == name) {
@@ -135,7 +135,7 @@ impl Config {
         Ok(())
     }
 
-    /// The nodes of this cluster.
+    /// Returns the nodes of this cluster.
     pub fn roster(&self) -> Roster {
         let mut counts = [0; Kind::ALL.len()];
         for (count, kind) in counts.iter_mut().zip(Kind::ALL) {
@@ -144,7 +144,7 @@ impl Config {
         Roster { counts, members: self.servers }
     }
 
-    /// What each node is told at boot while these rules are kept.
+    /// Returns the configuration of each node under these rules, in the order of the ids.
     pub fn members(&self, rules: &AllRules) -> Vec<MemberConfig> {
         let roster = self.roster();
         let nodes = |called| -> Rc<[NodeId]> {
@@ -158,18 +158,18 @@ impl Config {
     }
 }
 
-/// The view of a server; none if it is down, or if this is no server.
+/// Returns the view of a server; none if the node is down or is not a server.
 pub fn server(world: &World<Member>, node: NodeId) -> Option<&ServerView> {
     if let View::Server(view) = world.view(node)? { Some(view) } else { None }
 }
 
-/// The members that vote, as a server knows them.
+/// Returns the voting members according to this server's log.
 pub fn members_of(world: &World<Member>, roster: Roster, node: NodeId) -> Vec<NodeId> {
     let changed = server(world, node).and_then(|view| view.raft.log.members());
     changed.map_or_else(|| roster.first_members(), |members| (**members).clone()).voters.to_vec()
 }
 
-/// The running server that leads the highest term.
+/// Returns the running leader with the highest term.
 pub fn leader(world: &World<Member>) -> Option<NodeId> {
     let leads = |node| {
         let raft = &server(world, node)?.raft;
@@ -178,12 +178,12 @@ pub fn leader(world: &World<Member>) -> Option<NodeId> {
     world.ids().filter_map(leads).max().map(|(_, node)| node)
 }
 
-/// The view of a MapReduce coordinator; none if it is down, or if this is no coordinator.
+/// Returns the view of a MapReduce coordinator; none if the node is down or is not a coordinator.
 pub fn coordinator(world: &World<Member>, node: NodeId) -> Option<&CoordinatorView> {
     if let View::Coordinator(view) = world.view(node)? { Some(view) } else { None }
 }
 
-/// The coordinator that is in charge, or the first that is up, or the first; none where there is no MapReduce.
+/// Returns the coordinator in charge, or else the first that is up, or else the first. None if the cluster has no MapReduce.
 pub fn in_charge(world: &World<Member>, roster: Roster) -> Option<NodeId> {
     let epoch = |&node: &NodeId| {
         let view = coordinator(world, node)?;

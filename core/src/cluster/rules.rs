@@ -1,4 +1,4 @@
-//! The rules of all protocols, and which of them a cluster keeps.
+//! The rules of all protocols, and which of them are on in a cluster.
 
 use super::config::Config;
 use super::member::{Member, two_phase_commit};
@@ -10,7 +10,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// Makes one type of the rules of several protocols: `Protocol "title" (its rules);` for each.
+/// Generates `AnyRule` from the list of protocols: `Protocol "title" (its rules);` for each.
 macro_rules! any_rule {
     ($($protocol:ident $title:literal ($rule:ty);)+) => {
         /// A rule of any protocol.
@@ -19,22 +19,22 @@ macro_rules! any_rule {
         pub enum AnyRule { $($protocol($rule),)+ }
 
         impl AnyRule {
-            /// Every rule, by protocol in reading order.
+            /// Returns all rules, protocol by protocol.
             pub fn all() -> impl Iterator<Item = AnyRule> {
                 core::iter::empty()$(.chain(<$rule>::ALL.iter().copied().map(AnyRule::$protocol)))+
             }
 
-            /// The title of its protocol.
+            /// Returns the title of the rule's protocol.
             pub fn protocol(self) -> &'static str {
                 match self { $(AnyRule::$protocol(_) => $title,)+ }
             }
 
-            /// Its row in its protocol's table.
+            /// Returns the rule's name, meaning and citation.
             pub fn about(self) -> &'static About {
                 match self { $(AnyRule::$protocol(rule) => rule.about(),)+ }
             }
 
-            /// Its name.
+            /// Returns the rule's name.
             pub fn name(self) -> &'static str {
                 self.about().name
             }
@@ -50,7 +50,7 @@ any_rule! {
 }
 
 impl AnyRule {
-    /// The rule of that name, or an error that says where to look.
+    /// Returns the rule with this name, or an error that says where the rules are listed.
     pub fn named(name: &str) -> Result<AnyRule, String> {
         AnyRule::all()
             .find(|rule| rule.name() == name)
@@ -58,31 +58,31 @@ impl AnyRule {
     }
 }
 
-/// The rules that a cluster keeps: every one, but for those that were switched off.
+/// The set of rules that are on in a cluster. By default all are on.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct AllRules {
     off: Vec<AnyRule>,
 }
 
 impl AllRules {
-    /// The rules kept in a world now: every node of a kind is told the same.
+    /// Reads the present rules from the configurations of the nodes. All nodes of a kind have the same rules.
     pub fn of(world: &World<Member>) -> AllRules {
         let configs = world.ids().filter_map(|node| world.config(node));
         let names: Vec<&str> = configs.flat_map(|config| config.rules_off()).collect();
         AllRules { off: AnyRule::all().filter(|rule| names.contains(&rule.name())).collect() }
     }
 
-    /// The rules that are off, in reading order.
+    /// Returns the rules that are off, in the order of [`AnyRule::all`].
     pub fn off(&self) -> impl Iterator<Item = AnyRule> {
         self.off.iter().copied()
     }
 
-    /// Returns true if a rule is kept.
+    /// Returns true if a rule is on.
     pub fn has(&self, rule: AnyRule) -> bool {
         !self.off.contains(&rule)
     }
 
-    /// The same with a rule switched.
+    /// Returns this set with one rule switched on or off.
     #[must_use]
     pub fn switched(mut self, rule: AnyRule, on: bool) -> AllRules {
         self.off.retain(|&other| other != rule);
@@ -95,7 +95,7 @@ impl AllRules {
 }
 
 impl Config {
-    /// The rules kept at the beginning.
+    /// Returns the rules that are on at the beginning. Fails if `without` names an unknown rule.
     pub fn rules(&self) -> Result<AllRules, String> {
         let local = (self.reads == Reads::Local).then_some("reads-through-the-log");
         let mut off = self.without.iter().map(String::as_str).chain(local);

@@ -1,5 +1,4 @@
-//! What the course's tester does as the host of a Raft: it remembers every command that it was handed, and that is what
-//! it writes down as a snapshot.
+//! The snapshots that the tester of MIT's tests takes. The tester's state is the list of all commands that Raft has delivered.
 //!
 //! A snapshot is the index that it goes up to, in eight bytes, and every command from the first on, each as its length in
 //! four bytes and its text. Numbers are little-endian.
@@ -10,14 +9,14 @@ use crate::protocols::raft::log::Index;
 use crate::protocols::raft::view::View;
 use alloc::vec::Vec;
 
-/// What the tester writes down of a server that has applied everything up to `index`: what its snapshot holds, and the
-/// commands of the entries after that. None if the server has no entry there, or if its snapshot is none of a tester's.
+/// Encodes the tester's snapshot up to `index`: the commands in the server's present snapshot, and those of the log entries after it.
+/// None if the server has no entry at `index`, or if its snapshot is not a tester's.
 pub fn written(view: &View<Command>, index: Index) -> Option<Bytes> {
     let mut bytes = index.to_le_bytes().to_vec();
     if let Some(snapshot) = &view.snapshot {
         bytes.extend(snapshot.data.as_slice().get(8..)?);
     }
-    // Of a guest, only what it has delivered is certain.
+    // A guest's log may be unknown, so its delivered commands are used.
     let log = view.delivered.as_ref().unwrap_or(&view.log);
     let base = view.snapshot.as_ref().map_or(0, |snapshot| snapshot.index);
     if !(base..=log.last_index()).contains(&index) {
@@ -31,7 +30,7 @@ pub fn written(view: &View<Command>, index: Index) -> Option<Bytes> {
     Some(Bytes::new(&bytes))
 }
 
-/// The index and the commands of a snapshot; none if these bytes are not one.
+/// Decodes a tester's snapshot into its index and commands; none if the bytes are malformed.
 pub fn read(bytes: &Bytes) -> Option<(Index, Vec<Text>)> {
     let (index, mut rest) = bytes.as_slice().split_first_chunk()?;
     let mut commands = Vec::new();

@@ -5,10 +5,10 @@ use crate::base::time::{Span, Time};
 use crate::node::NodeId;
 use alloc::vec::Vec;
 
-/// The largest number of periods. When a run outgrows them, each two become one.
+/// The largest number of periods. When a run needs more, neighbouring periods are merged in pairs.
 const MOST: usize = 8_192;
 
-/// The length of a period at the beginning of a run.
+/// The length of a period at the beginning of a run, in microseconds.
 const FIRST: u64 = 1_000;
 
 /// The number of events of each node in periods of equal length.
@@ -40,7 +40,7 @@ impl Counts {
         self.counts[place] += 1;
     }
 
-    /// Adds up each two periods.
+    /// Halves the number of periods by adding up neighbouring pairs.
     fn halve(&mut self) {
         let nodes = usize::from(self.nodes);
         let pairs = self.counts.chunks(2 * nodes);
@@ -50,7 +50,7 @@ impl Counts {
         self.counts = sums.collect();
     }
 
-    /// The number of events from the period of `from` to that of `to`.
+    /// Returns the number of events of all nodes, from the period of `from` to that of `to`.
     pub(super) fn between(&self, from: Time, to: Time) -> u64 {
         let nodes = usize::from(self.nodes);
         let place = |at: Time| usize::try_from(at.0 / self.length.0).unwrap_or(usize::MAX);

@@ -8,15 +8,15 @@ use crate::sim::{Action, Cause, Deed, Fate, Fault, Flight, FlightAction, FlightI
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 
-/// Declares what can happen, with the names that the page uses.
+/// Declares the kinds of event, with the names that the page uses.
 macro_rules! events {
     ($($(#[$doc:meta])* $what:ident $name:literal;)+) => {
-        /// What happened.
+        /// The kind of an event.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         pub enum What { $($(#[$doc])* $what,)+ }
 
         impl What {
-            /// The name of each, in order.
+            /// The names of the kinds, in the order of the variants.
             pub const NAMES: &'static [&'static str] = &[$($name),+];
         }
     };
@@ -35,55 +35,55 @@ events! {
     Write "write";
     /// A running node got a new configuration.
     Configure "configure";
-    /// A node was asked for something.
+    /// A node got a request from outside the cluster.
     Ask "ask";
-    /// Something was done to the cluster.
+    /// A fault was injected or repaired.
     Fault "fault";
     /// A node crashed.
     Crash "crash";
-    /// A message was lost on the way. This is no step of its own.
+    /// A message was lost on the way. This event is not a step.
     Lose "lose";
-    /// A message is on its way. This is no step of its own.
+    /// A message is in flight. This event is not a step.
     Fly "fly";
 }
 
 /// An event of a diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Event {
-    /// The step in which it happened, or in which the message was sent that did not arrive.
+    /// The number of the step. For a message that did not arrive, this is the step that sent it.
     pub step: u64,
-    /// When it happened.
+    /// The time of the event.
     pub at: Time,
     /// The step that caused it.
     pub cause: Option<u64>,
-    /// What happened.
+    /// The kind of event.
     pub what: What,
-    /// Where; none if it concerns several nodes. A message that did not arrive belongs to its sender.
+    /// The node; none if the event concerns several nodes. A message that did not arrive belongs to its sender.
     pub node: Option<NodeId>,
     /// The message that it is about.
     pub message: Option<Way>,
 }
 
-/// The way of a message from one lane to another.
+/// The path of a message from one node to another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Way {
     /// The node at the other end.
     pub other: NodeId,
-    /// When it was sent.
+    /// The time at which the message was sent.
     pub sent: Time,
-    /// When it arrives, or would arrive if it were not lost; none if its link was cut or holds it.
+    /// The time at which it arrives, or would arrive if it were not lost; none if its link was cut or holds it.
     pub due: Option<Time>,
-    /// The place of its kind in [`Message::kinds`].
+    /// The index of its kind in [`Message::kinds`].
     pub kind: u8,
     /// The sender's term, for a message between Raft servers.
     pub term: Option<u64>,
 }
 
-/// Makes the events of a run, from the worlds after its steps.
+/// Turns the steps of a run into events.
 #[derive(Clone, Debug)]
 pub(super) struct Observer {
     kinds: Vec<&'static Kind>,
-    /// When each message in flight was sent, and from where to where.
+    /// For each message in flight: the time at which it was sent, and the event to record if it is dropped.
     flying: BTreeMap<FlightId, (Time, Event)>,
 }
 
@@ -97,7 +97,7 @@ impl Observer {
         observer
     }
 
-    /// Returns the events of the last step.
+    /// Appends the events of the world's last step to `events`.
     pub(super) fn observe(&mut self, world: &World<Member>, events: &mut Vec<Event>) {
         let step = world.last_step();
         let crashed = step.change.as_ref().is_some_and(|change| change.after.is_none());
@@ -152,7 +152,7 @@ impl Observer {
         }
     }
 
-    /// Returns the messages that are on their way.
+    /// Returns an event for each message in flight that is not lost.
     pub(super) fn flying<'a>(&'a self, world: &'a World<Member>) -> impl Iterator<Item = Event> + 'a {
         world.flights_in_order().filter(|flight| !flight.lost).map(|flight| self.fly(flight, world.now()))
     }

@@ -36,7 +36,7 @@ pub struct Diagram {
     observer: Observer,
     /// The latest events, without a gap.
     latest: Vec<Event>,
-    /// The time from which on the latest events are complete.
+    /// The time from which `latest` has all events.
     since: Time,
     counts: Counts,
     outages: Vec<Outage>,
@@ -47,13 +47,13 @@ pub struct Diagram {
 pub struct Outage {
     /// The node.
     pub node: NodeId,
-    /// When it crashed.
+    /// The time of the crash.
     pub from: Time,
-    /// When it started again; none while it is down.
+    /// The time of the restart; none while the node is down.
     pub to: Option<Time>,
 }
 
-/// What a diagram shows of a stretch of time.
+/// The contents of a diagram for a stretch of time.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Stretch {
     /// The events in the order of time.
@@ -75,7 +75,7 @@ impl Diagram {
         }
     }
 
-    /// The run, at the moment up to which the diagram goes.
+    /// Returns the run, at the last moment that the diagram covers.
     pub fn run(&self) -> &Timeline<Watch> {
         &self.run
     }
@@ -92,7 +92,7 @@ impl Diagram {
         }
     }
 
-    /// Goes on towards a moment, by about `most` steps at most. Returns true when it is there.
+    /// Extends the diagram towards a moment, by at most about `most` steps. Returns true if it has reached that moment.
     pub fn go_on(&mut self, to: Target, most: u64) -> bool {
         let Diagram { run, observer, latest, since, counts, outages } = self;
         let mut seen = |world: &World<Member>| {
@@ -146,7 +146,7 @@ impl Diagram {
         Stretch::Events(events)
     }
 
-    /// Replays a stretch of the run.
+    /// Replays a stretch of the run, and returns the events that `concerns` accepts.
     fn again(&self, from: Time, to: Time, concerns: impl Fn(&Event) -> bool) -> Vec<Event> {
         let mut observer: Option<Observer> = None;
         let (mut new, mut events) = (Vec::new(), Vec::new());
@@ -160,12 +160,12 @@ impl Diagram {
         events
     }
 
-    /// The times in which nodes were down, in the order of the crashes.
+    /// Returns the times in which nodes were down, in the order of the crashes.
     pub fn outages(&self) -> &[Outage] {
         &self.outages
     }
 
-    /// Puts a step into words. With `to`, tells of the message that was sent to that node in the step and did not arrive.
+    /// Describes a step. With `to`, describes the message that the step sent to that node and that did not arrive.
     pub fn tell(&self, step: u64, to: Option<NodeId>) -> Option<Told> {
         let step = self.run.step_at(step)?;
         let roster = self.run.subject().roster();
@@ -190,12 +190,12 @@ impl Diagram {
         })
     }
 
-    /// The name, the letter and the direction of each kind of message, in the order of [`Way::kind`].
+    /// Returns all kinds of message. [`Way::kind`] is an index into this list.
     pub fn kinds() -> Vec<&'static crate::node::Kind> {
         Message::kinds()
     }
 
-    /// The moment up to which the diagram goes.
+    /// Returns the last moment that the diagram covers.
     pub fn now(&self) -> Moment {
         self.run.now()
     }

@@ -17,17 +17,17 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// At most this many characters of a key or a value are told.
+/// Sentences show at most this many characters of a key or a value.
 const SHOWN: usize = 24;
 
-/// What is said of a key that is not there.
+/// The word for the value of a key that does not exist.
 const NOTHING: &str = "nothing";
 
-/// An operation as people type it: `put x 1`.
+/// Formats an operation as users type it: `put x 1`.
 pub fn op(op: &Op) -> String {
     match op {
         Op::Get { key } => format!("get {}", short(key.as_str())),
-        // No client writes under no name: this is a tester's command, which is all value.
+        // Only a tester's command has an empty key. Its value is the whole command.
         Op::Put { key, value } if key.is_empty() => short(value.as_str()),
         Op::Put { key, value } => format!("put {} {}", short(key.as_str()), short(value.as_str())),
         Op::Append { key, value } => format!("append {} {}", short(key.as_str()), short(value.as_str())),
@@ -43,7 +43,7 @@ pub fn op(op: &Op) -> String {
     }
 }
 
-/// An answer: what was read, or that it is done.
+/// Formats a reply: the value that was read, or the result of a write.
 pub fn reply(reply: &Reply) -> String {
     match reply {
         Reply::Done => "done".into(),
@@ -58,7 +58,7 @@ pub fn reply(reply: &Reply) -> String {
     }
 }
 
-/// The beginning of a text's first line, with an ellipsis if something is missing.
+/// Returns the beginning of a text's first line, with an ellipsis if something was cut off.
 pub fn short(text: &str) -> String {
     match text.char_indices().enumerate().find(|&(place, (_, letter))| place == SHOWN || letter == '\n') {
         Some((_, (cut, _))) => format!("{}…", &text[..cut]),
@@ -159,7 +159,7 @@ impl Part for Clerk {
     }
 }
 
-/// Why a put that names a version did nothing, or may have, with the course's name for the answer.
+/// Explains why a put with a version did nothing, or may have done nothing, with the name of the error in MIT's labs.
 fn refused(answer: &Reply) -> String {
     match answer {
         Reply::NotEqual => "did nothing: the key has another version (ErrVersion)".into(),
@@ -169,7 +169,7 @@ fn refused(answer: &Reply) -> String {
     }
 }
 
-/// The lock that a client has since this step, if any.
+/// Returns the key of the lock that the client acquired in this step, if any.
 fn taken<'a>(turn: &'a Turn<'_, Clerk>) -> Option<&'a Text> {
     let held = |view: Option<&'a ClerkView>| {
         view.into_iter().flat_map(|view| &view.locks).filter(|lock| lock.is_held()).map(|lock| &lock.key)
@@ -177,7 +177,7 @@ fn taken<'a>(turn: &'a Turn<'_, Clerk>) -> Option<&'a Text> {
     held(turn.after).find(|key| held(turn.before).all(|before| before != *key))
 }
 
-/// How far a client is with its lock.
+/// Describes a client's progress with a lock, for example `waits until it is free`.
 pub fn locked(lock: &Lock) -> &'static str {
     match (lock.wanted, lock.known) {
         (true, Known::Own(_)) => "has it",
@@ -251,7 +251,7 @@ fn answered(
             Op::Get { key } => format!("{to} read {}: {}.", short(key.as_str()), reply(answer)),
             asked if *answer == Reply::Done => format!("{to}'s “{}” is done.", op(asked)),
             asked @ Op::PutAt { .. } => {
-                // The client makes “maybe” of some refusals.
+                // The client turns some refusals into “maybe”, so the answer is taken from its history.
                 let last = turn.after.and_then(|view| view.history.last());
                 let answer = last.map_or(answer, |returned| &returned.reply);
                 format!("{to}'s “{}” {}.", op(asked), refused(answer))

@@ -14,10 +14,10 @@ use crate::protocols::mapreduce::{self, CoordinatorView, Keep, Kept};
 use alloc::collections::VecDeque;
 use serde::{Deserialize, Serialize};
 
-/// A value of the service has room for everything that coordinators keep there.
+/// A value of the key/value service must be large enough for anything that coordinators store in it.
 const _: () = assert!(mapreduce::Job::MAX_RECIPE <= VALUE_LIMIT);
 
-/// What a coordinator and its client are told at boot.
+/// The configuration of a coordinator and its client.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Config {
     /// The coordinator's part.
@@ -33,14 +33,14 @@ pub struct Coordinator {
     clerk: Option<Clerk>,
 }
 
-/// What one part asks of the other, or answers.
+/// A request of the coordinator to its client, or the client's answer.
 enum Between {
     Ask(Keep),
     Answer(Kept),
 }
 
 impl Coordinator {
-    /// Gives an input to the coordinator, and whatever follows from it to whom it concerns.
+    /// Handles an input for the coordinator, and then all requests and answers between the two parts that follow from it.
     fn coordinate(
         &mut self,
         at: Time,
@@ -153,15 +153,15 @@ impl Node for Coordinator {
     }
 }
 
-/// Declares an enum of what the client has (`Kv`) and what the coordinator has (`Job`).
+/// Declares an enum of a type of the client (`Kv`) and a type of the coordinator (`Job`), with conversions both ways.
 macro_rules! either {
     ($(#[$meta:meta])* $name:ident: $kv:ty, $job:ty) => {
         $(#[$meta])*
         #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
         pub enum $name {
-            /// The client's.
+            /// Belongs to the key/value client.
             Kv($kv),
-            /// The coordinator's.
+            /// Belongs to the coordinator.
             Job($job),
         }
 
@@ -211,7 +211,7 @@ either!(
 /// Both parts keep one small value each, which a crash cannot tear.
 impl node::Content for Content {}
 
-/// The files of one part.
+/// Returns the files that belong to the part `P`.
 fn own<P>(durable: &Files<Coordinator>) -> Files<P>
 where
     P: Node<File: TryFrom<File>, Content: TryFrom<Content>>,

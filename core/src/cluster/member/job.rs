@@ -1,5 +1,4 @@
-//! What the coordinator, the store and the workers of MapReduce have in common: their configuration, and the words for their
-//! messages and timers.
+//! The configuration and the sentences that the coordinator, the store and the workers of MapReduce share.
 
 use super::coordinator::Coordinator;
 use super::part::Setup;
@@ -11,7 +10,7 @@ use crate::protocols::mapreduce::{Config, Store};
 use alloc::format;
 use alloc::string::String;
 
-/// What a node of MapReduce is told at boot.
+/// Returns the configuration of a MapReduce node.
 pub(super) fn config(id: NodeId, setup: &Setup<'_>) -> Config {
     let coordinators = setup.all::<Coordinator>();
     let store = setup.all::<Store>();
@@ -45,7 +44,7 @@ impl Phrase for Message {
     }
 }
 
-/// A timer that any of these nodes has ran out.
+/// Returns the sentence for a node that repeats a request after a time-out.
 pub(super) fn asked_again(name: &str) -> Sentence {
     Sentence::plain(Topic::Quiet, format!("{name} had no answer and asks again."))
 }

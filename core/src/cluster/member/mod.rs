@@ -1,7 +1,7 @@
 //! The nodes of the playground: Raft servers and their clients, and the nodes of MapReduce.
 //!
-//! A world has one type of node, [`Member`]. It is made from the list of kinds below. To add a kind, write a file with its node and
-//! what the lab needs to know of it ([`part::Part`]), and add a line to the list; a protocol of its own is a line of the second list.
+//! A world has one type of node, [`Member`], which is generated from the list of kinds below. To add a kind, write a file with its
+//! node, implement [`part::Part`] for it, and add a line to that list. A new protocol also needs a line in the second list.
 
 pub mod part;
 pub mod turn;
@@ -47,11 +47,11 @@ kinds! {
 }
 
 protocols! {
-    /// Of the servers and their clients.
+    /// The protocol of the Raft servers and their clients.
     Kv(kv::Message, kv::Note);
-    /// Of the coordinator, the store and the workers.
+    /// The protocol of MapReduce's coordinator, store and workers.
     MapReduce(mapreduce::Message, mapreduce::Note);
-    /// Of the manager and the participants.
+    /// The protocol of the manager and the participants of two-phase commit.
     TwoPhaseCommit(two_phase_commit::Message, two_phase_commit::Note);
 }
 
@@ -60,12 +60,12 @@ protocols! {
 pub struct Misdirected;
 
 impl MemberConfig {
-    /// How fast this node computes, in per cent.
+    /// Returns the node's computing speed, in per cent of the usual speed.
     pub fn speed(&self) -> u32 {
         if let MemberConfig::Worker(config) = self { config.speed } else { 100 }
     }
 
-    /// The same configuration; a worker's has another speed.
+    /// Returns this configuration with another computing speed. Only a worker's configuration changes.
     #[must_use]
     pub fn at_speed(self, speed: u32) -> MemberConfig {
         match self {

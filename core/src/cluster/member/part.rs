@@ -1,4 +1,4 @@
-//! What the lab needs to know of a kind of node besides its protocol.
+//! The trait [`Part`], which makes a node usable in a cluster, and the types that its methods use.
 
 use super::turn::Turn;
 use super::words::{Names, Sentence, Topic};
@@ -13,58 +13,58 @@ use alloc::vec::Vec;
 use core::fmt::{self, Debug};
 use serde::Serialize;
 
-/// A kind of node: how many a cluster has, what they are told at boot, and the words for what they do.
+/// A kind of node in a cluster: the number of such nodes, their configuration, and the sentences that describe their steps.
 pub trait Part: Node {
     /// The names of such nodes.
     const CALLED: Called;
 
-    /// What the checker of this kind remembers; `()` if there is none here.
+    /// The state of the checker in [`Part::judge`]; `()` if this kind has none.
     type Judge: Clone + Debug + Default;
 
-    /// How many nodes of this kind a cluster has.
+    /// Returns the number of nodes of this kind in a cluster.
     fn count(config: &Config) -> u16;
 
-    /// What the node with this number is told at boot.
+    /// Returns the configuration with which the node `id` boots.
     fn config(id: NodeId, setup: &Setup<'_>) -> Self::Config;
 
-    /// The names of the rules that a node with this configuration does not keep.
+    /// Returns the names of the rules that are off in this configuration.
     fn rules_off(_config: &Self::Config) -> Vec<&'static str> {
         Vec::new()
     }
 
-    /// A timer's name.
+    /// Returns a timer's name, as scripts and scenarios write it.
     fn timer(timer: Self::Timer) -> String {
         format!("{}", Named(timer))
     }
 
-    /// A disk write in a few words.
+    /// Describes a disk write in a few words.
     fn written(_write: &FileOp<Self::File, Self::Content>, _names: Names<'_>) -> String {
         "its state".into()
     }
 
-    /// What the node did with its input, in one sentence.
+    /// Describes in one sentence what the node did with its input.
     fn tell(turn: &Turn<'_, Self>, names: Names<'_>) -> Sentence;
 
-    /// What changed in the node's state, field by field, in the paper's names.
+    /// Lists the fields of the node's state that changed, with the paper's names for them.
     fn changes(_before: &Self::View, _after: &Self::View, _names: Names<'_>) -> Vec<String> {
         Vec::new()
     }
 
-    /// What a person can ask of such a node. Clients and coordinators have acts of their own.
+    /// Returns the requests that a user can make by name. Clients and coordinators have acts of their own instead.
     fn asks() -> Vec<Ask<Self::Request>> {
         Vec::new()
     }
 
-    /// The state, for a page that has no drawing for this kind; none if the page has one.
+    /// Returns the state for the page's generic drawing; none if the page has a special drawing for this kind.
     fn show(_view: &Self::View, _names: Names<'_>) -> Option<Shown> {
         None
     }
 
-    /// Judges a change of a node's state.
+    /// Checks a node's new state, and reports broken properties to the verdicts.
     fn judge(_seen: &mut Self::Judge, _node: NodeId, _after: &Self::View, _verdicts: &mut Verdicts) {}
 }
 
-/// Writes a variant without fields by its name in scripts: `take-over`.
+/// Displays a variant without fields by its serialised name: `take-over`.
 struct Named<T>(T);
 
 impl<T: Serialize> fmt::Display for Named<T> {
@@ -73,22 +73,22 @@ impl<T: Serialize> fmt::Display for Named<T> {
     }
 }
 
-/// Something that a person can ask of a node.
+/// A request that a user can make to a node by name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Ask<R> {
     /// Its name in scripts and scenarios.
     pub name: &'static str,
-    /// Its name on a button.
+    /// The label of its button.
     pub title: &'static str,
     /// The request.
     #[serde(skip)]
     pub request: R,
 }
 
-/// A node's state, as a page shows it that knows nothing else of this kind of node.
+/// A node's state in a generic form, which the page can draw without knowing the kind of node.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Shown {
-    /// What the node does, in a word or two.
+    /// The node's role or activity, in a word or two.
     pub role: String,
     /// The number that colours the node, such as a term.
     pub number: u64,
@@ -96,7 +96,7 @@ pub struct Shown {
     pub fields: Vec<(String, String)>,
 }
 
-/// How people call the nodes of one kind.
+/// The naming scheme for the nodes of one kind.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Called {
     /// By a letter and a number: `S1`, `S2`.
@@ -105,30 +105,30 @@ pub enum Called {
     Names(&'static [&'static str]),
 }
 
-/// What configurations of nodes are made of.
+/// The facts about a cluster from which [`Part::config`] builds a node's configuration.
 pub struct Setup<'a> {
     /// The cluster's configuration.
     pub config: &'a Config,
     /// The names of the rules that are off.
     pub off: &'a [&'static str],
-    /// The nodes of a kind, by the names that they have.
+    /// Returns the nodes of the kind that has this naming scheme.
     pub nodes: &'a dyn Fn(Called) -> Rc<[NodeId]>,
 }
 
 impl Setup<'_> {
-    /// The nodes of a kind, in order.
+    /// Returns the nodes of the kind `P`, in order.
     pub fn all<P: Part>(&self) -> Rc<[NodeId]> {
         (self.nodes)(P::CALLED)
     }
 
-    /// The rules of a protocol that are kept.
+    /// Returns the rules of a protocol that are on.
     pub fn rules<R: Rule>(&self) -> Rules<R> {
         let off = R::ALL.iter().filter(|rule| self.off.contains(&rule.name()));
         off.fold(Rules::ALL, |rules, &rule| rules.without(rule))
     }
 }
 
-/// The sentence for a routine message, which changed nothing worth describing.
+/// Returns the sentence for a routine message, which changed nothing worth describing.
 pub(super) fn heard(turn: &Turn<'_, impl Node>, names: Names<'_>, from: NodeId) -> Sentence {
     Sentence::plain(Topic::Quiet, format!("{} heard from {}.", names.of(turn.node), names.of(from)))
 }

@@ -47,7 +47,7 @@ impl Part for Store {
     }
 }
 
-/// A write of a piece of a file, in a few words.
+/// Describes a write to a chunk of a file in a few words.
 pub(super) fn written(write: &FileOp<Chunk, Bytes>) -> String {
     match write {
         FileOp::Put(chunk, bytes) => {

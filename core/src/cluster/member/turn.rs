@@ -1,9 +1,9 @@
-//! What one step did at one node, in the node's own types.
+//! One step as a single node saw it, in that node's own types.
 
 use crate::node::{Input, Node, NodeId};
 use alloc::vec::Vec;
 
-/// What a node did with one input.
+/// One input of a node, with the node's reaction to it.
 #[derive(Clone, Debug)]
 pub struct Turn<'a, N: Node> {
     /// The node.
@@ -21,7 +21,7 @@ pub struct Turn<'a, N: Node> {
 }
 
 impl<'a, N: Node> Turn<'a, N> {
-    /// The views before and after, if the step changed them.
+    /// Returns the views before and after the step, if the step changed them.
     pub fn both(&self) -> Option<(&'a N::View, &'a N::View)> {
         self.before.zip(self.after)
     }

@@ -2,8 +2,8 @@
 //!
 //! The protocol is that of Bernstein, Hadzilacos and Goodman, *Concurrency Control and Recovery in Database Systems*, chapter 7.
 //! First the [`Manager`] asks every [`Participant`] for its vote. Then it tells them the decision: commit if all voted yes, abort
-//! otherwise. Each node has on its disk what it must know after a crash, before it speaks of it: a participant its vote, the manager
-//! its decision. A participant that voted yes may not decide alone, so it waits while the manager is down: two-phase commit *blocks*.
+//! otherwise. A participant saves its vote before it sends it, and the manager does the same with its decision, so both survive a
+//! crash. A participant that voted yes may not decide alone, so it waits while the manager is down: two-phase commit *blocks*.
 //!
 //! Left out: what the transactions do, and participants that ask each other for the decision (§7.4).
 
@@ -41,7 +41,7 @@ crate::base::rules::rules! {
         "The manager saves its decision before it tells the participants, so a crash cannot let it decide otherwise.";
 }
 
-/// What the nodes know of each other, and the rules that they keep.
+/// The configuration of both kinds of node: their ids, and the rules that are on.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Config {
     manager: NodeId,
@@ -89,7 +89,7 @@ pub struct Retry;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct File;
 
-/// What a person can ask for: a new transaction of the manager, a no to the next one of a participant.
+/// A user's request. The manager begins a transaction; a participant will vote no on the next one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Please;
 
@@ -120,7 +120,7 @@ impl Phrase for Message {
     }
 }
 
-/// Where a transaction stands at one participant.
+/// The state of a transaction at one participant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum State {
     /// The participant voted yes and does not know the decision.
@@ -131,10 +131,10 @@ pub enum State {
     Committed,
 }
 
-/// What a participant keeps on disk: where each transaction stands.
+/// A participant's durable state: the state of each transaction.
 pub type Records = BTreeMap<Transaction, State>;
 
-/// What the manager keeps on disk.
+/// The manager's durable state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Ledger {
     /// The last transaction that began.
@@ -146,23 +146,23 @@ pub struct Ledger {
 impl node::Content for Ledger {}
 impl node::Content for Records {}
 
-/// The manager asks for votes and decides. An onlooker sees all of it.
+/// The manager asks for votes and decides. Its view is its whole state.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Manager {
     config: Config,
     ledger: Ledger,
-    /// Who has answered about each open transaction: with a yes before the decision, with a receipt after it.
+    /// The participants that have answered, for each open transaction: with a yes before the decision, with a receipt after it.
     answered: BTreeMap<Transaction, BTreeSet<NodeId>>,
-    /// The votes of later transactions are not overdue yet.
+    /// The last transaction whose missing votes count as no at the next time-out.
     overdue: Transaction,
 }
 
-/// A participant votes, and does as the manager decides. An onlooker sees all of it.
+/// A participant votes, and follows the manager's decision. Its view is its whole state.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Participant {
     config: Config,
     records: Records,
-    /// Whether it votes no on the next transaction.
+    /// True if it will vote no on the next transaction.
     refuses: bool,
 }
 
@@ -209,7 +209,7 @@ impl Manager {
         }
     }
 
-    /// Missing votes count as no; a decision is told again to those that have not acknowledged it.
+    /// Aborts transactions with overdue votes, and sends decisions again to participants that have not acknowledged them.
     fn retry(&mut self, out: &mut impl Outbox<Manager>) {
         for (transaction, decision) in self.ledger.open.clone() {
             match decision {

@@ -1,15 +1,15 @@
-//! Sentences about steps, and the people's names in them.
+//! Building blocks of the sentences that describe steps: topics, names of nodes, and phrases for messages.
 
 use crate::node::{Message, NodeId};
 use alloc::format;
 use alloc::string::{String, ToString};
 use serde::Serialize;
 
-/// What a step is about.
+/// The topic of a step, by which steps are filtered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Topic {
-    /// Who leads.
+    /// Elections and changes of leadership.
     Election,
     /// Log entries and what is committed.
     Replication,
@@ -19,7 +19,7 @@ pub enum Topic {
     Mapreduce,
     /// Writes that became durable.
     Disk,
-    /// Something that was done to the cluster.
+    /// Faults and other acts on the cluster.
     Fault,
     /// Heartbeats and other routine.
     Quiet,
@@ -37,7 +37,7 @@ impl Topic {
         Topic::Quiet,
     ];
 
-    /// Its name in a scenario.
+    /// Returns the topic's name in a scenario.
     pub const fn name(self) -> &'static str {
         match self {
             Topic::Election => "election",
@@ -50,7 +50,7 @@ impl Topic {
         }
     }
 
-    /// What its steps have in common.
+    /// Describes the topic in a few words.
     pub const fn about(self) -> &'static str {
         match self {
             Topic::Election => "who leads",
@@ -67,7 +67,7 @@ impl Topic {
 /// A sentence about a step, with its topic and the section of the paper that has the rule.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Sentence {
-    /// The words.
+    /// The sentence itself.
     pub text: String,
     /// The topic.
     pub topic: Topic,
@@ -76,47 +76,47 @@ pub struct Sentence {
 }
 
 impl Sentence {
-    /// A sentence about a rule of a paper.
+    /// Creates a sentence that cites a section of a paper.
     pub fn new(topic: Topic, section: &'static str, text: String) -> Sentence {
         Sentence { text, topic, section: Some(section) }
     }
 
-    /// A sentence about no rule of a paper.
+    /// Creates a sentence without a citation.
     pub fn plain(topic: Topic, text: String) -> Sentence {
         Sentence { text, topic, section: None }
     }
 }
 
-/// The names of the nodes, as they stand within a sentence: `S1`, `the store`.
+/// A function that gives a node's name for use in a sentence: `S1`, `the store`.
 #[derive(Clone, Copy)]
 pub struct Names<'a>(pub &'a dyn Fn(NodeId) -> String);
 
 impl Names<'_> {
-    /// The name of one node.
+    /// Returns the name of a node.
     pub fn of(self, node: NodeId) -> String {
         (self.0)(node)
     }
 
-    /// The name of a node, or `none`.
+    /// Returns the name of a node, or the word `none`.
     pub fn maybe(self, node: Option<NodeId>) -> String {
         node.map_or_else(|| "none".into(), |node| self.of(node))
     }
 }
 
-/// A message in words.
+/// A message that can be described in words.
 pub trait Phrase: Message {
-    /// The message as a noun phrase: `a vote request`.
+    /// Returns the message as a noun phrase: `a vote request`.
     fn phrase(&self) -> String {
         one(self)
     }
 
-    /// The message in one line, with its fields.
+    /// Formats the message in one line, with its fields.
     fn describe(&self) -> String {
         self.phrase()
     }
 }
 
-/// The name of a message's kind with its article: `an acknowledgement`, `entries`.
+/// Returns the name of a message's kind with its article: `an acknowledgement`, `entries`.
 pub fn one(message: &impl Message) -> String {
     let name = message.kind().name;
     match name.chars().next() {
@@ -127,7 +127,7 @@ pub fn one(message: &impl Message) -> String {
     }
 }
 
-/// The text with a capital at its beginning. Only ASCII letters have one here: the tables for all others would be 12 KB of the page's
+/// Returns the text with its first letter in upper case. Only ASCII letters change: the Unicode tables would add 12 KB to the page's
 /// first load, and our sentences do not need them.
 pub fn upper(text: &str) -> String {
     let mut text = text.to_string();
@@ -137,7 +137,7 @@ pub fn upper(text: &str) -> String {
     text
 }
 
-/// The text with a small letter at its beginning.
+/// Returns the text with its first letter in lower case, if that is an ASCII letter.
 pub fn lower(text: &str) -> String {
     let mut text = text.to_string();
     if let Some(first) = text.get_mut(..1) {
@@ -146,7 +146,7 @@ pub fn lower(text: &str) -> String {
     text
 }
 
-/// `entry 7`, `entries 5 to 7`.
+/// Names a range of log entries: `entry 7`, `entries 5 to 7`.
 pub fn entries(first: u64, last: u64) -> String {
     if first == last { format!("entry {first}") } else { format!("entries {first} to {last}") }
 }

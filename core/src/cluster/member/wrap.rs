@@ -1,7 +1,7 @@
-//! How the list of kinds becomes the one type of node that a world has.
+//! The macros that combine all kinds of node into [`Member`], because a world has only one type of node.
 //!
-//! `kinds!` makes an enum of each type that a node brings (its timers, its files, its view …), with a variant for each kind, and the
-//! two-way conversions between them.
+//! `kinds!` generates an enum for each associated type of a node (timer, file, view and so on), with a variant for each kind, and the
+//! conversions in both directions.
 
 use super::part::Part;
 use super::turn::Turn;
@@ -11,15 +11,15 @@ use crate::base::time::Time;
 use crate::node::{Effect, FileOp, Files, Input, NodeId, Outbox, Through};
 use crate::sim::{Action, Cause, Step};
 
-/// A kind of node as a part of [`Member`]. `kinds!` writes this.
+/// Conversions between the types of one kind of node and those of [`Member`]. `kinds!` implements this trait.
 pub trait Wrapped: Part<Note: TryFrom<Note>, Message: TryFrom<super::Message>> {
-    /// The input, if it is meant for this kind of node.
+    /// Unwraps an input; none if it is meant for another kind of node.
     fn input(input: Input<Member>) -> Option<Input<Self>>;
-    /// The effect, as the world knows it.
+    /// Wraps an effect of this kind of node for the world.
     fn effect(effect: Effect<Self>) -> Effect<Member>;
-    /// The file operation, if it is this kind's.
+    /// Unwraps a file operation; none if it belongs to another kind of node.
     fn operation(operation: &FileOp<File, Content>) -> Option<FileOp<Self::File, Self::Content>>;
-    /// The view, if it is this kind's.
+    /// Unwraps a view; none if it belongs to another kind of node.
     fn seen(view: &View) -> Option<&Self::View>;
 }
 
@@ -47,7 +47,7 @@ pub(super) fn handle<P: Wrapped>(
     }
 }
 
-/// What a node did in this step, in one sentence; none if the step gave it no input.
+/// Describes in one sentence what a node did in this step; none if the step gave it no input.
 pub(super) fn tell<P: Wrapped>(step: &Step<Member>, node: NodeId, names: Names<'_>) -> Option<Sentence> {
     let input = match &step.cause {
         Cause::Arrival { from, body, .. } => Input::Message { from: *from, body: body.clone() },
@@ -71,20 +71,20 @@ pub(super) fn tell<P: Wrapped>(step: &Step<Member>, node: NodeId, names: Names<'
     Some(P::tell(&turn, names))
 }
 
-/// Makes the types of the playground from its list of kinds: `Kind "name" (type of its node);` for each.
+/// Generates `Member` and its types from the list of kinds: `Kind "name" (type of its node);` for each.
 macro_rules! kinds {
     ($($(#[$doc:meta])* $kind:ident $name:literal ($node:ty);)+) => {
         /// The kinds of node, in the order in which a cluster numbers them.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
         pub enum Kind { $($(#[$doc])* #[serde(rename = $name)] $kind,)+ }
 
-        /// What the checkers of the kinds remember.
+        /// The state of each kind's own checker.
         #[derive(Clone, Debug, Default)]
         #[allow(non_snake_case, reason = "one field for each kind")]
         pub struct Judges { $($kind: <$node as Part>::Judge,)+ }
 
         impl Judges {
-            /// Judges a change of a node's state.
+            /// Passes a node's new state to the checker of its kind.
             pub fn observe(&mut self, change: &Change<Member>, verdicts: &mut Verdicts) {
                 match change.after.as_deref() {
                     $(Some(View::$kind(view)) => <$node>::judge(&mut self.$kind, change.node, view, verdicts),)+
@@ -93,7 +93,7 @@ macro_rules! kinds {
             }
         }
 
-        /// A node of the playground.
+        /// A node of any kind.
         #[derive(Clone, Debug, PartialEq, Eq)]
         #[allow(
             clippy::large_enum_variant,
@@ -196,17 +196,17 @@ macro_rules! kinds {
             /// Every kind, in the order in which a cluster numbers them.
             pub const ALL: &'static [Kind] = &[$(Kind::$kind),+];
 
-            /// The names of such nodes.
+            /// Returns the naming scheme for nodes of this kind.
             pub fn called(self) -> Called {
                 match self { $(Kind::$kind => <$node>::CALLED,)+ }
             }
 
-            /// Its name in configurations and scenarios.
+            /// Returns the kind's name in configurations and scenarios.
             pub fn name(self) -> &'static str {
                 match self { $(Kind::$kind => $name,)+ }
             }
 
-            /// What a person can ask of a node of this kind.
+            /// Returns the requests that a user can make by name to a node of this kind.
             pub fn asks(self) -> Vec<Ask<Request>> {
                 match self {
                     $(Kind::$kind => {
@@ -216,49 +216,49 @@ macro_rules! kinds {
                 }
             }
 
-            /// How many nodes of this kind a cluster has.
+            /// Returns the number of nodes of this kind in a cluster.
             pub fn count(self, config: &Config) -> u16 {
                 match self { $(Kind::$kind => <$node>::count(config),)+ }
             }
 
-            /// What the node with this number is told at boot.
+            /// Returns the configuration with which the node `id` boots.
             pub fn config(self, id: NodeId, setup: &Setup<'_>) -> MemberConfig {
                 match self { $(Kind::$kind => MemberConfig::$kind(<$node as Part>::config(id, setup)),)+ }
             }
 
-            /// What a node of this kind did in this step, in one sentence; none if the step gave it no input.
+            /// Describes in one sentence what a node of this kind did in this step; none if the step gave it no input.
             pub fn tell(self, step: &Step<Member>, node: NodeId, names: Names<'_>) -> Option<Sentence> {
                 match self { $(Kind::$kind => wrap::tell::<$node>(step, node, names),)+ }
             }
         }
 
         impl MemberConfig {
-            /// The names of the rules that a node with this configuration does not keep.
+            /// Returns the names of the rules that are off in this configuration.
             pub fn rules_off(&self) -> Vec<&'static str> {
                 match self { $(MemberConfig::$kind(config) => <$node>::rules_off(config),)+ }
             }
         }
 
         impl View {
-            /// The view, if it is of this kind of node: `view.of::<Server>()`.
+            /// Returns the inner view if the node is of the kind `P`: `view.of::<Server>()`.
             pub fn of<P: Wrapped>(&self) -> Option<&P::View> {
                 P::seen(self)
             }
 
-            /// The state, for a page that has no drawing for this kind of node; none if the page has one.
+            /// Returns the state for the page's generic drawing; none if the page has a special drawing for this kind.
             pub fn show(&self, names: Names<'_>) -> Option<Shown> {
                 match self { $(View::$kind(view) => <$node>::show(view, names),)+ }
             }
         }
 
         impl Timer {
-            /// Its name, as people know it.
+            /// Returns the timer's name, as scripts and scenarios write it.
             pub fn name(self) -> String {
                 match self { $(Timer::$kind(timer) => <$node>::timer(timer),)+ }
             }
         }
 
-        /// A disk write in a few words.
+        /// Describes a disk write in a few words.
         pub fn written(operation: &FileOp<File, Content>, names: Names<'_>) -> String {
             $(if let Some(operation) = <$node>::operation(operation) {
                 return <$node>::written(&operation, names);
@@ -266,7 +266,7 @@ macro_rules! kinds {
             String::new()
         }
 
-        /// What changed in a node's state, field by field, in the paper's names.
+        /// Lists the fields of a node's state that changed, with the paper's names for them.
         pub fn changes(before: &View, after: &View, names: Names<'_>) -> Vec<String> {
             match (before, after) {
                 $((View::$kind(before), View::$kind(after)) => <$node>::changes(before, after, names),)+
@@ -282,10 +282,10 @@ macro_rules! kinds {
     };
 }
 
-/// Makes the types for messages and notes from the list of protocols: `Protocol(message, note);` for each.
+/// Generates `Message` and `Note` from the list of protocols: `Protocol(message, note);` for each.
 macro_rules! protocols {
     ($($(#[$doc:meta])* $protocol:ident($message:ty, $note:ty);)+) => {
-        /// A message.
+        /// A message of any protocol.
         #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
         pub enum Message { $($(#[$doc])* $protocol($message),)+ }
 
@@ -298,24 +298,24 @@ macro_rules! protocols {
         }
 
         impl Message {
-            /// The message as a noun phrase: `a vote request`.
+            /// Returns the message as a noun phrase: `a vote request`.
             pub fn name(&self) -> String {
                 match self { $(Message::$protocol(message) => message.phrase(),)+ }
             }
 
-            /// The message in one line, with its fields.
+            /// Formats the message in one line, with its fields.
             pub fn describe(&self) -> String {
                 match self { $(Message::$protocol(message) => message.describe(),)+ }
             }
         }
 
         impl Note {
-            /// Every note of every protocol.
+            /// Returns every note of every protocol.
             pub fn all() -> impl Iterator<Item = Note> {
                 core::iter::empty()$(.chain(<$note>::all().map(Note::$protocol)))+
             }
 
-            /// The reason as a sentence for people.
+            /// Returns the reason as a sentence for users.
             pub fn why(self) -> &'static str {
                 match self {
                     $(Note::$protocol(note) => note.why(),)+

@@ -1,9 +1,10 @@
-//! An operation in the words of the judge of histories.
+//! Converts the operations of clients for the linearizability checker.
 
 use crate::check::linearizable::{self, Call};
 use crate::protocols::kv::{Op, Reply};
 
-/// An operation of a client as the judge of histories knows it; none for what the store refused, which did nothing.
+/// Converts a client's operation for the linearizability checker. `called` and the number in `returned` are the times of the call and
+/// the reply. Returns none for an operation that the store refused as too long, because it had no effect.
 pub fn seen(
     process: u64,
     op: &Op,

@@ -1,4 +1,4 @@
-//! A single deed of the scenario language, for a run that goes on: the text beside a cluster can say `crash leader`.
+//! Translates a single line of the scenario language, such as `crash leader`, into acts for an existing run.
 
 use super::parse::beat;
 use super::run::Runner;
@@ -10,7 +10,7 @@ use alloc::format;
 use alloc::string::{String, ToString as _};
 use alloc::vec::Vec;
 
-/// The acts that a line stands for at the moment at which a run was saved.
+/// Returns the acts that a line means at the moment at which the script was saved.
 pub fn acts(script: Script<Watch>, line: &str) -> Result<Vec<Act>, String> {
     let deed = beat(line.trim())?;
     if !matches!(deed, Beat::Do(_)) {

@@ -1,4 +1,4 @@
-//! What a fact demands, as a clause for a person who is to bring it about: `S3 must lead`.
+//! Describes a fact of a goal as a demand on the user: `S3 must lead`.
 
 use super::Word;
 use super::fact::{Fact, Many};
@@ -6,8 +6,8 @@ use alloc::format;
 use alloc::string::{String, ToString as _};
 use alloc::vec::Vec;
 
-/// What must become true. None if only names of the code could say it: reasons that a node gives, and properties. What a goal wants of those
-/// is said in its task.
+/// Returns a clause that says what must become true. None for facts about notes and properties: they have only technical names, so the
+/// goal's task must explain them.
 pub(super) fn demand(fact: &Fact, name: &dyn Fn(&Word) -> String) -> Option<String> {
     clause(fact, false, name)
 }
@@ -97,7 +97,7 @@ fn clause(fact: &Fact, not: bool, name: &dyn Fn(&Word) -> String) -> Option<Stri
     })
 }
 
-/// What a number is called, and what stands before it.
+/// Returns the noun for a number in a server's state, and the word to put before its value.
 fn noun(what: Many) -> (&'static str, &'static str) {
     match what {
         Many::Term => ("the term", ""),
@@ -111,7 +111,7 @@ fn noun(what: Many) -> (&'static str, &'static str) {
     }
 }
 
-/// `S1, S2 and S3`.
+/// Joins words as in a sentence: `S1, S2 and S3`.
 fn list(words: &[String]) -> String {
     match words {
         [first @ .., last] if !first.is_empty() => format!("{} and {last}", first.join(", ")),

@@ -1,4 +1,4 @@
-//! What a scenario can say of a cluster at one moment.
+//! Facts: the statements about a cluster that a scenario can wait for or assert, and their evaluation.
 
 use super::Word;
 use super::flights::Flights;
@@ -20,19 +20,19 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// A fact about a moment.
+/// A statement that is true or false of a cluster at one moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Fact {
-    /// The opposite.
+    /// The inner fact is false.
     Not(Box<Fact>),
-    /// Each of these.
+    /// All of these facts are true.
     All(Vec<Fact>),
-    /// Somebody leads, and it is not this server.
+    /// Some server leads.
     Leader {
-        /// Who does not count.
+        /// A server that must not be the leader.
         but: Option<Word>,
     },
-    /// Nobody leads.
+    /// No server leads.
     NoLeader,
     /// Two servers lead at the same time, each in its own term as long as all rules are kept.
     TwoLeaders,
@@ -48,21 +48,21 @@ pub enum Fact {
     SplitVote,
     /// A node is down, or has been down.
     Crashed(Word),
-    /// Whom a server has given its vote to in its current term.
+    /// A server has voted for this candidate in its current term.
     VotedFor {
         /// The server.
         node: Word,
-        /// The candidate; none if nobody has it.
+        /// The candidate; none if the server has not voted.
         candidate: Option<Word>,
     },
-    /// The terms of the entries in a server's log.
+    /// The entries in a server's log have these terms.
     Terms {
         /// The server.
         node: Word,
         /// The terms, from the first entry that is kept.
         terms: Vec<u64>,
     },
-    /// Who votes, as a server knows it.
+    /// A server's log names these voting members.
     Members {
         /// The server.
         node: Word,
@@ -71,33 +71,33 @@ pub enum Fact {
     },
     /// All running members have the same log.
     EqualLogs,
-    /// Such a message is in flight.
+    /// A matching message is in flight.
     Flight {
-        /// Which.
+        /// The messages that match.
         flights: Flights,
-        /// Whether it is held.
+        /// True if the message must be held, false if it must be moving.
         held: bool,
     },
-    /// A node gave this reason since the words before.
+    /// A node left this note since the scenario's last `>` line.
     Noted {
         /// The node.
         node: Word,
         /// The reason.
         note: Note,
-        /// How often; none for at least once.
+        /// The exact number of times; none for at least once.
         times: Option<u64>,
     },
     /// A property has been broken.
     Broken(Property),
-    /// A number in a server's state.
+    /// A number in a server's state is within a range.
     Number {
-        /// Which.
+        /// The field of the state.
         what: Many,
-        /// Whose.
+        /// The server.
         node: Word,
-        /// At least.
+        /// The smallest allowed value.
         least: u64,
-        /// At most.
+        /// The largest allowed value.
         most: u64,
     },
     /// A key has this value in a server's store.
@@ -109,7 +109,7 @@ pub enum Fact {
         /// The value.
         value: String,
     },
-    /// A node of another kind shows this.
+    /// A node with a generic drawing shows this role, such as `prepared`.
     Shows(Word, String),
     /// A client waits for an answer.
     Waits(Word),
@@ -131,7 +131,7 @@ pub enum Fact {
     BusyWorker,
     /// A task was taken from a worker and given to another.
     Reissued,
-    /// So many map tasks are completed.
+    /// This number of map tasks is completed.
     MapsDone(u32),
     /// A reduce task has been given to a worker.
     ReduceBegun,
@@ -177,21 +177,21 @@ pub enum Many {
     SavedTerm,
     /// The last index of the log on its disk.
     SavedLog,
-    /// The index up to which the log on its disk has given way to a snapshot.
+    /// The last index that the snapshot on its disk includes.
     SavedSnapshot,
 }
 
-/// A cluster at one moment, with the names given so far.
+/// A cluster at one moment, against which facts are evaluated.
 pub(super) struct Scene<'a> {
     pub(super) world: &'a World<Member>,
     pub(super) watch: &'a Watch,
-    /// How often each node gave each reason since the words before.
+    /// The number of times that each node left each note since the scenario's last `>` line.
     pub(super) noted: &'a BTreeMap<(NodeId, Note), u64>,
     pub(super) resolve: &'a dyn Fn(&Word) -> Result<NodeId, String>,
 }
 
 impl Scene<'_> {
-    /// Whether a fact is true; an error if it speaks of what is not there.
+    /// Returns true if the fact holds. Fails if it names an unknown node, or a node of the wrong kind.
     pub(super) fn is(&self, fact: &Fact) -> Result<bool, String> {
         Ok(match fact {
             Fact::Not(fact) => !self.is(fact)?,
@@ -283,7 +283,7 @@ impl Scene<'_> {
                 _ => return Err(format!("{} is not a running client", client.0)),
             },
             Fact::Answer { client, answer } => match self.world.view((self.resolve)(client)?) {
-                // While a client takes a lock, it sends operations of its own. None of them was asked for.
+                // The operations that a client sends by itself to take a lock do not count as waiting.
                 Some(View::Client(view))
                     if view.pending.is_some() && !view.locks.iter().any(|lock| lock.asked) =>
                 {
@@ -309,7 +309,7 @@ impl Scene<'_> {
         })
     }
 
-    /// Whether this is the last answer that a client has got, even if it waits for another one by now.
+    /// Returns true if this is the last answer that the client received, even if it now waits for another one.
     pub(super) fn was_answered(&self, client: &Word, answer: &str) -> bool {
         let view = (self.resolve)(client).ok().and_then(|client| self.world.view(client));
         let Some(View::Client(view)) = view else { return false };
@@ -319,7 +319,7 @@ impl Scene<'_> {
             .is_some_and(|last| crate::cluster::member::client::reply(&last.reply) == answer)
     }
 
-    /// What is the case instead, for an error.
+    /// Describes the cluster's actual state, for the error about a fact that does not hold.
     pub(super) fn seen(&self, instead_of: &Fact) -> String {
         let roster: Roster = self.watch.roster();
         let (first, with_members) = (roster.first_members(), instead_of.is_about_members());
@@ -366,7 +366,7 @@ impl Scene<'_> {
         seen
     }
 
-    /// A number in a server's state; none while it is down, unless its disk has it.
+    /// Returns a number in a server's state. None while the server is down, unless the number is read from its disk.
     fn number(&self, what: Many, word: &Word) -> Result<Option<u64>, String> {
         let node = (self.resolve)(word)?;
         if matches!(what, Many::SavedTerm | Many::SavedLog | Many::SavedSnapshot) {
@@ -398,7 +398,7 @@ impl Scene<'_> {
         votes.is_some_and(|votes| quorum.is_split(&votes))
     }
 
-    /// Who sends and who receives these messages.
+    /// Resolves the names of the sender and the receiver of these messages.
     pub(super) fn between(&self, flights: &Flights) -> Result<super::flights::Between, String> {
         let from = flights.from.as_ref().map(self.resolve).transpose()?;
         Ok((from, flights.to.as_ref().map(self.resolve).transpose()?))
@@ -418,7 +418,7 @@ impl Scene<'_> {
 }
 
 impl Many {
-    /// Each of them.
+    /// All variants.
     pub const ALL: [Many; 8] = [
         Many::Term,
         Many::Log,
@@ -430,7 +430,7 @@ impl Many {
         Many::SavedSnapshot,
     ];
 
-    /// Its name in a scenario.
+    /// Returns the number's name in a scenario.
     pub fn name(self) -> &'static str {
         match self {
             Many::Term => "term",
@@ -444,7 +444,7 @@ impl Many {
         }
     }
 
-    /// The number of that name.
+    /// Returns the variant with this name.
     pub(super) fn named(name: &str) -> Option<Many> {
         Many::ALL.into_iter().find(|many| many.name() == name)
     }
@@ -460,7 +460,7 @@ impl Many {
     }
 }
 
-/// The terms of the entries in a server's log.
+/// Returns the terms of the entries in a server's log.
 fn terms_of(view: &ServerView) -> impl Iterator<Item = u64> + '_ {
     let log = &view.raft.log;
     (log.base_index() + 1..=log.last_index()).filter_map(|index| log.term_at(index)).map(|term| term.0)
@@ -470,12 +470,12 @@ fn leads(view: &ServerView) -> bool {
     matches!(view.raft.role, Role::Leader { .. })
 }
 
-/// The first running server that does not lead.
+/// Returns the first running server that does not lead.
 pub(super) fn follower(world: &World<Member>) -> Option<NodeId> {
     world.ids().find(|&node| server(world, node).is_some_and(|view| !leads(view)))
 }
 
-/// The first worker that has a task.
+/// Returns the first worker that has a task.
 pub(super) fn busy_worker(world: &World<Member>) -> Option<NodeId> {
     world.ids().find(|&node| matches!(world.view(node), Some(View::Worker(view)) if view.attempt.is_some()))
 }

@@ -1,4 +1,4 @@
-//! Messages on their way, as a scenario chooses them: by kind, sender and addressee.
+//! Selects messages in flight for a scenario: by kind, sender and receiver.
 
 use super::Word;
 use crate::cluster::member::{Member, Message};
@@ -10,34 +10,34 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use core::fmt;
 
-/// Messages on their way.
+/// A selection of messages in flight, such as `the last vote from S3 to S1`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Flights {
-    /// Which of those that fit.
+    /// The choice among the messages that match.
     pub which: Which,
-    /// What kind, one of [`kinds`].
+    /// The kind of message, one of [`kinds`].
     pub kind: &'static str,
-    /// The sender; none if any will do.
+    /// The sender; none matches every sender.
     pub from: Option<Word>,
-    /// The addressee; none if any will do.
+    /// The receiver; none matches every receiver.
     pub to: Option<Word>,
 }
 
-/// Which of several messages.
+/// A choice among several matching messages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Which {
     /// The one that left first.
     First,
     /// The one that left last.
     Last,
-    /// Each of them.
+    /// All of them.
     Every,
 }
 
-/// Any kind of message.
+/// The name that matches every kind of message.
 const ANY: &str = "message";
 
-/// The names of the kinds of messages that a story can choose.
+/// Returns the names of the kinds of message that a scenario can select.
 pub fn kinds() -> Vec<&'static str> {
     let mut names = alloc::vec![ANY];
     for kind in Message::kinds() {
@@ -48,11 +48,11 @@ pub fn kinds() -> Vec<&'static str> {
     names
 }
 
-/// Who sends and who is to receive, once their names are known; none if anybody will do.
+/// The ids of a sender and a receiver. None matches every node.
 pub(super) type Between = (Option<NodeId>, Option<NodeId>);
 
 impl Flights {
-    /// Those of them that are in flight, oldest first. What is lost on the way is not.
+    /// Returns the selected messages, oldest first. Messages that will be lost are left out.
     pub(super) fn find(&self, between: Between, world: &World<Member>) -> Vec<FlightId> {
         let fits = |flight: &&Flight<Member>| self.fits(between, flight);
         let mut found: Vec<FlightId> =
@@ -65,7 +65,7 @@ impl Flights {
         found
     }
 
-    /// Whether this is one of them, whichever is meant.
+    /// Returns true if a message has the right kind, sender and receiver, and will not be lost. `which` is ignored.
     pub(super) fn fits(&self, (from, to): Between, flight: &Flight<Member>) -> bool {
         (self.kind == ANY || self.kind == flight.body.kind().name)
             && from.is_none_or(|from| from == flight.from)
@@ -74,7 +74,7 @@ impl Flights {
     }
 }
 
-/// As a scenario names them.
+/// Writes the selection in the scenario language.
 impl fmt::Display for Flights {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let which = match self.which {
@@ -93,7 +93,7 @@ impl fmt::Display for Flights {
     }
 }
 
-/// What is in flight, for an error.
+/// Lists all messages in flight, for an error message.
 pub(super) fn in_flight(world: &World<Member>, roster: Roster) -> String {
     let told = |flight: &Flight<Member>| {
         let held = if flight.arrives_at.is_none() { " (held)" } else { "" };

@@ -1,4 +1,4 @@
-//! A goal: what a person is to bring about, and which acts are allowed for it.
+//! Goals: the state that a user must reach at the end of a scenario, and the acts that are allowed for it.
 
 use super::{Fact, Line};
 use crate::base::tagged::Tagged as _;
@@ -10,22 +10,22 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// A task for the person who has seen the scenario so far.
+/// A task for the user, which begins where the scenario's story ends.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Goal {
     /// The number of its line in the text, from 1.
     pub line: u32,
-    /// What to bring about, in a sentence.
+    /// The task, as a sentence for the user.
     pub task: String,
     /// The facts that must all be true at one moment.
     pub reach: Vec<Wanted>,
-    /// How long they must stay true.
+    /// The time for which the facts must stay true.
     pub lasting: Span,
     /// The acts that are allowed.
     pub allowance: Vec<Allowed>,
-    /// The time that the person has.
+    /// The time limit, in virtual time.
     pub within: Span,
-    /// What helps, from little to much.
+    /// The hints, from the weakest to the strongest.
     pub hints: Vec<String>,
     /// Lines that reach the goal.
     pub solution: Vec<Line>,
@@ -34,7 +34,7 @@ pub struct Goal {
 /// A fact that a goal needs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Wanted {
-    /// Its words.
+    /// The fact as the scenario writes it.
     pub text: String,
     /// The fact.
     pub fact: Fact,
@@ -45,21 +45,21 @@ pub struct Wanted {
 pub struct Allowed {
     /// The word for it in a scenario, or [`ANYTHING`].
     pub what: String,
-    /// How often it may be done, zero for an exception from [`ANYTHING`]; none for any number, and then it is not counted either.
+    /// The largest number of such acts; zero excludes them from [`ANYTHING`]. With none, they are unlimited and not counted.
     pub most: Option<u32>,
 }
 
 /// Stands for every act that the allowance does not name.
 pub const ANYTHING: &str = "anything";
 
-/// The acts that a script writes in one way and a scenario in several.
+/// The acts that have one name in scripts, but other words in scenarios.
 const SEVERAL: [&str; 3] = ["link", "flight", "quality"];
 
-/// The words that a scenario has for them.
+/// The words that scenarios use for the acts in [`SEVERAL`].
 const WORDS: [&str; 11] =
     ["open", "cut", "hold", "links", "drop", "duplicate", "corrupt", "deliver", "release", "delay", "hurry"];
 
-/// What a person does with an act, for each word that an allowance can name.
+/// The description for users of each word that `allow` can name.
 const IN_WORDS: [(&str, &str); 49] = [
     (ANYTHING, "anything else"),
     ("crash", "crash a node"),
@@ -116,13 +116,13 @@ fn in_words(what: &str) -> &str {
     IN_WORDS.iter().find(|(word, _)| *word == what).map_or(what, |(_, words)| words)
 }
 
-/// Each word that an allowance can name.
+/// Returns all words that `allow` can name.
 pub(super) fn words() -> impl Iterator<Item = &'static str> {
     let plain = Act::NAMES.iter().chain(Fault::NAMES).copied().filter(|name| !SEVERAL.contains(name));
     [ANYTHING].into_iter().chain(WORDS).chain(plain)
 }
 
-/// The word that a scenario has for an act.
+/// Returns the word for an act in the scenario language.
 pub(super) fn word(act: &Act) -> &'static str {
     match act {
         Act::Fault(Fault::Link { state, .. }) => match state {
@@ -145,7 +145,7 @@ pub(super) fn word(act: &Act) -> &'static str {
     }
 }
 
-/// Whether the second act does to one direction of a link what the first did to the other. Together they count once.
+/// Returns true if two acts make the same change to both directions of a link at the same time. Together they count once.
 fn are_one(first: &Recorded<Act>, second: &Recorded<Act>) -> bool {
     let ends = |act: &Act| match act {
         Act::Fault(Fault::Link { from, to, state }) => Some((*from, *to, *state)),
@@ -162,7 +162,7 @@ pub(super) struct Refused {
 }
 
 impl Goal {
-    /// What is spent of each item of the allowance before the step `end`, and the first act that was not allowed.
+    /// Counts the acts before the step `end` for each item of the allowance. Stops at the first forbidden act, and returns it too.
     pub(super) fn count(&self, acts: &[Recorded<Act>], end: u64) -> (Vec<u32>, Option<Refused>) {
         let mut spent: Vec<u32> = self.allowance.iter().map(|_| 0).collect();
         let mut before = None;
@@ -192,7 +192,7 @@ impl Goal {
         (spent, None)
     }
 
-    /// The allowance in words.
+    /// Describes the allowance: `crash a node 3 times, heal the network`.
     fn allowed(&self) -> String {
         let told = |Allowed { what, most }: &Allowed| match most {
             None => in_words(what).into(),

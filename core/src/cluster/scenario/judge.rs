@@ -1,4 +1,4 @@
-//! The judge of goals: repeats a person's run from its script, and says whether it has reached the scenario's goal.
+//! The judge of goals: replays a user's run from its script, and says whether it has reached the scenario's goal.
 
 use super::demand::demand;
 use super::goal::Goal;
@@ -11,29 +11,29 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// How far a person has come with a goal.
+/// The state of a user's attempt at a goal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Standing {
     /// The goal can still be reached.
     Open,
     /// The goal is reached.
     Solved,
-    /// The time is over, or the person did what is not allowed.
+    /// The time is over, or the user did an act that is not allowed.
     Failed,
 }
 
 /// A verdict on a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Judged {
-    /// How far the person has come.
+    /// The state of the attempt.
     pub standing: Standing,
     /// The moment at which this was decided; the run's end while it is open.
     pub at: Place,
-    /// What was spent until then of each item of the allowance.
+    /// The number of acts used until then, for each item of the allowance.
     pub spent: Vec<u32>,
-    /// What is missing, or what was not allowed; empty if the goal is reached.
+    /// A sentence that says what is missing or was not allowed; empty if the goal is reached.
     pub why: String,
-    /// When the goal will be reached if nothing changes: its facts are true and must only last. None while one of them is not.
+    /// The time at which the goal will be reached if its facts stay true; none while one of them is false.
     pub due: Option<Time>,
 }
 
@@ -50,27 +50,27 @@ pub struct Judge {
 #[derive(Clone)]
 struct Progress {
     stage: Stage,
-    /// Since when all wanted facts have been true.
+    /// The time since which all facts of the goal have been true.
     since: Option<Time>,
     reached: Option<Place>,
 }
 
 impl Judge {
-    /// Runs a scenario up to its goal.
+    /// Creates the judge of a scenario's goal, by running the scenario up to that goal.
     pub fn new(scenario: &Scenario) -> Result<Judge, Failure> {
         let why = || Failure { line: 1, why: "this scenario has no goal".into() };
         let goal = scenario.goal.clone().ok_or_else(why)?;
         Ok(Judge::at(goal, run::up_to_the_goal(scenario)?))
     }
 
-    /// Judges runs that go on from here.
+    /// Creates the judge of a goal that begins at the stage's present moment.
     pub(super) fn at(goal: Goal, stage: Stage) -> Judge {
         let start = Progress { stage, since: None, reached: None };
         let given = start.stage.timeline.script().acts.len();
         Judge { goal, given, last: start.clone(), start }
     }
 
-    /// The moment at which the goal begins.
+    /// Returns the moment at which the goal begins.
     fn begin(&self) -> Place {
         let begin = self.start.stage.timeline.now();
         Place { at: begin.at, step: begin.step }
@@ -117,7 +117,7 @@ impl Judge {
 }
 
 impl Progress {
-    /// Goes on to a moment, and returns where the goal was reached, if it was.
+    /// Replays up to `until`, and returns the moment at which the goal was reached, if it was.
     fn go(&mut self, goal: &Goal, until: Place) -> Option<Place> {
         while self.reached.is_none() {
             let before = self.stage.timeline.now();
@@ -125,12 +125,12 @@ impl Progress {
             self.since = if holds { self.since.or(Some(before.at)) } else { None };
             let goes_on = before.step < until.step && self.stage.timeline.step(until.at);
             self.stage.look(|_| {});
-            // What was true before a step was true until that step.
+            // The facts were checked before the step, so they held up to the time of the step.
             let now = if goes_on { self.stage.timeline.now().at } else { until.at };
             let reached = self.since.map(|since| since + goal.lasting).filter(|&at| at <= now);
             let reached = reached.map(|at| Place { at, step: before.step });
             if !goes_on {
-                // The run may yet go on in another way from this step.
+                // The result is not stored, because the run may still continue differently from this step.
                 return reached;
             }
             self.reached = reached;
@@ -138,7 +138,7 @@ impl Progress {
         self.reached
     }
 
-    /// What is missing at this moment, as a sentence.
+    /// Returns a sentence that says what the goal still needs at this moment.
     fn missing(&self, goal: &Goal, now: Time) -> String {
         if let Some(since) = self.since {
             return match now.since(since) {

@@ -1,4 +1,4 @@
-//! The scenario language as people look it up: every form with an example, in chapters. The forms are those that the parser reads.
+//! The reference of the scenario language: every form with an example, in chapters. It is built from the parser's own tables.
 
 use super::flights::kinds;
 use super::parse::{BEATS, DEEDS, FIXED, FORMS, HEAD, faults};
@@ -10,37 +10,37 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use serde::Serialize;
 
-/// What the entries of a chapter are.
+/// The kind of entries in a chapter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Written {
     /// Whole lines.
     Lines,
-    /// Facts, which stand in lines.
+    /// Facts, which are used in lines.
     Facts,
-    /// Names, which stand in lines and facts.
+    /// Names, which are used in lines and facts.
     Names,
 }
 
-/// A part of the language.
+/// A chapter of the reference.
 #[derive(Clone, Debug, Serialize)]
 pub struct Chapter {
     /// Its title.
     pub title: &'static str,
-    /// What all its entries have in common.
+    /// The introduction to its entries.
     pub about: &'static str,
-    /// What its entries are.
+    /// The kind of its entries.
     pub written: Written,
     /// Its entries, in reading order.
     pub entries: Vec<Entry>,
 }
 
-/// Something that can be written.
+/// A form of line, a form of fact, or a name.
 #[derive(Clone, Debug, Serialize)]
 pub struct Entry {
     /// An example of it.
     pub example: String,
-    /// What the example says.
+    /// The meaning of the example.
     pub means: String,
 }
 
@@ -76,7 +76,7 @@ const GOAL: [(&str, &str); 8] = [
     ("wait 5 s", "a fact that must stay true needs its time here too"),
 ];
 
-/// The language, in the order in which a scenario uses it.
+/// Returns the chapters of the reference, in the order in which a scenario uses them.
 pub fn language() -> Vec<Chapter> {
     let entry = |example: &str, means: &str| Entry { example: example.to_string(), means: means.to_string() };
     let chapter = |title, written, about, entries| Chapter { title, about, written, entries };

@@ -5,7 +5,7 @@
 //! done to the cluster. At the end, `goal` may give the student a task. After every step all properties are checked,
 //! whatever the scenario asserts.
 //!
-//! A scenario that teaches, and a test that is read: the same text is both.
+//! In the code, a parsed line is a [`Beat`], and a line that acts on the cluster holds a [`Deed`].
 //!
 //! ```text
 //! title A crashed leader is replaced
@@ -25,8 +25,8 @@
 //!
 //! # Questions
 //!
-//! A question is asked before the run gives the answer. Each answer is a fact, and where the line `answered` stands, exactly one of
-//! them must be true. So no text says what is right: the run does, and a test notices if it does not.
+//! A question is asked before the run gives the answer. Each answer is a fact, and at the line `answered` exactly one of them must be
+//! true. So the run decides which answer is right, and the scenario fails if it does not.
 //!
 //! ```text
 //! question Which server will lead?
@@ -39,10 +39,10 @@
 //! take The votes of a majority make a leader. the sentence to take along
 //! ```
 //!
-//! # The goal: what the person does
+//! # Goals
 //!
-//! A scenario may end with a task. The person goes on from there, and [`Judge`] says when the goal is reached. The lines after `solution`
-//! are part of the test: they must reach the goal with the allowed acts. The number of acts that they need is the par.
+//! A scenario may end with a task. The user continues the run, and [`Judge`] says when the goal is reached. The lines after `solution`
+//! are part of the test: they must reach the goal with the allowed acts. Their number of acts is the *par*, the score to match.
 //!
 //! ```text
 //! goal Keep the cluster without a leader for five seconds.
@@ -59,7 +59,7 @@
 //! A link that is cut in both directions at once counts once. `anything` stands for each act that the line does not name, so `rule 0,
 //! anything 5` allows five acts, but no rule may be switched.
 //!
-//! # The course
+//! # The lessons
 //!
 //! `core/scenarios/course.txt` has the chapters with their lessons, and every other scenario.
 
@@ -101,24 +101,24 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use core::fmt;
 
-/// A lesson.
+/// A parsed scenario: a story, a lesson or a challenge.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Scenario {
-    /// What it is called.
+    /// The title.
     pub title: String,
-    /// Where in the papers its claim stands.
+    /// The section of the paper that it illustrates.
     pub paper: String,
     /// The panel that opens beside it.
     pub panel: Option<&'static str>,
-    /// How its cluster begins.
+    /// The configuration of its cluster.
     pub config: Config,
     /// The properties that it will break.
     pub breaks: Vec<Property>,
-    /// What happens, in order.
+    /// The lines between the head and the goal, in order.
     pub lines: Vec<Line>,
-    /// The sentence to take along.
+    /// The conclusion that the student should remember.
     pub take: Option<String>,
-    /// What the person is to do at the end.
+    /// The task for the student at the end.
     pub goal: Option<Goal>,
 }
 
@@ -127,11 +127,11 @@ pub struct Scenario {
 pub struct Line {
     /// Its number in the text, from 1.
     pub number: u32,
-    /// What it says.
+    /// The parsed line.
     pub beat: Beat,
 }
 
-/// What a line says. Nodes are still words here: a name may be bound only when the scenario runs.
+/// A parsed line. Nodes are still names here, because a name may be bound only when the scenario runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Beat {
     /// The student is told something.
@@ -140,18 +140,18 @@ pub enum Beat {
     Tell {
         /// The topics.
         topics: Vec<Topic>,
-        /// Whether every step is told in which something was refused or ignored, with the reason.
+        /// True if steps that refuse or ignore an input are also told, with the reason.
         notes: bool,
     },
     /// A word becomes the name of a node.
     Name(String, Who),
     /// Time passes.
     Wait(Span),
-    /// So many steps happen.
+    /// This number of steps happens.
     Steps(u32),
     /// Time passes until a fact is true, at most for this long.
     Until(Fact, Span),
-    /// A fact is true.
+    /// The scenario fails unless this fact is true.
     Expect(Fact),
     /// A text becomes an input of the next job.
     Text {
@@ -164,11 +164,11 @@ pub enum Beat {
     Question(Question),
     /// The run has answered the question: exactly one of its answers is true.
     Answered,
-    /// Something is done.
+    /// The line acts on the cluster.
     Do(Deed),
 }
 
-/// Whom a name is given to.
+/// The node to which a `name` line gives a name.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Who {
     /// The leader of the highest term.
@@ -190,24 +190,24 @@ pub struct Ends {
     pub from: Vec<Word>,
     /// The addressees.
     pub to: Vec<Word>,
-    /// Whether the other direction is meant too.
+    /// True if the opposite direction is included.
     pub both: bool,
 }
 
-/// Something done to the cluster, its nodes still words.
+/// An act on the cluster as a scenario writes it. It becomes one or more [`Act`]s when the names of its nodes are resolved.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Deed {
-    /// Anything done to nodes, one after the other: the acts are made once the words are resolved.
+    /// The same act is done to each of these nodes, in order.
     Node(Vec<Word>, NodeDeed),
     /// The network is split.
     Partition(Vec<Vec<Word>>),
     /// Links open, are cut, or hold what is sent.
     Link(Ends, Gate),
-    /// These links, or all, work otherwise.
+    /// The quality of these links changes; none means all links.
     Quality(Option<Ends>, Change),
-    /// Something happens to messages in flight.
+    /// Messages in flight are dropped, held, delayed or otherwise affected.
     Flight(Flights, FlightAction),
-    /// The first is asked to hand leadership to the second.
+    /// The first server is asked to hand leadership to the second.
     Transfer(Word, Word),
     /// A server is asked to make these the members, by joint consensus.
     Members(Word, Vec<Word>),
@@ -217,33 +217,33 @@ pub enum Deed {
         by: Word,
         /// The member.
         who: Word,
-        /// Whether it is added.
+        /// True to add the member, false to remove it.
         added: bool,
     },
-    /// A job over the texts given so far.
+    /// A MapReduce job is submitted, with the texts given so far as its inputs.
     Submit(crate::protocols::mapreduce::Spec),
-    /// What names no node.
+    /// An act that has no names to resolve.
     Plain(Act),
 }
 
-/// How links work otherwise.
+/// A change to the quality of links.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Change {
     /// The shortest and the longest time that a message takes.
     Latency((Span, Span)),
-    /// How many messages in a thousand are lost.
+    /// The share of messages that are lost, per mille.
     Loss(u32),
-    /// How many in a thousand arrive twice.
+    /// The share of messages that arrive twice, per mille.
     Duplication(u32),
-    /// How many in a thousand are overtaken.
+    /// The share of messages that are overtaken, per mille.
     Reordering(u32),
 }
 
-/// What is done to one node.
+/// An act on one node, without the node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[expect(missing_docs, reason = "named after the acts that they become")]
 pub enum NodeDeed {
-    /// Whichever node the fault names: it is done to those that the line names.
+    /// A fault. Its own node is a placeholder for the nodes that the line names.
     Fault(Fault),
     Speed(u32),
     Ask(Op),
@@ -256,12 +256,12 @@ pub enum NodeDeed {
     Snapshot(u64),
 }
 
-/// Why a text is not a scenario.
+/// An error in the text of a scenario.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ScenarioError {
     /// The line, from 1.
     pub line: u32,
-    /// What is wrong, and what would be right.
+    /// A message that says what is wrong and how to correct it.
     pub why: String,
 }
 
@@ -274,12 +274,12 @@ impl fmt::Display for ScenarioError {
 impl core::error::Error for ScenarioError {}
 
 impl Scenario {
-    /// Reads a scenario.
+    /// Parses the text of a scenario.
     pub fn parse(text: &str) -> Result<Scenario, ScenarioError> {
         parse::scenario(text)
     }
 
-    /// Runs it: the telling, or the line at which it failed.
+    /// Runs the scenario. Returns its transcript and timeline, or the line at which it failed.
     pub fn run(&self) -> Result<Telling, Failure> {
         run::run(self)
     }

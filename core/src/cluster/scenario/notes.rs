@@ -1,17 +1,17 @@
-//! The reasons that nodes give, by name.
+//! The names of notes in scenarios. A note is a node's reason for refusing or ignoring an input.
 
 use crate::cluster::member::Note;
 use alloc::format;
 use alloc::string::String;
 
-/// A note's name: `vote-refused-log-behind`.
+/// Returns a note's name: `vote-refused-log-behind`.
 pub fn name(note: Note) -> String {
     // `Kv(Raft(VoteRefusedLogBehind))`: the protocol's own name for it is the innermost.
     let nested = format!("{note:?}");
     kebab(nested.rsplit('(').next().unwrap_or_default().trim_end_matches(')'))
 }
 
-/// The note with that name. A few say the same of several: then it is Raft's, or else the service's.
+/// Returns the note with this name. If several protocols use the name, Raft's note comes first, then the key/value service's.
 pub(super) fn named(text: &str) -> Option<Note> {
     Note::all().find(|&note| name(note) == text)
 }

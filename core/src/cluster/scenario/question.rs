@@ -10,7 +10,7 @@ use alloc::vec::Vec;
 /// A question to the student.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Question {
-    /// What is asked.
+    /// The text of the question.
     pub text: String,
     /// The answers, of which the run makes one true.
     pub choices: Vec<Choice>,
@@ -19,11 +19,11 @@ pub struct Question {
 /// A possible answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Choice {
-    /// Its words.
+    /// The text of the answer.
     pub text: String,
     /// The fact that makes it right.
     pub fact: Fact,
-    /// Why it is right, or why a person would choose it and what is wrong with that.
+    /// The explanation for a student who chooses this answer.
     pub why: Option<String>,
 }
 
@@ -32,21 +32,21 @@ pub struct Choice {
 pub struct Answered {
     /// The question.
     pub question: Question,
-    /// When it was asked.
+    /// The moment at which it was asked.
     pub asked: Moment,
-    /// When the run had answered it.
+    /// The moment of the line `answered`.
     pub answered: Moment,
-    /// The place of the right answer.
+    /// The index of the right answer among the choices.
     pub right: u32,
     /// The step that decided it: since then the right answer's fact has been true.
     pub decided: u64,
 }
 
-/// A question whose answers are followed step by step.
+/// A question that is not answered yet. The facts of its answers are evaluated after every step.
 pub(super) struct Open {
     pub(super) question: Question,
     pub(super) asked: Option<Moment>,
-    /// Since which step each answer has been true.
+    /// For each answer, the step since which it has been true; none while it is false.
     since: Vec<Option<u64>>,
 }
 
@@ -59,7 +59,7 @@ impl Open {
         }
     }
 
-    /// Asks the question. From now on its names are the nodes that they mean at this moment.
+    /// Asks the question, and replaces names such as `OLD` in its texts by the nodes that they mean now.
     pub(super) fn ask(&mut self, stage: &Stage) {
         self.asked = Some(stage.timeline.now());
         self.question.text = stage.told(&self.question.text);
@@ -69,7 +69,7 @@ impl Open {
         self.look(stage);
     }
 
-    /// Looks at the answers after a step. One may speak of a name that is given only later: it is not true yet.
+    /// Evaluates the answers after a step. An answer that uses a name that is not bound yet counts as false.
     pub(super) fn look(&mut self, stage: &Stage) {
         let now = stage.timeline.now().step;
         for (choice, since) in self.question.choices.iter().zip(&mut self.since) {
@@ -77,7 +77,7 @@ impl Open {
         }
     }
 
-    /// Ends the question, if exactly one answer is true.
+    /// Returns the question with its right answer. Fails unless exactly one answer is true.
     pub(super) fn answer(&self, asked: Moment, stage: &Stage) -> Result<Answered, String> {
         let mut right = Vec::new();
         for (place, choice) in self.question.choices.iter().enumerate() {

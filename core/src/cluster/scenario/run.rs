@@ -1,4 +1,4 @@
-//! Running a scenario: line by line, on a timeline like any other run.
+//! Runs a scenario line by line, on a timeline like that of any other run.
 
 use super::fact;
 use super::flights::{Flights, in_flight};
@@ -25,25 +25,25 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use core::fmt;
 
-/// A scenario that ran to its end.
+/// The result of a scenario that ran to its end.
 pub struct Telling {
-    /// What was said and what happened, as text.
+    /// The transcript: the narration, and the sentences about the steps.
     pub text: String,
-    /// Each paragraph that was said, and when.
+    /// Each paragraph of the narration, with its moment.
     pub said: Vec<(Moment, String)>,
     /// Each question, with the answer that the run gave.
     pub questions: Vec<Answered>,
-    /// The run, at its end or where its goal begins: it can be walked like any other.
+    /// The run, at its end or where its goal begins.
     pub timeline: Timeline<Watch>,
     /// The solution of the goal, if there is one.
     pub solution: Option<Played>,
-    /// Every reason that a node gave, once.
+    /// All notes that nodes left, without duplicates.
     pub notes: Vec<Note>,
     /// Every rule that was off for a while.
     pub rules_off: Vec<AnyRule>,
-    /// The first line that goes another way than in an earlier release, because a mistake was corrected.
+    /// The first line that behaves differently than in an earlier release, because a mistake was corrected.
     pub corrected: Option<u32>,
-    /// The names given so far.
+    /// The nodes that `name` lines have named, up to the goal.
     pub names: BTreeMap<String, NodeId>,
 }
 
@@ -55,12 +55,12 @@ pub struct Played {
     pub judged: Judged,
 }
 
-/// Where a scenario did not go as it says.
+/// The failure of a scenario at one of its lines.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Failure {
     /// The line, from 1.
     pub line: u32,
-    /// What was expected, and what was the case.
+    /// A message that says what was expected and what happened.
     pub why: String,
 }
 
@@ -72,7 +72,7 @@ impl fmt::Display for Failure {
 
 impl core::error::Error for Failure {}
 
-/// In a partition or a link: everybody who is not named.
+/// The word for all nodes that a partition or a link does not name.
 const OTHERS: &str = "others";
 
 pub(super) struct Runner {
@@ -80,13 +80,13 @@ pub(super) struct Runner {
     texts: Vec<Input>,
     told: Vec<Topic>,
     tells_notes: bool,
-    /// Every reason given so far, once.
+    /// All notes that nodes have left so far, without duplicates.
     notes: Vec<Note>,
     rules_off: Vec<AnyRule>,
     corrected: Option<u32>,
     text: String,
     said: Vec<(Moment, String)>,
-    /// Whether the line before was said too.
+    /// True if the previous line was narration, so that the next one continues its paragraph.
     saying: bool,
     /// The questions that are still to be answered.
     open: VecDeque<Open>,
@@ -112,7 +112,7 @@ pub(super) fn run(scenario: &Scenario) -> Result<Telling, Failure> {
     Ok(Telling { text, said, questions, timeline, solution, notes, rules_off, corrected, names })
 }
 
-/// Runs a scenario as far as the person is told, and no further.
+/// Runs a scenario up to its goal, without the solution.
 pub(super) fn up_to_the_goal(scenario: &Scenario) -> Result<Stage, Failure> {
     let mut runner = Runner::open(scenario)?;
     runner.run(&scenario.lines, scenario)?;
@@ -160,13 +160,13 @@ impl Runner {
         Ok(())
     }
 
-    /// The moment at which the person takes over. What was noted before does not count for the goal.
+    /// Returns a copy of the stage for the beginning of the goal. Earlier notes are cleared, because they do not count for the goal.
     fn begin(&mut self) -> Stage {
         self.stage.noted.clear();
         self.stage.clone()
     }
 
-    /// Runs the solution of a goal, and has it judged as a person's run is.
+    /// Runs the solution of a goal, and judges it like a user's run.
     fn solve(&mut self, goal: &Goal, scenario: &Scenario) -> Result<Played, Failure> {
         self.text.push_str(&format!("\nTask: {}\n", self.stage.told(&goal.task)));
         self.saying = false;
@@ -182,7 +182,7 @@ impl Runner {
         Ok(Played { timeline, judged })
     }
 
-    /// Whether a line does exactly this act at this moment.
+    /// Returns true if a line would do exactly this act at this moment.
     pub(super) fn means(&mut self, beat: &Beat, act: &Act) -> bool {
         match beat {
             Beat::Do(Deed::Flight(flights, fate)) => {
@@ -308,7 +308,7 @@ impl Runner {
         Ok(())
     }
 
-    /// The acts that a deed is made of, in order.
+    /// Resolves the names in a deed, and returns its acts in order.
     fn acts(&mut self, deed: &Deed) -> Result<Vec<Act>, String> {
         let nodes = |words: &Vec<Word>| {
             let named = words.iter().filter(|word| word.0 != OTHERS);
@@ -331,7 +331,7 @@ impl Runner {
             Deed::Quality(Some(ends), change) => {
                 self.links(ends)?.into_iter().map(|link| quality(Some(link), *change)).collect()
             }
-            // These are told in the scenario's words; see `handle_flights`.
+            // `handle_flights` does these, so that the transcript has the scenario's words for the messages.
             Deed::Flight(..) => Vec::new(),
             Deed::Transfer(from, to) => {
                 alloc::vec![Act::Transfer { node: self.stage.node(from)?, to: self.stage.node(to)? }]
@@ -359,7 +359,7 @@ impl Runner {
         })
     }
 
-    /// The links between these ends, each direction on its own.
+    /// Returns the links between these ends as pairs of sender and receiver.
     fn links(&self, ends: &Ends) -> Result<Vec<(NodeId, NodeId)>, String> {
         let named = |words: &[Word]| {
             let words = words.iter().filter(|word| word.0 != OTHERS);
@@ -379,7 +379,7 @@ impl Runner {
         Ok(links)
     }
 
-    /// Something happens to messages in flight. A script knows them by number; the student is told which they are.
+    /// Applies `fate` to the selected messages. The transcript names them as the scenario does, not by their numbers.
     fn handle_flights(&mut self, flights: &Flights, fate: FlightAction) -> Result<(), String> {
         let between = self.stage.scene(|scene| scene.between(flights))?;
         let found = flights.find(between, self.stage.timeline.world());
@@ -399,7 +399,7 @@ impl Runner {
         Ok(())
     }
 
-    /// An empty group stands for `others`: everybody who is in no other group.
+    /// Fills the first empty group, which stands for `others`, with the nodes that are in no group.
     fn with_others(&self, mut groups: Vec<Vec<NodeId>>) -> Vec<Vec<NodeId>> {
         let others = self
             .stage
@@ -414,7 +414,7 @@ impl Runner {
         groups
     }
 
-    /// Tells the steps taken since the last look, those of the kinds that matter here.
+    /// Adds the new steps of the chosen topics to the transcript, collects their notes, and evaluates the open questions.
     fn tell_new(&mut self) {
         let roster = self.stage.timeline.subject().roster();
         let Runner { stage, told: topics, tells_notes, notes, text, .. } = self;
@@ -477,12 +477,12 @@ fn quality(link: Option<(NodeId, NodeId)>, change: Change) -> Act {
 }
 
 impl Telling {
-    /// Returns a text of the scenario's end, such as its goal, with the nodes that its names mean there.
+    /// Replaces names such as `OLD` in a text by the nodes that they mean at the end of the story.
     pub fn told(&self, text: &str) -> String {
         stage::told(text, &self.names, self.timeline.subject().roster())
     }
 
-    /// Where the run stands.
+    /// Returns the moment at which the story ends, as the target of a seek.
     pub fn end(&self) -> Target {
         let now = self.timeline.now();
         Target { at: now.at.max(Time::ZERO), step: Some(now.step) }

@@ -1,4 +1,4 @@
-//! A solution in words, for a person who does not know the language of scenarios.
+//! Describes the solution of a goal in sentences, for a user who does not know the scenario language.
 
 use super::run::Played;
 use crate::cluster::member::words::upper;
@@ -10,7 +10,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 impl Played {
-    /// What is done after this step: a sentence for each act.
+    /// Returns a sentence for each act after the step `after`.
     ///
     /// # Errors
     /// If the run cannot be replayed, which would be a mistake of the engine.

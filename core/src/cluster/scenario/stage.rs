@@ -19,7 +19,7 @@ const LEADER: &str = "leader";
 pub(super) struct Stage {
     pub(super) timeline: Timeline<Watch>,
     pub(super) names: BTreeMap<String, NodeId>,
-    /// How often each node gave each reason since the words before.
+    /// The number of times that each node left each note since the scenario's last `>` line.
     pub(super) noted: BTreeMap<(NodeId, Note), u64>,
     /// The last step that [`Stage::look`] has seen.
     pub(super) seen: u64,
@@ -30,7 +30,7 @@ impl Stage {
         Stage { timeline, names: BTreeMap::new(), noted: BTreeMap::new(), seen: 0 }
     }
 
-    /// Looks at the steps taken since the last call, oldest first, and counts the reasons given in them.
+    /// Passes the steps since the last call to `told`, oldest first, and counts their notes.
     pub(super) fn look(&mut self, mut told: impl FnMut(&Step<Member>)) {
         let new = self.timeline.trace().rev().take_while(|step| step.number > self.seen).count();
         let known = self.timeline.trace().len() - new;
@@ -45,12 +45,12 @@ impl Stage {
         }
     }
 
-    /// Whether a fact is true; an error if it speaks of what is not there.
+    /// Returns true if the fact holds now. Fails if it names an unknown node, or a node of the wrong kind.
     pub(super) fn is(&self, fact: &Fact) -> Result<bool, String> {
         self.scene(|scene| scene.is(fact))
     }
 
-    /// Whether version 0.1.0 took this fact for true by mistake: it counted a client's answer to the operation before.
+    /// Returns true if the fact is false, but version 0.1.0 took it for true. That version accepted a client's answer to an earlier operation.
     pub(super) fn was_mistaken(&self, fact: &Fact) -> bool {
         let is = |fact| self.is(fact) == Ok(true);
         let was = match fact {
@@ -67,7 +67,7 @@ impl Stage {
         look(Scene { world, watch, noted: &self.noted, resolve: &resolve })
     }
 
-    /// What a reader calls a node: `S1`, or `the leader`, which may be another one each time.
+    /// Returns a node's name for the reader: `S1`. `leader` becomes `the leader`, because that node can change.
     pub(super) fn called(&self, word: &Word) -> String {
         match self.node(word) {
             _ if word.0 == LEADER => "the leader".into(),
@@ -76,7 +76,7 @@ impl Stage {
         }
     }
 
-    /// A text for the reader, with the nodes that its names mean at this moment.
+    /// Replaces names such as `OLD` in a text by the nodes that they mean at this moment.
     pub(super) fn told(&self, text: &str) -> String {
         told(text, &self.names, self.timeline.subject().roster())
     }
@@ -97,8 +97,8 @@ impl Stage {
     }
 }
 
-/// A text with the nodes that names such as `OLD` mean. A name in small letters, or of a single letter, is also a word of some language, so it
-/// stays.
+/// Replaces names such as `OLD` in a text by the names of their nodes. A name with lower-case letters, or of a single letter, is left
+/// alone, because it could be an ordinary word.
 pub(super) fn told(text: &str, names: &BTreeMap<String, NodeId>, roster: Roster) -> String {
     let ends_word = |letter: char| !letter.is_alphanumeric() && letter != '_';
     let is_name = |word: &str| word.chars().count() > 1 && !word.contains(char::is_lowercase);

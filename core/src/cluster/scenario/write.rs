@@ -1,7 +1,6 @@
-//! Writing a run as a scenario, to put words to it.
+//! Writes a recorded run as a scenario, to which an author can add narration.
 //!
-//! The scenario is made line by line, and each line is run as soon as it is written. So it replays to the same state, step by step, or it is
-//! not given at all.
+//! Each line is run as soon as it is written. If the scenario does not reach the same state as the recorded run, writing fails.
 
 use super::flights::kinds;
 use super::goal::word;
@@ -24,10 +23,10 @@ use alloc::vec::Vec;
 use core::slice;
 use serde::Serialize;
 
-/// The longest time that a single line waits.
+/// The longest time that a single line waits, in microseconds.
 const LONGEST: u64 = 3_600_000_000;
 
-/// What is said in a scenario after a step.
+/// A line of narration to insert after a step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Said {
     /// The step.
@@ -40,13 +39,12 @@ pub struct Said {
 /// `until S1 leads`.
 pub fn write(script: &Script<Watch>, title: &str) -> Result<String, String> {
     let (head, text) = write_lines(script, title, &[], None)?;
-    // A place for the first words, where the cluster has come to something.
+    // The placeholder for narration follows the first line, so that there is already something to see.
     let (begin, rest) = text.split_once('\n').unwrap_or((&text, ""));
     Ok(format!("{head}\n{begin}\n> Say here what your readers see.\n{rest}"))
 }
 
-/// Writes a run that breaks a property as a test: a scenario with these words, which are in the order of their steps. It fails if the
-/// property holds.
+/// Writes a run that breaks a property as a scenario that fails if the property holds. `said` is its narration, sorted by step.
 pub fn write_test(
     script: &Script<Watch>,
     title: &str,
@@ -57,7 +55,7 @@ pub fn write_test(
     Ok(format!("{head}\n{text}"))
 }
 
-/// The head of a scenario and its other lines.
+/// Writes a run as a scenario, and returns its head and its body. The body ends by asserting that `expected` is broken, if given.
 fn write_lines(
     script: &Script<Watch>,
     title: &str,
@@ -94,7 +92,7 @@ fn write_lines(
     Ok((format!("title {title}\n{}{breaks}", head.concat()), text))
 }
 
-/// The lines that describe a cluster: those in which it differs from the usual one.
+/// Returns the lines that configure a cluster: `servers`, `seed`, and each setting that differs from its default.
 fn head(config: &Config) -> Vec<String> {
     let usual = usual();
     let range = |(from, to): (Span, Span)| format!("{} to {}", exact(from), exact(to));
@@ -145,12 +143,12 @@ fn head(config: &Config) -> Vec<String> {
     lines
 }
 
-/// The name of a choice, which is the same in scripts and scenarios.
+/// Returns the serialised name of an enum's variant, which is the same in scripts and scenarios.
 fn name(choice: &impl Serialize) -> String {
     serde_json::to_value(choice).ok().and_then(|name| name.as_str().map(String::from)).unwrap_or_default()
 }
 
-/// A length of time without a loss: `300 ms`, `2.163591 s`.
+/// Formats a length of time without rounding: `300 ms`, `2.163591 s`.
 fn exact(span: Span) -> String {
     let (whole, part, unit) = match span.0 {
         0 => return "0 s".into(),
@@ -167,17 +165,17 @@ fn exact(span: Span) -> String {
 struct Writer<'a> {
     runner: Runner,
     text: String,
-    /// What is still to be said.
+    /// The narration that is not written yet.
     said: slice::Iter<'a, Said>,
-    /// What the last act may lead to, and the next one may have waited for.
+    /// Facts that the last act may make true. They are candidates for the next `until` line.
     awaited: Vec<String>,
 }
 
-/// What leads to a moment.
+/// The result of looking ahead to the moment of the next act.
 struct Ahead {
-    /// The fact that became true last before it, and how long that takes from now on.
+    /// The last fact that becomes true before that moment, and the time from now until it does.
     fact: Option<(String, Span)>,
-    /// Whether something else happens at the same time after it. A person who goes step by step can act in between.
+    /// True if more steps follow at the same virtual time. Then only a number of steps can identify the moment.
     crowded: bool,
 }
 
@@ -195,7 +193,7 @@ impl Writer<'_> {
         Ok(())
     }
 
-    /// Lets time pass until this moment.
+    /// Writes the `until` and `wait` lines that lead to this moment.
     fn go_to(&mut self, place: Place) -> Result<(), String> {
         let Ahead { fact, crowded } = self.look_ahead(place);
         if let Some((fact, since)) = fact {
@@ -216,7 +214,7 @@ impl Writer<'_> {
         Ok(())
     }
 
-    /// Runs a copy to this moment, and sees what could lead there.
+    /// Runs a copy up to this moment, to find a fact that an `until` line can wait for.
     fn look_ahead(&self, place: Place) -> Ahead {
         let mut stage = self.runner.stage.clone();
         let begin = stage.timeline.now().at;
@@ -239,7 +237,7 @@ impl Writer<'_> {
         Ahead { fact: last, crowded: stage.timeline.world().clone().step_until(place.at).is_some() }
     }
 
-    /// Writes an act in words, or as scripts have it if the words would not mean the same.
+    /// Writes an act in the scenario language, or as `act` with JSON if no line would mean exactly the same.
     fn act(&mut self, act: &Act) -> Result<(), String> {
         self.awaited = self.leads_to(act);
         if let Act::Submit { job } = act
@@ -360,7 +358,7 @@ impl Writer<'_> {
     }
 }
 
-/// A job with its texts, if the language has words for all of it.
+/// Returns the `text` and `submit` lines for a job; none if the language cannot express the job.
 fn submit(job: &Job) -> Option<Vec<String>> {
     let spec = job.spec();
     if !Program::PLAIN.contains(&spec.app) {

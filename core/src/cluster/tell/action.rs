@@ -1,4 +1,4 @@
-//! What was done to the cluster, in words. No sentence says who did it: a person, a story and a test do the same things.
+//! Sentences that describe actions on the cluster. They name no actor, because a user, a story or a test may have done the action.
 
 use crate::cluster::member::words::{Names, Sentence, Topic, lower, upper};
 use crate::cluster::member::{Kind, Member, MemberConfig, View};
@@ -44,7 +44,7 @@ pub(super) fn sentence(
     Sentence::plain(Topic::Fault, text)
 }
 
-/// What was done had been done before.
+/// Describes a fault that changed nothing, because the cluster was in that state already.
 fn already(fault: &Fault, names: Names<'_>) -> String {
     let so = match fault {
         Fault::Link { from, to, state } => {
@@ -64,7 +64,7 @@ fn already(fault: &Fault, names: Names<'_>) -> String {
     format!("Nothing changed: {so} already.")
 }
 
-/// A rule was switched, or a worker has another speed.
+/// Describes a node's new configuration: the rules that are off, or a worker's speed.
 fn configured(name: &str, config: &MemberConfig) -> String {
     // A rule is switched for all nodes of a kind at once, and this sentence is about the last of them.
     let (who, keep) = match config {
@@ -86,7 +86,7 @@ fn configured(name: &str, config: &MemberConfig) -> String {
     upper(&text)
 }
 
-/// `, the leader of term 3,` after the name of a leader that crashes.
+/// Returns `, the leader of term 3,` if the step changed a leader, and an empty text otherwise. It follows the node's name.
 fn office(step: &Step<Member>) -> String {
     match step.change.as_ref().and_then(|change| change.before.as_deref()) {
         Some(View::Server(view)) if matches!(view.raft.role, Role::Leader { .. }) => {

@@ -1,8 +1,8 @@
-//! Feats: what a person can bring about in free play that is worth learning from, such as a split vote.
+//! Feats: instructive events that a user can cause in free play, such as a split vote.
 //!
-//! Each feat is recognised in the step in which it happens, from what that step changed, and is told once a run. It counts only if somebody
-//! did something to the cluster shortly before. The timeline keeps this state with its checkpoints, so it is right after a seek and on
-//! every branch. Once a rule was off or a property was broken, nothing more is told: the papers promise nothing about such a run.
+//! Each feat is recognised from the changes of a single step, and is reported once in a run. It counts only if the user acted on the
+//! cluster shortly before. The timeline keeps this state with its checkpoints, so it is right after a seek and on every branch. No
+//! feat is reported after a rule was off or a property was broken, because the papers promise nothing about such a run.
 
 use crate::base::time::{Span, Time};
 use crate::cluster::member::coordinator::Coordinator;
@@ -22,7 +22,7 @@ use alloc::rc::Rc;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// An act counts for this long. A job that lost a worker may take half a minute more.
+/// A feat counts only within this time after an act. It is long because a job that lost a worker may take half a minute more.
 const WITHIN: Span = Span::secs(60);
 
 /// A feat: what the page says about it, and how it is recognised.
@@ -32,15 +32,15 @@ pub struct Feat {
     pub name: &'static str,
     /// The section of the paper that explains it.
     pub section: &'static str,
-    /// What the person has managed.
+    /// The sentence that announces the feat to the user.
     pub sentence: &'static str,
-    /// How to bring it about.
+    /// Instructions for causing the feat.
     pub hint: &'static str,
-    /// Returns how it happened, if it happened in this step.
+    /// Returns a description of the feat if it happened in this step.
     happened: fn(&Scene<'_>) -> Option<String>,
 }
 
-/// Declares the feats: for each its name, the section, what the person has managed, how to bring it about, and how it is recognised.
+/// Declares the feats: for each its name, section, sentence and hint, and the function that recognises it.
 macro_rules! feats {
     ($($name:literal $section:literal $sentence:literal $hint:literal $happened:ident;)+) => {
         /// All feats.
@@ -80,20 +80,20 @@ feats! {
 /// A feat that happened.
 #[derive(Debug)]
 pub struct Told {
-    /// In which step.
+    /// The number of the step.
     pub step: u64,
-    /// How it happened.
+    /// The description of what happened.
     pub text: String,
 }
 
 /// The feats of a run so far, and what must be remembered to recognise the others.
 #[derive(Clone, Debug, Default)]
 pub struct Feats {
-    /// In the order of [`FEATS`].
+    /// The occurrence of each feat, in the order of [`FEATS`].
     told: [Option<Rc<Told>>; FEATS.len()],
-    /// When somebody did something to the cluster last.
+    /// The time of the last act on the cluster.
     acted: Option<Time>,
-    /// Whether a rule was off or a property was broken.
+    /// True if a rule was off or a property was broken.
     void: bool,
     past: Past,
 }
@@ -102,9 +102,9 @@ pub struct Feats {
 struct Past {
     /// The highest term that had a leader.
     led: Term,
-    /// Since when there is no leader; none while there is one.
+    /// The time since which there has been no leader; none while there is one.
     leaderless: Option<Time>,
-    /// Since when no server reaches a majority; none while one does.
+    /// The time since which no server has reached a majority; none while one does.
     scattered: Option<Time>,
     /// The last time without a majority, from its beginning to its end.
     standstill: Option<(Time, Time)>,
@@ -112,7 +112,7 @@ struct Past {
     crashed: Option<(NodeId, JobId)>,
 }
 
-/// A step, and what its feats are recognised by.
+/// A step, with the context that is needed to recognise feats in it.
 struct Scene<'a> {
     world: &'a World<Member>,
     step: &'a Step<Member>,
@@ -124,12 +124,12 @@ struct Scene<'a> {
 }
 
 impl Feats {
-    /// All feats, with how each happened if it did.
+    /// Returns all feats, each with its occurrence in this run, if any.
     pub fn iter(&self) -> impl Iterator<Item = (&'static Feat, Option<&Told>)> {
         FEATS.iter().zip(self.told.iter().map(Option::as_deref))
     }
 
-    /// Looks at the step just taken, whose other marks begin at `first`. Adds a mark for each feat that happened in it.
+    /// Adds a mark for each feat that happened in the world's last step. The step's other marks are `marks[first..]`.
     pub fn observe(
         &mut self,
         world: &World<Member>,
@@ -176,7 +176,7 @@ impl Past {
                 self.leaderless = leader(world).is_none().then_some(since);
             }
         }
-        // Only acts change who reaches whom.
+        // Only acts change which servers can reach each other.
         if is_fault(step) {
             let quorum = Quorum::of(world, roster);
             if !roster.servers().any(|node| quorum.reaches(node)) {
@@ -195,7 +195,7 @@ impl Past {
 }
 
 impl Scene<'_> {
-    /// The state of a kind of node before and after this step, if the step changed such a node.
+    /// Returns the node that this step changed, with its views before and after, if it is of the kind `P`.
     fn change<P: Wrapped>(&self) -> Option<(NodeId, &P::View, &P::View)> {
         let change = self.step.change.as_ref()?;
         let (before, after) = views::<P>(change)?;
@@ -206,7 +206,7 @@ impl Scene<'_> {
         self.change::<kv::Server>().map(|(node, before, after)| (node, &before.raft, &after.raft))
     }
 
-    /// The coordinator's job before and after this step.
+    /// Returns the job before and after this step, if the step changed a coordinator that keeps the same job.
     fn job(&self) -> Option<(&JobView, &JobView)> {
         let (_, before, after) = self.change::<Coordinator>()?;
         before.job.as_ref().zip(after.job.as_ref()).filter(|(before, after)| before.id == after.id)
@@ -229,7 +229,7 @@ fn leader_stepped_down(scene: &Scene<'_>) -> Option<String> {
     })
 }
 
-/// Recognised at the next heartbeat of the new leader: for a moment there are two leaders after many elections.
+/// Recognises two leaders at a heartbeat of the newer one. Its election would be too early: many elections briefly leave two leaders.
 fn two_lead(scene: &Scene<'_>) -> Option<String> {
     let Cause::Alarm { node, timer: Timer::Server(raft::Timer::Heartbeat), .. } = scene.step.cause else {
         return None;
@@ -250,7 +250,7 @@ fn nobody_led(scene: &Scene<'_>) -> Option<String> {
     })
 }
 
-/// An election timer ran out in a term that nobody has won. The votes are read from the disks, which also show those of crashed servers.
+/// Recognises an election time-out in a term whose votes are split. Votes are read from the disks, to include crashed servers.
 fn vote_was_split(scene: &Scene<'_>) -> Option<String> {
     let Cause::Alarm { timer: Timer::Server(raft::Timer::Election), .. } = scene.step.cause else {
         return None;
@@ -339,7 +339,7 @@ fn result_was_late(scene: &Scene<'_>) -> Option<String> {
     })
 }
 
-/// Replicated coordinators count a result later than they hear of it. There this is not recognised.
+/// Recognises a backup attempt that completes its task. It misses those of replicated coordinators, which count a report in a later step.
 fn backup_won(scene: &Scene<'_>) -> Option<String> {
     let mapreduce::Message::Report { task, attempt, ending: Ending::Completed(_), .. } = heard(scene.step)?
     else {

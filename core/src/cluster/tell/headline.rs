@@ -1,7 +1,7 @@
 //! The sentence on top of the page, and the hint below it: what just happened that matters, and what to try next.
 //!
-//! [`HEADLINES`] and [`HINTS`] are all that can be said of a state, each sentence with its condition. The first whose condition holds is
-//! said. A test judges each against the state by a reading of its own, and fails if it does not know one.
+//! [`HEADLINES`] and [`HINTS`] list all possible sentences, each with its condition. The first one whose condition holds is shown. A
+//! test checks each sentence independently against the state, and fails for a sentence that it does not know.
 
 use super::moment::{Event, Moment, Remedy};
 use crate::base::time::Time;
@@ -12,20 +12,20 @@ use crate::sim::World;
 use alloc::format;
 use alloc::string::String;
 
-/// What just happened, and what to try next.
+/// The headline of the page, with its hint.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Headline {
-    /// What happened.
+    /// The sentence about the latest event or the present state.
     pub text: String,
-    /// What it means, or what to try.
+    /// An explanation, or a suggestion what to try next.
     pub hint: String,
-    /// The section of the paper that the rule involved stands in.
+    /// The section of the paper that has the relevant rule.
     pub section: Option<&'static str>,
-    /// The step it speaks of.
+    /// The step that the headline describes.
     pub step: Option<u64>,
 }
 
-/// The most important event of the last moments, or else how the cluster is; and a hint for this state of the cluster.
+/// Returns the headline: the most important recent event or else the cluster's state, and a hint for that state.
 pub fn headline(world: &World<Member>, watch: &Watch) -> Headline {
     let now = Moment::of(world, watch);
     let first = |sentences: &[Sentence]| sentences.iter().find_map(|one| (one.say)(&now)).unwrap_or_default();
@@ -34,11 +34,11 @@ pub fn headline(world: &World<Member>, watch: &Watch) -> Headline {
     Headline { text, hint, section, step }
 }
 
-/// A sentence about a state, which is said only if its condition holds.
+/// A template for a sentence, with the condition under which it is shown.
 pub struct Sentence {
-    /// The words, with a name in braces for each gap.
+    /// The template, with a name in braces for each gap.
     pub words: &'static str,
-    /// The sentence with its gaps filled, if it is true at this moment.
+    /// Returns the sentence with its gaps filled, if its condition holds at this moment.
     say: fn(&Moment<'_>) -> Option<String>,
 }
 
@@ -58,7 +58,7 @@ macro_rules! sentences {
 }
 
 sentences! {
-    /// The headlines. What just happened comes first, then what keeps the cluster from working, then what it does.
+    /// The headlines by priority: a recent event, then the reason for a standstill, then the normal state.
     HEADLINES(now) {
         "{event}"
             when (let Some(Event { text: event, .. }) = &now.told);
@@ -116,7 +116,7 @@ sentences! {
 }
 
 sentences! {
-    /// The hints. What must be mended comes first, then what will happen by itself, then what to try.
+    /// The hints by priority: necessary repairs, then what will happen by itself, then suggestions.
     HINTS(now) {
         "This rule was broken: {property}"
             when (let Some(violation) = now.broken())

@@ -1,4 +1,4 @@
-//! What the sentences of the headline depend on: how the cluster is at one moment.
+//! Queries about a cluster at one moment, for the conditions of headlines and hints.
 
 use super::tell;
 use crate::check::Violation;
@@ -16,7 +16,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// A moment of a run.
+/// A cluster at one moment, with the facts that several conditions need.
 pub(super) struct Moment<'a> {
     pub(super) world: &'a World<Member>,
     pub(super) watch: &'a Watch,
@@ -26,22 +26,22 @@ pub(super) struct Moment<'a> {
     pub(super) all: Vec<NodeId>,
     /// The running server that leads the highest term.
     pub(super) leader: Option<NodeId>,
-    /// Whether the leader reaches a majority that knows of no later term.
+    /// True if the leader reaches a majority that knows of no later term.
     pub(super) commits: bool,
     /// A server that can be elected without any repair. It is only looked for if the leader does not reach a majority.
     pub(super) heir: Option<NodeId>,
-    /// The step to tell.
+    /// The step that the headline should describe, if any.
     pub(super) told: Option<Event>,
 }
 
-/// A step in the words of the headline.
+/// The description of a step for the headline.
 pub(super) struct Event {
     pub(super) text: String,
     pub(super) section: Option<&'static str>,
     pub(super) step: u64,
 }
 
-/// What must be done before anything can be committed again.
+/// The repair that is needed before anything can be committed: restart servers, resume servers and disks, or heal the network.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Remedy {
     Restart,
@@ -64,11 +64,11 @@ impl<'a> Moment<'a> {
         moment
     }
 
-    /// The step to tell: an event, or any step worth telling while there is no more important state.
+    /// Chooses and describes the step for the headline. None if there is no recent one, or if the cluster's state matters more.
     fn event(&self) -> Option<Event> {
         let (news, now) = (self.watch.news(), self.world.now());
         let event = news.event(now);
-        // The vote that split the votes is an event, but what matters is how they stand.
+        // The headline about a split vote says more than the one about its last saved vote.
         if event.is_none_or(|step| matches!(step.cause, Cause::Durable { .. })) && self.split_vote().is_some()
         {
             return None;
@@ -85,7 +85,7 @@ impl<'a> Moment<'a> {
         Some(Event { text, section, step: step.number })
     }
 
-    /// The last property that was broken.
+    /// Returns the latest violation of a property.
     pub(super) fn broken(&self) -> Option<&Violation> {
         self.watch.verdicts().violations().last().map(|violation| &**violation)
     }
@@ -94,7 +94,7 @@ impl<'a> Moment<'a> {
         self.roster.name(node)
     }
 
-    /// Names in a row: `S1, S2 and S3`.
+    /// Joins the names of nodes: `S1, S2 and S3`.
     pub(super) fn names(&self, nodes: &[NodeId]) -> String {
         let names: Vec<String> = nodes.iter().map(|&node| self.name(node)).collect();
         match &names[..] {
@@ -111,33 +111,33 @@ impl<'a> Moment<'a> {
         self.world.status(node) != Status::Down
     }
 
-    /// How many members are up.
+    /// Returns the number of members that are not down.
     pub(super) fn up(&self) -> usize {
         self.all.iter().filter(|&&node| self.is_up(node)).count()
     }
 
-    /// For how many seconds nothing has been committed, if nothing can be.
+    /// Returns for how many whole seconds the cluster has been unable to commit; none if it can commit, or in the first second.
     pub(super) fn standstill(&self) -> Option<u64> {
         let span = self.watch.news().standstill(self.world.now())?;
         Some(span.0 / 1_000_000).filter(|&seconds| seconds > 0 && !self.commits)
     }
 
-    /// How many members can answer this one, itself included.
+    /// Returns the number of members that can answer this server, itself included.
     pub(super) fn reached(&self, node: NodeId) -> usize {
         self.quorum.reached(node).len()
     }
 
-    /// Whether no member reaches a majority.
+    /// Returns true if no member reaches a majority.
     pub(super) fn is_scattered(&self) -> bool {
         !self.all.iter().any(|&node| self.quorum.reaches(node))
     }
 
-    /// The leader, if it reaches no majority.
+    /// Returns the leader if it does not reach a majority.
     pub(super) fn lonely_leader(&self) -> Option<NodeId> {
         self.leader.filter(|&leader| !self.quorum.reaches(leader))
     }
 
-    /// What to mend before there can be a leader that reaches a majority.
+    /// Returns the repair that is needed before a leader can reach a majority; none if the cluster needs no help.
     pub(super) fn remedy(&self) -> Option<Remedy> {
         if self.all.is_empty() || self.commits || self.heir.is_some() || self.is_deposed() {
             return None;
@@ -154,31 +154,31 @@ impl<'a> Moment<'a> {
         Some(if members.decide(&mut working) && leads_on && is_cut { Remedy::Heal } else { Remedy::GoOn })
     }
 
-    /// Whether the leader reaches a majority, but some of it knows of a later term.
+    /// Returns true if the leader reaches a majority, but cannot commit because some of those members are in a later term.
     fn is_deposed(&self) -> bool {
         !self.commits && self.leader.is_some_and(|leader| self.quorum.reaches(leader))
     }
 
-    /// A member in a later term than the leader's.
+    /// Returns the member with the highest term, if that term is later than the leader's.
     pub(super) fn later(&self) -> Option<NodeId> {
         let term = self.term(self.leader?);
         self.all.iter().copied().filter(|&node| self.term(node) > term).max_by_key(|&node| self.term(node))
     }
 
-    /// The running members that do not hear the leader.
+    /// Returns the running members that do not receive the leader's heartbeats.
     pub(super) fn deaf(&self) -> Vec<NodeId> {
         let hears =
             |node| self.leader.is_some_and(|leader| node == leader || self.quorum.hears(node, leader));
         self.all.iter().copied().filter(|&node| self.is_up(node) && !hears(node)).collect()
     }
 
-    /// The running members that cannot answer the leader.
+    /// Returns the running members that cannot answer the leader.
     pub(super) fn behind(&self) -> Vec<NodeId> {
         let reached = self.leader.map_or_else(Vec::new, |leader| self.quorum.reached(leader));
         self.all.iter().copied().filter(|&node| self.is_up(node) && !reached.contains(&node)).collect()
     }
 
-    /// How the votes of the latest term stand, if no candidate can win it any more.
+    /// Returns the latest term and its votes, as in `S1 has 2, S2 has 2`, if no candidate can win that term any more.
     pub(super) fn split_vote(&self) -> Option<(Term, String)> {
         let (term, votes) = if self.leader.is_some() { return None } else { self.quorum.split_vote()? };
         let count = |candidate| votes.iter().filter(|&&(_, voted)| voted == candidate).count();
@@ -188,7 +188,7 @@ impl<'a> Moment<'a> {
         Some((term, each.join(", ")))
     }
 
-    /// A candidate of the latest term.
+    /// Returns the candidate with the highest term.
     pub(super) fn candidate(&self) -> Option<NodeId> {
         let stands = |&node: &NodeId| {
             server(self.world, node).is_some_and(|view| matches!(view.raft.role, Role::Candidate { .. }))
@@ -196,8 +196,8 @@ impl<'a> Moment<'a> {
         self.all.iter().copied().filter(stands).max_by_key(|&node| self.term(node))
     }
 
-    /// What was committed, but the leader cannot know: all its entries are of earlier terms, and it commits those only with one of its
-    /// own. Without clients no answer was given, so there is nothing to explain.
+    /// Names the entries that are committed although the new leader cannot know it, as in `Entry 3 is`. The leader learns it only by
+    /// committing an entry of its own term (§5.4.2). None without clients, because then no answer needs to be explained.
     pub(super) fn unknown(&self) -> Option<String> {
         self.roster.clients().next()?;
         let view = server(self.world, self.leader.filter(|_| self.commits)?)?;
@@ -217,12 +217,12 @@ impl<'a> Moment<'a> {
         })
     }
 
-    /// The job at which MapReduce is.
+    /// Returns the latest job of the coordinator in charge.
     pub(super) fn job(&self) -> Option<&JobView> {
         coordinator(self.world, in_charge(self.world, self.roster)?)?.job.as_ref()
     }
 
-    /// Who decides while the members change: the majorities of the old and of the new ones.
+    /// Describes the old and the new majority during a joint membership change, each like `2 of S1 S2 S3`.
     pub(super) fn halves(&self) -> Option<(String, String)> {
         let half = |voters: &[NodeId]| {
             let names: Vec<String> = voters.iter().map(|&voter| self.name(voter)).collect();
@@ -232,14 +232,14 @@ impl<'a> Moment<'a> {
         Some((half(&members.voters), half(members.next.as_ref()?)))
     }
 
-    /// Whether the others can go on if the leader crashes.
+    /// Returns true if a majority of the members would still work after a crash of the leader.
     pub(super) fn spares_its_leader(&self) -> bool {
         let mut others =
             self.all.iter().copied().filter(|&node| Some(node) != self.leader && self.quorum.works(node));
         self.quorum.members().decide(&mut others)
     }
 
-    /// How many workers are up.
+    /// Returns the number of workers that are not down.
     pub(super) fn workers(&self) -> usize {
         self.roster.workers().filter(|&node| self.is_up(node)).count()
     }
@@ -249,7 +249,7 @@ impl<'a> Moment<'a> {
     }
 }
 
-/// Whether there is a leader that reaches a majority, or no server could be one. Only acts, new roles and new members change that.
+/// Returns true if a leader reaches a majority, or the cluster has no servers. Only acts, new roles and new members change that.
 pub(super) fn can_commit(world: &World<Member>, roster: Roster) -> bool {
     roster.servers().next().is_none()
         || leader(world).is_some_and(|leader| Quorum::of(world, roster).reaches(leader))

@@ -1,4 +1,4 @@
-//! Lets a program that this library runs take a seat.
+//! Implements the traits of [`super::guest`] for a guest that is compiled to WebAssembly. The traits document the methods.
 
 use super::seat::{Guest, Program};
 use super::session::Command;

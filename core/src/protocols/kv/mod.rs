@@ -12,9 +12,9 @@
 //! each command carries its client's [`session`] and a number, and every replica's [`state_machine`] skips commands
 //! that it has executed already.
 //!
-//! There is another way to prevent it, which the course has since 2025: each key has a version, and a put names the version
-//! that it replaces ([`Service::Versions`]). Then no server remembers its clients, but a client may have to find out itself what
-//! came of its put. Clients can build a [`lock`] on that.
+//! MIT's labs have used another way since 2025: each key has a version, and a put names the version that it replaces
+//! ([`Service::Versions`]). Then no server remembers its clients, but a client may have to find out by itself whether its put took
+//! effect. Clients can build a [`lock`] on that.
 //!
 //! A [`server`] consists of a Raft server and that state machine, with the layer `rsm` between them. It puts each client
 //! request, reads included, into Raft's log, and answers the client when this command is applied. The client's side of the service is the [`clerk`]:

@@ -1,7 +1,7 @@
-//! The Raft in a server: ours, or a user's program.
+//! The interface between a key/value server and a guest: a user's own Raft program, which runs in place of our Raft.
 //!
-//! This module does not depend on the code that runs a user's program ([`guest`](crate::protocols::raft::guest)). The caller
-//! who opens the run supplies that code, so an engine for our own Raft alone stays small.
+//! This module does not depend on the code that runs a guest ([`raft::guest`]). The caller who opens the run supplies that code, so an
+//! engine for our own Raft alone stays small.
 
 use super::session::Command;
 use crate::base::time::Time;
@@ -15,37 +15,37 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use core::fmt::{self, Debug};
 
-/// A Raft that a user's program runs.
+/// One server's running instance of a user's own Raft program.
 pub trait Guest: Debug {
     /// Handles one input, like [`Node::handle`](crate::node::Node::handle).
     fn handle(&mut self, at: Time, input: Input<Raft<Command>>, out: &mut Vec<Effect<Raft<Command>>>);
-    /// Returns what an onlooker sees.
+    /// Returns the state that checkers and the page see.
     fn view(&self) -> &View<Command>;
     /// Returns the size of the state that it saved last, without the snapshot, in bytes.
     fn state_size(&self) -> u64;
-    /// Returns what the program says of its state, and of its goroutines. The run does not change.
+    /// Returns two texts for debugging: the guest's state, and the stacks of its goroutines. The run does not change.
     fn tell(&self, at: Time) -> [String; 2];
-    /// Returns a copy.
+    /// Clones the guest. A trait object cannot require `Clone`.
     fn copy(&self) -> Box<dyn Guest>;
-    /// Returns a hash of the program and of all that has happened to it.
+    /// Returns a hash of the program and of all its inputs so far.
     fn chain(&self) -> u64;
-    /// Says how it is to be run, before its start.
+    /// Sets the options with which the guest is run. It is called before the first input.
     fn seat(&mut self, _seating: Seating) {}
-    /// Returns the last two texts that it printed, each with its [`chain`](Guest::chain) after that.
+    /// Returns the last two texts that the guest printed, each with its [`chain`](Guest::chain) after printing.
     fn printed(&self) -> &[(u64, Rc<str>)] {
         &[]
     }
 }
 
-/// A user's program, with what runs it.
+/// A guest's program, from which instances can be booted.
 pub trait Program {
     /// Returns the hash of its file.
     fn hash(&self) -> &str;
-    /// Boots the program as a server. All its chance comes from the seed.
+    /// Boots an instance for one server. All its random numbers come from the seed.
     fn boot(&self, config: &raft::Config, seed: u64, durable: Option<&HardState<Command>>) -> Box<dyn Guest>;
 }
 
-/// The program that takes the seats of all servers of a run. Two are equal if they act alike.
+/// The guest program that all servers of a run use, with its seed and options. Programs are compared by their hashes.
 #[derive(Clone)]
 pub struct Guests {
     program: Rc<dyn Program>,
@@ -54,18 +54,18 @@ pub struct Guests {
 }
 
 impl Guests {
-    /// Lets this program take the seats.
+    /// Uses this program, with seed 0 and the default options.
     pub fn new(program: Rc<dyn Program>) -> Guests {
         Guests { program, seed: 0, seating: Seating::default() }
     }
 
-    /// The same for a run with this seed.
+    /// Returns a copy with this seed.
     #[must_use]
     pub fn with_seed(&self, seed: u64) -> Guests {
         Guests { seed, ..self.clone() }
     }
 
-    /// The same for a run with this seating.
+    /// Returns the same program with these options.
     #[must_use]
     pub fn with_seating(self, seating: Seating) -> Guests {
         Guests { seating, ..self }
@@ -109,9 +109,9 @@ impl Eq for dyn Guest {}
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(clippy::large_enum_variant, reason = "nearly every server runs our Raft")]
 pub(super) enum Seat {
-    /// Our own.
+    /// This crate's Raft.
     Ours(Raft<Command>),
-    /// A user's.
+    /// A user's own Raft.
     Guest(Box<dyn Guest>),
 }
 
@@ -149,7 +149,7 @@ impl Seat {
         }
     }
 
-    /// Returns what an onlooker sees.
+    /// Returns the state that checkers and the page see.
     pub(super) fn view(&self) -> View<Command> {
         match self {
             Seat::Ours(raft) => raft.view(),
@@ -176,7 +176,7 @@ impl Seat {
         }
     }
 
-    /// Returns true if a leader can answer reads without adding them to the log. A user's program cannot.
+    /// Returns true if a leader can answer reads without adding them to the log. A guest cannot.
     pub(super) fn can_read(&self) -> bool {
         matches!(self, Seat::Ours(raft) if raft.can_read())
     }
@@ -197,8 +197,8 @@ impl Seat {
         }
     }
 
-    /// Returns the part of [`Seat::state_size`] that a snapshot of the applied entries would save, in bytes. Of a user's program
-    /// it is taken to be all, if anything was applied since the last snapshot.
+    /// Returns the part of [`Seat::state_size`] that a snapshot of the applied entries would save, in bytes. For a guest it is taken
+    /// to be the whole size, if anything was applied since the last snapshot.
     pub(super) fn applied_size(&self) -> u64 {
         match self {
             Seat::Ours(raft) => raft.applied_size(),

@@ -1,6 +1,6 @@
-//! The Raft consensus algorithm: leader election, log replication, persistence and log compaction. It follows the
-//! extended paper (Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm", 2014), and its names
-//! are those of the paper's Figure 2. Membership changes (§6) are left out.
+//! The Raft consensus algorithm: leader election, log replication, persistence, log compaction and membership changes. It follows the
+//! extended paper (Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm", 2014), and its names are those of the
+//! paper's Figure 2.
 //!
 //! # One server
 //!
@@ -68,12 +68,12 @@
 //!
 //! # Beyond the paper's figures
 //!
-//! Three more modules go beyond the paper's figures. Each is off until the host asks for it. With `prevote`, a server
-//! that comes back from a disconnection does not depose a working leader. With `read`, a leader answers reads without
-//! adding them to the log, and a leader without a majority steps down. With `transfer`, a leader hands leadership to a
-//! server of the host's choice.
+//! Four more modules go beyond the paper's figures. Each is off until the host asks for it. With `prevote`, a server that comes back
+//! from a disconnection does not depose a working leader. With `read`, a leader answers reads without adding them to the log, and a
+//! leader without a majority steps down. With `transfer`, a leader hands leadership to a server of the host's choice. With `change`, a
+//! leader changes the [`members`] of the cluster, by joint consensus or one server at a time (§6).
 //!
-//! A server's seat can also be taken by a Raft that a user wrote: a [`guest`].
+//! A server can also run a Raft that a user wrote instead of this one: a [`guest`].
 //!
 //! # An election by hand
 //!

@@ -1,4 +1,4 @@
-//! The coordinator's place in a cluster, and the words for what it does.
+//! The coordinator as a kind of node in a cluster: its configuration, and the sentences that describe its steps.
 
 use super::{Config, Content, Coordinator, File, Message, Timer};
 use crate::base::rules::Rule as _;
@@ -131,7 +131,7 @@ fn heard_from(
     }
 }
 
-/// A worker reported a completed task.
+/// Describes what the coordinator `to` did with the report of the worker `from` that a task is completed.
 fn reported(turn: &Turn<'_, Coordinator>, from: &str, to: &str, task: TaskId, attempt: u32) -> Sentence {
     let noted = |note: Note| turn.noted(note.into());
     if noted(Note::ReportLate) {
@@ -160,7 +160,7 @@ fn reported(turn: &Turn<'_, Coordinator>, from: &str, to: &str, task: TaskId, at
     Sentence::new(Topic::Mapreduce, "MapReduce §3.2", text)
 }
 
-/// A worker asked for a task.
+/// Describes how the coordinator `to` answered the worker `from`, which asked for a task.
 fn asked(turn: &Turn<'_, Coordinator>, from: &str, to: &str) -> Sentence {
     let run = turn.sent.iter().find_map(|(_, message)| match message {
         Message::MapReduce(mapreduce::Message::Answer { answer: Answer::Run(run), .. }) => Some(run),

@@ -1,5 +1,5 @@
-//! The steps of a server that runs a user's program, in words. What the program does with an input is told by what shows: its
-//! state before and after, and what it sends.
+//! Sentences for the steps of a server that runs a guest, a user's own Raft. They use only what is visible from outside: the state
+//! before and after the step, and the messages sent.
 
 use crate::cluster::member::turn::Turn;
 use crate::cluster::member::words::{Names, Phrase as _, Sentence, Topic, entries};
@@ -11,7 +11,7 @@ use alloc::format;
 use alloc::rc::Rc;
 use alloc::string::String;
 
-/// What a guest did, if it shows.
+/// Describes a change of a guest's role, log or delivered entries; none if the step changed none of them.
 fn shown(turn: &Turn<'_, Server>, name: &str) -> Option<Sentence> {
     let (before, after) = turn.both()?;
     let (was, is) = (&before.raft, &after.raft);
@@ -56,14 +56,14 @@ fn delivered(before: u64, after: u64) -> Option<String> {
     (after > before).then(|| entries(before + 1, after))
 }
 
-/// The program went on because a timer of its own was due.
+/// Describes what a guest did when one of its own timers was due.
 pub(super) fn woke(turn: &Turn<'_, Server>, names: Names<'_>) -> Sentence {
     let name = names.of(turn.node);
     shown(turn, &name)
         .unwrap_or_else(|| Sentence::plain(Topic::Quiet, format!("{name}'s program looked around.")))
 }
 
-/// A call or a reply arrived.
+/// Describes what a guest did with a call or a reply from another server.
 pub(super) fn called(turn: &Turn<'_, Server>, names: Names<'_>, from: NodeId, call: &Rc<Call>) -> Sentence {
     let (name, from_name) = (names.of(turn.node), names.of(from));
     let vote = turn.sent.iter().find_map(|(_, message)| match message {

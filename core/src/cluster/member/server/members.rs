@@ -1,4 +1,4 @@
-//! Changes of the members in words.
+//! Sentences about the members of a Raft cluster, their majorities, and membership changes (§6).
 
 use crate::cluster::member::turn::Turn;
 use crate::cluster::member::words::{Names, Sentence, Topic};
@@ -10,18 +10,18 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// Servers by their names: `S1 S2 S3`.
+/// Formats a list of servers: `S1 S2 S3`.
 pub(super) fn list(servers: &[NodeId], names: Names<'_>) -> String {
     servers.iter().map(|&server| names.of(server)).collect::<Vec<_>>().join(" ")
 }
 
-/// Members in few words: `members S1 S2 S3`, and while they change `members S1 S2 S3 → S3 S4 S5`.
+/// Formats the members: `members S1 S2 S3`, and during a joint change `members S1 S2 S3 → S3 S4 S5`.
 pub fn short(members: &Members, names: Names<'_>) -> String {
     let next = members.next.as_ref().map_or_else(String::new, |next| format!(" → {}", list(next, names)));
     format!("members {}{next}", list(&members.voters, names))
 }
 
-/// A leader has added new members to its log, if it has.
+/// Describes the membership entry that a leader appended to its log in this step, if any.
 pub(super) fn begun(turn: &Turn<'_, Server>, names: Names<'_>) -> Option<Sentence> {
     let (before, after) = turn.both()?;
     let (old, new) = (&before.raft.log, &after.raft.log);
@@ -39,20 +39,20 @@ pub(super) fn begun(turn: &Turn<'_, Server>, names: Names<'_>) -> Option<Sentenc
         None if old.is_some_and(|old| old.next.is_some()) => {
             format!("{name} makes {} the only members.", list(&members.voters, names))
         }
-        // This can be the members as they were: a leader changes them only after it has committed something in its term.
+        // The members may be unchanged: a leader must commit an entry of its own term before it changes them.
         None => format!("{name} writes to its log that {} are the members.", list(&members.voters, names)),
     };
     Some(Sentence::new(Topic::Election, "§6", text))
 }
 
-/// Names the members, if the entries that were committed complete a change of them.
+/// Names the new members, if committing the entries `first` to `last` completes a membership change.
 pub(super) fn changed(log: &Log<Command>, first: u64, last: u64, names: Names<'_>) -> Option<String> {
     let now =
         log.members_at(last).filter(|now| now.next.is_none() && log.members_at(first - 1) != Some(now))?;
     Some(list(&now.voters, names))
 }
 
-/// How many votes a candidate or leader needs: `3 of 5 votes, a majority`.
+/// Describes the votes that win an election: `3 of 5 votes, a majority`. `all` is the number of voters if the log names no members.
 pub(super) fn majority(view: &ServerView, all: usize) -> String {
     match view.raft.log.members().map(|members| (members.voters.len(), &members.next)) {
         Some((_, Some(_))) => "the votes of a majority of the old members and of the new ones".into(),
@@ -63,7 +63,7 @@ pub(super) fn majority(view: &ServerView, all: usize) -> String {
     }
 }
 
-/// Which members hold an entry that a leader has just committed: `with S2, 3 of 5 servers hold`.
+/// Says how many members hold the entry `index` after the reply of `from`: `with S2, 3 of 5 servers hold`. None unless the node leads.
 pub(super) fn holders(
     turn: &Turn<'_, Server>,
     before: &ServerView,
@@ -95,7 +95,7 @@ pub(super) fn holders(
                 .chain([turn.node])
                 .collect();
             match (count(&all), all.len()) {
-                // New servers that receive the log before they are members are among them.
+                // `all` includes new servers that receive the log but are not members yet, so it would mislead.
                 (some, all) if 2 * some <= all => format!("with {from}, {some} servers hold"),
                 (some, all) => format!("with {from}, {some} of {all} servers hold"),
             }
@@ -103,7 +103,7 @@ pub(super) fn holders(
     })
 }
 
-/// An entry as it is called in a sentence.
+/// Formats the contents of a log entry in quotation marks: `“put x 1”`.
 pub(super) fn entry(entry: &Entry<Command>, names: Names<'_>) -> String {
     match &entry.content {
         Content::Command(command) => format!("“{}”", crate::cluster::member::client::op(&command.op)),

@@ -92,7 +92,7 @@ impl Part for Server {
     }
 }
 
-/// A client's request reached a server.
+/// Describes what a server did with request `number` of the client `from`. `asked` is the operation as text.
 fn requested(turn: &Turn<'_, Server>, names: Names<'_>, from: &str, asked: &str, number: u64) -> Sentence {
     let to = names.of(turn.node);
     if let Some((before, after)) = turn.both()
@@ -123,14 +123,14 @@ fn requested(turn: &Turn<'_, Server>, names: Names<'_>, from: &str, asked: &str,
             )
         }
         (_, Some(Note::AlreadyWaiting)) => format!("{to} has {from}'s request {number} in its log already."),
-        // A read that spares the log waits until a majority has confirmed that its leader still leads.
+        // A read that bypasses the log waits until a majority has confirmed the leader.
         (None, _) => format!("{to} asks whether it still leads, before it answers {from}'s “{asked}”."),
         _ => format!("{to} answered {from}'s “{asked}”."),
     };
     Sentence::new(Topic::Client, "§8", text)
 }
 
-/// Something was asked of a server from outside.
+/// Describes a request of a user or a tester to a server, with the reason if the server refused it.
 fn called(turn: &Turn<'_, Server>, names: Names<'_>, request: &Request<Command>) -> Sentence {
     let name = names.of(turn.node);
     let asked = match request {
@@ -147,7 +147,7 @@ fn called(turn: &Turn<'_, Server>, names: Names<'_>, request: &Request<Command>)
     Sentence::plain(Topic::Client, format!("{name} was asked to {asked}{but}."))
 }
 
-/// Why a server did not do what it was asked for.
+/// Returns the reason for a refused request as a clause; none if the note is about something else.
 fn refused(note: raft::Note) -> Option<&'static str> {
     use raft::Note;
     Some(match note {

@@ -1,4 +1,4 @@
-//! Raft's steps in words.
+//! Sentences that describe the steps of a Raft server. In all functions, `to` is this server's name and `from` is the sender's.
 
 use super::{guest, members};
 use crate::cluster::member::turn::Turn;
@@ -11,7 +11,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// A message in one line, with its fields.
+/// Formats a message in one line, with its fields.
 pub fn describe(message: &Message<Command>) -> String {
     match message {
         Message::RequestVote { term, last_log_index, last_log_term, .. } => {
@@ -183,7 +183,7 @@ pub(super) fn arrival(
     if matches!(message, Message::InstallSnapshot { .. }) { told } else { with_snapshot(turn, &to, told) }
 }
 
-/// A server that applied something may have taken a snapshot right after it.
+/// Extends the sentence `told` if the server also took a snapshot in this step.
 fn with_snapshot(turn: &Turn<'_, Server>, name: &str, told: Sentence) -> Sentence {
     let compacted = |(before, after): &(&ServerView, &ServerView)| {
         after.raft.log.base_index() > before.raft.log.base_index()
@@ -277,7 +277,7 @@ fn entries_received(turn: &Turn<'_, Server>, from: &str, to: &str) -> Sentence {
     if old.log != new.log {
         let (last, kept) = (new.log.last_index(), common(before, after));
         if kept < old.log.last_index() {
-            // Where nothing takes their place, nothing conflicted: a rule is off.
+            // Entries are dropped without replacement only if a rule is off.
             let dropped = entries(kept + 1, old.log.last_index());
             told.push(match kept < last {
                 true => format!("dropped conflicting {dropped}"),
@@ -353,7 +353,7 @@ fn snapshot_answered(
     Sentence::new(Topic::Quiet, "§7", text)
 }
 
-/// The reason is the note.
+/// Returns the sentence for a reply that the server ignored. The step's note gives the reason.
 fn unused(from: &str, to: &str) -> Sentence {
     Sentence::new(Topic::Quiet, "§5.1", format!("{to} did not use what {from} answered."))
 }
@@ -391,7 +391,7 @@ fn append_answered(turn: &Turn<'_, Server>, from: &str, to: &str, outcome: &Appe
     Sentence::new(kind, "§5.3", text)
 }
 
-/// A leader that learned that enough servers hold some entries says so first: that is the news.
+/// Describes the entries that a leader committed in this step, if any.
 fn committed(turn: &Turn<'_, Server>, names: Names, from: &str) -> Option<Sentence> {
     let (before, after) = turn.both()?;
     let (first, last) = (before.raft.commit_index + 1, after.raft.commit_index);
@@ -413,7 +413,7 @@ fn committed(turn: &Turn<'_, Server>, names: Names, from: &str) -> Option<Senten
     Some(Sentence::new(Topic::Replication, "§5.3", format!("{what} committed: {holders} {them}.")))
 }
 
-/// A leader or candidate that learned of a higher term says so first: that is the news.
+/// Describes why a leader or candidate became a follower in this step, if it did.
 fn stepped_down(turn: &Turn<'_, Server>, from: &str, to: &str) -> Option<Sentence> {
     let (before, after) = turn.both()?;
     let fell = !matches!(before.raft.role, Role::Follower) && matches!(after.raft.role, Role::Follower);
@@ -430,7 +430,7 @@ fn stepped_down(turn: &Turn<'_, Server>, from: &str, to: &str) -> Option<Sentenc
     Some(Sentence::new(Topic::Election, "§5.1", text))
 }
 
-/// The last index up to which the logs before and after are the same. What is in a snapshot is.
+/// Returns the last index up to which the logs before and after a step are equal. Entries in a snapshot count as equal.
 fn common(before: &ServerView, after: &ServerView) -> u64 {
     let (old, new) = (&before.raft.log, &after.raft.log);
     let (mut same, mut differ) =
@@ -476,7 +476,7 @@ pub(super) fn changes(before: &ServerView, after: &ServerView, names: Names) -> 
     changes
 }
 
-/// A role's name.
+/// Returns a role's name.
 pub fn role(role: &Role) -> &'static str {
     match role {
         Role::Follower => "follower",

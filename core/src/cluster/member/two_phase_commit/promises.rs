@@ -1,4 +1,4 @@
-//! Checks that what a participant or the manager says is on its disk when the message leaves (Bernstein et al. §7.4).
+//! Checks that a vote or a decision is on its sender's disk when the message leaves (Bernstein et al. §7.4).
 
 use super::{File, Ledger, Message, REMEMBERED, Records, State};
 use crate::check::{Property, Verdicts};
@@ -9,7 +9,7 @@ use crate::node::NodeId;
 use crate::sim::World;
 use alloc::format;
 
-/// Judges a message that leaves its sender.
+/// Reports a violation if the sender's disk does not hold what this departing message says.
 pub(crate) fn departed(
     from: NodeId,
     message: Message,
@@ -46,7 +46,7 @@ fn is_in_records(message: Message, records: &Records) -> bool {
         (Message::Vote(_, false), Some(&state)) => state == State::Aborted,
         (Message::Done(_), Some(&state)) => state != State::Prepared,
         (_, Some(_)) => true,
-        // An old transaction has made room for later ones.
+        // An old transaction may have been forgotten to make room for later ones.
         (_, None) => records.range(message.transaction()..).count() >= REMEMBERED,
     }
 }

@@ -1,4 +1,4 @@
-//! What can be done to a cluster, in words.
+//! Parses deeds: the lines that act on a cluster, such as `crash S1`. In all functions, `rest` is the line after its first word.
 
 use super::Read;
 use super::form::{Form, Reader, Wrong, read};
@@ -21,7 +21,7 @@ use serde::de::value::MapDeserializer;
 
 type Done = Result<Deed, Wrong>;
 
-/// The forms of deeds. Faults that need nothing, or nothing but nodes, have no form here: their words are those of [`Fault`].
+/// The forms of deeds. Faults without arguments, or with only a node, are not listed: they are parsed by their names in [`Fault`].
 pub(in crate::cluster::scenario) const DEEDS: &[Form<Reader<Deed>>] = &[
     Form::new("slow S1 by 20 ms", "everything that S1 does takes this much longer", |rest| {
         fault(rest, |more| Ok(Fault::Slow { node: ANY, by: after("by ", more)? }))
@@ -208,7 +208,7 @@ pub(in crate::cluster::scenario) const DEEDS: &[Form<Reader<Deed>>] = &[
     }),
 ];
 
-/// Reads a deed; none if no deed begins with this word.
+/// Parses a deed; none if no deed begins with this verb.
 pub(super) fn deed(verb: &str, rest: &str) -> Option<Read<Deed>> {
     read(DEEDS, verb, |read| read(rest)).or_else(|| match (of_a_node(verb), plain(verb)) {
         (Some(fault), _) => Some(nodes(rest).map(|nodes| Deed::Node(nodes, NodeDeed::Fault(fault)))),
@@ -217,7 +217,7 @@ pub(super) fn deed(verb: &str, rest: &str) -> Option<Read<Deed>> {
     })
 }
 
-/// The words with which deeds begin.
+/// Lists the first words of all deeds, for error messages.
 pub(super) fn verbs() -> String {
     let mut known: Vec<_> = faults().map(|(name, _)| name).collect();
     known.extend(DEEDS.iter().map(Form::word));
@@ -225,27 +225,27 @@ pub(super) fn verbs() -> String {
     known.join(", ")
 }
 
-/// The faults that need nothing, or nothing but a node, with their names.
+/// Returns the faults that take no argument or only a node, with their names.
 pub(in crate::cluster::scenario) fn faults() -> impl Iterator<Item = (&'static str, Fault)> {
     Fault::NAMES.iter().filter_map(|name| Some((*name, of_a_node(name).or_else(|| plain(name))?)))
 }
 
-/// The node in a fault until the scenario runs: names are bound only then.
+/// A placeholder for the node in a fault. The real node is known only when the scenario runs.
 const ANY: NodeId = NodeId(0);
 
-/// The fault of this name, if it needs nothing but a node.
+/// Returns the fault with this name, if its only argument is a node.
 fn of_a_node(name: &str) -> Option<Fault> {
     let node: MapDeserializer<'_, _, json::Error> = MapDeserializer::new([("node", ANY.0)].into_iter());
     Fault::read(name, node).ok()
 }
 
-/// The fault of this name, if it needs nothing at all. (A change of quality may lack each of its fields, but not all of them.)
+/// Returns the fault with this name, if it has no arguments. `quality` is excluded: its fields are optional, but it needs one.
 fn plain(name: &str) -> Option<Fault> {
     let nothing: MapDeserializer<'_, _, json::Error> = MapDeserializer::new([("", 0u16); 0].into_iter());
     Fault::read(name, nothing).ok().filter(|fault| !matches!(fault, Fault::Quality { .. }))
 }
 
-/// What is done to one node, whose name comes first.
+/// Parses a node's name, and then with `read` the deed for that node.
 fn node(rest: &str, read: impl FnOnce(&str) -> Result<NodeDeed, Wrong>) -> Done {
     let (name, more) = split(rest);
     Ok(Deed::Node(vec![word(name)?], read(more)?))
@@ -255,7 +255,7 @@ fn fault(rest: &str, read: impl FnOnce(&str) -> Result<Fault, Wrong>) -> Done {
     node(rest, |more| read(more).map(NodeDeed::Fault))
 }
 
-/// What is done to a timer of one or more nodes: `S2 S3 election`.
+/// Parses nodes and a timer: `S2 S3 election`. `fault` makes the fault from the timer's name.
 fn timers(rest: &str, fault: impl FnOnce(String) -> Fault) -> Done {
     let (names, timer) = rest.trim().rsplit_once(char::is_whitespace).ok_or(Wrong::Form)?;
     let names = names.split_whitespace().map(word).collect::<Result<_, _>>()?;
@@ -295,7 +295,7 @@ fn hold(rest: &str) -> Done {
     if rest.contains("->") { link(rest, Gate::Hold) } else { flight(rest, FlightAction::Hold) }
 }
 
-/// `word-count into 3`, with `by lines`, `combining` and `skipping` as one likes.
+/// Parses a job: `word-count into 3`, optionally with `by lines`, `combining` and `skipping` before `into`.
 fn submit(text: &str) -> Done {
     let (asked, reduces) = text.split_once(" into ").ok_or(Wrong::Form)?;
     let mut words = asked.split_whitespace();
@@ -317,12 +317,12 @@ fn submit(text: &str) -> Done {
     Ok(Deed::Submit(spec))
 }
 
-/// A length of time after a word, such as `by 20 ms`.
+/// Parses a length of time that follows `word`: `by 20 ms`.
 fn after(word: &str, text: &str) -> Result<Span, Wrong> {
     Ok(span(text.strip_prefix(word).ok_or(Wrong::Form)?)?)
 }
 
-/// What becomes of links: `take 5 ms to 9 ms`, `loses 100`.
+/// Parses a change to the quality of links: `take 5 ms to 9 ms`, `loses 100`.
 fn change(text: &str) -> Result<Change, Wrong> {
     let (verb, how) = split(text);
     Ok(match verb {

@@ -1,4 +1,4 @@
-//! What can be said of a moment, in words.
+//! Parses facts, such as `S1 leads`.
 
 use super::Read;
 use super::words::{addressed, nodes, number, word};
@@ -23,7 +23,7 @@ const fn form(example: &'static str, means: &'static str, read: fn(&str) -> Opti
     FactForm { example, means, read }
 }
 
-/// The facts that are always the same words.
+/// The facts without arguments: the words, their meaning, and the fact.
 pub(in crate::cluster::scenario) const FIXED: [(&str, &str, Fact); 12] = [
     ("a leader", "some server leads", Fact::Leader { but: None }),
     ("no leader", "no server leads", Fact::NoLeader),
@@ -139,7 +139,7 @@ pub(in crate::cluster::scenario) const FORMS: &[FactForm] = &[
     }),
 ];
 
-/// A fact, or several with `and` between them, each also after `not`.
+/// Parses a fact, or several joined by `and`. Each may begin with `not`.
 pub(super) fn fact(text: &str) -> Read<Fact> {
     if text.contains(" and ") {
         return text.split(" and ").map(fact).collect::<Read<_>>().map(Fact::All);
@@ -160,12 +160,12 @@ pub(super) fn fact(text: &str) -> Read<Fact> {
     })
 }
 
-/// `S1 leads`: a node, and one word that is said of it.
+/// Parses a node's name followed by `said`, as in `S1 leads`; none if the text has another ending.
 fn of_a_node(text: &str, said: &str, fact: fn(Word) -> Fact) -> Option<Read<Fact>> {
     text.strip_suffix(said).map(|node| word(node).map(fact))
 }
 
-/// `a vote from S3 to S1 is on its way`, `entries to S1 are held`.
+/// Parses a fact about a message: `a vote from S3 to S1 is on its way`, `entries to S1 are held`.
 fn flight(text: &str) -> Option<Read<Fact>> {
     let forms =
         [(" is on its way", false), (" are on their way", false), (" is held", true), (" are held", true)];
@@ -175,7 +175,7 @@ fn flight(text: &str) -> Option<Read<Fact>> {
     Some(addressed(&rest, Which::First).map(|flights| Fact::Flight { flights, held }))
 }
 
-/// `entries to S1`, or `heartbeats to S1` as `heartbeat to S1`.
+/// Replaces a leading plural by the name of the kind of message: `heartbeats to S1` becomes `heartbeat to S1`. `entries` stays.
 fn several(text: &str) -> Option<String> {
     kinds().into_iter().find_map(|kind| {
         let rest = text.strip_prefix(kind)?;
@@ -184,7 +184,7 @@ fn several(text: &str) -> Option<String> {
     })
 }
 
-/// `S3 noted entries-refused-conflict`, `… 4 times`.
+/// Parses the parts before and after `noted`: `S3 noted entries-refused-conflict`, `… 4 times`.
 fn noted(node: &str, said: &str) -> Read<Fact> {
     let (name, times) = match said.split_once(' ') {
         None => (said, None),
@@ -202,7 +202,7 @@ fn noted(node: &str, said: &str) -> Read<Fact> {
     Ok(Fact::Noted { node: word(node)?, note, times })
 }
 
-/// A property, by its name.
+/// Parses the name of a property.
 pub(super) fn property(name: &str) -> Read<Property> {
     let known = || Property::ALL.iter().map(|property| property.name()).collect::<Vec<_>>().join(", ");
     let found = Property::ALL.iter().copied().find(|property| property.name() == name.trim());

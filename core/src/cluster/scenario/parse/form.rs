@@ -1,4 +1,4 @@
-//! The forms that a line can have. Each is in one table, with an example and its meaning, from which it is read, explained and corrected.
+//! The forms that a line can have. One table of forms serves the parser, its error messages and the language reference.
 
 use super::Read;
 use super::words::split;
@@ -6,16 +6,16 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// Reads what follows the first word of a line.
+/// Parses what follows the first word of a line.
 pub(in crate::cluster::scenario) type Reader<T> = fn(&str) -> Result<T, Wrong>;
 
 /// A form of line.
 pub(in crate::cluster::scenario) struct Form<F> {
     /// An example of it. Its first word is the one by which the form is found.
     pub(in crate::cluster::scenario) example: &'static str,
-    /// What the example says.
+    /// The meaning of the example.
     pub(in crate::cluster::scenario) means: &'static str,
-    /// Reads what follows the first word.
+    /// Parses what follows the first word.
     pub(super) read: F,
 }
 
@@ -24,17 +24,17 @@ impl<F> Form<F> {
         Form { example, means, read }
     }
 
-    /// The word with which lines of this form begin.
+    /// Returns the word with which lines of this form begin.
     pub(super) fn word(&self) -> &'static str {
         split(self.example).0
     }
 }
 
-/// Why a line could not be read.
+/// The reason why a line could not be parsed.
 pub(in crate::cluster::scenario) enum Wrong {
-    /// It does not have the form of the examples.
+    /// The line does not have the form of the examples.
     Form,
-    /// Something else, with what would be right.
+    /// Another mistake, with its message.
     Why(String),
 }
 
@@ -44,7 +44,8 @@ impl From<String> for Wrong {
     }
 }
 
-/// Reads a line with the form that has its first word; none if no form has it. An error shows all examples with that word.
+/// Finds the form that begins with `word`, and passes its parser to `read`; none if there is no such form. [`Wrong::Form`] becomes a
+/// message with all examples for that word.
 pub(super) fn read<F: Copy, T>(
     forms: &[Form<F>],
     word: &str,

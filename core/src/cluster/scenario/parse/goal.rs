@@ -1,4 +1,4 @@
-//! The words that describe a goal.
+//! Parses the lines that describe a goal.
 
 use super::Read;
 use super::fact;
@@ -9,10 +9,10 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// The time that a person has if the scenario does not say.
+/// The default time limit of a goal.
 const PATIENCE: Span = Span::secs(60);
 
-/// A goal of which only the task is known.
+/// Creates a goal that has only its task. The following lines fill in the rest.
 pub(super) fn begin(line: u32, task: &str) -> Goal {
     Goal {
         line,
@@ -26,7 +26,7 @@ pub(super) fn begin(line: u32, task: &str) -> Goal {
     }
 }
 
-/// Takes a line between `goal` and `solution`.
+/// Parses a line between `goal` and `solution` into the goal.
 pub(super) fn line(goal: &mut Goal, word: &str, rest: &str) -> Read<()> {
     match word {
         "reach" => {
@@ -48,7 +48,7 @@ pub(super) fn line(goal: &mut Goal, word: &str, rest: &str) -> Read<()> {
     Ok(())
 }
 
-/// `crash 2`, or `heal` for any number.
+/// Parses one item of `allow`: `crash 2`, or `heal` for any number.
 fn allowed(text: &str) -> Read<Allowed> {
     let (what, most) = split(text.trim());
     if !words().any(|word| word == what) {
@@ -61,7 +61,7 @@ fn allowed(text: &str) -> Read<Allowed> {
     Ok(Allowed { what: String::from(what), most })
 }
 
-/// What a goal still needs.
+/// Returns an error message if the goal is incomplete. `solved` is true if it has a line `solution`.
 pub(super) fn lacks(goal: &Goal, solved: bool) -> Option<&'static str> {
     if goal.reach.is_empty() {
         Some("a goal needs a fact: `reach no leader for 5 s`")

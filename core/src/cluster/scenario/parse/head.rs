@@ -1,4 +1,4 @@
-//! The lines with which a scenario begins: how it is called, and how its cluster begins.
+//! Parses the head of a scenario: its title, and the configuration of its cluster.
 
 use super::Read;
 use super::deed;
@@ -18,7 +18,7 @@ use alloc::vec::Vec;
 
 type Setting = fn(&str, &mut Scenario) -> Result<(), Wrong>;
 
-/// Sets a field of the config.
+/// Makes a [`Setting`] that parses a field of the configuration with `$read`.
 macro_rules! set {
     ($field:ident, $read:expr) => {
         |rest, Scenario { config, .. }| {
@@ -28,7 +28,7 @@ macro_rules! set {
     };
 }
 
-/// Sets a field of the config to what a word stands for.
+/// Makes a [`Setting`] for a field of the configuration that has one word for each value.
 macro_rules! choose {
     ($field:ident, $($word:literal => $value:expr),+) => {
         |rest, Scenario { config, .. }| {
@@ -148,9 +148,9 @@ pub(in crate::cluster::scenario) const HEAD: &[Form<Setting>] = &[
     ),
 ];
 
-/// Takes a line if it belongs to the head of a scenario.
+/// Parses a line of the head into the scenario. Returns false if the line does not belong to the head.
 pub(super) fn header(word: &str, rest: &str, scenario: &mut Scenario) -> Read<bool> {
-    // The disk of a single node may change at any time.
+    // `disk S1 takes …` is a deed, not a setting.
     if word == "disk" && rest.contains(" takes ") {
         return Ok(false);
     }
@@ -164,7 +164,7 @@ pub(super) fn header(word: &str, rest: &str, scenario: &mut Scenario) -> Read<bo
     Ok(kind.is_some())
 }
 
-/// Says what could stand at the beginning, in place of a line that begins with this word.
+/// Returns the error for an unknown word in the head, with a list of the known words.
 pub(super) fn unknown(word: &str) -> String {
     let mut head: Vec<_> = HEAD.iter().map(Form::word).collect();
     head.dedup();
@@ -174,7 +174,7 @@ pub(super) fn unknown(word: &str) -> String {
     )
 }
 
-/// `800 bytes`.
+/// Parses a size: `800 bytes`.
 fn bytes<T: core::str::FromStr>(text: &str) -> Read<T> {
     number(text.trim_end_matches("bytes"))
 }

@@ -1,4 +1,4 @@
-//! From text to beats. Every error names the line, the word it could not use, and what would be right.
+//! The parser of scenarios. Every error names the line, the word that is wrong, and what would be right.
 
 mod form;
 mod head;
@@ -21,12 +21,12 @@ pub(super) use head::HEAD;
 pub use head::PANELS;
 use words::{number, span, split};
 
-/// How long `until` waits if the scenario does not say.
+/// The default time limit of `until`.
 const PATIENCE: Span = Span::secs(10);
 
 type Read<T> = Result<T, String>;
 
-/// The cluster of a scenario that does not describe it.
+/// Returns the configuration of a scenario whose head sets nothing.
 pub(super) fn usual() -> Config {
     Config { workers: 0, clients: 1, ..Config::default() }
 }
@@ -71,15 +71,15 @@ pub(super) fn scenario(text: &str) -> Result<Scenario, ScenarioError> {
 /// The parts of a scenario after its head, in order.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Part {
-    /// What the student sees.
+    /// The lines that are played to the student.
     Story,
-    /// What the student is to do.
+    /// The lines from `goal` to `solution`, which describe the student's task.
     Goal,
-    /// How it can be done.
+    /// The lines after `solution`, which reach the goal.
     Solution,
 }
 
-/// Takes a line after the head, and returns the part to which the next line belongs.
+/// Parses a line after the head into the scenario, and returns the part to which the next line belongs.
 fn body(part: Part, number: u32, line: &str, scenario: &mut Scenario) -> Read<Part> {
     let (word, rest) = split(line);
     if word == "take" {
@@ -120,7 +120,7 @@ fn body(part: Part, number: u32, line: &str, scenario: &mut Scenario) -> Read<Pa
     Ok(part)
 }
 
-/// Takes the reason of the last answer.
+/// Attaches the text of a `because` line to the last answer.
 fn reason(lines: &mut [Line], why: &str) -> Read<()> {
     let answer = match lines.last_mut() {
         Some(Line { beat: Beat::Question(question), .. }) => question.choices.last_mut(),
@@ -138,7 +138,7 @@ fn reason(lines: &mut [Line], why: &str) -> Read<()> {
     }
 }
 
-/// Whether each question is answered, and the goal has all its parts.
+/// Checks that each question is answered, and that the goal has all its parts. `part` is the part in which the text ended.
 fn complete(scenario: &Scenario, part: Part) -> Result<(), ScenarioError> {
     let mut asked = None;
     for Line { number, beat } in &scenario.lines {
@@ -212,7 +212,7 @@ pub(super) fn beat(line: &str) -> Read<Beat> {
     known(line).unwrap_or_else(|| Err(unknown(split(line).0)))
 }
 
-/// Reads a line after the head; none if no such line begins with its first word.
+/// Like [`beat`], but returns none if the first word is unknown.
 fn known(line: &str) -> Option<Read<Beat>> {
     let (word, rest) = split(line);
     match word {

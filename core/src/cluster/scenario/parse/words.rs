@@ -1,4 +1,4 @@
-//! The smallest parts of a line: names, numbers, spans of time, messages on their way.
+//! Parses the smallest parts of a line: names, numbers, lengths of time and selections of messages.
 
 use super::Read;
 use crate::base::time::Span;
@@ -16,7 +16,7 @@ pub(super) fn word(text: &str) -> Read<Word> {
     }
 }
 
-/// One node or more.
+/// Parses the names of one or more nodes.
 pub(super) fn nodes(text: &str) -> Read<Vec<Word>> {
     if text.trim().is_empty() {
         return word(text).map(|word| alloc::vec![word]);
@@ -24,7 +24,7 @@ pub(super) fn nodes(text: &str) -> Read<Vec<Word>> {
     text.split_whitespace().map(word).collect()
 }
 
-/// `S1 -> S2 S3`, or `S1 <-> others` for both directions.
+/// Parses links: `S1 -> S2 S3`, or `S1 <-> others` for both directions.
 pub(super) fn ends(text: &str) -> Read<Ends> {
     let (from, to, both) = match (text.split_once("<->"), text.split_once("->")) {
         (Some((from, to)), _) => (from, to, true),
@@ -36,7 +36,7 @@ pub(super) fn ends(text: &str) -> Read<Ends> {
     Ok(Ends { from: nodes(from)?, to: nodes(to)?, both })
 }
 
-/// `the vote from S3 to S1`, `every heartbeat from S1`.
+/// Parses a selection of messages: `the vote from S3 to S1`, `every heartbeat from S1`.
 pub(super) fn flights(text: &str) -> Read<Flights> {
     let (which, rest) = [("every ", Which::Every), ("the last ", Which::Last), ("the ", Which::First)]
         .into_iter()
@@ -49,7 +49,7 @@ pub(super) fn flights(text: &str) -> Read<Flights> {
     addressed(rest, which)
 }
 
-/// `vote from S3 to S1`: a kind of message, with its sender and its addressee unless any will do.
+/// Parses a kind of message with an optional sender and receiver: `vote from S3 to S1`.
 pub(super) fn addressed(text: &str, which: Which) -> Read<Flights> {
     let (rest, to) = match text.rsplit_once(" to ") {
         Some((rest, to)) => (rest, Some(word(to)?)),

@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 /// A call of a method of another server, or its reply.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Call {
-    /// The process that called. A server that was restarted does not take the replies to calls of its earlier life.
+    /// Identifies the calling process, so that a restarted server ignores replies to its calls from before the crash.
     pub caller: u64,
     /// The number of the call in that process.
     pub number: u64,
@@ -19,7 +19,7 @@ pub struct Call {
     pub method: Rc<str>,
     /// The arguments, or what the method returned.
     pub body: Bytes,
-    /// What the message is about.
+    /// The kind of message.
     pub sort: Sort,
     /// The term in it; 0 if none was found.
     pub term: Term,
@@ -30,40 +30,40 @@ pub struct Call {
     pub(super) fields: Rc<[Field]>,
 }
 
-/// What a message between guests is about, as far as its names tell.
+/// The kind of a message between guests, guessed from the names of its method and its fields.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Sort {
     /// A candidate asks for a vote.
     VoteRequest,
-    /// It gets one.
+    /// A server grants its vote.
     Vote,
-    /// It gets none.
+    /// A server refuses its vote.
     RefusedVote,
-    /// A leader says that it lives.
+    /// A leader sends an AppendEntries without entries.
     Heartbeat,
     /// A leader sends entries.
     Entries,
-    /// A follower took them.
+    /// A follower accepts an AppendEntries.
     Acknowledgement,
-    /// A follower refused them.
+    /// A follower refuses an AppendEntries.
     Refusal,
     /// A leader sends a snapshot.
     Snapshot,
-    /// The reply to that.
+    /// A follower replies to a snapshot.
     SnapshotReply,
-    /// Something else.
+    /// A call of any other method.
     Call,
-    /// The reply to something else.
+    /// The reply of any other method.
     Reply,
 }
 
 impl Call {
-    /// A call of the process `caller`.
+    /// Creates a call of the process `caller`.
     pub(super) fn new(caller: u64, number: u64, method: Rc<str>, body: Bytes) -> Call {
         Call::read(caller, number, method, body, None)
     }
 
-    /// The reply to this call.
+    /// Creates the reply to this call.
     pub(super) fn reply(&self, body: Bytes) -> Call {
         Call::read(self.caller, self.number, self.method.clone(), body, Some(self.term))
     }
@@ -112,12 +112,12 @@ impl Call {
         }
     }
 
-    /// The fields of the message, in the program's own names.
+    /// Formats the method and all fields, with the guest's own names.
     pub fn describe(&self) -> String {
         self.with(self.fields.iter())
     }
 
-    /// The method, and the fields that say where in the log the request begins.
+    /// Formats the method and only the fields that say where in the log the request begins.
     pub fn outline(&self) -> String {
         self.with(self.places())
     }
@@ -141,7 +141,7 @@ impl Call {
     }
 }
 
-/// A name without what differs from one program to the next: case and underscores.
+/// Returns a name in lower case and without underscores, because these differ between programs.
 fn plain(name: &str) -> String {
     name.chars().filter(|letter| *letter != '_').map(|letter| letter.to_ascii_lowercase()).collect()
 }

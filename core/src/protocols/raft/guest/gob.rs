@@ -36,7 +36,7 @@ pub(super) fn fields(bytes: &[u8]) -> Option<Vec<Field>> {
     }
 }
 
-/// What has not been read yet.
+/// A reader over the bytes that have not been read yet.
 struct Rest<'a>(&'a [u8]);
 
 impl<'a> Rest<'a> {
@@ -46,7 +46,7 @@ impl<'a> Rest<'a> {
         Some(taken)
     }
 
-    /// Small numbers are one byte. Larger ones have a byte with their negated length before them, and then their bytes.
+    /// Reads an unsigned number. Below 128 it is one byte; otherwise a byte with its negated length comes before its bytes.
     fn uint(&mut self) -> Option<u64> {
         let first = self.take(1)?[0];
         if first < 128 {
@@ -56,7 +56,7 @@ impl<'a> Rest<'a> {
         (bytes.len() <= 8).then(|| bytes.iter().fold(0, |number, &byte| number << 8 | u64::from(byte)))
     }
 
-    /// The lowest bit says that the others are inverted.
+    /// Reads a signed number. If the lowest bit is set, the other bits are inverted.
     fn int(&mut self) -> Option<i64> {
         let bits = self.uint()?;
         let number = (bits >> 1) as i64;
@@ -68,7 +68,8 @@ impl<'a> Rest<'a> {
         Some(String::from_utf8_lossy(self.take(length)?).into_owned())
     }
 
-    /// The number of the next field that is present. Each is given as the distance from the one before; zero ends the struct.
+    /// Advances `field` to the next field that is present, and returns false at the end of the struct. Gob sends the distance from the
+    /// previous field, and zero for the end.
     fn next(&mut self, field: &mut u64) -> Option<bool> {
         let by = self.uint()?;
         *field = field.checked_add(by)?;
@@ -128,7 +129,7 @@ impl<'a> Rest<'a> {
         Some(fields)
     }
 
-    /// Reads a value: a text, a number, or how much there is of something larger.
+    /// Reads a value of the type `id` and formats it. Of lists, maps and bytes only the length is given.
     fn value(&mut self, id: i64, types: &BTreeMap<i64, Type>, depth: u32) -> Option<String> {
         if depth == DEEPEST {
             return None;

@@ -16,15 +16,15 @@ use alloc::rc::Rc;
 use alloc::vec::Vec;
 use core::cell::RefCell;
 
-/// Runs one program. The host of the playground provides it.
+/// Runs one guest program. The application that embeds the engine implements it.
 pub trait Machine {
-    /// Creates an instance in which nothing has happened yet. All its chance comes from the seed.
+    /// Creates an instance that has had no event yet. All its random numbers come from the seed.
     fn boot(&self, seed: u32) -> Box<dyn Instance>;
 }
 
 /// A running instance of a program.
 pub trait Instance {
-    /// Lets something happen at this time, and returns what the program does until it waits again.
+    /// Delivers an event at this time, and returns the records that the program writes until it waits again.
     fn feed(&mut self, at: Time, event: &[u8]) -> Vec<u8>;
     /// Copies its memory.
     fn save(&mut self) -> Rc<dyn Saved>;
@@ -34,11 +34,11 @@ pub trait Instance {
 pub trait Saved {
     /// Creates an instance that goes on from here.
     fn restore(&self) -> Box<dyn Instance>;
-    /// How many bytes this copy takes besides earlier ones.
+    /// Returns the number of bytes that this copy does not share with earlier ones.
     fn bytes(&self) -> u64;
 }
 
-/// A user's program, with the machine that runs it and what is remembered of its processes.
+/// A guest program, with the machine that runs it and a cache of its processes.
 #[derive(Clone)]
 pub struct Program {
     hash: Rc<str>,
@@ -47,7 +47,7 @@ pub struct Program {
     known: Rc<RefCell<Known>>,
 }
 
-/// What is remembered. Each is found by the hash of a process.
+/// The cached instances, copies of memory and answers, each by the hash of its process.
 #[derive(Default)]
 struct Known {
     /// The running instances, the one used last at the end.
@@ -59,7 +59,7 @@ struct Known {
     answer_bytes: u64,
 }
 
-/// At most this many instances run. One that is missed is made again.
+/// At most this many instances are kept running. A dropped one is recreated when it is needed.
 const MOST_RUNNING: usize = 10;
 
 /// A process is copied whenever its time passes a multiple of this span.
@@ -72,22 +72,22 @@ const MOST_SAVED: u64 = 120 << 20;
 const MOST_ANSWERED: u64 = 48 << 20;
 
 impl Program {
-    /// Runs the program with this hash. If `rewinds` is false, nothing is remembered: for runs that only go forward.
+    /// Creates the program with this hash. If `rewinds` is false, no answers and copies are cached: for runs that only go forward.
     pub fn new(hash: &str, machine: Rc<dyn Machine>, rewinds: bool) -> Program {
         Program { hash: hash.into(), machine, rewinds, known: Rc::default() }
     }
 
-    /// The hash of the program's file.
+    /// Returns the hash of the program's file.
     pub fn hash(&self) -> &str {
         &self.hash
     }
 
-    /// The hash of a process that has no past yet.
+    /// Returns the hash of a process that has had no event yet.
     pub(super) fn origin(&self, seed: u32) -> u64 {
         fingerprint(&(&*self.hash, seed))
     }
 
-    /// Returns what a process does when something happens to it.
+    /// Returns the answer of a process to an event, from the cache or by running the program.
     pub(super) fn run(&self, process: &Process, event: &Event) -> Rc<Vec<Record>> {
         if let Some(answer) = self.known.borrow().answers.get(&event.chain) {
             return answer.clone();
@@ -109,7 +109,7 @@ impl Program {
         answer
     }
 
-    /// Asks a copy of a process.
+    /// Delivers a question to a copy of a process, so that the process itself does not change.
     pub(super) fn tell(&self, process: &Process, at: Time, question: &Bytes) -> Vec<Record> {
         let mut instance = self.instance(process);
         let told = decode(&instance.save().restore().feed(at, question.as_slice()));

@@ -1,13 +1,14 @@
 //! A guest: a Raft server whose code is not ours. A user's program, compiled to WebAssembly, takes the place of [`Raft`] in a
 //! server of the cluster, with the same messages to its host: commands in, committed commands out.
 //!
-//! The host of the playground runs the program ([`machines`]); the `process` is what a world knows of it. The program speaks in
-//! `record`s, which a file of ours puts into it. Its calls of other servers are the [`Call`]s of the simulated network, so they
-//! can be delayed, lost, held and read. What it saves is on the simulated disk before any message leaves that was sent after it.
+//! The application that embeds the engine runs the program ([`machines`]); a world holds only its `process`. The program exchanges
+//! `record`s with the engine, through a Go file of ours that is compiled into it. Its calls of other servers are [`Call`]s on the
+//! simulated network, so they can be delayed, lost, held and read. A message leaves only when all that the guest saved before is on
+//! the simulated disk.
 //!
-//! What can be known of a stranger from outside is exact: its term and whether it leads, what it says, saves and delivers. That
-//! it is a candidate, and who votes for it, follows from its messages. Its log, its vote and its indexes are read from its
-//! memory by the names of its fields, and are missing in the [`View`] if they have names of another kind.
+//! Some of a guest's state is known exactly: its term, whether it leads, and what it sends, saves and delivers. Its messages show
+//! whether it is a candidate, and which servers vote for it. Its log, its vote and its indexes are read from its memory by the names
+//! of its fields, and are missing in the [`View`] if those names are not recognised.
 //!
 //! [`Raft`]: super::Raft
 
@@ -39,46 +40,46 @@ use process::Process;
 use record::{Record, deed, encode, event};
 use serde::{Deserialize, Serialize};
 
-/// How a user's program is run. The default is that of runs which do not say it; new runs take [`Seating::new`].
+/// The options with which a guest is run. The default is for saved runs that have no options; new runs use [`Seating::new`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Seating {
-    /// Whether the dates of the servers differ by about an hour each. Students seed their generator with the date in seconds. In
-    /// the course all servers share one generator; here equal dates would give all of them the same election time-outs.
+    /// True if the dates of the servers differ by about an hour each. Students seed their generator with the date in seconds. In MIT's
+    /// tests all servers share one generator; here equal dates would give all of them the same election time-outs.
     pub dates_apart: bool,
-    /// Whether `Snapshot` is called by the goroutine that reads the `applyCh`, between two commands, as in the course.
+    /// True if `Snapshot` is called by the goroutine that reads the `applyCh`, between two commands, as in MIT's tests.
     pub snapshots_between: bool,
 }
 
 impl Seating {
-    /// The seating for a new run, in which the service takes snapshots or not.
+    /// Returns the options for a new run. `snapshots` is true if the service takes snapshots.
     pub fn new(snapshots: bool) -> Seating {
         Seating { dates_apart: true, snapshots_between: snapshots }
     }
 
-    /// Returns true if a saved run need not mention it.
+    /// Returns true for the default options, which a saved run omits.
     pub fn is_default(&self) -> bool {
         *self == Seating::default()
     }
 }
 
-/// A server that runs a user's program.
+/// One server's instance of a guest that is compiled to WebAssembly.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Hosted<C: Command> {
     id: NodeId,
-    /// The seed of the run. Each process gets one of its own that follows from it.
+    /// The seed of the run, from which the seed of each process is derived.
     seed: u64,
     peers: Rc<[NodeId]>,
     process: Process,
-    /// The number that tells the calls of this life of the server from those of earlier ones.
+    /// Identifies this boot of the server, so that replies to calls from before a crash are ignored.
     life: u64,
     view: View<C>,
-    /// Whether the program tells its log. Otherwise the log in the view is what was delivered.
+    /// True if the guest's log can be read. Otherwise the log in the view holds the delivered commands.
     tells_log: bool,
-    /// What it saved last.
+    /// The state and snapshot that the guest saved last.
     saved: Saved,
-    /// The calls that it has not answered yet, each with its caller.
+    /// The calls that the guest has not answered yet, each with its handle and its caller.
     open: Vec<(i64, NodeId, Rc<Call>)>,
     handles: i64,
     /// The indexes that it gave to commands, with their terms, as long as they are not applied.
@@ -88,7 +89,7 @@ pub struct Hosted<C: Command> {
     pub(crate) printed: Vec<(u64, Rc<str>)>,
 }
 
-/// What a program has given to the course's `Persister`.
+/// The bytes that a guest has given to the `Persister` of MIT's labs.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Saved {
     state: Bytes,
@@ -97,7 +98,7 @@ struct Saved {
 }
 
 impl Saved {
-    /// Both parts in one file, because a program saves them together: the length of the first, and then the two.
+    /// Encodes both parts as one file, because a guest saves them atomically: the length of the state, the state, the snapshot.
     fn file(&self) -> Bytes {
         let length = self.state.len().to_le_bytes();
         Bytes::new(&[&length, self.state.as_slice(), self.snapshot.as_slice()].concat())
@@ -109,13 +110,13 @@ impl Saved {
         Saved { state: file.slice(8, end), snapshot: file.slice(end, file.len()) }
     }
 
-    /// The snapshot as the host gave it to the program.
+    /// Returns the snapshot as the host gave it to the guest.
     fn snapshot(&self) -> Option<Rc<Snapshot>> {
         unwrapped(&self.snapshot).map(Rc::new)
     }
 }
 
-/// A snapshot with its index before it, so that the index is known wherever the program hands the bytes back.
+/// Puts a snapshot's index before its data, so that the index is known wherever the guest hands the bytes back.
 fn wrapped(index: Index, data: &Bytes) -> Vec<u8> {
     [&index.to_le_bytes(), data.as_slice()].concat()
 }
@@ -166,17 +167,17 @@ impl<C: Command> Hosted<C> {
         &self.view
     }
 
-    /// A hash of the program and of all that has happened to it.
+    /// Returns a hash of the program and of all its inputs so far.
     pub(crate) fn chain(&self) -> u64 {
         self.process.chain()
     }
 
-    /// The size of the state that it saved last, without the snapshot.
+    /// Returns the size of the state that the guest saved last, without the snapshot, in bytes.
     pub(crate) fn state_size(&self) -> u64 {
         self.saved.state.len()
     }
 
-    /// What the program says of its state and of its goroutines. The run does not change.
+    /// Returns two texts for debugging: the guest's state, and the stacks of its goroutines. The run does not change.
     pub(crate) fn tell(&self, at: Time) -> [String; 2] {
         let mut told = [String::new(), String::new()];
         for record in self.process.tell(at, &encode(event::TELL, [0; 3], &[])) {
@@ -202,7 +203,7 @@ impl<C: Command> Hosted<C> {
                     self.compact(Snapshot { index, term: Term(0), chain: 0, members: None, data });
                     event
                 }
-                // A guest knows no other way to read than the log, no way to hand leadership over, and no other members.
+                // A guest supports no reads outside the log, no leadership transfer and no membership changes.
                 Request::Read { .. } | Request::Transfer { .. } | Request::Change { .. } => {
                     return out.output(Output::NotLeader { leader: self.view.leader });
                 }
@@ -210,7 +211,7 @@ impl<C: Command> Hosted<C> {
                     return out.output(Output::CondInstall { index, install: true });
                 }
             },
-            // Its times and rules are in its code. A message of a server of ours means nothing to it.
+            // A guest has its time-outs and rules in its own code, and does not understand the messages of our Raft.
             Input::Configure(_) | Input::Timer(_) | Input::Message { .. } => return,
         };
         let answer = self.process.feed(at, event);
@@ -253,7 +254,7 @@ impl<C: Command> Hosted<C> {
         encode(event::BOOT, numbers, &[state.as_slice(), snapshot.as_slice()])
     }
 
-    /// A call from another server, or the reply to a call of this one; none if the reply is to an earlier life.
+    /// Returns the event for an incoming call or reply; none for the reply to a call from before a crash.
     fn called(&mut self, from: NodeId, call: &Rc<Call>) -> Option<Bytes> {
         self.heard(from, call);
         if call.sort.is_reply() {
@@ -268,7 +269,7 @@ impl<C: Command> Hosted<C> {
         Some(event)
     }
 
-    /// What a record asks of the world; none if it only tells something.
+    /// Converts a record of the guest into an effect; none if the record asks for no message, write or output.
     fn effect(&mut self, record: &Record) -> Option<Effect<Raft<C>>> {
         let index = record.a.unsigned_abs();
         Some(match record.op {
@@ -326,7 +327,7 @@ impl<C: Command> Hosted<C> {
     }
 }
 
-/// Why a process ended, if it did: what it printed, or where it was.
+/// Returns the reason why the process ended, if this answer ends it: what it printed, or where it was stopped.
 fn ending(answer: &[Record], printed: &str) -> Option<String> {
     let end = answer.iter().find(|record| record.is_the_end())?;
     Some(match end.op {

@@ -18,12 +18,12 @@ use rpds::Vector;
 #[derive(Clone)]
 pub(super) struct Process {
     program: Program,
-    /// All chance in the process comes from this number.
+    /// The seed of all random numbers in the process.
     pub(super) seed: u32,
     pub(super) past: Vector<Event>,
 }
 
-/// Something that happened to a process.
+/// An input that a process received.
 #[derive(Clone)]
 pub(super) struct Event {
     /// The time at which it happened.
@@ -39,17 +39,17 @@ impl Process {
         self.program.clone()
     }
 
-    /// A process that has not started yet.
+    /// Creates a process that has not started yet.
     pub(super) fn new(program: Program, seed: u32) -> Process {
         Process { program, seed, past: Vector::new() }
     }
 
-    /// The hash of the process: of its program, its seed and its past.
+    /// Returns the hash of the process: of its program, its seed and its events.
     pub(super) fn chain(&self) -> u64 {
         self.past.last().map_or_else(|| self.program.origin(self.seed), |event| event.chain)
     }
 
-    /// Lets something happen to the process, and returns what it does.
+    /// Delivers an event to the process, and returns the records of its answer.
     pub(super) fn feed(&mut self, at: Time, bytes: Bytes) -> Rc<Vec<Record>> {
         let mut chain = Fingerprint::default();
         chain.word(self.chain());
@@ -61,7 +61,7 @@ impl Process {
         answer
     }
 
-    /// What the program says of itself when it is asked at this moment. The process does not notice.
+    /// Returns the program's answer to a question about its state. The process does not change.
     pub(super) fn tell(&self, at: Time, question: &Bytes) -> Vec<Record> {
         self.program.tell(self, at, question)
     }

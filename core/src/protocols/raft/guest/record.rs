@@ -1,4 +1,4 @@
-//! What the engine and a program say to each other, in bytes: one operation, three numbers and data.
+//! The binary format in which the engine and a guest communicate: records of one operation, three numbers and data.
 //!
 //! The file `splitbrain_test.go`, which is built into the program, has the other side of this.
 
@@ -16,13 +16,13 @@ pub(super) struct Record {
 }
 
 impl Record {
-    /// True if the process ends with this.
+    /// Returns true if this record ends the process.
     pub(super) fn is_the_end(&self) -> bool {
         matches!(self.op, deed::EXIT | deed::SPENT | deed::BROKEN)
     }
 }
 
-/// What the engine tells a program. The timer of a program that is due is an event without bytes.
+/// The operations that the engine sends to a guest. A timer that is due is an event without bytes.
 pub(super) mod event {
     /// Start as server `a` of `b`. The data is the saved Raft state, `c` bytes long, and then the snapshot.
     pub(crate) const BOOT: u8 = 1;
@@ -36,11 +36,11 @@ pub(super) mod event {
     pub(crate) const SNAPSHOT: u8 = 5;
     /// Say what your state is, and where each goroutine stands. Only copies are asked.
     pub(crate) const TELL: u8 = 6;
-    /// For the host, before the start: the date is `a` microseconds ahead, and snapshots come between two commands if `b` is 1.
+    /// For the Go runtime, before the start: the date is `a` microseconds ahead, and snapshots come between two commands if `b` is 1.
     pub(crate) const SEAT: u8 = 200;
 }
 
-/// What a program tells the engine. From 200 on, the host speaks for it.
+/// The operations that a guest sends to the engine. Those from 200 on come from its Go runtime.
 pub(super) mod deed {
     /// It calls a method of server `a`. `b` is the call's number; the data is the method, a zero and the arguments.
     pub(crate) const REQUEST: u8 = 1;

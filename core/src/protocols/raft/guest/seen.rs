@@ -1,4 +1,4 @@
-//! What an onlooker can know of a guest: from its answers to `GetState`, from its messages, and from the fields of its memory.
+//! Builds a guest's view from its answers to `GetState`, from its messages, and from the fields of its memory.
 
 use super::Hosted;
 use super::call::{Call, Sort};
@@ -12,20 +12,20 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 impl Sort {
-    /// True if it answers a call.
+    /// Returns true if such a message answers a call.
     pub fn is_reply(self) -> bool {
         use Sort::{Acknowledgement, Refusal, RefusedVote, Reply, SnapshotReply, Vote};
         matches!(self, Vote | RefusedVote | Acknowledgement | Refusal | SnapshotReply | Reply)
     }
 
-    /// True if only a leader sends it.
+    /// Returns true if only a leader sends such a message.
     fn is_leaders(self) -> bool {
         matches!(self, Sort::Heartbeat | Sort::Entries | Sort::Snapshot)
     }
 }
 
 impl<C: Command> Hosted<C> {
-    /// A message arrived. It may tell who leads, or how the server's election goes.
+    /// Updates the leader and the votes in the view from a message that arrived.
     pub(super) fn heard(&mut self, from: NodeId, call: &Call) {
         if call.sort.is_leaders() && call.term >= self.view.current_term {
             self.view.leader = Some(from);
@@ -46,7 +46,7 @@ impl<C: Command> Hosted<C> {
         }
     }
 
-    /// The server sends a call. A request for a vote makes it a candidate.
+    /// Updates the view from a call that the guest sends. A request for a vote shows that it is a candidate.
     pub(super) fn asks(&mut self, to: NodeId, call: &Call) {
         if call.sort != Sort::VoteRequest || matches!(self.view.role, Role::Leader { .. }) {
             return;
@@ -98,8 +98,8 @@ impl<C: Command> Hosted<C> {
         self.view.commit_index = self.view.commit_index.max(index);
     }
 
-    /// The host gives the server a snapshot of what it has delivered. Commands stay in the view until the next snapshot, so that
-    /// an onlooker also sees those that were delivered in this very step.
+    /// Records a snapshot that the host gives to the guest. Its commands stay in the view until the next snapshot, so that checkers
+    /// also see those that were delivered in the same step.
     pub(super) fn compact(&mut self, snapshot: Snapshot) {
         if let (Some(delivered), Some(last)) = (&mut self.view.delivered, &self.view.snapshot) {
             delivered.compact(last.index);

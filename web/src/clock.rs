@@ -24,10 +24,12 @@ impl Deadline {
     }
 }
 
+/// Returns the real time in milliseconds, from `Date` if there is no better clock.
 fn now(clock: Option<&Performance>) -> f64 {
     clock.map_or_else(js_sys::Date::now, Performance::now)
 }
 
+/// Returns the `performance` object of the worker or the window, if there is one.
 fn performance() -> Option<Performance> {
     let global = js_sys::global();
     match global.dyn_ref::<WorkerGlobalScope>() {

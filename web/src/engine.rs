@@ -76,6 +76,7 @@ fn is_trap(error: &JsValue) -> bool {
     })
 }
 
+/// Returns the failure for an interpreter that is missing or does not answer properly.
 fn broken(why: &str) -> Failure {
     Failure::new(FailureKind::Unavailable, format!("the interpreter cannot be used: {why}"))
 }

@@ -152,6 +152,7 @@ pub(crate) fn watched(watch: &Watch) -> impl Iterator<Item = Property> {
     Property::ALL.iter().copied().filter(|property| !property.is_liveness() && watch.judges(*property))
 }
 
+/// Returns the links whose quality differs from the run's configuration.
 fn qualities(world: &World<Member>, config: &Config) -> Vec<LinkQuality> {
     let usual = config.quality();
     let all = world.ids().flat_map(|from| world.ids().map(move |to| (from, to)));
@@ -173,6 +174,7 @@ fn per_mille(ratio: Ratio) -> u32 {
     (u64::from(ratio.of) * 1_000 / u64::from(ratio.out_of.max(1))) as u32
 }
 
+/// Returns the links that are cut or hold their messages.
 fn links(world: &World<Member>) -> Vec<Link> {
     let all = world.ids().flat_map(|from| world.ids().map(move |to| (from, to)));
     all.filter_map(|(from, to)| {

@@ -244,10 +244,12 @@ pub(crate) fn worker(view: &WorkerView) -> Worker {
     }
 }
 
+/// Returns the latest job of the coordinator in charge.
 pub(crate) fn current(world: &World<Member>, roster: Roster) -> Option<&JobView> {
     coordinator(world, in_charge(world, roster)?)?.job.as_ref()
 }
 
+/// Converts a task for the page. `input` is the name of a map's input, or of a reduce's output file.
 fn task(task: mapreduce::Task, input: String) -> Task {
     let (state, worker, backup) = match task.state {
         TaskState::Idle => ("idle", None, None),
@@ -259,6 +261,7 @@ fn task(task: mapreduce::Task, input: String) -> Task {
     Task { state, worker, backup, attempt: task.attempts, failures: task.failures, input }
 }
 
+/// Describes a worker's activity in a few words.
 fn doing(doing: Doing) -> String {
     match doing {
         Doing::Asking => "asks for a task".to_owned(),

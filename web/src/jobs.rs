@@ -210,6 +210,7 @@ fn file(run: &Run, at: NodeId, name: &str, from: u64, count: u64) -> String {
     text[place(from)..place(from.saturating_add(count))].to_owned()
 }
 
+/// Returns the files of the store or of a worker; none for other nodes, and while the node is down.
 fn disk(world: &World<Member>, at: NodeId) -> Option<&StoreView> {
     match world.view(at)? {
         View::Store(store) => Some(store),
@@ -229,6 +230,7 @@ fn output(run: &Run) -> Option<JobOutput> {
     Some(JobOutput { files, lines, equal })
 }
 
+/// Returns the output files of a job with their texts.
 fn outputs<'a>(store: &'a StoreView, view: &JobView) -> impl Iterator<Item = OutputFile> + 'a {
     let file = |(name, file): (FileName, &mapreduce::StoredFile)| OutputFile {
         name: name.file.to_string(),

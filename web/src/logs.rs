@@ -106,6 +106,7 @@ pub(crate) fn logs(run: &Run, from: u64, count: u64) -> Vec<LogRow> {
     roster.servers().map(row).collect()
 }
 
+/// Converts a log entry for the page.
 fn entry(link: &Link<Command>, names: Names<'_>) -> Entry {
     let command = link.entry.command();
     Entry {

@@ -57,6 +57,7 @@ pub(crate) fn marks(run: &Run, since: u64) -> Vec<Mark> {
     run.timeline().marks().skip(since).map(|seen| mark(seen, roster)).collect()
 }
 
+/// Converts a mark for the page, and adds its text.
 fn mark(seen: &Seen, roster: Roster) -> Mark {
     let name = seen.node.map_or_else(String::new, |node| roster.name(node));
     let plain = |kind, text| Mark {

@@ -181,6 +181,7 @@ pub(crate) fn nodes(world: &World<Member>, roster: Roster) -> Vec<Node> {
     world.ids().filter_map(node).collect()
 }
 
+/// Converts a coordinator's role for the page; none for other kinds of node.
 fn coordinator(view: &View) -> Option<Coordinator> {
     let View::Coordinator(view) = view else { return None };
     Some(Coordinator {
@@ -191,6 +192,7 @@ fn coordinator(view: &View) -> Option<Coordinator> {
     })
 }
 
+/// Returns a node's running timers.
 fn timers(world: &World<Member>, id: NodeId) -> Vec<Timer> {
     let timer = |(timer, armed): (splitbrain::cluster::member::Timer, splitbrain::sim::Armed)| Timer {
         name: timer.name(),
@@ -200,6 +202,7 @@ fn timers(world: &World<Member>, id: NodeId) -> Vec<Timer> {
     world.timers(id).map(timer).collect()
 }
 
+/// Returns a node's unfinished disk writes, oldest first.
 fn writes(world: &World<Member>, id: NodeId, names: Names<'_>) -> Vec<Write> {
     let pending = world.disk(id).into_iter().flat_map(|disk| &disk.pending);
     pending

@@ -126,6 +126,7 @@ pub(crate) fn operations(run: &Run, count: u64) -> Vec<Way> {
     latest.take(usize::try_from(count).unwrap_or(usize::MAX)).map(way).collect()
 }
 
+/// Converts an operation and its path through the cluster for the page.
 fn way(operation: &operations::Operation) -> Way {
     let station = |&operations::Station { node, moment }: &operations::Station| Station {
         node,

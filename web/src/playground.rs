@@ -41,6 +41,7 @@ struct Known {
     text: String,
 }
 
+/// Reads the optional list of texts that a script may refer to by their hashes.
 fn known(texts: &JsValue) -> Result<Vec<String>, JsError> {
     if texts.is_undefined() {
         return Ok(Vec::new());

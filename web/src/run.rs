@@ -194,6 +194,7 @@ impl Run {
         self.write(script.ok_or_else(|| Mistake(format!("there is no branch {branch}")))?)
     }
 
+    /// Writes a script as JSON, with hashes in place of the bundled texts.
     fn write(&self, mut script: Script<Watch>) -> Result<String, Mistake> {
         for recorded in &mut script.acts {
             if let Act::Submit { job } = &mut recorded.act {

@@ -13,6 +13,7 @@ pub fn seat(guests: Option<Guests>) {
     SEATED.set(guests);
 }
 
+/// Returns the guest that was set last.
 pub(crate) fn seated() -> Option<Guests> {
     SEATED.with_borrow(Option::clone)
 }

@@ -199,6 +199,7 @@ pub(crate) fn server(view: &ServerView, durable: Option<&HardState<Command>>) ->
     }
 }
 
+/// Converts a candidate's votes for the page.
 fn ballots(votes: &[(NodeId, Vote)]) -> Vec<Ballot> {
     let vote = |vote: Vote| match vote {
         Vote::Asked => "asked",
@@ -208,6 +209,7 @@ fn ballots(votes: &[(NodeId, Vote)]) -> Vec<Ballot> {
     votes.iter().map(|&(voter, said)| Ballot { voter, vote: vote(said) }).collect()
 }
 
+/// Converts a leader's records of its followers for the page.
 fn known(progress: &[(NodeId, raft::Progress)]) -> Vec<FollowerProgress> {
     let known = |&(peer, progress): &(NodeId, raft::Progress)| FollowerProgress {
         peer,

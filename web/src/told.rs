@@ -78,6 +78,7 @@ pub(crate) fn why(
     Ok(told)
 }
 
+/// Describes a step for the page.
 fn told_step(step: &Step<Member>, roster: Roster) -> ToldStep {
     let told = tell(step, roster);
     ToldStep {

@@ -283,6 +283,7 @@ fn is_false(flag: &bool) -> bool {
     !*flag
 }
 
+/// Fails if the key is empty or longer than the store allows.
 fn fits_key(key: &Text) -> Result<(), String> {
     match key.len() {
         0 => Err("a key must not be empty: give it at least one character".into()),
@@ -293,6 +294,7 @@ fn fits_key(key: &Text) -> Result<(), String> {
     }
 }
 
+/// Fails if the value is longer than the store allows.
 fn fits_value(value: &Text) -> Result<(), String> {
     if value.len() > kv::store::VALUE_LIMIT {
         return Err(format!(

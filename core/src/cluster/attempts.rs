@@ -26,6 +26,7 @@ pub struct Attempts {
     all: Tree<u64, Attempt>,
     /// The numbers of the attempts that are still running, or whose result is not known yet.
     open: Tree<u64, ()>,
+    /// The number of attempts that have begun.
     begun: u64,
     /// The number of completed map tasks whose output the coordinator knows to be lost.
     lost: u32,
@@ -102,6 +103,7 @@ impl Attempts {
         }
     }
 
+    /// Records that a worker ended an attempt, began one, or both. A view is none while the worker is down.
     fn worker(&mut self, at: Time, worker: NodeId, before: Option<&WorkerView>, after: Option<&WorkerView>) {
         let attempt = |view: Option<&WorkerView>| {
             let run = view?.attempt.as_ref()?;

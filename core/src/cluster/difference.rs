@@ -115,6 +115,7 @@ impl Walk {
         walk
     }
 
+    /// Takes one step, and makes it `next`.
     fn advance(&mut self) {
         let before = self.run.now().step;
         // An act that is not possible is passed over without a step.
@@ -122,6 +123,7 @@ impl Walk {
         self.next = (self.run.now().step > before).then(|| self.run.world().last_step().clone());
     }
 
+    /// Returns the time of the step `next`, or the limit if there is none.
     fn at(&self) -> Time {
         self.next.as_ref().map_or(self.limit, |step| step.at)
     }
@@ -148,6 +150,7 @@ impl Walk {
         None
     }
 
+    /// Describes the step `next`.
     fn event(&self) -> Option<Event> {
         let step = self.next.as_ref()?;
         Some(Event { at: step.at, step: step.number, text: tell(step, self.run.subject().roster()).text })

@@ -91,6 +91,7 @@ impl Evidence {
         self.printed.get(&node).into_iter().flat_map(|all| all.iter())
     }
 
+    /// Keeps a text that a server printed, and drops the oldest ones beyond [`KEPT`].
     fn print(&mut self, node: NodeId, printed: Printed) {
         let all = Rc::make_mut(self.printed.entry(node).or_default());
         all.push_back(printed);
@@ -102,6 +103,7 @@ impl Evidence {
         }
     }
 
+    /// Counts a message between guests if it is a leader's request, or the refusal of one.
     fn departed(&mut self, from: NodeId, to: NodeId, call: &Rc<Call>) {
         match call.sort {
             Sort::Heartbeat | Sort::Entries | Sort::Snapshot => {

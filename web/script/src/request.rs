@@ -44,6 +44,7 @@ pub fn answer(request: &str) -> String {
     serde_json::to_string(&response).expect("texts and numbers are always JSON")
 }
 
+/// Converts a request into a [`Call`] that borrows its texts, and runs it.
 fn run(Request { code, call }: &Request) -> Result<Answer, Failure> {
     fn groups(groups: &[(String, Vec<String>)]) -> Vec<(&str, Vec<&str>)> {
         groups

@@ -27,6 +27,7 @@ impl Counts {
         Counts { length: Span(FIRST), nodes, counts: Vec::new() }
     }
 
+    /// Counts one event of a node.
     pub(super) fn add(&mut self, at: Time, node: NodeId) {
         while at.0 / self.length.0 >= MOST as u64 {
             self.length.0 *= 2;

@@ -88,6 +88,7 @@ pub(super) struct Observer {
 }
 
 impl Observer {
+    /// Creates an observer that begins at this moment, with the messages that are in flight.
     pub(super) fn new(world: &World<Member>) -> Observer {
         let mut observer = Observer { kinds: Message::kinds(), flying: BTreeMap::new() };
         for flight in world.flights() {
@@ -157,6 +158,7 @@ impl Observer {
         world.flights_in_order().filter(|flight| !flight.lost).map(|flight| self.fly(flight, world.now()))
     }
 
+    /// Returns the event that shows a message in flight at time `at`.
     fn fly(&self, flight: &Flight<Member>, at: Time) -> Event {
         Event {
             step: flight.sent_in,
@@ -168,6 +170,7 @@ impl Observer {
         }
     }
 
+    /// Returns the path of a message to or from the node `other`.
     fn way(&self, other: NodeId, body: &Message, sent: Time, due: Option<Time>) -> Way {
         let kind = body.kind();
         let place = self.kinds.iter().position(|one| one.class == kind.class && *one == kind);

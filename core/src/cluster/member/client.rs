@@ -188,6 +188,7 @@ pub fn locked(lock: &Lock) -> &'static str {
     }
 }
 
+/// Describes a user's request to the client `name`.
 fn called(name: &str, request: &Request) -> String {
     match request {
         Request::Lock { key } => format!("{name} was asked to take the lock “{}”.", short(key.as_str())),
@@ -202,6 +203,7 @@ fn called(name: &str, request: &Request) -> String {
     }
 }
 
+/// Describes what a client did when a timer ran out.
 fn alarm(turn: &Turn<'_, Clerk>, names: Names<'_>, timer: Timer) -> Sentence {
     let name = names.of(turn.node);
     let asked = turn.after.and_then(|view| view.pending.as_ref());
@@ -230,6 +232,7 @@ fn alarm(turn: &Turn<'_, Clerk>, names: Names<'_>, timer: Timer) -> Sentence {
     }
 }
 
+/// Describes what the client `to` did with the reply of the server `from` to its request `number`.
 fn answered(
     turn: &Turn<'_, Clerk>,
     names: Names<'_>,

@@ -52,6 +52,7 @@ impl Coordinator {
         self.settle(at, between, out);
     }
 
+    /// Runs the coordinator on one input. Its requests to the client are queued in `between`.
     fn tell_coordinator(
         &mut self,
         at: Time,
@@ -67,6 +68,7 @@ impl Coordinator {
         self.coordinator.handle(at, input, &mut through);
     }
 
+    /// Runs the client, if there is one, on one input. Its answers to the coordinator are queued in `between`.
     fn tell_clerk(
         &mut self,
         at: Time,
@@ -83,6 +85,7 @@ impl Coordinator {
         clerk.handle(at, input, &mut through);
     }
 
+    /// Passes requests and answers between the two parts until none is left.
     fn settle(&mut self, at: Time, mut between: VecDeque<Between>, out: &mut impl Outbox<Coordinator>) {
         while let Some(next) = between.pop_front() {
             match next {
@@ -98,6 +101,7 @@ impl Coordinator {
         }
     }
 
+    /// Handles an input for the client, and then all requests and answers between the two parts that follow from it.
     fn clerk_input(&mut self, at: Time, input: Input<Clerk>, out: &mut impl Outbox<Coordinator>) {
         let mut between = VecDeque::new();
         self.tell_clerk(at, input, &mut between, out);
@@ -252,6 +256,7 @@ where
     })
 }
 
+/// Converts a coordinator's request for its stored state into an operation of the key/value service.
 fn asked(keep: Keep) -> Op {
     match keep {
         Keep::Get { key } => Op::Get { key: Text::from(&*key) },
@@ -265,6 +270,7 @@ fn asked(keep: Keep) -> Op {
     }
 }
 
+/// Converts a reply of the key/value service into the answer for the coordinator.
 fn answer(reply: Reply) -> Kept {
     match reply {
         Reply::Value(value) => Kept::Value(value.map(|value| value.as_str().into())),

@@ -49,6 +49,7 @@ pub(super) fn asked_again(name: &str) -> Sentence {
     Sentence::plain(Topic::Quiet, format!("{name} had no answer and asks again."))
 }
 
+/// Describes what the node `to` did with a file request of the node `from`.
 pub(super) fn filed(from: &str, to: &str, request: &FileRequest) -> Sentence {
     match request {
         FileRequest::Rename { moves } => {

@@ -176,6 +176,7 @@ impl Manager {
         }
     }
 
+    /// Saves the decision on a transaction, and sends it to all participants.
     fn decide(&mut self, transaction: Transaction, commit: bool, out: &mut impl Outbox<Manager>) {
         self.answered.remove(&transaction);
         self.ledger.open.insert(transaction, Some(commit));
@@ -265,6 +266,7 @@ impl Node for Manager {
 }
 
 impl Participant {
+    /// Saves a transaction's new state, and forgets the oldest ended one beyond [`REMEMBERED`].
     fn record(&mut self, transaction: Transaction, state: State, out: &mut impl Outbox<Participant>) {
         self.records.insert(transaction, state);
         let ended = self.records.iter().filter(|(_, state)| **state != State::Prepared);

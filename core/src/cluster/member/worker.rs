@@ -66,6 +66,7 @@ impl Part for Worker {
     }
 }
 
+/// Describes what the worker `name` did with a message.
 fn heard_from(
     turn: &Turn<'_, Worker>,
     names: Names<'_>,

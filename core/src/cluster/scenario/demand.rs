@@ -12,6 +12,7 @@ pub(super) fn demand(fact: &Fact, name: &dyn Fn(&Word) -> String) -> Option<Stri
     clause(fact, false, name)
 }
 
+/// Like [`demand`]. If `not` is true, the clause demands the opposite of the fact.
 fn clause(fact: &Fact, not: bool, name: &dyn Fn(&Word) -> String) -> Option<String> {
     let must = |who: &str, what: &str| match who.strip_prefix("a ") {
         Some(who) if not => format!("no {who} may {what}"),

@@ -187,6 +187,7 @@ pub(super) struct Scene<'a> {
     pub(super) watch: &'a Watch,
     /// The number of times that each node left each note since the scenario's last `>` line.
     pub(super) noted: &'a BTreeMap<(NodeId, Note), u64>,
+    /// Finds the node that a name of the scenario means.
     pub(super) resolve: &'a dyn Fn(&Word) -> Result<NodeId, String>,
 }
 
@@ -385,6 +386,7 @@ impl Scene<'_> {
         Ok(self.server(word)?.map(|view| what.of(view)))
     }
 
+    /// Returns true if all running members have voted in the latest term, and their votes are split.
     fn is_vote_split(&self) -> bool {
         let quorum = Quorum::of(self.world, self.watch.roster());
         let members = quorum.members().all();
@@ -404,6 +406,7 @@ impl Scene<'_> {
         Ok((from, flights.to.as_ref().map(self.resolve).transpose()?))
     }
 
+    /// Returns the view of the named server; none while it is down.
     fn server(&self, word: &Word) -> Result<Option<&ServerView>, String> {
         match self.world.view((self.resolve)(word)?) {
             Some(View::Server(view)) => Ok(Some(view)),
@@ -412,6 +415,7 @@ impl Scene<'_> {
         }
     }
 
+    /// Returns the latest job of the coordinator in charge.
     fn job(&self) -> Option<&JobView> {
         coordinator(self.world, in_charge(self.world, self.watch.roster())?)?.job.as_ref()
     }
@@ -449,6 +453,7 @@ impl Many {
         Many::ALL.into_iter().find(|many| many.name() == name)
     }
 
+    /// Reads this number from a server's view.
     fn of(self, view: &ServerView) -> u64 {
         match self {
             Many::Term | Many::SavedTerm => view.raft.current_term.0,

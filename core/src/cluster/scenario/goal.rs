@@ -112,6 +112,7 @@ const IN_WORDS: [(&str, &str); 49] = [
     ("rule", "switch a rule"),
 ];
 
+/// Returns the description of an act's word: `crash a node` for `crash`.
 fn in_words(what: &str) -> &str {
     IN_WORDS.iter().find(|(word, _)| *word == what).map_or(what, |(_, words)| words)
 }

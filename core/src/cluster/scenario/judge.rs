@@ -43,10 +43,13 @@ pub struct Judge {
     goal: Goal,
     /// The number of acts that belong to the scenario.
     given: usize,
+    /// The replay at the moment at which the goal begins.
     start: Progress,
+    /// The replay where the last call left it.
     last: Progress,
 }
 
+/// A replay of the user's run, with its progress towards the goal.
 #[derive(Clone)]
 struct Progress {
     stage: Stage,

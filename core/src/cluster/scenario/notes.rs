@@ -16,6 +16,7 @@ pub(super) fn named(text: &str) -> Option<Note> {
     Note::all().find(|&note| name(note) == text)
 }
 
+/// Converts `CamelCase` to `kebab-case`.
 fn kebab(camel: &str) -> String {
     let mut kebab = String::new();
     for letter in camel.chars() {

@@ -75,9 +75,12 @@ impl core::error::Error for Failure {}
 /// The word for all nodes that a partition or a link does not name.
 const OTHERS: &str = "others";
 
+/// Executes the lines of a scenario, and collects the parts of its [`Telling`].
 pub(super) struct Runner {
     pub(super) stage: Stage,
+    /// The inputs of the next MapReduce job.
     texts: Vec<Input>,
+    /// The topics whose steps go into the transcript.
     told: Vec<Topic>,
     tells_notes: bool,
     /// All notes that nodes have left so far, without duplicates.
@@ -93,6 +96,7 @@ pub(super) struct Runner {
     answered: Vec<Answered>,
 }
 
+/// Runs a scenario and the solution of its goal. Also checks that every property in `breaks` was broken.
 pub(super) fn run(scenario: &Scenario) -> Result<Telling, Failure> {
     let mut runner = Runner::open(scenario)?;
     runner.run(&scenario.lines, scenario)?;
@@ -120,6 +124,7 @@ pub(super) fn up_to_the_goal(scenario: &Scenario) -> Result<Stage, Failure> {
 }
 
 impl Runner {
+    /// Creates the scenario's cluster. No line is run yet.
     pub(super) fn open(scenario: &Scenario) -> Result<Runner, Failure> {
         let timeline = Timeline::open(scenario.config.clone()).map_err(|why| Failure { line: 1, why })?;
         let questions = scenario.lines.iter().filter_map(|line| match &line.beat {
@@ -142,6 +147,7 @@ impl Runner {
         })
     }
 
+    /// Runs lines in order. Fails if a property breaks that the scenario does not list in `breaks`, unless a rule was off.
     fn run(&mut self, lines: &[Line], scenario: &Scenario) -> Result<(), Failure> {
         for line in lines {
             let failed = |why| Failure { line: line.number, why };
@@ -195,6 +201,7 @@ impl Runner {
         }
     }
 
+    /// Executes one line.
     pub(super) fn beat(&mut self, beat: &Beat) -> Result<(), String> {
         if let Beat::Say(words) = beat {
             let words = self.stage.told(words);
@@ -296,6 +303,7 @@ impl Runner {
         }
     }
 
+    /// Binds a name to the node that `who` selects at this moment.
     fn name(&mut self, name: &str, who: &Who) -> Result<(), String> {
         let world = self.stage.timeline.world();
         let (node, what) = match who {
@@ -438,6 +446,7 @@ impl Runner {
         }
     }
 
+    /// Adds the rules that are off now to `rules_off`.
     fn look_at_rules(&mut self) {
         for rule in AllRules::of(self.stage.timeline.world()).off() {
             if !self.rules_off.contains(&rule) {
@@ -447,6 +456,7 @@ impl Runner {
     }
 }
 
+/// Returns the act that does a deed to this node.
 fn node_act(node: NodeId, deed: NodeDeed) -> Act {
     match deed {
         NodeDeed::Fault(fault) => fault.at(node).into(),
@@ -464,6 +474,7 @@ fn node_act(node: NodeId, deed: NodeDeed) -> Act {
     }
 }
 
+/// Returns the act that changes the quality of one link, or of all links if `link` is none.
 fn quality(link: Option<(NodeId, NodeId)>, change: Change) -> Act {
     let (from, to) = link.unzip();
     let (mut latency, mut loss, mut duplication, mut reordering) = (None, None, None, None);

@@ -15,6 +15,7 @@ use alloc::string::String;
 /// The name of the server that leads the highest term at the moment.
 const LEADER: &str = "leader";
 
+/// A run, with the names and the counts of notes that the facts of a scenario refer to.
 #[derive(Clone)]
 pub(super) struct Stage {
     pub(super) timeline: Timeline<Watch>,
@@ -61,6 +62,7 @@ impl Stage {
         was && !is(fact)
     }
 
+    /// Calls `look` with the present state of the cluster, in the form that evaluates facts.
     pub(super) fn scene<T>(&self, look: impl FnOnce(Scene<'_>) -> T) -> T {
         let resolve = |word: &Word| self.node(word);
         let (world, watch) = (self.timeline.world(), self.timeline.subject());
@@ -81,6 +83,7 @@ impl Stage {
         told(text, &self.names, self.timeline.subject().roster())
     }
 
+    /// Returns the node that a word means: a name from a `name` line, `leader`, or a node's own name such as `S1`.
     pub(super) fn node(&self, word: &Word) -> Result<NodeId, String> {
         if let Some(&named) = self.names.get(&word.0) {
             return Ok(named);

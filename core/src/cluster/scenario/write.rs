@@ -162,6 +162,7 @@ fn exact(span: Span) -> String {
     }
 }
 
+/// Writes the body of a scenario, and runs each line as it is written.
 struct Writer<'a> {
     runner: Runner,
     text: String,
@@ -251,6 +252,7 @@ impl Writer<'_> {
         self.line(&line.map_err(|error| error.to_string())?)
     }
 
+    /// Returns the facts that a user probably waits for after this act, in the scenario language.
     fn leads_to(&self, act: &Act) -> Vec<String> {
         match act {
             Act::Get { client, .. }
@@ -268,6 +270,7 @@ impl Writer<'_> {
         self.runner.stage.timeline.subject().roster().name(node)
     }
 
+    /// Formats an act in the scenario language. The line may lose details, so the caller checks that it means the same.
     fn words(&self, act: &Act) -> Option<String> {
         let name = |node: &NodeId| self.name(*node);
         let nodes = |nodes: &Vec<NodeId>| nodes.iter().map(name).collect::<Vec<_>>().join(" ");

@@ -9,6 +9,7 @@ use crate::sim::{Action, Fault, Found, Gate, Step};
 use alloc::format;
 use alloc::string::String;
 
+/// Describes the action that caused this step.
 pub(super) fn sentence(
     action: &Action<Member>,
     step: &Step<Member>,

@@ -98,6 +98,7 @@ pub struct Feats {
     past: Past,
 }
 
+/// The facts about earlier steps that some feats depend on.
 #[derive(Clone, Debug, Default)]
 struct Past {
     /// The highest term that had a leader.
@@ -167,6 +168,7 @@ impl Feats {
 }
 
 impl Past {
+    /// Updates the facts from the world's last step and its marks.
     fn observe(&mut self, world: &World<Member>, roster: Roster, marks: &[Mark]) {
         let step = world.last_step();
         for mark in marks {
@@ -202,6 +204,7 @@ impl Scene<'_> {
         Some((change.node, before?, after?))
     }
 
+    /// Returns the server that this step changed, with its Raft state before and after.
     fn raft(&self) -> Option<(NodeId, &raft::View<Command>, &raft::View<Command>)> {
         self.change::<kv::Server>().map(|(node, before, after)| (node, &before.raft, &after.raft))
     }
@@ -221,6 +224,7 @@ fn leads(view: &raft::View<Command>) -> bool {
     matches!(view.role, Role::Leader { .. })
 }
 
+/// Recognises a leader that learns of a higher term.
 fn leader_stepped_down(scene: &Scene<'_>) -> Option<String> {
     let (node, before, after) = scene.raft()?;
     let (old, new) = (before.current_term, after.current_term);
@@ -243,6 +247,7 @@ fn two_lead(scene: &Scene<'_>) -> Option<String> {
     Some(format!("{other} still leads term {old}, and {node} leads term {new}."))
 }
 
+/// Recognises five seconds without a leader.
 fn nobody_led(scene: &Scene<'_>) -> Option<String> {
     let since = scene.past.leaderless?;
     (scene.step.at.since(since) >= Span::secs(5)).then(|| {
@@ -277,6 +282,7 @@ fn vote_was_split(scene: &Scene<'_>) -> Option<String> {
     Some(format!("Nobody had a majority in term {term}. Of {} votes {}.", votes.len(), each.join(" and ")))
 }
 
+/// Recognises the commit of a command that a client sent while no server reached a majority.
 fn waiting_was_committed(scene: &Scene<'_>) -> Option<String> {
     let (from, to) = scene.past.standstill?;
     scene.marks.iter().find(|mark| matches!(mark.kind, MarkKind::Commit(_)))?;
@@ -289,6 +295,7 @@ fn waiting_was_committed(scene: &Scene<'_>) -> Option<String> {
     Some(format!("{client} sent a command while no majority could answer. Now it is committed."))
 }
 
+/// Recognises a server whose last log entry is replaced.
 fn entry_was_overwritten(scene: &Scene<'_>) -> Option<String> {
     let (node, before, after) = scene.raft()?;
     let (index, term) = (before.log.last_index(), before.log.last_term());
@@ -299,6 +306,7 @@ fn entry_was_overwritten(scene: &Scene<'_>) -> Option<String> {
     })
 }
 
+/// Recognises a follower that installs its leader's snapshot.
 fn snapshot_was_installed(scene: &Scene<'_>) -> Option<String> {
     let Cause::Arrival {
         from,
@@ -316,6 +324,7 @@ fn snapshot_was_installed(scene: &Scene<'_>) -> Option<String> {
     })
 }
 
+/// Recognises a server that does not execute a command a second time.
 fn repeated_command_was_skipped(scene: &Scene<'_>) -> Option<String> {
     let is_skipped =
         |note: &Note| matches!(note, Note::Kv(kv::Note::SkippedDuplicate | kv::Note::AnsweredBefore));
@@ -325,6 +334,7 @@ fn repeated_command_was_skipped(scene: &Scene<'_>) -> Option<String> {
     })
 }
 
+/// Recognises the end of a job in which a busy worker crashed.
 fn job_survived(scene: &Scene<'_>) -> Option<String> {
     let (worker, job) = scene.past.crashed?;
     let (before, after) = scene.job()?;
@@ -332,6 +342,7 @@ fn job_survived(scene: &Scene<'_>) -> Option<String> {
         .then(|| format!("{} crashed during a task. Another attempt did the task.", scene.name(worker)))
 }
 
+/// Recognises a worker's report of a task that was completed already.
 fn result_was_late(scene: &Scene<'_>) -> Option<String> {
     let (before, after) = scene.job()?;
     (after.late_reports > before.late_reports).then(|| {
@@ -354,6 +365,7 @@ fn backup_won(scene: &Scene<'_>) -> Option<String> {
     })
 }
 
+/// Recognises the violation of a property.
 fn property_was_broken(scene: &Scene<'_>) -> Option<String> {
     let broken = scene.marks.iter().find_map(|mark| match mark.kind {
         MarkKind::Violation(property) => Some(property),

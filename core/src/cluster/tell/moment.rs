@@ -103,6 +103,7 @@ impl<'a> Moment<'a> {
         }
     }
 
+    /// Returns a server's current term; 0 while it is down.
     pub(super) fn term(&self, node: NodeId) -> Term {
         term(self.world, node).unwrap_or_default()
     }

@@ -76,6 +76,7 @@ impl Part for Coordinator {
     }
 }
 
+/// Describes what the coordinator `name` did when a timer ran out.
 fn alarm(turn: &Turn<'_, Coordinator>, name: &str, timer: mapreduce::Timer) -> Sentence {
     match timer {
         mapreduce::Timer::Overdue if turn.noted(Note::Overdue.into()) => {
@@ -96,6 +97,7 @@ fn alarm(turn: &Turn<'_, Coordinator>, name: &str, timer: mapreduce::Timer) -> S
     }
 }
 
+/// Describes what the coordinator `to` did with a MapReduce message.
 fn heard_from(
     turn: &Turn<'_, Coordinator>,
     names: Names<'_>,

@@ -52,6 +52,7 @@ fn shown(turn: &Turn<'_, Server>, name: &str) -> Option<Sentence> {
     Some(Sentence::new(topic, section, text))
 }
 
+/// Names the entries that were delivered when `lastApplied` went from `before` to `after`, if any.
 fn delivered(before: u64, after: u64) -> Option<String> {
     (after > before).then(|| entries(before + 1, after))
 }

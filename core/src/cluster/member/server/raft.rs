@@ -67,6 +67,7 @@ pub fn describe(message: &Message<Command>) -> String {
     }
 }
 
+/// Describes what a server did when a timer ran out.
 pub(super) fn alarm(turn: &Turn<'_, Server>, names: Names, timer: Timer) -> Sentence {
     let name = names.of(turn.node);
     match (timer, turn.after) {
@@ -125,6 +126,7 @@ pub(super) fn alarm(turn: &Turn<'_, Server>, names: Names, timer: Timer) -> Sent
     }
 }
 
+/// Describes what a server did with a Raft message. Stepping down and committing matter most, so they replace the usual sentence.
 pub(super) fn arrival(
     turn: &Turn<'_, Server>,
     names: Names,
@@ -198,6 +200,7 @@ fn with_snapshot(turn: &Turn<'_, Server>, name: &str, told: Sentence) -> Sentenc
     }
 }
 
+/// Describes how a server answered a RequestVote.
 fn vote_requested(turn: &Turn<'_, Server>, from: &str, to: &str, term: u64) -> Sentence {
     let granted = turn
         .sent
@@ -217,6 +220,7 @@ fn vote_requested(turn: &Turn<'_, Server>, from: &str, to: &str, term: u64) -> S
     Sentence::new(Topic::Election, section, format!("{to} refused {from} its vote for term {term}: {why}."))
 }
 
+/// Describes what a server did with the reply to its RequestVote.
 fn vote_answered(turn: &Turn<'_, Server>, from: &str, to: &str, granted: bool) -> Sentence {
     if note(turn) == Some(Note::VoteReplyOfOtherTerm) {
         let text = format!("{from}'s answer belongs to an earlier election, so {to} does not count it.");
@@ -255,6 +259,7 @@ fn vote_answered(turn: &Turn<'_, Server>, from: &str, to: &str, granted: bool) -
     Sentence::new(Topic::Election, "§5.2", text)
 }
 
+/// Describes what a server did with an AppendEntries.
 fn entries_received(turn: &Turn<'_, Server>, from: &str, to: &str) -> Sentence {
     let refused = match note(turn) {
         Some(Note::EntriesRefusedTooShort) => Some(("its log ends before them", "§5.3")),
@@ -302,6 +307,7 @@ fn entries_received(turn: &Turn<'_, Server>, from: &str, to: &str) -> Sentence {
     Sentence::new(Topic::Replication, "§5.3", format!("{to} {}.", told.join(" and ")))
 }
 
+/// Describes what a server did with an InstallSnapshot that covers the log up to `index`.
 fn snapshot_received(turn: &Turn<'_, Server>, from: &str, to: &str, index: u64) -> Sentence {
     if let Some((before, after)) = turn.both() {
         if after.raft.last_applied < before.raft.last_applied {
@@ -333,6 +339,7 @@ fn snapshot_received(turn: &Turn<'_, Server>, from: &str, to: &str, index: u64) 
     Sentence::new(Topic::Replication, section, text)
 }
 
+/// Describes what a leader learned from the reply to its InstallSnapshot.
 fn snapshot_answered(
     turn: &Turn<'_, Server>,
     from: &str,
@@ -358,6 +365,7 @@ fn unused(from: &str, to: &str) -> Sentence {
     Sentence::new(Topic::Quiet, "§5.1", format!("{to} did not use what {from} answered."))
 }
 
+/// Describes what a leader learned from the reply to its AppendEntries.
 fn append_answered(turn: &Turn<'_, Server>, from: &str, to: &str, outcome: &Appended) -> Sentence {
     match note(turn) {
         Some(Note::RefusalSettled) => {
@@ -442,6 +450,7 @@ fn common(before: &ServerView, after: &ServerView) -> u64 {
     same
 }
 
+/// Lists the fields of Figure 2 that changed, each like `currentTerm 1 → 2`.
 pub(super) fn changes(before: &ServerView, after: &ServerView, names: Names) -> Vec<String> {
     let (old, new) = (&before.raft, &after.raft);
     let mut changes = Vec::new();
@@ -485,6 +494,7 @@ pub fn role(role: &Role) -> &'static str {
     }
 }
 
+/// Returns the first note that Raft left in this step: its reason for refusing or ignoring the input.
 pub(super) fn note(turn: &Turn<'_, Server>) -> Option<Note> {
     turn.notes.iter().find_map(|note| if let kv::Note::Raft(note) = note { Some(*note) } else { None })
 }

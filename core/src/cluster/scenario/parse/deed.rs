@@ -251,6 +251,7 @@ fn node(rest: &str, read: impl FnOnce(&str) -> Result<NodeDeed, Wrong>) -> Done 
     Ok(Deed::Node(vec![word(name)?], read(more)?))
 }
 
+/// Parses a node's name, and then with `read` the fault for that node.
 fn fault(rest: &str, read: impl FnOnce(&str) -> Result<Fault, Wrong>) -> Done {
     node(rest, |more| read(more).map(NodeDeed::Fault))
 }
@@ -262,10 +263,12 @@ fn timers(rest: &str, fault: impl FnOnce(String) -> Fault) -> Done {
     Ok(Deed::Node(names, NodeDeed::Fault(fault(timer.into()))))
 }
 
+/// Parses a client's name, and then with `read` the operation for that client.
 fn ask(rest: &str, read: impl FnOnce(&str) -> Result<Op, Wrong>) -> Done {
     node(rest, |more| read(more).map(NodeDeed::Ask))
 }
 
+/// Parses a compare-and-set: `C1 x 1 2`, or `C1 x nothing 1`.
 fn cas(rest: &str) -> Done {
     ask(rest, |more| {
         let (key, values) = split(more);
@@ -278,19 +281,23 @@ fn cas(rest: &str) -> Done {
     })
 }
 
+/// Parses the addition or removal of one member: `S4 by S1`.
 fn member(rest: &str, added: bool) -> Done {
     let (who, by) = rest.rsplit_once(" by ").ok_or(Wrong::Form)?;
     Ok(Deed::Member { by: word(by)?, who: word(who)?, added })
 }
 
+/// Parses the links that are put into this state: `S1 -> S2`.
 fn link(rest: &str, state: Gate) -> Done {
     Ok(Deed::Link(ends(rest)?, state))
 }
 
+/// Parses the messages to which this action is done: `the vote to S1`.
 fn flight(rest: &str, action: FlightAction) -> Done {
     Ok(Deed::Flight(flights(rest)?, action))
 }
 
+/// Parses the links or the messages that follow `hold`.
 fn hold(rest: &str) -> Done {
     if rest.contains("->") { link(rest, Gate::Hold) } else { flight(rest, FlightAction::Hold) }
 }

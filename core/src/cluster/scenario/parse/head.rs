@@ -16,6 +16,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
+/// Parses what follows the first word of a line, and stores the result in the scenario.
 type Setting = fn(&str, &mut Scenario) -> Result<(), Wrong>;
 
 /// Makes a [`Setting`] that parses a field of the configuration with `$read`.
@@ -44,6 +45,7 @@ macro_rules! choose {
 /// The panels that can open beside a scenario.
 pub const PANELS: [&str; 7] = ["logs", "kv", "history", "mapreduce", "checks", "steps", "rules"];
 
+/// The forms of the lines in the head.
 pub(in crate::cluster::scenario) const HEAD: &[Form<Setting>] = &[
     Form::new("title A crashed leader is replaced", "what the scenario is called", |rest, scenario| {
         scenario.title = rest.into();

@@ -24,6 +24,7 @@ use words::{number, span, split};
 /// The default time limit of `until`.
 const PATIENCE: Span = Span::secs(10);
 
+/// A parsed value, or an error message for the scenario's author.
 type Read<T> = Result<T, String>;
 
 /// Returns the configuration of a scenario whose head sets nothing.
@@ -31,6 +32,7 @@ pub(super) fn usual() -> Config {
     Config { workers: 0, clients: 1, ..Config::default() }
 }
 
+/// Parses a whole scenario.
 pub(super) fn scenario(text: &str) -> Result<Scenario, ScenarioError> {
     let mut scenario = Scenario {
         title: String::new(),
@@ -208,6 +210,7 @@ pub(super) const BEATS: &[Form<Reader<Beat>>] = &[
     }),
 ];
 
+/// Parses one line of a story or a solution.
 pub(super) fn beat(line: &str) -> Read<Beat> {
     known(line).unwrap_or_else(|| Err(unknown(split(line).0)))
 }
@@ -223,6 +226,7 @@ fn known(line: &str) -> Option<Read<Beat>> {
     }
 }
 
+/// Returns the error for an unknown word after the head, with a list of the known words.
 fn unknown(word: &str) -> String {
     let verbs = deed::verbs();
     format!(
@@ -230,6 +234,7 @@ fn unknown(word: &str) -> String {
     )
 }
 
+/// Parses what follows `wait`: `500 ms` or `3 steps`.
 fn wait(rest: &str) -> Result<Beat, Wrong> {
     Ok(match rest.strip_suffix(" steps") {
         Some(count) => Beat::Steps(number(count)?),
@@ -237,6 +242,7 @@ fn wait(rest: &str) -> Result<Beat, Wrong> {
     })
 }
 
+/// Parses what follows `until`: a fact, optionally with `within 5 s`.
 fn until(rest: &str) -> Result<Beat, Wrong> {
     let (fact, patience) = match rest.rsplit_once(" within ") {
         Some((fact, patience)) => (fact, span(patience)?),
@@ -245,6 +251,7 @@ fn until(rest: &str) -> Result<Beat, Wrong> {
     Ok(Beat::Until(fact::fact(fact)?, patience))
 }
 
+/// Parses the node of a `name` line, such as `the leader`.
 fn whom(text: &str) -> Read<Who> {
     match text {
         "the leader" => Ok(Who::Leader),
@@ -256,6 +263,7 @@ fn whom(text: &str) -> Read<Who> {
     }
 }
 
+/// Parses the name of a topic.
 fn topic(text: &str) -> Read<Topic> {
     Topic::ALL.into_iter().find(|topic| topic.name() == text).ok_or_else(|| {
         let known = Topic::ALL.map(Topic::name).join(", ");

@@ -8,6 +8,7 @@ use alloc::format;
 use alloc::string::ToString;
 use alloc::vec::Vec;
 
+/// Parses the name of exactly one node.
 pub(super) fn word(text: &str) -> Read<Word> {
     match text.trim() {
         "" => Err("a node is missing here: name one, such as S1".into()),
@@ -68,6 +69,7 @@ pub(super) fn number<T: core::str::FromStr>(text: &str) -> Read<T> {
     text.trim().parse().map_err(|_| format!("`{}` is not a number that fits here", text.trim()))
 }
 
+/// Parses `on` or `off`.
 pub(super) fn switch(text: &str) -> Read<bool> {
     match text {
         "on" => Ok(true),
@@ -76,6 +78,7 @@ pub(super) fn switch(text: &str) -> Read<bool> {
     }
 }
 
+/// Parses a range of time: `5 ms to 9 ms`, or `5 ms` for both ends.
 pub(super) fn range(text: &str) -> Read<(Span, Span)> {
     match text.split_once(" to ") {
         Some((from, to)) => Ok((span(from)?, span(to)?)),
@@ -83,6 +86,7 @@ pub(super) fn range(text: &str) -> Read<(Span, Span)> {
     }
 }
 
+/// Parses a length of time of at most an hour: `50 us`, `300 ms`, `2.5 s`.
 pub(super) fn span(text: &str) -> Read<Span> {
     let wrong = || format!("`{text}` is not a length of time: write 300 ms, 2 s or 50 us");
     let (count, unit) = text.trim().split_once(' ').ok_or_else(wrong)?;
@@ -103,6 +107,7 @@ pub(super) fn span(text: &str) -> Read<Span> {
     }
 }
 
+/// Splits a line into its first word and the rest.
 pub(super) fn split(line: &str) -> (&str, &str) {
     let (word, rest) = line.split_once(char::is_whitespace).unwrap_or((line, ""));
     (word, rest.trim())

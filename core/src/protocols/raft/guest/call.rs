@@ -68,6 +68,7 @@ impl Call {
         Call::read(self.caller, self.number, self.method.clone(), body, Some(self.term))
     }
 
+    /// Decodes the body, and guesses the message's kind and term. For a reply, `answers` is the term of its call.
     fn read(caller: u64, number: u64, method: Rc<str>, body: Bytes, answers: Option<Term>) -> Call {
         let is_reply = answers.is_some();
         let fields = gob::fields(body.as_slice()).unwrap_or_default();
@@ -127,6 +128,7 @@ impl Call {
         self.method == other.method && self.places().eq(other.places())
     }
 
+    /// Returns the fields that hold a term or a log index, except for the commit index.
     fn places(&self) -> impl Iterator<Item = &Field> {
         self.fields.iter().filter(|(name, _)| {
             let name = plain(name);
@@ -134,6 +136,7 @@ impl Call {
         })
     }
 
+    /// Formats the method with these fields: `AppendEntries Term=2`.
     fn with<'a>(&self, fields: impl Iterator<Item = &'a Field>) -> String {
         let fields = fields.map(|(name, value)| alloc::format!("{name}={value}"));
         let method = self.method.rsplit('.').next().unwrap_or_default();

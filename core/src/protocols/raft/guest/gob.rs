@@ -115,6 +115,7 @@ impl<'a> Rest<'a> {
         Some((name, id))
     }
 
+    /// Reads the fields of a struct. `known` has the name and the type's number of each field.
     fn fields(
         &mut self,
         known: &[(String, i64)],

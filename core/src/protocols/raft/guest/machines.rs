@@ -138,11 +138,13 @@ impl Program {
 }
 
 impl Known {
+    /// Removes and returns the running instance of a process.
     fn take(&mut self, chain: u64) -> Option<Box<dyn Instance>> {
         let place = self.running.iter().position(|(known, _)| *known == chain)?;
         Some(self.running.remove(place).1)
     }
 
+    /// Adds a running instance, and drops the least recently used one if there are too many.
     fn keep(&mut self, chain: u64, instance: Box<dyn Instance>) {
         if self.running.len() == MOST_RUNNING {
             self.running.remove(0);
@@ -150,10 +152,12 @@ impl Known {
         self.running.push((chain, instance));
     }
 
+    /// Returns the copy of a process's memory, if there is one.
     fn saved(&self, chain: u64) -> Option<Rc<dyn Saved>> {
         self.saved.iter().find(|(known, _)| *known == chain).map(|(_, saved)| saved.clone())
     }
 
+    /// Adds a copy of a process's memory, and drops every second copy if they take too many bytes.
     fn save(&mut self, chain: u64, saved: Rc<dyn Saved>) {
         self.saved.push_back((chain, saved));
         if self.saved.iter().map(|(_, saved)| saved.bytes()).sum::<u64>() > MOST_SAVED {
@@ -165,6 +169,7 @@ impl Known {
         }
     }
 
+    /// Adds an answer, and drops the oldest ones if they take too many bytes.
     fn answered(&mut self, chain: u64, answer: &Rc<Vec<Record>>) {
         let bytes = 100 + answer.iter().map(|record| 80 + record.data.len()).sum::<u64>();
         self.answers.insert(chain, answer.clone());

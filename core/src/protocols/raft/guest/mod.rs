@@ -81,6 +81,7 @@ pub struct Hosted<C: Command> {
     saved: Saved,
     /// The calls that the guest has not answered yet, each with its handle and its caller.
     open: Vec<(i64, NodeId, Rc<Call>)>,
+    /// The handle of the last incoming call.
     handles: i64,
     /// The indexes that it gave to commands, with their terms, as long as they are not applied.
     started: Vec<(Index, Term)>,
@@ -104,6 +105,7 @@ impl Saved {
         Bytes::new(&[&length, self.state.as_slice(), self.snapshot.as_slice()].concat())
     }
 
+    /// Decodes the result of [`Saved::file`].
     fn of(file: &Bytes) -> Saved {
         let length = file.as_slice().first_chunk().map_or(0, |bytes| u64::from_le_bytes(*bytes));
         let end = length.saturating_add(8);
@@ -121,12 +123,14 @@ fn wrapped(index: Index, data: &Bytes) -> Vec<u8> {
     [&index.to_le_bytes(), data.as_slice()].concat()
 }
 
+/// Decodes the result of [`encode_snapshot`]; none if the bytes are too short.
 fn unwrapped(bytes: &Bytes) -> Option<Snapshot> {
     let index = Index::from_le_bytes(*bytes.as_slice().first_chunk()?);
     Some(Snapshot { index, term: Term(0), chain: 0, members: None, data: bytes.slice(8, bytes.len()) })
 }
 
 impl<C: Command> Hosted<C> {
+    /// Creates the instance from the state on its disk. The program begins to run at [`Input::Start`].
     pub(crate) fn boot(
         config: &Config,
         program: &Program,
@@ -188,6 +192,7 @@ impl<C: Command> Hosted<C> {
         told
     }
 
+    /// Passes an input to the program, and turns the records of its answer into a new view and effects.
     pub(crate) fn handle(&mut self, at: Time, input: Input<Raft<C>>, out: &mut impl Outbox<Raft<C>>) {
         let event = match input {
             Input::Start => self.start(at),
@@ -239,6 +244,7 @@ impl<C: Command> Hosted<C> {
         }
     }
 
+    /// Starts a new process with its options, and returns the event that boots it from the saved state.
     fn start(&mut self, at: Time) -> Bytes {
         let seed = fingerprint(&(self.seed, self.id, at)) as u32;
         (self.process, self.life) = (Process::new(self.process.program(), seed), seed.into());

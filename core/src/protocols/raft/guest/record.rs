@@ -97,6 +97,7 @@ pub(super) fn decode(mut bytes: &[u8]) -> Vec<Record> {
     records
 }
 
+/// Decodes one record; none if it is shorter than a header.
 fn one(bytes: &[u8]) -> Option<Record> {
     let (&[op], rest) = bytes.split_first_chunk()?;
     let (&a, rest) = rest.split_first_chunk()?;

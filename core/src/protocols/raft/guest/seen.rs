@@ -93,6 +93,7 @@ impl<C: Command> Hosted<C> {
         }
     }
 
+    /// Records that the entries up to `index` are applied, and so committed.
     fn applied_upto(&mut self, index: Index) {
         self.view.last_applied = index;
         self.view.commit_index = self.view.commit_index.max(index);
@@ -107,6 +108,7 @@ impl<C: Command> Hosted<C> {
         self.view.snapshot = Some(Rc::new(snapshot));
     }
 
+    /// Updates the term, role, vote and indexes in the view from a `STATE` record.
     fn see_state(&mut self, record: &Record) {
         let term = Term(record.a.unsigned_abs());
         if term != self.view.current_term {
@@ -146,6 +148,7 @@ impl<C: Command> Hosted<C> {
         }
     }
 
+    /// Updates the log in the view from a `LOG` record.
     fn see_log(&mut self, record: &Record) {
         let (first, base) = (record.a.unsigned_abs(), record.b.unsigned_abs());
         self.tells_log = first > 0;

@@ -5,11 +5,11 @@ use wasm_bindgen::prelude::wasm_bindgen;
 
 #[wasm_bindgen(typescript_custom_section)]
 const INPUT: &str = r#"
-/** All that a run needs to begin. What is left out is as in `Playground.defaultConfig()`. */
+/** The settings with which a run begins. Missing ones are as in `Playground.defaultConfig()`. */
 export interface Config {
     /** Raft servers, 1 to 101. */
     servers: number;
-    /** How many more servers stand by, which a change of the members can add. */
+    /** Spare servers, which a membership change can add. */
     spares?: number;
     /** Clients of the key/value service, 0 to 32. */
     clients: number;
@@ -17,7 +17,7 @@ export interface Config {
     workers: number;
     /** Nodes of each further kind, by the kind's name: `{"participant": 3}`. */
     others?: Record<string, number>;
-    /** All chance is drawn from this number, 0 to 2^53 - 1. */
+    /** The seed of all random numbers, 0 to 2^53 - 1. */
     seed: number;
     /** The shortest and the longest time a message takes. */
     latency: [Micros, Micros];
@@ -41,17 +41,17 @@ export interface Config {
     preVote?: boolean;
     /** Whether a leader that no majority answers steps down. */
     checkQuorum?: boolean;
-    /** What keeps a repeated request from doing harm: sessions, or versions of the keys, as in the course since 2025. */
+    /** The protection against repeated requests: sessions, or versions of the keys, as in MIT's labs since 2025. */
     service?: "sessions" | "versions";
     /** How reads are answered: by way of the log, by asking a majority who leads, under a lease, or locally, against the rules. */
     reads?: "log" | "read-index" | "lease" | "local";
-    /** The bound on clocks that leases rely on: by how many parts in a million one may gain on another. */
+    /** The largest drift between two clocks that leases allow for, in parts per million. */
     leaseDrift?: number;
-    /** The user's program that takes the seats of the servers: see `setGuestProgram`. */
+    /** The guest, a user's own Raft program, that all servers run: see `setGuestProgram`. */
     program?: { name: string; hash: string };
     /**
-     * How that program is run. Set both for a new run: the servers' dates differ by about an hour each, and `Snapshot` is called
-     * between two commands, as in the course.
+     * The options with which the guest is run. Set both for a new run: the servers' dates differ by about an hour each, and `Snapshot` is called
+     * between two commands, as in MIT's tests.
      */
     seating?: { datesApart?: boolean; snapshotsBetween?: boolean };
     /** How long a MapReduce task may be in progress before another worker gets it. */
@@ -62,7 +62,7 @@ export interface Config {
     intermediate?: "shared" | "local";
     /** Whether a job dies with its coordinator, or a standby takes over. */
     coordinator?: "plain" | "replicated";
-    /** Who executes what the servers have committed: the service, or a tester that proposes commands itself. */
+    /** The host that executes committed commands: the service, or a tester that proposes commands itself. */
     host?: "service" | "tester";
     /** The names of rules that are off from the beginning. */
     without?: string[];

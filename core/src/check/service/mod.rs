@@ -107,7 +107,7 @@ impl Checker {
     ) {
         let index = after.last_applied;
         let Some(seen) = place(index).and_then(|place| self.seen.get(place)).copied() else {
-            return; // Nobody's log reaches that far, which is not for this checker to say.
+            return; // No log is applied up to this index, so there is nothing to compare with.
         };
         self.compare_replicas(server, after, seen, verdicts);
         // A replica that has applied other commands violates State Machine Safety, which another checker reports. Its
@@ -217,7 +217,7 @@ impl Checker {
             return;
         }
         let Some(seen) = place(new.index).and_then(|place| self.seen.get_mut(place)) else {
-            return; // Nobody has applied so much, which is not for this checker to say.
+            return; // No log is applied up to this index, so there is nothing to compare with.
         };
         let hash = new.data.hash().0;
         if seen.snapshot == Some(hash) {

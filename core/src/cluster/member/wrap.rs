@@ -101,13 +101,13 @@ macro_rules! kinds {
         )]
         pub enum Member { $($(#[$doc])* $kind($node),)+ }
 
-        kinds!(@each Config, MemberConfig, "What a node is told at boot.", [] $($kind($node))+);
+        kinds!(@each Config, MemberConfig, "The configuration of a node of any kind.", [] $($kind($node))+);
         kinds!(@each Timer, Timer, "A timer.", [Copy, PartialOrd, Ord, Deserialize] $($kind($node))+);
-        kinds!(@each Request, Request, "What a person or a tester asks of a node.", [Deserialize] $($kind($node))+);
-        kinds!(@each Output, Output, "What a node hands to a person or a tester.", [] $($kind($node))+);
+        kinds!(@each Request, Request, "A request of a user or a tester to a node.", [Deserialize] $($kind($node))+);
+        kinds!(@each Output, Output, "An output of a node to a user or a tester.", [] $($kind($node))+);
         kinds!(@each File, File, "The name of a file.", [PartialOrd, Ord] $($kind($node))+);
         kinds!(@each Content, Content, "The content of a file.", [] $($kind($node))+);
-        kinds!(@each View, View, "What an onlooker sees of a node.", [] $($kind($node))+);
+        kinds!(@each View, View, "The part of a node's state that checkers and the page see.", [] $($kind($node))+);
 
         $(impl Wrapped for $node {
             fn input(input: Input<Member>) -> Option<Input<Self>> {

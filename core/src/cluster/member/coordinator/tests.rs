@@ -45,7 +45,7 @@ impl Lab {
         }
     }
 
-    /// Runs until this is so; whether it is within so long.
+    /// Runs until the condition holds. Returns false if the time runs out first.
     fn run_to(&mut self, within: Span, mut so: impl FnMut(&Lab) -> bool) -> bool {
         let end = self.world.now() + within;
         while !so(self) {
@@ -77,7 +77,7 @@ impl Lab {
         self.job().is_some_and(|job| job.stage == Stage::Done)
     }
 
-    /// Submits as soon as somebody is in charge.
+    /// Submits as soon as a coordinator is in charge.
     fn submit(&mut self) {
         assert!(self.run_to(Span::secs(20), |lab| lab.in_charge().is_some_and(|(_, view)| view.epoch > 0)));
         // Many small tasks, so that something is always about to be kept.
@@ -113,7 +113,7 @@ fn a_standby_takes_over_and_knows_what_is_finished() {
     assert!(lab.watch.verdicts().all_hold(), "{:?}", lab.watch.verdicts().violations());
 }
 
-/// Crashes, partitions and restarts of both coordinators; whether the job is done in the end.
+/// Crashes, partitions and restarts of both coordinators. Returns true if the job is done in the end.
 fn stormy(seed: u64, without: &[&str]) -> (Lab, bool, u32) {
     let mut lab = Lab::open(seed, without);
     lab.submit();
@@ -180,7 +180,7 @@ fn a_job_whose_inputs_are_still_being_loaded_dies_with_its_coordinator() {
 #[test]
 fn a_job_that_is_submitted_while_nobody_is_in_charge_is_run_by_whoever_takes_over() {
     let mut lab = Lab::open(4, &[]);
-    // Nobody has been in charge yet; later the one who was is down.
+    // At first no coordinator is in charge yet. Later the one in charge is down.
     for crashes in [false, true] {
         let first = lab.watch.roster().coordinators().next().unwrap();
         if crashes {

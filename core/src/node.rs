@@ -135,6 +135,33 @@ pub enum Effect<N: Node> {
     Halt(Rc<str>),
 }
 
+impl<N: Node> Effect<N> {
+    /// Converts this effect into an effect of the node `M`, which contains the node `N`. Each function converts one of the types.
+    #[inline]
+    pub(crate) fn wrap<M: Node<Message: From<N::Message>, Note: From<N::Note>>>(
+        self,
+        timer: impl Fn(N::Timer) -> M::Timer,
+        file: impl Fn(N::File) -> M::File,
+        content: impl Fn(N::Content) -> M::Content,
+        output: impl Fn(N::Output) -> M::Output,
+    ) -> Effect<M> {
+        let op = |op| match op {
+            FileOp::Put(name, data) => FileOp::Put(file(name), content(data)),
+            FileOp::Rename(from, to) => FileOp::Rename(file(from), file(to)),
+            FileOp::Remove(name) => FileOp::Remove(file(name)),
+        };
+        match self {
+            Effect::Write(batch) => Effect::Write(batch.into_iter().map(op).collect()),
+            Effect::Send { to, body } => Effect::Send { to, body: body.into() },
+            Effect::Output(inner) => Effect::Output(output(inner)),
+            Effect::SetTimer { which, within } => Effect::SetTimer { which: timer(which), within },
+            Effect::CancelTimer(which) => Effect::CancelTimer(timer(which)),
+            Effect::Note(note) => Effect::Note(note.into()),
+            Effect::Halt(why) => Effect::Halt(why),
+        }
+    }
+}
+
 /// A batch of file operations. Its puts are done in order; its renames and removes then happen together, atomically.
 pub type Batch<N> = Vec<FileOp<<N as Node>::File, <N as Node>::Content>>;
 

@@ -7,7 +7,7 @@ mod tell;
 
 use super::{Message, Misdirected, Note};
 use crate::base::time::Time;
-use crate::node::{self, Effect, FileOp, Files, Input, Node, Outbox, Through};
+use crate::node::{self, Effect, Files, Input, Node, Outbox, Through};
 use crate::protocols::kv::store::VALUE_LIMIT;
 use crate::protocols::kv::{Clerk, Op, Reply, Text, clerk};
 use crate::protocols::mapreduce::{self, CoordinatorView, Keep, Kept};
@@ -33,80 +33,53 @@ pub struct Coordinator {
     clerk: Option<Clerk>,
 }
 
-/// A request of the coordinator to its client, or the client's answer.
-enum Between {
-    Ask(Keep),
-    Answer(Kept),
+/// An input for one of the two parts.
+enum For {
+    Job(Input<mapreduce::Coordinator>),
+    Kv(Input<Clerk>),
 }
 
 impl Coordinator {
-    /// Handles an input for the coordinator, and then all requests and answers between the two parts that follow from it.
-    fn coordinate(
-        &mut self,
-        at: Time,
-        input: Input<mapreduce::Coordinator>,
-        out: &mut impl Outbox<Coordinator>,
-    ) {
-        let mut between = VecDeque::new();
-        self.tell_coordinator(at, input, &mut between, out);
-        self.settle(at, between, out);
-    }
-
-    /// Runs the coordinator on one input. Its requests to the client are queued in `between`.
-    fn tell_coordinator(
-        &mut self,
-        at: Time,
-        input: Input<mapreduce::Coordinator>,
-        between: &mut VecDeque<Between>,
-        out: &mut impl Outbox<Coordinator>,
-    ) {
-        let mut through = Through(|effect| match wrapped(effect) {
-            Ok(effect) => out.effect(effect),
-            Err(mapreduce::Output::Keep(keep)) => between.push_back(Between::Ask(keep)),
-            Err(output) => out.output(output),
-        });
-        self.coordinator.handle(at, input, &mut through);
-    }
-
-    /// Runs the client, if there is one, on one input. Its answers to the coordinator are queued in `between`.
-    fn tell_clerk(
-        &mut self,
-        at: Time,
-        input: Input<Clerk>,
-        between: &mut VecDeque<Between>,
-        out: &mut impl Outbox<Coordinator>,
-    ) {
-        let Some(clerk) = &mut self.clerk else { return };
-        let mut through = Through(|effect| match wrapped(effect) {
-            Ok(effect) => out.effect(effect),
-            Err(clerk::Output::Returned { reply, .. }) => between.push_back(Between::Answer(answer(reply))),
-            Err(clerk::Output::Called { .. }) => {}
-        });
-        clerk.handle(at, input, &mut through);
-    }
-
-    /// Passes requests and answers between the two parts until none is left.
-    fn settle(&mut self, at: Time, mut between: VecDeque<Between>, out: &mut impl Outbox<Coordinator>) {
-        while let Some(next) = between.pop_front() {
-            match next {
-                Between::Ask(keep) => {
-                    let request = clerk::Request::Do(asked(keep));
-                    self.tell_clerk(at, Input::Call { request, key: 0 }, &mut between, out);
+    /// Gives an input to one part, and then passes requests and answers between the two parts until none is left.
+    fn deliver(&mut self, at: Time, input: For, out: &mut impl Outbox<Coordinator>) {
+        // The first input is not queued, so that most steps allocate nothing here.
+        let (mut first, mut queue) = (Some(input), VecDeque::new());
+        while let Some(input) = first.take().or_else(|| queue.pop_front()) {
+            match (input, &mut self.clerk) {
+                (For::Job(input), _) => {
+                    let mut through = Through(|effect| queue.extend(route_job_effect(effect, out)));
+                    self.coordinator.handle(at, input, &mut through);
                 }
-                Between::Answer(kept) => {
-                    let request = mapreduce::Request::Kept(kept);
-                    self.tell_coordinator(at, Input::Call { request, key: 0 }, &mut between, out);
+                (For::Kv(input), Some(clerk)) => {
+                    let mut through = Through(|effect| queue.extend(route_kv_effect(effect, out)));
+                    clerk.handle(at, input, &mut through);
                 }
+                (For::Kv(_), None) => {}
             }
         }
     }
+}
 
-    /// Handles an input for the client, and then all requests and answers between the two parts that follow from it.
-    fn clerk_input(&mut self, at: Time, input: Input<Clerk>, out: &mut impl Outbox<Coordinator>) {
-        let mut between = VecDeque::new();
-        self.tell_clerk(at, input, &mut between, out);
-        self.settle(at, between, out);
+/// Passes an effect of the coordinator to the world. A request for its stored state is returned as an input for the client instead.
+fn route_job_effect(
+    effect: Effect<mapreduce::Coordinator>,
+    out: &mut impl Outbox<Coordinator>,
+) -> Option<For> {
+    if let Effect::Output(mapreduce::Output::Keep(keep)) = effect {
+        return Some(For::Kv(Input::Call { request: clerk::Request::Do(asked(keep)), key: 0 }));
     }
+    out.effect(effect.wrap(Timer::from, File::from, Content::from, |output| output));
+    None
+}
+
+/// Passes an effect of the client to the world. The service's answer is returned as an input for the coordinator instead.
+fn route_kv_effect(effect: Effect<Clerk>, out: &mut impl Outbox<Coordinator>) -> Option<For> {
+    if let Effect::Output(output) = effect {
+        let clerk::Output::Returned { reply, .. } = output else { return None };
+        return Some(For::Job(Input::Call { request: mapreduce::Request::Kept(answer(reply)), key: 0 }));
+    }
+    out.effect(effect.wrap(Timer::from, File::from, Content::from, |_| unreachable!("this is no output")));
+    None
 }
 
 impl Node for Coordinator {
@@ -130,24 +103,24 @@ impl Node for Coordinator {
     fn handle(&mut self, at: Time, input: Input<Coordinator>, out: &mut impl Outbox<Coordinator>) {
         match input {
             Input::Start => {
-                self.clerk_input(at, Input::Start, out);
-                self.coordinate(at, Input::Start, out);
+                self.deliver(at, For::Kv(Input::Start), out);
+                self.deliver(at, For::Job(Input::Start), out);
             }
             Input::Message { from, body: Message::Kv(body) } => {
-                self.clerk_input(at, Input::Message { from, body }, out);
+                self.deliver(at, For::Kv(Input::Message { from, body }), out);
             }
             Input::Message { from, body: Message::MapReduce(body) } => {
-                self.coordinate(at, Input::Message { from, body }, out);
+                self.deliver(at, For::Job(Input::Message { from, body }), out);
             }
             Input::Message { .. } => out.note(Note::Stray(Misdirected)),
-            Input::Timer(Timer::Kv(timer)) => self.clerk_input(at, Input::Timer(timer), out),
-            Input::Timer(Timer::Job(timer)) => self.coordinate(at, Input::Timer(timer), out),
-            Input::Call { request, key } => self.coordinate(at, Input::Call { request, key }, out),
+            Input::Timer(Timer::Kv(timer)) => self.deliver(at, For::Kv(Input::Timer(timer)), out),
+            Input::Timer(Timer::Job(timer)) => self.deliver(at, For::Job(Input::Timer(timer)), out),
+            Input::Call { request, key } => self.deliver(at, For::Job(Input::Call { request, key }), out),
             Input::Configure(config) => {
                 if let Some(config) = config.clerk {
-                    self.clerk_input(at, Input::Configure(config), out);
+                    self.deliver(at, For::Kv(Input::Configure(config)), out);
                 }
-                self.coordinate(at, Input::Configure(config.coordinator), out);
+                self.deliver(at, For::Job(Input::Configure(config.coordinator)), out);
             }
         }
     }
@@ -227,33 +200,6 @@ where
         }
     }
     own
-}
-
-/// Returns a part's effect as an effect of this node. An output is meant for this node itself, so it is returned as it is.
-fn wrapped<P>(effect: Effect<P>) -> Result<Effect<Coordinator>, P::Output>
-where
-    P: Node<
-            Message: Into<Message>,
-            Timer: Into<Timer>,
-            File: Into<File>,
-            Content: Into<Content>,
-            Note: Into<Note>,
-        >,
-{
-    let op = |op: FileOp<P::File, P::Content>| match op {
-        FileOp::Put(file, content) => FileOp::Put(file.into(), content.into()),
-        FileOp::Rename(from, to) => FileOp::Rename(from.into(), to.into()),
-        FileOp::Remove(file) => FileOp::Remove(file.into()),
-    };
-    Ok(match effect {
-        Effect::Write(batch) => Effect::Write(batch.into_iter().map(op).collect()),
-        Effect::Send { to, body } => Effect::Send { to, body: body.into() },
-        Effect::Output(output) => return Err(output),
-        Effect::SetTimer { which, within } => Effect::SetTimer { which: which.into(), within },
-        Effect::CancelTimer(which) => Effect::CancelTimer(which.into()),
-        Effect::Note(note) => Effect::Note(note.into()),
-        Effect::Halt(why) => Effect::Halt(why),
-    })
 }
 
 /// Converts a coordinator's request for its stored state into an operation of the key/value service.

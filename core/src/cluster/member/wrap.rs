@@ -122,20 +122,7 @@ macro_rules! kinds {
             }
 
             fn effect(effect: Effect<Self>) -> Effect<Member> {
-                let op = |op| match op {
-                    FileOp::Put(file, content) => FileOp::Put(File::$kind(file), Content::$kind(content)),
-                    FileOp::Rename(from, to) => FileOp::Rename(File::$kind(from), File::$kind(to)),
-                    FileOp::Remove(file) => FileOp::Remove(File::$kind(file)),
-                };
-                match effect {
-                    Effect::Write(batch) => Effect::Write(batch.into_iter().map(op).collect()),
-                    Effect::Send { to, body } => Effect::Send { to, body: body.into() },
-                    Effect::Output(output) => Effect::Output(Output::$kind(output)),
-                    Effect::SetTimer { which, within } => Effect::SetTimer { which: Timer::$kind(which), within },
-                    Effect::CancelTimer(which) => Effect::CancelTimer(Timer::$kind(which)),
-                    Effect::Note(note) => Effect::Note(note.into()),
-                    Effect::Halt(why) => Effect::Halt(why),
-                }
+                effect.wrap(Timer::$kind, File::$kind, Content::$kind, Output::$kind)
             }
 
             fn operation(operation: &FileOp<File, Content>) -> Option<FileOp<Self::File, Self::Content>> {

@@ -2,7 +2,7 @@
 
 use super::Worker;
 use crate::base::bytes::Bytes;
-use crate::node::{Content, Effect, FileOp, Outbox};
+use crate::node::{Content, Effect, Outbox};
 use crate::protocols::mapreduce::store::{Chunk, Store};
 use serde::{Deserialize, Serialize};
 
@@ -42,18 +42,5 @@ impl Content for WorkerContent {
 
 /// Passes an effect of the worker's disk on as an effect of the worker.
 pub(super) fn own(effect: Effect<Store>, out: &mut impl Outbox<Worker>) {
-    let op = |op| match op {
-        FileOp::Put(file, bytes) => FileOp::Put(WorkerFile::Chunk(file), WorkerContent::Bytes(bytes)),
-        FileOp::Rename(from, to) => FileOp::Rename(WorkerFile::Chunk(from), WorkerFile::Chunk(to)),
-        FileOp::Remove(file) => FileOp::Remove(WorkerFile::Chunk(file)),
-    };
-    match effect {
-        Effect::Write(batch) => out.write(batch.into_iter().map(op).collect()),
-        Effect::Send { to, body } => out.send(to, body),
-        Effect::Note(note) => out.note(note),
-        Effect::Halt(why) => out.effect(Effect::Halt(why)),
-        Effect::Output(nothing) => match nothing {},
-        Effect::SetTimer { which, within } => out.set_timer(which, within),
-        Effect::CancelTimer(which) => out.cancel_timer(which),
-    }
+    out.effect(effect.wrap(|timer| timer, WorkerFile::Chunk, WorkerContent::Bytes, |nothing| nothing));
 }

@@ -244,14 +244,8 @@ pub(crate) fn reply(reply: &Reply, op: Option<&Op>) -> String {
     match reply {
         Reply::NotEqual if matches!(op, Some(Op::PutAt { .. })) => "another version (ErrVersion)".to_owned(),
         Reply::Value(None) if matches!(op, Some(Op::PutAt { .. })) => "no such key (ErrNoKey)".to_owned(),
-        Reply::Value(None) => "nothing".to_owned(),
-        Reply::Value(Some(value)) => cut(value.as_str()),
-        Reply::Versioned(value, version) if value.is_empty() => format!("an empty text (version {version})"),
-        Reply::Versioned(value, version) => format!("{} (version {version})", cut(value.as_str())),
-        Reply::NotEqual => "not equal".to_owned(),
         Reply::Maybe => "maybe (ErrMaybe)".to_owned(),
-        Reply::Done => "done".to_owned(),
-        Reply::TooLong => "refused: too long".to_owned(),
+        _ => reply.describe(cut),
     }
 }
 

@@ -22,7 +22,7 @@ use crate::base::tree::Tree;
 use crate::node::NodeId;
 use crate::protocols::kv::session::Command;
 use crate::protocols::kv::snapshot;
-use crate::protocols::kv::store::{Op, Reply, Service};
+use crate::protocols::kv::store::{Reply, Service};
 use crate::protocols::kv::text::Text;
 use crate::protocols::kv::view::{ClerkView, Pending, ServerView};
 use crate::protocols::raft::log::{Index, Log};
@@ -288,7 +288,7 @@ impl Checker {
             verdicts.broken(Property::ExactlyOnce, &[clerk], || {
                 format!(
                     "the client says “maybe” of {}, but it sent that only once, so the answer was certain.",
-                    told(&pending.op)
+                    pending.op.describe(cut)
                 )
             });
         } else if !pending.op.is_read() {
@@ -298,7 +298,7 @@ impl Checker {
                     verdicts.broken(Property::ExactlyOnce, &[clerk], || {
                         format!(
                             "the client was told of {}: {}; when it was executed, the answer was: {}.",
-                            told(&pending.op),
+                            pending.op.describe(cut),
                             answered(&returned.reply),
                             answered(&executed.reply)
                         )
@@ -309,7 +309,7 @@ impl Checker {
                 verdicts.broken(Property::ExactlyOnce, &[clerk], || {
                     format!(
                         "the client was told that {} is done, but no server had executed it.",
-                        told(&pending.op)
+                        pending.op.describe(cut)
                     )
                 });
             }
@@ -317,7 +317,7 @@ impl Checker {
             verdicts.broken(Property::FreshReads, &[clerk], || {
                 format!(
                     "{} returned {}, but from its call to its answer it was never that; at the end it was {}.",
-                    told(&pending.op),
+                    pending.op.describe(cut),
                     answered(&returned.reply),
                     quoted(self.model.store().get(pending.op.key()))
                 )
@@ -363,32 +363,13 @@ fn place(index: Index) -> Option<usize> {
     usize::try_from(index).ok()
 }
 
-/// Describes an operation for people. Long texts are cut.
-fn told(op: &Op) -> String {
-    match op {
-        Op::Get { key } => format!("get {}", cut(key.as_str())),
-        Op::Put { key, value } => format!("put {} {}", cut(key.as_str()), cut(value.as_str())),
-        Op::Append { key, value } => format!("append {} {}", cut(key.as_str()), cut(value.as_str())),
-        Op::Cas { key, expected, value } => {
-            let expected = expected.as_ref().map_or("nothing".into(), |expected| cut(expected.as_str()));
-            format!("cas {} {expected} {}", cut(key.as_str()), cut(value.as_str()))
-        }
-        Op::Delete { key } => format!("delete {}", cut(key.as_str())),
-        Op::PutAt { key, value, version } => {
-            format!("put {} {} at {version}", cut(key.as_str()), cut(value.as_str()))
-        }
-    }
-}
-
-/// Describes an answer.
+/// Describes an answer, with its value in quotation marks.
 fn answered(reply: &Reply) -> String {
     match reply {
-        Reply::Done => "done".into(),
-        Reply::NotEqual => "not equal".into(),
         Reply::TooLong => "too long".into(),
         Reply::Versioned(value, version) => format!("{} of version {version}", quoted(Some(value))),
-        Reply::Maybe => "maybe".into(),
         Reply::Value(value) => quoted(value.as_ref()),
+        _ => reply.describe(cut),
     }
 }
 

@@ -20,41 +20,23 @@ use alloc::vec::Vec;
 /// Sentences show at most this many characters of a key or a value.
 const SHOWN: usize = 24;
 
-/// The word for the value of a key that does not exist.
-const NOTHING: &str = "nothing";
-
 /// Formats an operation as users type it: `put x 1`.
 pub fn op(op: &Op) -> String {
     match op {
-        Op::Get { key } => format!("get {}", short(key.as_str())),
         // Only a tester's command has an empty key. Its value is the whole command.
         Op::Put { key, value } if key.is_empty() => short(value.as_str()),
-        Op::Put { key, value } => format!("put {} {}", short(key.as_str()), short(value.as_str())),
-        Op::Append { key, value } => format!("append {} {}", short(key.as_str()), short(value.as_str())),
-        Op::Cas { key, expected, value } => {
-            let expected = expected.as_ref().map_or(NOTHING.into(), |expected| short(expected.as_str()));
-            format!("cas {} {expected} {}", short(key.as_str()), short(value.as_str()))
+        Op::PutAt { key, value, version } if value.is_empty() => {
+            format!("put {} \"\" at {version}", short(key.as_str()))
         }
-        Op::Delete { key } => format!("delete {}", short(key.as_str())),
-        Op::PutAt { key, value, version } => {
-            let value = if value.is_empty() { "\"\"".into() } else { short(value.as_str()) };
-            format!("put {} {value} at {version}", short(key.as_str()))
-        }
+        _ => op.describe(short),
     }
 }
 
 /// Formats a reply: the value that was read, or the result of a write.
 pub fn reply(reply: &Reply) -> String {
     match reply {
-        Reply::Done => "done".into(),
-        Reply::NotEqual => "not equal".into(),
-        Reply::Versioned(value, version) if value.is_empty() => format!("an empty text (version {version})"),
-        Reply::Versioned(value, version) => format!("{} (version {version})", short(value.as_str())),
-        Reply::Maybe => "maybe".into(),
-        Reply::Value(None) => NOTHING.into(),
         Reply::Value(Some(value)) if value.is_empty() => "an empty text".into(),
-        Reply::Value(Some(value)) => short(value.as_str()),
-        Reply::TooLong => "refused: too long".into(),
+        _ => reply.describe(short),
     }
 }
 

@@ -31,6 +31,7 @@
 
 pub mod text;
 pub mod store;
+mod words;
 pub mod session;
 pub mod state_machine;
 pub mod message;

@@ -5,63 +5,39 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use serde::Serialize;
 
-/// The topic of a step, by which steps are filtered.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum Topic {
-    /// Elections and changes of leadership.
-    Election,
-    /// Log entries and what is committed.
-    Replication,
-    /// Clients and their operations.
-    Client,
-    /// Jobs and tasks.
-    Mapreduce,
-    /// Writes that became durable.
-    Disk,
-    /// Faults and other acts on the cluster.
-    Fault,
-    /// Heartbeats and other routine.
-    Quiet,
+/// Declares the topics: for each its variant, its name in scenarios, and its description.
+macro_rules! topics {
+    ($($topic:ident $name:literal $about:literal;)+) => {
+        /// The topic of a step, by which steps are filtered.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+        #[serde(rename_all = "kebab-case")]
+        pub enum Topic { $(#[doc = concat!("Steps about ", $about, ".")] $topic,)+ }
+
+        impl Topic {
+            /// Every topic.
+            pub const ALL: [Topic; [$($name),+].len()] = [$(Topic::$topic),+];
+
+            /// Returns the topic's name in a scenario.
+            pub const fn name(self) -> &'static str {
+                match self { $(Topic::$topic => $name,)+ }
+            }
+
+            /// Describes the topic in a few words.
+            pub const fn about(self) -> &'static str {
+                match self { $(Topic::$topic => $about,)+ }
+            }
+        }
+    };
 }
 
-impl Topic {
-    /// Every topic.
-    pub const ALL: [Topic; 7] = [
-        Topic::Election,
-        Topic::Replication,
-        Topic::Client,
-        Topic::Mapreduce,
-        Topic::Disk,
-        Topic::Fault,
-        Topic::Quiet,
-    ];
-
-    /// Returns the topic's name in a scenario.
-    pub const fn name(self) -> &'static str {
-        match self {
-            Topic::Election => "election",
-            Topic::Replication => "replication",
-            Topic::Client => "client",
-            Topic::Mapreduce => "mapreduce",
-            Topic::Disk => "disk",
-            Topic::Fault => "fault",
-            Topic::Quiet => "quiet",
-        }
-    }
-
-    /// Describes the topic in a few words.
-    pub const fn about(self) -> &'static str {
-        match self {
-            Topic::Election => "who leads",
-            Topic::Replication => "log entries, and what is committed",
-            Topic::Client => "clients and their operations",
-            Topic::Mapreduce => "jobs and tasks",
-            Topic::Disk => "writes that became durable",
-            Topic::Fault => "what was done to the cluster",
-            Topic::Quiet => "heartbeats and other routine",
-        }
-    }
+topics! {
+    Election "election" "who leads";
+    Replication "replication" "log entries, and what is committed";
+    Client "client" "clients and their operations";
+    Mapreduce "mapreduce" "jobs and tasks";
+    Disk "disk" "writes that became durable";
+    Fault "fault" "what was done to the cluster";
+    Quiet "quiet" "heartbeats and other routine";
 }
 
 /// A sentence about a step, with its topic and the section of the paper that has the rule.

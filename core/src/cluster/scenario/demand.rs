@@ -69,13 +69,13 @@ fn clause(fact: &Fact, not: bool, name: &dyn Fn(&Word) -> String) -> Option<Stri
             must(&who, &if *held { "be held".to_string() } else { format!("be on {way} way") })
         }
         Fact::Number { what, node, least, most } => {
-            let (noun, entry) = noun(*what);
+            let entry = if matches!(what, Many::Term | Many::SavedTerm) { "" } else { "entry " };
             let number = match (least, most) {
                 (least, most) if least == most => format!("be {entry}{least}"),
                 (least, &u64::MAX) => format!("be {entry}{least} or a later one"),
                 (_, most) => format!("be {entry}{most} or an earlier one"),
             };
-            must(&format!("{noun} of {}", name(node)), &number)
+            must(&format!("{} of {}", what.noun(), name(node)), &number)
         }
         Fact::Value { key, node, value } => {
             must(&format!("the value of {key} on {}", name(node)), &format!("be {value}"))
@@ -96,20 +96,6 @@ fn clause(fact: &Fact, not: bool, name: &dyn Fn(&Word) -> String) -> Option<Stri
         Fact::OutputEquals => must("the output", "equal that of a run without a cluster"),
         Fact::AllHold => must("all properties", "hold"),
     })
-}
-
-/// Returns the noun for a number in a server's state, and the word to put before its value.
-fn noun(what: Many) -> (&'static str, &'static str) {
-    match what {
-        Many::Term => ("the term", ""),
-        Many::Log => ("the last entry", "entry "),
-        Many::Commit => ("the last committed entry", "entry "),
-        Many::Applied => ("the last executed entry", "entry "),
-        Many::Snapshot => ("the last entry in the snapshot", "entry "),
-        Many::SavedTerm => ("the term on the disk", ""),
-        Many::SavedLog => ("the last entry on the disk", "entry "),
-        Many::SavedSnapshot => ("the last entry in the snapshot on the disk", "entry "),
-    }
 }
 
 /// Joins words as in a sentence: `S1, S2 and S3`.

@@ -4,15 +4,15 @@ use super::Word;
 use super::flights::Flights;
 use crate::check::Property;
 use crate::cluster::member::words::Names;
-use crate::cluster::member::{Content, File, Member, Note, View};
-use crate::cluster::quorum::Quorum;
+use crate::cluster::member::{Member, Note, View};
+use crate::cluster::quorum::{Quorum, durable};
 use crate::cluster::roster::{Roster, coordinator, in_charge, leader, server};
 use crate::cluster::watch::Watch;
 use crate::node::NodeId;
 use crate::protocols::kv::ServerView;
 use crate::protocols::mapreduce::{JobView, Stage, Task, TaskState};
 use crate::protocols::raft::members::Members;
-use crate::protocols::raft::{self, HardState, Role, Term};
+use crate::protocols::raft::{self, Role};
 use crate::sim::{Status, World};
 use alloc::boxed::Box;
 use alloc::collections::BTreeMap;
@@ -160,25 +160,39 @@ impl Fact {
     }
 }
 
-/// The numbers in a server's state that a fact can be about.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Many {
-    /// `currentTerm`.
-    Term,
-    /// The last index of its log.
-    Log,
-    /// `commitIndex`.
-    Commit,
-    /// `lastApplied`.
-    Applied,
-    /// The last index that its snapshot includes.
-    Snapshot,
-    /// `currentTerm` on its disk.
-    SavedTerm,
-    /// The last index of the log on its disk.
-    SavedLog,
-    /// The last index that the snapshot on its disk includes.
-    SavedSnapshot,
+/// Declares the numbers in a server's state: for each its variant, its name in scenarios, and its noun in sentences.
+macro_rules! numbers {
+    ($($number:ident $name:literal $noun:literal;)+) => {
+        /// A number in a server's state that a fact can be about: a term, or the index of an entry.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        pub enum Many { $(#[doc = concat!("The number of ", $noun, ".")] $number,)+ }
+
+        impl Many {
+            /// All variants.
+            pub const ALL: [Many; [$($name),+].len()] = [$(Many::$number),+];
+
+            /// Returns the number's name in a scenario.
+            pub fn name(self) -> &'static str {
+                match self { $(Many::$number => $name,)+ }
+            }
+
+            /// Returns the noun for the number in a sentence.
+            pub(super) fn noun(self) -> &'static str {
+                match self { $(Many::$number => $noun,)+ }
+            }
+        }
+    };
+}
+
+numbers! {
+    Term "term" "the term";
+    Log "log" "the last entry";
+    Commit "commit" "the last committed entry";
+    Applied "applied" "the last executed entry";
+    Snapshot "snapshot" "the last entry in the snapshot";
+    SavedTerm "saved term" "the term on the disk";
+    SavedLog "saved log" "the last entry on the disk";
+    SavedSnapshot "saved snapshot" "the last entry in the snapshot on the disk";
 }
 
 /// A cluster at one moment, against which facts are evaluated.
@@ -369,21 +383,17 @@ impl Scene<'_> {
 
     /// Returns a number in a server's state. None while the server is down, unless the number is read from its disk.
     fn number(&self, what: Many, word: &Word) -> Result<Option<u64>, String> {
-        let node = (self.resolve)(word)?;
-        if matches!(what, Many::SavedTerm | Many::SavedLog | Many::SavedSnapshot) {
-            let files = self.world.durable(node);
-            let state = files.and_then(|files| files.get(&File::Server(raft::File::State)));
-            let saved: Option<&HardState<_>> = match state {
-                Some(Content::Server(saved)) => Some(saved),
-                _ => None,
-            };
-            return Ok(Some(match what {
-                Many::SavedTerm => saved.map_or(Term(0), |saved| saved.current_term).0,
-                Many::SavedSnapshot => saved.map_or(0, |saved| saved.log.base_index()),
-                _ => saved.map_or(0, |saved| saved.log.last_index()),
-            }));
-        }
-        Ok(self.server(word)?.map(|view| what.of(view)))
+        let saved = durable(self.world, (self.resolve)(word)?);
+        Ok(match what {
+            Many::Term => self.server(word)?.map(|view| view.raft.current_term.0),
+            Many::Log => self.server(word)?.map(|view| view.raft.log.last_index()),
+            Many::Commit => self.server(word)?.map(|view| view.raft.commit_index),
+            Many::Applied => self.server(word)?.map(|view| view.raft.last_applied),
+            Many::Snapshot => self.server(word)?.map(|view| view.raft.log.base_index()),
+            Many::SavedTerm => Some(saved.current_term.0),
+            Many::SavedLog => Some(saved.log.last_index()),
+            Many::SavedSnapshot => Some(saved.log.base_index()),
+        })
     }
 
     /// Returns true if all running members have voted in the latest term, and their votes are split.
@@ -418,50 +428,6 @@ impl Scene<'_> {
     /// Returns the latest job of the coordinator in charge.
     fn job(&self) -> Option<&JobView> {
         coordinator(self.world, in_charge(self.world, self.watch.roster())?)?.job.as_ref()
-    }
-}
-
-impl Many {
-    /// All variants.
-    pub const ALL: [Many; 8] = [
-        Many::Term,
-        Many::Log,
-        Many::Commit,
-        Many::Applied,
-        Many::Snapshot,
-        Many::SavedTerm,
-        Many::SavedLog,
-        Many::SavedSnapshot,
-    ];
-
-    /// Returns the number's name in a scenario.
-    pub fn name(self) -> &'static str {
-        match self {
-            Many::Term => "term",
-            Many::Log => "log",
-            Many::Commit => "commit",
-            Many::Applied => "applied",
-            Many::Snapshot => "snapshot",
-            Many::SavedTerm => "saved term",
-            Many::SavedLog => "saved log",
-            Many::SavedSnapshot => "saved snapshot",
-        }
-    }
-
-    /// Returns the variant with this name.
-    pub(super) fn named(name: &str) -> Option<Many> {
-        Many::ALL.into_iter().find(|many| many.name() == name)
-    }
-
-    /// Reads this number from a server's view.
-    fn of(self, view: &ServerView) -> u64 {
-        match self {
-            Many::Term | Many::SavedTerm => view.raft.current_term.0,
-            Many::Log | Many::SavedLog => view.raft.log.last_index(),
-            Many::Commit => view.raft.commit_index,
-            Many::Applied => view.raft.last_applied,
-            Many::Snapshot | Many::SavedSnapshot => view.raft.log.base_index(),
-        }
     }
 }
 

@@ -94,57 +94,50 @@ fn write_lines(
 
 /// Returns the lines that configure a cluster: `servers`, `seed`, and each setting that differs from its default.
 fn head(config: &Config) -> Vec<String> {
-    let usual = usual();
-    let range = |(from, to): (Span, Span)| format!("{} to {}", exact(from), exact(to));
-    let switch = |on: bool| if on { "on" } else { "off" };
-    let mut lines = Vec::new();
-    let mut line = |differs: bool, words: String| {
-        if differs {
-            lines.push(format!("{words}\n"));
-        }
-    };
-    line(true, format!("servers {}", config.servers));
-    line(config.spares != usual.spares, format!("spares {}", config.spares));
-    line(config.clients != usual.clients, format!("clients {}", config.clients));
-    line(config.workers != usual.workers, format!("workers {}", config.workers));
-    for (kind, count) in &config.others {
-        line(true, format!("{kind}s {count}"));
-    }
-    line(true, format!("seed {}", config.seed));
-    line(config.latency != usual.latency, format!("latency {}", range(config.latency)));
-    line(config.loss != usual.loss, format!("loss {}", config.loss));
-    line(config.duplication != usual.duplication, format!("duplication {}", config.duplication));
-    line(config.reordering != usual.reordering, format!("reordering {}", config.reordering));
-    line(config.disk_latency != usual.disk_latency, format!("disk {}", range(config.disk_latency)));
-    line(config.heartbeat != usual.heartbeat, format!("heartbeat {}", exact(config.heartbeat)));
-    line(
-        config.election_timeout != usual.election_timeout,
-        format!("election-timeout {}", range(config.election_timeout)),
-    );
-    if let Some(bytes) = config.max_raft_state {
-        line(true, format!("snapshot-near {bytes} bytes"));
-    }
-    if let Some(bytes) = config.snapshot_chunk {
-        line(true, format!("chunks-of {bytes} bytes"));
-    }
-    line(config.pre_vote, format!("pre-vote {}", switch(config.pre_vote)));
-    line(config.check_quorum, format!("check-quorum {}", switch(config.check_quorum)));
-    line(config.service != usual.service, format!("service {}", name(&config.service)));
-    line(config.reads != usual.reads, format!("reads {}", name(&config.reads)));
-    line(config.lease_drift != usual.lease_drift, format!("lease-drift {} ppm", config.lease_drift));
-    line(config.task_timeout != usual.task_timeout, format!("task-timeout {}", exact(config.task_timeout)));
-    if let Some(after) = config.backup_after {
-        line(true, format!("backup-after {}", exact(after)));
-    }
-    line(config.intermediate != usual.intermediate, format!("intermediate {}", name(&config.intermediate)));
-    line(config.coordinator != usual.coordinator, format!("coordinator {}", name(&config.coordinator)));
-    line(config.host != usual.host, format!("host {}", name(&config.host)));
-    line(!config.without.is_empty(), format!("without {}", config.without.join(" ")));
+    let defaults = settings(&usual());
+    let is_needed =
+        |line: &String| line.starts_with("servers ") || line.starts_with("seed ") || !defaults.contains(line);
+    settings(config).into_iter().filter(is_needed).map(|line| line + "\n").collect()
+}
+
+/// Returns the line for each setting that has a value.
+fn settings(config: &Config) -> Vec<String> {
+    let mut lines = alloc::vec![format!("servers {}", config.servers)];
+    lines.push(format!("spares {}", config.spares));
+    lines.push(format!("clients {}", config.clients));
+    lines.push(format!("workers {}", config.workers));
+    lines.extend(config.others.iter().map(|(kind, count)| format!("{kind}s {count}")));
+    lines.push(format!("seed {}", config.seed));
+    lines.push(format!("latency {}", format_range(config.latency)));
+    lines.push(format!("loss {}", config.loss));
+    lines.push(format!("duplication {}", config.duplication));
+    lines.push(format!("reordering {}", config.reordering));
+    lines.push(format!("disk {}", format_range(config.disk_latency)));
+    lines.push(format!("heartbeat {}", exact(config.heartbeat)));
+    lines.push(format!("election-timeout {}", format_range(config.election_timeout)));
+    lines.extend(config.max_raft_state.map(|bytes| format!("snapshot-near {bytes} bytes")));
+    lines.extend(config.snapshot_chunk.map(|bytes| format!("chunks-of {bytes} bytes")));
+    lines.extend(config.pre_vote.then(|| "pre-vote on".into()));
+    lines.extend(config.check_quorum.then(|| "check-quorum on".into()));
+    lines.push(format!("service {}", variant_name(&config.service)));
+    lines.push(format!("reads {}", variant_name(&config.reads)));
+    lines.push(format!("lease-drift {} ppm", config.lease_drift));
+    lines.push(format!("task-timeout {}", exact(config.task_timeout)));
+    lines.extend(config.backup_after.map(|after| format!("backup-after {}", exact(after))));
+    lines.push(format!("intermediate {}", variant_name(&config.intermediate)));
+    lines.push(format!("coordinator {}", variant_name(&config.coordinator)));
+    lines.push(format!("host {}", variant_name(&config.host)));
+    lines.push(format!("without {}", config.without.join(" ")));
     lines
 }
 
+/// Formats a range of time without rounding: `5 ms to 9 ms`.
+fn format_range((from, to): (Span, Span)) -> String {
+    format!("{} to {}", exact(from), exact(to))
+}
+
 /// Returns the serialised name of an enum's variant, which is the same in scripts and scenarios.
-fn name(choice: &impl Serialize) -> String {
+fn variant_name(choice: &impl Serialize) -> String {
     serde_json::to_value(choice).ok().and_then(|name| name.as_str().map(String::from)).unwrap_or_default()
 }
 
@@ -274,7 +267,6 @@ impl Writer<'_> {
     fn words(&self, act: &Act) -> Option<String> {
         let name = |node: &NodeId| self.name(*node);
         let nodes = |nodes: &Vec<NodeId>| nodes.iter().map(name).collect::<Vec<_>>().join(" ");
-        let range = |(from, to): &(Span, Span)| format!("{} to {}", exact(*from), exact(*to));
         let verb = word(act);
         Some(match act {
             Act::Get { client, key }
@@ -313,7 +305,7 @@ impl Writer<'_> {
                 format!("{verb} {} by {}", name(who), name(node))
             }
             Act::Ask { node, what } => format!("ask {} {what}", name(node)),
-            Act::Network { mode } => format!("network {}", self::name(mode)),
+            Act::Network { mode } => format!("network {}", variant_name(mode)),
             Act::Rule { rule, on } => format!("rule {rule} {}", if *on { "on" } else { "off" }),
             Act::Submit { .. } => return None,
             Act::Fault(fault) => match fault {
@@ -323,7 +315,9 @@ impl Writer<'_> {
                 Fault::Postpone { node, timer, by } => {
                     format!("postpone {} {timer} by {}", name(node), exact(*by))
                 }
-                Fault::Disk { node, latency } => format!("disk {} takes {}", name(node), range(latency)),
+                Fault::Disk { node, latency } => {
+                    format!("disk {} takes {}", name(node), format_range(*latency))
+                }
                 Fault::Partition { groups } => {
                     format!("partition {}", groups.iter().map(nodes).collect::<Vec<_>>().join(" | "))
                 }
@@ -338,7 +332,10 @@ impl Writer<'_> {
                         shares.into_iter().find_map(|(verb, share)| Some(format!("{verb} {}", (*share)?)));
                     format!(
                         "{links} {}",
-                        latency.as_ref().map(|latency| format!("takes {}", range(latency))).or(share)?
+                        latency
+                            .as_ref()
+                            .map(|latency| format!("takes {}", format_range(*latency)))
+                            .or(share)?
                     )
                 }
                 Fault::Flight { flight, fate } => {

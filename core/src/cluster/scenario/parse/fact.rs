@@ -114,7 +114,7 @@ pub(in crate::cluster::scenario) const FORMS: &[FactForm] = &[
             forms.into_iter().find_map(|(is, least, most)| {
                 let (what, value) = text.rsplit_once(is)?;
                 let (what, node) = what.rsplit_once(" of ")?;
-                let what = Many::named(what)?;
+                let what = Many::ALL.into_iter().find(|number| number.name() == what)?;
                 Some(word(node).and_then(|node| {
                     let value = number(value)?;
                     let (least, most) = (if least { value } else { 0 }, if most { value } else { u64::MAX });

@@ -100,15 +100,13 @@ pub(in crate::cluster::scenario) const HEAD: &[Form<Setting>] = &[
     Form::new(
         "snapshot-near 800 bytes",
         "servers take a snapshot when their state on disk nears this size",
-        |rest, scenario| {
-            scenario.config.max_raft_state = Some(bytes(rest)?);
-            Ok(())
-        },
+        set!(max_raft_state, |rest| bytes(rest).map(Some)),
     ),
-    Form::new("chunks-of 64 bytes", "snapshots are sent in pieces", |rest, scenario| {
-        scenario.config.snapshot_chunk = Some(bytes(rest)?);
-        Ok(())
-    }),
+    Form::new(
+        "chunks-of 64 bytes",
+        "snapshots are sent in pieces",
+        set!(snapshot_chunk, |rest| bytes(rest).map(Some)),
+    ),
     Form::new(
         "host tester",
         "there is no service: commands are handed to a server with `start`; also `service`",
@@ -118,10 +116,7 @@ pub(in crate::cluster::scenario) const HEAD: &[Form<Setting>] = &[
     Form::new(
         "backup-after 5 s",
         "when a task gets a second worker near the end of a job",
-        |rest, scenario| {
-            scenario.config.backup_after = Some(span(rest)?);
-            Ok(())
-        },
+        set!(backup_after, |rest| span(rest).map(Some)),
     ),
     Form::new(
         "coordinator replicated",

@@ -10,6 +10,7 @@ use splitbrain::cluster::member::{self, Member, View, written};
 use splitbrain::cluster::{Kind, Roster};
 use splitbrain::node::{Batch, NodeId};
 use splitbrain::protocols::mapreduce::Seat;
+use splitbrain::protocols::{kv, mapreduce};
 use splitbrain::sim::{Status, World};
 use tsify::Tsify;
 
@@ -163,19 +164,15 @@ pub(crate) fn nodes(world: &World<Member>, roster: Roster) -> Vec<Node> {
             durable: matches!(roster.kind(id), Some(Kind::Server))
                 .then(|| Durable::of(server::durable(world, id))),
             server: view
-                .and_then(|view| if let View::Server(view) = view { Some(view) } else { None })
+                .and_then(View::of::<kv::Server>)
                 .map(|view| server::server(view, server::durable(world, id))),
-            client: view
-                .and_then(|view| if let View::Client(view) = view { Some(view) } else { None })
-                .map(|view| client::client(view, roster)),
+            client: view.and_then(View::of::<kv::Clerk>).map(|view| client::client(view, roster)),
             shown: view
                 .and_then(|view| view.show(Names(&|node| roster.name(node))))
                 .map(|member::part::Shown { role, number, fields }| Shown { role, number, fields }),
             asks: kind.asks().iter().map(|ask| Asked { name: ask.name, title: ask.title }).collect(),
             coordinator: view.and_then(coordinator),
-            worker: view
-                .and_then(|view| if let View::Worker(view) = view { Some(view) } else { None })
-                .map(job::worker),
+            worker: view.and_then(View::of::<mapreduce::Worker>).map(job::worker),
         })
     };
     world.ids().filter_map(node).collect()

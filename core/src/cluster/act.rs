@@ -2,7 +2,7 @@
 //!
 //! An act names nodes by number and rules by name. It is first checked against the cluster, and then translated into actions of the simulated world.
 
-use super::config::Config;
+use super::config::{Config, is_default};
 use super::member::{self, Kind, Member, MemberConfig, View};
 pub use super::mit::Course;
 use super::roster::in_charge;
@@ -59,13 +59,13 @@ tagged! {
             every: Span,
             keys: u32,
             writes: u32,
-            #[serde(default, skip_serializing_if = "is_zero")]
+            #[serde(default, skip_serializing_if = "is_default")]
             hot: u32,
-            #[serde(default, skip_serializing_if = "is_zero")]
+            #[serde(default, skip_serializing_if = "is_default")]
             cas: u32,
-            #[serde(default, skip_serializing_if = "is_zero")]
+            #[serde(default, skip_serializing_if = "is_default")]
             deletes: u32,
-            #[serde(default, skip_serializing_if = "is_zero")]
+            #[serde(default, skip_serializing_if = "is_default")]
             locks: u32,
         }
         /// A client's load ends.
@@ -80,7 +80,7 @@ tagged! {
         Members "members" {
             node: NodeId,
             voters: Vec<NodeId>,
-            #[serde(default, skip_serializing_if = "is_false")]
+            #[serde(default, skip_serializing_if = "is_default")]
             single: bool,
         }
         /// A node gets a request that is specific to its kind. `what` is a name from [`Kind::asks`].
@@ -272,15 +272,6 @@ fn asked(op: Op, service: Service) -> Result<Request, String> {
         fits_value(text)?;
     }
     Ok(Request::Do(op))
-}
-
-/// Returns true for a field that has its default value. Scripts omit such fields.
-fn is_zero(number: &u32) -> bool {
-    *number == 0
-}
-
-fn is_false(flag: &bool) -> bool {
-    !*flag
 }
 
 /// Fails if the key is empty or longer than the store allows.

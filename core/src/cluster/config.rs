@@ -21,7 +21,7 @@ pub struct Config {
     /// The number of Raft servers, 1 to 101. It may be 0 if the cluster has `others`.
     pub servers: u16,
     /// The number of spare servers, which a membership change can add. Servers and spares together are at most 101.
-    #[serde(skip_serializing_if = "is_zero")]
+    #[serde(skip_serializing_if = "is_default")]
     pub spares: u16,
     /// The number of clients of the key/value service, 0 to 32.
     pub clients: u16,
@@ -146,8 +146,9 @@ pub enum Coordination {
     Replicated,
 }
 
-fn is_zero(count: &u16) -> bool {
-    *count == 0
+/// Returns true for a field that has the default value of its type. Scripts omit such fields.
+pub(super) fn is_default<T: Default + PartialEq>(value: &T) -> bool {
+    *value == T::default()
 }
 
 impl Config {

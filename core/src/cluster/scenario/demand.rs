@@ -2,6 +2,7 @@
 
 use super::Word;
 use super::fact::{Fact, Many};
+use crate::cluster::member::words::join_with_and;
 use alloc::format;
 use alloc::string::{String, ToString as _};
 use alloc::vec::Vec;
@@ -48,15 +49,19 @@ fn clause(fact: &Fact, not: bool, name: &dyn Fn(&Word) -> String) -> Option<Stri
             match &terms[..] {
                 [] => must(&format!("the log of {}", name(node)), "be empty"),
                 [term] => must(&format!("the only entry of {}", name(node)), &format!("be of term {term}")),
-                _ => {
-                    must(&format!("the entries of {}", name(node)), &format!("be of terms {}", list(&terms)))
-                }
+                _ => must(
+                    &format!("the entries of {}", name(node)),
+                    &format!("be of terms {}", join_with_and(&terms)),
+                ),
             }
         }
         Fact::Members { node, members: None } => of(node, "be changing the members"),
         Fact::Members { node, members: Some(members) } => {
             let members: Vec<_> = members.iter().map(name).collect();
-            must(&format!("the members that {} knows", name(node)), &format!("be {}", list(&members)))
+            must(
+                &format!("the members that {} knows", name(node)),
+                &format!("be {}", join_with_and(&members)),
+            )
         }
         Fact::EqualLogs => must("all logs", "be equal"),
         Fact::Flight { flights, held } => {
@@ -96,12 +101,4 @@ fn clause(fact: &Fact, not: bool, name: &dyn Fn(&Word) -> String) -> Option<Stri
         Fact::OutputEquals => must("the output", "equal that of a run without a cluster"),
         Fact::AllHold => must("all properties", "hold"),
     })
-}
-
-/// Joins words as in a sentence: `S1, S2 and S3`.
-fn list(words: &[String]) -> String {
-    match words {
-        [first @ .., last] if !first.is_empty() => format!("{} and {last}", first.join(", ")),
-        words => words.concat(),
-    }
 }

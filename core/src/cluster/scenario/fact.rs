@@ -9,7 +9,7 @@ use crate::cluster::quorum::{Quorum, durable};
 use crate::cluster::roster::{Roster, coordinator, in_charge, leader, server};
 use crate::cluster::watch::Watch;
 use crate::node::NodeId;
-use crate::protocols::kv::ServerView;
+use crate::protocols::kv::{Clerk, ClerkView, ServerView};
 use crate::protocols::mapreduce::{JobView, Stage, Task, TaskState};
 use crate::protocols::raft::members::Members;
 use crate::protocols::raft::{self, Role};
@@ -287,26 +287,16 @@ impl Scene<'_> {
                 let shown = view.and_then(|view| view.show(Names(&names)));
                 shown.is_some_and(|shown| shown.role == *role)
             }
-            Fact::Waits(client) => match self.world.view((self.resolve)(client)?) {
-                Some(View::Client(view)) => view.pending.is_some(),
-                _ => return Err(format!("{} is not a running client", client.0)),
-            },
-            Fact::Holds { client, lock } => match self.world.view((self.resolve)(client)?) {
-                Some(View::Client(view)) => {
-                    view.locks.iter().any(|one| one.key.as_str() == *lock && one.is_held())
-                }
-                _ => return Err(format!("{} is not a running client", client.0)),
-            },
-            Fact::Answer { client, answer } => match self.world.view((self.resolve)(client)?) {
+            Fact::Waits(client) => self.client(client)?.pending.is_some(),
+            Fact::Holds { client, lock } => {
+                self.client(client)?.locks.iter().any(|one| one.key.as_str() == *lock && one.is_held())
+            }
+            Fact::Answer { client, answer } => {
+                let view = self.client(client)?;
                 // The operations that a client sends by itself to take a lock do not count as waiting.
-                Some(View::Client(view))
-                    if view.pending.is_some() && !view.locks.iter().any(|lock| lock.asked) =>
-                {
-                    false
-                }
-                Some(View::Client(_)) => self.was_answered(client, answer),
-                _ => return Err(format!("{} is not a running client", client.0)),
-            },
+                let waits = view.pending.is_some() && !view.locks.iter().any(|lock| lock.asked);
+                !waits && self.was_answered(client, answer)
+            }
             Fact::BusyWorker => busy_worker(self.world).is_some(),
             Fact::Reissued => self.job().is_some_and(|job| job.reissued > 0),
             Fact::MapsDone(count) => self.job().is_some_and(|job| job.maps_completed == *count),
@@ -326,8 +316,7 @@ impl Scene<'_> {
 
     /// Returns true if this is the last answer that the client received, even if it now waits for another one.
     pub(super) fn was_answered(&self, client: &Word, answer: &str) -> bool {
-        let view = (self.resolve)(client).ok().and_then(|client| self.world.view(client));
-        let Some(View::Client(view)) = view else { return false };
+        let Ok(view) = self.client(client) else { return false };
         view.history
             .recent()
             .last()
@@ -423,6 +412,12 @@ impl Scene<'_> {
             Some(_) => Err(format!("{} is not a server", word.0)),
             None => Ok(None),
         }
+    }
+
+    /// Returns the view of the named client. Fails while it is down.
+    fn client(&self, word: &Word) -> Result<&ClerkView, String> {
+        let view = self.world.view((self.resolve)(word)?).and_then(View::of::<Clerk>);
+        view.ok_or_else(|| format!("{} is not a running client", word.0))
     }
 
     /// Returns the latest job of the coordinator in charge.

@@ -4,7 +4,7 @@ use super::tell;
 use crate::check::Violation;
 use crate::cluster::member::Member;
 use crate::cluster::member::client;
-use crate::cluster::member::words::upper;
+use crate::cluster::member::words::{join_with_and, upper};
 use crate::cluster::quorum::Quorum;
 use crate::cluster::roster::{Roster, coordinator, in_charge, leader, server};
 use crate::cluster::watch::Watch;
@@ -97,10 +97,7 @@ impl<'a> Moment<'a> {
     /// Joins the names of nodes: `S1, S2 and S3`.
     pub(super) fn names(&self, nodes: &[NodeId]) -> String {
         let names: Vec<String> = nodes.iter().map(|&node| self.name(node)).collect();
-        match &names[..] {
-            [first @ .., last] if !first.is_empty() => format!("{} and {last}", first.join(", ")),
-            names => names.concat(),
-        }
+        join_with_and(&names)
     }
 
     /// Returns a server's current term; 0 while it is down.

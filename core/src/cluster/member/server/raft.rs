@@ -8,8 +8,9 @@ use crate::protocols::kv::{self, Command, Server, ServerView};
 pub(super) use crate::protocols::raft::Note;
 use crate::protocols::raft::{Appended, Message, Received, Role, Timer, Vote};
 use alloc::format;
-use alloc::string::String;
+use alloc::string::{String, ToString as _};
 use alloc::vec::Vec;
+use core::fmt::Display;
 
 /// Formats a message in one line, with its fields.
 pub fn describe(message: &Message<Command>) -> String {
@@ -454,32 +455,23 @@ fn common(before: &ServerView, after: &ServerView) -> u64 {
 pub(super) fn changes(before: &ServerView, after: &ServerView, names: Names) -> Vec<String> {
     let (old, new) = (&before.raft, &after.raft);
     let mut changes = Vec::new();
-    let mut changed = |what: &str, from: String, to: String| {
-        if from != to {
+    let mut changed = |what: &str, from: &dyn Display, to: &dyn Display| {
+        if from.to_string() != to.to_string() {
             changes.push(format!("{what} {from} → {to}"));
         }
     };
-    changed("role", role(&old.role).into(), role(&new.role).into());
-    changed("currentTerm", format!("{}", old.current_term), format!("{}", new.current_term));
-    changed("votedFor", names.maybe(old.voted_for), names.maybe(new.voted_for));
-    let base = |log: &crate::protocols::raft::Log<Command>| format!("{}", log.base_index());
-    changed("snapshot to", base(&old.log), base(&new.log));
-    changed("last log index", format!("{}", old.log.last_index()), format!("{}", new.log.last_index()));
-    changed("commitIndex", format!("{}", old.commit_index), format!("{}", new.commit_index));
-    changed("lastApplied", format!("{}", old.last_applied), format!("{}", new.last_applied));
+    changed("role", &role(&old.role), &role(&new.role));
+    changed("currentTerm", &old.current_term, &new.current_term);
+    changed("votedFor", &names.maybe(old.voted_for), &names.maybe(new.voted_for));
+    changed("snapshot to", &old.log.base_index(), &new.log.base_index());
+    changed("last log index", &old.log.last_index(), &new.log.last_index());
+    changed("commitIndex", &old.commit_index, &new.commit_index);
+    changed("lastApplied", &old.last_applied, &new.last_applied);
     if let (Role::Leader { progress: was }, Role::Leader { progress: is }) = (&old.role, &new.role) {
         for ((peer, was), (_, is)) in was.iter().zip(is.iter()) {
             let peer = names.of(*peer);
-            changed(
-                &format!("nextIndex[{peer}]"),
-                format!("{}", was.next_index),
-                format!("{}", is.next_index),
-            );
-            changed(
-                &format!("matchIndex[{peer}]"),
-                format!("{}", was.match_index),
-                format!("{}", is.match_index),
-            );
+            changed(&format!("nextIndex[{peer}]"), &was.next_index, &is.next_index);
+            changed(&format!("matchIndex[{peer}]"), &was.match_index, &is.match_index);
         }
     }
     changes

@@ -19,7 +19,7 @@ thread_local! {
 /// Returns a new engine for a run, with its own cache of answers.
 #[must_use]
 pub fn engine() -> Engine {
-    Engine::new(Rc::new(Foreign))
+    Engine::new(Rc::new(JsInterpreter))
 }
 
 /// Sets the interpreter that runs use for user code: a function that takes a request as JSON and returns the answer as JSON.
@@ -33,34 +33,34 @@ pub fn set_interpreter(
 }
 
 /// Forwards each call to the JavaScript function that [`set_interpreter`] set last.
-struct Foreign;
+struct JsInterpreter;
 
 #[derive(Serialize)]
-struct Asked<'a> {
+struct Request<'a> {
     code: &'a str,
     call: &'a Call<'a>,
 }
 
 #[derive(Deserialize)]
 #[serde(rename_all = "kebab-case")]
-enum Answered {
+enum Response {
     Ok(Answer),
     Failed(Failure),
 }
 
-impl Interpreter for Foreign {
+impl Interpreter for JsInterpreter {
     fn run(&self, code: &str, call: &Call<'_>) -> Result<Answer, Failure> {
-        let asked =
-            serde_json::to_string(&Asked { code, call }).map_err(|error| broken(&error.to_string()))?;
-        let run = INTERPRETER.with_borrow(Option::clone).ok_or_else(|| broken("it is not loaded"))?;
-        let answer = match run.call1(&JsValue::NULL, &JsValue::from_str(&asked)) {
+        let request = serde_json::to_string(&Request { code, call })
+            .map_err(|error| unavailable(&error.to_string()))?;
+        let run = INTERPRETER.with_borrow(Option::clone).ok_or_else(|| unavailable("it is not loaded"))?;
+        let answer = match run.call1(&JsValue::NULL, &JsValue::from_str(&request)) {
             Err(error) if is_trap(&error) => throw_val(error),
             answer => answer.ok().and_then(|answer| answer.as_string()),
         };
-        let answer = answer.ok_or_else(|| broken("it did not answer"))?;
-        match json::read(&answer).map_err(|error| broken(&error.to_string()))? {
-            Answered::Ok(answer) => Ok(answer),
-            Answered::Failed(failure) => Err(failure),
+        let answer = answer.ok_or_else(|| unavailable("it did not answer"))?;
+        match json::read(&answer).map_err(|error| unavailable(&error.to_string()))? {
+            Response::Ok(answer) => Ok(answer),
+            Response::Failed(failure) => Err(failure),
         }
     }
 }
@@ -77,6 +77,6 @@ fn is_trap(error: &JsValue) -> bool {
 }
 
 /// Returns the failure for an interpreter that is missing or does not answer properly.
-fn broken(why: &str) -> Failure {
+fn unavailable(why: &str) -> Failure {
     Failure::new(FailureKind::Unavailable, format!("the interpreter cannot be used: {why}"))
 }

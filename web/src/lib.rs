@@ -25,7 +25,7 @@ pub mod rules;
 mod input;
 mod crossing;
 mod engine;
-mod seat;
+mod guest;
 pub mod jobs;
 mod error;
 mod clock;
@@ -33,8 +33,8 @@ mod memory;
 mod trap;
 
 pub use engine::{engine, set_interpreter};
+pub use guest::set_guest;
 pub use playground::{Playground, fresh_seed};
-pub use seat::seat;
 
 use wasm_bindgen::prelude::wasm_bindgen;
 

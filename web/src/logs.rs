@@ -78,7 +78,7 @@ pub(crate) fn logs(run: &Run, from: u64, count: u64) -> Vec<LogRow> {
     let names = Names(&name);
     let row = |server: NodeId| {
         let state = durable(world, server);
-        let (disk, is_hosted) =
+        let (disk, is_guest) =
             (state.map_or(&none, |state| &state.log), state.is_some_and(HardState::is_hosted));
         let (log, commit_index, last_applied) = match world.view(server) {
             Some(View::Server(view)) => (&view.raft.log, view.raft.commit_index, view.last_applied),
@@ -90,7 +90,7 @@ pub(crate) fn logs(run: &Run, from: u64, count: u64) -> Vec<LogRow> {
             last_index: log.last_index(),
             commit_index,
             last_applied,
-            durable_index: if is_hosted { log.last_index() } else { log.agreed(disk) },
+            durable_index: if is_guest { log.last_index() } else { log.agreed(disk) },
             entries: log.range(after, upto).into_iter().map(|link| entry(link, names)).collect(),
             lost: losses.of(server).and_then(|loss| {
                 let gone = loss.log.range(log.agreed(&loss.log).max(after), upto);

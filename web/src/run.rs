@@ -2,9 +2,9 @@
 
 use crate::engine::engine;
 use crate::error::Mistake;
+use crate::guest::current_guest;
 use crate::job::JobInput;
 use crate::moment::{Moment, Progress};
-use crate::seat::seated;
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::tell::tell;
 use splitbrain::cluster::{Act, Config, Watch};
@@ -36,7 +36,7 @@ impl Run {
     /// Creates a new run.
     pub fn open(mut config: Config) -> Result<Run, Mistake> {
         config.engine = engine();
-        config.guests = seated();
+        config.guests = current_guest();
         Ok(Run::of(Timeline::open(config)?, BTreeSet::new()))
     }
 
@@ -49,7 +49,7 @@ impl Run {
         if programs || !script.acts.iter().any(|recorded| holds_program(&recorded.act)) {
             script.config.engine = engine();
         }
-        script.config.guests = seated();
+        script.config.guests = current_guest();
         let bundled = resolve(&mut script, texts)?;
         Ok(Run::of(Timeline::from_script(script)?, bundled))
     }

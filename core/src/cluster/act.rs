@@ -4,7 +4,7 @@
 
 use super::config::{Config, is_default};
 use super::member::{self, Kind, Member, MemberConfig, View};
-pub use super::mit::Course;
+pub use super::mit::MitNetwork;
 use super::roster::in_charge;
 use super::rules::{AllRules, AnyRule};
 use super::tester;
@@ -22,6 +22,9 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec;
 use alloc::vec::Vec;
+
+/// The earlier name of [`MitNetwork`].
+pub use MitNetwork as Course;
 
 tagged! {
     /// One thing that a user does to a cluster.
@@ -86,7 +89,7 @@ tagged! {
         /// A node gets a request that is specific to its kind. `what` is a name from [`Kind::asks`].
         Ask "ask" { node: NodeId, what: String }
         /// All links take on a mode of the network of MIT's tests.
-        Network "network" { mode: Course }
+        Network "network" { mode: MitNetwork }
         /// A MapReduce job is submitted.
         Submit "submit" { job: Job }
         /// A rule is switched on or off, on every node.

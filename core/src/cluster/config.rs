@@ -6,7 +6,7 @@ use crate::protocols::kv::Guests;
 use crate::protocols::kv::server::{Host, Reads};
 use crate::protocols::kv::store::Service;
 use crate::protocols::mapreduce::{Disks, Engine};
-use crate::protocols::raft::guest::Seating;
+use crate::protocols::raft::guest::GuestOptions;
 use crate::sim::{Quality, Settings};
 use alloc::collections::BTreeMap;
 use alloc::format;
@@ -76,8 +76,8 @@ pub struct Config {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub program: Option<Program>,
     /// The options with which the guest is run.
-    #[serde(skip_serializing_if = "Seating::is_default")]
-    pub seating: Seating,
+    #[serde(skip_serializing_if = "GuestOptions::is_default")]
+    pub seating: GuestOptions,
     /// The names of rules that are off from the beginning.
     pub without: Vec<String>,
     /// Runs the MapReduce programs that users write. The caller who opens the run supplies it; it is not saved with the run.
@@ -127,7 +127,7 @@ impl Default for Config {
             coordinator: Coordination::Plain,
             host: Host::Service,
             program: None,
-            seating: Seating::default(),
+            seating: GuestOptions::default(),
             without: Vec::new(),
             engine: Engine::default(),
             guests: None,

@@ -6,7 +6,7 @@ use super::quorum::Quorum;
 use super::roster::{Roster, leader, server};
 use crate::check::{Moment, goroutines};
 use crate::node::{Effect, NodeId};
-use crate::protocols::kv::{self, seat::Guest};
+use crate::protocols::kv::{self, guest::Guest};
 use crate::protocols::raft;
 use crate::protocols::raft::guest::{Call, Sort};
 use crate::sim::{Deed, World};

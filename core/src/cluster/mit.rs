@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 /// A mode of the network of MIT's tests. That network treats requests and replies differently.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Course {
+pub enum MitNetwork {
     /// No message is lost. MIT's network has no latency; here a message takes up to 2 ms, so that the page can show it.
     Reliable,
     /// A request takes up to 26 ms more, and one message in ten is lost.
@@ -17,15 +17,15 @@ pub enum Course {
     Reordering,
 }
 
-impl Course {
+impl MitNetwork {
     /// Returns the quality that every link has in this mode.
     ///
     /// Links are slower for a guest, a user's own Raft, which needs a millisecond for each message. With equally fast links, clients
     /// that wait for each other would agree on thousands of commands where MIT's tests see hundreds.
-    pub(super) fn quality(self, is_program: bool) -> Quality {
-        let hop = (Span::ZERO, Span::millis(if is_program { 12 } else { 2 }));
-        let reliable = self == Course::Reliable;
-        let held = if self == Course::Reordering { Ratio { of: 2, out_of: 3 } } else { Ratio::NEVER };
+    pub(super) fn quality(self, has_guest: bool) -> Quality {
+        let hop = (Span::ZERO, Span::millis(if has_guest { 12 } else { 2 }));
+        let reliable = self == MitNetwork::Reliable;
+        let held = if self == MitNetwork::Reordering { Ratio { of: 2, out_of: 3 } } else { Ratio::NEVER };
         let long_delay = (Span::millis(200), Span::millis(2_199));
         Quality {
             latency: if reliable { hop } else { (Span::ZERO, Span::millis(26)) },

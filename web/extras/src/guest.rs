@@ -70,7 +70,7 @@ thread_local! {
 #[wasm_bindgen(js_name = setGuestProgram)]
 pub fn set_guest_program(hash: String, program: GuestProgram) {
     PROGRAM.set(Some((hash, program)));
-    splitbrain_web::seat(guests(true));
+    splitbrain_web::set_guest(guests(true));
 }
 
 /// Returns what runs the program that is set now. If `rewinds` is false, it only ever goes forward.

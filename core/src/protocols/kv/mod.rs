@@ -36,9 +36,9 @@ pub mod session;
 pub mod state_machine;
 pub mod message;
 pub mod snapshot;
-pub mod seat;
+pub mod guest;
 mod rsm;
-mod hosted;
+mod wasm_guest;
 pub mod server;
 pub mod clerk;
 pub mod lock;
@@ -49,16 +49,20 @@ pub mod note;
 pub mod rules;
 
 pub use clerk::Clerk;
+pub use guest::Guests;
 pub use load::Mix;
 pub use message::Message;
 pub use note::Note;
 pub use rules::{Rule, Rules};
-pub use seat::Guests;
 pub use server::{Reads, Server};
 pub use session::{Command, Session};
 pub use store::{Op, Reply, Service, Store};
 pub use text::Text;
 pub use view::{ClerkView, ServerView};
+
+/// The earlier name of [`guest`].
+#[doc(no_inline)]
+pub use guest as seat;
 
 #[cfg(test)]
 mod tests;

@@ -4,10 +4,10 @@
 //! committed. Only then, and only if the log kept it at its place, the client gets the result. Raft's messages, writes and
 //! timers become effects of the server. Raft's outputs do not leave the server, because they are used here at once.
 
+use super::guest::AnyRaft;
 use super::message::{Message, Outcome};
 use super::note::Note;
 use super::rules::{Rule, Rules};
-use super::seat::Seat;
 use super::server::{Config, Host, Server};
 use super::session::{Command, Session};
 use super::snapshot;
@@ -26,13 +26,13 @@ use alloc::vec::Vec;
 /// A state machine that Raft replicates.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Rsm {
-    raft: Seat,
+    raft: AnyRaft,
     executor: Executor,
 }
 
 impl Rsm {
     pub(super) fn boot(config: &Config, durable: &Files<Server>) -> Rsm {
-        let raft = Seat::boot(&config.raft, config.guests.as_ref(), durable);
+        let raft = AnyRaft::boot(&config.raft, config.guests.as_ref(), durable);
         let is_service = config.host == Host::Service;
         let restores = is_service && config.rules.has(Rule::RestoreBeforeDelivery);
         let snapshot = raft.snapshot().filter(|_| restores);
@@ -63,7 +63,7 @@ impl Rsm {
     }
 
     /// Returns its Raft.
-    pub(super) fn raft(&self) -> &Seat {
+    pub(super) fn raft(&self) -> &AnyRaft {
         &self.raft
     }
 
@@ -205,7 +205,7 @@ impl Executor {
     /// Returns a snapshot request if Raft's state is near its size limit. The snapshot holds the state machine after
     /// exactly the last applied command. It must also save at least half of the limit. While nothing is committed, the
     /// log can grow beyond any limit, and a snapshot would not shorten it.
-    fn snapshot_due(&self, raft: &Seat) -> Option<raft::Request<Command>> {
+    fn snapshot_due(&self, raft: &AnyRaft) -> Option<raft::Request<Command>> {
         let takes = self.host == Host::Service && self.rules.has(Rule::SnapshotNearLimit);
         let limit = self.max_raft_state.filter(|_| takes)?;
         let near = limit - limit / 8;

@@ -1,11 +1,11 @@
 //! A server of the key/value service. It decides what becomes of a client's request: an answer at once, a read of its own
 //! store, or a command that its replicated state machine (`rsm`) executes.
 
+use super::guest::{AnyRaft, Guest, Guests};
 use super::message::{Message, Outcome};
 use super::note::Note;
 use super::rsm::{Rsm, answer};
 use super::rules::{Rule, Rules};
-use super::seat::{Guest, Guests, Seat};
 use super::session::Command;
 use super::state_machine::Executed;
 use super::store::{Op, Service};
@@ -116,7 +116,7 @@ impl Node for Server {
 impl Server {
     /// Returns the user's program, if this server runs one.
     pub fn guest(&self) -> Option<&dyn Guest> {
-        if let Seat::Guest(guest) = self.rsm.raft() { Some(&**guest) } else { None }
+        if let AnyRaft::Guest(guest) = self.rsm.raft() { Some(&**guest) } else { None }
     }
 
     /// Handles a client's request. If the command has been executed already, this server answers at once, even if it

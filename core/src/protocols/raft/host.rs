@@ -203,13 +203,13 @@ pub enum File {
 }
 
 /// The chain hash of the snapshot in a state that a user's program has saved.
-pub(super) const HOSTED: u64 = u64::MAX;
+pub(super) const SAVED_BY_GUEST: u64 = u64::MAX;
 
 impl<C: Command> HardState<C> {
     /// Returns true if a user's program saved this state. Only the program can read what it saved, so the other fields are what it
     /// had in memory then.
     pub fn is_hosted(&self) -> bool {
-        self.snapshot.as_ref().is_some_and(|snapshot| snapshot.chain == HOSTED)
+        self.snapshot.as_ref().is_some_and(|snapshot| snapshot.chain == SAVED_BY_GUEST)
     }
 }
 

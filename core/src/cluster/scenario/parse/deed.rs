@@ -6,7 +6,7 @@ use super::words::{ends, flights, nodes, number, range, span, split, switch, wor
 use crate::base::json;
 use crate::base::tagged::Tagged as _;
 use crate::base::time::Span;
-use crate::cluster::act::{Act, Course};
+use crate::cluster::act::{Act, MitNetwork};
 use crate::cluster::rules::AnyRule;
 use crate::cluster::scenario::{Change, Deed, NodeDeed};
 use crate::node::NodeId;
@@ -100,9 +100,9 @@ pub(in crate::cluster::scenario) const DEEDS: &[Form<Reader<Deed>>] = &[
         "the network of the course's labs; also `reliable` and `reordering`",
         |rest| {
             let mode = match rest {
-                "reliable" => Course::Reliable,
-                "unreliable" => Course::Unreliable,
-                "reordering" => Course::Reordering,
+                "reliable" => MitNetwork::Reliable,
+                "unreliable" => MitNetwork::Unreliable,
+                "reordering" => MitNetwork::Reordering,
                 _ => {
                     let why =
                         format!("the course's network is reliable, unreliable or reordering, not `{rest}`");

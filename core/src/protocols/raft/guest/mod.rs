@@ -22,7 +22,12 @@ mod seen;
 pub use call::{Call, Sort};
 pub use machines::Program;
 
-use super::host::{Config, File, HOSTED, HardState, Output, Request, Timer};
+/// The earlier name of [`GuestOptions`].
+pub use GuestOptions as Seating;
+/// The earlier name of [`WasmGuest`].
+pub use WasmGuest as Hosted;
+
+use super::host::{Config, File, HardState, Output, Request, SAVED_BY_GUEST, Timer};
 use super::log::{Command, Index, Log, Term};
 use super::message::Message;
 use super::node::Raft;
@@ -40,11 +45,11 @@ use process::Process;
 use record::{Record, deed, encode, event};
 use serde::{Deserialize, Serialize};
 
-/// The options with which a guest is run. The default is for saved runs that have no options; new runs use [`Seating::new`].
+/// The options with which a guest is run. The default is for saved runs that have no options; new runs use [`GuestOptions::new`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 #[non_exhaustive]
-pub struct Seating {
+pub struct GuestOptions {
     /// True if the dates of the servers differ by about an hour each. Students seed their generator with the date in seconds. In MIT's
     /// tests all servers share one generator; here equal dates would give all of them the same election time-outs.
     pub dates_apart: bool,
@@ -52,21 +57,21 @@ pub struct Seating {
     pub snapshots_between: bool,
 }
 
-impl Seating {
+impl GuestOptions {
     /// Returns the options for a new run. `snapshots` is true if the service takes snapshots.
-    pub fn new(snapshots: bool) -> Seating {
-        Seating { dates_apart: true, snapshots_between: snapshots }
+    pub fn new(snapshots: bool) -> GuestOptions {
+        GuestOptions { dates_apart: true, snapshots_between: snapshots }
     }
 
     /// Returns true for the default options, which a saved run omits.
     pub fn is_default(&self) -> bool {
-        *self == Seating::default()
+        *self == GuestOptions::default()
     }
 }
 
 /// One server's instance of a guest that is compiled to WebAssembly.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Hosted<C: Command> {
+pub struct WasmGuest<C: Command> {
     id: NodeId,
     /// The seed of the run, from which the seed of each process is derived.
     seed: u64,
@@ -85,7 +90,7 @@ pub struct Hosted<C: Command> {
     handles: i64,
     /// The indexes that it gave to commands, with their terms, as long as they are not applied.
     started: Vec<(Index, Term)>,
-    pub(crate) seating: Seating,
+    pub(crate) options: GuestOptions,
     /// The last two texts that it printed, each with the hash of the process after it. A step has at most two events.
     pub(crate) printed: Vec<(u64, Rc<str>)>,
 }
@@ -129,14 +134,14 @@ fn unwrapped(bytes: &Bytes) -> Option<Snapshot> {
     Some(Snapshot { index, term: Term(0), chain: 0, members: None, data: bytes.slice(8, bytes.len()) })
 }
 
-impl<C: Command> Hosted<C> {
+impl<C: Command> WasmGuest<C> {
     /// Creates the instance from the state on its disk. The program begins to run at [`Input::Start`].
     pub(crate) fn boot(
         config: &Config,
         program: &Program,
         seed: u64,
         durable: Option<&HardState<C>>,
-    ) -> Hosted<C> {
+    ) -> WasmGuest<C> {
         let file = durable.and_then(|state| state.snapshot.as_ref());
         let saved = file.map(|file| Saved::of(&file.data)).unwrap_or_default();
         let snapshot = saved.snapshot();
@@ -150,7 +155,7 @@ impl<C: Command> Hosted<C> {
             last_applied: base,
             ..View::default()
         };
-        Hosted {
+        WasmGuest {
             id: config.id,
             seed,
             peers: config.peers.clone(),
@@ -162,7 +167,7 @@ impl<C: Command> Hosted<C> {
             open: Vec::new(),
             handles: 0,
             started: Vec::new(),
-            seating: Seating::default(),
+            options: GuestOptions::default(),
             printed: Vec::new(),
         }
     }
@@ -248,12 +253,12 @@ impl<C: Command> Hosted<C> {
     fn start(&mut self, at: Time) -> Bytes {
         let seed = fingerprint(&(self.seed, self.id, at)) as u32;
         (self.process, self.life) = (Process::new(self.process.program(), seed), seed.into());
-        if !self.seating.is_default() {
+        if !self.options.is_default() {
             const HOUR: u64 = 3_600_000_000;
             let ahead = u64::from(self.id.0) * HOUR + fingerprint(&(self.seed, self.id)) % (HOUR / 2);
-            let ahead = if self.seating.dates_apart { ahead as i64 } else { 0 };
+            let ahead = if self.options.dates_apart { ahead as i64 } else { 0 };
             self.process
-                .feed(at, encode(event::SEAT, [ahead, self.seating.snapshots_between.into(), 0], &[]));
+                .feed(at, encode(event::OPTIONS, [ahead, self.options.snapshots_between.into(), 0], &[]));
         }
         let Saved { state, snapshot } = &self.saved;
         let numbers = [i64::from(self.id.0), self.peers.len() as i64, state.len() as i64];
@@ -321,7 +326,7 @@ impl<C: Command> Hosted<C> {
                 let file = Snapshot {
                     index: log.base_index(),
                     term: Term(0),
-                    chain: HOSTED,
+                    chain: SAVED_BY_GUEST,
                     members: None,
                     data: self.saved.file(),
                 };

@@ -37,7 +37,7 @@ pub(super) mod event {
     /// Say what your state is, and where each goroutine stands. Only copies are asked.
     pub(crate) const TELL: u8 = 6;
     /// For the Go runtime, before the start: the date is `a` microseconds ahead, and snapshots come between two commands if `b` is 1.
-    pub(crate) const SEAT: u8 = 200;
+    pub(crate) const OPTIONS: u8 = 200;
 }
 
 /// The operations that a guest sends to the engine. Those from 200 on come from its Go runtime.

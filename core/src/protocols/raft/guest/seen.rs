@@ -1,6 +1,6 @@
 //! Builds a guest's view from its answers to `GetState`, from its messages, and from the fields of its memory.
 
-use super::Hosted;
+use super::WasmGuest;
 use super::call::{Call, Sort};
 use super::record::{Record, deed};
 use crate::node::NodeId;
@@ -24,7 +24,7 @@ impl Sort {
     }
 }
 
-impl<C: Command> Hosted<C> {
+impl<C: Command> WasmGuest<C> {
     /// Updates the leader and the votes in the view from a message that arrived.
     pub(super) fn heard(&mut self, from: NodeId, call: &Call) {
         if call.sort.is_leaders() && call.term >= self.view.current_term {

@@ -1,10 +1,10 @@
 //! Implements the traits of [`super::guest`] for a guest that is compiled to WebAssembly. The traits document the methods.
 
-use super::seat::{Guest, Program};
+use super::guest::{Guest, Program};
 use super::session::Command;
 use crate::base::time::Time;
 use crate::node::{Effect, Input};
-use crate::protocols::raft::guest::{self, Hosted, Seating};
+use crate::protocols::raft::guest::{self, GuestOptions, WasmGuest};
 use crate::protocols::raft::{Config, HardState, Raft, View};
 use alloc::boxed::Box;
 use alloc::rc::Rc;
@@ -17,11 +17,11 @@ impl Program for guest::Program {
     }
 
     fn boot(&self, config: &Config, seed: u64, durable: Option<&HardState<Command>>) -> Box<dyn Guest> {
-        Box::new(Hosted::boot(config, self, seed, durable))
+        Box::new(WasmGuest::boot(config, self, seed, durable))
     }
 }
 
-impl Guest for Hosted<Command> {
+impl Guest for WasmGuest<Command> {
     fn handle(&mut self, at: Time, input: Input<Raft<Command>>, out: &mut Vec<Effect<Raft<Command>>>) {
         self.handle(at, input, out);
     }
@@ -38,8 +38,8 @@ impl Guest for Hosted<Command> {
         self.tell(at)
     }
 
-    fn seat(&mut self, seating: Seating) {
-        self.seating = seating;
+    fn seat(&mut self, options: GuestOptions) {
+        self.options = options;
     }
 
     fn printed(&self) -> &[(u64, Rc<str>)] {

@@ -6,7 +6,7 @@
 use super::session::Command;
 use crate::base::time::Time;
 use crate::node::{Effect, Files, Input, Node as _, NodeId, Outbox};
-use crate::protocols::raft::guest::Seating;
+use crate::protocols::raft::guest::GuestOptions;
 use crate::protocols::raft::log::Term;
 use crate::protocols::raft::{self, File, HardState, Raft, Role, Snapshot, View};
 use alloc::boxed::Box;
@@ -30,7 +30,7 @@ pub trait Guest: Debug {
     /// Returns a hash of the program and of all its inputs so far.
     fn chain(&self) -> u64;
     /// Sets the options with which the guest is run. It is called before the first input.
-    fn seat(&mut self, _seating: Seating) {}
+    fn seat(&mut self, _options: GuestOptions) {}
     /// Returns the last two texts that the guest printed, each with its [`chain`](Guest::chain) after printing.
     fn printed(&self) -> &[(u64, Rc<str>)] {
         &[]
@@ -50,13 +50,13 @@ pub trait Program {
 pub struct Guests {
     program: Rc<dyn Program>,
     seed: u64,
-    seating: Seating,
+    options: GuestOptions,
 }
 
 impl Guests {
     /// Uses this program, with seed 0 and the default options.
     pub fn new(program: Rc<dyn Program>) -> Guests {
-        Guests { program, seed: 0, seating: Seating::default() }
+        Guests { program, seed: 0, options: GuestOptions::default() }
     }
 
     /// Returns a copy with this seed.
@@ -67,8 +67,8 @@ impl Guests {
 
     /// Returns the same program with these options.
     #[must_use]
-    pub fn with_seating(self, seating: Seating) -> Guests {
-        Guests { seating, ..self }
+    pub fn with_seating(self, options: GuestOptions) -> Guests {
+        Guests { options, ..self }
     }
 
     /// Returns the hash of the program's file.
@@ -79,7 +79,7 @@ impl Guests {
 
 impl PartialEq for Guests {
     fn eq(&self, other: &Guests) -> bool {
-        (self.program(), self.seed, self.seating) == (other.program(), other.seed, other.seating)
+        (self.program(), self.seed, self.options) == (other.program(), other.seed, other.options)
     }
 }
 
@@ -108,27 +108,27 @@ impl Eq for dyn Guest {}
 /// The Raft that drives a server's state machine.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(clippy::large_enum_variant, reason = "nearly every server runs our Raft")]
-pub(super) enum Seat {
+pub(super) enum AnyRaft {
     /// This crate's Raft.
     Ours(Raft<Command>),
     /// A user's own Raft.
     Guest(Box<dyn Guest>),
 }
 
-impl Seat {
+impl AnyRaft {
     /// Creates the Raft at its first start and at every restart, like [`Node::boot`](crate::node::Node::boot).
     pub(super) fn boot(
         config: &raft::Config,
         guests: Option<&Guests>,
         durable: &Files<Raft<Command>>,
-    ) -> Seat {
+    ) -> AnyRaft {
         match guests {
-            Some(Guests { program, seed, seating }) => {
+            Some(Guests { program, seed, options }) => {
                 let mut guest = program.boot(config, *seed, durable.get(&File::State));
-                guest.seat(*seating);
-                Seat::Guest(guest)
+                guest.seat(*options);
+                AnyRaft::Guest(guest)
             }
-            None => Seat::Ours(Raft::boot(config, durable)),
+            None => AnyRaft::Ours(Raft::boot(config, durable)),
         }
     }
 
@@ -140,8 +140,8 @@ impl Seat {
         out: &mut impl Outbox<Raft<Command>>,
     ) {
         match self {
-            Seat::Ours(raft) => raft.handle(at, input, out),
-            Seat::Guest(guest) => {
+            AnyRaft::Ours(raft) => raft.handle(at, input, out),
+            AnyRaft::Guest(guest) => {
                 let mut effects = Vec::new();
                 guest.handle(at, input, &mut effects);
                 effects.into_iter().for_each(|effect| out.effect(effect));
@@ -152,16 +152,16 @@ impl Seat {
     /// Returns the state that checkers and the page see.
     pub(super) fn view(&self) -> View<Command> {
         match self {
-            Seat::Ours(raft) => raft.view(),
-            Seat::Guest(guest) => guest.view().clone(),
+            AnyRaft::Ours(raft) => raft.view(),
+            AnyRaft::Guest(guest) => guest.view().clone(),
         }
     }
 
     /// Returns the current term if this server is its leader.
     pub(super) fn leads(&self) -> Option<Term> {
         match self {
-            Seat::Ours(raft) => raft.leads(),
-            Seat::Guest(guest) => {
+            AnyRaft::Ours(raft) => raft.leads(),
+            AnyRaft::Guest(guest) => {
                 let view = guest.view();
                 matches!(view.role, Role::Leader { .. }).then_some(view.current_term)
             }
@@ -171,38 +171,38 @@ impl Seat {
     /// Returns the server that this server believes to be the leader of the current term.
     pub(super) fn leader(&self) -> Option<NodeId> {
         match self {
-            Seat::Ours(raft) => raft.leader(),
-            Seat::Guest(guest) => guest.view().leader,
+            AnyRaft::Ours(raft) => raft.leader(),
+            AnyRaft::Guest(guest) => guest.view().leader,
         }
     }
 
     /// Returns true if a leader can answer reads without adding them to the log. A guest cannot.
     pub(super) fn can_read(&self) -> bool {
-        matches!(self, Seat::Ours(raft) if raft.can_read())
+        matches!(self, AnyRaft::Ours(raft) if raft.can_read())
     }
 
     /// Returns the snapshot from which the host must restore its state machine after a boot.
     pub(super) fn snapshot(&self) -> Option<&Snapshot> {
         match self {
-            Seat::Ours(raft) => raft.snapshot(),
-            Seat::Guest(guest) => guest.view().snapshot.as_deref(),
+            AnyRaft::Ours(raft) => raft.snapshot(),
+            AnyRaft::Guest(guest) => guest.view().snapshot.as_deref(),
         }
     }
 
     /// Returns the size of the persistent state without the snapshot, in bytes.
     pub(super) fn state_size(&self) -> u64 {
         match self {
-            Seat::Ours(raft) => raft.state_size(),
-            Seat::Guest(guest) => guest.state_size(),
+            AnyRaft::Ours(raft) => raft.state_size(),
+            AnyRaft::Guest(guest) => guest.state_size(),
         }
     }
 
-    /// Returns the part of [`Seat::state_size`] that a snapshot of the applied entries would save, in bytes. For a guest it is taken
+    /// Returns the part of [`AnyRaft::state_size`] that a snapshot of the applied entries would save, in bytes. For a guest it is taken
     /// to be the whole size, if anything was applied since the last snapshot.
     pub(super) fn applied_size(&self) -> u64 {
         match self {
-            Seat::Ours(raft) => raft.applied_size(),
-            Seat::Guest(guest) => {
+            AnyRaft::Ours(raft) => raft.applied_size(),
+            AnyRaft::Guest(guest) => {
                 let view = guest.view();
                 let base = view.snapshot.as_ref().map_or(0, |snapshot| snapshot.index);
                 if view.last_applied > base { guest.state_size() } else { 0 }

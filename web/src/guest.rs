@@ -5,15 +5,15 @@ use splitbrain::protocols::kv::Guests;
 use std::cell::RefCell;
 
 thread_local! {
-    static SEATED: RefCell<Option<Guests>> = const { RefCell::new(None) };
+    static GUEST: RefCell<Option<Guests>> = const { RefCell::new(None) };
 }
 
 /// Sets the guest for the runs that are opened from now on.
-pub fn seat(guests: Option<Guests>) {
-    SEATED.set(guests);
+pub fn set_guest(guests: Option<Guests>) {
+    GUEST.set(guests);
 }
 
 /// Returns the guest that was set last.
-pub(crate) fn seated() -> Option<Guests> {
-    SEATED.with_borrow(Option::clone)
+pub(crate) fn current_guest() -> Option<Guests> {
+    GUEST.with_borrow(Option::clone)
 }

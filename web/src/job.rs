@@ -192,7 +192,7 @@ impl JobInput {
 
 /// Returns the job that is running, or the last job that ran.
 pub(crate) fn job(world: &World<Member>, watch: &Watch) -> Option<Job> {
-    let view = current(world, watch.roster())?;
+    let view = latest_job(world, watch.roster())?;
     let input = |map: u32| view.job.input(map).map_or_else(String::new, |input| input.name.to_string());
     let spec = view.job.spec();
     Some(Job {
@@ -245,7 +245,7 @@ pub(crate) fn worker(view: &WorkerView) -> Worker {
 }
 
 /// Returns the latest job of the coordinator in charge.
-pub(crate) fn current(world: &World<Member>, roster: Roster) -> Option<&JobView> {
+pub(crate) fn latest_job(world: &World<Member>, roster: Roster) -> Option<&JobView> {
     coordinator(world, in_charge(world, roster)?)?.job.as_ref()
 }
 

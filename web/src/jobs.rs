@@ -3,7 +3,7 @@
 use crate::crossing::{give, take, text, whole};
 use crate::engine::engine;
 use crate::error::Mistake;
-use crate::job::{self, current};
+use crate::job::{self, latest_job};
 use crate::moment::Micros;
 use crate::playground::{Answer, Playground};
 use crate::run::Run;
@@ -222,7 +222,7 @@ fn disk(world: &World<Member>, at: NodeId) -> Option<&StoreView> {
 /// Returns the output of the last job, or `None` if the job is not done.
 fn output(run: &Run) -> Option<JobOutput> {
     let (world, watch) = (run.timeline().world(), run.timeline().subject());
-    let view = current(world, watch.roster())?;
+    let view = latest_job(world, watch.roster())?;
     let equal = watch.output_is_equal(view.id)?;
     let Some(View::Store(store)) = world.view(watch.roster().store()?) else { return None };
     let files: Vec<OutputFile> = outputs(store, view).collect();

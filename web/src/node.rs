@@ -206,13 +206,13 @@ fn writes(world: &World<Member>, id: NodeId, names: Names<'_>) -> Vec<Write> {
         .map(|write| Write {
             started_at: write.issued_at.0,
             done_at: write.done_at.map(|at| at.0),
-            what: what(&write.batch, names),
+            what: describe_batch(&write.batch, names),
         })
         .collect()
 }
 
 /// Describes a batch of writes: the first one, and the number of the others.
-fn what(batch: &Batch<Member>, names: Names<'_>) -> String {
+fn describe_batch(batch: &Batch<Member>, names: Names<'_>) -> String {
     let first = batch.first().map_or_else(|| "nothing".to_owned(), |first| written(first, names));
     match batch.len().saturating_sub(1) {
         0 => first,

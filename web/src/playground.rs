@@ -19,7 +19,7 @@ use wasm_bindgen::{JsError, JsValue};
 pub(crate) type Answer = Result<JsValue, JsError>;
 
 /// The time limit for finding the causes of a step, in milliseconds.
-const SEARCH: f64 = 250.0;
+const WHY_BUDGET_MS: f64 = 250.0;
 
 /// A run of a simulated cluster. It can be stepped forward and back, changed by actions, inspected and branched.
 #[wasm_bindgen]
@@ -37,16 +37,16 @@ impl Playground {
 
 /// A text that a script may refer to by its hash.
 #[derive(Deserialize)]
-struct Known {
+struct KnownText {
     text: String,
 }
 
 /// Reads the optional list of texts that a script may refer to by their hashes.
-fn known(texts: &JsValue) -> Result<Vec<String>, JsError> {
+fn known_texts(texts: &JsValue) -> Result<Vec<String>, JsError> {
     if texts.is_undefined() {
         return Ok(Vec::new());
     }
-    let texts: Vec<Known> = take("a list of texts", texts)?;
+    let texts: Vec<KnownText> = take("a list of texts", texts)?;
     Ok(texts.into_iter().map(|known| known.text).collect())
 }
 
@@ -70,7 +70,7 @@ impl Playground {
         programs: bool,
     ) -> Result<Playground, JsError> {
         let json = text("a script", json)?;
-        Ok(Playground { run: Run::from_script(&json, known(texts)?, programs)? })
+        Ok(Playground { run: Run::from_script(&json, known_texts(texts)?, programs)? })
     }
 
     /// Returns the default config.
@@ -141,7 +141,7 @@ impl Playground {
         #[wasm_bindgen(unchecked_param_type = "string")] label: &JsValue,
     ) -> Answer {
         let (json, label) = (text("a script", json)?, text("a label", label)?);
-        Ok(give(&self.run.branch(&json, known(texts)?, label)?)?)
+        Ok(give(&self.run.branch(&json, known_texts(texts)?, label)?)?)
     }
 
     /// Returns all branches, oldest first.
@@ -208,7 +208,7 @@ impl Playground {
     #[wasm_bindgen(unchecked_return_type = "ToldStep[]")]
     pub fn why(&self, #[wasm_bindgen(unchecked_param_type = "number")] step: &JsValue) -> Answer {
         let step = whole("a step", step)?;
-        let deadline = Deadline::after(SEARCH);
+        let deadline = Deadline::after(WHY_BUDGET_MS);
         Ok(give(&told::why(&self.run, step, || deadline.is_ahead())?)?)
     }
 

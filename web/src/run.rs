@@ -22,11 +22,11 @@ pub struct Run {
     labels: Vec<String>,
     /// The hashes of the texts that are bundled with the page. A script contains only the hashes of these texts.
     bundled: BTreeSet<Hash>,
-    trip: Option<Trip>,
+    seeking: Option<Seek>,
 }
 
 /// A seek that may take several calls.
-struct Trip {
+struct Seek {
     to: Target,
     /// The time and step at which the seek began, to show its progress.
     from: (Time, u64),
@@ -61,7 +61,7 @@ impl Run {
         let config = self.timeline.config();
         (script.config.engine, script.config.guests) = (config.engine.clone(), config.guests.clone());
         self.bundled.extend(resolve(&mut script, texts)?);
-        self.trip = None;
+        self.seeking = None;
         self.timeline.branch(script)?;
         self.labels.push(label);
         Ok(self.now())
@@ -73,7 +73,7 @@ impl Run {
     }
 
     fn of(timeline: Timeline<Watch>, bundled: BTreeSet<Hash>) -> Run {
-        Run { timeline, labels: Vec::new(), bundled, trip: None }
+        Run { timeline, labels: Vec::new(), bundled, seeking: None }
     }
 
     /// Returns the timeline of the run.
@@ -119,14 +119,14 @@ impl Run {
         }
         let now = self.timeline.now();
         let behind = to.at < now.at || to.step.is_some_and(|step| step < now.step);
-        let from = match self.trip.take() {
-            Some(trip) if trip.to == to => trip.from,
+        let from = match self.seeking.take() {
+            Some(seeking) if seeking.to == to => seeking.from,
             _ if behind => (Time::ZERO, 0),
             _ => (now.at, now.step),
         };
         let done = self.timeline.seek(to, &mut keep_going);
         let thousandths = if done { 1_000 } else { self.thousandths(from, to) };
-        self.trip = (!done).then_some(Trip { to, from });
+        self.seeking = (!done).then_some(Seek { to, from });
         Ok(Progress { done, moment: self.now(), thousandths })
     }
 
@@ -144,7 +144,7 @@ impl Run {
     /// Does an action at the present moment. In the past, this creates a new branch.
     pub fn act(&mut self, act: Act) -> Result<Moment, Mistake> {
         self.timeline.act(act)?;
-        self.trip = None;
+        self.seeking = None;
         let branch = self.timeline.now().branch as usize;
         if branch > self.labels.len() {
             let told =
@@ -173,7 +173,7 @@ impl Run {
 
     /// Switches to the beginning of another branch.
     pub fn switch(&mut self, branch: u64) -> Result<(), Mistake> {
-        self.trip = None;
+        self.seeking = None;
         let known = self.timeline.branches().count();
         match u32::try_from(branch) {
             Ok(branch) => Ok(self.timeline.switch(branch)?),

@@ -161,7 +161,7 @@ pub(crate) fn server(view: &ServerView, durable: Option<&HardState<Command>>) ->
     let (role, votes, progress) = match &raft.role {
         raft::Role::Follower => (Role::Follower, Vec::new(), Vec::new()),
         raft::Role::Candidate { votes } => (Role::Candidate, ballots(votes), Vec::new()),
-        raft::Role::Leader { progress } => (Role::Leader, Vec::new(), known(progress)),
+        raft::Role::Leader { progress } => (Role::Leader, Vec::new(), follower_progress(progress)),
     };
     Server {
         role,
@@ -210,7 +210,7 @@ fn ballots(votes: &[(NodeId, Vote)]) -> Vec<Ballot> {
 }
 
 /// Converts a leader's records of its followers for the page.
-fn known(progress: &[(NodeId, raft::Progress)]) -> Vec<FollowerProgress> {
+fn follower_progress(progress: &[(NodeId, raft::Progress)]) -> Vec<FollowerProgress> {
     let known = |&(peer, progress): &(NodeId, raft::Progress)| FollowerProgress {
         peer,
         next_index: progress.next_index,

@@ -125,7 +125,7 @@ impl Act {
             )),
         };
         let one = |action: Action<Member>| Ok(vec![action]);
-        let asked = |op: Op| asked(op, config.service);
+        let checked = |op: Op| checked_request(op, config.service);
         let has_lock = |node, key: &Text| match world.view(node) {
             // The client may have a request for the lock in its queue.
             Some(View::Client(view)) => view.queued > 0 || view.locks.iter().any(|lock| lock.key == *key),
@@ -140,19 +140,19 @@ impl Act {
                 Err(format!("{} has no timer `election` running, because it leads", roster.name(node)))
             }
             Act::Fault(fault) => one(fault.into()),
-            Act::Get { client: node, key } => client(node, asked(Op::Get { key })?),
-            Act::Put { client: node, key, value } => client(node, asked(Op::Put { key, value })?),
-            Act::Append { client: node, key, value } => client(node, asked(Op::Append { key, value })?),
+            Act::Get { client: node, key } => client(node, checked(Op::Get { key })?),
+            Act::Put { client: node, key, value } => client(node, checked(Op::Put { key, value })?),
+            Act::Append { client: node, key, value } => client(node, checked(Op::Append { key, value })?),
             Act::Cas { client: node, key, expected, value } => {
-                client(node, asked(Op::Cas { key, expected, value })?)
+                client(node, checked(Op::Cas { key, expected, value })?)
             }
-            Act::Delete { client: node, key } => client(node, asked(Op::Delete { key })?),
+            Act::Delete { client: node, key } => client(node, checked(Op::Delete { key })?),
             Act::PutAt { client: node, key, value, version } => {
-                client(node, asked(Op::PutAt { key, value, version })?)
+                client(node, checked(Op::PutAt { key, value, version })?)
             }
             Act::Lock { client: node, key } => {
                 // A lock is a key, and is taken with a put that names a version.
-                asked(Op::PutAt { key: key.clone(), value: Text::default(), version: 0 })?;
+                checked(Op::PutAt { key: key.clone(), value: Text::default(), version: 0 })?;
                 client(node, Request::Lock { key })
             }
             Act::Unlock { client: node, key } if !has_lock(node, &key) => {
@@ -183,7 +183,7 @@ impl Act {
                 Err("this cluster has no tester: its clients ask the servers".into())
             }
             Act::Start { node, command } => {
-                fits_value(&command)?;
+                check_value(&command)?;
                 let request = raft::Request::Propose(kv::Command::of_tester(command));
                 one(Action::Call(node, member::Request::Server(request)))
             }
@@ -240,12 +240,12 @@ impl Act {
             }
             Act::Rule { rule, on } => {
                 let rules = AllRules::of(world).switched(AnyRule::named(&rule)?, on);
-                let told = world.ids().zip(config.members(&rules)).map(|(node, member)| {
+                let configs = world.ids().zip(config.members(&rules)).map(|(node, member)| {
                     let kept = world.config(node).map_or(100, MemberConfig::speed);
                     (node, member.at_speed(kept))
                 });
-                let news = told.filter(|(node, member)| world.config(*node) != Some(member));
-                Ok(news.map(|(node, member)| Action::Configure(node, member)).collect())
+                let changed = configs.filter(|(node, member)| world.config(*node) != Some(member));
+                Ok(changed.map(|(node, member)| Action::Configure(node, member)).collect())
             }
         }
     }
@@ -258,7 +258,7 @@ impl From<Fault> for Act {
 }
 
 /// Returns the client's request for an operation. Fails if the service does not support the operation, or a text is too long.
-fn asked(op: Op, service: Service) -> Result<Request, String> {
+fn checked_request(op: Op, service: Service) -> Result<Request, String> {
     match (service, &op) {
         (_, Op::Get { .. }) | (Service::Versions, Op::PutAt { .. }) => {}
         (Service::Versions, _) => {
@@ -269,16 +269,16 @@ fn asked(op: Op, service: Service) -> Result<Request, String> {
         }
         (Service::Sessions, _) => {}
     }
-    fits_key(op.key())?;
+    check_key(op.key())?;
     let expected = if let Op::Cas { expected, .. } = &op { expected.as_ref() } else { None };
     for text in op.value().into_iter().chain(expected) {
-        fits_value(text)?;
+        check_value(text)?;
     }
     Ok(Request::Do(op))
 }
 
 /// Fails if the key is empty or longer than the store allows.
-fn fits_key(key: &Text) -> Result<(), String> {
+fn check_key(key: &Text) -> Result<(), String> {
     match key.len() {
         0 => Err("a key must not be empty: give it at least one character".into()),
         len if len > kv::store::KEY_LIMIT => {
@@ -289,7 +289,7 @@ fn fits_key(key: &Text) -> Result<(), String> {
 }
 
 /// Fails if the value is longer than the store allows.
-fn fits_value(value: &Text) -> Result<(), String> {
+fn check_value(value: &Text) -> Result<(), String> {
     if value.len() > kv::store::VALUE_LIMIT {
         return Err(format!(
             "the value is {} bytes long: at most {} are kept",

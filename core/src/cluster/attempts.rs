@@ -85,26 +85,34 @@ impl Attempts {
     pub fn observe(&mut self, world: &World<Member>) {
         let step = world.last_step();
         if let Cause::Arrival { from, body: Message::MapReduce(message), .. } = &step.cause {
-            self.heard(*from, message);
+            self.observe_report(*from, message);
         }
         let Some(change) = &step.change else { return };
         match change.views() {
             (before, Some(View::Worker(after))) => {
                 let before = if let Some(View::Worker(view)) = before { Some(view) } else { None };
-                self.worker(step.at, change.node, before, Some(after));
+                self.observe_worker(step.at, change.node, before, Some(after));
             }
-            (Some(View::Worker(before)), None) => self.worker(step.at, change.node, Some(before), None),
+            (Some(View::Worker(before)), None) => {
+                self.observe_worker(step.at, change.node, Some(before), None)
+            }
             // A coordinator of an earlier epoch has been replaced, so its view is ignored.
             (_, Some(View::Coordinator(view))) if view.seat != Seat::Standby && view.epoch >= self.epoch => {
                 self.epoch = view.epoch;
-                self.coordinator(step.at, view)
+                self.observe_coordinator(step.at, view)
             }
             _ => {}
         }
     }
 
     /// Records that a worker ended an attempt, began one, or both. A view is none while the worker is down.
-    fn worker(&mut self, at: Time, worker: NodeId, before: Option<&WorkerView>, after: Option<&WorkerView>) {
+    fn observe_worker(
+        &mut self,
+        at: Time,
+        worker: NodeId,
+        before: Option<&WorkerView>,
+        after: Option<&WorkerView>,
+    ) {
         let attempt = |view: Option<&WorkerView>| {
             let run = view?.attempt.as_ref()?;
             Some((run.job, run.task, run.attempt, run.backup))
@@ -117,7 +125,7 @@ impl Attempts {
             && job == self.job
         {
             let reported = before.is_some_and(|view| view.doing == mapreduce::Doing::Reporting);
-            self.each_open(|attempt| {
+            self.update_open(|attempt| {
                 if (attempt.task, attempt.attempt, attempt.worker) == (task, number, worker) {
                     attempt.to = Some(at);
                     match (after, reported) {
@@ -149,7 +157,7 @@ impl Attempts {
     }
 
     /// Records the failure of an attempt, if this message to a coordinator reports one.
-    fn heard(&mut self, from: NodeId, message: &mapreduce::Message) {
+    fn observe_report(&mut self, from: NodeId, message: &mapreduce::Message) {
         let mapreduce::Message::Report { job, task, attempt: number, ending, .. } = message else { return };
         let (end, why) = match ending {
             Ending::Completed(_) => return,
@@ -157,7 +165,7 @@ impl Attempts {
             Ending::Unread { map, .. } => (End::Lost, format!("what map {map} has left could not be read")),
         };
         if *job == self.job {
-            self.each_open(|attempt| {
+            self.update_open(|attempt| {
                 if (attempt.task, attempt.attempt, attempt.worker) == (*task, *number, from) {
                     (attempt.end, attempt.why) = (end, why.clone());
                 }
@@ -166,13 +174,13 @@ impl Attempts {
     }
 
     /// Marks open attempts as committed, late or overdue, according to the view of the coordinator in charge.
-    fn coordinator(&mut self, at: Time, view: &CoordinatorView) {
+    fn observe_coordinator(&mut self, at: Time, view: &CoordinatorView) {
         let Some(job) = view.job.as_ref().filter(|job| job.id == self.job) else { return };
         if job.lost > self.lost {
             self.lost = job.lost;
-            self.look_for_the_lost(job);
+            self.mark_lost_outputs(job);
         }
-        self.each_open(|attempt| {
+        self.update_open(|attempt| {
             if attempt.end != End::Running {
                 return;
             }
@@ -201,7 +209,7 @@ impl Attempts {
     }
 
     /// Marks committed attempts as lost if their map task has to run again (§3.3).
-    fn look_for_the_lost(&mut self, job: &JobView) {
+    fn mark_lost_outputs(&mut self, job: &JobView) {
         let counts = |attempt: &Attempt| {
             let first = TaskState::Completed { worker: attempt.worker, attempt: attempt.attempt };
             job.task(attempt.task).is_some_and(|task| task.state == first)
@@ -219,7 +227,7 @@ impl Attempts {
 
     /// Applies `change` to each open attempt, and closes those that have both a result and an end time. The result can come first,
     /// because a coordinator accepts a report before the worker learns that.
-    fn each_open(&mut self, mut change: impl FnMut(&mut Attempt)) {
+    fn update_open(&mut self, mut change: impl FnMut(&mut Attempt)) {
         let mut closed = Vec::new();
         for (&number, ()) in self.open.iter() {
             let Some(known) = self.all.get(&number) else { continue };

@@ -159,22 +159,22 @@ impl Config {
 
     /// Checks that the settings are in range and fit together. The error says what is allowed.
     pub fn check(&self) -> Result<(), String> {
-        let most = |what: &str, n: u16, from: u16, to: u16| {
+        let in_range = |what: &str, n: u16, from: u16, to: u16| {
             if (from..=to).contains(&n) {
                 Ok(())
             } else {
                 Err(format!("a cluster cannot have {n} {what}: use {from} to {to}"))
             }
         };
-        most("servers", self.servers, u16::from(self.others.is_empty()), 101)?;
-        most(
+        in_range("servers", self.servers, u16::from(self.others.is_empty()), 101)?;
+        in_range(
             "spare servers",
             self.spares,
             0,
             if self.servers == 0 { 0 } else { 101 - self.servers.min(101) },
         )?;
-        most("clients", self.clients, 0, 32)?;
-        most("workers", self.workers, 0, 32)?;
+        in_range("clients", self.clients, 0, 32)?;
+        in_range("workers", self.workers, 0, 32)?;
         if self.seed >= 1 << 53 {
             return Err(format!("the seed {} is too large: use 0 to {}", self.seed, (1u64 << 53) - 1));
         }

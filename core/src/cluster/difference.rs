@@ -67,8 +67,8 @@ pub fn difference(ours: Script<Watch>, theirs: Script<Watch>) -> Result<Option<D
             continue;
         }
         let now = here.at().min(there.at());
-        if !here.pass_act(now) && !there.pass_act(now) {
-            break first_news(&mut here, &mut there);
+        if !here.skip_act(now) && !there.skip_act(now) {
+            break first_notable_difference(&mut here, &mut there);
         }
     };
     let acts = [here.act, there.act];
@@ -80,10 +80,10 @@ pub fn difference(ours: Script<Watch>, theirs: Script<Watch>) -> Result<Option<D
 }
 
 /// Returns the first pair of steps that are not routine and have different sentences. A run without one gives its current step.
-fn first_news(here: &mut Walk, there: &mut Walk) -> [Option<Event>; 2] {
+fn first_notable_difference(here: &mut Walk, there: &mut Walk) -> [Option<Event>; 2] {
     let routine = [here.event(), there.event()];
     loop {
-        let news = [here.news(), there.news()];
+        let news = [here.next_notable(), there.next_notable()];
         match &news {
             [Some(ours), Some(theirs)] if ours.text == theirs.text => {
                 here.advance();
@@ -129,7 +129,7 @@ impl Walk {
     }
 
     /// Skips the step `next` if it is an act at or before `now`, and returns true if so. The first skipped act is kept.
-    fn pass_act(&mut self, now: Time) -> bool {
+    fn skip_act(&mut self, now: Time) -> bool {
         let is_act = self.at() <= now && self.next.as_deref().is_some_and(is_act);
         if is_act {
             self.act = self.act.take().or_else(|| self.event());
@@ -139,7 +139,7 @@ impl Walk {
     }
 
     /// Skips acts and routine steps, and returns the first other step.
-    fn news(&mut self) -> Option<Event> {
+    fn next_notable(&mut self) -> Option<Event> {
         while let Some(step) = &self.next {
             let Told { text, topic, .. } = tell(step, self.run.subject().roster());
             if !is_act(step) && !matches!(topic, Topic::Quiet | Topic::Disk) {

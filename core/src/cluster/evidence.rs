@@ -20,7 +20,7 @@ use alloc::vec::Vec;
 const KEPT: (usize, usize) = (200, 32 << 10);
 
 /// An explanation mentions a request that was sent this often in a row.
-const AGAIN: u32 = 5;
+const NOTABLE_REPEATS: u32 = 5;
 
 /// A request that was refused this often in a row counts as a livelock.
 const LIVELOCK: u32 = 1_000;
@@ -65,12 +65,12 @@ impl Evidence {
         let moment = Moment { step: step.number, at: step.at };
         for (chain, text) in guest(world, node).map_or(&[][..], Guest::printed) {
             if !self.printed(node).rev().take(2).any(|known| known.chain == *chain) {
-                self.print(node, Printed { moment, text: text.clone(), chain: *chain });
+                self.keep_printed(node, Printed { moment, text: text.clone(), chain: *chain });
             }
         }
         for effect in &step.effects {
             if let Effect::Halt(why) = effect {
-                self.print(node, Printed { moment, text: (**why).into(), chain: 0 });
+                self.keep_printed(node, Printed { moment, text: (**why).into(), chain: 0 });
             }
         }
         for deed in &step.deeds {
@@ -81,7 +81,7 @@ impl Evidence {
                 ..
             } = deed
             {
-                self.departed(*from, *to, call);
+                self.count_request(*from, *to, call);
             }
         }
     }
@@ -92,7 +92,7 @@ impl Evidence {
     }
 
     /// Keeps a text that a server printed, and drops the oldest ones beyond [`KEPT`].
-    fn print(&mut self, node: NodeId, printed: Printed) {
+    fn keep_printed(&mut self, node: NodeId, printed: Printed) {
         let all = Rc::make_mut(self.printed.entry(node).or_default());
         all.push_back(printed);
         // The last two must stay: the guest still reports them, so they would be recorded again.
@@ -104,7 +104,7 @@ impl Evidence {
     }
 
     /// Counts a message between guests if it is a leader's request, or the refusal of one.
-    fn departed(&mut self, from: NodeId, to: NodeId, call: &Rc<Call>) {
+    fn count_request(&mut self, from: NodeId, to: NodeId, call: &Rc<Call>) {
         match call.sort {
             Sort::Heartbeat | Sort::Entries | Sort::Snapshot => {
                 let same = self.requests.get(&(from, to)).filter(|last| call.repeats(&last.call));
@@ -131,24 +131,24 @@ impl Evidence {
             let [_, stacks] = guest(world, node)?.tell(world.now());
             Some(format!("{} {}", roster.name(node), goroutines::blocked(&stacks)?))
         });
-        match stuck.or_else(|| self.behind(world, roster)) {
+        match stuck.or_else(|| self.describe_lagging_follower(world, roster)) {
             Some(cause) => format!("{}. {cause}.", why.trim_end_matches('.')),
             None => why.into(),
         }
     }
 
     /// Describes the reachable follower that is furthest behind, with the leader's last request to it.
-    fn behind(&self, world: &World<Member>, roster: Roster) -> Option<String> {
+    fn describe_lagging_follower(&self, world: &World<Member>, roster: Roster) -> Option<String> {
         let leader = leader(world)?;
         let end = server(world, leader)?.raft.log.last_index();
         let followers = Quorum::of(world, roster).reached(leader).into_iter().filter_map(|node| {
             Some((node, server(world, node)?.raft.last_applied, self.requests.get(&(leader, node))?))
         });
         let (node, applied, Repeated { call, sent, refused }) = followers
-            .filter(|(_, applied, last)| *applied < end || last.refused >= AGAIN)
-            .min_by_key(|(_, applied, last)| (last.refused < AGAIN, *applied))?;
+            .filter(|(_, applied, last)| *applied < end || last.refused >= NOTABLE_REPEATS)
+            .min_by_key(|(_, applied, last)| (last.refused < NOTABLE_REPEATS, *applied))?;
         let (name, leader, call) = (roster.name(node), roster.name(leader), call.outline());
-        let what = match (*sent >= AGAIN, *refused) {
+        let what = match (*sent >= NOTABLE_REPEATS, *refused) {
             (false, _) => format!("last sent it {call}"),
             (true, 0) => format!("has sent it the same request {sent} times: {call}"),
             (true, _) => format!(

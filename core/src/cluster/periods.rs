@@ -5,10 +5,10 @@ use crate::base::time::{Span, Time};
 use alloc::vec::Vec;
 
 /// The largest number of periods. When a run needs more, neighbouring periods are merged in pairs.
-const MOST: usize = 128;
+const MAX_PERIODS: usize = 128;
 
 /// The length of a period at the beginning of a run, in microseconds.
-const FIRST: u64 = 20_000;
+const FIRST_LENGTH: u64 = 20_000;
 
 /// The periods from the beginning of a run to the last answer.
 #[derive(Clone, Debug)]
@@ -30,7 +30,7 @@ pub struct Period {
 
 impl Default for Periods {
     fn default() -> Periods {
-        Periods { length: FIRST, periods: Vec::new() }
+        Periods { length: FIRST_LENGTH, periods: Vec::new() }
     }
 }
 
@@ -47,21 +47,21 @@ impl Periods {
 
     /// Adds an answer to an operation that was called `waited` earlier.
     pub fn add(&mut self, at: Time, waited: Span) {
-        while at.0 / self.length >= MOST as u64 {
+        while at.0 / self.length >= MAX_PERIODS as u64 {
             self.length *= 2;
             self.periods =
-                self.periods.chunks(2).map(|pair| pair.iter().fold(Period::default(), both)).collect();
+                self.periods.chunks(2).map(|pair| pair.iter().fold(Period::default(), merge)).collect();
         }
         let place = (at.0 / self.length) as usize;
         if self.periods.len() <= place {
             self.periods.resize(place + 1, Period::default());
         }
         let answer = Period { answers: 1, waited, longest: waited };
-        self.periods[place] = both(self.periods[place], &answer);
+        self.periods[place] = merge(self.periods[place], &answer);
     }
 }
 
-fn both(one: Period, other: &Period) -> Period {
+fn merge(one: Period, other: &Period) -> Period {
     Period {
         answers: one.answers.saturating_add(other.answers),
         waited: Span(one.waited.0 + other.waited.0),
@@ -78,9 +78,9 @@ mod tests {
         let mut periods = Periods::default();
         for i in 0..100_000u64 {
             periods.add(Time(i * 10_000), Span(i % 1_000));
-            assert!(periods.iter().len() <= MOST);
+            assert!(periods.iter().len() <= MAX_PERIODS);
         }
-        assert!(periods.iter().len() > MOST / 2);
+        assert!(periods.iter().len() > MAX_PERIODS / 2);
         assert_eq!(periods.iter().map(|period| u64::from(period.answers)).sum::<u64>(), 100_000);
         assert_eq!(periods.iter().map(|period| period.waited.0).sum::<u64>(), 100 * (0..1_000).sum::<u64>());
         assert_eq!(periods.iter().map(|period| period.longest).max(), Some(Span(999)));

@@ -40,7 +40,7 @@ impl<'a> Quorum<'a> {
     /// Returns the members with which this server can exchange messages, itself included. A leader commits by counting answers, so
     /// messages must pass in both directions, and the other server must be able to write.
     pub fn reached(&self, node: NodeId) -> Vec<NodeId> {
-        self.members.all().into_iter().filter(|&other| self.answers(node, other)).collect()
+        self.members.all().into_iter().filter(|&other| self.can_exchange(node, other)).collect()
     }
 
     /// Returns true if a server is up and its disk is not stalled.
@@ -55,16 +55,16 @@ impl<'a> Quorum<'a> {
     }
 
     /// Returns true if both servers work and messages pass between them in both directions.
-    fn answers(&self, node: NodeId, other: NodeId) -> bool {
+    fn can_exchange(&self, node: NodeId, other: NodeId) -> bool {
         self.works(node) && self.works(other) && self.is_open(node, other) && self.is_open(other, node)
     }
 
     /// Returns true if the candidate could get this vote: the voter can answer it, and the voter's log is not more up to date.
-    fn supports(&self, candidate: NodeId, voter: NodeId) -> bool {
+    fn could_get_vote(&self, candidate: NodeId, voter: NodeId) -> bool {
         let end = |node| {
             server(self.world, node).map(|view| (view.raft.log.last_term(), view.raft.log.last_index()))
         };
-        self.answers(candidate, voter) && end(voter) <= end(candidate)
+        self.can_exchange(candidate, voter) && end(voter) <= end(candidate)
     }
 
     /// Returns true if `node` is up, and receives and accepts the heartbeats of `leader`. A leader with a stalled disk sends
@@ -85,7 +85,7 @@ impl<'a> Quorum<'a> {
     pub fn heir(&self) -> Option<NodeId> {
         let (world, leader) = (self.world, leader(self.world));
         let hears = |node| leader.is_some_and(|leader| leader != node && self.hears(node, leader));
-        let is_loyal = |node| match world.config(node) {
+        let sticks_to_leader = |node| match world.config(node) {
             Some(MemberConfig::Server(config)) => {
                 let changed = server(world, node).is_some_and(|view| view.raft.log.members().is_some());
                 config.raft.pre_vote || config.raft.lease_drift.is_some() || changed
@@ -95,7 +95,9 @@ impl<'a> Quorum<'a> {
         // A rival hears no leader, so it starts an election. Its higher term makes a follower leave the old leader, and makes the old
         // leader step down.
         let mut rivals = self.members.all();
-        rivals.retain(|&node| Some(node) != leader && self.works(node) && !hears(node) && !is_loyal(node));
+        rivals.retain(|&node| {
+            Some(node) != leader && self.works(node) && !hears(node) && !sticks_to_leader(node)
+        });
         let frees = |rival: &NodeId, node| {
             self.is_open(*rival, node) || leader.is_some_and(|leader| self.is_open(*rival, leader))
         };
@@ -103,7 +105,9 @@ impl<'a> Quorum<'a> {
         let can_win = |&node: &NodeId| {
             let changed = server(world, node).and_then(|view| view.raft.log.members());
             let members = changed.map_or_else(|| self.roster.first_members(), |members| (**members).clone());
-            let votes = |&other: &NodeId| self.supports(node, other) && !(hears(other) && is_loyal(other));
+            let votes = |&other: &NodeId| {
+                self.could_get_vote(node, other) && !(hears(other) && sticks_to_leader(other))
+            };
             Some(node) != leader
                 && !hears(node)
                 && members.contain(node)
@@ -124,7 +128,7 @@ impl<'a> Quorum<'a> {
         let can_win = |candidate| {
             let voted = |node| votes.iter().find(|&&(voter, _)| voter == node).map(|&(_, voted)| voted);
             let for_it = |&node: &NodeId| {
-                voted(node).map_or_else(|| self.supports(candidate, node), |to| to == candidate)
+                voted(node).map_or_else(|| self.could_get_vote(candidate, node), |to| to == candidate)
             };
             self.members.decide(&mut all.iter().copied().filter(for_it))
         };

@@ -6,10 +6,10 @@ use crate::node::NodeId;
 use alloc::vec::Vec;
 
 /// The largest number of periods. When a run needs more, neighbouring periods are merged in pairs.
-const MOST: usize = 8_192;
+const MAX_PERIODS: usize = 8_192;
 
 /// The length of a period at the beginning of a run, in microseconds.
-const FIRST: u64 = 1_000;
+const FIRST_LENGTH: u64 = 1_000;
 
 /// The number of events of each node in periods of equal length.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -24,12 +24,12 @@ pub struct Counts {
 
 impl Counts {
     pub(super) fn new(nodes: u16) -> Counts {
-        Counts { length: Span(FIRST), nodes, counts: Vec::new() }
+        Counts { length: Span(FIRST_LENGTH), nodes, counts: Vec::new() }
     }
 
     /// Counts one event of a node.
     pub(super) fn add(&mut self, at: Time, node: NodeId) {
-        while at.0 / self.length.0 >= MOST as u64 {
+        while at.0 / self.length.0 >= MAX_PERIODS as u64 {
             self.length.0 *= 2;
             self.halve();
         }
@@ -71,7 +71,7 @@ mod tests {
         for i in 0..100_000u64 {
             counts.add(Time(i * 700), NodeId((i % 3) as u16));
         }
-        assert!(counts.counts.len() <= 3 * MOST);
+        assert!(counts.counts.len() <= 3 * MAX_PERIODS);
         assert_eq!(counts.between(Time::ZERO, Time(70_000_000)), 100_000);
         let half = counts.between(Time::ZERO, Time(35_000_000));
         assert!((49_000..51_000).contains(&half), "{half}");

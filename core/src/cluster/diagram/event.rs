@@ -92,7 +92,7 @@ impl Observer {
     pub(super) fn new(world: &World<Member>) -> Observer {
         let mut observer = Observer { kinds: Message::kinds(), flying: BTreeMap::new() };
         for flight in world.flights() {
-            let event = observer.fly(flight, flight.sent_at);
+            let event = observer.in_flight_event(flight, flight.sent_at);
             observer.flying.insert(flight.id, (flight.sent_at, event));
         }
         observer
@@ -155,11 +155,14 @@ impl Observer {
 
     /// Returns an event for each message in flight that is not lost.
     pub(super) fn flying<'a>(&'a self, world: &'a World<Member>) -> impl Iterator<Item = Event> + 'a {
-        world.flights_in_order().filter(|flight| !flight.lost).map(|flight| self.fly(flight, world.now()))
+        world
+            .flights_in_order()
+            .filter(|flight| !flight.lost)
+            .map(|flight| self.in_flight_event(flight, world.now()))
     }
 
     /// Returns the event that shows a message in flight at time `at`.
-    fn fly(&self, flight: &Flight<Member>, at: Time) -> Event {
+    fn in_flight_event(&self, flight: &Flight<Member>, at: Time) -> Event {
         Event {
             step: flight.sent_in,
             at,

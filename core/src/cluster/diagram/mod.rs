@@ -28,7 +28,7 @@ use event::Observer;
 pub const MOST: usize = 200_000;
 
 /// A message is on its way for at most about this long, unless it is held.
-const LONGEST_WAY: Span = Span::secs(3);
+const LONGEST_FLIGHT: Span = Span::secs(3);
 
 /// The diagram of a run up to some moment.
 pub struct Diagram {
@@ -140,14 +140,14 @@ impl Diagram {
             let first = self.latest.partition_point(|event| event.at < from);
             self.latest[first..].iter().filter(|event| concerns(event)).copied().collect()
         } else {
-            self.again(from, to + LONGEST_WAY, concerns)
+            self.replay(from, to + LONGEST_FLIGHT, concerns)
         };
         events.extend(self.observer.flying(self.run.world()).filter(concerns));
         Stretch::Events(events)
     }
 
     /// Replays a stretch of the run, and returns the events that `concerns` accepts.
-    fn again(&self, from: Time, to: Time, concerns: impl Fn(&Event) -> bool) -> Vec<Event> {
+    fn replay(&self, from: Time, to: Time, concerns: impl Fn(&Event) -> bool) -> Vec<Event> {
         let mut observer: Option<Observer> = None;
         let (mut new, mut events) = (Vec::new(), Vec::new());
         self.run.replay_between(from, to, &mut |world| match &mut observer {

@@ -1,6 +1,6 @@
 //! A client of the key/value service.
 
-use super::part::{Called, Part, Setup, heard};
+use super::part::{Called, Part, Setup, tell_routine};
 use super::server::raft;
 use super::turn::Turn;
 use super::words::{Names, Phrase, Sentence, Topic, one};
@@ -100,12 +100,12 @@ impl Part for Clerk {
     fn tell(turn: &Turn<'_, Clerk>, names: Names<'_>) -> Sentence {
         match &turn.input {
             Input::Message { from, body: Message::Reply { number, outcome, .. } } => {
-                answered(turn, names, &names.of(*from), &names.of(turn.node), *number, outcome)
+                tell_reply(turn, names, &names.of(*from), &names.of(turn.node), *number, outcome)
             }
-            Input::Message { from, .. } => heard(turn, names, *from),
-            Input::Timer(timer) => alarm(turn, names, *timer),
+            Input::Message { from, .. } => tell_routine(turn, names, *from),
+            Input::Timer(timer) => tell_timer(turn, names, *timer),
             Input::Call { request, .. } => {
-                Sentence::plain(Topic::Client, called(&names.of(turn.node), request))
+                Sentence::plain(Topic::Client, tell_request(&names.of(turn.node), request))
             }
             Input::Start | Input::Configure(_) => Sentence::plain(Topic::Quiet, String::new()),
         }
@@ -142,7 +142,7 @@ impl Part for Clerk {
 }
 
 /// Explains why a put with a version did nothing, or may have done nothing, with the name of the error in MIT's labs.
-fn refused(answer: &Reply) -> String {
+fn explain_refusal(answer: &Reply) -> String {
     match answer {
         Reply::NotEqual => "did nothing: the key has another version (ErrVersion)".into(),
         Reply::Value(None) => "did nothing: there is no such key (ErrNoKey)".into(),
@@ -152,7 +152,7 @@ fn refused(answer: &Reply) -> String {
 }
 
 /// Returns the key of the lock that the client acquired in this step, if any.
-fn taken<'a>(turn: &'a Turn<'_, Clerk>) -> Option<&'a Text> {
+fn acquired_lock<'a>(turn: &'a Turn<'_, Clerk>) -> Option<&'a Text> {
     let held = |view: Option<&'a ClerkView>| {
         view.into_iter().flat_map(|view| &view.locks).filter(|lock| lock.is_held()).map(|lock| &lock.key)
     };
@@ -171,7 +171,7 @@ pub fn locked(lock: &Lock) -> &'static str {
 }
 
 /// Describes a user's request to the client `name`.
-fn called(name: &str, request: &Request) -> String {
+fn tell_request(name: &str, request: &Request) -> String {
     match request {
         Request::Lock { key } => format!("{name} was asked to take the lock “{}”.", short(key.as_str())),
         Request::Unlock { key } => {
@@ -186,7 +186,7 @@ fn called(name: &str, request: &Request) -> String {
 }
 
 /// Describes what a client did when a timer ran out.
-fn alarm(turn: &Turn<'_, Clerk>, names: Names<'_>, timer: Timer) -> Sentence {
+fn tell_timer(turn: &Turn<'_, Clerk>, names: Names<'_>, timer: Timer) -> Sentence {
     let name = names.of(turn.node);
     let asked = turn.after.and_then(|view| view.pending.as_ref());
     let before = turn.before.and_then(|view| view.pending.as_ref());
@@ -215,7 +215,7 @@ fn alarm(turn: &Turn<'_, Clerk>, names: Names<'_>, timer: Timer) -> Sentence {
 }
 
 /// Describes what the client `to` did with the reply of the server `from` to its request `number`.
-fn answered(
+fn tell_reply(
     turn: &Turn<'_, Clerk>,
     names: Names<'_>,
     from: &str,
@@ -231,7 +231,9 @@ fn answered(
         _ => None,
     };
     let text = match (outcome, returned) {
-        _ if let Some(lock) = taken(turn) => format!("{to} has the lock “{}” now.", short(lock.as_str())),
+        _ if let Some(lock) = acquired_lock(turn) => {
+            format!("{to} has the lock “{}” now.", short(lock.as_str()))
+        }
         (Outcome::Done(answer), Some((pending, false))) => match &pending.op {
             Op::Get { key } => format!("{to} read {}: {}.", short(key.as_str()), reply(answer)),
             asked if *answer == Reply::Done => format!("{to}'s “{}” is done.", op(asked)),
@@ -239,7 +241,7 @@ fn answered(
                 // The client turns some refusals into “maybe”, so the answer is taken from its history.
                 let last = turn.after.and_then(|view| view.history.last());
                 let answer = last.map_or(answer, |returned| &returned.reply);
-                format!("{to}'s “{}” {}.", op(asked), refused(answer))
+                format!("{to}'s “{}” {}.", op(asked), explain_refusal(answer))
             }
             asked => format!("{to}'s “{}” did nothing: {}.", op(asked), reply(answer)),
         },

@@ -34,27 +34,27 @@ pub struct Coordinator {
 }
 
 /// An input for one of the two parts.
-enum For {
+enum PartInput {
     Job(Input<mapreduce::Coordinator>),
     Kv(Input<Clerk>),
 }
 
 impl Coordinator {
     /// Gives an input to one part, and then passes requests and answers between the two parts until none is left.
-    fn deliver(&mut self, at: Time, input: For, out: &mut impl Outbox<Coordinator>) {
+    fn deliver(&mut self, at: Time, input: PartInput, out: &mut impl Outbox<Coordinator>) {
         // The first input is not queued, so that most steps allocate nothing here.
         let (mut first, mut queue) = (Some(input), VecDeque::new());
         while let Some(input) = first.take().or_else(|| queue.pop_front()) {
             match (input, &mut self.clerk) {
-                (For::Job(input), _) => {
+                (PartInput::Job(input), _) => {
                     let mut through = Through(|effect| queue.extend(route_job_effect(effect, out)));
                     self.coordinator.handle(at, input, &mut through);
                 }
-                (For::Kv(input), Some(clerk)) => {
+                (PartInput::Kv(input), Some(clerk)) => {
                     let mut through = Through(|effect| queue.extend(route_kv_effect(effect, out)));
                     clerk.handle(at, input, &mut through);
                 }
-                (For::Kv(_), None) => {}
+                (PartInput::Kv(_), None) => {}
             }
         }
     }
@@ -64,19 +64,22 @@ impl Coordinator {
 fn route_job_effect(
     effect: Effect<mapreduce::Coordinator>,
     out: &mut impl Outbox<Coordinator>,
-) -> Option<For> {
+) -> Option<PartInput> {
     if let Effect::Output(mapreduce::Output::Keep(keep)) = effect {
-        return Some(For::Kv(Input::Call { request: clerk::Request::Do(asked(keep)), key: 0 }));
+        return Some(PartInput::Kv(Input::Call { request: clerk::Request::Do(to_op(keep)), key: 0 }));
     }
     out.effect(effect.wrap(Timer::from, File::from, Content::from, |output| output));
     None
 }
 
 /// Passes an effect of the client to the world. The service's answer is returned as an input for the coordinator instead.
-fn route_kv_effect(effect: Effect<Clerk>, out: &mut impl Outbox<Coordinator>) -> Option<For> {
+fn route_kv_effect(effect: Effect<Clerk>, out: &mut impl Outbox<Coordinator>) -> Option<PartInput> {
     if let Effect::Output(output) = effect {
         let clerk::Output::Returned { reply, .. } = output else { return None };
-        return Some(For::Job(Input::Call { request: mapreduce::Request::Kept(answer(reply)), key: 0 }));
+        return Some(PartInput::Job(Input::Call {
+            request: mapreduce::Request::Kept(to_kept(reply)),
+            key: 0,
+        }));
     }
     out.effect(effect.wrap(Timer::from, File::from, Content::from, |_| unreachable!("this is no output")));
     None
@@ -95,32 +98,34 @@ impl Node for Coordinator {
 
     fn boot(config: &Config, durable: &Files<Coordinator>) -> Coordinator {
         let coordinator =
-            mapreduce::Coordinator::boot(&config.coordinator, &own::<mapreduce::Coordinator>(durable));
-        let clerk = config.clerk.as_ref().map(|config| Clerk::boot(config, &own::<Clerk>(durable)));
+            mapreduce::Coordinator::boot(&config.coordinator, &files_of::<mapreduce::Coordinator>(durable));
+        let clerk = config.clerk.as_ref().map(|config| Clerk::boot(config, &files_of::<Clerk>(durable)));
         Coordinator { coordinator, clerk }
     }
 
     fn handle(&mut self, at: Time, input: Input<Coordinator>, out: &mut impl Outbox<Coordinator>) {
         match input {
             Input::Start => {
-                self.deliver(at, For::Kv(Input::Start), out);
-                self.deliver(at, For::Job(Input::Start), out);
+                self.deliver(at, PartInput::Kv(Input::Start), out);
+                self.deliver(at, PartInput::Job(Input::Start), out);
             }
             Input::Message { from, body: Message::Kv(body) } => {
-                self.deliver(at, For::Kv(Input::Message { from, body }), out);
+                self.deliver(at, PartInput::Kv(Input::Message { from, body }), out);
             }
             Input::Message { from, body: Message::MapReduce(body) } => {
-                self.deliver(at, For::Job(Input::Message { from, body }), out);
+                self.deliver(at, PartInput::Job(Input::Message { from, body }), out);
             }
             Input::Message { .. } => out.note(Note::Stray(Misdirected)),
-            Input::Timer(Timer::Kv(timer)) => self.deliver(at, For::Kv(Input::Timer(timer)), out),
-            Input::Timer(Timer::Job(timer)) => self.deliver(at, For::Job(Input::Timer(timer)), out),
-            Input::Call { request, key } => self.deliver(at, For::Job(Input::Call { request, key }), out),
+            Input::Timer(Timer::Kv(timer)) => self.deliver(at, PartInput::Kv(Input::Timer(timer)), out),
+            Input::Timer(Timer::Job(timer)) => self.deliver(at, PartInput::Job(Input::Timer(timer)), out),
+            Input::Call { request, key } => {
+                self.deliver(at, PartInput::Job(Input::Call { request, key }), out)
+            }
             Input::Configure(config) => {
                 if let Some(config) = config.clerk {
-                    self.deliver(at, For::Kv(Input::Configure(config)), out);
+                    self.deliver(at, PartInput::Kv(Input::Configure(config)), out);
                 }
-                self.deliver(at, For::Job(Input::Configure(config.coordinator)), out);
+                self.deliver(at, PartInput::Job(Input::Configure(config.coordinator)), out);
             }
         }
     }
@@ -189,7 +194,7 @@ either!(
 impl node::Content for Content {}
 
 /// Returns the files that belong to the part `P`.
-fn own<P>(durable: &Files<Coordinator>) -> Files<P>
+fn files_of<P>(durable: &Files<Coordinator>) -> Files<P>
 where
     P: Node<File: TryFrom<File>, Content: TryFrom<Content>>,
 {
@@ -203,7 +208,7 @@ where
 }
 
 /// Converts a coordinator's request for its stored state into an operation of the key/value service.
-fn asked(keep: Keep) -> Op {
+fn to_op(keep: Keep) -> Op {
     match keep {
         Keep::Get { key } => Op::Get { key: Text::from(&*key) },
         Keep::Put { key, value } => Op::Put { key: Text::from(&*key), value: Text::from(&*value) },
@@ -217,7 +222,7 @@ fn asked(keep: Keep) -> Op {
 }
 
 /// Converts a reply of the key/value service into the answer for the coordinator.
-fn answer(reply: Reply) -> Kept {
+fn to_kept(reply: Reply) -> Kept {
     match reply {
         Reply::Value(value) => Kept::Value(value.map(|value| value.as_str().into())),
         Reply::Done => Kept::Done,

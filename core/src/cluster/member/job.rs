@@ -45,12 +45,12 @@ impl Phrase for Message {
 }
 
 /// Returns the sentence for a node that repeats a request after a time-out.
-pub(super) fn asked_again(name: &str) -> Sentence {
+pub(super) fn tell_retry(name: &str) -> Sentence {
     Sentence::plain(Topic::Quiet, format!("{name} had no answer and asks again."))
 }
 
 /// Describes what the node `to` did with a file request of the node `from`.
-pub(super) fn filed(from: &str, to: &str, request: &FileRequest) -> Sentence {
+pub(super) fn tell_file_request(from: &str, to: &str, request: &FileRequest) -> Sentence {
     match request {
         FileRequest::Rename { moves } => {
             let whose = if from == to { "its".into() } else { format!("{from}'s") };

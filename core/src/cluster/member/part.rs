@@ -129,6 +129,6 @@ impl Setup<'_> {
 }
 
 /// Returns the sentence for a routine message, which changed nothing worth describing.
-pub(super) fn heard(turn: &Turn<'_, impl Node>, names: Names<'_>, from: NodeId) -> Sentence {
+pub(super) fn tell_routine(turn: &Turn<'_, impl Node>, names: Names<'_>, from: NodeId) -> Sentence {
     Sentence::plain(Topic::Quiet, format!("{} heard from {}.", names.of(turn.node), names.of(from)))
 }

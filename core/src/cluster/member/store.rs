@@ -1,7 +1,7 @@
 //! The file system that the nodes of MapReduce share.
 
 use super::job;
-use super::part::{Called, Part, Setup, heard};
+use super::part::{Called, Part, Setup, tell_routine};
 use super::turn::Turn;
 use super::words::{Names, Sentence, Topic};
 use crate::base::rules::Rule as _;
@@ -36,10 +36,10 @@ impl Part for Store {
         let name = names.of(turn.node);
         match &turn.input {
             Input::Message { from, body: Message::File { request, .. } } => {
-                job::filed(&names.of(*from), &name, request)
+                job::tell_file_request(&names.of(*from), &name, request)
             }
-            Input::Message { from, .. } => heard(turn, names, *from),
-            Input::Timer(_) => job::asked_again(&name),
+            Input::Message { from, .. } => tell_routine(turn, names, *from),
+            Input::Timer(_) => job::tell_retry(&name),
             Input::Start | Input::Configure(_) | Input::Call { .. } => {
                 Sentence::plain(Topic::Quiet, String::new())
             }

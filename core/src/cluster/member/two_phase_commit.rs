@@ -168,7 +168,7 @@ pub struct Participant {
 
 impl Manager {
     /// Sends a message to each participant that has not answered yet, after the ledger is on the disk.
-    fn tell(&self, message: Message, out: &mut impl Outbox<Manager>) {
+    fn send_to_silent(&self, message: Message, out: &mut impl Outbox<Manager>) {
         let answered = self.answered.get(&message.transaction());
         let silent = |participant: &&NodeId| answered.is_none_or(|answered| !answered.contains(participant));
         for &participant in self.config.participants.iter().filter(silent) {
@@ -183,10 +183,10 @@ impl Manager {
         if self.config.rules.has(Rule::DecisionLogged) {
             out.write([FileOp::Put(File, self.ledger.clone())].into());
         }
-        self.tell(Message::Decision(transaction, commit), out);
+        self.send_to_silent(Message::Decision(transaction, commit), out);
     }
 
-    fn hear(&mut self, from: NodeId, message: Message, out: &mut impl Outbox<Manager>) {
+    fn receive(&mut self, from: NodeId, message: Message, out: &mut impl Outbox<Manager>) {
         let transaction = message.transaction();
         let decision = self.ledger.open.get(&transaction).copied();
         match (message, decision) {
@@ -216,7 +216,7 @@ impl Manager {
             match decision {
                 None if transaction <= self.overdue => self.decide(transaction, false, out),
                 None => {}
-                Some(commit) => self.tell(Message::Decision(transaction, commit), out),
+                Some(commit) => self.send_to_silent(Message::Decision(transaction, commit), out),
             }
         }
         self.overdue = self.ledger.begun;
@@ -246,7 +246,7 @@ impl Node for Manager {
     fn handle(&mut self, _: Time, input: Input<Manager>, out: &mut impl Outbox<Manager>) {
         match input {
             Input::Start | Input::Timer(Retry) => self.retry(out),
-            Input::Message { from, body } => self.hear(from, body, out),
+            Input::Message { from, body } => self.receive(from, body, out),
             Input::Call { .. } => {
                 if self.ledger.open.is_empty() {
                     out.set_timer(Retry, PATIENCE);
@@ -254,7 +254,7 @@ impl Node for Manager {
                 self.ledger.begun += 1;
                 self.ledger.open.insert(self.ledger.begun, None);
                 out.write([FileOp::Put(File, self.ledger.clone())].into());
-                self.tell(Message::Prepare(self.ledger.begun), out);
+                self.send_to_silent(Message::Prepare(self.ledger.begun), out);
             }
             Input::Configure(config) => self.config = config,
         }
@@ -280,7 +280,7 @@ impl Participant {
         }
     }
 
-    fn hear(&mut self, message: Message, out: &mut impl Outbox<Participant>) {
+    fn receive(&mut self, message: Message, out: &mut impl Outbox<Participant>) {
         let (manager, transaction) = (self.config.manager, message.transaction());
         let forgotten =
             self.records.len() >= REMEMBERED && self.records.keys().all(|&known| known > transaction);
@@ -326,7 +326,7 @@ impl Node for Participant {
                     out.set_timer(Retry, PATIENCE);
                 }
             }
-            Input::Message { body, .. } => self.hear(body, out),
+            Input::Message { body, .. } => self.receive(body, out),
             Input::Call { .. } => self.refuses = true,
             Input::Configure(config) => self.config = config,
         }
@@ -337,7 +337,7 @@ impl Node for Participant {
     }
 }
 
-fn decided(commit: bool) -> &'static str {
+fn decision_verb(commit: bool) -> &'static str {
     if commit { "commits" } else { "aborts" }
 }
 
@@ -367,20 +367,20 @@ impl Part for Manager {
             let answered = answered.collect::<Vec<_>>().join(", ");
             let (state, what) = match decision {
                 None => ("voting", "yes from"),
-                Some(commit) => (decided(*commit), "acknowledged by"),
+                Some(commit) => (decision_verb(*commit), "acknowledged by"),
             };
             let answered = if answered.is_empty() { "none" } else { &answered };
             (format!("transaction {number}"), format!("{state}; {what} {answered}"))
         });
         let role = view.ledger.open.values().next_back();
-        let role = role.map_or("idle", |decision| decision.map_or("voting", decided));
+        let role = role.map_or("idle", |decision| decision.map_or("voting", decision_verb));
         Some(Shown { role: role.into(), number: view.ledger.begun, fields: open.collect() })
     }
 
     fn tell(turn: &Turn<'_, Manager>, names: Names<'_>) -> Sentence {
         let name = names.of(turn.node);
         let decision = turn.sent.iter().find_map(|(_, message)| match message {
-            Message::Decision(number, commit) => Some((number, decided(*commit))),
+            Message::Decision(number, commit) => Some((number, decision_verb(*commit))),
             _ => None,
         });
         let text = match (&turn.input, decision) {
@@ -452,7 +452,7 @@ impl Part for Participant {
                 }
             }
             (Input::Message { body: Message::Decision(number, commit), .. }, Some(_)) => {
-                format!("{name} {} transaction {number}, as the manager decided.", decided(*commit))
+                format!("{name} {} transaction {number}, as the manager decided.", decision_verb(*commit))
             }
             (Input::Timer(_), _) if !turn.sent.is_empty() => {
                 format!("{name} voted yes and knows no decision: it is blocked, and asks the manager.")

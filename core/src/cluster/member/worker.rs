@@ -1,6 +1,6 @@
 //! A MapReduce worker.
 
-use super::part::{Called, Part, Setup, heard};
+use super::part::{Called, Part, Setup, tell_routine};
 use super::turn::Turn;
 use super::words::{Names, Sentence, Topic};
 use super::{job, store};
@@ -46,7 +46,7 @@ impl Part for Worker {
     fn tell(turn: &Turn<'_, Worker>, names: Names<'_>) -> Sentence {
         let name = names.of(turn.node);
         match &turn.input {
-            Input::Message { from, body } => heard_from(turn, names, *from, &name, body),
+            Input::Message { from, body } => tell_message(turn, names, *from, &name, body),
             Input::Timer(Timer::Work) => {
                 let task = turn.before.and_then(|view| view.attempt.as_ref()).map(|run| run.task);
                 let text = match task {
@@ -58,7 +58,7 @@ impl Part for Worker {
             Input::Timer(Timer::Poll) => {
                 Sentence::plain(Topic::Quiet, format!("{name} asks for a task again."))
             }
-            Input::Timer(_) => job::asked_again(&name),
+            Input::Timer(_) => job::tell_retry(&name),
             Input::Start | Input::Configure(_) | Input::Call { .. } => {
                 Sentence::plain(Topic::Quiet, String::new())
             }
@@ -67,7 +67,7 @@ impl Part for Worker {
 }
 
 /// Describes what the worker `name` did with a message.
-fn heard_from(
+fn tell_message(
     turn: &Turn<'_, Worker>,
     names: Names<'_>,
     from: NodeId,
@@ -83,7 +83,7 @@ fn heard_from(
         Message::Reported { .. } => {
             Sentence::plain(Topic::Quiet, format!("{name} knows that its report arrived."))
         }
-        Message::File { request, .. } => job::filed(&names.of(from), name, request),
-        _ => heard(turn, names, from),
+        Message::File { request, .. } => job::tell_file_request(&names.of(from), name, request),
+        _ => tell_routine(turn, names, from),
     }
 }

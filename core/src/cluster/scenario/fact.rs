@@ -324,7 +324,7 @@ impl Scene<'_> {
     }
 
     /// Describes the cluster's actual state, for the error about a fact that does not hold.
-    pub(super) fn seen(&self, instead_of: &Fact) -> String {
+    pub(super) fn describe_state(&self, instead_of: &Fact) -> String {
         let roster: Roster = self.watch.roster();
         let (first, with_members) = (roster.first_members(), instead_of.is_about_members());
         let names =

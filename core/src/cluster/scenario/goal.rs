@@ -53,14 +53,14 @@ pub struct Allowed {
 pub const ANYTHING: &str = "anything";
 
 /// The acts that have one name in scripts, but other words in scenarios.
-const SEVERAL: [&str; 3] = ["link", "flight", "quality"];
+const SCRIPT_ONLY: [&str; 3] = ["link", "flight", "quality"];
 
-/// The words that scenarios use for the acts in [`SEVERAL`].
-const WORDS: [&str; 11] =
+/// The words that scenarios use for the acts in [`SCRIPT_ONLY`].
+const SCENARIO_ONLY: [&str; 11] =
     ["open", "cut", "hold", "links", "drop", "duplicate", "corrupt", "deliver", "release", "delay", "hurry"];
 
 /// The description for users of each word that `allow` can name.
-const IN_WORDS: [(&str, &str); 49] = [
+const DESCRIPTIONS: [(&str, &str); 49] = [
     (ANYTHING, "anything else"),
     ("crash", "crash a node"),
     ("restart", "restart a node"),
@@ -113,14 +113,14 @@ const IN_WORDS: [(&str, &str); 49] = [
 ];
 
 /// Returns the description of an act's word: `crash a node` for `crash`.
-fn in_words(what: &str) -> &str {
-    IN_WORDS.iter().find(|(word, _)| *word == what).map_or(what, |(_, words)| words)
+fn describe(what: &str) -> &str {
+    DESCRIPTIONS.iter().find(|(word, _)| *word == what).map_or(what, |(_, words)| words)
 }
 
 /// Returns all words that `allow` can name.
 pub(super) fn words() -> impl Iterator<Item = &'static str> {
-    let plain = Act::NAMES.iter().chain(Fault::NAMES).copied().filter(|name| !SEVERAL.contains(name));
-    [ANYTHING].into_iter().chain(WORDS).chain(plain)
+    let plain = Act::NAMES.iter().chain(Fault::NAMES).copied().filter(|name| !SCRIPT_ONLY.contains(name));
+    [ANYTHING].into_iter().chain(SCENARIO_ONLY).chain(plain)
 }
 
 /// Returns the word for an act in the scenario language.
@@ -147,7 +147,7 @@ pub(super) fn word(act: &Act) -> &'static str {
 }
 
 /// Returns true if two acts make the same change to both directions of a link at the same time. Together they count once.
-fn are_one(first: &Recorded<Act>, second: &Recorded<Act>) -> bool {
+fn are_both_directions(first: &Recorded<Act>, second: &Recorded<Act>) -> bool {
     let ends = |act: &Act| match act {
         Act::Fault(Fault::Link { from, to, state }) => Some((*from, *to, *state)),
         _ => None,
@@ -168,7 +168,7 @@ impl Goal {
         let mut spent: Vec<u32> = self.allowance.iter().map(|_| 0).collect();
         let mut before = None;
         for act in acts.iter().take_while(|act| act.after < end) {
-            if before.take().is_some_and(|before| are_one(before, act)) {
+            if before.take().is_some_and(|before| are_both_directions(before, act)) {
                 continue;
             }
             before = Some(act);
@@ -177,7 +177,7 @@ impl Goal {
             let place = named(what).or_else(|| named(ANYTHING));
             let refused = match place.map(|place| (self.allowance[place].most, &mut spent[place])) {
                 None | Some((Some(0), _)) => {
-                    Some(format!("To {} is not allowed here. Allowed: {}.", in_words(what), self.allowed()))
+                    Some(format!("To {} is not allowed here. Allowed: {}.", describe(what), self.allowed()))
                 }
                 Some((None, _)) => None,
                 Some((Some(most), spent)) if *spent < most => {
@@ -196,9 +196,9 @@ impl Goal {
     /// Describes the allowance: `crash a node 3 times, heal the network`.
     fn allowed(&self) -> String {
         let told = |Allowed { what, most }: &Allowed| match most {
-            None => in_words(what).into(),
-            Some(1) => format!("{} once", in_words(what)),
-            Some(most) => format!("{} {most} times", in_words(what)),
+            None => describe(what).into(),
+            Some(1) => format!("{} once", describe(what)),
+            Some(most) => format!("{} {most} times", describe(what)),
         };
         let possible = self.allowance.iter().filter(|allowed| allowed.most != Some(0));
         possible.map(told).collect::<Vec<_>>().join(", ")
@@ -212,8 +212,8 @@ mod tests {
     #[test]
     fn every_act_that_can_be_allowed_is_told_in_words() {
         let missing: Vec<&str> =
-            words().filter(|word| !IN_WORDS.iter().any(|(known, _)| known == word)).collect();
+            words().filter(|word| !DESCRIPTIONS.iter().any(|(known, _)| known == word)).collect();
         assert!(missing.is_empty(), "{missing:?}");
-        assert_eq!(words().count(), IN_WORDS.len());
+        assert_eq!(words().count(), DESCRIPTIONS.len());
     }
 }

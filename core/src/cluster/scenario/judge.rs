@@ -101,7 +101,7 @@ impl Judge {
             at: ends.map_or(saved.at, |end| end.at).min(deadline),
             step: ends.map_or(saved.step, |end| end.step),
         };
-        if let Some(reached) = self.last.go(&self.goal, until) {
+        if let Some(reached) = self.last.replay_until(&self.goal, until) {
             let (spent, _) = self.goal.count(acts, reached.step);
             return judged(Standing::Solved, reached, spent, String::new());
         }
@@ -121,7 +121,7 @@ impl Judge {
 
 impl Progress {
     /// Replays up to `until`, and returns the moment at which the goal was reached, if it was.
-    fn go(&mut self, goal: &Goal, until: Place) -> Option<Place> {
+    fn replay_until(&mut self, goal: &Goal, until: Place) -> Option<Place> {
         while self.reached.is_none() {
             let before = self.stage.timeline.now();
             let holds = goal.reach.iter().all(|wanted| self.stage.is(&wanted.fact).unwrap_or(false));

@@ -101,7 +101,7 @@ impl Open {
                 let told = if told.is_empty() { "none is".into() } else { told.join("; ") };
                 let facts =
                     Fact::All(self.question.choices.iter().map(|choice| choice.fact.clone()).collect());
-                let seen = stage.scene(|scene| scene.seen(&facts));
+                let seen = stage.scene(|scene| scene.describe_state(&facts));
                 Err(format!("exactly one answer must be true here, and true are: {told}. {seen}"))
             }
         }

@@ -155,7 +155,7 @@ impl Runner {
                 self.corrected.get_or_insert(line.number);
             }
             self.beat(&line.beat).map_err(failed)?;
-            self.look_at_rules();
+            self.collect_rules_off();
             let verdicts = self.stage.timeline.subject().verdicts();
             let foreseen = |property| !self.rules_off.is_empty() || scenario.breaks.contains(&property);
             let unforeseen = verdicts.violations().iter().find(|violation| !foreseen(violation.property));
@@ -231,7 +231,7 @@ impl Runner {
             Beat::Wait(span) => {
                 let until = self.stage.timeline.now().at + *span;
                 while self.stage.timeline.step(until) {
-                    self.tell_new();
+                    self.tell_new_steps();
                 }
                 Ok(())
             }
@@ -240,7 +240,7 @@ impl Runner {
                     if !self.stage.timeline.step(LATEST) {
                         return Err("nothing else will ever happen here".into());
                     }
-                    self.tell_new();
+                    self.tell_new_steps();
                 }
                 Ok(())
             }
@@ -251,17 +251,17 @@ impl Runner {
                         return Ok(());
                     }
                     if !self.stage.timeline.step(until) {
-                        let seen = self.stage.scene(|scene| scene.seen(fact));
+                        let seen = self.stage.scene(|scene| scene.describe_state(fact));
                         return Err(format!("this was not so within {patience}. {seen}"));
                     }
-                    self.tell_new();
+                    self.tell_new_steps();
                 }
             }
             Beat::Expect(fact) => {
                 if self.stage.is(fact)? {
                     Ok(())
                 } else {
-                    Err(format!("this is not so. {}", self.stage.scene(|scene| scene.seen(fact))))
+                    Err(format!("this is not so. {}", self.stage.scene(|scene| scene.describe_state(fact))))
                 }
             }
             Beat::Text { name, text } => {
@@ -291,12 +291,12 @@ impl Runner {
                 if let Deed::Node(_, NodeDeed::Fault(Fault::Fire { .. } | Fault::Postpone { .. })) = deed {
                     // A server that boots at this very moment has yet to set its timers.
                     while self.stage.timeline.step(self.stage.timeline.now().at) {
-                        self.tell_new();
+                        self.tell_new_steps();
                     }
                 }
                 for act in self.acts(deed)? {
                     self.stage.timeline.act(act)?;
-                    self.tell_new();
+                    self.tell_new_steps();
                 }
                 Ok(())
             }
@@ -423,7 +423,7 @@ impl Runner {
     }
 
     /// Adds the new steps of the chosen topics to the transcript, collects their notes, and evaluates the open questions.
-    fn tell_new(&mut self) {
+    fn tell_new_steps(&mut self) {
         let roster = self.stage.timeline.subject().roster();
         let Runner { stage, told: topics, tells_notes, notes, text, .. } = self;
         stage.look(|step| {
@@ -447,7 +447,7 @@ impl Runner {
     }
 
     /// Adds the rules that are off now to `rules_off`.
-    fn look_at_rules(&mut self) {
+    fn collect_rules_off(&mut self) {
         for rule in AllRules::of(self.stage.timeline.world()).off() {
             if !self.rules_off.contains(&rule) {
                 self.rules_off.push(rule);

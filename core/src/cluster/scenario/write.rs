@@ -4,7 +4,7 @@
 
 use super::flights::kinds;
 use super::goal::word;
-use super::parse::{beat, usual};
+use super::parse::{beat, default_config};
 use super::run::Runner;
 use super::{Beat, Fact, Scenario};
 use crate::base::time::Span;
@@ -24,7 +24,7 @@ use core::slice;
 use serde::Serialize;
 
 /// The longest time that a single line waits, in microseconds.
-const LONGEST: u64 = 3_600_000_000;
+const LONGEST_WAIT: u64 = 3_600_000_000;
 
 /// A line of narration to insert after a step.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -94,7 +94,7 @@ fn write_lines(
 
 /// Returns the lines that configure a cluster: `servers`, `seed`, and each setting that differs from its default.
 fn head(config: &Config) -> Vec<String> {
-    let defaults = settings(&usual());
+    let defaults = settings(&default_config());
     let is_needed =
         |line: &String| line.starts_with("servers ") || line.starts_with("seed ") || !defaults.contains(line);
     settings(config).into_iter().filter(is_needed).map(|line| line + "\n").collect()
@@ -113,7 +113,7 @@ fn settings(config: &Config) -> Vec<String> {
     lines.push(format!("duplication {}", config.duplication));
     lines.push(format!("reordering {}", config.reordering));
     lines.push(format!("disk {}", format_range(config.disk_latency)));
-    lines.push(format!("heartbeat {}", exact(config.heartbeat)));
+    lines.push(format!("heartbeat {}", format_span(config.heartbeat)));
     lines.push(format!("election-timeout {}", format_range(config.election_timeout)));
     lines.extend(config.max_raft_state.map(|bytes| format!("snapshot-near {bytes} bytes")));
     lines.extend(config.snapshot_chunk.map(|bytes| format!("chunks-of {bytes} bytes")));
@@ -122,8 +122,8 @@ fn settings(config: &Config) -> Vec<String> {
     lines.push(format!("service {}", variant_name(&config.service)));
     lines.push(format!("reads {}", variant_name(&config.reads)));
     lines.push(format!("lease-drift {} ppm", config.lease_drift));
-    lines.push(format!("task-timeout {}", exact(config.task_timeout)));
-    lines.extend(config.backup_after.map(|after| format!("backup-after {}", exact(after))));
+    lines.push(format!("task-timeout {}", format_span(config.task_timeout)));
+    lines.extend(config.backup_after.map(|after| format!("backup-after {}", format_span(after))));
     lines.push(format!("intermediate {}", variant_name(&config.intermediate)));
     lines.push(format!("coordinator {}", variant_name(&config.coordinator)));
     lines.push(format!("host {}", variant_name(&config.host)));
@@ -133,7 +133,7 @@ fn settings(config: &Config) -> Vec<String> {
 
 /// Formats a range of time without rounding: `5 ms to 9 ms`.
 fn format_range((from, to): (Span, Span)) -> String {
-    format!("{} to {}", exact(from), exact(to))
+    format!("{} to {}", format_span(from), format_span(to))
 }
 
 /// Returns the serialised name of an enum's variant, which is the same in scripts and scenarios.
@@ -142,7 +142,7 @@ fn variant_name(choice: &impl Serialize) -> String {
 }
 
 /// Formats a length of time without rounding: `300 ms`, `2.163591 s`.
-fn exact(span: Span) -> String {
+fn format_span(span: Span) -> String {
     let (whole, part, unit) = match span.0 {
         0 => return "0 s".into(),
         us if us < 1_000 => return format!("{us} us"),
@@ -201,8 +201,8 @@ impl Writer<'_> {
             return self.line(&format!("wait {steps} steps"));
         }
         while left > 0 {
-            let part = left.min(LONGEST);
-            self.line(&format!("wait {}", exact(Span(part))))?;
+            let part = left.min(LONGEST_WAIT);
+            self.line(&format!("wait {}", format_span(Span(part))))?;
             left -= part;
         }
         Ok(())
@@ -233,20 +233,20 @@ impl Writer<'_> {
 
     /// Writes an act in the scenario language, or as `act` with JSON if no line would mean exactly the same.
     fn act(&mut self, act: &Act) -> Result<(), String> {
-        self.awaited = self.leads_to(act);
+        self.awaited = self.likely_awaited(act);
         if let Act::Submit { job } = act
             && let Some(lines) = submit(job)
         {
             return lines.iter().try_for_each(|line| self.line(line));
         }
         let words =
-            self.words(act).filter(|words| beat(words).is_ok_and(|beat| self.runner.means(&beat, act)));
+            self.format_act(act).filter(|words| beat(words).is_ok_and(|beat| self.runner.means(&beat, act)));
         let line = words.map_or_else(|| serde_json::to_string(act).map(|json| format!("act {json}")), Ok);
         self.line(&line.map_err(|error| error.to_string())?)
     }
 
     /// Returns the facts that a user probably waits for after this act, in the scenario language.
-    fn leads_to(&self, act: &Act) -> Vec<String> {
+    fn likely_awaited(&self, act: &Act) -> Vec<String> {
         match act {
             Act::Get { client, .. }
             | Act::Put { client, .. }
@@ -264,7 +264,7 @@ impl Writer<'_> {
     }
 
     /// Formats an act in the scenario language. The line may lose details, so the caller checks that it means the same.
-    fn words(&self, act: &Act) -> Option<String> {
+    fn format_act(&self, act: &Act) -> Option<String> {
         let name = |node: &NodeId| self.name(*node);
         let nodes = |nodes: &Vec<NodeId>| nodes.iter().map(name).collect::<Vec<_>>().join(" ");
         let verb = word(act);
@@ -283,7 +283,7 @@ impl Writer<'_> {
                 format!("cas {} {key} {expected} {value}", name(client))
             }
             Act::Load { client, every, keys, .. } => {
-                format!("load {} every {} over {keys} keys", name(client), exact(*every))
+                format!("load {} every {} over {keys} keys", name(client), format_span(*every))
             }
             Act::Quiet { client } => format!("quiet {}", name(client)),
             Act::PutAt { client, key, value, version } => {
@@ -309,11 +309,11 @@ impl Writer<'_> {
             Act::Rule { rule, on } => format!("rule {rule} {}", if *on { "on" } else { "off" }),
             Act::Submit { .. } => return None,
             Act::Fault(fault) => match fault {
-                Fault::Slow { node, by } => format!("slow {} by {}", name(node), exact(*by)),
+                Fault::Slow { node, by } => format!("slow {} by {}", name(node), format_span(*by)),
                 Fault::Drift { node, ppm } => format!("drift {} by {ppm} ppm", name(node)),
                 Fault::Fire { node, timer } => format!("fire {} {timer}", name(node)),
                 Fault::Postpone { node, timer, by } => {
-                    format!("postpone {} {timer} by {}", name(node), exact(*by))
+                    format!("postpone {} {timer} by {}", name(node), format_span(*by))
                 }
                 Fault::Disk { node, latency } => {
                     format!("disk {} takes {}", name(node), format_range(*latency))
@@ -343,7 +343,7 @@ impl Writer<'_> {
                     let flight = world.flights().find(|one| one.id == *flight)?;
                     let kind = kinds().into_iter().find(|kind| *kind == flight.body.kind().name)?;
                     let later = if let FlightAction::Delay(by) | FlightAction::Hurry(by) = fate {
-                        format!(" by {}", exact(*by))
+                        format!(" by {}", format_span(*by))
                     } else {
                         String::new()
                     };

@@ -17,7 +17,7 @@ pub(super) fn sentence(
     names: Names<'_>,
 ) -> Sentence {
     let text = match action {
-        Action::Fault(fault) if step.found == Some(Found::Already) => already(fault, names),
+        Action::Fault(fault) if step.found == Some(Found::Already) => tell_no_change(fault, names),
         Action::Fault(Fault::Flight { fate, .. })
             if let Some(Found::Message { from, to, body }) = &step.found =>
         {
@@ -33,10 +33,13 @@ pub(super) fn sentence(
                 Fault::Wipe { .. } => ": Raft does not survive that",
                 _ => "",
             };
-            format!("{}{consequence}.", fault.told(&|node| format!("{}{}", names.of(node), office(step))))
+            format!(
+                "{}{consequence}.",
+                fault.told(&|node| format!("{}{}", names.of(node), leader_title(step)))
+            )
         }
         Action::Quality(..) => "The quality of every link was changed.".into(),
-        Action::Configure(node, config) => configured(&names.of(*node), config),
+        Action::Configure(node, config) => tell_configuration(&names.of(*node), config),
         Action::Call(node, _) => {
             let told = roster.kind(*node).and_then(|kind| kind.tell(step, *node, names));
             return told.unwrap_or_else(|| Sentence::plain(Topic::Quiet, String::new()));
@@ -46,7 +49,7 @@ pub(super) fn sentence(
 }
 
 /// Describes a fault that changed nothing, because the cluster was in that state already.
-fn already(fault: &Fault, names: Names<'_>) -> String {
+fn tell_no_change(fault: &Fault, names: Names<'_>) -> String {
     let so = match fault {
         Fault::Link { from, to, state } => {
             let is = match state {
@@ -66,7 +69,7 @@ fn already(fault: &Fault, names: Names<'_>) -> String {
 }
 
 /// Describes a node's new configuration: the rules that are off, or a worker's speed.
-fn configured(name: &str, config: &MemberConfig) -> String {
+fn tell_configuration(name: &str, config: &MemberConfig) -> String {
     // A rule is switched for all nodes of a kind at once, and this sentence is about the last of them.
     let (who, keep) = match config {
         MemberConfig::Server(_) => ("the servers".into(), "keep"),
@@ -88,7 +91,7 @@ fn configured(name: &str, config: &MemberConfig) -> String {
 }
 
 /// Returns `, the leader of term 3,` if the step changed a leader, and an empty text otherwise. It follows the node's name.
-fn office(step: &Step<Member>) -> String {
+fn leader_title(step: &Step<Member>) -> String {
     match step.change.as_ref().and_then(|change| change.before.as_deref()) {
         Some(View::Server(view)) if matches!(view.raft.role, Role::Leader { .. }) => {
             format!(", the leader of term {},", view.raft.current_term)

@@ -94,7 +94,7 @@ pub struct Feats {
     /// The time of the last act on the cluster.
     acted: Option<Time>,
     /// True if a rule was off or a property was broken.
-    void: bool,
+    disqualified: bool,
     past: Past,
 }
 
@@ -106,7 +106,7 @@ struct Past {
     /// The time since which there has been no leader; none while there is one.
     leaderless: Option<Time>,
     /// The time since which no server has reached a majority; none while one does.
-    scattered: Option<Time>,
+    without_majority: Option<Time>,
     /// The last time without a majority, from its beginning to its end.
     standstill: Option<(Time, Time)>,
     /// The last worker that crashed during an attempt, and the job.
@@ -144,10 +144,10 @@ impl Feats {
             self.acted = Some(step.at);
         }
         if step.number == 1 || matches!(step.cause, Cause::Action(Action::Configure(..))) {
-            self.void |= AllRules::of(world).off().next().is_some();
+            self.disqualified |= AllRules::of(world).off().next().is_some();
         }
         self.past.observe(world, roster, &marks[first..]);
-        if self.void || self.acted.is_none_or(|acted| step.at.since(acted) > WITHIN) {
+        if self.disqualified || self.acted.is_none_or(|acted| step.at.since(acted) > WITHIN) {
             return;
         }
         let scene = Scene { world, step, roster, operations, marks: &marks[first..], past: &self.past };
@@ -160,7 +160,7 @@ impl Feats {
                 new.push(feat.sentence);
             }
         }
-        self.void |= scene.marks.iter().any(|mark| matches!(mark.kind, MarkKind::Violation(_)));
+        self.disqualified |= scene.marks.iter().any(|mark| matches!(mark.kind, MarkKind::Violation(_)));
         let mark =
             |sentence| Mark { at: step.at, step: step.number, node: None, kind: MarkKind::Feat(sentence) };
         marks.extend(new.into_iter().map(mark));
@@ -182,8 +182,8 @@ impl Past {
         if is_fault(step) {
             let quorum = Quorum::of(world, roster);
             if !roster.servers().any(|node| quorum.reaches(node)) {
-                self.scattered = self.scattered.or(Some(step.at));
-            } else if let Some(since) = self.scattered.take() {
+                self.without_majority = self.without_majority.or(Some(step.at));
+            } else if let Some(since) = self.without_majority.take() {
                 self.standstill = Some((since, step.at));
             }
         }

@@ -68,10 +68,10 @@ sentences! {
         "Split vote in term {term}: {votes}. Nobody has a majority."
             when (let Some((term, votes)) = now.split_vote());
         "Nothing committed for {seconds} s: {leader} leads, but reaches only {reached} of {all} servers."
-            when (let Some(seconds) = now.standstill() && let Some(leader) = now.lonely_leader())
+            when (let Some(seconds) = now.standstill() && let Some(leader) = now.leader_without_majority())
             with (leader = now.name(leader), reached = now.reached(leader), all = now.all.len());
         "Nothing committed for {seconds} s: no server reaches a majority."
-            when (let Some(seconds) = now.standstill() && now.is_scattered());
+            when (let Some(seconds) = now.standstill() && now.none_reaches_majority());
         "Nothing committed for {seconds} s: no candidate has had the votes of a majority."
             when (let Some(seconds) = now.standstill() && now.leader.is_none());
         "The store takes in the job's texts: it has {loaded} of {all}."
@@ -81,26 +81,26 @@ sentences! {
             when (let Some(JobView { stage: Stage::Map | Stage::Reduce, maps_completed: maps, reduces_completed: reduces, job, .. }) = now.job())
             with (all_maps = job.map_tasks(), all_reduces = job.reduce_tasks());
         "The members change: {leader} can decide only with {old}, and with {new}."
-            when (let Some((old, new)) = now.halves() && let Some(leader) = now.leader)
+            when (let Some((old, new)) = now.joint_majorities() && let Some(leader) = now.leader)
             with (leader = now.name(leader));
         "{leader} still thinks that it leads, but it reaches no majority."
-            when (let Some(leader) = now.lonely_leader())
+            when (let Some(leader) = now.leader_without_majority())
             with (leader = now.name(leader));
         "{what} committed, but {leader}, the new leader, cannot know it yet."
-            when (let Some(what) = now.unknown() && let Some(leader) = now.leader)
+            when (let Some(what) = now.commits_unknown_to_leader() && let Some(leader) = now.leader)
             with (leader = now.name(leader));
         "{leader} leads term {term}, but {other} is in term {later} already."
-            when (let Some(leader) = now.leader && let Some(other) = now.later())
+            when (let Some(leader) = now.leader && let Some(other) = now.member_in_later_term())
             with (leader = now.name(leader), term = now.term(leader), other = now.name(other), later = now.term(other));
         "{leader} leads term {term}. It is the only server."
             when (let Some(leader) = now.leader && now.all.len() == 1)
             with (leader = now.name(leader), term = now.term(leader));
         "{leader} leads term {term}. Its heartbeats keep the others from standing for election."
-            when (let Some(leader) = now.leader && now.deaf().is_empty())
+            when (let Some(leader) = now.leader && now.missing_heartbeats().is_empty())
             with (leader = now.name(leader), term = now.term(leader));
         "{leader} leads term {term}. Its heartbeats do not reach {others}."
             when (let Some(leader) = now.leader)
-            with (leader = now.name(leader), term = now.term(leader), others = now.names(&now.deaf()));
+            with (leader = now.name(leader), term = now.term(leader), others = now.names(&now.missing_heartbeats()));
         "Nothing happens at this moment."
             when (now.all.is_empty() && now.world.flights().next().is_none());
         "Messages are on their way."
@@ -128,17 +128,17 @@ sentences! {
         "Without a majority nothing is committed. Let the servers and their disks go on."
             when (now.remedy() == Some(Remedy::GoOn));
         "Wait: the others will elect a leader."
-            when (now.lonely_leader().is_some());
+            when (now.leader_without_majority().is_some());
         "{leader} steps down when it hears of the later term."
             when (let Some(leader) = now.leader && !now.commits)
             with (leader = now.name(leader));
         "The next server whose election timer runs out asks the others for their votes."
             when (now.leader.is_none() && !now.all.is_empty());
         "It learns that by committing an entry of its own term. Let a client put a key."
-            when (now.unknown().is_some() && now.has_clients());
+            when (now.commits_unknown_to_leader().is_some() && now.has_clients());
         "{leader} reaches a majority, so it can commit without {others}."
-            when (let Some(leader) = now.leader && !now.behind().is_empty())
-            with (leader = now.name(leader), others = now.names(&now.behind()));
+            when (let Some(leader) = now.leader && !now.unreachable_members().is_empty())
+            with (leader = now.name(leader), others = now.names(&now.unreachable_members()));
         "A majority is enough to go on. Restart a crashed server to see it catch up."
             when (now.up() < now.all.len());
         "Try this: crash a worker half-way, and see its task go to another."
@@ -146,12 +146,12 @@ sentences! {
         "A server alone decides everything. Try this: let a client put a key, and see the store."
             when (now.all.len() == 1 && now.has_clients());
         "Try this: let a client put a key. A crash of either server would stop the cluster."
-            when (!now.spares_its_leader() && now.has_clients());
+            when (!now.survives_leader_crash() && now.has_clients());
         "Try this: crash {leader}, the leader, and watch an election; or let a client put a key."
             when (let Some(leader) = now.leader && now.has_clients())
             with (leader = now.name(leader));
         "Try this: crash {leader}, the leader, and watch an election."
-            when (let Some(leader) = now.leader && now.spares_its_leader())
+            when (let Some(leader) = now.leader && now.survives_leader_crash())
             with (leader = now.name(leader));
         "Select a node to see its state and what it can be asked for."
             when (now.all.is_empty() || !now.has_clients());

@@ -126,12 +126,12 @@ impl<'a> Moment<'a> {
     }
 
     /// Returns true if no member reaches a majority.
-    pub(super) fn is_scattered(&self) -> bool {
+    pub(super) fn none_reaches_majority(&self) -> bool {
         !self.all.iter().any(|&node| self.quorum.reaches(node))
     }
 
     /// Returns the leader if it does not reach a majority.
-    pub(super) fn lonely_leader(&self) -> Option<NodeId> {
+    pub(super) fn leader_without_majority(&self) -> Option<NodeId> {
         self.leader.filter(|&leader| !self.quorum.reaches(leader))
     }
 
@@ -158,20 +158,20 @@ impl<'a> Moment<'a> {
     }
 
     /// Returns the member with the highest term, if that term is later than the leader's.
-    pub(super) fn later(&self) -> Option<NodeId> {
+    pub(super) fn member_in_later_term(&self) -> Option<NodeId> {
         let term = self.term(self.leader?);
         self.all.iter().copied().filter(|&node| self.term(node) > term).max_by_key(|&node| self.term(node))
     }
 
     /// Returns the running members that do not receive the leader's heartbeats.
-    pub(super) fn deaf(&self) -> Vec<NodeId> {
+    pub(super) fn missing_heartbeats(&self) -> Vec<NodeId> {
         let hears =
             |node| self.leader.is_some_and(|leader| node == leader || self.quorum.hears(node, leader));
         self.all.iter().copied().filter(|&node| self.is_up(node) && !hears(node)).collect()
     }
 
     /// Returns the running members that cannot answer the leader.
-    pub(super) fn behind(&self) -> Vec<NodeId> {
+    pub(super) fn unreachable_members(&self) -> Vec<NodeId> {
         let reached = self.leader.map_or_else(Vec::new, |leader| self.quorum.reached(leader));
         self.all.iter().copied().filter(|&node| self.is_up(node) && !reached.contains(&node)).collect()
     }
@@ -196,7 +196,7 @@ impl<'a> Moment<'a> {
 
     /// Names the entries that are committed although the new leader cannot know it, as in `Entry 3 is`. The leader learns it only by
     /// committing an entry of its own term (§5.4.2). None without clients, because then no answer needs to be explained.
-    pub(super) fn unknown(&self) -> Option<String> {
+    pub(super) fn commits_unknown_to_leader(&self) -> Option<String> {
         self.roster.clients().next()?;
         let view = server(self.world, self.leader.filter(|_| self.commits)?)?;
         let (log, applied) = (&view.raft.log, self.watch.applied_log());
@@ -221,7 +221,7 @@ impl<'a> Moment<'a> {
     }
 
     /// Describes the old and the new majority during a joint membership change, each like `2 of S1 S2 S3`.
-    pub(super) fn halves(&self) -> Option<(String, String)> {
+    pub(super) fn joint_majorities(&self) -> Option<(String, String)> {
         let half = |voters: &[NodeId]| {
             let names: Vec<String> = voters.iter().map(|&voter| self.name(voter)).collect();
             format!("{} of {}", voters.len() / 2 + 1, names.join(" "))
@@ -231,7 +231,7 @@ impl<'a> Moment<'a> {
     }
 
     /// Returns true if a majority of the members would still work after a crash of the leader.
-    pub(super) fn spares_its_leader(&self) -> bool {
+    pub(super) fn survives_leader_crash(&self) -> bool {
         let mut others =
             self.all.iter().copied().filter(|&node| Some(node) != self.leader && self.quorum.works(node));
         self.quorum.members().decide(&mut others)

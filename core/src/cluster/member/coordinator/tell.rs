@@ -4,7 +4,7 @@ use super::{Config, Content, Coordinator, File, Message, Timer};
 use crate::base::rules::Rule as _;
 use crate::cluster::config::{Config as Cluster, Coordination};
 use crate::cluster::member::job;
-use crate::cluster::member::part::{Called, Part, Setup, heard};
+use crate::cluster::member::part::{Called, Part, Setup, tell_routine};
 use crate::cluster::member::turn::Turn;
 use crate::cluster::member::words::{Names, Sentence, Topic};
 use crate::node::{FileOp, Input, NodeId};
@@ -55,11 +55,11 @@ impl Part for Coordinator {
         let name = names.of(turn.node);
         match &turn.input {
             Input::Message { from, body: Message::MapReduce(message) } => {
-                heard_from(turn, names, *from, &name, message)
+                tell_message(turn, names, *from, &name, message)
             }
-            Input::Message { from, .. } => heard(turn, names, *from),
-            Input::Timer(Timer::Job(timer)) => alarm(turn, &name, *timer),
-            Input::Timer(Timer::Kv(_)) => job::asked_again(&name),
+            Input::Message { from, .. } => tell_routine(turn, names, *from),
+            Input::Timer(Timer::Job(timer)) => tell_timer(turn, &name, *timer),
+            Input::Timer(Timer::Kv(_)) => job::tell_retry(&name),
             Input::Call { request: Request::Kept(_), .. } => {
                 Sentence::plain(Topic::Quiet, format!("{name} was told what is kept."))
             }
@@ -77,7 +77,7 @@ impl Part for Coordinator {
 }
 
 /// Describes what the coordinator `name` did when a timer ran out.
-fn alarm(turn: &Turn<'_, Coordinator>, name: &str, timer: mapreduce::Timer) -> Sentence {
+fn tell_timer(turn: &Turn<'_, Coordinator>, name: &str, timer: mapreduce::Timer) -> Sentence {
     match timer {
         mapreduce::Timer::Overdue if turn.noted(Note::Overdue.into()) => {
             let text = format!("{name} has waited too long for a task: another worker will get it.");
@@ -93,12 +93,12 @@ fn alarm(turn: &Turn<'_, Coordinator>, name: &str, timer: mapreduce::Timer) -> S
             let text = format!("{name} has heard nothing from the coordinator in charge: it takes over.");
             Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text)
         }
-        _ => job::asked_again(name),
+        _ => job::tell_retry(name),
     }
 }
 
 /// Describes what the coordinator `to` did with a MapReduce message.
-fn heard_from(
+fn tell_message(
     turn: &Turn<'_, Coordinator>,
     names: Names<'_>,
     from: NodeId,
@@ -108,7 +108,7 @@ fn heard_from(
     let noted = |note: Note| turn.noted(note.into());
     let sender = names.of(from);
     match message {
-        mapreduce::Message::Ask { .. } => asked(turn, &sender, to),
+        mapreduce::Message::Ask { .. } => tell_assignment(turn, &sender, to),
         mapreduce::Message::Report { task, attempt, ending: Ending::Failed(failure), .. } => {
             let rest = if noted(Note::JobFailed) { " The job fails." } else { "" };
             let text = format!("{sender} could not compute {task}, attempt {attempt}: {failure}.{rest}");
@@ -119,7 +119,7 @@ fn heard_from(
             let text = format!("{sender} could not read what map {map} has left for {task}.{rest}");
             Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text)
         }
-        mapreduce::Message::Report { task, attempt, .. } => reported(turn, &sender, to, *task, *attempt),
+        mapreduce::Message::Report { task, attempt, .. } => tell_report(turn, &sender, to, *task, *attempt),
         mapreduce::Message::Alive { .. } if noted(Note::NotInCharge) => {
             let text = format!(
                 "{to} refuses the job that waited with it, as {sender} is in charge: submit it again."
@@ -129,12 +129,12 @@ fn heard_from(
         mapreduce::Message::Alive { .. } => {
             Sentence::plain(Topic::Quiet, format!("{to} knows that {sender} is in charge."))
         }
-        _ => heard(turn, names, from),
+        _ => tell_routine(turn, names, from),
     }
 }
 
 /// Describes what the coordinator `to` did with the report of the worker `from` that a task is completed.
-fn reported(turn: &Turn<'_, Coordinator>, from: &str, to: &str, task: TaskId, attempt: u32) -> Sentence {
+fn tell_report(turn: &Turn<'_, Coordinator>, from: &str, to: &str, task: TaskId, attempt: u32) -> Sentence {
     let noted = |note: Note| turn.noted(note.into());
     if noted(Note::ReportLate) {
         let text = format!("{from} reported {task}, attempt {attempt}, which was complete already.");
@@ -163,7 +163,7 @@ fn reported(turn: &Turn<'_, Coordinator>, from: &str, to: &str, task: TaskId, at
 }
 
 /// Describes how the coordinator `to` answered the worker `from`, which asked for a task.
-fn asked(turn: &Turn<'_, Coordinator>, from: &str, to: &str) -> Sentence {
+fn tell_assignment(turn: &Turn<'_, Coordinator>, from: &str, to: &str) -> Sentence {
     let run = turn.sent.iter().find_map(|(_, message)| match message {
         Message::MapReduce(mapreduce::Message::Answer { answer: Answer::Run(run), .. }) => Some(run),
         _ => None,

@@ -17,13 +17,13 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-struct Lab {
+struct Run {
     world: World<Member>,
     watch: Watch,
 }
 
-impl Lab {
-    fn open(seed: u64, without: &[&str]) -> Lab {
+impl Run {
+    fn open(seed: u64, without: &[&str]) -> Run {
         let config = Config {
             seed,
             servers: 3,
@@ -35,7 +35,7 @@ impl Lab {
             ..Config::default()
         };
         let (watch, world) = Watch::open(&config).unwrap();
-        Lab { world, watch }
+        Run { world, watch }
     }
 
     fn act(&mut self, act: &Act) {
@@ -46,7 +46,7 @@ impl Lab {
     }
 
     /// Runs until the condition holds. Returns false if the time runs out first.
-    fn run_to(&mut self, within: Span, mut so: impl FnMut(&Lab) -> bool) -> bool {
+    fn run_to(&mut self, within: Span, mut so: impl FnMut(&Run) -> bool) -> bool {
         let end = self.world.now() + within;
         while !so(self) {
             if self.world.step_until(end).is_none() {
@@ -79,12 +79,12 @@ impl Lab {
 
     /// Submits as soon as a coordinator is in charge.
     fn submit(&mut self) {
-        assert!(self.run_to(Span::secs(20), |lab| lab.in_charge().is_some_and(|(_, view)| view.epoch > 0)));
+        assert!(self.run_to(Span::secs(20), |run| run.in_charge().is_some_and(|(_, view)| view.epoch > 0)));
         // Many small tasks, so that something is always about to be kept.
         let texts = TEXT.iter().cycle().take(24).enumerate();
         let inputs = texts.map(|(n, text)| Input::new(&format!("p{n}"), text));
         self.act(&Act::Submit { job: Job::new(Program::WordCount, 4, inputs) });
-        let running = |lab: &Lab| lab.job().is_some_and(|job| job.stage == Stage::Map);
+        let running = |run: &Run| run.job().is_some_and(|job| job.stage == Stage::Map);
         assert!(self.run_to(Span::secs(20), running), "the job is accepted and loaded");
     }
 
@@ -95,59 +95,59 @@ impl Lab {
 
 #[test]
 fn a_standby_takes_over_and_knows_what_is_finished() {
-    let mut lab = Lab::open(1, &[]);
-    lab.submit();
-    assert!(lab.run_to(Span::secs(20), |lab| lab.completed() >= 3));
-    let finished = lab.completed();
-    let submitted_at = lab.job().unwrap().submitted_at;
-    let (first, _) = lab.in_charge().unwrap();
-    lab.act(&Fault::Crash { node: first }.into());
-    assert!(lab.run_to(Span::secs(10), |lab| {
-        lab.in_charge().is_some_and(|(node, view)| node != first && view.epoch == 2)
+    let mut run = Run::open(1, &[]);
+    run.submit();
+    assert!(run.run_to(Span::secs(20), |run| run.completed() >= 3));
+    let finished = run.completed();
+    let submitted_at = run.job().unwrap().submitted_at;
+    let (first, _) = run.in_charge().unwrap();
+    run.act(&Fault::Crash { node: first }.into());
+    assert!(run.run_to(Span::secs(10), |run| {
+        run.in_charge().is_some_and(|(node, view)| node != first && view.epoch == 2)
     }));
-    assert!(lab.completed() >= finished, "no finished task is lost");
-    assert_eq!(lab.job().unwrap().submitted_at, submitted_at, "nor when it was submitted");
-    lab.act(&Fault::Restart { node: first }.into());
-    assert!(lab.run_to(Span::secs(60), Lab::is_done));
-    assert_eq!(lab.watch.output_is_equal(JobId(1)), Some(true));
-    assert!(lab.watch.verdicts().all_hold(), "{:?}", lab.watch.verdicts().violations());
+    assert!(run.completed() >= finished, "no finished task is lost");
+    assert_eq!(run.job().unwrap().submitted_at, submitted_at, "nor when it was submitted");
+    run.act(&Fault::Restart { node: first }.into());
+    assert!(run.run_to(Span::secs(60), Run::is_done));
+    assert_eq!(run.watch.output_is_equal(JobId(1)), Some(true));
+    assert!(run.watch.verdicts().all_hold(), "{:?}", run.watch.verdicts().violations());
 }
 
 /// Crashes, partitions and restarts of both coordinators. Returns true if the job is done in the end.
-fn stormy(seed: u64, without: &[&str]) -> (Lab, bool, u32) {
-    let mut lab = Lab::open(seed, without);
-    lab.submit();
+fn stormy(seed: u64, without: &[&str]) -> (Run, bool, u32) {
+    let mut run = Run::open(seed, without);
+    run.submit();
     let chance = Chance::new(seed).key(99);
-    let coordinators: Vec<NodeId> = lab.watch.roster().coordinators().collect();
+    let coordinators: Vec<NodeId> = run.watch.roster().coordinators().collect();
     for fault in 0..6 {
         let chance = chance.key(fault);
-        lab.run_for(chance.key(1).within((Span::ZERO, Span::millis(600))));
+        run.run_for(chance.key(1).within((Span::ZERO, Span::millis(600))));
         let node = coordinators[chance.key(2).below(2) as usize];
         let length = chance.key(3).within((Span::millis(10), Span::secs(5)));
         match chance.key(4).below(3) {
             0 => {
-                lab.act(&Fault::Isolate { node }.into());
-                lab.run_for(length);
-                lab.act(&Fault::Heal.into());
+                run.act(&Fault::Isolate { node }.into());
+                run.run_for(length);
+                run.act(&Fault::Heal.into());
             }
             _ => {
-                lab.act(&Fault::Crash { node }.into());
-                lab.run_for(length);
-                lab.act(&Fault::Restart { node }.into());
+                run.act(&Fault::Crash { node }.into());
+                run.run_for(length);
+                run.act(&Fault::Restart { node }.into());
             }
         }
     }
-    let done = lab.run_to(Span::secs(60), Lab::is_done);
-    let epochs = lab.in_charge().map_or(0, |(_, view)| view.epoch);
-    (lab, done, epochs)
+    let done = run.run_to(Span::secs(60), Run::is_done);
+    let epochs = run.in_charge().map_or(0, |(_, view)| view.epoch);
+    (run, done, epochs)
 }
 
 #[test]
 fn whatever_happens_to_coordinators_the_job_finishes_and_nothing_is_counted_twice() {
     let mut epochs = 0;
     for seed in 0..40 {
-        let (lab, done, reached) = stormy(seed, &[]);
-        assert!(lab.watch.verdicts().all_hold(), "seed {seed}: {}", lab.watch.verdicts().violations()[0]);
+        let (run, done, reached) = stormy(seed, &[]);
+        assert!(run.watch.verdicts().all_hold(), "seed {seed}: {}", run.watch.verdicts().violations()[0]);
         assert!(done, "seed {seed}: the job does not finish");
         epochs += reached;
     }
@@ -157,91 +157,91 @@ fn whatever_happens_to_coordinators_the_job_finishes_and_nothing_is_counted_twic
 #[test]
 fn a_task_that_counts_before_it_is_kept_is_forgotten_and_that_is_noticed() {
     let noticed = (0..40).any(|seed| {
-        let (lab, ..) = stormy(seed, &["kept-before-counted"]);
-        lab.watch.verdicts().of(crate::check::Property::NoTaskForgotten).is_some()
+        let (run, ..) = stormy(seed, &["kept-before-counted"]);
+        run.watch.verdicts().of(crate::check::Property::NoTaskForgotten).is_some()
     });
     assert!(noticed);
 }
 
 #[test]
 fn a_job_whose_inputs_are_still_being_loaded_dies_with_its_coordinator() {
-    let mut lab = Lab::open(3, &[]);
-    lab.run_to(Span::secs(20), |lab| lab.in_charge().is_some_and(|(_, view)| view.epoch > 0));
-    lab.act(&Act::Submit { job: job(Program::WordCount, 4) });
-    assert!(lab.run_to(Span::secs(5), |lab| lab.job().is_some_and(|job| job.stage == Stage::Loading)));
-    let (first, _) = lab.in_charge().unwrap();
-    lab.act(&Fault::Crash { node: first }.into());
-    assert!(lab.run_to(Span::secs(20), |lab| lab.in_charge().is_some_and(|(_, view)| view.epoch == 2)));
-    let (_, view) = lab.in_charge().unwrap();
+    let mut run = Run::open(3, &[]);
+    run.run_to(Span::secs(20), |run| run.in_charge().is_some_and(|(_, view)| view.epoch > 0));
+    run.act(&Act::Submit { job: job(Program::WordCount, 4) });
+    assert!(run.run_to(Span::secs(5), |run| run.job().is_some_and(|job| job.stage == Stage::Loading)));
+    let (first, _) = run.in_charge().unwrap();
+    run.act(&Fault::Crash { node: first }.into());
+    assert!(run.run_to(Span::secs(20), |run| run.in_charge().is_some_and(|(_, view)| view.epoch == 2)));
+    let (_, view) = run.in_charge().unwrap();
     assert_eq!((view.job.as_ref().map(|job| job.id), view.died), (None, Some(JobId(1))));
-    assert!(lab.world.now() > Time::ZERO);
+    assert!(run.world.now() > Time::ZERO);
 }
 
 #[test]
 fn a_job_that_is_submitted_while_nobody_is_in_charge_is_run_by_whoever_takes_over() {
-    let mut lab = Lab::open(4, &[]);
+    let mut run = Run::open(4, &[]);
     // At first no coordinator is in charge yet. Later the one in charge is down.
     for crashes in [false, true] {
-        let first = lab.watch.roster().coordinators().next().unwrap();
+        let first = run.watch.roster().coordinators().next().unwrap();
         if crashes {
-            lab.act(&Fault::Crash { node: first }.into());
+            run.act(&Fault::Crash { node: first }.into());
         }
-        lab.act(&Act::Submit { job: job(Program::WordCount, 4) });
+        run.act(&Act::Submit { job: job(Program::WordCount, 4) });
         let id = JobId(1 + u32::from(crashes));
-        let done = |lab: &Lab| lab.is_done() && lab.job().is_some_and(|job| job.id == id);
-        assert!(lab.run_to(Span::secs(60), done) && lab.watch.verdicts().all_hold());
-        assert_eq!(lab.watch.output_is_equal(id), Some(true));
-        assert_eq!(lab.in_charge().map(|(node, _)| node != first), Some(crashes));
+        let done = |run: &Run| run.is_done() && run.job().is_some_and(|job| job.id == id);
+        assert!(run.run_to(Span::secs(60), done) && run.watch.verdicts().all_hold());
+        assert_eq!(run.watch.output_is_equal(id), Some(true));
+        assert_eq!(run.in_charge().map(|(node, _)| node != first), Some(crashes));
     }
 }
 
 #[test]
 fn an_attempt_whose_report_arrives_after_its_workers_crash_has_been_committed() {
-    let mut lab = Lab::open(6, &[]);
-    lab.submit();
-    let reports = |lab: &Lab| {
-        let doing = |node| match lab.world.view(node) {
+    let mut run = Run::open(6, &[]);
+    run.submit();
+    let reports = |run: &Run| {
+        let doing = |node| match run.world.view(node) {
             Some(View::Worker(view)) if view.doing == Doing::Reporting => {
                 view.attempt.as_ref().map(|run| run.task)
             }
             _ => None,
         };
-        let mut workers = lab.watch.roster().workers();
+        let mut workers = run.watch.roster().workers();
         workers.find_map(|node| Some((node, doing(node)?)))
     };
-    assert!(lab.run_to(Span::secs(20), |lab| reports(lab).is_some()));
-    let (worker, task) = reports(&lab).unwrap();
+    assert!(run.run_to(Span::secs(20), |run| reports(run).is_some()));
+    let (worker, task) = reports(&run).unwrap();
     // The report is on its way.
-    lab.run_for(Span::millis(1));
-    lab.act(&Fault::Crash { node: worker }.into());
+    run.run_for(Span::millis(1));
+    run.act(&Fault::Crash { node: worker }.into());
     let completed =
-        |lab: &Lab| lab.job().and_then(|job| job.task(task)).is_some_and(|task| task.is_completed());
-    assert!(lab.run_to(Span::secs(20), completed));
+        |run: &Run| run.job().and_then(|job| job.task(task)).is_some_and(|task| task.is_completed());
+    assert!(run.run_to(Span::secs(20), completed));
     let mut ends =
-        lab.watch.attempts().iter().filter(|attempt| (attempt.task, attempt.worker) == (task, worker));
+        run.watch.attempts().iter().filter(|attempt| (attempt.task, attempt.worker) == (task, worker));
     assert_eq!(ends.next().map(|attempt| attempt.end), Some(End::Committed));
 }
 
 #[test]
 fn a_job_that_failed_has_failed_for_whoever_takes_over() {
-    let mut lab = Lab::open(5, &[]);
-    assert!(lab.run_to(Span::secs(20), |lab| lab.in_charge().is_some_and(|(_, view)| view.epoch > 0)));
+    let mut run = Run::open(5, &[]);
+    assert!(run.run_to(Span::secs(20), |run| run.in_charge().is_some_and(|(_, view)| view.epoch > 0)));
     let input = Input::new("bad", "to see\n\u{fffd} is no text");
-    lab.act(&Act::Submit { job: Job::new(Program::WordCount, 2, [input]) });
-    let failed = |lab: &Lab| lab.job().is_some_and(|job| job.stage == Stage::Failed);
-    assert!(lab.run_to(Span::secs(60), failed));
-    let over = lab.job().unwrap().done_at;
-    let (first, _) = lab.in_charge().unwrap();
-    lab.act(&Fault::Crash { node: first }.into());
-    assert!(lab.run_to(Span::secs(20), |lab| lab.in_charge().is_some_and(|(_, view)| view.epoch == 2)));
-    assert!(failed(&lab) && lab.job().unwrap().done_at == over);
-    assert!(lab.watch.verdicts().all_hold(), "{:?}", lab.watch.verdicts().violations());
+    run.act(&Act::Submit { job: Job::new(Program::WordCount, 2, [input]) });
+    let failed = |run: &Run| run.job().is_some_and(|job| job.stage == Stage::Failed);
+    assert!(run.run_to(Span::secs(60), failed));
+    let over = run.job().unwrap().done_at;
+    let (first, _) = run.in_charge().unwrap();
+    run.act(&Fault::Crash { node: first }.into());
+    assert!(run.run_to(Span::secs(20), |run| run.in_charge().is_some_and(|(_, view)| view.epoch == 2)));
+    assert!(failed(&run) && run.job().unwrap().done_at == over);
+    assert!(run.watch.verdicts().all_hold(), "{:?}", run.watch.verdicts().violations());
     // It does not say that the job died with it: what was kept outlives it.
-    lab.act(&Fault::Restart { node: first }.into());
-    let died = |lab: &Lab| match lab.world.view(first) {
+    run.act(&Fault::Restart { node: first }.into());
+    let died = |run: &Run| match run.world.view(first) {
         Some(View::Coordinator(view)) => view.died,
         _ => None,
     };
-    lab.run_for(Span::secs(1));
-    assert_eq!(died(&lab), None);
+    run.run_for(Span::secs(1));
+    assert_eq!(died(&run), None);
 }

@@ -12,7 +12,7 @@ use alloc::rc::Rc;
 use alloc::string::String;
 
 /// Describes a change of a guest's role, log or delivered entries; none if the step changed none of them.
-fn shown(turn: &Turn<'_, Server>, name: &str) -> Option<Sentence> {
+fn tell_change(turn: &Turn<'_, Server>, name: &str) -> Option<Sentence> {
     let (before, after) = turn.both()?;
     let (was, is) = (&before.raft, &after.raft);
     let (term, same_term) = (is.current_term, was.current_term == is.current_term);
@@ -58,14 +58,19 @@ fn delivered(before: u64, after: u64) -> Option<String> {
 }
 
 /// Describes what a guest did when one of its own timers was due.
-pub(super) fn woke(turn: &Turn<'_, Server>, names: Names<'_>) -> Sentence {
+pub(super) fn tell_wake_up(turn: &Turn<'_, Server>, names: Names<'_>) -> Sentence {
     let name = names.of(turn.node);
-    shown(turn, &name)
+    tell_change(turn, &name)
         .unwrap_or_else(|| Sentence::plain(Topic::Quiet, format!("{name}'s program looked around.")))
 }
 
 /// Describes what a guest did with a call or a reply from another server.
-pub(super) fn called(turn: &Turn<'_, Server>, names: Names<'_>, from: NodeId, call: &Rc<Call>) -> Sentence {
+pub(super) fn tell_call(
+    turn: &Turn<'_, Server>,
+    names: Names<'_>,
+    from: NodeId,
+    call: &Rc<Call>,
+) -> Sentence {
     let (name, from_name) = (names.of(turn.node), names.of(from));
     let vote = turn.sent.iter().find_map(|(_, message)| match message {
         kv::Message::Raft(Message::Guest(call)) => Some(call.sort),
@@ -76,7 +81,7 @@ pub(super) fn called(turn: &Turn<'_, Server>, names: Names<'_>, from: NodeId, ca
         let text = format!("{name} {did} {from_name} its vote for term {term}.");
         return Sentence::new(Topic::Election, "§5.2", text);
     }
-    shown(turn, &name).unwrap_or_else(|| {
+    tell_change(turn, &name).unwrap_or_else(|| {
         let what = Message::<kv::Command>::Guest(call.clone());
         Sentence::plain(
             Topic::Quiet,

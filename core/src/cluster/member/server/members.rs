@@ -22,7 +22,7 @@ pub fn short(members: &Members, names: Names<'_>) -> String {
 }
 
 /// Describes the membership entry that a leader appended to its log in this step, if any.
-pub(super) fn begun(turn: &Turn<'_, Server>, names: Names<'_>) -> Option<Sentence> {
+pub(super) fn tell_new_members(turn: &Turn<'_, Server>, names: Names<'_>) -> Option<Sentence> {
     let (before, after) = turn.both()?;
     let (old, new) = (&before.raft.log, &after.raft.log);
     let Entry { content: Content::Members(members), .. } = new.entry(new.last_index())? else { return None };
@@ -46,7 +46,12 @@ pub(super) fn begun(turn: &Turn<'_, Server>, names: Names<'_>) -> Option<Sentenc
 }
 
 /// Names the new members, if committing the entries `first` to `last` completes a membership change.
-pub(super) fn changed(log: &Log<Command>, first: u64, last: u64, names: Names<'_>) -> Option<String> {
+pub(super) fn committed_members(
+    log: &Log<Command>,
+    first: u64,
+    last: u64,
+    names: Names<'_>,
+) -> Option<String> {
     let now =
         log.members_at(last).filter(|now| now.next.is_none() && log.members_at(first - 1) != Some(now))?;
     Some(list(&now.voters, names))

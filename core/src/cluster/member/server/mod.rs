@@ -5,7 +5,7 @@ mod guest;
 pub mod members;
 
 use super::client::op;
-use super::part::{Called, Part, Setup, heard};
+use super::part::{Called, Part, Setup, tell_routine};
 use super::turn::Turn;
 use super::words::{Names, Sentence, Topic};
 use crate::base::rules::Rule as _;
@@ -75,14 +75,14 @@ impl Part for Server {
     fn tell(turn: &Turn<'_, Server>, names: Names<'_>) -> Sentence {
         match &turn.input {
             Input::Message { from, body: Message::Raft(message) } => {
-                raft::arrival(turn, names, *from, message)
+                raft::tell_message(turn, names, *from, message)
             }
             Input::Message { from, body: Message::Request { op: asked, number, .. } } => {
-                requested(turn, names, &names.of(*from), &op(asked), *number)
+                tell_client_request(turn, names, &names.of(*from), &op(asked), *number)
             }
-            Input::Message { from, .. } => heard(turn, names, *from),
-            Input::Timer(timer) => raft::alarm(turn, names, *timer),
-            Input::Call { request, .. } => called(turn, names, request),
+            Input::Message { from, .. } => tell_routine(turn, names, *from),
+            Input::Timer(timer) => raft::tell_timer(turn, names, *timer),
+            Input::Call { request, .. } => tell_request(turn, names, request),
             Input::Start | Input::Configure(_) => Sentence::plain(Topic::Quiet, String::new()),
         }
     }
@@ -93,7 +93,13 @@ impl Part for Server {
 }
 
 /// Describes what a server did with request `number` of the client `from`. `asked` is the operation as text.
-fn requested(turn: &Turn<'_, Server>, names: Names<'_>, from: &str, asked: &str, number: u64) -> Sentence {
+fn tell_client_request(
+    turn: &Turn<'_, Server>,
+    names: Names<'_>,
+    from: &str,
+    asked: &str,
+    number: u64,
+) -> Sentence {
     let to = names.of(turn.node);
     if let Some((before, after)) = turn.both()
         && after.raft.log.last_index() > before.raft.log.last_index()
@@ -131,7 +137,7 @@ fn requested(turn: &Turn<'_, Server>, names: Names<'_>, from: &str, asked: &str,
 }
 
 /// Describes a request of a user or a tester to a server, with the reason if the server refused it.
-fn called(turn: &Turn<'_, Server>, names: Names<'_>, request: &Request<Command>) -> Sentence {
+fn tell_request(turn: &Turn<'_, Server>, names: Names<'_>, request: &Request<Command>) -> Sentence {
     let name = names.of(turn.node);
     let asked = match request {
         Request::Propose(command) => format!("put “{}” into its log", op(&command.op)),
@@ -143,12 +149,13 @@ fn called(turn: &Turn<'_, Server>, names: Names<'_>, request: &Request<Command>)
         Request::Read { .. } => "say whether it may read".into(),
         Request::CondInstall { index, .. } => format!("install the snapshot up to {index}"),
     };
-    let but = raft::note(turn).and_then(refused).map_or_else(String::new, |why| format!(", but {why}"));
+    let but =
+        raft::note(turn).and_then(refusal_reason).map_or_else(String::new, |why| format!(", but {why}"));
     Sentence::plain(Topic::Client, format!("{name} was asked to {asked}{but}."))
 }
 
 /// Returns the reason for a refused request as a clause; none if the note is about something else.
-fn refused(note: raft::Note) -> Option<&'static str> {
+fn refusal_reason(note: raft::Note) -> Option<&'static str> {
     use raft::Note;
     Some(match note {
         Note::ProposalWithoutLeading

@@ -69,7 +69,7 @@ pub fn describe(message: &Message<Command>) -> String {
 }
 
 /// Describes what a server did when a timer ran out.
-pub(super) fn alarm(turn: &Turn<'_, Server>, names: Names, timer: Timer) -> Sentence {
+pub(super) fn tell_timer(turn: &Turn<'_, Server>, names: Names, timer: Timer) -> Sentence {
     let name = names.of(turn.node);
     match (timer, turn.after) {
         (Timer::Election, _) if note(turn) == Some(Note::StandsNotOutside) => {
@@ -114,28 +114,28 @@ pub(super) fn alarm(turn: &Turn<'_, Server>, names: Names, timer: Timer) -> Sent
             let text = format!("Nobody has taken over from {name} in time, so it goes on leading.");
             Sentence::new(Topic::Election, "dissertation §3.10", text)
         }
-        (Timer::Wake, _) => guest::woke(turn, names),
+        (Timer::Wake, _) => guest::tell_wake_up(turn, names),
         (Timer::Heartbeat, _) if note(turn) == Some(Note::RemovedFromCluster) => {
             let text = format!(
                 "{name} is no member of the cluster any more, and that is committed. It leads no more."
             );
             Sentence::new(Topic::Election, "§6", text)
         }
-        (Timer::Heartbeat, _) => members::begun(turn, names).unwrap_or_else(|| {
+        (Timer::Heartbeat, _) => members::tell_new_members(turn, names).unwrap_or_else(|| {
             Sentence::new(Topic::Quiet, "§5.2", format!("{name} leads and tells everybody so."))
         }),
     }
 }
 
 /// Describes what a server did with a Raft message. Stepping down and committing matter most, so they replace the usual sentence.
-pub(super) fn arrival(
+pub(super) fn tell_message(
     turn: &Turn<'_, Server>,
     names: Names,
     from: NodeId,
     message: &Message<Command>,
 ) -> Sentence {
     if let Message::Guest(call) = message {
-        return guest::called(turn, names, from, call);
+        return guest::tell_call(turn, names, from, call);
     }
     let (from, to) = (names.of(from), names.of(turn.node));
     let told = match message {
@@ -281,7 +281,7 @@ fn entries_received(turn: &Turn<'_, Server>, from: &str, to: &str) -> Sentence {
     let (old, new) = (&before.raft, &after.raft);
     let mut told = Vec::new();
     if old.log != new.log {
-        let (last, kept) = (new.log.last_index(), common(before, after));
+        let (last, kept) = (new.log.last_index(), last_common_index(before, after));
         if kept < old.log.last_index() {
             // Entries are dropped without replacement only if a rule is off.
             let dropped = entries(kept + 1, old.log.last_index());
@@ -349,7 +349,7 @@ fn snapshot_answered(
     outcome: Received,
 ) -> Sentence {
     if note(turn).is_some() {
-        return unused(from, to);
+        return tell_ignored_reply(from, to);
     }
     let text = match outcome {
         Received::Installed => format!("{to} knows that {from} holds everything up to {index}."),
@@ -362,7 +362,7 @@ fn snapshot_answered(
 }
 
 /// Returns the sentence for a reply that the server ignored. The step's note gives the reason.
-fn unused(from: &str, to: &str) -> Sentence {
+fn tell_ignored_reply(from: &str, to: &str) -> Sentence {
     Sentence::new(Topic::Quiet, "§5.1", format!("{to} did not use what {from} answered."))
 }
 
@@ -378,7 +378,7 @@ fn append_answered(turn: &Turn<'_, Server>, from: &str, to: &str, outcome: &Appe
             | Note::AppendReplyAfterLeading
             | Note::AppendReplyFromStranger
             | Note::MatchBeyondLog,
-        ) => return unused(from, to),
+        ) => return tell_ignored_reply(from, to),
         _ => {}
     }
     let (kind, text) = match outcome {
@@ -409,7 +409,7 @@ fn committed(turn: &Turn<'_, Server>, names: Names, from: &str) -> Option<Senten
     }
     let holders = members::holders(turn, before, last, from)?;
     let what = entries(first, last);
-    if let Some(now) = members::changed(&before.raft.log, first, last, names) {
+    if let Some(now) = members::committed_members(&before.raft.log, first, last, names) {
         let (are, them) = if first == last { ("is", "it") } else { ("are", "them") };
         let text =
             format!("{} {are} committed, and {now} are now the members: {holders} {them}.", upper(&what));
@@ -440,7 +440,7 @@ fn stepped_down(turn: &Turn<'_, Server>, from: &str, to: &str) -> Option<Sentenc
 }
 
 /// Returns the last index up to which the logs before and after a step are equal. Entries in a snapshot count as equal.
-fn common(before: &ServerView, after: &ServerView) -> u64 {
+fn last_common_index(before: &ServerView, after: &ServerView) -> u64 {
     let (old, new) = (&before.raft.log, &after.raft.log);
     let (mut same, mut differ) =
         (old.base_index().max(new.base_index()), old.last_index().min(new.last_index()) + 1);

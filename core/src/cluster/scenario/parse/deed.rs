@@ -24,27 +24,27 @@ type Done = Result<Deed, Wrong>;
 /// The forms of deeds. Faults without arguments, or with only a node, are not listed: they are parsed by their names in [`Fault`].
 pub(in crate::cluster::scenario) const DEEDS: &[Form<Reader<Deed>>] = &[
     Form::new("slow S1 by 20 ms", "everything that S1 does takes this much longer", |rest| {
-        fault(rest, |more| Ok(Fault::Slow { node: ANY, by: after("by ", more)? }))
+        fault(rest, |more| Ok(Fault::Slow { node: PLACEHOLDER, by: after("by ", more)? }))
     }),
     Form::new("drift S1 by 100000 ppm", "the clock of S1 is this much too quick, in millionths", |rest| {
         fault(rest, |more| {
             let ppm = more.strip_prefix("by ").and_then(|text| text.strip_suffix(" ppm"));
             let ppm = ppm.and_then(|ppm| ppm.trim().parse().ok()).ok_or(Wrong::Form)?;
-            Ok(Fault::Drift { node: ANY, ppm })
+            Ok(Fault::Drift { node: PLACEHOLDER, ppm })
         })
     }),
     Form::new("fire S1 election", "a timer of S1 runs out now", |rest| {
-        timers(rest, |timer| Fault::Fire { node: ANY, timer })
+        timers(rest, |timer| Fault::Fire { node: PLACEHOLDER, timer })
     }),
     Form::new("postpone S1 election by 2 s", "a timer of S1 runs out this much later", |rest| {
         let (which, more) = rest.split_at(rest.rfind("by ").ok_or(Wrong::Form)?);
         let by = after("by ", more)?;
-        timers(which, |timer| Fault::Postpone { node: ANY, timer, by })
+        timers(which, |timer| Fault::Postpone { node: PLACEHOLDER, timer, by })
     }),
     Form::new("disk S1 takes 20 ms to 30 ms", "writes of S1 take this long", |rest| {
         fault(rest, |more| {
             let latency = more.strip_prefix("takes ").ok_or(Wrong::Form)?;
-            Ok(Fault::Disk { node: ANY, latency: range(latency)? })
+            Ok(Fault::Disk { node: PLACEHOLDER, latency: range(latency)? })
         })
     }),
     Form::new(
@@ -210,7 +210,7 @@ pub(in crate::cluster::scenario) const DEEDS: &[Form<Reader<Deed>>] = &[
 
 /// Parses a deed; none if no deed begins with this verb.
 pub(super) fn deed(verb: &str, rest: &str) -> Option<Read<Deed>> {
-    read(DEEDS, verb, |read| read(rest)).or_else(|| match (of_a_node(verb), plain(verb)) {
+    read(DEEDS, verb, |read| read(rest)).or_else(|| match (node_fault(verb), fault_without_arguments(verb)) {
         (Some(fault), _) => Some(nodes(rest).map(|nodes| Deed::Node(nodes, NodeDeed::Fault(fault)))),
         (None, Some(fault)) => Some(Ok(Deed::Plain(fault.into()))),
         (None, None) => None,
@@ -227,20 +227,23 @@ pub(super) fn verbs() -> String {
 
 /// Returns the faults that take no argument or only a node, with their names.
 pub(in crate::cluster::scenario) fn faults() -> impl Iterator<Item = (&'static str, Fault)> {
-    Fault::NAMES.iter().filter_map(|name| Some((*name, of_a_node(name).or_else(|| plain(name))?)))
+    Fault::NAMES
+        .iter()
+        .filter_map(|name| Some((*name, node_fault(name).or_else(|| fault_without_arguments(name))?)))
 }
 
 /// A placeholder for the node in a fault. The real node is known only when the scenario runs.
-const ANY: NodeId = NodeId(0);
+const PLACEHOLDER: NodeId = NodeId(0);
 
 /// Returns the fault with this name, if its only argument is a node.
-fn of_a_node(name: &str) -> Option<Fault> {
-    let node: MapDeserializer<'_, _, json::Error> = MapDeserializer::new([("node", ANY.0)].into_iter());
+fn node_fault(name: &str) -> Option<Fault> {
+    let node: MapDeserializer<'_, _, json::Error> =
+        MapDeserializer::new([("node", PLACEHOLDER.0)].into_iter());
     Fault::read(name, node).ok()
 }
 
 /// Returns the fault with this name, if it has no arguments. `quality` is excluded: its fields are optional, but it needs one.
-fn plain(name: &str) -> Option<Fault> {
+fn fault_without_arguments(name: &str) -> Option<Fault> {
     let nothing: MapDeserializer<'_, _, json::Error> = MapDeserializer::new([("", 0u16); 0].into_iter());
     Fault::read(name, nothing).ok().filter(|fault| !matches!(fault, Fault::Quality { .. }))
 }

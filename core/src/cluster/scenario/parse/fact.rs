@@ -171,12 +171,12 @@ fn flight(text: &str) -> Option<Read<Fact>> {
         [(" is on its way", false), (" are on their way", false), (" is held", true), (" are held", true)];
     let (rest, held) = forms.into_iter().find_map(|(end, held)| Some((text.strip_suffix(end)?, held)))?;
     let one = ["a ", "an "].into_iter().find_map(|article| rest.strip_prefix(article));
-    let rest = one.map(String::from).or_else(|| several(rest))?;
+    let rest = one.map(String::from).or_else(|| singular(rest))?;
     Some(addressed(&rest, Which::First).map(|flights| Fact::Flight { flights, held }))
 }
 
 /// Replaces a leading plural by the name of the kind of message: `heartbeats to S1` becomes `heartbeat to S1`. `entries` stays.
-fn several(text: &str) -> Option<String> {
+fn singular(text: &str) -> Option<String> {
     kinds().into_iter().find_map(|kind| {
         let rest = text.strip_prefix(kind)?;
         let rest = if kind == "entries" { rest } else { rest.strip_prefix('s')? };

@@ -10,7 +10,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 /// The default time limit of a goal.
-const PATIENCE: Span = Span::secs(60);
+const DEFAULT_TIME_LIMIT: Span = Span::secs(60);
 
 /// Creates a goal that has only its task. The following lines fill in the rest.
 pub(super) fn begin(line: u32, task: &str) -> Goal {
@@ -20,7 +20,7 @@ pub(super) fn begin(line: u32, task: &str) -> Goal {
         reach: Vec::new(),
         lasting: Span(0),
         allowance: Vec::new(),
-        within: PATIENCE,
+        within: DEFAULT_TIME_LIMIT,
         hints: Vec::new(),
         solution: Vec::new(),
     }
@@ -62,7 +62,7 @@ fn allowed(text: &str) -> Read<Allowed> {
 }
 
 /// Returns an error message if the goal is incomplete. `solved` is true if it has a line `solution`.
-pub(super) fn lacks(goal: &Goal, solved: bool) -> Option<&'static str> {
+pub(super) fn missing_part(goal: &Goal, solved: bool) -> Option<&'static str> {
     if goal.reach.is_empty() {
         Some("a goal needs a fact: `reach no leader for 5 s`")
     } else if goal.allowance.is_empty() {

@@ -22,13 +22,13 @@ pub use head::PANELS;
 use words::{number, span, split};
 
 /// The default time limit of `until`.
-const PATIENCE: Span = Span::secs(10);
+const DEFAULT_TIME_LIMIT: Span = Span::secs(10);
 
 /// A parsed value, or an error message for the scenario's author.
 type Read<T> = Result<T, String>;
 
 /// Returns the configuration of a scenario whose head sets nothing.
-pub(super) fn usual() -> Config {
+pub(super) fn default_config() -> Config {
     Config { workers: 0, clients: 1, ..Config::default() }
 }
 
@@ -38,7 +38,7 @@ pub(super) fn scenario(text: &str) -> Result<Scenario, ScenarioError> {
         title: String::new(),
         paper: String::new(),
         panel: None,
-        config: usual(),
+        config: default_config(),
         breaks: Vec::new(),
         lines: Vec::new(),
         take: None,
@@ -66,7 +66,7 @@ pub(super) fn scenario(text: &str) -> Result<Scenario, ScenarioError> {
         return Err(failed("a scenario needs a title: begin with `title ...`".into()));
     }
     scenario.config.check().map_err(failed)?;
-    complete(&scenario, part)?;
+    check_complete(&scenario, part)?;
     Ok(scenario)
 }
 
@@ -108,10 +108,10 @@ fn body(part: Part, number: u32, line: &str, scenario: &mut Scenario) -> Read<Pa
         return Ok(part);
     }
     if word == "because" {
-        reason(lines, rest)?;
+        attach_reason(lines, rest)?;
         return Ok(part);
     }
-    let beat = known(line).unwrap_or_else(|| {
+    let beat = try_beat(line).unwrap_or_else(|| {
         let at_the_beginning = part == Part::Story && lines.is_empty();
         Err(if at_the_beginning { head::unknown(word) } else { unknown(word) })
     })?;
@@ -123,7 +123,7 @@ fn body(part: Part, number: u32, line: &str, scenario: &mut Scenario) -> Read<Pa
 }
 
 /// Attaches the text of a `because` line to the last answer.
-fn reason(lines: &mut [Line], why: &str) -> Read<()> {
+fn attach_reason(lines: &mut [Line], why: &str) -> Read<()> {
     let answer = match lines.last_mut() {
         Some(Line { beat: Beat::Question(question), .. }) => question.choices.last_mut(),
         _ => None,
@@ -141,7 +141,7 @@ fn reason(lines: &mut [Line], why: &str) -> Read<()> {
 }
 
 /// Checks that each question is answered, and that the goal has all its parts. `part` is the part in which the text ended.
-fn complete(scenario: &Scenario, part: Part) -> Result<(), ScenarioError> {
+fn check_complete(scenario: &Scenario, part: Part) -> Result<(), ScenarioError> {
     let mut asked = None;
     for Line { number, beat } in &scenario.lines {
         let failed = |why: &str| ScenarioError { line: *number, why: why.into() };
@@ -165,7 +165,7 @@ fn complete(scenario: &Scenario, part: Part) -> Result<(), ScenarioError> {
         });
     }
     if let Some(goal) = &scenario.goal
-        && let Some(why) = goal::lacks(goal, part == Part::Solution)
+        && let Some(why) = goal::missing_part(goal, part == Part::Solution)
     {
         return Err(ScenarioError { line: goal.line, why: why.into() });
     }
@@ -191,7 +191,7 @@ pub(super) const BEATS: &[Form<Reader<Beat>>] = &[
         "`OLD` stands for this node from now on; also `a follower` and `a busy worker`. In told texts the reader sees `S1` in its place, if the name is in capitals and has more than one",
         |rest| {
             let (name, who) = split(rest);
-            Ok(Beat::Name(name.into(), whom(who)?))
+            Ok(Beat::Name(name.into(), node_to_name(who)?))
         },
     ),
     Form::new(
@@ -212,11 +212,11 @@ pub(super) const BEATS: &[Form<Reader<Beat>>] = &[
 
 /// Parses one line of a story or a solution.
 pub(super) fn beat(line: &str) -> Read<Beat> {
-    known(line).unwrap_or_else(|| Err(unknown(split(line).0)))
+    try_beat(line).unwrap_or_else(|| Err(unknown(split(line).0)))
 }
 
 /// Like [`beat`], but returns none if the first word is unknown.
-fn known(line: &str) -> Option<Read<Beat>> {
+fn try_beat(line: &str) -> Option<Read<Beat>> {
     let (word, rest) = split(line);
     match word {
         "question" => Some(Ok(Beat::Question(Question { text: rest.into(), choices: Vec::new() }))),
@@ -246,13 +246,13 @@ fn wait(rest: &str) -> Result<Beat, Wrong> {
 fn until(rest: &str) -> Result<Beat, Wrong> {
     let (fact, patience) = match rest.rsplit_once(" within ") {
         Some((fact, patience)) => (fact, span(patience)?),
-        None => (rest, PATIENCE),
+        None => (rest, DEFAULT_TIME_LIMIT),
     };
     Ok(Beat::Until(fact::fact(fact)?, patience))
 }
 
 /// Parses the node of a `name` line, such as `the leader`.
-fn whom(text: &str) -> Read<Who> {
+fn node_to_name(text: &str) -> Read<Who> {
     match text {
         "the leader" => Ok(Who::Leader),
         "a follower" => Ok(Who::Follower),

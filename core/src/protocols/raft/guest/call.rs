@@ -73,10 +73,10 @@ impl Call {
         let is_reply = answers.is_some();
         let fields = gob::fields(body.as_slice()).unwrap_or_default();
         let value = |name: &str| {
-            fields.iter().find(|(field, _)| plain(field).contains(name)).map(|(_, value)| value.as_str())
+            fields.iter().find(|(field, _)| normalised(field).contains(name)).map(|(_, value)| value.as_str())
         };
         let is_so = |names: &[&str]| names.iter().any(|name| value(name) == Some("true"));
-        let called = plain(&method);
+        let called = normalised(&method);
         let sort = match (is_reply, called.as_str()) {
             (false, method) if method.contains("vote") => Sort::VoteRequest,
             (true, method) if method.contains("vote") => {
@@ -98,8 +98,9 @@ impl Call {
             (false, _) => Sort::Call,
             (true, _) => Sort::Reply,
         };
-        let own = fields.iter().find(|(field, _)| matches!(plain(field).as_str(), "term" | "currentterm"));
-        let term = own.or_else(|| fields.iter().find(|(field, _)| plain(field).ends_with("term")));
+        let own =
+            fields.iter().find(|(field, _)| matches!(normalised(field).as_str(), "term" | "currentterm"));
+        let term = own.or_else(|| fields.iter().find(|(field, _)| normalised(field).ends_with("term")));
         let term = Term(term.and_then(|(_, value)| value.parse().ok()).unwrap_or_default());
         Call {
             caller,
@@ -115,29 +116,29 @@ impl Call {
 
     /// Formats the method and all fields, with the guest's own names.
     pub fn describe(&self) -> String {
-        self.with(self.fields.iter())
+        self.format_with(self.fields.iter())
     }
 
     /// Formats the method and only the fields that say where in the log the request begins.
     pub fn outline(&self) -> String {
-        self.with(self.places())
+        self.format_with(self.position_fields())
     }
 
     /// Returns true if this request begins at the same place as another one. It may carry more entries.
     pub fn repeats(&self, other: &Call) -> bool {
-        self.method == other.method && self.places().eq(other.places())
+        self.method == other.method && self.position_fields().eq(other.position_fields())
     }
 
     /// Returns the fields that hold a term or a log index, except for the commit index.
-    fn places(&self) -> impl Iterator<Item = &Field> {
+    fn position_fields(&self) -> impl Iterator<Item = &Field> {
         self.fields.iter().filter(|(name, _)| {
-            let name = plain(name);
+            let name = normalised(name);
             ["term", "index", "idx"].iter().any(|end| name.ends_with(end)) && !name.contains("commit")
         })
     }
 
     /// Formats the method with these fields: `AppendEntries Term=2`.
-    fn with<'a>(&self, fields: impl Iterator<Item = &'a Field>) -> String {
+    fn format_with<'a>(&self, fields: impl Iterator<Item = &'a Field>) -> String {
         let fields = fields.map(|(name, value)| alloc::format!("{name}={value}"));
         let method = self.method.rsplit('.').next().unwrap_or_default();
         core::iter::once(method.into()).chain(fields).collect::<Vec<String>>().join(" ")
@@ -145,6 +146,6 @@ impl Call {
 }
 
 /// Returns a name in lower case and without underscores, because these differ between programs.
-fn plain(name: &str) -> String {
+fn normalised(name: &str) -> String {
     name.chars().filter(|letter| *letter != '_').map(|letter| letter.to_ascii_lowercase()).collect()
 }

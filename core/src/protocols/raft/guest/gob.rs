@@ -23,23 +23,23 @@ const DEEPEST: u32 = 16;
 
 /// Reads the fields of a message; none if this is no message of a struct.
 pub(super) fn fields(bytes: &[u8]) -> Option<Vec<Field>> {
-    let (mut types, mut rest) = (BTreeMap::new(), Rest(bytes));
+    let (mut types, mut rest) = (BTreeMap::new(), Reader(bytes));
     loop {
         let length = rest.uint()?;
-        let mut message = Rest(rest.take(length)?);
+        let mut message = Reader(rest.take(length)?);
         let id = message.int()?;
         if id >= 0 {
             let Some(Type::Struct(fields)) = types.get(&id) else { return None };
             return message.fields(fields, &types, 0);
         }
-        types.insert(id.checked_neg()?, message.describes()?);
+        types.insert(id.checked_neg()?, message.type_description()?);
     }
 }
 
 /// A reader over the bytes that have not been read yet.
-struct Rest<'a>(&'a [u8]);
+struct Reader<'a>(&'a [u8]);
 
-impl<'a> Rest<'a> {
+impl<'a> Reader<'a> {
     fn take(&mut self, length: u64) -> Option<&'a [u8]> {
         let (taken, rest) = self.0.split_at_checked(usize::try_from(length).ok()?)?;
         self.0 = rest;
@@ -77,7 +77,7 @@ impl<'a> Rest<'a> {
     }
 
     /// Reads the description of a type: a struct in which one field says what kind of type it is.
-    fn describes(&mut self) -> Option<Type> {
+    fn type_description(&mut self) -> Option<Type> {
         let mut kind = 0;
         self.next(&mut kind)?;
         let (mut field, mut numbers, mut parts) = (0, [0; 4], Vec::new());

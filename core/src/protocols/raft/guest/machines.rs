@@ -44,12 +44,12 @@ pub struct Program {
     hash: Rc<str>,
     machine: Rc<dyn Machine>,
     rewinds: bool,
-    known: Rc<RefCell<Known>>,
+    known: Rc<RefCell<Cache>>,
 }
 
 /// The cached instances, copies of memory and answers, each by the hash of its process.
 #[derive(Default)]
-struct Known {
+struct Cache {
     /// The running instances, the one used last at the end.
     running: Vec<(u64, Box<dyn Instance>)>,
     saved: VecDeque<(u64, Rc<dyn Saved>)>,
@@ -137,7 +137,7 @@ impl Program {
     }
 }
 
-impl Known {
+impl Cache {
     /// Removes and returns the running instance of a process.
     fn take(&mut self, chain: u64) -> Option<Box<dyn Instance>> {
         let place = self.running.iter().position(|(known, _)| *known == chain)?;

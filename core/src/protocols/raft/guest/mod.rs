@@ -119,17 +119,17 @@ impl Saved {
 
     /// Returns the snapshot as the host gave it to the guest.
     fn snapshot(&self) -> Option<Rc<Snapshot>> {
-        unwrapped(&self.snapshot).map(Rc::new)
+        decode_snapshot(&self.snapshot).map(Rc::new)
     }
 }
 
 /// Puts a snapshot's index before its data, so that the index is known wherever the guest hands the bytes back.
-fn wrapped(index: Index, data: &Bytes) -> Vec<u8> {
+fn encode_snapshot(index: Index, data: &Bytes) -> Vec<u8> {
     [&index.to_le_bytes(), data.as_slice()].concat()
 }
 
 /// Decodes the result of [`encode_snapshot`]; none if the bytes are too short.
-fn unwrapped(bytes: &Bytes) -> Option<Snapshot> {
+fn decode_snapshot(bytes: &Bytes) -> Option<Snapshot> {
     let index = Index::from_le_bytes(*bytes.as_slice().first_chunk()?);
     Some(Snapshot { index, term: Term(0), chain: 0, members: None, data: bytes.slice(8, bytes.len()) })
 }
@@ -201,7 +201,7 @@ impl<C: Command> WasmGuest<C> {
     pub(crate) fn handle(&mut self, at: Time, input: Input<Raft<C>>, out: &mut impl Outbox<Raft<C>>) {
         let event = match input {
             Input::Start => self.start(at),
-            Input::Message { from, body: Message::Guest(call) } => match self.called(from, &call) {
+            Input::Message { from, body: Message::Guest(call) } => match self.event_of_call(from, &call) {
                 Some(event) => event,
                 None => return,
             },
@@ -209,7 +209,8 @@ impl<C: Command> WasmGuest<C> {
             Input::Call { request, .. } => match request {
                 Request::Propose(command) => encode(event::START, [0; 3], &[command.text().as_bytes()]),
                 Request::Snapshot { index, data } => {
-                    let event = encode(event::SNAPSHOT, [index as i64, 0, 0], &[&wrapped(index, &data)]);
+                    let event =
+                        encode(event::SNAPSHOT, [index as i64, 0, 0], &[&encode_snapshot(index, &data)]);
                     self.compact(Snapshot { index, term: Term(0), chain: 0, members: None, data });
                     event
                 }
@@ -241,7 +242,7 @@ impl<C: Command> WasmGuest<C> {
         }
         let printed = answer.iter().filter(|record| record.op == deed::TEXT);
         let printed: String = printed.map(|record| record.data.text()).collect();
-        if let Some(why) = ending(&answer, &printed) {
+        if let Some(why) = exit_reason(&answer, &printed) {
             out.effect(Effect::Halt(why.into()));
         } else if !printed.is_empty() {
             self.printed.drain(..self.printed.len().saturating_sub(1));
@@ -266,8 +267,8 @@ impl<C: Command> WasmGuest<C> {
     }
 
     /// Returns the event for an incoming call or reply; none for the reply to a call from before a crash.
-    fn called(&mut self, from: NodeId, call: &Rc<Call>) -> Option<Bytes> {
-        self.heard(from, call);
+    fn event_of_call(&mut self, from: NodeId, call: &Rc<Call>) -> Option<Bytes> {
+        self.see_received(from, call);
         if call.sort.is_reply() {
             let numbers = [1, call.number as i64, 0];
             return (call.caller == self.life)
@@ -290,7 +291,7 @@ impl<C: Command> WasmGuest<C> {
                 let body = record.data.slice(place + 1, record.data.len());
                 let call = Call::new(self.life, record.b as u64, method, body);
                 let to = NodeId(u16::try_from(record.a).ok()?);
-                self.asks(to, &call);
+                self.see_sent(to, &call);
                 Effect::Send { to, body: Message::Guest(Rc::new(call)) }
             }
             deed::REPLY => {
@@ -312,7 +313,7 @@ impl<C: Command> WasmGuest<C> {
                 Effect::Output(Output::Apply { index, term, command: C::of_text(&record.data.text())? })
             }
             deed::INSTALLED => {
-                let Snapshot { index, data, .. } = unwrapped(&record.data)?;
+                let Snapshot { index, data, .. } = decode_snapshot(&record.data)?;
                 Effect::Output(Output::Snapshot { index, term: Term(record.b.unsigned_abs()), data })
             }
             // The state comes right after it, and both are one write.
@@ -339,7 +340,7 @@ impl<C: Command> WasmGuest<C> {
 }
 
 /// Returns the reason why the process ended, if this answer ends it: what it printed, or where it was stopped.
-fn ending(answer: &[Record], printed: &str) -> Option<String> {
+fn exit_reason(answer: &[Record], printed: &str) -> Option<String> {
     let end = answer.iter().find(|record| record.is_the_end())?;
     Some(match end.op {
         deed::EXIT if printed.trim().is_empty() => alloc::format!("the program ended with code {}", end.a),

@@ -91,14 +91,14 @@ pub(super) fn decode(mut bytes: &[u8]) -> Vec<Record> {
     let mut records = Vec::new();
     while let Some((len, rest)) = bytes.split_first_chunk() {
         let Some((record, rest)) = rest.split_at_checked(u32::from_le_bytes(*len) as usize) else { break };
-        records.extend(one(record));
+        records.extend(decode_one(record));
         bytes = rest;
     }
     records
 }
 
 /// Decodes one record; none if it is shorter than a header.
-fn one(bytes: &[u8]) -> Option<Record> {
+fn decode_one(bytes: &[u8]) -> Option<Record> {
     let (&[op], rest) = bytes.split_first_chunk()?;
     let (&a, rest) = rest.split_first_chunk()?;
     let (&b, rest) = rest.split_first_chunk()?;

@@ -19,15 +19,15 @@ impl Sort {
     }
 
     /// Returns true if only a leader sends such a message.
-    fn is_leaders(self) -> bool {
+    fn is_from_leader(self) -> bool {
         matches!(self, Sort::Heartbeat | Sort::Entries | Sort::Snapshot)
     }
 }
 
 impl<C: Command> WasmGuest<C> {
     /// Updates the leader and the votes in the view from a message that arrived.
-    pub(super) fn heard(&mut self, from: NodeId, call: &Call) {
-        if call.sort.is_leaders() && call.term >= self.view.current_term {
+    pub(super) fn see_received(&mut self, from: NodeId, call: &Call) {
+        if call.sort.is_from_leader() && call.term >= self.view.current_term {
             self.view.leader = Some(from);
             if !matches!(self.view.role, Role::Leader { .. }) {
                 self.view.role = Role::Follower;
@@ -47,7 +47,7 @@ impl<C: Command> WasmGuest<C> {
     }
 
     /// Updates the view from a call that the guest sends. A request for a vote shows that it is a candidate.
-    pub(super) fn asks(&mut self, to: NodeId, call: &Call) {
+    pub(super) fn see_sent(&mut self, to: NodeId, call: &Call) {
         if call.sort != Sort::VoteRequest || matches!(self.view.role, Role::Leader { .. }) {
             return;
         }
@@ -83,7 +83,7 @@ impl<C: Command> WasmGuest<C> {
                 self.applied_upto(index);
             }
             deed::INSTALLED => {
-                if let Some(snapshot) = super::unwrapped(&record.data) {
+                if let Some(snapshot) = super::decode_snapshot(&record.data) {
                     self.view.delivered = Some(Log::starting_after(snapshot.index, Term(0), 0));
                     self.applied_upto(snapshot.index);
                     self.view.snapshot = Some(Rc::new(snapshot));

@@ -11,6 +11,7 @@ use crate::protocols::kv::history::{History, Returned};
 use crate::protocols::kv::rules::{Rule, Rules};
 use crate::protocols::kv::session::Session;
 use crate::protocols::kv::state_machine::StateMachine;
+use crate::protocols::kv::store::Op;
 use crate::protocols::raft::log::{Entry, Term};
 use crate::protocols::raft::view::View;
 use alloc::collections::BTreeMap;

@@ -26,7 +26,7 @@ impl NodeId {
     }
 }
 
-/// Writes `n3`. The lab has friendlier names for people.
+/// Writes `n3`. A cluster's roster has the names that users see, such as `S4`.
 impl fmt::Display for NodeId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "n{}", self.0)
@@ -68,7 +68,7 @@ pub trait Node: Clone + Debug + Eq {
     /// Returns what checkers and the page see of the node now.
     fn view(&self) -> Self::View;
 
-    /// The name by which people fire or postpone a timer.
+    /// Returns the name by which users fire or postpone a timer.
     fn timer_name(timer: Self::Timer) -> String {
         alloc::format!("{timer:?}")
     }
@@ -122,7 +122,7 @@ pub enum Effect<N: Node> {
     /// Start a timer, or start it again. The world draws the delay from the range, both ends included, on the node's own
     /// clock.
     SetTimer {
-        /// Which timer.
+        /// The timer.
         which: N::Timer,
         /// The shortest and the longest delay.
         within: (Span, Span),
@@ -133,6 +133,33 @@ pub enum Effect<N: Node> {
     Note(N::Note),
     /// End the node's process, as a crash does. The text says why.
     Halt(Rc<str>),
+}
+
+impl<N: Node> Effect<N> {
+    /// Converts this effect into an effect of the node `M`, which contains the node `N`. Each function converts one of the types.
+    #[inline]
+    pub(crate) fn wrap<M: Node<Message: From<N::Message>, Note: From<N::Note>>>(
+        self,
+        timer: impl Fn(N::Timer) -> M::Timer,
+        file: impl Fn(N::File) -> M::File,
+        content: impl Fn(N::Content) -> M::Content,
+        output: impl Fn(N::Output) -> M::Output,
+    ) -> Effect<M> {
+        let op = |op| match op {
+            FileOp::Put(name, data) => FileOp::Put(file(name), content(data)),
+            FileOp::Rename(from, to) => FileOp::Rename(file(from), file(to)),
+            FileOp::Remove(name) => FileOp::Remove(file(name)),
+        };
+        match self {
+            Effect::Write(batch) => Effect::Write(batch.into_iter().map(op).collect()),
+            Effect::Send { to, body } => Effect::Send { to, body: body.into() },
+            Effect::Output(inner) => Effect::Output(output(inner)),
+            Effect::SetTimer { which, within } => Effect::SetTimer { which: timer(which), within },
+            Effect::CancelTimer(which) => Effect::CancelTimer(timer(which)),
+            Effect::Note(note) => Effect::Note(note.into()),
+            Effect::Halt(why) => Effect::Halt(why),
+        }
+    }
 }
 
 /// A batch of file operations. Its puts are done in order; its renames and removes then happen together, atomically.
@@ -174,7 +201,7 @@ pub struct Kind {
     pub class: u8,
     /// Its name, such as `vote request`. Several kinds may have the same name.
     pub name: &'static str,
-    /// The letter on its mark on the page: a plus or a minus for replies. A message that only says that its sender lives has none.
+    /// The letter on its mark on the page: a plus or a minus for replies. A heartbeat has none.
     pub letter: &'static str,
     /// True if it answers another message: a link may treat requests and replies differently.
     pub is_reply: bool,

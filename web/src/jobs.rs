@@ -3,7 +3,7 @@
 use crate::crossing::{give, take, text, whole};
 use crate::engine::engine;
 use crate::error::Mistake;
-use crate::job::{self, current};
+use crate::job::{self, latest_job};
 use crate::moment::Micros;
 use crate::playground::{Answer, Playground};
 use crate::run::Run;
@@ -30,8 +30,8 @@ impl Playground {
         }
     }
 
-    /// Runs a job in one place, one task after another and without a cluster. Returns the problem of its program, or undefined if
-    /// there is none. If the job skips bad records, a problem with a record is none.
+    /// Runs a job sequentially, without a cluster. Returns the problem of its program, or undefined if there is none. A failure on a
+    /// single record is not reported if the job skips bad records.
     #[wasm_bindgen(js_name = tryJob, unchecked_return_type = "ScriptProblem | undefined")]
     pub fn try_job(&self, #[wasm_bindgen(unchecked_param_type = "JobInput")] job: &JsValue) -> Answer {
         let input: job::JobInput = take("a job", job)?;
@@ -44,7 +44,7 @@ impl Playground {
         }
     }
 
-    /// Runs a job in one place, one task after another and without a cluster. Returns the lines of its output.
+    /// Runs a job sequentially, without a cluster. Returns the lines of its output.
     #[wasm_bindgen(js_name = runLocally)]
     pub fn run_locally(
         #[wasm_bindgen(unchecked_param_type = "JobInput")] job: &JsValue,
@@ -115,11 +115,11 @@ pub struct Attempt {
     pub worker: NodeId,
     /// True if another worker was working on the task when this attempt began.
     pub backup: bool,
-    /// When it began.
+    /// The time at which the attempt began.
     pub from: Micros,
-    /// When the worker finished the attempt or crashed.
+    /// The time at which the worker finished the attempt or crashed.
     pub to: Option<Micros>,
-    /// When the attempt reached its time-out.
+    /// The time at which the attempt timed out.
     pub overdue_at: Option<Micros>,
     /// The result of the attempt.
     #[tsify(type = "\"running\" | \"committed\" | \"late\" | \"failed\" | \"crashed\" | \"lost\"")]
@@ -210,6 +210,7 @@ fn file(run: &Run, at: NodeId, name: &str, from: u64, count: u64) -> String {
     text[place(from)..place(from.saturating_add(count))].to_owned()
 }
 
+/// Returns the files of the store or of a worker; none for other nodes, and while the node is down.
 fn disk(world: &World<Member>, at: NodeId) -> Option<&StoreView> {
     match world.view(at)? {
         View::Store(store) => Some(store),
@@ -221,7 +222,7 @@ fn disk(world: &World<Member>, at: NodeId) -> Option<&StoreView> {
 /// Returns the output of the last job, or `None` if the job is not done.
 fn output(run: &Run) -> Option<JobOutput> {
     let (world, watch) = (run.timeline().world(), run.timeline().subject());
-    let view = current(world, watch.roster())?;
+    let view = latest_job(world, watch.roster())?;
     let equal = watch.output_is_equal(view.id)?;
     let Some(View::Store(store)) = world.view(watch.roster().store()?) else { return None };
     let files: Vec<OutputFile> = outputs(store, view).collect();
@@ -229,6 +230,7 @@ fn output(run: &Run) -> Option<JobOutput> {
     Some(JobOutput { files, lines, equal })
 }
 
+/// Returns the output files of a job with their texts.
 fn outputs<'a>(store: &'a StoreView, view: &JobView) -> impl Iterator<Item = OutputFile> + 'a {
     let file = |(name, file): (FileName, &mapreduce::StoredFile)| OutputFile {
         name: name.file.to_string(),

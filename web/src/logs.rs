@@ -35,14 +35,14 @@ pub struct LogRow {
     pub durable_index: u64,
     /// The entries in this section.
     pub entries: Vec<Entry>,
-    /// What the log has lost last; none if it has lost nothing, or has everything again.
+    /// The entries that the log lost last; none if it has lost nothing, or has all of them again.
     pub lost: Option<Lost>,
 }
 
 /// Entries that a server's log no longer has.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
 pub struct Lost {
-    /// When the log lost them.
+    /// The time at which the log lost them.
     pub at: Micros,
     /// The step in which it lost them.
     pub step: u64,
@@ -78,7 +78,7 @@ pub(crate) fn logs(run: &Run, from: u64, count: u64) -> Vec<LogRow> {
     let names = Names(&name);
     let row = |server: NodeId| {
         let state = durable(world, server);
-        let (disk, is_hosted) =
+        let (disk, is_guest) =
             (state.map_or(&none, |state| &state.log), state.is_some_and(HardState::is_hosted));
         let (log, commit_index, last_applied) = match world.view(server) {
             Some(View::Server(view)) => (&view.raft.log, view.raft.commit_index, view.last_applied),
@@ -90,7 +90,7 @@ pub(crate) fn logs(run: &Run, from: u64, count: u64) -> Vec<LogRow> {
             last_index: log.last_index(),
             commit_index,
             last_applied,
-            durable_index: if is_hosted { log.last_index() } else { log.agreed(disk) },
+            durable_index: if is_guest { log.last_index() } else { log.agreed(disk) },
             entries: log.range(after, upto).into_iter().map(|link| entry(link, names)).collect(),
             lost: losses.of(server).and_then(|loss| {
                 let gone = loss.log.range(log.agreed(&loss.log).max(after), upto);
@@ -106,6 +106,7 @@ pub(crate) fn logs(run: &Run, from: u64, count: u64) -> Vec<LogRow> {
     roster.servers().map(row).collect()
 }
 
+/// Converts a log entry for the page.
 fn entry(link: &Link<Command>, names: Names<'_>) -> Entry {
     let command = link.entry.command();
     Entry {

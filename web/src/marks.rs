@@ -34,10 +34,10 @@ pub struct Mark {
     pub text: String,
 }
 
-/// What will happen next if nobody acts.
+/// A forecast of the run, which holds if the user does not act.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
 pub struct Ahead {
-    /// The time up to which it is known.
+    /// The time up to which the forecast goes.
     pub until: Micros,
     /// The marks that the timeline will get.
     pub marks: Vec<Mark>,
@@ -57,6 +57,7 @@ pub(crate) fn marks(run: &Run, since: u64) -> Vec<Mark> {
     run.timeline().marks().skip(since).map(|seen| mark(seen, roster)).collect()
 }
 
+/// Converts a mark for the page, and adds its text.
 fn mark(seen: &Seen, roster: Roster) -> Mark {
     let name = seen.node.map_or_else(String::new, |node| roster.name(node));
     let plain = |kind, text| Mark {

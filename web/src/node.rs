@@ -10,6 +10,7 @@ use splitbrain::cluster::member::{self, Member, View, written};
 use splitbrain::cluster::{Kind, Roster};
 use splitbrain::node::{Batch, NodeId};
 use splitbrain::protocols::mapreduce::Seat;
+use splitbrain::protocols::{kv, mapreduce};
 use splitbrain::sim::{Status, World};
 use tsify::Tsify;
 
@@ -23,9 +24,9 @@ pub struct Node {
     /// The kind of node.
     #[tsify(type = "string")]
     pub kind: Kind,
-    /// Whether it is up, down or paused.
+    /// Its status: up, down or paused.
     pub status: State,
-    /// How often it has booted.
+    /// The number of times that it has booted.
     pub incarnation: u64,
     /// The timers that are running.
     pub timers: Vec<Timer>,
@@ -33,7 +34,7 @@ pub struct Node {
     pub writes: Vec<Write>,
     /// Additional time that the node needs to handle a message.
     pub slow: Micros,
-    /// How much its clock is too fast, in parts per million; negative if it is too slow.
+    /// The drift of its clock, in parts per million: positive if it is too fast.
     pub drift: i32,
     /// The shortest and the longest time that a disk write takes.
     #[tsify(type = "[Micros, Micros]")]
@@ -52,11 +53,11 @@ pub struct Node {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[tsify(optional)]
     pub client: Option<Client>,
-    /// What a node of a kind shows that the page has no drawing for.
+    /// The state of a node whose kind has no special drawing on the page.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[tsify(optional)]
     pub shown: Option<Shown>,
-    /// What a person can ask of the node: names for the action `ask`, and titles.
+    /// The requests that a user can make to the node with the action `ask`.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[tsify(optional)]
     pub asks: Vec<Asked>,
@@ -70,10 +71,10 @@ pub struct Node {
     pub worker: Option<Worker>,
 }
 
-/// The state of a node of any kind.
+/// A node's state in a generic form, which the page can draw without knowing the kind of node.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
 pub struct Shown {
-    /// What the node does, in a word or two.
+    /// The node's role or activity, in a word or two.
     pub role: String,
     /// The number that colours the node.
     pub number: u64,
@@ -81,12 +82,12 @@ pub struct Shown {
     pub fields: Vec<(String, String)>,
 }
 
-/// Something that a person can ask of a node.
+/// A request that a user can make to a node by name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Tsify)]
 pub struct Asked {
     /// Its name, as the action `ask` takes it.
     pub name: &'static str,
-    /// Its name on a button.
+    /// The label of its button.
     pub title: &'static str,
 }
 
@@ -122,9 +123,9 @@ pub enum State {
 pub struct Timer {
     /// The name, as the actions `fire` and `postpone` use it.
     pub name: String,
-    /// When it was set.
+    /// The time at which it was set.
     pub armed_at: Micros,
-    /// When it fires.
+    /// The time at which it fires.
     pub fires_at: Micros,
 }
 
@@ -132,9 +133,9 @@ pub struct Timer {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub struct Write {
-    /// When the node began the write.
+    /// The time at which the node began the write.
     pub started_at: Micros,
-    /// When the write will be durable; null while the disk is stalled.
+    /// The time at which the write will be durable; null while the disk is stalled.
     pub done_at: Option<Micros>,
     /// A few words that say what is written.
     pub what: String,
@@ -163,24 +164,21 @@ pub(crate) fn nodes(world: &World<Member>, roster: Roster) -> Vec<Node> {
             durable: matches!(roster.kind(id), Some(Kind::Server))
                 .then(|| Durable::of(server::durable(world, id))),
             server: view
-                .and_then(|view| if let View::Server(view) = view { Some(view) } else { None })
+                .and_then(View::of::<kv::Server>)
                 .map(|view| server::server(view, server::durable(world, id))),
-            client: view
-                .and_then(|view| if let View::Client(view) = view { Some(view) } else { None })
-                .map(|view| client::client(view, roster)),
+            client: view.and_then(View::of::<kv::Clerk>).map(|view| client::client(view, roster)),
             shown: view
                 .and_then(|view| view.show(Names(&|node| roster.name(node))))
                 .map(|member::part::Shown { role, number, fields }| Shown { role, number, fields }),
             asks: kind.asks().iter().map(|ask| Asked { name: ask.name, title: ask.title }).collect(),
             coordinator: view.and_then(coordinator),
-            worker: view
-                .and_then(|view| if let View::Worker(view) = view { Some(view) } else { None })
-                .map(job::worker),
+            worker: view.and_then(View::of::<mapreduce::Worker>).map(job::worker),
         })
     };
     world.ids().filter_map(node).collect()
 }
 
+/// Converts a coordinator's role for the page; none for other kinds of node.
 fn coordinator(view: &View) -> Option<Coordinator> {
     let View::Coordinator(view) = view else { return None };
     Some(Coordinator {
@@ -191,6 +189,7 @@ fn coordinator(view: &View) -> Option<Coordinator> {
     })
 }
 
+/// Returns a node's running timers.
 fn timers(world: &World<Member>, id: NodeId) -> Vec<Timer> {
     let timer = |(timer, armed): (splitbrain::cluster::member::Timer, splitbrain::sim::Armed)| Timer {
         name: timer.name(),
@@ -200,19 +199,20 @@ fn timers(world: &World<Member>, id: NodeId) -> Vec<Timer> {
     world.timers(id).map(timer).collect()
 }
 
+/// Returns a node's unfinished disk writes, oldest first.
 fn writes(world: &World<Member>, id: NodeId, names: Names<'_>) -> Vec<Write> {
     let pending = world.disk(id).into_iter().flat_map(|disk| &disk.pending);
     pending
         .map(|write| Write {
             started_at: write.issued_at.0,
             done_at: write.done_at.map(|at| at.0),
-            what: what(&write.batch, names),
+            what: describe_batch(&write.batch, names),
         })
         .collect()
 }
 
 /// Describes a batch of writes: the first one, and the number of the others.
-fn what(batch: &Batch<Member>, names: Names<'_>) -> String {
+fn describe_batch(batch: &Batch<Member>, names: Names<'_>) -> String {
     let first = batch.first().map_or_else(|| "nothing".to_owned(), |first| written(first, names));
     match batch.len().saturating_sub(1) {
         0 => first,

@@ -19,7 +19,7 @@ use wasm_bindgen::{JsError, JsValue};
 pub(crate) type Answer = Result<JsValue, JsError>;
 
 /// The time limit for finding the causes of a step, in milliseconds.
-const SEARCH: f64 = 250.0;
+const WHY_BUDGET_MS: f64 = 250.0;
 
 /// A run of a simulated cluster. It can be stepped forward and back, changed by actions, inspected and branched.
 #[wasm_bindgen]
@@ -37,15 +37,16 @@ impl Playground {
 
 /// A text that a script may refer to by its hash.
 #[derive(Deserialize)]
-struct Known {
+struct KnownText {
     text: String,
 }
 
-fn known(texts: &JsValue) -> Result<Vec<String>, JsError> {
+/// Reads the optional list of texts that a script may refer to by their hashes.
+fn known_texts(texts: &JsValue) -> Result<Vec<String>, JsError> {
     if texts.is_undefined() {
         return Ok(Vec::new());
     }
-    let texts: Vec<Known> = take("a list of texts", texts)?;
+    let texts: Vec<KnownText> = take("a list of texts", texts)?;
     Ok(texts.into_iter().map(|known| known.text).collect())
 }
 
@@ -69,7 +70,7 @@ impl Playground {
         programs: bool,
     ) -> Result<Playground, JsError> {
         let json = text("a script", json)?;
-        Ok(Playground { run: Run::from_script(&json, known(texts)?, programs)? })
+        Ok(Playground { run: Run::from_script(&json, known_texts(texts)?, programs)? })
     }
 
     /// Returns the default config.
@@ -130,8 +131,8 @@ impl Playground {
         Ok(give(&self.run.act(act)?)?)
     }
 
-    /// Starts a branch that goes as a script does, and stands where it leaves the present branch: seek from there. The script must
-    /// be of a run that began as this one. `label` is what the branch is called. `texts` are as in `fromScript`.
+    /// Creates a branch named `label` with the acts of a script, and goes to the moment at which it leaves the present branch. Call
+    /// `seek` next. The script must have the same config as this run. `texts` are as in `fromScript`.
     #[wasm_bindgen(js_name = branchAs, unchecked_return_type = "Moment")]
     pub fn branch_as(
         &mut self,
@@ -140,7 +141,7 @@ impl Playground {
         #[wasm_bindgen(unchecked_param_type = "string")] label: &JsValue,
     ) -> Answer {
         let (json, label) = (text("a script", json)?, text("a label", label)?);
-        Ok(give(&self.run.branch(&json, known(texts)?, label)?)?)
+        Ok(give(&self.run.branch(&json, known_texts(texts)?, label)?)?)
     }
 
     /// Returns all branches, oldest first.
@@ -207,7 +208,7 @@ impl Playground {
     #[wasm_bindgen(unchecked_return_type = "ToldStep[]")]
     pub fn why(&self, #[wasm_bindgen(unchecked_param_type = "number")] step: &JsValue) -> Answer {
         let step = whole("a step", step)?;
-        let deadline = Deadline::after(SEARCH);
+        let deadline = Deadline::after(WHY_BUDGET_MS);
         Ok(give(&told::why(&self.run, step, || deadline.is_ahead())?)?)
     }
 
@@ -217,7 +218,7 @@ impl Playground {
         Ok(give(&checks::checks(&self.run))?)
     }
 
-    /// Returns what a person can bring about in free play, and how each of it happened in this run.
+    /// Returns all feats, the instructive events that a user can cause in free play, with their occurrences in this run.
     #[wasm_bindgen(unchecked_return_type = "Feat[]")]
     pub fn feats(&self) -> Answer {
         Ok(give(&feats::feats(&self.run))?)
@@ -231,7 +232,7 @@ impl Playground {
         Ok(give(&marks::marks(&self.run, since))?)
     }
 
-    /// Looks ahead: returns the marks that will follow up to a time if nobody acts before. The run stays where it is.
+    /// Returns the marks that will follow up to a time if the user does not act before. The run stays where it is.
     #[wasm_bindgen(unchecked_return_type = "Ahead")]
     pub fn ahead(
         &self,

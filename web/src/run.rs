@@ -2,9 +2,9 @@
 
 use crate::engine::engine;
 use crate::error::Mistake;
+use crate::guest::current_guest;
 use crate::job::JobInput;
 use crate::moment::{Moment, Progress};
-use crate::seat::seated;
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::tell::tell;
 use splitbrain::cluster::{Act, Config, Watch};
@@ -20,13 +20,13 @@ pub struct Run {
     timeline: Timeline<Watch>,
     /// The action with which each branch began, except for the first branch.
     labels: Vec<String>,
-    /// The hashes of texts that every page has. A script contains only the hashes of these texts.
+    /// The hashes of the texts that are bundled with the page. A script contains only the hashes of these texts.
     bundled: BTreeSet<Hash>,
-    trip: Option<Trip>,
+    seeking: Option<Seek>,
 }
 
 /// A seek that may take several calls.
-struct Trip {
+struct Seek {
     to: Target,
     /// The time and step at which the seek began, to show its progress.
     from: (Time, u64),
@@ -36,7 +36,7 @@ impl Run {
     /// Creates a new run.
     pub fn open(mut config: Config) -> Result<Run, Mistake> {
         config.engine = engine();
-        config.guests = seated();
+        config.guests = current_guest();
         Ok(Run::of(Timeline::open(config)?, BTreeSet::new()))
     }
 
@@ -49,31 +49,31 @@ impl Run {
         if programs || !script.acts.iter().any(|recorded| holds_program(&recorded.act)) {
             script.config.engine = engine();
         }
-        script.config.guests = seated();
+        script.config.guests = current_guest();
         let bundled = resolve(&mut script, texts)?;
         Ok(Run::of(Timeline::from_script(script)?, bundled))
     }
 
-    /// Starts a branch that goes as a script does, and stands where it leaves the present branch. The script must be of a run
-    /// that began as this one. `label` is what the branch is called.
+    /// Creates a branch named `label` with the acts of a script, and goes to the moment at which it leaves the present branch. The
+    /// script must have the same config as this run.
     pub fn branch(&mut self, json: &str, texts: Vec<String>, label: String) -> Result<Moment, Mistake> {
         let mut script = Script::<Watch>::from_json(json).map_err(|error| Mistake(error.0))?;
         let config = self.timeline.config();
         (script.config.engine, script.config.guests) = (config.engine.clone(), config.guests.clone());
         self.bundled.extend(resolve(&mut script, texts)?);
-        self.trip = None;
+        self.seeking = None;
         self.timeline.branch(script)?;
         self.labels.push(label);
         Ok(self.now())
     }
 
-    /// Returns the timeline alone, for those who only look at a run.
+    /// Returns the timeline, and drops the data for the page.
     pub fn into_timeline(self) -> Timeline<Watch> {
         self.timeline
     }
 
     fn of(timeline: Timeline<Watch>, bundled: BTreeSet<Hash>) -> Run {
-        Run { timeline, labels: Vec::new(), bundled, trip: None }
+        Run { timeline, labels: Vec::new(), bundled, seeking: None }
     }
 
     /// Returns the timeline of the run.
@@ -119,14 +119,14 @@ impl Run {
         }
         let now = self.timeline.now();
         let behind = to.at < now.at || to.step.is_some_and(|step| step < now.step);
-        let from = match self.trip.take() {
-            Some(trip) if trip.to == to => trip.from,
+        let from = match self.seeking.take() {
+            Some(seeking) if seeking.to == to => seeking.from,
             _ if behind => (Time::ZERO, 0),
             _ => (now.at, now.step),
         };
         let done = self.timeline.seek(to, &mut keep_going);
         let thousandths = if done { 1_000 } else { self.thousandths(from, to) };
-        self.trip = (!done).then_some(Trip { to, from });
+        self.seeking = (!done).then_some(Seek { to, from });
         Ok(Progress { done, moment: self.now(), thousandths })
     }
 
@@ -144,7 +144,7 @@ impl Run {
     /// Does an action at the present moment. In the past, this creates a new branch.
     pub fn act(&mut self, act: Act) -> Result<Moment, Mistake> {
         self.timeline.act(act)?;
-        self.trip = None;
+        self.seeking = None;
         let branch = self.timeline.now().branch as usize;
         if branch > self.labels.len() {
             let told =
@@ -173,7 +173,7 @@ impl Run {
 
     /// Switches to the beginning of another branch.
     pub fn switch(&mut self, branch: u64) -> Result<(), Mistake> {
-        self.trip = None;
+        self.seeking = None;
         let known = self.timeline.branches().count();
         match u32::try_from(branch) {
             Ok(branch) => Ok(self.timeline.switch(branch)?),
@@ -194,6 +194,7 @@ impl Run {
         self.write(script.ok_or_else(|| Mistake(format!("there is no branch {branch}")))?)
     }
 
+    /// Writes a script as JSON, with hashes in place of the bundled texts.
     fn write(&self, mut script: Script<Watch>) -> Result<String, Mistake> {
         for recorded in &mut script.acts {
             if let Act::Submit { job } = &mut recorded.act {

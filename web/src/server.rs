@@ -41,7 +41,7 @@ pub struct Server {
     pub base_term: u64,
     /// The size of that snapshot, in bytes.
     pub snapshot_bytes: u64,
-    /// How many bytes have arrived of a snapshot that is sent in chunks; null if no snapshot is arriving.
+    /// The number of bytes received of a snapshot that is sent in chunks; null if no snapshot is arriving.
     pub receiving: Option<u64>,
     /// For a candidate: the servers that it asked for a vote, and their replies.
     pub votes: Vec<Ballot>,
@@ -71,7 +71,7 @@ pub enum Role {
     Leader,
 }
 
-/// What a candidate knows of a voter.
+/// The state of a candidate's request for one vote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Tsify)]
 pub struct Ballot {
     /// The voter.
@@ -81,7 +81,7 @@ pub struct Ballot {
     pub vote: &'static str,
 }
 
-/// What a leader knows of a follower.
+/// A leader's record of one follower's log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub struct FollowerProgress {
@@ -91,7 +91,7 @@ pub struct FollowerProgress {
     pub next_index: u64,
     /// The highest index that is known to be replicated on the follower.
     pub match_index: u64,
-    /// How the leader sends entries to this follower.
+    /// The mode in which the leader sends entries to this follower.
     #[tsify(type = "\"replicating\" | \"probing\" | \"installing\"")]
     pub sending: &'static str,
 }
@@ -100,7 +100,7 @@ pub struct FollowerProgress {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub struct Durable {
-    /// False if a user's program saved the state. Only that program can read it, so the other fields say nothing.
+    /// False if a guest, a user's own Raft, saved the state. Only the guest can read it, so the other fields mean nothing.
     pub known: bool,
     /// The current term.
     pub term: u64,
@@ -161,7 +161,7 @@ pub(crate) fn server(view: &ServerView, durable: Option<&HardState<Command>>) ->
     let (role, votes, progress) = match &raft.role {
         raft::Role::Follower => (Role::Follower, Vec::new(), Vec::new()),
         raft::Role::Candidate { votes } => (Role::Candidate, ballots(votes), Vec::new()),
-        raft::Role::Leader { progress } => (Role::Leader, Vec::new(), known(progress)),
+        raft::Role::Leader { progress } => (Role::Leader, Vec::new(), follower_progress(progress)),
     };
     Server {
         role,
@@ -199,6 +199,7 @@ pub(crate) fn server(view: &ServerView, durable: Option<&HardState<Command>>) ->
     }
 }
 
+/// Converts a candidate's votes for the page.
 fn ballots(votes: &[(NodeId, Vote)]) -> Vec<Ballot> {
     let vote = |vote: Vote| match vote {
         Vote::Asked => "asked",
@@ -208,7 +209,8 @@ fn ballots(votes: &[(NodeId, Vote)]) -> Vec<Ballot> {
     votes.iter().map(|&(voter, said)| Ballot { voter, vote: vote(said) }).collect()
 }
 
-fn known(progress: &[(NodeId, raft::Progress)]) -> Vec<FollowerProgress> {
+/// Converts a leader's records of its followers for the page.
+fn follower_progress(progress: &[(NodeId, raft::Progress)]) -> Vec<FollowerProgress> {
     let known = |&(peer, progress): &(NodeId, raft::Progress)| FollowerProgress {
         peer,
         next_index: progress.next_index,
@@ -242,14 +244,8 @@ pub(crate) fn reply(reply: &Reply, op: Option<&Op>) -> String {
     match reply {
         Reply::NotEqual if matches!(op, Some(Op::PutAt { .. })) => "another version (ErrVersion)".to_owned(),
         Reply::Value(None) if matches!(op, Some(Op::PutAt { .. })) => "no such key (ErrNoKey)".to_owned(),
-        Reply::Value(None) => "nothing".to_owned(),
-        Reply::Value(Some(value)) => cut(value.as_str()),
-        Reply::Versioned(value, version) if value.is_empty() => format!("an empty text (version {version})"),
-        Reply::Versioned(value, version) => format!("{} (version {version})", cut(value.as_str())),
-        Reply::NotEqual => "not equal".to_owned(),
         Reply::Maybe => "maybe (ErrMaybe)".to_owned(),
-        Reply::Done => "done".to_owned(),
-        Reply::TooLong => "refused: too long".to_owned(),
+        _ => reply.describe(cut),
     }
 }
 

@@ -1,11 +1,10 @@
-//! What people do to a cluster, in their words: what a script holds and the page sends.
+//! Acts: the things that a user can do to a cluster. Scripts store them, and the page sends them.
 //!
-//! An act is made of the world's own actions. It names nodes by number and rules by name, and it is checked against
-//! the cluster before anything is done.
+//! An act names nodes by number and rules by name. It is first checked against the cluster, and then translated into actions of the simulated world.
 
-use super::config::Config;
+use super::config::{Config, is_default};
 use super::member::{self, Kind, Member, MemberConfig, View};
-pub use super::mit::Course;
+pub use super::mit::MitNetwork;
 use super::roster::in_charge;
 use super::rules::{AllRules, AnyRule};
 use super::tester;
@@ -24,8 +23,11 @@ use alloc::string::String;
 use alloc::vec;
 use alloc::vec::Vec;
 
+/// The earlier name of [`MitNetwork`].
+pub use MitNetwork as Course;
+
 tagged! {
-    /// One thing a person does.
+    /// One thing that a user does to a cluster.
     #[expect(missing_docs, reason = "each field is named in the sentence of its variant")]
     pub enum Act by "do" {
         /// A worker computes at this many per cent of the usual speed, from its next task on.
@@ -52,28 +54,28 @@ tagged! {
         Lock "lock" { client: NodeId, key: Text }
         /// A client gives a lock back.
         Unlock "unlock" { client: NodeId, key: Text }
-        /// A client executes random operations over `keys` keys, with a pause of `every` between two. In a thousand operations
-        /// `hot` are on the first key and `writes` write; in a thousand of those, `cas` compare and set and `deletes` delete. In
-        /// place of `locks` in a thousand operations it takes a lock, or gives it back.
+        /// A client executes random operations over `keys` keys, with a pause of `every` between two. Of a thousand operations, `hot`
+        /// use the first key, `writes` are writes, and `locks` take or release a lock instead. Of a thousand writes, `cas` are
+        /// compare-and-sets and `deletes` are deletes.
         Load "load" {
             client: NodeId,
             every: Span,
             keys: u32,
             writes: u32,
-            #[serde(default, skip_serializing_if = "is_zero")]
+            #[serde(default, skip_serializing_if = "is_default")]
             hot: u32,
-            #[serde(default, skip_serializing_if = "is_zero")]
+            #[serde(default, skip_serializing_if = "is_default")]
             cas: u32,
-            #[serde(default, skip_serializing_if = "is_zero")]
+            #[serde(default, skip_serializing_if = "is_default")]
             deletes: u32,
-            #[serde(default, skip_serializing_if = "is_zero")]
+            #[serde(default, skip_serializing_if = "is_default")]
             locks: u32,
         }
         /// A client's load ends.
         Quiet "quiet" { client: NodeId }
-        /// The tester, where there is one, hands a server a command to replicate: the labs' `Start`.
+        /// The tester hands a server a command to replicate, like `Start` in MIT's labs. Only for a cluster with a tester.
         Start "start" { node: NodeId, command: Text }
-        /// The tester hands a server what it holds after an index: the labs' `Snapshot`.
+        /// The tester hands a server a snapshot of all commands up to an index, like `Snapshot` in MIT's labs.
         Snapshot "snapshot" { node: NodeId, index: u64 }
         /// A leader is asked to hand leadership to another server.
         Transfer "transfer" { node: NodeId, to: NodeId }
@@ -81,25 +83,25 @@ tagged! {
         Members "members" {
             node: NodeId,
             voters: Vec<NodeId>,
-            #[serde(default, skip_serializing_if = "is_false")]
+            #[serde(default, skip_serializing_if = "is_default")]
             single: bool,
         }
-        /// A node is asked for something that only its kind can do.
+        /// A node gets a request that is specific to its kind. `what` is a name from [`Kind::asks`].
         Ask "ask" { node: NodeId, what: String }
-        /// Every link works as those of the course's network do.
-        Network "network" { mode: Course }
+        /// All links take on a mode of the network of MIT's tests.
+        Network "network" { mode: MitNetwork }
         /// A MapReduce job is submitted.
         Submit "submit" { job: Job }
         /// A rule is switched on or off, on every node.
         Rule "rule" { rule: String, on: bool }
     }
     or
-    /// Something goes wrong, or is put right again.
+    /// A fault is injected or repaired.
     Fault(Fault)
 }
 
 impl Act {
-    /// A client is asked for an operation.
+    /// Returns the act that asks a client to execute this operation.
     pub fn ask(client: NodeId, op: Op) -> Act {
         match op {
             Op::Get { key } => Act::Get { client, key },
@@ -111,7 +113,7 @@ impl Act {
         }
     }
 
-    /// The world's actions that this act is made of, or why it cannot be done.
+    /// Translates this act into actions of the world. The error says why the act is not possible now.
     pub fn translate(&self, config: &Config, world: &World<Member>) -> Result<Vec<Action<Member>>, String> {
         let roster = config.roster();
         let client = |node: NodeId, request: Request| match roster.kind(node) {
@@ -123,11 +125,11 @@ impl Act {
             )),
         };
         let one = |action: Action<Member>| Ok(vec![action]);
-        let asked = |op: Op| asked(op, config.service);
+        let checked = |op: Op| checked_request(op, config.service);
         let has_lock = |node, key: &Text| match world.view(node) {
-            // It may have a request for the lock in its queue.
+            // The client may have a request for the lock in its queue.
             Some(View::Client(view)) => view.queued > 0 || view.locks.iter().any(|lock| lock.key == *key),
-            // A node that is down, or is no client, takes no request.
+            // The request is refused later, with a better reason: the node is down or is not a client.
             _ => true,
         };
         match self.clone() {
@@ -138,19 +140,19 @@ impl Act {
                 Err(format!("{} has no timer `election` running, because it leads", roster.name(node)))
             }
             Act::Fault(fault) => one(fault.into()),
-            Act::Get { client: node, key } => client(node, asked(Op::Get { key })?),
-            Act::Put { client: node, key, value } => client(node, asked(Op::Put { key, value })?),
-            Act::Append { client: node, key, value } => client(node, asked(Op::Append { key, value })?),
+            Act::Get { client: node, key } => client(node, checked(Op::Get { key })?),
+            Act::Put { client: node, key, value } => client(node, checked(Op::Put { key, value })?),
+            Act::Append { client: node, key, value } => client(node, checked(Op::Append { key, value })?),
             Act::Cas { client: node, key, expected, value } => {
-                client(node, asked(Op::Cas { key, expected, value })?)
+                client(node, checked(Op::Cas { key, expected, value })?)
             }
-            Act::Delete { client: node, key } => client(node, asked(Op::Delete { key })?),
+            Act::Delete { client: node, key } => client(node, checked(Op::Delete { key })?),
             Act::PutAt { client: node, key, value, version } => {
-                client(node, asked(Op::PutAt { key, value, version })?)
+                client(node, checked(Op::PutAt { key, value, version })?)
             }
             Act::Lock { client: node, key } => {
                 // A lock is a key, and is taken with a put that names a version.
-                asked(Op::PutAt { key: key.clone(), value: Text::default(), version: 0 })?;
+                checked(Op::PutAt { key: key.clone(), value: Text::default(), version: 0 })?;
                 client(node, Request::Lock { key })
             }
             Act::Unlock { client: node, key } if !has_lock(node, &key) => {
@@ -181,7 +183,7 @@ impl Act {
                 Err("this cluster has no tester: its clients ask the servers".into())
             }
             Act::Start { node, command } => {
-                fits_value(&command)?;
+                check_value(&command)?;
                 let request = raft::Request::Propose(kv::Command::of_tester(command));
                 one(Action::Call(node, member::Request::Server(request)))
             }
@@ -238,12 +240,12 @@ impl Act {
             }
             Act::Rule { rule, on } => {
                 let rules = AllRules::of(world).switched(AnyRule::named(&rule)?, on);
-                let told = world.ids().zip(config.members(&rules)).map(|(node, member)| {
+                let configs = world.ids().zip(config.members(&rules)).map(|(node, member)| {
                     let kept = world.config(node).map_or(100, MemberConfig::speed);
                     (node, member.at_speed(kept))
                 });
-                let news = told.filter(|(node, member)| world.config(*node) != Some(member));
-                Ok(news.map(|(node, member)| Action::Configure(node, member)).collect())
+                let changed = configs.filter(|(node, member)| world.config(*node) != Some(member));
+                Ok(changed.map(|(node, member)| Action::Configure(node, member)).collect())
             }
         }
     }
@@ -255,8 +257,8 @@ impl From<Fault> for Act {
     }
 }
 
-/// An operation that a client is asked for, if the service has it and its texts are as long as the store allows.
-fn asked(op: Op, service: Service) -> Result<Request, String> {
+/// Returns the client's request for an operation. Fails if the service does not support the operation, or a text is too long.
+fn checked_request(op: Op, service: Service) -> Result<Request, String> {
     match (service, &op) {
         (_, Op::Get { .. }) | (Service::Versions, Op::PutAt { .. }) => {}
         (Service::Versions, _) => {
@@ -267,24 +269,16 @@ fn asked(op: Op, service: Service) -> Result<Request, String> {
         }
         (Service::Sessions, _) => {}
     }
-    fits_key(op.key())?;
+    check_key(op.key())?;
     let expected = if let Op::Cas { expected, .. } = &op { expected.as_ref() } else { None };
     for text in op.value().into_iter().chain(expected) {
-        fits_value(text)?;
+        check_value(text)?;
     }
     Ok(Request::Do(op))
 }
 
-/// How a number that may be left out is left out.
-fn is_zero(number: &u32) -> bool {
-    *number == 0
-}
-
-fn is_false(flag: &bool) -> bool {
-    !*flag
-}
-
-fn fits_key(key: &Text) -> Result<(), String> {
+/// Fails if the key is empty or longer than the store allows.
+fn check_key(key: &Text) -> Result<(), String> {
     match key.len() {
         0 => Err("a key must not be empty: give it at least one character".into()),
         len if len > kv::store::KEY_LIMIT => {
@@ -294,7 +288,8 @@ fn fits_key(key: &Text) -> Result<(), String> {
     }
 }
 
-fn fits_value(value: &Text) -> Result<(), String> {
+/// Fails if the value is longer than the store allows.
+fn check_value(value: &Text) -> Result<(), String> {
     if value.len() > kv::store::VALUE_LIMIT {
         return Err(format!(
             "the value is {} bytes long: at most {} are kept",

@@ -1,6 +1,6 @@
-//! Every attempt at a task of the last job: who made it, from when to when, and what came of it.
+//! The attempts at the tasks of the latest MapReduce job, each with its worker, its times and its result.
 //!
-//! Read from steps and views alone: a worker's view says when it begins and ends an attempt, a coordinator's whether that counted.
+//! Only steps and views are read. A worker's view shows when an attempt begins and ends; the coordinator's shows whether it counted.
 
 use super::member::{Member, Message, View};
 use crate::base::time::Time;
@@ -15,21 +15,22 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use serde::Serialize;
 
-/// How many attempts are remembered: the last ones.
+/// The number of attempts that are kept. Older ones are dropped.
 pub const KEPT: u64 = 4_096;
 
 /// The attempts at the tasks of one job.
 #[derive(Clone, Debug, Default)]
 pub struct Attempts {
     job: JobId,
-    /// In the order in which they began.
+    /// The attempts, numbered in the order in which they began.
     all: Tree<u64, Attempt>,
-    /// Those whose worker is at them still, or of which it is not known what comes of them.
+    /// The numbers of the attempts that are still running, or whose result is not known yet.
     open: Tree<u64, ()>,
+    /// The number of attempts that have begun.
     begun: u64,
-    /// How many completed maps the coordinator knows to be lost.
+    /// The number of completed map tasks whose output the coordinator knows to be lost.
     lost: u32,
-    /// How often charge of coordinators has changed hands.
+    /// The highest coordinator epoch seen. It grows each time a coordinator takes over.
     epoch: u32,
 }
 
@@ -38,71 +39,80 @@ pub struct Attempts {
 pub struct Attempt {
     /// The task.
     pub task: TaskId,
-    /// Which attempt at it.
+    /// The number of this attempt at the task.
     pub attempt: u32,
-    /// Who made it.
+    /// The worker that made the attempt.
     pub worker: NodeId,
-    /// Whether another worker was at the task when it began (§3.6).
+    /// True if another worker was running the task when this attempt began (§3.6).
     pub backup: bool,
-    /// When the worker began.
+    /// The time at which the worker began.
     pub from: Time,
-    /// When it was done with it, or crashed.
+    /// The time at which the worker finished or crashed.
     pub to: Option<Time>,
-    /// When its time ran out, and the task was given to another.
+    /// The time at which the attempt timed out, so that another worker could get the task.
     pub overdue_at: Option<Time>,
-    /// What came of it.
+    /// The result.
     pub end: End,
-    /// Why, where there is more to say.
+    /// The reason for a failure; empty if there is nothing to add.
     pub why: String,
 }
 
-/// What came of an attempt.
+/// The result of an attempt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum End {
-    /// Nothing yet.
+    /// The attempt has no result yet.
     Running,
-    /// Its output is the task's.
+    /// The coordinator accepted its output as the task's output.
     Committed,
-    /// Another was first.
+    /// Another attempt completed the task first.
     Late,
     /// The program failed.
     Failed,
     /// Its worker crashed.
     Crashed,
-    /// What it had read or written is gone.
+    /// Its input or its output was lost.
     Lost,
 }
 
 impl Attempts {
-    /// All that are remembered, in the order in which they began.
+    /// Returns the attempts that are kept, in the order in which they began.
     pub fn iter(&self) -> impl Iterator<Item = &Attempt> {
         self.all.iter().map(|(_, attempt)| attempt)
     }
 
-    /// Looks at the step just taken.
+    /// Updates the attempts from the world's last step.
     pub fn observe(&mut self, world: &World<Member>) {
         let step = world.last_step();
         if let Cause::Arrival { from, body: Message::MapReduce(message), .. } = &step.cause {
-            self.heard(*from, message);
+            self.observe_report(*from, message);
         }
         let Some(change) = &step.change else { return };
         match change.views() {
             (before, Some(View::Worker(after))) => {
                 let before = if let Some(View::Worker(view)) = before { Some(view) } else { None };
-                self.worker(step.at, change.node, before, Some(after));
+                self.observe_worker(step.at, change.node, before, Some(after));
             }
-            (Some(View::Worker(before)), None) => self.worker(step.at, change.node, Some(before), None),
-            // One that does not know yet that another has taken over is no longer of interest.
+            (Some(View::Worker(before)), None) => {
+                self.observe_worker(step.at, change.node, Some(before), None)
+            }
+            // A coordinator of an earlier epoch has been replaced, so its view is ignored.
             (_, Some(View::Coordinator(view))) if view.seat != Seat::Standby && view.epoch >= self.epoch => {
                 self.epoch = view.epoch;
-                self.coordinator(step.at, view)
+                self.observe_coordinator(step.at, view)
             }
             _ => {}
         }
     }
 
-    fn worker(&mut self, at: Time, worker: NodeId, before: Option<&WorkerView>, after: Option<&WorkerView>) {
+    /// Records that a worker ended an attempt, began one, or both. A view is none while the worker is down.
+    fn observe_worker(
+        &mut self,
+        at: Time,
+        worker: NodeId,
+        before: Option<&WorkerView>,
+        after: Option<&WorkerView>,
+    ) {
         let attempt = |view: Option<&WorkerView>| {
             let run = view?.attempt.as_ref()?;
             Some((run.job, run.task, run.attempt, run.backup))
@@ -115,13 +125,13 @@ impl Attempts {
             && job == self.job
         {
             let reported = before.is_some_and(|view| view.doing == mapreduce::Doing::Reporting);
-            self.each_open(|attempt| {
+            self.update_open(|attempt| {
                 if (attempt.task, attempt.attempt, attempt.worker) == (task, number, worker) {
                     attempt.to = Some(at);
                     match (after, reported) {
-                        // The coordinator has said already what it makes of it.
+                        // The result is known already.
                         _ if attempt.end != End::Running => {}
-                        // It has yet to say: the report may be on its way.
+                        // The report may still be in flight, so the coordinator decides later.
                         (_, true) => {}
                         (None, false) => attempt.end = End::Crashed,
                         (Some(_), false) => attempt.end = End::Lost,
@@ -146,8 +156,8 @@ impl Attempts {
         }
     }
 
-    /// A coordinator heard how an attempt ended.
-    fn heard(&mut self, from: NodeId, message: &mapreduce::Message) {
+    /// Records the failure of an attempt, if this message to a coordinator reports one.
+    fn observe_report(&mut self, from: NodeId, message: &mapreduce::Message) {
         let mapreduce::Message::Report { job, task, attempt: number, ending, .. } = message else { return };
         let (end, why) = match ending {
             Ending::Completed(_) => return,
@@ -155,7 +165,7 @@ impl Attempts {
             Ending::Unread { map, .. } => (End::Lost, format!("what map {map} has left could not be read")),
         };
         if *job == self.job {
-            self.each_open(|attempt| {
+            self.update_open(|attempt| {
                 if (attempt.task, attempt.attempt, attempt.worker) == (*task, *number, from) {
                     (attempt.end, attempt.why) = (end, why.clone());
                 }
@@ -163,14 +173,14 @@ impl Attempts {
         }
     }
 
-    /// What the coordinator in charge now thinks of the attempts that are open.
-    fn coordinator(&mut self, at: Time, view: &CoordinatorView) {
+    /// Marks open attempts as committed, late or overdue, according to the view of the coordinator in charge.
+    fn observe_coordinator(&mut self, at: Time, view: &CoordinatorView) {
         let Some(job) = view.job.as_ref().filter(|job| job.id == self.job) else { return };
         if job.lost > self.lost {
             self.lost = job.lost;
-            self.look_for_the_lost(job);
+            self.mark_lost_outputs(job);
         }
-        self.each_open(|attempt| {
+        self.update_open(|attempt| {
             if attempt.end != End::Running {
                 return;
             }
@@ -188,7 +198,7 @@ impl Attempts {
                     let mut waited_for = waited_for.filter(|run| run.attempt == attempt.attempt);
                     if attempt.overdue_at.is_none() && waited_for.next().is_none() {
                         attempt.overdue_at = Some(at);
-                        // Its report has not come, and its worker is not there to repeat it.
+                        // The report has not arrived, and the worker will not send it again.
                         if attempt.to.is_some() {
                             attempt.end = End::Crashed;
                         }
@@ -198,8 +208,8 @@ impl Attempts {
         });
     }
 
-    /// Completed maps have to run again: what the attempts had written that counted is gone (§3.3).
-    fn look_for_the_lost(&mut self, job: &JobView) {
+    /// Marks committed attempts as lost if their map task has to run again (§3.3).
+    fn mark_lost_outputs(&mut self, job: &JobView) {
         let counts = |attempt: &Attempt| {
             let first = TaskState::Completed { worker: attempt.worker, attempt: attempt.attempt };
             job.task(attempt.task).is_some_and(|task| task.state == first)
@@ -215,9 +225,9 @@ impl Attempts {
         }
     }
 
-    /// Changes the open attempts; those are closed whose worker is done with them and of which it is known what came of them.
-    /// A coordinator counts a report before the worker hears of it.
-    fn each_open(&mut self, mut change: impl FnMut(&mut Attempt)) {
+    /// Applies `change` to each open attempt, and closes those that have both a result and an end time. The result can come first,
+    /// because a coordinator accepts a report before the worker learns that.
+    fn update_open(&mut self, mut change: impl FnMut(&mut Attempt)) {
         let mut closed = Vec::new();
         for (&number, ()) in self.open.iter() {
             let Some(known) = self.all.get(&number) else { continue };

@@ -1,6 +1,6 @@
 //! A client of the key/value service.
 
-use super::part::{Called, Part, Setup, heard};
+use super::part::{Called, Part, Setup, tell_routine};
 use super::server::raft;
 use super::turn::Turn;
 use super::words::{Names, Phrase, Sentence, Topic, one};
@@ -17,48 +17,30 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// At most this many characters of a key or a value are told.
+/// Sentences show at most this many characters of a key or a value.
 const SHOWN: usize = 24;
 
-/// What is said of a key that is not there.
-const NOTHING: &str = "nothing";
-
-/// An operation as people type it: `put x 1`.
+/// Formats an operation as users type it: `put x 1`.
 pub fn op(op: &Op) -> String {
     match op {
-        Op::Get { key } => format!("get {}", short(key.as_str())),
-        // No client writes under no name: this is a tester's command, which is all value.
+        // Only a tester's command has an empty key. Its value is the whole command.
         Op::Put { key, value } if key.is_empty() => short(value.as_str()),
-        Op::Put { key, value } => format!("put {} {}", short(key.as_str()), short(value.as_str())),
-        Op::Append { key, value } => format!("append {} {}", short(key.as_str()), short(value.as_str())),
-        Op::Cas { key, expected, value } => {
-            let expected = expected.as_ref().map_or(NOTHING.into(), |expected| short(expected.as_str()));
-            format!("cas {} {expected} {}", short(key.as_str()), short(value.as_str()))
+        Op::PutAt { key, value, version } if value.is_empty() => {
+            format!("put {} \"\" at {version}", short(key.as_str()))
         }
-        Op::Delete { key } => format!("delete {}", short(key.as_str())),
-        Op::PutAt { key, value, version } => {
-            let value = if value.is_empty() { "\"\"".into() } else { short(value.as_str()) };
-            format!("put {} {value} at {version}", short(key.as_str()))
-        }
+        _ => op.describe(short),
     }
 }
 
-/// An answer: what was read, or that it is done.
+/// Formats a reply: the value that was read, or the result of a write.
 pub fn reply(reply: &Reply) -> String {
     match reply {
-        Reply::Done => "done".into(),
-        Reply::NotEqual => "not equal".into(),
-        Reply::Versioned(value, version) if value.is_empty() => format!("an empty text (version {version})"),
-        Reply::Versioned(value, version) => format!("{} (version {version})", short(value.as_str())),
-        Reply::Maybe => "maybe".into(),
-        Reply::Value(None) => NOTHING.into(),
         Reply::Value(Some(value)) if value.is_empty() => "an empty text".into(),
-        Reply::Value(Some(value)) => short(value.as_str()),
-        Reply::TooLong => "refused: too long".into(),
+        _ => reply.describe(short),
     }
 }
 
-/// The beginning of a text's first line, with an ellipsis if something is missing.
+/// Returns the beginning of a text's first line, with an ellipsis if something was cut off.
 pub fn short(text: &str) -> String {
     match text.char_indices().enumerate().find(|&(place, (_, letter))| place == SHOWN || letter == '\n') {
         Some((_, (cut, _))) => format!("{}…", &text[..cut]),
@@ -118,12 +100,12 @@ impl Part for Clerk {
     fn tell(turn: &Turn<'_, Clerk>, names: Names<'_>) -> Sentence {
         match &turn.input {
             Input::Message { from, body: Message::Reply { number, outcome, .. } } => {
-                answered(turn, names, &names.of(*from), &names.of(turn.node), *number, outcome)
+                tell_reply(turn, names, &names.of(*from), &names.of(turn.node), *number, outcome)
             }
-            Input::Message { from, .. } => heard(turn, names, *from),
-            Input::Timer(timer) => alarm(turn, names, *timer),
+            Input::Message { from, .. } => tell_routine(turn, names, *from),
+            Input::Timer(timer) => tell_timer(turn, names, *timer),
             Input::Call { request, .. } => {
-                Sentence::plain(Topic::Client, called(&names.of(turn.node), request))
+                Sentence::plain(Topic::Client, tell_request(&names.of(turn.node), request))
             }
             Input::Start | Input::Configure(_) => Sentence::plain(Topic::Quiet, String::new()),
         }
@@ -159,8 +141,8 @@ impl Part for Clerk {
     }
 }
 
-/// Why a put that names a version did nothing, or may have, with the course's name for the answer.
-fn refused(answer: &Reply) -> String {
+/// Explains why a put with a version did nothing, or may have done nothing, with the name of the error in MIT's labs.
+fn explain_refusal(answer: &Reply) -> String {
     match answer {
         Reply::NotEqual => "did nothing: the key has another version (ErrVersion)".into(),
         Reply::Value(None) => "did nothing: there is no such key (ErrNoKey)".into(),
@@ -169,15 +151,15 @@ fn refused(answer: &Reply) -> String {
     }
 }
 
-/// The lock that a client has since this step, if any.
-fn taken<'a>(turn: &'a Turn<'_, Clerk>) -> Option<&'a Text> {
+/// Returns the key of the lock that the client acquired in this step, if any.
+fn acquired_lock<'a>(turn: &'a Turn<'_, Clerk>) -> Option<&'a Text> {
     let held = |view: Option<&'a ClerkView>| {
         view.into_iter().flat_map(|view| &view.locks).filter(|lock| lock.is_held()).map(|lock| &lock.key)
     };
     held(turn.after).find(|key| held(turn.before).all(|before| before != *key))
 }
 
-/// How far a client is with its lock.
+/// Describes a client's progress with a lock, for example `waits until it is free`.
 pub fn locked(lock: &Lock) -> &'static str {
     match (lock.wanted, lock.known) {
         (true, Known::Own(_)) => "has it",
@@ -188,7 +170,8 @@ pub fn locked(lock: &Lock) -> &'static str {
     }
 }
 
-fn called(name: &str, request: &Request) -> String {
+/// Describes a user's request to the client `name`.
+fn tell_request(name: &str, request: &Request) -> String {
     match request {
         Request::Lock { key } => format!("{name} was asked to take the lock “{}”.", short(key.as_str())),
         Request::Unlock { key } => {
@@ -202,7 +185,8 @@ fn called(name: &str, request: &Request) -> String {
     }
 }
 
-fn alarm(turn: &Turn<'_, Clerk>, names: Names<'_>, timer: Timer) -> Sentence {
+/// Describes what a client did when a timer ran out.
+fn tell_timer(turn: &Turn<'_, Clerk>, names: Names<'_>, timer: Timer) -> Sentence {
     let name = names.of(turn.node);
     let asked = turn.after.and_then(|view| view.pending.as_ref());
     let before = turn.before.and_then(|view| view.pending.as_ref());
@@ -230,7 +214,8 @@ fn alarm(turn: &Turn<'_, Clerk>, names: Names<'_>, timer: Timer) -> Sentence {
     }
 }
 
-fn answered(
+/// Describes what the client `to` did with the reply of the server `from` to its request `number`.
+fn tell_reply(
     turn: &Turn<'_, Clerk>,
     names: Names<'_>,
     from: &str,
@@ -246,15 +231,17 @@ fn answered(
         _ => None,
     };
     let text = match (outcome, returned) {
-        _ if let Some(lock) = taken(turn) => format!("{to} has the lock “{}” now.", short(lock.as_str())),
+        _ if let Some(lock) = acquired_lock(turn) => {
+            format!("{to} has the lock “{}” now.", short(lock.as_str()))
+        }
         (Outcome::Done(answer), Some((pending, false))) => match &pending.op {
             Op::Get { key } => format!("{to} read {}: {}.", short(key.as_str()), reply(answer)),
             asked if *answer == Reply::Done => format!("{to}'s “{}” is done.", op(asked)),
             asked @ Op::PutAt { .. } => {
-                // The client makes “maybe” of some refusals.
+                // The client turns some refusals into “maybe”, so the answer is taken from its history.
                 let last = turn.after.and_then(|view| view.history.last());
                 let answer = last.map_or(answer, |returned| &returned.reply);
-                format!("{to}'s “{}” {}.", op(asked), refused(answer))
+                format!("{to}'s “{}” {}.", op(asked), explain_refusal(answer))
             }
             asked => format!("{to}'s “{}” did nothing: {}.", op(asked), reply(answer)),
         },

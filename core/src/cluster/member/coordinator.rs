@@ -7,17 +7,17 @@ mod tell;
 
 use super::{Message, Misdirected, Note};
 use crate::base::time::Time;
-use crate::node::{self, Effect, FileOp, Files, Input, Node, Outbox, Through};
+use crate::node::{self, Effect, Files, Input, Node, Outbox, Through};
 use crate::protocols::kv::store::VALUE_LIMIT;
 use crate::protocols::kv::{Clerk, Op, Reply, Text, clerk};
 use crate::protocols::mapreduce::{self, CoordinatorView, Keep, Kept};
 use alloc::collections::VecDeque;
 use serde::{Deserialize, Serialize};
 
-/// A value of the service has room for everything that coordinators keep there.
+/// A value of the key/value service must be large enough for anything that coordinators store in it.
 const _: () = assert!(mapreduce::Job::MAX_RECIPE <= VALUE_LIMIT);
 
-/// What a coordinator and its client are told at boot.
+/// The configuration of a coordinator and its client.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Config {
     /// The coordinator's part.
@@ -33,76 +33,56 @@ pub struct Coordinator {
     clerk: Option<Clerk>,
 }
 
-/// What one part asks of the other, or answers.
-enum Between {
-    Ask(Keep),
-    Answer(Kept),
+/// An input for one of the two parts.
+enum PartInput {
+    Job(Input<mapreduce::Coordinator>),
+    Kv(Input<Clerk>),
 }
 
 impl Coordinator {
-    /// Gives an input to the coordinator, and whatever follows from it to whom it concerns.
-    fn coordinate(
-        &mut self,
-        at: Time,
-        input: Input<mapreduce::Coordinator>,
-        out: &mut impl Outbox<Coordinator>,
-    ) {
-        let mut between = VecDeque::new();
-        self.tell_coordinator(at, input, &mut between, out);
-        self.settle(at, between, out);
-    }
-
-    fn tell_coordinator(
-        &mut self,
-        at: Time,
-        input: Input<mapreduce::Coordinator>,
-        between: &mut VecDeque<Between>,
-        out: &mut impl Outbox<Coordinator>,
-    ) {
-        let mut through = Through(|effect| match wrapped(effect) {
-            Ok(effect) => out.effect(effect),
-            Err(mapreduce::Output::Keep(keep)) => between.push_back(Between::Ask(keep)),
-            Err(output) => out.output(output),
-        });
-        self.coordinator.handle(at, input, &mut through);
-    }
-
-    fn tell_clerk(
-        &mut self,
-        at: Time,
-        input: Input<Clerk>,
-        between: &mut VecDeque<Between>,
-        out: &mut impl Outbox<Coordinator>,
-    ) {
-        let Some(clerk) = &mut self.clerk else { return };
-        let mut through = Through(|effect| match wrapped(effect) {
-            Ok(effect) => out.effect(effect),
-            Err(clerk::Output::Returned { reply, .. }) => between.push_back(Between::Answer(answer(reply))),
-            Err(clerk::Output::Called { .. }) => {}
-        });
-        clerk.handle(at, input, &mut through);
-    }
-
-    fn settle(&mut self, at: Time, mut between: VecDeque<Between>, out: &mut impl Outbox<Coordinator>) {
-        while let Some(next) = between.pop_front() {
-            match next {
-                Between::Ask(keep) => {
-                    let request = clerk::Request::Do(asked(keep));
-                    self.tell_clerk(at, Input::Call { request, key: 0 }, &mut between, out);
+    /// Gives an input to one part, and then passes requests and answers between the two parts until none is left.
+    fn deliver(&mut self, at: Time, input: PartInput, out: &mut impl Outbox<Coordinator>) {
+        // The first input is not queued, so that most steps allocate nothing here.
+        let (mut first, mut queue) = (Some(input), VecDeque::new());
+        while let Some(input) = first.take().or_else(|| queue.pop_front()) {
+            match (input, &mut self.clerk) {
+                (PartInput::Job(input), _) => {
+                    let mut through = Through(|effect| queue.extend(route_job_effect(effect, out)));
+                    self.coordinator.handle(at, input, &mut through);
                 }
-                Between::Answer(kept) => {
-                    let request = mapreduce::Request::Kept(kept);
-                    self.tell_coordinator(at, Input::Call { request, key: 0 }, &mut between, out);
+                (PartInput::Kv(input), Some(clerk)) => {
+                    let mut through = Through(|effect| queue.extend(route_kv_effect(effect, out)));
+                    clerk.handle(at, input, &mut through);
                 }
+                (PartInput::Kv(_), None) => {}
             }
         }
     }
+}
 
-    fn clerk_input(&mut self, at: Time, input: Input<Clerk>, out: &mut impl Outbox<Coordinator>) {
-        let mut between = VecDeque::new();
-        self.tell_clerk(at, input, &mut between, out);
-        self.settle(at, between, out);
+/// Passes an effect of the coordinator to the world. A request for its stored state is returned as an input for the client instead.
+fn route_job_effect(
+    effect: Effect<mapreduce::Coordinator>,
+    out: &mut impl Outbox<Coordinator>,
+) -> Option<PartInput> {
+    if let Effect::Output(mapreduce::Output::Keep(keep)) = effect {
+        return Some(PartInput::Kv(Input::Call { request: clerk::Request::Do(to_op(keep)), key: 0 }));
     }
+    out.effect(effect.wrap(Timer::from, File::from, Content::from, |output| output));
+    None
+}
+
+/// Passes an effect of the client to the world. The service's answer is returned as an input for the coordinator instead.
+fn route_kv_effect(effect: Effect<Clerk>, out: &mut impl Outbox<Coordinator>) -> Option<PartInput> {
+    if let Effect::Output(output) = effect {
+        let clerk::Output::Returned { reply, .. } = output else { return None };
+        return Some(PartInput::Job(Input::Call {
+            request: mapreduce::Request::Kept(to_kept(reply)),
+            key: 0,
+        }));
+    }
+    out.effect(effect.wrap(Timer::from, File::from, Content::from, |_| unreachable!("this is no output")));
+    None
 }
 
 impl Node for Coordinator {
@@ -118,32 +98,34 @@ impl Node for Coordinator {
 
     fn boot(config: &Config, durable: &Files<Coordinator>) -> Coordinator {
         let coordinator =
-            mapreduce::Coordinator::boot(&config.coordinator, &own::<mapreduce::Coordinator>(durable));
-        let clerk = config.clerk.as_ref().map(|config| Clerk::boot(config, &own::<Clerk>(durable)));
+            mapreduce::Coordinator::boot(&config.coordinator, &files_of::<mapreduce::Coordinator>(durable));
+        let clerk = config.clerk.as_ref().map(|config| Clerk::boot(config, &files_of::<Clerk>(durable)));
         Coordinator { coordinator, clerk }
     }
 
     fn handle(&mut self, at: Time, input: Input<Coordinator>, out: &mut impl Outbox<Coordinator>) {
         match input {
             Input::Start => {
-                self.clerk_input(at, Input::Start, out);
-                self.coordinate(at, Input::Start, out);
+                self.deliver(at, PartInput::Kv(Input::Start), out);
+                self.deliver(at, PartInput::Job(Input::Start), out);
             }
             Input::Message { from, body: Message::Kv(body) } => {
-                self.clerk_input(at, Input::Message { from, body }, out);
+                self.deliver(at, PartInput::Kv(Input::Message { from, body }), out);
             }
             Input::Message { from, body: Message::MapReduce(body) } => {
-                self.coordinate(at, Input::Message { from, body }, out);
+                self.deliver(at, PartInput::Job(Input::Message { from, body }), out);
             }
             Input::Message { .. } => out.note(Note::Stray(Misdirected)),
-            Input::Timer(Timer::Kv(timer)) => self.clerk_input(at, Input::Timer(timer), out),
-            Input::Timer(Timer::Job(timer)) => self.coordinate(at, Input::Timer(timer), out),
-            Input::Call { request, key } => self.coordinate(at, Input::Call { request, key }, out),
+            Input::Timer(Timer::Kv(timer)) => self.deliver(at, PartInput::Kv(Input::Timer(timer)), out),
+            Input::Timer(Timer::Job(timer)) => self.deliver(at, PartInput::Job(Input::Timer(timer)), out),
+            Input::Call { request, key } => {
+                self.deliver(at, PartInput::Job(Input::Call { request, key }), out)
+            }
             Input::Configure(config) => {
                 if let Some(config) = config.clerk {
-                    self.clerk_input(at, Input::Configure(config), out);
+                    self.deliver(at, PartInput::Kv(Input::Configure(config)), out);
                 }
-                self.coordinate(at, Input::Configure(config.coordinator), out);
+                self.deliver(at, PartInput::Job(Input::Configure(config.coordinator)), out);
             }
         }
     }
@@ -153,15 +135,15 @@ impl Node for Coordinator {
     }
 }
 
-/// Declares an enum of what the client has (`Kv`) and what the coordinator has (`Job`).
+/// Declares an enum of a type of the client (`Kv`) and a type of the coordinator (`Job`), with conversions both ways.
 macro_rules! either {
     ($(#[$meta:meta])* $name:ident: $kv:ty, $job:ty) => {
         $(#[$meta])*
         #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
         pub enum $name {
-            /// The client's.
+            /// Belongs to the key/value client.
             Kv($kv),
-            /// The coordinator's.
+            /// Belongs to the coordinator.
             Job($job),
         }
 
@@ -211,8 +193,8 @@ either!(
 /// Both parts keep one small value each, which a crash cannot tear.
 impl node::Content for Content {}
 
-/// The files of one part.
-fn own<P>(durable: &Files<Coordinator>) -> Files<P>
+/// Returns the files that belong to the part `P`.
+fn files_of<P>(durable: &Files<Coordinator>) -> Files<P>
 where
     P: Node<File: TryFrom<File>, Content: TryFrom<Content>>,
 {
@@ -225,34 +207,8 @@ where
     own
 }
 
-/// Returns a part's effect as an effect of this node. An output is meant for this node itself, so it is returned as it is.
-fn wrapped<P>(effect: Effect<P>) -> Result<Effect<Coordinator>, P::Output>
-where
-    P: Node<
-            Message: Into<Message>,
-            Timer: Into<Timer>,
-            File: Into<File>,
-            Content: Into<Content>,
-            Note: Into<Note>,
-        >,
-{
-    let op = |op: FileOp<P::File, P::Content>| match op {
-        FileOp::Put(file, content) => FileOp::Put(file.into(), content.into()),
-        FileOp::Rename(from, to) => FileOp::Rename(from.into(), to.into()),
-        FileOp::Remove(file) => FileOp::Remove(file.into()),
-    };
-    Ok(match effect {
-        Effect::Write(batch) => Effect::Write(batch.into_iter().map(op).collect()),
-        Effect::Send { to, body } => Effect::Send { to, body: body.into() },
-        Effect::Output(output) => return Err(output),
-        Effect::SetTimer { which, within } => Effect::SetTimer { which: which.into(), within },
-        Effect::CancelTimer(which) => Effect::CancelTimer(which.into()),
-        Effect::Note(note) => Effect::Note(note.into()),
-        Effect::Halt(why) => Effect::Halt(why),
-    })
-}
-
-fn asked(keep: Keep) -> Op {
+/// Converts a coordinator's request for its stored state into an operation of the key/value service.
+fn to_op(keep: Keep) -> Op {
     match keep {
         Keep::Get { key } => Op::Get { key: Text::from(&*key) },
         Keep::Put { key, value } => Op::Put { key: Text::from(&*key), value: Text::from(&*value) },
@@ -265,7 +221,8 @@ fn asked(keep: Keep) -> Op {
     }
 }
 
-fn answer(reply: Reply) -> Kept {
+/// Converts a reply of the key/value service into the answer for the coordinator.
+fn to_kept(reply: Reply) -> Kept {
     match reply {
         Reply::Value(value) => Kept::Value(value.map(|value| value.as_str().into())),
         Reply::Done => Kept::Done,

@@ -2,8 +2,8 @@
 //!
 //! The protocol is that of Bernstein, Hadzilacos and Goodman, *Concurrency Control and Recovery in Database Systems*, chapter 7.
 //! First the [`Manager`] asks every [`Participant`] for its vote. Then it tells them the decision: commit if all voted yes, abort
-//! otherwise. Each node has on its disk what it must know after a crash, before it speaks of it: a participant its vote, the manager
-//! its decision. A participant that voted yes may not decide alone, so it waits while the manager is down: two-phase commit *blocks*.
+//! otherwise. A participant saves its vote before it sends it, and the manager does the same with its decision, so both survive a
+//! crash. A participant that voted yes may not decide alone, so it waits while the manager is down: two-phase commit *blocks*.
 //!
 //! Left out: what the transactions do, and participants that ask each other for the decision (§7.4).
 
@@ -41,7 +41,7 @@ crate::base::rules::rules! {
         "The manager saves its decision before it tells the participants, so a crash cannot let it decide otherwise.";
 }
 
-/// What the nodes know of each other, and the rules that they keep.
+/// The configuration of both kinds of node: their ids, and the rules that are on.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Config {
     manager: NodeId,
@@ -89,7 +89,7 @@ pub struct Retry;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct File;
 
-/// What a person can ask for: a new transaction of the manager, a no to the next one of a participant.
+/// A user's request. The manager begins a transaction; a participant will vote no on the next one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Please;
 
@@ -120,7 +120,7 @@ impl Phrase for Message {
     }
 }
 
-/// Where a transaction stands at one participant.
+/// The state of a transaction at one participant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum State {
     /// The participant voted yes and does not know the decision.
@@ -131,10 +131,10 @@ pub enum State {
     Committed,
 }
 
-/// What a participant keeps on disk: where each transaction stands.
+/// A participant's durable state: the state of each transaction.
 pub type Records = BTreeMap<Transaction, State>;
 
-/// What the manager keeps on disk.
+/// The manager's durable state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Ledger {
     /// The last transaction that began.
@@ -146,29 +146,29 @@ pub struct Ledger {
 impl node::Content for Ledger {}
 impl node::Content for Records {}
 
-/// The manager asks for votes and decides. An onlooker sees all of it.
+/// The manager asks for votes and decides. Its view is its whole state.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Manager {
     config: Config,
     ledger: Ledger,
-    /// Who has answered about each open transaction: with a yes before the decision, with a receipt after it.
+    /// The participants that have answered, for each open transaction: with a yes before the decision, with a receipt after it.
     answered: BTreeMap<Transaction, BTreeSet<NodeId>>,
-    /// The votes of later transactions are not overdue yet.
+    /// The last transaction whose missing votes count as no at the next time-out.
     overdue: Transaction,
 }
 
-/// A participant votes, and does as the manager decides. An onlooker sees all of it.
+/// A participant votes, and follows the manager's decision. Its view is its whole state.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Participant {
     config: Config,
     records: Records,
-    /// Whether it votes no on the next transaction.
+    /// True if it will vote no on the next transaction.
     refuses: bool,
 }
 
 impl Manager {
     /// Sends a message to each participant that has not answered yet, after the ledger is on the disk.
-    fn tell(&self, message: Message, out: &mut impl Outbox<Manager>) {
+    fn send_to_silent(&self, message: Message, out: &mut impl Outbox<Manager>) {
         let answered = self.answered.get(&message.transaction());
         let silent = |participant: &&NodeId| answered.is_none_or(|answered| !answered.contains(participant));
         for &participant in self.config.participants.iter().filter(silent) {
@@ -176,16 +176,17 @@ impl Manager {
         }
     }
 
+    /// Saves the decision on a transaction, and sends it to all participants.
     fn decide(&mut self, transaction: Transaction, commit: bool, out: &mut impl Outbox<Manager>) {
         self.answered.remove(&transaction);
         self.ledger.open.insert(transaction, Some(commit));
         if self.config.rules.has(Rule::DecisionLogged) {
             out.write([FileOp::Put(File, self.ledger.clone())].into());
         }
-        self.tell(Message::Decision(transaction, commit), out);
+        self.send_to_silent(Message::Decision(transaction, commit), out);
     }
 
-    fn hear(&mut self, from: NodeId, message: Message, out: &mut impl Outbox<Manager>) {
+    fn receive(&mut self, from: NodeId, message: Message, out: &mut impl Outbox<Manager>) {
         let transaction = message.transaction();
         let decision = self.ledger.open.get(&transaction).copied();
         match (message, decision) {
@@ -209,13 +210,13 @@ impl Manager {
         }
     }
 
-    /// Missing votes count as no; a decision is told again to those that have not acknowledged it.
+    /// Aborts transactions with overdue votes, and sends decisions again to participants that have not acknowledged them.
     fn retry(&mut self, out: &mut impl Outbox<Manager>) {
         for (transaction, decision) in self.ledger.open.clone() {
             match decision {
                 None if transaction <= self.overdue => self.decide(transaction, false, out),
                 None => {}
-                Some(commit) => self.tell(Message::Decision(transaction, commit), out),
+                Some(commit) => self.send_to_silent(Message::Decision(transaction, commit), out),
             }
         }
         self.overdue = self.ledger.begun;
@@ -245,7 +246,7 @@ impl Node for Manager {
     fn handle(&mut self, _: Time, input: Input<Manager>, out: &mut impl Outbox<Manager>) {
         match input {
             Input::Start | Input::Timer(Retry) => self.retry(out),
-            Input::Message { from, body } => self.hear(from, body, out),
+            Input::Message { from, body } => self.receive(from, body, out),
             Input::Call { .. } => {
                 if self.ledger.open.is_empty() {
                     out.set_timer(Retry, PATIENCE);
@@ -253,7 +254,7 @@ impl Node for Manager {
                 self.ledger.begun += 1;
                 self.ledger.open.insert(self.ledger.begun, None);
                 out.write([FileOp::Put(File, self.ledger.clone())].into());
-                self.tell(Message::Prepare(self.ledger.begun), out);
+                self.send_to_silent(Message::Prepare(self.ledger.begun), out);
             }
             Input::Configure(config) => self.config = config,
         }
@@ -265,6 +266,7 @@ impl Node for Manager {
 }
 
 impl Participant {
+    /// Saves a transaction's new state, and forgets the oldest ended one beyond [`REMEMBERED`].
     fn record(&mut self, transaction: Transaction, state: State, out: &mut impl Outbox<Participant>) {
         self.records.insert(transaction, state);
         let ended = self.records.iter().filter(|(_, state)| **state != State::Prepared);
@@ -278,7 +280,7 @@ impl Participant {
         }
     }
 
-    fn hear(&mut self, message: Message, out: &mut impl Outbox<Participant>) {
+    fn receive(&mut self, message: Message, out: &mut impl Outbox<Participant>) {
         let (manager, transaction) = (self.config.manager, message.transaction());
         let forgotten =
             self.records.len() >= REMEMBERED && self.records.keys().all(|&known| known > transaction);
@@ -324,7 +326,7 @@ impl Node for Participant {
                     out.set_timer(Retry, PATIENCE);
                 }
             }
-            Input::Message { body, .. } => self.hear(body, out),
+            Input::Message { body, .. } => self.receive(body, out),
             Input::Call { .. } => self.refuses = true,
             Input::Configure(config) => self.config = config,
         }
@@ -335,7 +337,7 @@ impl Node for Participant {
     }
 }
 
-fn decided(commit: bool) -> &'static str {
+fn decision_verb(commit: bool) -> &'static str {
     if commit { "commits" } else { "aborts" }
 }
 
@@ -365,20 +367,20 @@ impl Part for Manager {
             let answered = answered.collect::<Vec<_>>().join(", ");
             let (state, what) = match decision {
                 None => ("voting", "yes from"),
-                Some(commit) => (decided(*commit), "acknowledged by"),
+                Some(commit) => (decision_verb(*commit), "acknowledged by"),
             };
             let answered = if answered.is_empty() { "none" } else { &answered };
             (format!("transaction {number}"), format!("{state}; {what} {answered}"))
         });
         let role = view.ledger.open.values().next_back();
-        let role = role.map_or("idle", |decision| decision.map_or("voting", decided));
+        let role = role.map_or("idle", |decision| decision.map_or("voting", decision_verb));
         Some(Shown { role: role.into(), number: view.ledger.begun, fields: open.collect() })
     }
 
     fn tell(turn: &Turn<'_, Manager>, names: Names<'_>) -> Sentence {
         let name = names.of(turn.node);
         let decision = turn.sent.iter().find_map(|(_, message)| match message {
-            Message::Decision(number, commit) => Some((number, decided(*commit))),
+            Message::Decision(number, commit) => Some((number, decision_verb(*commit))),
             _ => None,
         });
         let text = match (&turn.input, decision) {
@@ -450,7 +452,7 @@ impl Part for Participant {
                 }
             }
             (Input::Message { body: Message::Decision(number, commit), .. }, Some(_)) => {
-                format!("{name} {} transaction {number}, as the manager decided.", decided(*commit))
+                format!("{name} {} transaction {number}, as the manager decided.", decision_verb(*commit))
             }
             (Input::Timer(_), _) if !turn.sent.is_empty() => {
                 format!("{name} voted yes and knows no decision: it is blocked, and asks the manager.")

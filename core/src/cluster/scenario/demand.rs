@@ -1,17 +1,19 @@
-//! What a fact demands, as a clause for a person who is to bring it about: `S3 must lead`.
+//! Describes a fact of a goal as a demand on the user: `S3 must lead`.
 
 use super::Word;
 use super::fact::{Fact, Many};
+use crate::cluster::member::words::join_with_and;
 use alloc::format;
 use alloc::string::{String, ToString as _};
 use alloc::vec::Vec;
 
-/// What must become true. None if only names of the code could say it: reasons that a node gives, and properties. What a goal wants of those
-/// is said in its task.
+/// Returns a clause that says what must become true. None for facts about notes and properties: they have only technical names, so the
+/// goal's task must explain them.
 pub(super) fn demand(fact: &Fact, name: &dyn Fn(&Word) -> String) -> Option<String> {
     clause(fact, false, name)
 }
 
+/// Like [`demand`]. If `not` is true, the clause demands the opposite of the fact.
 fn clause(fact: &Fact, not: bool, name: &dyn Fn(&Word) -> String) -> Option<String> {
     let must = |who: &str, what: &str| match who.strip_prefix("a ") {
         Some(who) if not => format!("no {who} may {what}"),
@@ -47,15 +49,19 @@ fn clause(fact: &Fact, not: bool, name: &dyn Fn(&Word) -> String) -> Option<Stri
             match &terms[..] {
                 [] => must(&format!("the log of {}", name(node)), "be empty"),
                 [term] => must(&format!("the only entry of {}", name(node)), &format!("be of term {term}")),
-                _ => {
-                    must(&format!("the entries of {}", name(node)), &format!("be of terms {}", list(&terms)))
-                }
+                _ => must(
+                    &format!("the entries of {}", name(node)),
+                    &format!("be of terms {}", join_with_and(&terms)),
+                ),
             }
         }
         Fact::Members { node, members: None } => of(node, "be changing the members"),
         Fact::Members { node, members: Some(members) } => {
             let members: Vec<_> = members.iter().map(name).collect();
-            must(&format!("the members that {} knows", name(node)), &format!("be {}", list(&members)))
+            must(
+                &format!("the members that {} knows", name(node)),
+                &format!("be {}", join_with_and(&members)),
+            )
         }
         Fact::EqualLogs => must("all logs", "be equal"),
         Fact::Flight { flights, held } => {
@@ -68,13 +74,13 @@ fn clause(fact: &Fact, not: bool, name: &dyn Fn(&Word) -> String) -> Option<Stri
             must(&who, &if *held { "be held".to_string() } else { format!("be on {way} way") })
         }
         Fact::Number { what, node, least, most } => {
-            let (noun, entry) = noun(*what);
+            let entry = if matches!(what, Many::Term | Many::SavedTerm) { "" } else { "entry " };
             let number = match (least, most) {
                 (least, most) if least == most => format!("be {entry}{least}"),
                 (least, &u64::MAX) => format!("be {entry}{least} or a later one"),
                 (_, most) => format!("be {entry}{most} or an earlier one"),
             };
-            must(&format!("{noun} of {}", name(node)), &number)
+            must(&format!("{} of {}", what.noun(), name(node)), &number)
         }
         Fact::Value { key, node, value } => {
             must(&format!("the value of {key} on {}", name(node)), &format!("be {value}"))
@@ -95,26 +101,4 @@ fn clause(fact: &Fact, not: bool, name: &dyn Fn(&Word) -> String) -> Option<Stri
         Fact::OutputEquals => must("the output", "equal that of a run without a cluster"),
         Fact::AllHold => must("all properties", "hold"),
     })
-}
-
-/// What a number is called, and what stands before it.
-fn noun(what: Many) -> (&'static str, &'static str) {
-    match what {
-        Many::Term => ("the term", ""),
-        Many::Log => ("the last entry", "entry "),
-        Many::Commit => ("the last committed entry", "entry "),
-        Many::Applied => ("the last executed entry", "entry "),
-        Many::Snapshot => ("the last entry in the snapshot", "entry "),
-        Many::SavedTerm => ("the term on the disk", ""),
-        Many::SavedLog => ("the last entry on the disk", "entry "),
-        Many::SavedSnapshot => ("the last entry in the snapshot on the disk", "entry "),
-    }
-}
-
-/// `S1, S2 and S3`.
-fn list(words: &[String]) -> String {
-    match words {
-        [first @ .., last] if !first.is_empty() => format!("{} and {last}", first.join(", ")),
-        words => words.concat(),
-    }
 }

@@ -1,11 +1,10 @@
-//! Writing a run as a scenario, to put words to it.
+//! Writes a recorded run as a scenario, to which an author can add narration.
 //!
-//! The scenario is made line by line, and each line is run as soon as it is written. So it replays to the same state, step by step, or it is
-//! not given at all.
+//! Each line is run as soon as it is written. If the scenario does not reach the same state as the recorded run, writing fails.
 
 use super::flights::kinds;
 use super::goal::word;
-use super::parse::{beat, usual};
+use super::parse::{beat, default_config};
 use super::run::Runner;
 use super::{Beat, Fact, Scenario};
 use crate::base::time::Span;
@@ -24,10 +23,10 @@ use alloc::vec::Vec;
 use core::slice;
 use serde::Serialize;
 
-/// The longest time that a single line waits.
-const LONGEST: u64 = 3_600_000_000;
+/// The longest time that a single line waits, in microseconds.
+const LONGEST_WAIT: u64 = 3_600_000_000;
 
-/// What is said in a scenario after a step.
+/// A line of narration to insert after a step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Said {
     /// The step.
@@ -40,13 +39,12 @@ pub struct Said {
 /// `until S1 leads`.
 pub fn write(script: &Script<Watch>, title: &str) -> Result<String, String> {
     let (head, text) = write_lines(script, title, &[], None)?;
-    // A place for the first words, where the cluster has come to something.
+    // The placeholder for narration follows the first line, so that there is already something to see.
     let (begin, rest) = text.split_once('\n').unwrap_or((&text, ""));
     Ok(format!("{head}\n{begin}\n> Say here what your readers see.\n{rest}"))
 }
 
-/// Writes a run that breaks a property as a test: a scenario with these words, which are in the order of their steps. It fails if the
-/// property holds.
+/// Writes a run that breaks a property as a scenario that fails if the property holds. `said` is its narration, sorted by step.
 pub fn write_test(
     script: &Script<Watch>,
     title: &str,
@@ -57,7 +55,7 @@ pub fn write_test(
     Ok(format!("{head}\n{text}"))
 }
 
-/// The head of a scenario and its other lines.
+/// Writes a run as a scenario, and returns its head and its body. The body ends by asserting that `expected` is broken, if given.
 fn write_lines(
     script: &Script<Watch>,
     title: &str,
@@ -94,64 +92,57 @@ fn write_lines(
     Ok((format!("title {title}\n{}{breaks}", head.concat()), text))
 }
 
-/// The lines that describe a cluster: those in which it differs from the usual one.
+/// Returns the lines that configure a cluster: `servers`, `seed`, and each setting that differs from its default.
 fn head(config: &Config) -> Vec<String> {
-    let usual = usual();
-    let range = |(from, to): (Span, Span)| format!("{} to {}", exact(from), exact(to));
-    let switch = |on: bool| if on { "on" } else { "off" };
-    let mut lines = Vec::new();
-    let mut line = |differs: bool, words: String| {
-        if differs {
-            lines.push(format!("{words}\n"));
-        }
-    };
-    line(true, format!("servers {}", config.servers));
-    line(config.spares != usual.spares, format!("spares {}", config.spares));
-    line(config.clients != usual.clients, format!("clients {}", config.clients));
-    line(config.workers != usual.workers, format!("workers {}", config.workers));
-    for (kind, count) in &config.others {
-        line(true, format!("{kind}s {count}"));
-    }
-    line(true, format!("seed {}", config.seed));
-    line(config.latency != usual.latency, format!("latency {}", range(config.latency)));
-    line(config.loss != usual.loss, format!("loss {}", config.loss));
-    line(config.duplication != usual.duplication, format!("duplication {}", config.duplication));
-    line(config.reordering != usual.reordering, format!("reordering {}", config.reordering));
-    line(config.disk_latency != usual.disk_latency, format!("disk {}", range(config.disk_latency)));
-    line(config.heartbeat != usual.heartbeat, format!("heartbeat {}", exact(config.heartbeat)));
-    line(
-        config.election_timeout != usual.election_timeout,
-        format!("election-timeout {}", range(config.election_timeout)),
-    );
-    if let Some(bytes) = config.max_raft_state {
-        line(true, format!("snapshot-near {bytes} bytes"));
-    }
-    if let Some(bytes) = config.snapshot_chunk {
-        line(true, format!("chunks-of {bytes} bytes"));
-    }
-    line(config.pre_vote, format!("pre-vote {}", switch(config.pre_vote)));
-    line(config.check_quorum, format!("check-quorum {}", switch(config.check_quorum)));
-    line(config.service != usual.service, format!("service {}", name(&config.service)));
-    line(config.reads != usual.reads, format!("reads {}", name(&config.reads)));
-    line(config.lease_drift != usual.lease_drift, format!("lease-drift {} ppm", config.lease_drift));
-    line(config.task_timeout != usual.task_timeout, format!("task-timeout {}", exact(config.task_timeout)));
-    if let Some(after) = config.backup_after {
-        line(true, format!("backup-after {}", exact(after)));
-    }
-    line(config.intermediate != usual.intermediate, format!("intermediate {}", name(&config.intermediate)));
-    line(config.coordinator != usual.coordinator, format!("coordinator {}", name(&config.coordinator)));
-    line(config.host != usual.host, format!("host {}", name(&config.host)));
-    line(!config.without.is_empty(), format!("without {}", config.without.join(" ")));
+    let defaults = settings(&default_config());
+    let is_needed =
+        |line: &String| line.starts_with("servers ") || line.starts_with("seed ") || !defaults.contains(line);
+    settings(config).into_iter().filter(is_needed).map(|line| line + "\n").collect()
+}
+
+/// Returns the line for each setting that has a value.
+fn settings(config: &Config) -> Vec<String> {
+    let mut lines = alloc::vec![format!("servers {}", config.servers)];
+    lines.push(format!("spares {}", config.spares));
+    lines.push(format!("clients {}", config.clients));
+    lines.push(format!("workers {}", config.workers));
+    lines.extend(config.others.iter().map(|(kind, count)| format!("{kind}s {count}")));
+    lines.push(format!("seed {}", config.seed));
+    lines.push(format!("latency {}", format_range(config.latency)));
+    lines.push(format!("loss {}", config.loss));
+    lines.push(format!("duplication {}", config.duplication));
+    lines.push(format!("reordering {}", config.reordering));
+    lines.push(format!("disk {}", format_range(config.disk_latency)));
+    lines.push(format!("heartbeat {}", format_span(config.heartbeat)));
+    lines.push(format!("election-timeout {}", format_range(config.election_timeout)));
+    lines.extend(config.max_raft_state.map(|bytes| format!("snapshot-near {bytes} bytes")));
+    lines.extend(config.snapshot_chunk.map(|bytes| format!("chunks-of {bytes} bytes")));
+    lines.extend(config.pre_vote.then(|| "pre-vote on".into()));
+    lines.extend(config.check_quorum.then(|| "check-quorum on".into()));
+    lines.push(format!("service {}", variant_name(&config.service)));
+    lines.push(format!("reads {}", variant_name(&config.reads)));
+    lines.push(format!("lease-drift {} ppm", config.lease_drift));
+    lines.push(format!("task-timeout {}", format_span(config.task_timeout)));
+    lines.extend(config.backup_after.map(|after| format!("backup-after {}", format_span(after))));
+    lines.push(format!("intermediate {}", variant_name(&config.intermediate)));
+    lines.push(format!("coordinator {}", variant_name(&config.coordinator)));
+    lines.push(format!("host {}", variant_name(&config.host)));
+    lines.push(format!("without {}", config.without.join(" ")));
     lines
 }
 
-/// The name of a choice, which is the same in scripts and scenarios.
-fn name(choice: &impl Serialize) -> String {
+/// Formats a range of time without rounding: `5 ms to 9 ms`.
+fn format_range((from, to): (Span, Span)) -> String {
+    format!("{} to {}", format_span(from), format_span(to))
+}
+
+/// Returns the serialised name of an enum's variant, which is the same in scripts and scenarios.
+fn variant_name(choice: &impl Serialize) -> String {
     serde_json::to_value(choice).ok().and_then(|name| name.as_str().map(String::from)).unwrap_or_default()
 }
 
-/// A length of time without a loss: `300 ms`, `2.163591 s`.
-fn exact(span: Span) -> String {
+/// Formats a length of time without rounding: `300 ms`, `2.163591 s`.
+fn format_span(span: Span) -> String {
     let (whole, part, unit) = match span.0 {
         0 => return "0 s".into(),
         us if us < 1_000 => return format!("{us} us"),
@@ -164,20 +155,21 @@ fn exact(span: Span) -> String {
     }
 }
 
+/// Writes the body of a scenario, and runs each line as it is written.
 struct Writer<'a> {
     runner: Runner,
     text: String,
-    /// What is still to be said.
+    /// The narration that is not written yet.
     said: slice::Iter<'a, Said>,
-    /// What the last act may lead to, and the next one may have waited for.
+    /// Facts that the last act may make true. They are candidates for the next `until` line.
     awaited: Vec<String>,
 }
 
-/// What leads to a moment.
+/// The result of looking ahead to the moment of the next act.
 struct Ahead {
-    /// The fact that became true last before it, and how long that takes from now on.
+    /// The last fact that becomes true before that moment, and the time from now until it does.
     fact: Option<(String, Span)>,
-    /// Whether something else happens at the same time after it. A person who goes step by step can act in between.
+    /// True if more steps follow at the same virtual time. Then only a number of steps can identify the moment.
     crowded: bool,
 }
 
@@ -195,7 +187,7 @@ impl Writer<'_> {
         Ok(())
     }
 
-    /// Lets time pass until this moment.
+    /// Writes the `until` and `wait` lines that lead to this moment.
     fn go_to(&mut self, place: Place) -> Result<(), String> {
         let Ahead { fact, crowded } = self.look_ahead(place);
         if let Some((fact, since)) = fact {
@@ -209,14 +201,14 @@ impl Writer<'_> {
             return self.line(&format!("wait {steps} steps"));
         }
         while left > 0 {
-            let part = left.min(LONGEST);
-            self.line(&format!("wait {}", exact(Span(part))))?;
+            let part = left.min(LONGEST_WAIT);
+            self.line(&format!("wait {}", format_span(Span(part))))?;
             left -= part;
         }
         Ok(())
     }
 
-    /// Runs a copy to this moment, and sees what could lead there.
+    /// Runs a copy up to this moment, to find a fact that an `until` line can wait for.
     fn look_ahead(&self, place: Place) -> Ahead {
         let mut stage = self.runner.stage.clone();
         let begin = stage.timeline.now().at;
@@ -239,21 +231,22 @@ impl Writer<'_> {
         Ahead { fact: last, crowded: stage.timeline.world().clone().step_until(place.at).is_some() }
     }
 
-    /// Writes an act in words, or as scripts have it if the words would not mean the same.
+    /// Writes an act in the scenario language, or as `act` with JSON if no line would mean exactly the same.
     fn act(&mut self, act: &Act) -> Result<(), String> {
-        self.awaited = self.leads_to(act);
+        self.awaited = self.likely_awaited(act);
         if let Act::Submit { job } = act
             && let Some(lines) = submit(job)
         {
             return lines.iter().try_for_each(|line| self.line(line));
         }
         let words =
-            self.words(act).filter(|words| beat(words).is_ok_and(|beat| self.runner.means(&beat, act)));
+            self.format_act(act).filter(|words| beat(words).is_ok_and(|beat| self.runner.means(&beat, act)));
         let line = words.map_or_else(|| serde_json::to_string(act).map(|json| format!("act {json}")), Ok);
         self.line(&line.map_err(|error| error.to_string())?)
     }
 
-    fn leads_to(&self, act: &Act) -> Vec<String> {
+    /// Returns the facts that a user probably waits for after this act, in the scenario language.
+    fn likely_awaited(&self, act: &Act) -> Vec<String> {
         match act {
             Act::Get { client, .. }
             | Act::Put { client, .. }
@@ -270,10 +263,10 @@ impl Writer<'_> {
         self.runner.stage.timeline.subject().roster().name(node)
     }
 
-    fn words(&self, act: &Act) -> Option<String> {
+    /// Formats an act in the scenario language. The line may lose details, so the caller checks that it means the same.
+    fn format_act(&self, act: &Act) -> Option<String> {
         let name = |node: &NodeId| self.name(*node);
         let nodes = |nodes: &Vec<NodeId>| nodes.iter().map(name).collect::<Vec<_>>().join(" ");
-        let range = |(from, to): &(Span, Span)| format!("{} to {}", exact(*from), exact(*to));
         let verb = word(act);
         Some(match act {
             Act::Get { client, key }
@@ -290,7 +283,7 @@ impl Writer<'_> {
                 format!("cas {} {key} {expected} {value}", name(client))
             }
             Act::Load { client, every, keys, .. } => {
-                format!("load {} every {} over {keys} keys", name(client), exact(*every))
+                format!("load {} every {} over {keys} keys", name(client), format_span(*every))
             }
             Act::Quiet { client } => format!("quiet {}", name(client)),
             Act::PutAt { client, key, value, version } => {
@@ -312,17 +305,19 @@ impl Writer<'_> {
                 format!("{verb} {} by {}", name(who), name(node))
             }
             Act::Ask { node, what } => format!("ask {} {what}", name(node)),
-            Act::Network { mode } => format!("network {}", self::name(mode)),
+            Act::Network { mode } => format!("network {}", variant_name(mode)),
             Act::Rule { rule, on } => format!("rule {rule} {}", if *on { "on" } else { "off" }),
             Act::Submit { .. } => return None,
             Act::Fault(fault) => match fault {
-                Fault::Slow { node, by } => format!("slow {} by {}", name(node), exact(*by)),
+                Fault::Slow { node, by } => format!("slow {} by {}", name(node), format_span(*by)),
                 Fault::Drift { node, ppm } => format!("drift {} by {ppm} ppm", name(node)),
                 Fault::Fire { node, timer } => format!("fire {} {timer}", name(node)),
                 Fault::Postpone { node, timer, by } => {
-                    format!("postpone {} {timer} by {}", name(node), exact(*by))
+                    format!("postpone {} {timer} by {}", name(node), format_span(*by))
                 }
-                Fault::Disk { node, latency } => format!("disk {} takes {}", name(node), range(latency)),
+                Fault::Disk { node, latency } => {
+                    format!("disk {} takes {}", name(node), format_range(*latency))
+                }
                 Fault::Partition { groups } => {
                     format!("partition {}", groups.iter().map(nodes).collect::<Vec<_>>().join(" | "))
                 }
@@ -337,7 +332,10 @@ impl Writer<'_> {
                         shares.into_iter().find_map(|(verb, share)| Some(format!("{verb} {}", (*share)?)));
                     format!(
                         "{links} {}",
-                        latency.as_ref().map(|latency| format!("takes {}", range(latency))).or(share)?
+                        latency
+                            .as_ref()
+                            .map(|latency| format!("takes {}", format_range(*latency)))
+                            .or(share)?
                     )
                 }
                 Fault::Flight { flight, fate } => {
@@ -345,7 +343,7 @@ impl Writer<'_> {
                     let flight = world.flights().find(|one| one.id == *flight)?;
                     let kind = kinds().into_iter().find(|kind| *kind == flight.body.kind().name)?;
                     let later = if let FlightAction::Delay(by) | FlightAction::Hurry(by) = fate {
-                        format!(" by {}", exact(*by))
+                        format!(" by {}", format_span(*by))
                     } else {
                         String::new()
                     };
@@ -360,7 +358,7 @@ impl Writer<'_> {
     }
 }
 
-/// A job with its texts, if the language has words for all of it.
+/// Returns the `text` and `submit` lines for a job; none if the language cannot express the job.
 fn submit(job: &Job) -> Option<Vec<String>> {
     let spec = job.spec();
     if !Program::PLAIN.contains(&spec.app) {

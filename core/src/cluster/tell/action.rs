@@ -1,4 +1,4 @@
-//! What was done to the cluster, in words. No sentence says who did it: a person, a story and a test do the same things.
+//! Sentences that describe actions on the cluster. They name no actor, because a user, a story or a test may have done the action.
 
 use crate::cluster::member::words::{Names, Sentence, Topic, lower, upper};
 use crate::cluster::member::{Kind, Member, MemberConfig, View};
@@ -9,6 +9,7 @@ use crate::sim::{Action, Fault, Found, Gate, Step};
 use alloc::format;
 use alloc::string::String;
 
+/// Describes the action that caused this step.
 pub(super) fn sentence(
     action: &Action<Member>,
     step: &Step<Member>,
@@ -16,7 +17,7 @@ pub(super) fn sentence(
     names: Names<'_>,
 ) -> Sentence {
     let text = match action {
-        Action::Fault(fault) if step.found == Some(Found::Already) => already(fault, names),
+        Action::Fault(fault) if step.found == Some(Found::Already) => tell_no_change(fault, names),
         Action::Fault(Fault::Flight { fate, .. })
             if let Some(Found::Message { from, to, body }) = &step.found =>
         {
@@ -32,10 +33,13 @@ pub(super) fn sentence(
                 Fault::Wipe { .. } => ": Raft does not survive that",
                 _ => "",
             };
-            format!("{}{consequence}.", fault.told(&|node| format!("{}{}", names.of(node), office(step))))
+            format!(
+                "{}{consequence}.",
+                fault.told(&|node| format!("{}{}", names.of(node), leader_title(step)))
+            )
         }
         Action::Quality(..) => "The quality of every link was changed.".into(),
-        Action::Configure(node, config) => configured(&names.of(*node), config),
+        Action::Configure(node, config) => tell_configuration(&names.of(*node), config),
         Action::Call(node, _) => {
             let told = roster.kind(*node).and_then(|kind| kind.tell(step, *node, names));
             return told.unwrap_or_else(|| Sentence::plain(Topic::Quiet, String::new()));
@@ -44,8 +48,8 @@ pub(super) fn sentence(
     Sentence::plain(Topic::Fault, text)
 }
 
-/// What was done had been done before.
-fn already(fault: &Fault, names: Names<'_>) -> String {
+/// Describes a fault that changed nothing, because the cluster was in that state already.
+fn tell_no_change(fault: &Fault, names: Names<'_>) -> String {
     let so = match fault {
         Fault::Link { from, to, state } => {
             let is = match state {
@@ -64,8 +68,8 @@ fn already(fault: &Fault, names: Names<'_>) -> String {
     format!("Nothing changed: {so} already.")
 }
 
-/// A rule was switched, or a worker has another speed.
-fn configured(name: &str, config: &MemberConfig) -> String {
+/// Describes a node's new configuration: the rules that are off, or a worker's speed.
+fn tell_configuration(name: &str, config: &MemberConfig) -> String {
     // A rule is switched for all nodes of a kind at once, and this sentence is about the last of them.
     let (who, keep) = match config {
         MemberConfig::Server(_) => ("the servers".into(), "keep"),
@@ -86,8 +90,8 @@ fn configured(name: &str, config: &MemberConfig) -> String {
     upper(&text)
 }
 
-/// `, the leader of term 3,` after the name of a leader that crashes.
-fn office(step: &Step<Member>) -> String {
+/// Returns `, the leader of term 3,` if the step changed a leader, and an empty text otherwise. It follows the node's name.
+fn leader_title(step: &Step<Member>) -> String {
     match step.change.as_ref().and_then(|change| change.before.as_deref()) {
         Some(View::Server(view)) if matches!(view.raft.role, Role::Leader { .. }) => {
             format!(", the leader of term {},", view.raft.current_term)

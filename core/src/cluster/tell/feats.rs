@@ -1,8 +1,8 @@
-//! Feats: what a person can bring about in free play that is worth learning from, such as a split vote.
+//! Feats: instructive events that a user can cause in free play, such as a split vote.
 //!
-//! Each feat is recognised in the step in which it happens, from what that step changed, and is told once a run. It counts only if somebody
-//! did something to the cluster shortly before. The timeline keeps this state with its checkpoints, so it is right after a seek and on
-//! every branch. Once a rule was off or a property was broken, nothing more is told: the papers promise nothing about such a run.
+//! Each feat is recognised from the changes of a single step, and is reported once in a run. It counts only if the user acted on the
+//! cluster shortly before. The timeline keeps this state with its checkpoints, so it is right after a seek and on every branch. No
+//! feat is reported after a rule was off or a property was broken, because the papers promise nothing about such a run.
 
 use crate::base::time::{Span, Time};
 use crate::cluster::member::coordinator::Coordinator;
@@ -22,7 +22,7 @@ use alloc::rc::Rc;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// An act counts for this long. A job that lost a worker may take half a minute more.
+/// A feat counts only within this time after an act. It is long because a job that lost a worker may take half a minute more.
 const WITHIN: Span = Span::secs(60);
 
 /// A feat: what the page says about it, and how it is recognised.
@@ -32,15 +32,15 @@ pub struct Feat {
     pub name: &'static str,
     /// The section of the paper that explains it.
     pub section: &'static str,
-    /// What the person has managed.
+    /// The sentence that announces the feat to the user.
     pub sentence: &'static str,
-    /// How to bring it about.
+    /// Instructions for causing the feat.
     pub hint: &'static str,
-    /// Returns how it happened, if it happened in this step.
+    /// Returns a description of the feat if it happened in this step.
     happened: fn(&Scene<'_>) -> Option<String>,
 }
 
-/// Declares the feats: for each its name, the section, what the person has managed, how to bring it about, and how it is recognised.
+/// Declares the feats: for each its name, section, sentence and hint, and the function that recognises it.
 macro_rules! feats {
     ($($name:literal $section:literal $sentence:literal $hint:literal $happened:ident;)+) => {
         /// All feats.
@@ -80,39 +80,40 @@ feats! {
 /// A feat that happened.
 #[derive(Debug)]
 pub struct Told {
-    /// In which step.
+    /// The number of the step.
     pub step: u64,
-    /// How it happened.
+    /// The description of what happened.
     pub text: String,
 }
 
 /// The feats of a run so far, and what must be remembered to recognise the others.
 #[derive(Clone, Debug, Default)]
 pub struct Feats {
-    /// In the order of [`FEATS`].
+    /// The occurrence of each feat, in the order of [`FEATS`].
     told: [Option<Rc<Told>>; FEATS.len()],
-    /// When somebody did something to the cluster last.
+    /// The time of the last act on the cluster.
     acted: Option<Time>,
-    /// Whether a rule was off or a property was broken.
-    void: bool,
+    /// True if a rule was off or a property was broken.
+    disqualified: bool,
     past: Past,
 }
 
+/// The facts about earlier steps that some feats depend on.
 #[derive(Clone, Debug, Default)]
 struct Past {
     /// The highest term that had a leader.
     led: Term,
-    /// Since when there is no leader; none while there is one.
+    /// The time since which there has been no leader; none while there is one.
     leaderless: Option<Time>,
-    /// Since when no server reaches a majority; none while one does.
-    scattered: Option<Time>,
+    /// The time since which no server has reached a majority; none while one does.
+    without_majority: Option<Time>,
     /// The last time without a majority, from its beginning to its end.
     standstill: Option<(Time, Time)>,
     /// The last worker that crashed during an attempt, and the job.
     crashed: Option<(NodeId, JobId)>,
 }
 
-/// A step, and what its feats are recognised by.
+/// A step, with the context that is needed to recognise feats in it.
 struct Scene<'a> {
     world: &'a World<Member>,
     step: &'a Step<Member>,
@@ -124,12 +125,12 @@ struct Scene<'a> {
 }
 
 impl Feats {
-    /// All feats, with how each happened if it did.
+    /// Returns all feats, each with its occurrence in this run, if any.
     pub fn iter(&self) -> impl Iterator<Item = (&'static Feat, Option<&Told>)> {
         FEATS.iter().zip(self.told.iter().map(Option::as_deref))
     }
 
-    /// Looks at the step just taken, whose other marks begin at `first`. Adds a mark for each feat that happened in it.
+    /// Adds a mark for each feat that happened in the world's last step. The step's other marks are `marks[first..]`.
     pub fn observe(
         &mut self,
         world: &World<Member>,
@@ -143,10 +144,10 @@ impl Feats {
             self.acted = Some(step.at);
         }
         if step.number == 1 || matches!(step.cause, Cause::Action(Action::Configure(..))) {
-            self.void |= AllRules::of(world).off().next().is_some();
+            self.disqualified |= AllRules::of(world).off().next().is_some();
         }
         self.past.observe(world, roster, &marks[first..]);
-        if self.void || self.acted.is_none_or(|acted| step.at.since(acted) > WITHIN) {
+        if self.disqualified || self.acted.is_none_or(|acted| step.at.since(acted) > WITHIN) {
             return;
         }
         let scene = Scene { world, step, roster, operations, marks: &marks[first..], past: &self.past };
@@ -159,7 +160,7 @@ impl Feats {
                 new.push(feat.sentence);
             }
         }
-        self.void |= scene.marks.iter().any(|mark| matches!(mark.kind, MarkKind::Violation(_)));
+        self.disqualified |= scene.marks.iter().any(|mark| matches!(mark.kind, MarkKind::Violation(_)));
         let mark =
             |sentence| Mark { at: step.at, step: step.number, node: None, kind: MarkKind::Feat(sentence) };
         marks.extend(new.into_iter().map(mark));
@@ -167,6 +168,7 @@ impl Feats {
 }
 
 impl Past {
+    /// Updates the facts from the world's last step and its marks.
     fn observe(&mut self, world: &World<Member>, roster: Roster, marks: &[Mark]) {
         let step = world.last_step();
         for mark in marks {
@@ -176,12 +178,12 @@ impl Past {
                 self.leaderless = leader(world).is_none().then_some(since);
             }
         }
-        // Only acts change who reaches whom.
+        // Only acts change which servers can reach each other.
         if is_fault(step) {
             let quorum = Quorum::of(world, roster);
             if !roster.servers().any(|node| quorum.reaches(node)) {
-                self.scattered = self.scattered.or(Some(step.at));
-            } else if let Some(since) = self.scattered.take() {
+                self.without_majority = self.without_majority.or(Some(step.at));
+            } else if let Some(since) = self.without_majority.take() {
                 self.standstill = Some((since, step.at));
             }
         }
@@ -195,18 +197,19 @@ impl Past {
 }
 
 impl Scene<'_> {
-    /// The state of a kind of node before and after this step, if the step changed such a node.
+    /// Returns the node that this step changed, with its views before and after, if it is of the kind `P`.
     fn change<P: Wrapped>(&self) -> Option<(NodeId, &P::View, &P::View)> {
         let change = self.step.change.as_ref()?;
         let (before, after) = views::<P>(change)?;
         Some((change.node, before?, after?))
     }
 
+    /// Returns the server that this step changed, with its Raft state before and after.
     fn raft(&self) -> Option<(NodeId, &raft::View<Command>, &raft::View<Command>)> {
         self.change::<kv::Server>().map(|(node, before, after)| (node, &before.raft, &after.raft))
     }
 
-    /// The coordinator's job before and after this step.
+    /// Returns the job before and after this step, if the step changed a coordinator that keeps the same job.
     fn job(&self) -> Option<(&JobView, &JobView)> {
         let (_, before, after) = self.change::<Coordinator>()?;
         before.job.as_ref().zip(after.job.as_ref()).filter(|(before, after)| before.id == after.id)
@@ -221,6 +224,7 @@ fn leads(view: &raft::View<Command>) -> bool {
     matches!(view.role, Role::Leader { .. })
 }
 
+/// Recognises a leader that learns of a higher term.
 fn leader_stepped_down(scene: &Scene<'_>) -> Option<String> {
     let (node, before, after) = scene.raft()?;
     let (old, new) = (before.current_term, after.current_term);
@@ -229,7 +233,7 @@ fn leader_stepped_down(scene: &Scene<'_>) -> Option<String> {
     })
 }
 
-/// Recognised at the next heartbeat of the new leader: for a moment there are two leaders after many elections.
+/// Recognises two leaders at a heartbeat of the newer one. Its election would be too early: many elections briefly leave two leaders.
 fn two_lead(scene: &Scene<'_>) -> Option<String> {
     let Cause::Alarm { node, timer: Timer::Server(raft::Timer::Heartbeat), .. } = scene.step.cause else {
         return None;
@@ -243,6 +247,7 @@ fn two_lead(scene: &Scene<'_>) -> Option<String> {
     Some(format!("{other} still leads term {old}, and {node} leads term {new}."))
 }
 
+/// Recognises five seconds without a leader.
 fn nobody_led(scene: &Scene<'_>) -> Option<String> {
     let since = scene.past.leaderless?;
     (scene.step.at.since(since) >= Span::secs(5)).then(|| {
@@ -250,7 +255,7 @@ fn nobody_led(scene: &Scene<'_>) -> Option<String> {
     })
 }
 
-/// An election timer ran out in a term that nobody has won. The votes are read from the disks, which also show those of crashed servers.
+/// Recognises an election time-out in a term whose votes are split. Votes are read from the disks, to include crashed servers.
 fn vote_was_split(scene: &Scene<'_>) -> Option<String> {
     let Cause::Alarm { timer: Timer::Server(raft::Timer::Election), .. } = scene.step.cause else {
         return None;
@@ -277,6 +282,7 @@ fn vote_was_split(scene: &Scene<'_>) -> Option<String> {
     Some(format!("Nobody had a majority in term {term}. Of {} votes {}.", votes.len(), each.join(" and ")))
 }
 
+/// Recognises the commit of a command that a client sent while no server reached a majority.
 fn waiting_was_committed(scene: &Scene<'_>) -> Option<String> {
     let (from, to) = scene.past.standstill?;
     scene.marks.iter().find(|mark| matches!(mark.kind, MarkKind::Commit(_)))?;
@@ -289,6 +295,7 @@ fn waiting_was_committed(scene: &Scene<'_>) -> Option<String> {
     Some(format!("{client} sent a command while no majority could answer. Now it is committed."))
 }
 
+/// Recognises a server whose last log entry is replaced.
 fn entry_was_overwritten(scene: &Scene<'_>) -> Option<String> {
     let (node, before, after) = scene.raft()?;
     let (index, term) = (before.log.last_index(), before.log.last_term());
@@ -299,6 +306,7 @@ fn entry_was_overwritten(scene: &Scene<'_>) -> Option<String> {
     })
 }
 
+/// Recognises a follower that installs its leader's snapshot.
 fn snapshot_was_installed(scene: &Scene<'_>) -> Option<String> {
     let Cause::Arrival {
         from,
@@ -316,6 +324,7 @@ fn snapshot_was_installed(scene: &Scene<'_>) -> Option<String> {
     })
 }
 
+/// Recognises a server that does not execute a command a second time.
 fn repeated_command_was_skipped(scene: &Scene<'_>) -> Option<String> {
     let is_skipped =
         |note: &Note| matches!(note, Note::Kv(kv::Note::SkippedDuplicate | kv::Note::AnsweredBefore));
@@ -325,6 +334,7 @@ fn repeated_command_was_skipped(scene: &Scene<'_>) -> Option<String> {
     })
 }
 
+/// Recognises the end of a job in which a busy worker crashed.
 fn job_survived(scene: &Scene<'_>) -> Option<String> {
     let (worker, job) = scene.past.crashed?;
     let (before, after) = scene.job()?;
@@ -332,6 +342,7 @@ fn job_survived(scene: &Scene<'_>) -> Option<String> {
         .then(|| format!("{} crashed during a task. Another attempt did the task.", scene.name(worker)))
 }
 
+/// Recognises a worker's report of a task that was completed already.
 fn result_was_late(scene: &Scene<'_>) -> Option<String> {
     let (before, after) = scene.job()?;
     (after.late_reports > before.late_reports).then(|| {
@@ -339,7 +350,7 @@ fn result_was_late(scene: &Scene<'_>) -> Option<String> {
     })
 }
 
-/// Replicated coordinators count a result later than they hear of it. There this is not recognised.
+/// Recognises a backup attempt that completes its task. It misses those of replicated coordinators, which count a report in a later step.
 fn backup_won(scene: &Scene<'_>) -> Option<String> {
     let mapreduce::Message::Report { task, attempt, ending: Ending::Completed(_), .. } = heard(scene.step)?
     else {
@@ -354,6 +365,7 @@ fn backup_won(scene: &Scene<'_>) -> Option<String> {
     })
 }
 
+/// Recognises the violation of a property.
 fn property_was_broken(scene: &Scene<'_>) -> Option<String> {
     let broken = scene.marks.iter().find_map(|mark| match mark.kind {
         MarkKind::Violation(property) => Some(property),

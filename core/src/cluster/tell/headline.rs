@@ -1,7 +1,7 @@
 //! The sentence on top of the page, and the hint below it: what just happened that matters, and what to try next.
 //!
-//! [`HEADLINES`] and [`HINTS`] are all that can be said of a state, each sentence with its condition. The first whose condition holds is
-//! said. A test judges each against the state by a reading of its own, and fails if it does not know one.
+//! [`HEADLINES`] and [`HINTS`] list all possible sentences, each with its condition. The first one whose condition holds is shown. A
+//! test checks each sentence independently against the state, and fails for a sentence that it does not know.
 
 use super::moment::{Event, Moment, Remedy};
 use crate::base::time::Time;
@@ -12,20 +12,20 @@ use crate::sim::World;
 use alloc::format;
 use alloc::string::String;
 
-/// What just happened, and what to try next.
+/// The headline of the page, with its hint.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Headline {
-    /// What happened.
+    /// The sentence about the latest event or the present state.
     pub text: String,
-    /// What it means, or what to try.
+    /// An explanation, or a suggestion what to try next.
     pub hint: String,
-    /// The section of the paper that the rule involved stands in.
+    /// The section of the paper that has the relevant rule.
     pub section: Option<&'static str>,
-    /// The step it speaks of.
+    /// The step that the headline describes.
     pub step: Option<u64>,
 }
 
-/// The most important event of the last moments, or else how the cluster is; and a hint for this state of the cluster.
+/// Returns the headline: the most important recent event or else the cluster's state, and a hint for that state.
 pub fn headline(world: &World<Member>, watch: &Watch) -> Headline {
     let now = Moment::of(world, watch);
     let first = |sentences: &[Sentence]| sentences.iter().find_map(|one| (one.say)(&now)).unwrap_or_default();
@@ -34,11 +34,11 @@ pub fn headline(world: &World<Member>, watch: &Watch) -> Headline {
     Headline { text, hint, section, step }
 }
 
-/// A sentence about a state, which is said only if its condition holds.
+/// A template for a sentence, with the condition under which it is shown.
 pub struct Sentence {
-    /// The words, with a name in braces for each gap.
+    /// The template, with a name in braces for each gap.
     pub words: &'static str,
-    /// The sentence with its gaps filled, if it is true at this moment.
+    /// Returns the sentence with its gaps filled, if its condition holds at this moment.
     say: fn(&Moment<'_>) -> Option<String>,
 }
 
@@ -58,7 +58,7 @@ macro_rules! sentences {
 }
 
 sentences! {
-    /// The headlines. What just happened comes first, then what keeps the cluster from working, then what it does.
+    /// The headlines by priority: a recent event, then the reason for a standstill, then the normal state.
     HEADLINES(now) {
         "{event}"
             when (let Some(Event { text: event, .. }) = &now.told);
@@ -68,10 +68,10 @@ sentences! {
         "Split vote in term {term}: {votes}. Nobody has a majority."
             when (let Some((term, votes)) = now.split_vote());
         "Nothing committed for {seconds} s: {leader} leads, but reaches only {reached} of {all} servers."
-            when (let Some(seconds) = now.standstill() && let Some(leader) = now.lonely_leader())
+            when (let Some(seconds) = now.standstill() && let Some(leader) = now.leader_without_majority())
             with (leader = now.name(leader), reached = now.reached(leader), all = now.all.len());
         "Nothing committed for {seconds} s: no server reaches a majority."
-            when (let Some(seconds) = now.standstill() && now.is_scattered());
+            when (let Some(seconds) = now.standstill() && now.none_reaches_majority());
         "Nothing committed for {seconds} s: no candidate has had the votes of a majority."
             when (let Some(seconds) = now.standstill() && now.leader.is_none());
         "The store takes in the job's texts: it has {loaded} of {all}."
@@ -81,26 +81,26 @@ sentences! {
             when (let Some(JobView { stage: Stage::Map | Stage::Reduce, maps_completed: maps, reduces_completed: reduces, job, .. }) = now.job())
             with (all_maps = job.map_tasks(), all_reduces = job.reduce_tasks());
         "The members change: {leader} can decide only with {old}, and with {new}."
-            when (let Some((old, new)) = now.halves() && let Some(leader) = now.leader)
+            when (let Some((old, new)) = now.joint_majorities() && let Some(leader) = now.leader)
             with (leader = now.name(leader));
         "{leader} still thinks that it leads, but it reaches no majority."
-            when (let Some(leader) = now.lonely_leader())
+            when (let Some(leader) = now.leader_without_majority())
             with (leader = now.name(leader));
         "{what} committed, but {leader}, the new leader, cannot know it yet."
-            when (let Some(what) = now.unknown() && let Some(leader) = now.leader)
+            when (let Some(what) = now.commits_unknown_to_leader() && let Some(leader) = now.leader)
             with (leader = now.name(leader));
         "{leader} leads term {term}, but {other} is in term {later} already."
-            when (let Some(leader) = now.leader && let Some(other) = now.later())
+            when (let Some(leader) = now.leader && let Some(other) = now.member_in_later_term())
             with (leader = now.name(leader), term = now.term(leader), other = now.name(other), later = now.term(other));
         "{leader} leads term {term}. It is the only server."
             when (let Some(leader) = now.leader && now.all.len() == 1)
             with (leader = now.name(leader), term = now.term(leader));
         "{leader} leads term {term}. Its heartbeats keep the others from standing for election."
-            when (let Some(leader) = now.leader && now.deaf().is_empty())
+            when (let Some(leader) = now.leader && now.missing_heartbeats().is_empty())
             with (leader = now.name(leader), term = now.term(leader));
         "{leader} leads term {term}. Its heartbeats do not reach {others}."
             when (let Some(leader) = now.leader)
-            with (leader = now.name(leader), term = now.term(leader), others = now.names(&now.deaf()));
+            with (leader = now.name(leader), term = now.term(leader), others = now.names(&now.missing_heartbeats()));
         "Nothing happens at this moment."
             when (now.all.is_empty() && now.world.flights().next().is_none());
         "Messages are on their way."
@@ -116,7 +116,7 @@ sentences! {
 }
 
 sentences! {
-    /// The hints. What must be mended comes first, then what will happen by itself, then what to try.
+    /// The hints by priority: necessary repairs, then what will happen by itself, then suggestions.
     HINTS(now) {
         "This rule was broken: {property}"
             when (let Some(violation) = now.broken())
@@ -128,17 +128,17 @@ sentences! {
         "Without a majority nothing is committed. Let the servers and their disks go on."
             when (now.remedy() == Some(Remedy::GoOn));
         "Wait: the others will elect a leader."
-            when (now.lonely_leader().is_some());
+            when (now.leader_without_majority().is_some());
         "{leader} steps down when it hears of the later term."
             when (let Some(leader) = now.leader && !now.commits)
             with (leader = now.name(leader));
         "The next server whose election timer runs out asks the others for their votes."
             when (now.leader.is_none() && !now.all.is_empty());
         "It learns that by committing an entry of its own term. Let a client put a key."
-            when (now.unknown().is_some() && now.has_clients());
+            when (now.commits_unknown_to_leader().is_some() && now.has_clients());
         "{leader} reaches a majority, so it can commit without {others}."
-            when (let Some(leader) = now.leader && !now.behind().is_empty())
-            with (leader = now.name(leader), others = now.names(&now.behind()));
+            when (let Some(leader) = now.leader && !now.unreachable_members().is_empty())
+            with (leader = now.name(leader), others = now.names(&now.unreachable_members()));
         "A majority is enough to go on. Restart a crashed server to see it catch up."
             when (now.up() < now.all.len());
         "Try this: crash a worker half-way, and see its task go to another."
@@ -146,12 +146,12 @@ sentences! {
         "A server alone decides everything. Try this: let a client put a key, and see the store."
             when (now.all.len() == 1 && now.has_clients());
         "Try this: let a client put a key. A crash of either server would stop the cluster."
-            when (!now.spares_its_leader() && now.has_clients());
+            when (!now.survives_leader_crash() && now.has_clients());
         "Try this: crash {leader}, the leader, and watch an election; or let a client put a key."
             when (let Some(leader) = now.leader && now.has_clients())
             with (leader = now.name(leader));
         "Try this: crash {leader}, the leader, and watch an election."
-            when (let Some(leader) = now.leader && now.spares_its_leader())
+            when (let Some(leader) = now.leader && now.survives_leader_crash())
             with (leader = now.name(leader));
         "Select a node to see its state and what it can be asked for."
             when (now.all.is_empty() || !now.has_clients());

@@ -12,9 +12,9 @@
 //! each command carries its client's [`session`] and a number, and every replica's [`state_machine`] skips commands
 //! that it has executed already.
 //!
-//! There is another way to prevent it, which the course has since 2025: each key has a version, and a put names the version
-//! that it replaces ([`Service::Versions`]). Then no server remembers its clients, but a client may have to find out itself what
-//! came of its put. Clients can build a [`lock`] on that.
+//! MIT's labs have used another way since 2025: each key has a version, and a put names the version that it replaces
+//! ([`Service::Versions`]). Then no server remembers its clients, but a client may have to find out by itself whether its put took
+//! effect. Clients can build a [`lock`] on that.
 //!
 //! A [`server`] consists of a Raft server and that state machine, with the layer `rsm` between them. It puts each client
 //! request, reads included, into Raft's log, and answers the client when this command is applied. The client's side of the service is the [`clerk`]:
@@ -31,13 +31,14 @@
 
 pub mod text;
 pub mod store;
+mod words;
 pub mod session;
 pub mod state_machine;
 pub mod message;
 pub mod snapshot;
-pub mod seat;
+pub mod guest;
 mod rsm;
-mod hosted;
+mod wasm_guest;
 pub mod server;
 pub mod clerk;
 pub mod lock;
@@ -48,16 +49,20 @@ pub mod note;
 pub mod rules;
 
 pub use clerk::Clerk;
+pub use guest::Guests;
 pub use load::Mix;
 pub use message::Message;
 pub use note::Note;
 pub use rules::{Rule, Rules};
-pub use seat::Guests;
 pub use server::{Reads, Server};
 pub use session::{Command, Session};
 pub use store::{Op, Reply, Service, Store};
 pub use text::Text;
 pub use view::{ClerkView, ServerView};
+
+/// The earlier name of [`guest`].
+#[doc(no_inline)]
+pub use guest as seat;
 
 #[cfg(test)]
 mod tests;

@@ -1,10 +1,10 @@
-//! The coordinator's place in a cluster, and the words for what it does.
+//! The coordinator as a kind of node in a cluster: its configuration, and the sentences that describe its steps.
 
 use super::{Config, Content, Coordinator, File, Message, Timer};
 use crate::base::rules::Rule as _;
 use crate::cluster::config::{Config as Cluster, Coordination};
 use crate::cluster::member::job;
-use crate::cluster::member::part::{Called, Part, Setup, heard};
+use crate::cluster::member::part::{Called, Part, Setup, tell_routine};
 use crate::cluster::member::turn::Turn;
 use crate::cluster::member::words::{Names, Sentence, Topic};
 use crate::node::{FileOp, Input, NodeId};
@@ -55,11 +55,11 @@ impl Part for Coordinator {
         let name = names.of(turn.node);
         match &turn.input {
             Input::Message { from, body: Message::MapReduce(message) } => {
-                heard_from(turn, names, *from, &name, message)
+                tell_message(turn, names, *from, &name, message)
             }
-            Input::Message { from, .. } => heard(turn, names, *from),
-            Input::Timer(Timer::Job(timer)) => alarm(turn, &name, *timer),
-            Input::Timer(Timer::Kv(_)) => job::asked_again(&name),
+            Input::Message { from, .. } => tell_routine(turn, names, *from),
+            Input::Timer(Timer::Job(timer)) => tell_timer(turn, &name, *timer),
+            Input::Timer(Timer::Kv(_)) => job::tell_retry(&name),
             Input::Call { request: Request::Kept(_), .. } => {
                 Sentence::plain(Topic::Quiet, format!("{name} was told what is kept."))
             }
@@ -76,7 +76,8 @@ impl Part for Coordinator {
     }
 }
 
-fn alarm(turn: &Turn<'_, Coordinator>, name: &str, timer: mapreduce::Timer) -> Sentence {
+/// Describes what the coordinator `name` did when a timer ran out.
+fn tell_timer(turn: &Turn<'_, Coordinator>, name: &str, timer: mapreduce::Timer) -> Sentence {
     match timer {
         mapreduce::Timer::Overdue if turn.noted(Note::Overdue.into()) => {
             let text = format!("{name} has waited too long for a task: another worker will get it.");
@@ -92,11 +93,12 @@ fn alarm(turn: &Turn<'_, Coordinator>, name: &str, timer: mapreduce::Timer) -> S
             let text = format!("{name} has heard nothing from the coordinator in charge: it takes over.");
             Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text)
         }
-        _ => job::asked_again(name),
+        _ => job::tell_retry(name),
     }
 }
 
-fn heard_from(
+/// Describes what the coordinator `to` did with a MapReduce message.
+fn tell_message(
     turn: &Turn<'_, Coordinator>,
     names: Names<'_>,
     from: NodeId,
@@ -106,7 +108,7 @@ fn heard_from(
     let noted = |note: Note| turn.noted(note.into());
     let sender = names.of(from);
     match message {
-        mapreduce::Message::Ask { .. } => asked(turn, &sender, to),
+        mapreduce::Message::Ask { .. } => tell_assignment(turn, &sender, to),
         mapreduce::Message::Report { task, attempt, ending: Ending::Failed(failure), .. } => {
             let rest = if noted(Note::JobFailed) { " The job fails." } else { "" };
             let text = format!("{sender} could not compute {task}, attempt {attempt}: {failure}.{rest}");
@@ -117,7 +119,7 @@ fn heard_from(
             let text = format!("{sender} could not read what map {map} has left for {task}.{rest}");
             Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text)
         }
-        mapreduce::Message::Report { task, attempt, .. } => reported(turn, &sender, to, *task, *attempt),
+        mapreduce::Message::Report { task, attempt, .. } => tell_report(turn, &sender, to, *task, *attempt),
         mapreduce::Message::Alive { .. } if noted(Note::NotInCharge) => {
             let text = format!(
                 "{to} refuses the job that waited with it, as {sender} is in charge: submit it again."
@@ -127,12 +129,12 @@ fn heard_from(
         mapreduce::Message::Alive { .. } => {
             Sentence::plain(Topic::Quiet, format!("{to} knows that {sender} is in charge."))
         }
-        _ => heard(turn, names, from),
+        _ => tell_routine(turn, names, from),
     }
 }
 
-/// A worker reported a completed task.
-fn reported(turn: &Turn<'_, Coordinator>, from: &str, to: &str, task: TaskId, attempt: u32) -> Sentence {
+/// Describes what the coordinator `to` did with the report of the worker `from` that a task is completed.
+fn tell_report(turn: &Turn<'_, Coordinator>, from: &str, to: &str, task: TaskId, attempt: u32) -> Sentence {
     let noted = |note: Note| turn.noted(note.into());
     if noted(Note::ReportLate) {
         let text = format!("{from} reported {task}, attempt {attempt}, which was complete already.");
@@ -160,8 +162,8 @@ fn reported(turn: &Turn<'_, Coordinator>, from: &str, to: &str, task: TaskId, at
     Sentence::new(Topic::Mapreduce, "MapReduce §3.2", text)
 }
 
-/// A worker asked for a task.
-fn asked(turn: &Turn<'_, Coordinator>, from: &str, to: &str) -> Sentence {
+/// Describes how the coordinator `to` answered the worker `from`, which asked for a task.
+fn tell_assignment(turn: &Turn<'_, Coordinator>, from: &str, to: &str) -> Sentence {
     let run = turn.sent.iter().find_map(|(_, message)| match message {
         Message::MapReduce(mapreduce::Message::Answer { answer: Answer::Run(run), .. }) => Some(run),
         _ => None,

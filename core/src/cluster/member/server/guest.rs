@@ -1,5 +1,5 @@
-//! The steps of a server that runs a user's program, in words. What the program does with an input is told by what shows: its
-//! state before and after, and what it sends.
+//! Sentences for the steps of a server that runs a guest, a user's own Raft. They use only what is visible from outside: the state
+//! before and after the step, and the messages sent.
 
 use crate::cluster::member::turn::Turn;
 use crate::cluster::member::words::{Names, Phrase as _, Sentence, Topic, entries};
@@ -11,8 +11,8 @@ use alloc::format;
 use alloc::rc::Rc;
 use alloc::string::String;
 
-/// What a guest did, if it shows.
-fn shown(turn: &Turn<'_, Server>, name: &str) -> Option<Sentence> {
+/// Describes a change of a guest's role, log or delivered entries; none if the step changed none of them.
+fn tell_change(turn: &Turn<'_, Server>, name: &str) -> Option<Sentence> {
     let (before, after) = turn.both()?;
     let (was, is) = (&before.raft, &after.raft);
     let (term, same_term) = (is.current_term, was.current_term == is.current_term);
@@ -52,19 +52,25 @@ fn shown(turn: &Turn<'_, Server>, name: &str) -> Option<Sentence> {
     Some(Sentence::new(topic, section, text))
 }
 
+/// Names the entries that were delivered when `lastApplied` went from `before` to `after`, if any.
 fn delivered(before: u64, after: u64) -> Option<String> {
     (after > before).then(|| entries(before + 1, after))
 }
 
-/// The program went on because a timer of its own was due.
-pub(super) fn woke(turn: &Turn<'_, Server>, names: Names<'_>) -> Sentence {
+/// Describes what a guest did when one of its own timers was due.
+pub(super) fn tell_wake_up(turn: &Turn<'_, Server>, names: Names<'_>) -> Sentence {
     let name = names.of(turn.node);
-    shown(turn, &name)
+    tell_change(turn, &name)
         .unwrap_or_else(|| Sentence::plain(Topic::Quiet, format!("{name}'s program looked around.")))
 }
 
-/// A call or a reply arrived.
-pub(super) fn called(turn: &Turn<'_, Server>, names: Names<'_>, from: NodeId, call: &Rc<Call>) -> Sentence {
+/// Describes what a guest did with a call or a reply from another server.
+pub(super) fn tell_call(
+    turn: &Turn<'_, Server>,
+    names: Names<'_>,
+    from: NodeId,
+    call: &Rc<Call>,
+) -> Sentence {
     let (name, from_name) = (names.of(turn.node), names.of(from));
     let vote = turn.sent.iter().find_map(|(_, message)| match message {
         kv::Message::Raft(Message::Guest(call)) => Some(call.sort),
@@ -75,7 +81,7 @@ pub(super) fn called(turn: &Turn<'_, Server>, names: Names<'_>, from: NodeId, ca
         let text = format!("{name} {did} {from_name} its vote for term {term}.");
         return Sentence::new(Topic::Election, "§5.2", text);
     }
-    shown(turn, &name).unwrap_or_else(|| {
+    tell_change(turn, &name).unwrap_or_else(|| {
         let what = Message::<kv::Command>::Guest(call.clone());
         Sentence::plain(
             Topic::Quiet,

@@ -1,4 +1,4 @@
-//! Raft's steps in words.
+//! Sentences that describe the steps of a Raft server. In all functions, `to` is this server's name and `from` is the sender's.
 
 use super::{guest, members};
 use crate::cluster::member::turn::Turn;
@@ -8,10 +8,11 @@ use crate::protocols::kv::{self, Command, Server, ServerView};
 pub(super) use crate::protocols::raft::Note;
 use crate::protocols::raft::{Appended, Message, Received, Role, Timer, Vote};
 use alloc::format;
-use alloc::string::String;
+use alloc::string::{String, ToString as _};
 use alloc::vec::Vec;
+use core::fmt::Display;
 
-/// A message in one line, with its fields.
+/// Formats a message in one line, with its fields.
 pub fn describe(message: &Message<Command>) -> String {
     match message {
         Message::RequestVote { term, last_log_index, last_log_term, .. } => {
@@ -67,7 +68,8 @@ pub fn describe(message: &Message<Command>) -> String {
     }
 }
 
-pub(super) fn alarm(turn: &Turn<'_, Server>, names: Names, timer: Timer) -> Sentence {
+/// Describes what a server did when a timer ran out.
+pub(super) fn tell_timer(turn: &Turn<'_, Server>, names: Names, timer: Timer) -> Sentence {
     let name = names.of(turn.node);
     match (timer, turn.after) {
         (Timer::Election, _) if note(turn) == Some(Note::StandsNotOutside) => {
@@ -112,27 +114,28 @@ pub(super) fn alarm(turn: &Turn<'_, Server>, names: Names, timer: Timer) -> Sent
             let text = format!("Nobody has taken over from {name} in time, so it goes on leading.");
             Sentence::new(Topic::Election, "dissertation §3.10", text)
         }
-        (Timer::Wake, _) => guest::woke(turn, names),
+        (Timer::Wake, _) => guest::tell_wake_up(turn, names),
         (Timer::Heartbeat, _) if note(turn) == Some(Note::RemovedFromCluster) => {
             let text = format!(
                 "{name} is no member of the cluster any more, and that is committed. It leads no more."
             );
             Sentence::new(Topic::Election, "§6", text)
         }
-        (Timer::Heartbeat, _) => members::begun(turn, names).unwrap_or_else(|| {
+        (Timer::Heartbeat, _) => members::tell_new_members(turn, names).unwrap_or_else(|| {
             Sentence::new(Topic::Quiet, "§5.2", format!("{name} leads and tells everybody so."))
         }),
     }
 }
 
-pub(super) fn arrival(
+/// Describes what a server did with a Raft message. Stepping down and committing matter most, so they replace the usual sentence.
+pub(super) fn tell_message(
     turn: &Turn<'_, Server>,
     names: Names,
     from: NodeId,
     message: &Message<Command>,
 ) -> Sentence {
     if let Message::Guest(call) = message {
-        return guest::called(turn, names, from, call);
+        return guest::tell_call(turn, names, from, call);
     }
     let (from, to) = (names.of(from), names.of(turn.node));
     let told = match message {
@@ -183,7 +186,7 @@ pub(super) fn arrival(
     if matches!(message, Message::InstallSnapshot { .. }) { told } else { with_snapshot(turn, &to, told) }
 }
 
-/// A server that applied something may have taken a snapshot right after it.
+/// Extends the sentence `told` if the server also took a snapshot in this step.
 fn with_snapshot(turn: &Turn<'_, Server>, name: &str, told: Sentence) -> Sentence {
     let compacted = |(before, after): &(&ServerView, &ServerView)| {
         after.raft.log.base_index() > before.raft.log.base_index()
@@ -198,6 +201,7 @@ fn with_snapshot(turn: &Turn<'_, Server>, name: &str, told: Sentence) -> Sentenc
     }
 }
 
+/// Describes how a server answered a RequestVote.
 fn vote_requested(turn: &Turn<'_, Server>, from: &str, to: &str, term: u64) -> Sentence {
     let granted = turn
         .sent
@@ -217,6 +221,7 @@ fn vote_requested(turn: &Turn<'_, Server>, from: &str, to: &str, term: u64) -> S
     Sentence::new(Topic::Election, section, format!("{to} refused {from} its vote for term {term}: {why}."))
 }
 
+/// Describes what a server did with the reply to its RequestVote.
 fn vote_answered(turn: &Turn<'_, Server>, from: &str, to: &str, granted: bool) -> Sentence {
     if note(turn) == Some(Note::VoteReplyOfOtherTerm) {
         let text = format!("{from}'s answer belongs to an earlier election, so {to} does not count it.");
@@ -255,6 +260,7 @@ fn vote_answered(turn: &Turn<'_, Server>, from: &str, to: &str, granted: bool) -
     Sentence::new(Topic::Election, "§5.2", text)
 }
 
+/// Describes what a server did with an AppendEntries.
 fn entries_received(turn: &Turn<'_, Server>, from: &str, to: &str) -> Sentence {
     let refused = match note(turn) {
         Some(Note::EntriesRefusedTooShort) => Some(("its log ends before them", "§5.3")),
@@ -275,9 +281,9 @@ fn entries_received(turn: &Turn<'_, Server>, from: &str, to: &str) -> Sentence {
     let (old, new) = (&before.raft, &after.raft);
     let mut told = Vec::new();
     if old.log != new.log {
-        let (last, kept) = (new.log.last_index(), common(before, after));
+        let (last, kept) = (new.log.last_index(), last_common_index(before, after));
         if kept < old.log.last_index() {
-            // Where nothing takes their place, nothing conflicted: a rule is off.
+            // Entries are dropped without replacement only if a rule is off.
             let dropped = entries(kept + 1, old.log.last_index());
             told.push(match kept < last {
                 true => format!("dropped conflicting {dropped}"),
@@ -302,6 +308,7 @@ fn entries_received(turn: &Turn<'_, Server>, from: &str, to: &str) -> Sentence {
     Sentence::new(Topic::Replication, "§5.3", format!("{to} {}.", told.join(" and ")))
 }
 
+/// Describes what a server did with an InstallSnapshot that covers the log up to `index`.
 fn snapshot_received(turn: &Turn<'_, Server>, from: &str, to: &str, index: u64) -> Sentence {
     if let Some((before, after)) = turn.both() {
         if after.raft.last_applied < before.raft.last_applied {
@@ -333,6 +340,7 @@ fn snapshot_received(turn: &Turn<'_, Server>, from: &str, to: &str, index: u64) 
     Sentence::new(Topic::Replication, section, text)
 }
 
+/// Describes what a leader learned from the reply to its InstallSnapshot.
 fn snapshot_answered(
     turn: &Turn<'_, Server>,
     from: &str,
@@ -341,7 +349,7 @@ fn snapshot_answered(
     outcome: Received,
 ) -> Sentence {
     if note(turn).is_some() {
-        return unused(from, to);
+        return tell_ignored_reply(from, to);
     }
     let text = match outcome {
         Received::Installed => format!("{to} knows that {from} holds everything up to {index}."),
@@ -353,11 +361,12 @@ fn snapshot_answered(
     Sentence::new(Topic::Quiet, "§7", text)
 }
 
-/// The reason is the note.
-fn unused(from: &str, to: &str) -> Sentence {
+/// Returns the sentence for a reply that the server ignored. The step's note gives the reason.
+fn tell_ignored_reply(from: &str, to: &str) -> Sentence {
     Sentence::new(Topic::Quiet, "§5.1", format!("{to} did not use what {from} answered."))
 }
 
+/// Describes what a leader learned from the reply to its AppendEntries.
 fn append_answered(turn: &Turn<'_, Server>, from: &str, to: &str, outcome: &Appended) -> Sentence {
     match note(turn) {
         Some(Note::RefusalSettled) => {
@@ -369,7 +378,7 @@ fn append_answered(turn: &Turn<'_, Server>, from: &str, to: &str, outcome: &Appe
             | Note::AppendReplyAfterLeading
             | Note::AppendReplyFromStranger
             | Note::MatchBeyondLog,
-        ) => return unused(from, to),
+        ) => return tell_ignored_reply(from, to),
         _ => {}
     }
     let (kind, text) = match outcome {
@@ -391,7 +400,7 @@ fn append_answered(turn: &Turn<'_, Server>, from: &str, to: &str, outcome: &Appe
     Sentence::new(kind, "§5.3", text)
 }
 
-/// A leader that learned that enough servers hold some entries says so first: that is the news.
+/// Describes the entries that a leader committed in this step, if any.
 fn committed(turn: &Turn<'_, Server>, names: Names, from: &str) -> Option<Sentence> {
     let (before, after) = turn.both()?;
     let (first, last) = (before.raft.commit_index + 1, after.raft.commit_index);
@@ -400,7 +409,7 @@ fn committed(turn: &Turn<'_, Server>, names: Names, from: &str) -> Option<Senten
     }
     let holders = members::holders(turn, before, last, from)?;
     let what = entries(first, last);
-    if let Some(now) = members::changed(&before.raft.log, first, last, names) {
+    if let Some(now) = members::committed_members(&before.raft.log, first, last, names) {
         let (are, them) = if first == last { ("is", "it") } else { ("are", "them") };
         let text =
             format!("{} {are} committed, and {now} are now the members: {holders} {them}.", upper(&what));
@@ -413,7 +422,7 @@ fn committed(turn: &Turn<'_, Server>, names: Names, from: &str) -> Option<Senten
     Some(Sentence::new(Topic::Replication, "§5.3", format!("{what} committed: {holders} {them}.")))
 }
 
-/// A leader or candidate that learned of a higher term says so first: that is the news.
+/// Describes why a leader or candidate became a follower in this step, if it did.
 fn stepped_down(turn: &Turn<'_, Server>, from: &str, to: &str) -> Option<Sentence> {
     let (before, after) = turn.both()?;
     let fell = !matches!(before.raft.role, Role::Follower) && matches!(after.raft.role, Role::Follower);
@@ -430,8 +439,8 @@ fn stepped_down(turn: &Turn<'_, Server>, from: &str, to: &str) -> Option<Sentenc
     Some(Sentence::new(Topic::Election, "§5.1", text))
 }
 
-/// The last index up to which the logs before and after are the same. What is in a snapshot is.
-fn common(before: &ServerView, after: &ServerView) -> u64 {
+/// Returns the last index up to which the logs before and after a step are equal. Entries in a snapshot count as equal.
+fn last_common_index(before: &ServerView, after: &ServerView) -> u64 {
     let (old, new) = (&before.raft.log, &after.raft.log);
     let (mut same, mut differ) =
         (old.base_index().max(new.base_index()), old.last_index().min(new.last_index()) + 1);
@@ -442,41 +451,33 @@ fn common(before: &ServerView, after: &ServerView) -> u64 {
     same
 }
 
+/// Lists the fields of Figure 2 that changed, each like `currentTerm 1 → 2`.
 pub(super) fn changes(before: &ServerView, after: &ServerView, names: Names) -> Vec<String> {
     let (old, new) = (&before.raft, &after.raft);
     let mut changes = Vec::new();
-    let mut changed = |what: &str, from: String, to: String| {
-        if from != to {
+    let mut changed = |what: &str, from: &dyn Display, to: &dyn Display| {
+        if from.to_string() != to.to_string() {
             changes.push(format!("{what} {from} → {to}"));
         }
     };
-    changed("role", role(&old.role).into(), role(&new.role).into());
-    changed("currentTerm", format!("{}", old.current_term), format!("{}", new.current_term));
-    changed("votedFor", names.maybe(old.voted_for), names.maybe(new.voted_for));
-    let base = |log: &crate::protocols::raft::Log<Command>| format!("{}", log.base_index());
-    changed("snapshot to", base(&old.log), base(&new.log));
-    changed("last log index", format!("{}", old.log.last_index()), format!("{}", new.log.last_index()));
-    changed("commitIndex", format!("{}", old.commit_index), format!("{}", new.commit_index));
-    changed("lastApplied", format!("{}", old.last_applied), format!("{}", new.last_applied));
+    changed("role", &role(&old.role), &role(&new.role));
+    changed("currentTerm", &old.current_term, &new.current_term);
+    changed("votedFor", &names.maybe(old.voted_for), &names.maybe(new.voted_for));
+    changed("snapshot to", &old.log.base_index(), &new.log.base_index());
+    changed("last log index", &old.log.last_index(), &new.log.last_index());
+    changed("commitIndex", &old.commit_index, &new.commit_index);
+    changed("lastApplied", &old.last_applied, &new.last_applied);
     if let (Role::Leader { progress: was }, Role::Leader { progress: is }) = (&old.role, &new.role) {
         for ((peer, was), (_, is)) in was.iter().zip(is.iter()) {
             let peer = names.of(*peer);
-            changed(
-                &format!("nextIndex[{peer}]"),
-                format!("{}", was.next_index),
-                format!("{}", is.next_index),
-            );
-            changed(
-                &format!("matchIndex[{peer}]"),
-                format!("{}", was.match_index),
-                format!("{}", is.match_index),
-            );
+            changed(&format!("nextIndex[{peer}]"), &was.next_index, &is.next_index);
+            changed(&format!("matchIndex[{peer}]"), &was.match_index, &is.match_index);
         }
     }
     changes
 }
 
-/// A role's name.
+/// Returns a role's name.
 pub fn role(role: &Role) -> &'static str {
     match role {
         Role::Follower => "follower",
@@ -485,6 +486,7 @@ pub fn role(role: &Role) -> &'static str {
     }
 }
 
+/// Returns the first note that Raft left in this step: its reason for refusing or ignoring the input.
 pub(super) fn note(turn: &Turn<'_, Server>) -> Option<Note> {
     turn.notes.iter().find_map(|note| if let kv::Note::Raft(note) = note { Some(*note) } else { None })
 }

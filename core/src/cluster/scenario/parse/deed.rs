@@ -1,4 +1,4 @@
-//! What can be done to a cluster, in words.
+//! Parses deeds: the lines that act on a cluster, such as `crash S1`. In all functions, `rest` is the line after its first word.
 
 use super::Read;
 use super::form::{Form, Reader, Wrong, read};
@@ -6,7 +6,7 @@ use super::words::{ends, flights, nodes, number, range, span, split, switch, wor
 use crate::base::json;
 use crate::base::tagged::Tagged as _;
 use crate::base::time::Span;
-use crate::cluster::act::{Act, Course};
+use crate::cluster::act::{Act, MitNetwork};
 use crate::cluster::rules::AnyRule;
 use crate::cluster::scenario::{Change, Deed, NodeDeed};
 use crate::node::NodeId;
@@ -21,30 +21,30 @@ use serde::de::value::MapDeserializer;
 
 type Done = Result<Deed, Wrong>;
 
-/// The forms of deeds. Faults that need nothing, or nothing but nodes, have no form here: their words are those of [`Fault`].
+/// The forms of deeds. Faults without arguments, or with only a node, are not listed: they are parsed by their names in [`Fault`].
 pub(in crate::cluster::scenario) const DEEDS: &[Form<Reader<Deed>>] = &[
     Form::new("slow S1 by 20 ms", "everything that S1 does takes this much longer", |rest| {
-        fault(rest, |more| Ok(Fault::Slow { node: ANY, by: after("by ", more)? }))
+        fault(rest, |more| Ok(Fault::Slow { node: PLACEHOLDER, by: after("by ", more)? }))
     }),
     Form::new("drift S1 by 100000 ppm", "the clock of S1 is this much too quick, in millionths", |rest| {
         fault(rest, |more| {
             let ppm = more.strip_prefix("by ").and_then(|text| text.strip_suffix(" ppm"));
             let ppm = ppm.and_then(|ppm| ppm.trim().parse().ok()).ok_or(Wrong::Form)?;
-            Ok(Fault::Drift { node: ANY, ppm })
+            Ok(Fault::Drift { node: PLACEHOLDER, ppm })
         })
     }),
     Form::new("fire S1 election", "a timer of S1 runs out now", |rest| {
-        timers(rest, |timer| Fault::Fire { node: ANY, timer })
+        timers(rest, |timer| Fault::Fire { node: PLACEHOLDER, timer })
     }),
     Form::new("postpone S1 election by 2 s", "a timer of S1 runs out this much later", |rest| {
         let (which, more) = rest.split_at(rest.rfind("by ").ok_or(Wrong::Form)?);
         let by = after("by ", more)?;
-        timers(which, |timer| Fault::Postpone { node: ANY, timer, by })
+        timers(which, |timer| Fault::Postpone { node: PLACEHOLDER, timer, by })
     }),
     Form::new("disk S1 takes 20 ms to 30 ms", "writes of S1 take this long", |rest| {
         fault(rest, |more| {
             let latency = more.strip_prefix("takes ").ok_or(Wrong::Form)?;
-            Ok(Fault::Disk { node: ANY, latency: range(latency)? })
+            Ok(Fault::Disk { node: PLACEHOLDER, latency: range(latency)? })
         })
     }),
     Form::new(
@@ -100,9 +100,9 @@ pub(in crate::cluster::scenario) const DEEDS: &[Form<Reader<Deed>>] = &[
         "the network of the course's labs; also `reliable` and `reordering`",
         |rest| {
             let mode = match rest {
-                "reliable" => Course::Reliable,
-                "unreliable" => Course::Unreliable,
-                "reordering" => Course::Reordering,
+                "reliable" => MitNetwork::Reliable,
+                "unreliable" => MitNetwork::Unreliable,
+                "reordering" => MitNetwork::Reordering,
                 _ => {
                     let why =
                         format!("the course's network is reliable, unreliable or reordering, not `{rest}`");
@@ -208,16 +208,16 @@ pub(in crate::cluster::scenario) const DEEDS: &[Form<Reader<Deed>>] = &[
     }),
 ];
 
-/// Reads a deed; none if no deed begins with this word.
+/// Parses a deed; none if no deed begins with this verb.
 pub(super) fn deed(verb: &str, rest: &str) -> Option<Read<Deed>> {
-    read(DEEDS, verb, |read| read(rest)).or_else(|| match (of_a_node(verb), plain(verb)) {
+    read(DEEDS, verb, |read| read(rest)).or_else(|| match (node_fault(verb), fault_without_arguments(verb)) {
         (Some(fault), _) => Some(nodes(rest).map(|nodes| Deed::Node(nodes, NodeDeed::Fault(fault)))),
         (None, Some(fault)) => Some(Ok(Deed::Plain(fault.into()))),
         (None, None) => None,
     })
 }
 
-/// The words with which deeds begin.
+/// Lists the first words of all deeds, for error messages.
 pub(super) fn verbs() -> String {
     let mut known: Vec<_> = faults().map(|(name, _)| name).collect();
     known.extend(DEEDS.iter().map(Form::word));
@@ -225,47 +225,53 @@ pub(super) fn verbs() -> String {
     known.join(", ")
 }
 
-/// The faults that need nothing, or nothing but a node, with their names.
+/// Returns the faults that take no argument or only a node, with their names.
 pub(in crate::cluster::scenario) fn faults() -> impl Iterator<Item = (&'static str, Fault)> {
-    Fault::NAMES.iter().filter_map(|name| Some((*name, of_a_node(name).or_else(|| plain(name))?)))
+    Fault::NAMES
+        .iter()
+        .filter_map(|name| Some((*name, node_fault(name).or_else(|| fault_without_arguments(name))?)))
 }
 
-/// The node in a fault until the scenario runs: names are bound only then.
-const ANY: NodeId = NodeId(0);
+/// A placeholder for the node in a fault. The real node is known only when the scenario runs.
+const PLACEHOLDER: NodeId = NodeId(0);
 
-/// The fault of this name, if it needs nothing but a node.
-fn of_a_node(name: &str) -> Option<Fault> {
-    let node: MapDeserializer<'_, _, json::Error> = MapDeserializer::new([("node", ANY.0)].into_iter());
+/// Returns the fault with this name, if its only argument is a node.
+fn node_fault(name: &str) -> Option<Fault> {
+    let node: MapDeserializer<'_, _, json::Error> =
+        MapDeserializer::new([("node", PLACEHOLDER.0)].into_iter());
     Fault::read(name, node).ok()
 }
 
-/// The fault of this name, if it needs nothing at all. (A change of quality may lack each of its fields, but not all of them.)
-fn plain(name: &str) -> Option<Fault> {
+/// Returns the fault with this name, if it has no arguments. `quality` is excluded: its fields are optional, but it needs one.
+fn fault_without_arguments(name: &str) -> Option<Fault> {
     let nothing: MapDeserializer<'_, _, json::Error> = MapDeserializer::new([("", 0u16); 0].into_iter());
     Fault::read(name, nothing).ok().filter(|fault| !matches!(fault, Fault::Quality { .. }))
 }
 
-/// What is done to one node, whose name comes first.
+/// Parses a node's name, and then with `read` the deed for that node.
 fn node(rest: &str, read: impl FnOnce(&str) -> Result<NodeDeed, Wrong>) -> Done {
     let (name, more) = split(rest);
     Ok(Deed::Node(vec![word(name)?], read(more)?))
 }
 
+/// Parses a node's name, and then with `read` the fault for that node.
 fn fault(rest: &str, read: impl FnOnce(&str) -> Result<Fault, Wrong>) -> Done {
     node(rest, |more| read(more).map(NodeDeed::Fault))
 }
 
-/// What is done to a timer of one or more nodes: `S2 S3 election`.
+/// Parses nodes and a timer: `S2 S3 election`. `fault` makes the fault from the timer's name.
 fn timers(rest: &str, fault: impl FnOnce(String) -> Fault) -> Done {
     let (names, timer) = rest.trim().rsplit_once(char::is_whitespace).ok_or(Wrong::Form)?;
     let names = names.split_whitespace().map(word).collect::<Result<_, _>>()?;
     Ok(Deed::Node(names, NodeDeed::Fault(fault(timer.into()))))
 }
 
+/// Parses a client's name, and then with `read` the operation for that client.
 fn ask(rest: &str, read: impl FnOnce(&str) -> Result<Op, Wrong>) -> Done {
     node(rest, |more| read(more).map(NodeDeed::Ask))
 }
 
+/// Parses a compare-and-set: `C1 x 1 2`, or `C1 x nothing 1`.
 fn cas(rest: &str) -> Done {
     ask(rest, |more| {
         let (key, values) = split(more);
@@ -278,24 +284,28 @@ fn cas(rest: &str) -> Done {
     })
 }
 
+/// Parses the addition or removal of one member: `S4 by S1`.
 fn member(rest: &str, added: bool) -> Done {
     let (who, by) = rest.rsplit_once(" by ").ok_or(Wrong::Form)?;
     Ok(Deed::Member { by: word(by)?, who: word(who)?, added })
 }
 
+/// Parses the links that are put into this state: `S1 -> S2`.
 fn link(rest: &str, state: Gate) -> Done {
     Ok(Deed::Link(ends(rest)?, state))
 }
 
+/// Parses the messages to which this action is done: `the vote to S1`.
 fn flight(rest: &str, action: FlightAction) -> Done {
     Ok(Deed::Flight(flights(rest)?, action))
 }
 
+/// Parses the links or the messages that follow `hold`.
 fn hold(rest: &str) -> Done {
     if rest.contains("->") { link(rest, Gate::Hold) } else { flight(rest, FlightAction::Hold) }
 }
 
-/// `word-count into 3`, with `by lines`, `combining` and `skipping` as one likes.
+/// Parses a job: `word-count into 3`, optionally with `by lines`, `combining` and `skipping` before `into`.
 fn submit(text: &str) -> Done {
     let (asked, reduces) = text.split_once(" into ").ok_or(Wrong::Form)?;
     let mut words = asked.split_whitespace();
@@ -317,12 +327,12 @@ fn submit(text: &str) -> Done {
     Ok(Deed::Submit(spec))
 }
 
-/// A length of time after a word, such as `by 20 ms`.
+/// Parses a length of time that follows `word`: `by 20 ms`.
 fn after(word: &str, text: &str) -> Result<Span, Wrong> {
     Ok(span(text.strip_prefix(word).ok_or(Wrong::Form)?)?)
 }
 
-/// What becomes of links: `take 5 ms to 9 ms`, `loses 100`.
+/// Parses a change to the quality of links: `take 5 ms to 9 ms`, `loses 100`.
 fn change(text: &str) -> Result<Change, Wrong> {
     let (verb, how) = split(text);
     Ok(match verb {

@@ -1,4 +1,4 @@
-//! The lines with which a scenario begins: how it is called, and how its cluster begins.
+//! Parses the head of a scenario: its title, and the configuration of its cluster.
 
 use super::Read;
 use super::deed;
@@ -16,9 +16,10 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
+/// Parses what follows the first word of a line, and stores the result in the scenario.
 type Setting = fn(&str, &mut Scenario) -> Result<(), Wrong>;
 
-/// Sets a field of the config.
+/// Makes a [`Setting`] that parses a field of the configuration with `$read`.
 macro_rules! set {
     ($field:ident, $read:expr) => {
         |rest, Scenario { config, .. }| {
@@ -28,7 +29,7 @@ macro_rules! set {
     };
 }
 
-/// Sets a field of the config to what a word stands for.
+/// Makes a [`Setting`] for a field of the configuration that has one word for each value.
 macro_rules! choose {
     ($field:ident, $($word:literal => $value:expr),+) => {
         |rest, Scenario { config, .. }| {
@@ -44,6 +45,7 @@ macro_rules! choose {
 /// The panels that can open beside a scenario.
 pub const PANELS: [&str; 7] = ["logs", "kv", "history", "mapreduce", "checks", "steps", "rules"];
 
+/// The forms of the lines in the head.
 pub(in crate::cluster::scenario) const HEAD: &[Form<Setting>] = &[
     Form::new("title A crashed leader is replaced", "what the scenario is called", |rest, scenario| {
         scenario.title = rest.into();
@@ -98,15 +100,13 @@ pub(in crate::cluster::scenario) const HEAD: &[Form<Setting>] = &[
     Form::new(
         "snapshot-near 800 bytes",
         "servers take a snapshot when their state on disk nears this size",
-        |rest, scenario| {
-            scenario.config.max_raft_state = Some(bytes(rest)?);
-            Ok(())
-        },
+        set!(max_raft_state, |rest| bytes(rest).map(Some)),
     ),
-    Form::new("chunks-of 64 bytes", "snapshots are sent in pieces", |rest, scenario| {
-        scenario.config.snapshot_chunk = Some(bytes(rest)?);
-        Ok(())
-    }),
+    Form::new(
+        "chunks-of 64 bytes",
+        "snapshots are sent in pieces",
+        set!(snapshot_chunk, |rest| bytes(rest).map(Some)),
+    ),
     Form::new(
         "host tester",
         "there is no service: commands are handed to a server with `start`; also `service`",
@@ -116,10 +116,7 @@ pub(in crate::cluster::scenario) const HEAD: &[Form<Setting>] = &[
     Form::new(
         "backup-after 5 s",
         "when a task gets a second worker near the end of a job",
-        |rest, scenario| {
-            scenario.config.backup_after = Some(span(rest)?);
-            Ok(())
-        },
+        set!(backup_after, |rest| span(rest).map(Some)),
     ),
     Form::new(
         "coordinator replicated",
@@ -148,9 +145,9 @@ pub(in crate::cluster::scenario) const HEAD: &[Form<Setting>] = &[
     ),
 ];
 
-/// Takes a line if it belongs to the head of a scenario.
+/// Parses a line of the head into the scenario. Returns false if the line does not belong to the head.
 pub(super) fn header(word: &str, rest: &str, scenario: &mut Scenario) -> Read<bool> {
-    // The disk of a single node may change at any time.
+    // `disk S1 takes …` is a deed, not a setting.
     if word == "disk" && rest.contains(" takes ") {
         return Ok(false);
     }
@@ -164,7 +161,7 @@ pub(super) fn header(word: &str, rest: &str, scenario: &mut Scenario) -> Read<bo
     Ok(kind.is_some())
 }
 
-/// Says what could stand at the beginning, in place of a line that begins with this word.
+/// Returns the error for an unknown word in the head, with a list of the known words.
 pub(super) fn unknown(word: &str) -> String {
     let mut head: Vec<_> = HEAD.iter().map(Form::word).collect();
     head.dedup();
@@ -174,7 +171,7 @@ pub(super) fn unknown(word: &str) -> String {
     )
 }
 
-/// `800 bytes`.
+/// Parses a size: `800 bytes`.
 fn bytes<T: core::str::FromStr>(text: &str) -> Read<T> {
     number(text.trim_end_matches("bytes"))
 }

@@ -1,4 +1,4 @@
-//! From text to beats. Every error names the line, the word it could not use, and what would be right.
+//! The parser of scenarios. Every error names the line, the word that is wrong, and what would be right.
 
 mod form;
 mod head;
@@ -21,22 +21,24 @@ pub(super) use head::HEAD;
 pub use head::PANELS;
 use words::{number, span, split};
 
-/// How long `until` waits if the scenario does not say.
-const PATIENCE: Span = Span::secs(10);
+/// The default time limit of `until`.
+const DEFAULT_TIME_LIMIT: Span = Span::secs(10);
 
+/// A parsed value, or an error message for the scenario's author.
 type Read<T> = Result<T, String>;
 
-/// The cluster of a scenario that does not describe it.
-pub(super) fn usual() -> Config {
+/// Returns the configuration of a scenario whose head sets nothing.
+pub(super) fn default_config() -> Config {
     Config { workers: 0, clients: 1, ..Config::default() }
 }
 
+/// Parses a whole scenario.
 pub(super) fn scenario(text: &str) -> Result<Scenario, ScenarioError> {
     let mut scenario = Scenario {
         title: String::new(),
         paper: String::new(),
         panel: None,
-        config: usual(),
+        config: default_config(),
         breaks: Vec::new(),
         lines: Vec::new(),
         take: None,
@@ -64,22 +66,22 @@ pub(super) fn scenario(text: &str) -> Result<Scenario, ScenarioError> {
         return Err(failed("a scenario needs a title: begin with `title ...`".into()));
     }
     scenario.config.check().map_err(failed)?;
-    complete(&scenario, part)?;
+    check_complete(&scenario, part)?;
     Ok(scenario)
 }
 
 /// The parts of a scenario after its head, in order.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Part {
-    /// What the student sees.
+    /// The lines that are played to the student.
     Story,
-    /// What the student is to do.
+    /// The lines from `goal` to `solution`, which describe the student's task.
     Goal,
-    /// How it can be done.
+    /// The lines after `solution`, which reach the goal.
     Solution,
 }
 
-/// Takes a line after the head, and returns the part to which the next line belongs.
+/// Parses a line after the head into the scenario, and returns the part to which the next line belongs.
 fn body(part: Part, number: u32, line: &str, scenario: &mut Scenario) -> Read<Part> {
     let (word, rest) = split(line);
     if word == "take" {
@@ -106,10 +108,10 @@ fn body(part: Part, number: u32, line: &str, scenario: &mut Scenario) -> Read<Pa
         return Ok(part);
     }
     if word == "because" {
-        reason(lines, rest)?;
+        attach_reason(lines, rest)?;
         return Ok(part);
     }
-    let beat = known(line).unwrap_or_else(|| {
+    let beat = try_beat(line).unwrap_or_else(|| {
         let at_the_beginning = part == Part::Story && lines.is_empty();
         Err(if at_the_beginning { head::unknown(word) } else { unknown(word) })
     })?;
@@ -120,8 +122,8 @@ fn body(part: Part, number: u32, line: &str, scenario: &mut Scenario) -> Read<Pa
     Ok(part)
 }
 
-/// Takes the reason of the last answer.
-fn reason(lines: &mut [Line], why: &str) -> Read<()> {
+/// Attaches the text of a `because` line to the last answer.
+fn attach_reason(lines: &mut [Line], why: &str) -> Read<()> {
     let answer = match lines.last_mut() {
         Some(Line { beat: Beat::Question(question), .. }) => question.choices.last_mut(),
         _ => None,
@@ -138,8 +140,8 @@ fn reason(lines: &mut [Line], why: &str) -> Read<()> {
     }
 }
 
-/// Whether each question is answered, and the goal has all its parts.
-fn complete(scenario: &Scenario, part: Part) -> Result<(), ScenarioError> {
+/// Checks that each question is answered, and that the goal has all its parts. `part` is the part in which the text ended.
+fn check_complete(scenario: &Scenario, part: Part) -> Result<(), ScenarioError> {
     let mut asked = None;
     for Line { number, beat } in &scenario.lines {
         let failed = |why: &str| ScenarioError { line: *number, why: why.into() };
@@ -163,7 +165,7 @@ fn complete(scenario: &Scenario, part: Part) -> Result<(), ScenarioError> {
         });
     }
     if let Some(goal) = &scenario.goal
-        && let Some(why) = goal::lacks(goal, part == Part::Solution)
+        && let Some(why) = goal::missing_part(goal, part == Part::Solution)
     {
         return Err(ScenarioError { line: goal.line, why: why.into() });
     }
@@ -189,7 +191,7 @@ pub(super) const BEATS: &[Form<Reader<Beat>>] = &[
         "`OLD` stands for this node from now on; also `a follower` and `a busy worker`. In told texts the reader sees `S1` in its place, if the name is in capitals and has more than one",
         |rest| {
             let (name, who) = split(rest);
-            Ok(Beat::Name(name.into(), whom(who)?))
+            Ok(Beat::Name(name.into(), node_to_name(who)?))
         },
     ),
     Form::new(
@@ -208,12 +210,13 @@ pub(super) const BEATS: &[Form<Reader<Beat>>] = &[
     }),
 ];
 
+/// Parses one line of a story or a solution.
 pub(super) fn beat(line: &str) -> Read<Beat> {
-    known(line).unwrap_or_else(|| Err(unknown(split(line).0)))
+    try_beat(line).unwrap_or_else(|| Err(unknown(split(line).0)))
 }
 
-/// Reads a line after the head; none if no such line begins with its first word.
-fn known(line: &str) -> Option<Read<Beat>> {
+/// Like [`beat`], but returns none if the first word is unknown.
+fn try_beat(line: &str) -> Option<Read<Beat>> {
     let (word, rest) = split(line);
     match word {
         "question" => Some(Ok(Beat::Question(Question { text: rest.into(), choices: Vec::new() }))),
@@ -223,6 +226,7 @@ fn known(line: &str) -> Option<Read<Beat>> {
     }
 }
 
+/// Returns the error for an unknown word after the head, with a list of the known words.
 fn unknown(word: &str) -> String {
     let verbs = deed::verbs();
     format!(
@@ -230,6 +234,7 @@ fn unknown(word: &str) -> String {
     )
 }
 
+/// Parses what follows `wait`: `500 ms` or `3 steps`.
 fn wait(rest: &str) -> Result<Beat, Wrong> {
     Ok(match rest.strip_suffix(" steps") {
         Some(count) => Beat::Steps(number(count)?),
@@ -237,15 +242,17 @@ fn wait(rest: &str) -> Result<Beat, Wrong> {
     })
 }
 
+/// Parses what follows `until`: a fact, optionally with `within 5 s`.
 fn until(rest: &str) -> Result<Beat, Wrong> {
     let (fact, patience) = match rest.rsplit_once(" within ") {
         Some((fact, patience)) => (fact, span(patience)?),
-        None => (rest, PATIENCE),
+        None => (rest, DEFAULT_TIME_LIMIT),
     };
     Ok(Beat::Until(fact::fact(fact)?, patience))
 }
 
-fn whom(text: &str) -> Read<Who> {
+/// Parses the node of a `name` line, such as `the leader`.
+fn node_to_name(text: &str) -> Read<Who> {
     match text {
         "the leader" => Ok(Who::Leader),
         "a follower" => Ok(Who::Follower),
@@ -256,6 +263,7 @@ fn whom(text: &str) -> Read<Who> {
     }
 }
 
+/// Parses the name of a topic.
 fn topic(text: &str) -> Read<Topic> {
     Topic::ALL.into_iter().find(|topic| topic.name() == text).ok_or_else(|| {
         let known = Topic::ALL.map(Topic::name).join(", ");

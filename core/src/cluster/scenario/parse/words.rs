@@ -1,4 +1,4 @@
-//! The smallest parts of a line: names, numbers, spans of time, messages on their way.
+//! Parses the smallest parts of a line: names, numbers, lengths of time and selections of messages.
 
 use super::Read;
 use crate::base::time::Span;
@@ -8,6 +8,7 @@ use alloc::format;
 use alloc::string::ToString;
 use alloc::vec::Vec;
 
+/// Parses the name of exactly one node.
 pub(super) fn word(text: &str) -> Read<Word> {
     match text.trim() {
         "" => Err("a node is missing here: name one, such as S1".into()),
@@ -16,7 +17,7 @@ pub(super) fn word(text: &str) -> Read<Word> {
     }
 }
 
-/// One node or more.
+/// Parses the names of one or more nodes.
 pub(super) fn nodes(text: &str) -> Read<Vec<Word>> {
     if text.trim().is_empty() {
         return word(text).map(|word| alloc::vec![word]);
@@ -24,7 +25,7 @@ pub(super) fn nodes(text: &str) -> Read<Vec<Word>> {
     text.split_whitespace().map(word).collect()
 }
 
-/// `S1 -> S2 S3`, or `S1 <-> others` for both directions.
+/// Parses links: `S1 -> S2 S3`, or `S1 <-> others` for both directions.
 pub(super) fn ends(text: &str) -> Read<Ends> {
     let (from, to, both) = match (text.split_once("<->"), text.split_once("->")) {
         (Some((from, to)), _) => (from, to, true),
@@ -36,7 +37,7 @@ pub(super) fn ends(text: &str) -> Read<Ends> {
     Ok(Ends { from: nodes(from)?, to: nodes(to)?, both })
 }
 
-/// `the vote from S3 to S1`, `every heartbeat from S1`.
+/// Parses a selection of messages: `the vote from S3 to S1`, `every heartbeat from S1`.
 pub(super) fn flights(text: &str) -> Read<Flights> {
     let (which, rest) = [("every ", Which::Every), ("the last ", Which::Last), ("the ", Which::First)]
         .into_iter()
@@ -49,7 +50,7 @@ pub(super) fn flights(text: &str) -> Read<Flights> {
     addressed(rest, which)
 }
 
-/// `vote from S3 to S1`: a kind of message, with its sender and its addressee unless any will do.
+/// Parses a kind of message with an optional sender and receiver: `vote from S3 to S1`.
 pub(super) fn addressed(text: &str, which: Which) -> Read<Flights> {
     let (rest, to) = match text.rsplit_once(" to ") {
         Some((rest, to)) => (rest, Some(word(to)?)),
@@ -68,6 +69,7 @@ pub(super) fn number<T: core::str::FromStr>(text: &str) -> Read<T> {
     text.trim().parse().map_err(|_| format!("`{}` is not a number that fits here", text.trim()))
 }
 
+/// Parses `on` or `off`.
 pub(super) fn switch(text: &str) -> Read<bool> {
     match text {
         "on" => Ok(true),
@@ -76,6 +78,7 @@ pub(super) fn switch(text: &str) -> Read<bool> {
     }
 }
 
+/// Parses a range of time: `5 ms to 9 ms`, or `5 ms` for both ends.
 pub(super) fn range(text: &str) -> Read<(Span, Span)> {
     match text.split_once(" to ") {
         Some((from, to)) => Ok((span(from)?, span(to)?)),
@@ -83,6 +86,7 @@ pub(super) fn range(text: &str) -> Read<(Span, Span)> {
     }
 }
 
+/// Parses a length of time of at most an hour: `50 us`, `300 ms`, `2.5 s`.
 pub(super) fn span(text: &str) -> Read<Span> {
     let wrong = || format!("`{text}` is not a length of time: write 300 ms, 2 s or 50 us");
     let (count, unit) = text.trim().split_once(' ').ok_or_else(wrong)?;
@@ -103,6 +107,7 @@ pub(super) fn span(text: &str) -> Read<Span> {
     }
 }
 
+/// Splits a line into its first word and the rest.
 pub(super) fn split(line: &str) -> (&str, &str) {
     let (word, rest) = line.split_once(char::is_whitespace).unwrap_or((line, ""));
     (word, rest.trim())

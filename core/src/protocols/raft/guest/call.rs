@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 /// A call of a method of another server, or its reply.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Call {
-    /// The process that called. A server that was restarted does not take the replies to calls of its earlier life.
+    /// Identifies the calling process, so that a restarted server ignores replies to its calls from before the crash.
     pub caller: u64,
     /// The number of the call in that process.
     pub number: u64,
@@ -19,7 +19,7 @@ pub struct Call {
     pub method: Rc<str>,
     /// The arguments, or what the method returned.
     pub body: Bytes,
-    /// What the message is about.
+    /// The kind of message.
     pub sort: Sort,
     /// The term in it; 0 if none was found.
     pub term: Term,
@@ -30,52 +30,53 @@ pub struct Call {
     pub(super) fields: Rc<[Field]>,
 }
 
-/// What a message between guests is about, as far as its names tell.
+/// The kind of a message between guests, guessed from the names of its method and its fields.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Sort {
     /// A candidate asks for a vote.
     VoteRequest,
-    /// It gets one.
+    /// A server grants its vote.
     Vote,
-    /// It gets none.
+    /// A server refuses its vote.
     RefusedVote,
-    /// A leader says that it lives.
+    /// A leader sends an AppendEntries without entries.
     Heartbeat,
     /// A leader sends entries.
     Entries,
-    /// A follower took them.
+    /// A follower accepts an AppendEntries.
     Acknowledgement,
-    /// A follower refused them.
+    /// A follower refuses an AppendEntries.
     Refusal,
     /// A leader sends a snapshot.
     Snapshot,
-    /// The reply to that.
+    /// A follower replies to a snapshot.
     SnapshotReply,
-    /// Something else.
+    /// A call of any other method.
     Call,
-    /// The reply to something else.
+    /// The reply of any other method.
     Reply,
 }
 
 impl Call {
-    /// A call of the process `caller`.
+    /// Creates a call of the process `caller`.
     pub(super) fn new(caller: u64, number: u64, method: Rc<str>, body: Bytes) -> Call {
         Call::read(caller, number, method, body, None)
     }
 
-    /// The reply to this call.
+    /// Creates the reply to this call.
     pub(super) fn reply(&self, body: Bytes) -> Call {
         Call::read(self.caller, self.number, self.method.clone(), body, Some(self.term))
     }
 
+    /// Decodes the body, and guesses the message's kind and term. For a reply, `answers` is the term of its call.
     fn read(caller: u64, number: u64, method: Rc<str>, body: Bytes, answers: Option<Term>) -> Call {
         let is_reply = answers.is_some();
         let fields = gob::fields(body.as_slice()).unwrap_or_default();
         let value = |name: &str| {
-            fields.iter().find(|(field, _)| plain(field).contains(name)).map(|(_, value)| value.as_str())
+            fields.iter().find(|(field, _)| normalised(field).contains(name)).map(|(_, value)| value.as_str())
         };
         let is_so = |names: &[&str]| names.iter().any(|name| value(name) == Some("true"));
-        let called = plain(&method);
+        let called = normalised(&method);
         let sort = match (is_reply, called.as_str()) {
             (false, method) if method.contains("vote") => Sort::VoteRequest,
             (true, method) if method.contains("vote") => {
@@ -97,8 +98,9 @@ impl Call {
             (false, _) => Sort::Call,
             (true, _) => Sort::Reply,
         };
-        let own = fields.iter().find(|(field, _)| matches!(plain(field).as_str(), "term" | "currentterm"));
-        let term = own.or_else(|| fields.iter().find(|(field, _)| plain(field).ends_with("term")));
+        let own =
+            fields.iter().find(|(field, _)| matches!(normalised(field).as_str(), "term" | "currentterm"));
+        let term = own.or_else(|| fields.iter().find(|(field, _)| normalised(field).ends_with("term")));
         let term = Term(term.and_then(|(_, value)| value.parse().ok()).unwrap_or_default());
         Call {
             caller,
@@ -112,36 +114,38 @@ impl Call {
         }
     }
 
-    /// The fields of the message, in the program's own names.
+    /// Formats the method and all fields, with the guest's own names.
     pub fn describe(&self) -> String {
-        self.with(self.fields.iter())
+        self.format_with(self.fields.iter())
     }
 
-    /// The method, and the fields that say where in the log the request begins.
+    /// Formats the method and only the fields that say where in the log the request begins.
     pub fn outline(&self) -> String {
-        self.with(self.places())
+        self.format_with(self.position_fields())
     }
 
     /// Returns true if this request begins at the same place as another one. It may carry more entries.
     pub fn repeats(&self, other: &Call) -> bool {
-        self.method == other.method && self.places().eq(other.places())
+        self.method == other.method && self.position_fields().eq(other.position_fields())
     }
 
-    fn places(&self) -> impl Iterator<Item = &Field> {
+    /// Returns the fields that hold a term or a log index, except for the commit index.
+    fn position_fields(&self) -> impl Iterator<Item = &Field> {
         self.fields.iter().filter(|(name, _)| {
-            let name = plain(name);
+            let name = normalised(name);
             ["term", "index", "idx"].iter().any(|end| name.ends_with(end)) && !name.contains("commit")
         })
     }
 
-    fn with<'a>(&self, fields: impl Iterator<Item = &'a Field>) -> String {
+    /// Formats the method with these fields: `AppendEntries Term=2`.
+    fn format_with<'a>(&self, fields: impl Iterator<Item = &'a Field>) -> String {
         let fields = fields.map(|(name, value)| alloc::format!("{name}={value}"));
         let method = self.method.rsplit('.').next().unwrap_or_default();
         core::iter::once(method.into()).chain(fields).collect::<Vec<String>>().join(" ")
     }
 }
 
-/// A name without what differs from one program to the next: case and underscores.
-fn plain(name: &str) -> String {
+/// Returns a name in lower case and without underscores, because these differ between programs.
+fn normalised(name: &str) -> String {
     name.chars().filter(|letter| *letter != '_').map(|letter| letter.to_ascii_lowercase()).collect()
 }

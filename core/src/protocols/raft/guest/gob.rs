@@ -23,30 +23,30 @@ const DEEPEST: u32 = 16;
 
 /// Reads the fields of a message; none if this is no message of a struct.
 pub(super) fn fields(bytes: &[u8]) -> Option<Vec<Field>> {
-    let (mut types, mut rest) = (BTreeMap::new(), Rest(bytes));
+    let (mut types, mut rest) = (BTreeMap::new(), Reader(bytes));
     loop {
         let length = rest.uint()?;
-        let mut message = Rest(rest.take(length)?);
+        let mut message = Reader(rest.take(length)?);
         let id = message.int()?;
         if id >= 0 {
             let Some(Type::Struct(fields)) = types.get(&id) else { return None };
             return message.fields(fields, &types, 0);
         }
-        types.insert(id.checked_neg()?, message.describes()?);
+        types.insert(id.checked_neg()?, message.type_description()?);
     }
 }
 
-/// What has not been read yet.
-struct Rest<'a>(&'a [u8]);
+/// A reader over the bytes that have not been read yet.
+struct Reader<'a>(&'a [u8]);
 
-impl<'a> Rest<'a> {
+impl<'a> Reader<'a> {
     fn take(&mut self, length: u64) -> Option<&'a [u8]> {
         let (taken, rest) = self.0.split_at_checked(usize::try_from(length).ok()?)?;
         self.0 = rest;
         Some(taken)
     }
 
-    /// Small numbers are one byte. Larger ones have a byte with their negated length before them, and then their bytes.
+    /// Reads an unsigned number. Below 128 it is one byte; otherwise a byte with its negated length comes before its bytes.
     fn uint(&mut self) -> Option<u64> {
         let first = self.take(1)?[0];
         if first < 128 {
@@ -56,7 +56,7 @@ impl<'a> Rest<'a> {
         (bytes.len() <= 8).then(|| bytes.iter().fold(0, |number, &byte| number << 8 | u64::from(byte)))
     }
 
-    /// The lowest bit says that the others are inverted.
+    /// Reads a signed number. If the lowest bit is set, the other bits are inverted.
     fn int(&mut self) -> Option<i64> {
         let bits = self.uint()?;
         let number = (bits >> 1) as i64;
@@ -68,7 +68,8 @@ impl<'a> Rest<'a> {
         Some(String::from_utf8_lossy(self.take(length)?).into_owned())
     }
 
-    /// The number of the next field that is present. Each is given as the distance from the one before; zero ends the struct.
+    /// Advances `field` to the next field that is present, and returns false at the end of the struct. Gob sends the distance from the
+    /// previous field, and zero for the end.
     fn next(&mut self, field: &mut u64) -> Option<bool> {
         let by = self.uint()?;
         *field = field.checked_add(by)?;
@@ -76,7 +77,7 @@ impl<'a> Rest<'a> {
     }
 
     /// Reads the description of a type: a struct in which one field says what kind of type it is.
-    fn describes(&mut self) -> Option<Type> {
+    fn type_description(&mut self) -> Option<Type> {
         let mut kind = 0;
         self.next(&mut kind)?;
         let (mut field, mut numbers, mut parts) = (0, [0; 4], Vec::new());
@@ -114,6 +115,7 @@ impl<'a> Rest<'a> {
         Some((name, id))
     }
 
+    /// Reads the fields of a struct. `known` has the name and the type's number of each field.
     fn fields(
         &mut self,
         known: &[(String, i64)],
@@ -128,7 +130,7 @@ impl<'a> Rest<'a> {
         Some(fields)
     }
 
-    /// Reads a value: a text, a number, or how much there is of something larger.
+    /// Reads a value of the type `id` and formats it. Of lists, maps and bytes only the length is given.
     fn value(&mut self, id: i64, types: &BTreeMap<i64, Type>, depth: u32) -> Option<String> {
         if depth == DEEPEST {
             return None;

@@ -1,6 +1,6 @@
-//! What an onlooker can know of a guest: from its answers to `GetState`, from its messages, and from the fields of its memory.
+//! Builds a guest's view from its answers to `GetState`, from its messages, and from the fields of its memory.
 
-use super::Hosted;
+use super::WasmGuest;
 use super::call::{Call, Sort};
 use super::record::{Record, deed};
 use crate::node::NodeId;
@@ -12,22 +12,22 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 impl Sort {
-    /// True if it answers a call.
+    /// Returns true if such a message answers a call.
     pub fn is_reply(self) -> bool {
         use Sort::{Acknowledgement, Refusal, RefusedVote, Reply, SnapshotReply, Vote};
         matches!(self, Vote | RefusedVote | Acknowledgement | Refusal | SnapshotReply | Reply)
     }
 
-    /// True if only a leader sends it.
-    fn is_leaders(self) -> bool {
+    /// Returns true if only a leader sends such a message.
+    fn is_from_leader(self) -> bool {
         matches!(self, Sort::Heartbeat | Sort::Entries | Sort::Snapshot)
     }
 }
 
-impl<C: Command> Hosted<C> {
-    /// A message arrived. It may tell who leads, or how the server's election goes.
-    pub(super) fn heard(&mut self, from: NodeId, call: &Call) {
-        if call.sort.is_leaders() && call.term >= self.view.current_term {
+impl<C: Command> WasmGuest<C> {
+    /// Updates the leader and the votes in the view from a message that arrived.
+    pub(super) fn see_received(&mut self, from: NodeId, call: &Call) {
+        if call.sort.is_from_leader() && call.term >= self.view.current_term {
             self.view.leader = Some(from);
             if !matches!(self.view.role, Role::Leader { .. }) {
                 self.view.role = Role::Follower;
@@ -46,8 +46,8 @@ impl<C: Command> Hosted<C> {
         }
     }
 
-    /// The server sends a call. A request for a vote makes it a candidate.
-    pub(super) fn asks(&mut self, to: NodeId, call: &Call) {
+    /// Updates the view from a call that the guest sends. A request for a vote shows that it is a candidate.
+    pub(super) fn see_sent(&mut self, to: NodeId, call: &Call) {
         if call.sort != Sort::VoteRequest || matches!(self.view.role, Role::Leader { .. }) {
             return;
         }
@@ -83,7 +83,7 @@ impl<C: Command> Hosted<C> {
                 self.applied_upto(index);
             }
             deed::INSTALLED => {
-                if let Some(snapshot) = super::unwrapped(&record.data) {
+                if let Some(snapshot) = super::decode_snapshot(&record.data) {
                     self.view.delivered = Some(Log::starting_after(snapshot.index, Term(0), 0));
                     self.applied_upto(snapshot.index);
                     self.view.snapshot = Some(Rc::new(snapshot));
@@ -93,13 +93,14 @@ impl<C: Command> Hosted<C> {
         }
     }
 
+    /// Records that the entries up to `index` are applied, and so committed.
     fn applied_upto(&mut self, index: Index) {
         self.view.last_applied = index;
         self.view.commit_index = self.view.commit_index.max(index);
     }
 
-    /// The host gives the server a snapshot of what it has delivered. Commands stay in the view until the next snapshot, so that
-    /// an onlooker also sees those that were delivered in this very step.
+    /// Records a snapshot that the host gives to the guest. Its commands stay in the view until the next snapshot, so that checkers
+    /// also see those that were delivered in the same step.
     pub(super) fn compact(&mut self, snapshot: Snapshot) {
         if let (Some(delivered), Some(last)) = (&mut self.view.delivered, &self.view.snapshot) {
             delivered.compact(last.index);
@@ -107,6 +108,7 @@ impl<C: Command> Hosted<C> {
         self.view.snapshot = Some(Rc::new(snapshot));
     }
 
+    /// Updates the term, role, vote and indexes in the view from a `STATE` record.
     fn see_state(&mut self, record: &Record) {
         let term = Term(record.a.unsigned_abs());
         if term != self.view.current_term {
@@ -146,6 +148,7 @@ impl<C: Command> Hosted<C> {
         }
     }
 
+    /// Updates the log in the view from a `LOG` record.
     fn see_log(&mut self, record: &Record) {
         let (first, base) = (record.a.unsigned_abs(), record.b.unsigned_abs());
         self.tells_log = first > 0;

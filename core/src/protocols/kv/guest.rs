@@ -1,12 +1,12 @@
-//! The Raft in a server: ours, or a user's program.
+//! The interface between a key/value server and a guest: a user's own Raft program, which runs in place of our Raft.
 //!
-//! This module does not depend on the code that runs a user's program ([`guest`](crate::protocols::raft::guest)). The caller
-//! who opens the run supplies that code, so an engine for our own Raft alone stays small.
+//! This module does not depend on the code that runs a guest ([`raft::guest`]). The caller who opens the run supplies that code, so an
+//! engine for our own Raft alone stays small.
 
 use super::session::Command;
 use crate::base::time::Time;
 use crate::node::{Effect, Files, Input, Node as _, NodeId, Outbox};
-use crate::protocols::raft::guest::Seating;
+use crate::protocols::raft::guest::GuestOptions;
 use crate::protocols::raft::log::Term;
 use crate::protocols::raft::{self, File, HardState, Raft, Role, Snapshot, View};
 use alloc::boxed::Box;
@@ -15,60 +15,60 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use core::fmt::{self, Debug};
 
-/// A Raft that a user's program runs.
+/// One server's running instance of a user's own Raft program.
 pub trait Guest: Debug {
     /// Handles one input, like [`Node::handle`](crate::node::Node::handle).
     fn handle(&mut self, at: Time, input: Input<Raft<Command>>, out: &mut Vec<Effect<Raft<Command>>>);
-    /// Returns what an onlooker sees.
+    /// Returns the state that checkers and the page see.
     fn view(&self) -> &View<Command>;
     /// Returns the size of the state that it saved last, without the snapshot, in bytes.
     fn state_size(&self) -> u64;
-    /// Returns what the program says of its state, and of its goroutines. The run does not change.
+    /// Returns two texts for debugging: the guest's state, and the stacks of its goroutines. The run does not change.
     fn tell(&self, at: Time) -> [String; 2];
-    /// Returns a copy.
+    /// Clones the guest. A trait object cannot require `Clone`.
     fn copy(&self) -> Box<dyn Guest>;
-    /// Returns a hash of the program and of all that has happened to it.
+    /// Returns a hash of the program and of all its inputs so far.
     fn chain(&self) -> u64;
-    /// Says how it is to be run, before its start.
-    fn seat(&mut self, _seating: Seating) {}
-    /// Returns the last two texts that it printed, each with its [`chain`](Guest::chain) after that.
+    /// Sets the options with which the guest is run. It is called before the first input.
+    fn seat(&mut self, _options: GuestOptions) {}
+    /// Returns the last two texts that the guest printed, each with its [`chain`](Guest::chain) after printing.
     fn printed(&self) -> &[(u64, Rc<str>)] {
         &[]
     }
 }
 
-/// A user's program, with what runs it.
+/// A guest's program, from which instances can be booted.
 pub trait Program {
     /// Returns the hash of its file.
     fn hash(&self) -> &str;
-    /// Boots the program as a server. All its chance comes from the seed.
+    /// Boots an instance for one server. All its random numbers come from the seed.
     fn boot(&self, config: &raft::Config, seed: u64, durable: Option<&HardState<Command>>) -> Box<dyn Guest>;
 }
 
-/// The program that takes the seats of all servers of a run. Two are equal if they act alike.
+/// The guest program that all servers of a run use, with its seed and options. Programs are compared by their hashes.
 #[derive(Clone)]
 pub struct Guests {
     program: Rc<dyn Program>,
     seed: u64,
-    seating: Seating,
+    options: GuestOptions,
 }
 
 impl Guests {
-    /// Lets this program take the seats.
+    /// Uses this program, with seed 0 and the default options.
     pub fn new(program: Rc<dyn Program>) -> Guests {
-        Guests { program, seed: 0, seating: Seating::default() }
+        Guests { program, seed: 0, options: GuestOptions::default() }
     }
 
-    /// The same for a run with this seed.
+    /// Returns a copy with this seed.
     #[must_use]
     pub fn with_seed(&self, seed: u64) -> Guests {
         Guests { seed, ..self.clone() }
     }
 
-    /// The same for a run with this seating.
+    /// Returns the same program with these options.
     #[must_use]
-    pub fn with_seating(self, seating: Seating) -> Guests {
-        Guests { seating, ..self }
+    pub fn with_seating(self, options: GuestOptions) -> Guests {
+        Guests { options, ..self }
     }
 
     /// Returns the hash of the program's file.
@@ -79,7 +79,7 @@ impl Guests {
 
 impl PartialEq for Guests {
     fn eq(&self, other: &Guests) -> bool {
-        (self.program(), self.seed, self.seating) == (other.program(), other.seed, other.seating)
+        (self.program(), self.seed, self.options) == (other.program(), other.seed, other.options)
     }
 }
 
@@ -108,27 +108,27 @@ impl Eq for dyn Guest {}
 /// The Raft that drives a server's state machine.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(clippy::large_enum_variant, reason = "nearly every server runs our Raft")]
-pub(super) enum Seat {
-    /// Our own.
+pub(super) enum AnyRaft {
+    /// This crate's Raft.
     Ours(Raft<Command>),
-    /// A user's.
+    /// A user's own Raft.
     Guest(Box<dyn Guest>),
 }
 
-impl Seat {
+impl AnyRaft {
     /// Creates the Raft at its first start and at every restart, like [`Node::boot`](crate::node::Node::boot).
     pub(super) fn boot(
         config: &raft::Config,
         guests: Option<&Guests>,
         durable: &Files<Raft<Command>>,
-    ) -> Seat {
+    ) -> AnyRaft {
         match guests {
-            Some(Guests { program, seed, seating }) => {
+            Some(Guests { program, seed, options }) => {
                 let mut guest = program.boot(config, *seed, durable.get(&File::State));
-                guest.seat(*seating);
-                Seat::Guest(guest)
+                guest.seat(*options);
+                AnyRaft::Guest(guest)
             }
-            None => Seat::Ours(Raft::boot(config, durable)),
+            None => AnyRaft::Ours(Raft::boot(config, durable)),
         }
     }
 
@@ -140,8 +140,8 @@ impl Seat {
         out: &mut impl Outbox<Raft<Command>>,
     ) {
         match self {
-            Seat::Ours(raft) => raft.handle(at, input, out),
-            Seat::Guest(guest) => {
+            AnyRaft::Ours(raft) => raft.handle(at, input, out),
+            AnyRaft::Guest(guest) => {
                 let mut effects = Vec::new();
                 guest.handle(at, input, &mut effects);
                 effects.into_iter().for_each(|effect| out.effect(effect));
@@ -149,19 +149,19 @@ impl Seat {
         }
     }
 
-    /// Returns what an onlooker sees.
+    /// Returns the state that checkers and the page see.
     pub(super) fn view(&self) -> View<Command> {
         match self {
-            Seat::Ours(raft) => raft.view(),
-            Seat::Guest(guest) => guest.view().clone(),
+            AnyRaft::Ours(raft) => raft.view(),
+            AnyRaft::Guest(guest) => guest.view().clone(),
         }
     }
 
     /// Returns the current term if this server is its leader.
     pub(super) fn leads(&self) -> Option<Term> {
         match self {
-            Seat::Ours(raft) => raft.leads(),
-            Seat::Guest(guest) => {
+            AnyRaft::Ours(raft) => raft.leads(),
+            AnyRaft::Guest(guest) => {
                 let view = guest.view();
                 matches!(view.role, Role::Leader { .. }).then_some(view.current_term)
             }
@@ -171,38 +171,38 @@ impl Seat {
     /// Returns the server that this server believes to be the leader of the current term.
     pub(super) fn leader(&self) -> Option<NodeId> {
         match self {
-            Seat::Ours(raft) => raft.leader(),
-            Seat::Guest(guest) => guest.view().leader,
+            AnyRaft::Ours(raft) => raft.leader(),
+            AnyRaft::Guest(guest) => guest.view().leader,
         }
     }
 
-    /// Returns true if a leader can answer reads without adding them to the log. A user's program cannot.
+    /// Returns true if a leader can answer reads without adding them to the log. A guest cannot.
     pub(super) fn can_read(&self) -> bool {
-        matches!(self, Seat::Ours(raft) if raft.can_read())
+        matches!(self, AnyRaft::Ours(raft) if raft.can_read())
     }
 
     /// Returns the snapshot from which the host must restore its state machine after a boot.
     pub(super) fn snapshot(&self) -> Option<&Snapshot> {
         match self {
-            Seat::Ours(raft) => raft.snapshot(),
-            Seat::Guest(guest) => guest.view().snapshot.as_deref(),
+            AnyRaft::Ours(raft) => raft.snapshot(),
+            AnyRaft::Guest(guest) => guest.view().snapshot.as_deref(),
         }
     }
 
     /// Returns the size of the persistent state without the snapshot, in bytes.
     pub(super) fn state_size(&self) -> u64 {
         match self {
-            Seat::Ours(raft) => raft.state_size(),
-            Seat::Guest(guest) => guest.state_size(),
+            AnyRaft::Ours(raft) => raft.state_size(),
+            AnyRaft::Guest(guest) => guest.state_size(),
         }
     }
 
-    /// Returns the part of [`Seat::state_size`] that a snapshot of the applied entries would save, in bytes. Of a user's program
-    /// it is taken to be all, if anything was applied since the last snapshot.
+    /// Returns the part of [`AnyRaft::state_size`] that a snapshot of the applied entries would save, in bytes. For a guest it is taken
+    /// to be the whole size, if anything was applied since the last snapshot.
     pub(super) fn applied_size(&self) -> u64 {
         match self {
-            Seat::Ours(raft) => raft.applied_size(),
-            Seat::Guest(guest) => {
+            AnyRaft::Ours(raft) => raft.applied_size(),
+            AnyRaft::Guest(guest) => {
                 let view = guest.view();
                 let base = view.snapshot.as_ref().map_or(0, |snapshot| snapshot.index);
                 if view.last_applied > base { guest.state_size() } else { 0 }

@@ -1,0 +1,19 @@
+//! Holds the guest, a user's own Raft program, for the runs whose config names one. This crate cannot run a guest. The extras module
+//! can: it includes this crate, and sets the guest here.
+
+use splitbrain::protocols::kv::Guests;
+use std::cell::RefCell;
+
+thread_local! {
+    static GUEST: RefCell<Option<Guests>> = const { RefCell::new(None) };
+}
+
+/// Sets the guest for the runs that are opened from now on.
+pub fn set_guest(guests: Option<Guests>) {
+    GUEST.set(guests);
+}
+
+/// Returns the guest that was set last.
+pub(crate) fn current_guest() -> Option<Guests> {
+    GUEST.with_borrow(Option::clone)
+}

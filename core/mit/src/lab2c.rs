@@ -7,7 +7,7 @@ use super::{Program, Test};
 use alloc::collections::BTreeSet;
 use alloc::format;
 use splitbrain::base::time::Span;
-use splitbrain::cluster::act::Course;
+use splitbrain::cluster::act::MitNetwork;
 
 const fn test(name: &'static str, function: &'static str, program: fn(&mut Tester) -> Try<()>) -> Test {
     Test { servers: 5, ..Test::new("2C", name, function, Program::Raft { snapshots: false, program }) }
@@ -169,7 +169,7 @@ fn unreliable_agreement(t: &mut Tester) -> Try<()> {
         t.one(format!("{round}"), 1, true)?;
     }
     t.interesting();
-    t.network(Course::Reliable)?;
+    t.network(MitNetwork::Reliable)?;
     t.join_clients()?;
     t.one("100", 5, true).map(drop)
 }
@@ -179,7 +179,7 @@ fn figure_8_unreliable(t: &mut Tester) -> Try<()> {
     small_random(t, 1)?;
     for round in 0..1_000 {
         if round == 200 {
-            t.network(Course::Reordering)?;
+            t.network(MitNetwork::Reordering)?;
         }
         let command = format!("{}", t.draw(10_000));
         let leader = t.start_everywhere(&command.into(), Tester::is_connected)?;
@@ -242,7 +242,7 @@ fn churn(t: &mut Tester) -> Try<()> {
         t.sleep(Span::millis(700))?;
     }
     t.sleep(RAFT_ELECTION_TIMEOUT)?;
-    t.network(Course::Reliable)?;
+    t.network(MitNetwork::Reliable)?;
     for server in 0..5 {
         if !t.is_up(server) {
             t.restart(server)?;

@@ -13,7 +13,7 @@
 //!
 //! # The network
 //!
-//! The network behaves like MIT's as far as possible ([`splitbrain::cluster::act::Course`]). Requests and replies are
+//! The network behaves like MIT's as far as possible ([`splitbrain::cluster::act::MitNetwork`]). Requests and replies are
 //! delayed and lost in different ways, no message is duplicated, and a disconnected server can neither send nor receive. There
 //! are some differences, partly because MIT's tester has remote calls and this project has one-way messages:
 //!
@@ -133,7 +133,7 @@ use generic::Generic;
 use jobs::JobTester;
 use service::ServiceTester;
 use splitbrain::base::time::{Span, Time};
-use splitbrain::cluster::act::Course;
+use splitbrain::cluster::act::MitNetwork;
 use splitbrain::cluster::config;
 use splitbrain::protocols::kv::{Guests, Service};
 use splitbrain::protocols::mapreduce;
@@ -188,7 +188,7 @@ pub struct Test {
     /// The figures that MIT's handout shows for this test. `None` if the handout of that year does not have the test.
     pub handout: Option<Figures>,
     servers: u16,
-    network: Course,
+    network: MitNetwork,
     program: Program,
 }
 
@@ -207,7 +207,7 @@ enum Program {
 impl Test {
     /// Returns a test with three servers, a reliable network, and no figures from a handout.
     const fn new(suite: &'static str, name: &'static str, function: &'static str, program: Program) -> Test {
-        Test { suite, name, function, handout: None, servers: 3, network: Course::Reliable, program }
+        Test { suite, name, function, handout: None, servers: 3, network: MitNetwork::Reliable, program }
     }
 
     /// Sets the figures that the handout shows: tenths of a second, RPCs, bytes and commits.
@@ -229,7 +229,7 @@ impl Test {
 
     /// Makes the test begin with a network that delays and loses messages.
     const fn unreliable(self) -> Test {
-        Test { network: Course::Unreliable, ..self }
+        Test { network: MitNetwork::Unreliable, ..self }
     }
 }
 

@@ -13,7 +13,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use splitbrain::base::chance::Chance;
 use splitbrain::base::time::{Span, Time};
-use splitbrain::cluster::act::Course;
+use splitbrain::cluster::act::MitNetwork;
 use splitbrain::cluster::member::{Content, File, View};
 use splitbrain::cluster::{Act, Config, Member, Watch};
 use splitbrain::node::{Message as _, NodeId};
@@ -328,12 +328,12 @@ impl<L: Lab> Stage<L> {
 impl<L: Lab> Stage<L> {
     /// Returns true if the test has never made the network unreliable.
     pub(super) fn is_reliable(&self) -> bool {
-        let loses = |act: &Act| matches!(act, Act::Network { mode } if *mode != Course::Reliable);
+        let loses = |act: &Act| matches!(act, Act::Network { mode } if *mode != MitNetwork::Reliable);
         !self.acts.iter().any(|one| loses(&one.act))
     }
 
     /// Changes how the network delays and loses messages.
-    pub(super) fn network(&mut self, mode: Course) -> Try<()> {
+    pub(super) fn network(&mut self, mode: MitNetwork) -> Try<()> {
         self.act(Act::Network { mode })
     }
 

@@ -118,7 +118,7 @@ impl Tester {
             workers: 0,
             max_raft_state: None,
             host: Host::Tester,
-            seating: raft::guest::Seating::new(snapshots),
+            seating: raft::guest::GuestOptions::new(snapshots),
             ..Config::default()
         };
         let lab = Lab2 {

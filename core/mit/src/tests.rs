@@ -23,7 +23,7 @@ fn options() -> Options {
 fn led() -> (Tester, usize) {
     let test = with_servers().next().unwrap();
     let mut tester = Tester::new(test, false, 0, 7, &Options::default()).unwrap();
-    tester.network(Course::Reliable).unwrap();
+    tester.network(MitNetwork::Reliable).unwrap();
     let leader = tester.check_one_leader().unwrap();
     (tester, leader)
 }
@@ -33,7 +33,7 @@ fn served() -> (ServiceTester, usize) {
     let test = all().find(|test| test.function == "TestConcurrent3A").unwrap();
     let mut tester =
         ServiceTester::new(test, (6, ServiceLab::of("3A", None)), 0, 7, &Options::default()).unwrap();
-    tester.network(Course::Reliable).unwrap();
+    tester.network(MitNetwork::Reliable).unwrap();
     tester.put(tester.client(0), "x", "1").unwrap();
     let leader = tester.leader().unwrap();
     (tester, leader)

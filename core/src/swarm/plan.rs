@@ -13,7 +13,7 @@ use crate::protocols::kv::server::Reads;
 use crate::protocols::kv::store::Service;
 use crate::protocols::kv::{Guests, Mix};
 use crate::protocols::mapreduce::{Disks, Job};
-use crate::protocols::raft::guest::Seating;
+use crate::protocols::raft::guest::GuestOptions;
 use alloc::vec::Vec;
 
 /// The purposes of random draws. Each has its own source.
@@ -221,7 +221,7 @@ impl Plan {
         config.heartbeat = Span::millis(100);
         (config.pre_vote, config.check_quorum, config.reads) = (false, false, Reads::Log);
         (config.program, config.guests) = (Some(program), Some(guests));
-        config.seating = Seating::new(config.max_raft_state.is_some());
+        config.seating = GuestOptions::new(config.max_raft_state.is_some());
         // No sweep has shown yet that a correct program passes with a minority away.
         self.absent.clear();
         self.spans = spans(&self.config);

@@ -12,7 +12,7 @@ import { Records } from "./records.js";
  */
 const MOST_WORK = 2_000_000_000;
 
-/** The one event that is for the host. It comes before the start, and says how the program is run: `Seating` in the engine. */
+/** The one event that is for the host. It comes before the start, and says how the program is run: `GuestOptions` in the engine. */
 const SEAT = 200;
 
 /**

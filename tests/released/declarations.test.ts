@@ -33,3 +33,11 @@ test.each([
 ])("“%s” changed to “%s” breaks none", (from, to) => {
   expect(breaks(RELEASED, RELEASED.replace(from, to))).toEqual([]);
 });
+
+test("an object that gets a name is still compared field by field", () => {
+  const released = "export interface Hunt { found: { why: string; at: number } | null }";
+  const named = (fields: string) => `export interface Hunt { found: Find | null } export interface Find { ${fields} }`;
+  expect(breaks(released, named("why: string; at: number; next: Find"))).toEqual([]);
+  expect(breaks(released, named("why: string"))).toContain("no longer: Hunt.found<why>.at exists");
+  expect(breaks(released, named("why: string; at: number | null"))).toContain("new: Hunt.found<why>.at can be null");
+});

@@ -17,7 +17,14 @@ class Declarations {
   /** The named types that programs pass in. */
   readonly #inputs = new Set<string>();
 
-  constructor(readonly source: string) {
+  /** The new names whose definitions are being read. A type may contain itself. */
+  readonly #unfolding = new Set<string>();
+
+  /** A type whose name the `earlier` version lacks is read as if its definition stood in its place, since that is the same to a program. */
+  constructor(
+    readonly source: string,
+    readonly earlier?: Declarations,
+  ) {
     const { program, errors } = parseSync("types.d.ts", source);
     if (errors.length > 0) throw new Error(errors[0]?.message);
     const all = program.body.flatMap((statement): [string, Node][] => {
@@ -49,7 +56,12 @@ class Declarations {
       this.#members(place, node.body.body, isInput && node.type !== "ClassDeclaration");
     else if (node.type === "TSUnionType")
       for (const one of node.types) for (const tag of this.#tags(one)) this.#place(place + tag, one, isInput);
-    else {
+    else if (this.#isNewName(this.#text(node))) {
+      const name = this.#text(node);
+      this.#unfolding.add(name);
+      this.#place(place, this.#named.get(name), isInput);
+      this.#unfolding.delete(name);
+    } else {
       const type = this.#text(node);
       this.offers.add(`${place} is ${type}`);
       if (isInput) for (const name of type.match(/\w+/g) ?? []) if (this.#named.has(name)) this.#inputs.add(name);
@@ -57,9 +69,15 @@ class Declarations {
     }
   }
 
+  #isNewName(name: string): boolean {
+    return !!this.earlier && !this.earlier.#named.has(name) && this.#named.has(name) && !this.#unfolding.has(name);
+  }
+
   /** Tells the objects of a union apart by their first field: `<"crash">`, or `<grep>` if its type is no text. */
   #tags(node: Node): string[] {
-    const first = node.type === "TSTypeLiteral" ? node.members[0] : undefined;
+    const named = this.#isNewName(this.#text(node)) ? this.#named.get(this.#text(node)) : undefined;
+    const members = named?.type === "TSInterfaceDeclaration" ? named.body.body : [];
+    const [first] = node.type === "TSTypeLiteral" ? node.members : members;
     if (first?.type !== "TSPropertySignature") return [""];
     const texts = /^[^{]*$/.test(this.#text(first)) ? this.#text(first).match(/"[^"]*"/g) : null;
     return (texts ?? [this.#text(first.key)]).map((tag) => `<${tag}>`);
@@ -89,7 +107,8 @@ class Declarations {
 
 /** Returns each difference that can break a program which was written against `released`. */
 export function breaks(released: string, today: string): string[] {
-  const [before, now] = [new Declarations(released), new Declarations(today)];
+  const before = new Declarations(released);
+  const now = new Declarations(today, before);
   const lost = [...before.offers].filter((offer) => !now.offers.has(offer));
   const added = [...now.demands].filter(
     ([demand, place]) => !before.demands.has(demand) && before.offers.has(`${place} exists`),

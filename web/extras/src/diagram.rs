@@ -8,6 +8,7 @@ use splitbrain::cluster::diagram::{Counts, Diagram as Core, Event, Stretch, What
 use splitbrain::node::NodeId;
 use splitbrain::sim::timeline::Target;
 use splitbrain_web::run::Run;
+use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
 
@@ -46,19 +47,6 @@ export interface DiagramCounts {
     counts: Uint32Array;
 }
 
-/** A time in which a node was down; `to` is null while it is. */
-export interface DiagramOutage {
-    node: number;
-    from: number;
-    to: number | null;
-}
-
-/** What the numbers in `DiagramEvents` mean. */
-export interface DiagramWords {
-    whats: ("start" | "receive" | "miss" | "alarm" | "write" | "configure" | "ask" | "fault" | "crash" | "lose" | "fly")[];
-    kinds: { name: string; letter: string; reply: boolean }[];
-}
-
 /** A step in words. */
 export interface DiagramTold {
     text: string;
@@ -77,21 +65,27 @@ pub struct Diagram {
     diagram: Core,
 }
 
-#[derive(Serialize)]
-struct Words {
+/// What the numbers in `DiagramEvents` mean.
+#[derive(Serialize, Tsify)]
+struct DiagramWords {
+    #[tsify(
+        type = r#"("start" | "receive" | "miss" | "alarm" | "write" | "configure" | "ask" | "fault" | "crash" | "lose" | "fly")[]"#
+    )]
     whats: &'static [&'static str],
-    kinds: Vec<KindWords>,
+    kinds: Vec<DiagramKind>,
 }
 
-#[derive(Serialize)]
-struct KindWords {
+/// A kind of message.
+#[derive(Serialize, Tsify)]
+struct DiagramKind {
     name: &'static str,
     letter: &'static str,
     reply: bool,
 }
 
-#[derive(Serialize)]
-struct Outage {
+/// A time in which a node was down; `to` is null while it is.
+#[derive(Serialize, Tsify)]
+struct DiagramOutage {
     node: u16,
     from: f64,
     to: Option<f64>,
@@ -152,7 +146,7 @@ impl Diagram {
     /// None that a caller could cause.
     #[wasm_bindgen(unchecked_return_type = "DiagramOutage[]")]
     pub fn outages(&self) -> Result<JsValue, JsError> {
-        let outages = self.diagram.outages().iter().map(|outage| Outage {
+        let outages = self.diagram.outages().iter().map(|outage| DiagramOutage {
             node: outage.node.0,
             from: outage.from.0 as f64,
             to: outage.to.map(|to| to.0 as f64),
@@ -176,12 +170,12 @@ impl Diagram {
     /// None that a caller could cause.
     #[wasm_bindgen(unchecked_return_type = "DiagramWords")]
     pub fn words() -> Result<JsValue, JsError> {
-        let kinds = Core::kinds().into_iter().map(|kind| KindWords {
+        let kinds = Core::kinds().into_iter().map(|kind| DiagramKind {
             name: kind.name,
             letter: kind.letter,
             reply: kind.is_reply,
         });
-        give(&Words { whats: What::NAMES, kinds: kinds.collect() })
+        give(&DiagramWords { whats: What::NAMES, kinds: kinds.collect() })
     }
 }
 

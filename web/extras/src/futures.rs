@@ -1,12 +1,12 @@
 //! The futures of a run from the moment at which it stands.
 
-use crate::give;
-use crate::suite::whole;
+use crate::{give, seed_of};
 use serde::Serialize;
 use splitbrain::check::Violation;
 use splitbrain::search::futures::{Here, Terms};
 use splitbrain::search::odds;
 use splitbrain_web::Playground;
+use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
 
@@ -22,19 +22,6 @@ export interface Terms {
     busy: boolean;
 }
 
-/** How a future ended. */
-export interface Future {
-    seed: number;
-    /** The server that leads at its end. */
-    leader: number | null;
-    /** The number of operations that were answered. */
-    answers: number;
-    /** The longest time that a client waited, or still waits, for an answer, in microseconds. */
-    waited: number;
-    /** The property that was broken. The future ends there. */
-    broken: { property: string; sentence: string; why: string; at: number; step: number } | null;
-}
-
 /** A share of all futures, estimated from those that were run, in thousandths. `least` and `most` hold in 95 of 100 searches. */
 export interface Share {
     seen: number;
@@ -43,17 +30,23 @@ export interface Share {
 }
 "#;
 
-#[derive(Serialize)]
+/// How a future ended.
+#[derive(Serialize, Tsify)]
 struct Future {
     seed: u64,
+    /// The server that leads at its end.
     leader: Option<u16>,
+    /// The number of operations that were answered.
     answers: u32,
+    /// The longest time that a client waited, or still waits, for an answer, in microseconds.
     waited: u64,
-    broken: Option<Broken>,
+    /// The property that was broken. The future ends there.
+    broken: Option<FutureViolation>,
 }
 
-#[derive(Serialize)]
-struct Broken {
+/// The violation with which a future ended.
+#[derive(Serialize, Tsify)]
+struct FutureViolation {
     property: &'static str,
     sentence: &'static str,
     why: String,
@@ -61,9 +54,9 @@ struct Broken {
     step: u64,
 }
 
-impl Broken {
-    fn of(violation: Violation) -> Broken {
-        Broken {
+impl FutureViolation {
+    fn of(violation: Violation) -> FutureViolation {
+        FutureViolation {
             property: violation.property.name(),
             sentence: violation.property.sentence(),
             why: violation.why,
@@ -84,7 +77,7 @@ pub fn futures(
     from: f64,
     count: u32,
 ) -> Result<JsValue, JsError> {
-    let (terms, from, here) = (read(terms)?, whole(from)?, Here::at(run.run().timeline()));
+    let (terms, from, here) = (read(terms)?, seed_of(from)?, Here::at(run.run().timeline()));
     let futures = (from..from + u64::from(count)).map(|seed| {
         let future = here.future(&terms, seed);
         Future {
@@ -92,7 +85,7 @@ pub fn futures(
             leader: future.leader.map(|leader| leader.0),
             answers: future.answers,
             waited: future.waited.0,
-            broken: future.broken.map(Broken::of),
+            broken: future.broken.map(FutureViolation::of),
         }
     });
     give(&futures.collect::<Vec<_>>())
@@ -108,7 +101,7 @@ pub fn future(
     #[wasm_bindgen(unchecked_param_type = "Terms")] terms: JsValue,
     seed: f64,
 ) -> Result<String, JsError> {
-    Ok(Here::at(run.run().timeline()).script(&read(terms)?, whole(seed)?).to_json()?)
+    Ok(Here::at(run.run().timeline()).script(&read(terms)?, seed_of(seed)?).to_json()?)
 }
 
 /// Estimates the shares of all futures from the number of those that ended in some way, among `of`.

@@ -1,12 +1,14 @@
-//! The program of a user that takes the servers' seats. It is a WebAssembly module of its own, which the page runs beside this
+//! A guest: a user's own Raft, which runs as the servers. It is a WebAssembly module of its own, which the page runs beside this
 //! one. This module gets it as an object that starts, feeds and copies processes.
 
 use splitbrain::base::time::Time;
+use splitbrain::cluster::config;
 use splitbrain::protocols::kv::Guests;
 use splitbrain::protocols::raft::guest::Program;
 use splitbrain::protocols::raft::guest::machines::{Instance, Machine, Saved};
 use std::cell::RefCell;
 use std::rc::Rc;
+use wasm_bindgen::JsError;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 #[wasm_bindgen(typescript_custom_section)]
@@ -77,6 +79,15 @@ pub fn set_guest_program(hash: String, program: GuestProgram) {
 pub(crate) fn guests(rewinds: bool) -> Option<Guests> {
     let set = PROGRAM.with_borrow(Option::clone);
     set.map(|(hash, program)| Guests::new(Rc::new(Program::new(&hash, Rc::new(Page(program)), rewinds))))
+}
+
+/// Returns the user's program that is set now, under this name, with what runs it.
+///
+/// # Errors
+/// If no program is set.
+pub(crate) fn named_guest(name: String) -> Result<(config::Program, Guests), JsError> {
+    let guests = guests(false).ok_or_else(|| JsError::new("no program was opened here yet"))?;
+    Ok((config::Program { name, hash: guests.program().to_owned() }, guests))
 }
 
 struct Page(GuestProgram);

@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 use splitbrain::check::history::{self, File, Options, jepsen, lines, porcupine};
 use splitbrain::check::linearizable::{Judge, Model, Operation, Specification, Value, Verdict};
 use splitbrain::protocols::kv::Session;
+use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
 
@@ -16,69 +17,6 @@ use wasm_bindgen::{JsError, JsValue};
 const TYPES: &str = r#"
 /** What a history is one of. */
 export type HistoryModel = "register" | "kv" | "queue" | "versions" | "stack" | "set" | "priority-queue" | "max-priority-queue" | "lock" | "etcd";
-
-/** How a history is read and judged. */
-export interface HistoryOptions {
-    /** Without it, the calls in the file decide. */
-    model?: HistoryModel | undefined;
-    /** What a register, or each key of a store, holds at first, written as in EDN. */
-    initial?: string | undefined;
-    /** Whether a read of nil fits any value, as in Jepsen. */
-    nilIsUnknown?: boolean | undefined;
-    /** The field that says which object a call is about, if that is not `key`. */
-    key?: string | undefined;
-    /** The MiB for the states of the search: 1024, and at most 3072. */
-    memory?: number | undefined;
-}
-
-/** An operation of a history. */
-export interface HistoryOperation {
-    /** Who called. */
-    process: number;
-    key: string | null;
-    /** In words: `x: read → 1`. */
-    text: string;
-    /** Whether it leaves the object as it is. */
-    reads: boolean;
-    /** In the file's own unit; in microseconds in the history of a run, and of a test if its record is timed. */
-    called: number;
-    /** null if nobody learned what came of it. */
-    returned: number | null;
-    /** The line of the file, from 1; null in the history of a run or of a test. */
-    line: number | null;
-    /** In the history of a run: which operation it is, and the steps of its call and its return. */
-    origin: { client: number; life: number; number: number; calledStep: number; returnedStep: number | null } | null;
-}
-
-/** What is said of the operations of one key. */
-export interface JudgedKey {
-    key: string | null;
-    /** How many there are. */
-    operations: number;
-    verdict: "yes" | "no" | "undecided";
-    /** Places of operations: the one linearization, or the longest partial ones, longest first. */
-    orders: number[][];
-    /** The operation that nothing explains. */
-    blamed: number | null;
-    /** It, and what cannot be placed before it either. */
-    unplaced: number[];
-    /** What the key holds after the longest partial linearization. */
-    held: string | null;
-}
-
-/** A history that was judged, as far as the steps allowed. */
-export interface JudgedHistory {
-    verdict: "yes" | "no" | "undecided";
-    steps: number;
-    keys: JudgedKey[];
-    model: HistoryModel | "own";
-    /** What was assumed or passed over when the file was read. Show it with the verdict. */
-    notes: string[];
-    /** An assumption on which a “no” may rest. It is removed by this `initial`, or by `nilIsUnknown` if that is null. */
-    doubt: { text: string; initial: string | null } | null;
-    /** Set if the search reached its limit of memory. If it is stuck, more steps do not help. */
-    shortage: { text: string; stuck: boolean } | null;
-}
 
 /** Called now and then: steps taken, keys decided, keys in all. */
 export type HistoryProgress = (steps: number, decided: number, of: number) => void;
@@ -97,7 +35,7 @@ const SHOWN: usize = 120;
 /// A history of operations.
 #[wasm_bindgen]
 pub struct History {
-    pub(crate) file: File,
+    file: File,
     /// In the history of a run, the origin of each operation.
     origins: Option<Vec<Origin>>,
     own: Option<Scripted>,
@@ -105,13 +43,24 @@ pub struct History {
     memory: u64,
 }
 
-#[derive(Default, Deserialize)]
+/// How a history is read and judged.
+#[derive(Default, Deserialize, Tsify)]
 #[serde(rename_all = "camelCase", deny_unknown_fields, default)]
-struct Asked {
+struct HistoryOptions {
+    /// Without it, the calls in the file decide.
+    #[tsify(type = "HistoryModel | undefined")]
     model: Option<String>,
+    /// What a register, or each key of a store, holds at first, written as in EDN.
+    #[tsify(type = "string | undefined")]
     initial: Option<String>,
+    /// Whether a read of nil fits any value, as in Jepsen.
+    #[tsify(type = "boolean | undefined")]
     nil_is_unknown: bool,
+    /// The field that says which object a call is about, if that is not `key`.
+    #[tsify(type = "string | undefined")]
     key: Option<String>,
+    /// The MiB for the states of the search: 1024, and at most 3072.
+    #[tsify(type = "number | undefined")]
     memory: Option<u64>,
 }
 
@@ -123,21 +72,30 @@ pub(crate) struct Origin {
     pub(crate) returned: Option<splitbrain::check::Moment>,
 }
 
-#[derive(Serialize)]
-pub(crate) struct Drawn {
+/// An operation of a history.
+#[derive(Serialize, Tsify)]
+pub(crate) struct HistoryOperation {
+    /// The process that called.
     pub(crate) process: f64,
     pub(crate) key: Option<String>,
+    /// In words: `x: read → 1`.
     pub(crate) text: String,
+    /// Whether it leaves the object as it is.
     pub(crate) reads: bool,
+    /// In the file's own unit; in microseconds in the history of a run, and of a test if its record is timed.
     pub(crate) called: f64,
+    /// null if nobody learned what came of it.
     pub(crate) returned: Option<f64>,
+    /// The line of the file, from 1; null in the history of a run or of a test.
     pub(crate) line: Option<u32>,
-    pub(crate) origin: Option<DrawnOrigin>,
+    /// In the history of a run: which operation it is, and the steps of its call and its return.
+    pub(crate) origin: Option<OperationOrigin>,
 }
 
-#[derive(Serialize)]
+/// The identity of an operation in a run, and the steps of its call and its return.
+#[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct DrawnOrigin {
+pub(crate) struct OperationOrigin {
     client: u16,
     life: u64,
     number: u64,
@@ -145,38 +103,64 @@ pub(crate) struct DrawnOrigin {
     returned_step: Option<u64>,
 }
 
-#[derive(Serialize)]
-struct Judged {
+/// A history that was judged, as far as the steps allowed.
+#[derive(Serialize, Tsify)]
+struct JudgedHistory {
+    #[tsify(type = r#""yes" | "no" | "undecided""#)]
     verdict: &'static str,
     steps: u64,
     keys: Vec<JudgedKey>,
+    #[tsify(type = r#"HistoryModel | "own""#)]
     model: &'static str,
+    /// What was assumed or passed over when the file was read. Show it with the verdict.
     notes: Vec<String>,
-    doubt: Option<Doubt>,
-    shortage: Option<Shortage>,
+    /// An assumption on which a “no” may rest. It is removed by this `initial`, or by `nilIsUnknown` if that is null.
+    doubt: Option<HistoryDoubt>,
+    /// Set if the search reached its limit of memory. If it is stuck, more steps do not help.
+    shortage: Option<MemoryShortage>,
 }
 
-#[derive(Serialize)]
-struct Doubt {
+/// An assumption on which a “no” may rest.
+#[derive(Serialize, Tsify)]
+struct HistoryDoubt {
     text: String,
     initial: Option<String>,
 }
 
-#[derive(Serialize)]
-struct Shortage {
+/// The report that a search reached its limit of memory.
+#[derive(Serialize, Tsify)]
+struct MemoryShortage {
     text: String,
     stuck: bool,
 }
 
-#[derive(Serialize)]
+/// What is said of the operations of one key.
+#[derive(Serialize, Tsify)]
 struct JudgedKey {
     key: Option<String>,
+    /// How many there are.
     operations: u32,
+    #[tsify(type = r#""yes" | "no" | "undecided""#)]
     verdict: &'static str,
+    /// Places of operations: the one linearization, or the longest partial ones, longest first.
     orders: Vec<Vec<u32>>,
+    /// The operation that nothing explains.
     blamed: Option<u32>,
+    /// It, and what cannot be placed before it either.
     unplaced: Vec<u32>,
+    /// What the key holds after the longest partial linearization.
     held: Option<String>,
+}
+
+/// The verdict on a history file.
+#[derive(Serialize, Tsify)]
+struct HistoryReport {
+    #[tsify(type = r#""yes" | "no" | "undecided""#)]
+    verdict: &'static str,
+    /// The verdict and its reasons, as lines of text.
+    text: String,
+    /// What Porcupine's page draws, if it was asked for.
+    drawing: Option<String>,
 }
 
 #[wasm_bindgen]
@@ -190,7 +174,11 @@ impl History {
         text: &str,
         #[wasm_bindgen(unchecked_param_type = "HistoryModel")] model: &str,
     ) -> Result<History, JsError> {
-        History::of_bytes(text.as_bytes(), Asked { model: Some(model.into()), ..Asked::default() }, None)
+        History::of_bytes(
+            text.as_bytes(),
+            HistoryOptions { model: Some(model.into()), ..HistoryOptions::default() },
+            None,
+        )
     }
 
     /// Reads the bytes of a history file in any known form and encoding. With `own`, it is judged by that model.
@@ -242,7 +230,7 @@ impl History {
         #[wasm_bindgen(unchecked_param_type = "HistoryProgress")] progress: &Function,
     ) -> Result<JsValue, JsValue> {
         let judge = self.judged(steps, progress)?;
-        let answer = Judged {
+        let answer = JudgedHistory {
             verdict: verdict(&judge),
             steps: judge.steps(),
             keys: judge.parts().iter().map(|part| key(&judge, part)).collect(),
@@ -251,12 +239,28 @@ impl History {
             doubt: self
                 .file
                 .doubt(&judge)
-                .map(|doubt| Doubt { text: doubt.to_string(), initial: doubt.initial() }),
+                .map(|doubt| HistoryDoubt { text: doubt.to_string(), initial: doubt.initial() }),
             shortage: judge
                 .shortage()
-                .map(|shortage| Shortage { text: shortage.to_string(), stuck: shortage.is_stuck }),
+                .map(|shortage| MemoryShortage { text: shortage.to_string(), stuck: shortage.is_stuck }),
         };
         Ok(give(&answer)?)
+    }
+
+    /// Judges the history in at most `steps` steps, and tells the verdict as text.
+    ///
+    /// # Errors
+    /// If there is no history to judge, or any exception that `progress` throws.
+    #[wasm_bindgen(unchecked_return_type = "HistoryReport")]
+    pub fn report(
+        &self,
+        steps: f64,
+        draws: bool,
+        #[wasm_bindgen(unchecked_param_type = "HistoryProgress")] progress: &Function,
+    ) -> Result<JsValue, JsValue> {
+        let (file, judge) = (&self.file, self.judged(steps, progress)?);
+        let drawing = draws.then(|| porcupine::write(&file.history.operations, &judge));
+        Ok(give(&HistoryReport { verdict: verdict(&judge), text: file.report(&judge), drawing })?)
     }
 
     /// Returns the history as Jepsen's EDN, as lines of JSON, or as the data for Porcupine's visualization. The last form
@@ -287,8 +291,8 @@ impl History {
         History { file, origins: Some(origins), own: None, memory: MEMORY }
     }
 
-    fn of_bytes(bytes: &[u8], asked: Asked, own: Option<OwnModel>) -> Result<History, JsError> {
-        let Asked { model, initial, nil_is_unknown, key, memory } = asked;
+    fn of_bytes(bytes: &[u8], asked: HistoryOptions, own: Option<OwnModel>) -> Result<History, JsError> {
+        let HistoryOptions { model, initial, nil_is_unknown, key, memory } = asked;
         if memory > Some(MOST_MEMORY) {
             return Err(JsError::new(&format!(
                 "a search can have at most {MOST_MEMORY} MiB here; the program check-history takes more"
@@ -303,7 +307,7 @@ impl History {
 
     /// Checks the history in slices and reports progress after each. To stop the check early, the page terminates the worker
     /// that runs it.
-    pub(crate) fn judged(&self, steps: f64, progress: &Function) -> Result<Judge<'_>, JsValue> {
+    fn judged(&self, steps: f64, progress: &Function) -> Result<Judge<'_>, JsValue> {
         if let Some(why) = self.file.obstacle().filter(|_| self.origins.is_none()) {
             return Err(JsError::new(&why).into());
         }
@@ -327,8 +331,8 @@ impl History {
         }
     }
 
-    fn drawn(&self, place: usize, operation: &Operation) -> Drawn {
-        let mut drawn = Drawn {
+    fn drawn(&self, place: usize, operation: &Operation) -> HistoryOperation {
+        let mut drawn = HistoryOperation {
             process: operation.process as f64,
             key: operation.key.as_ref().map(|key| cut(key.as_str())),
             text: cut(&operation.to_string()),
@@ -342,7 +346,7 @@ impl History {
             self.origins.as_ref().and_then(|origins| origins.get(place))
         {
             (drawn.called, drawn.returned) = (called.at.0 as f64, returned.map(|moment| moment.at.0 as f64));
-            drawn.origin = Some(DrawnOrigin {
+            drawn.origin = Some(OperationOrigin {
                 client: session.client.0,
                 life: session.incarnation,
                 number: *number,
@@ -360,7 +364,7 @@ fn model_named(name: &str) -> Result<Model, JsError> {
     history::model_named(name).ok_or_else(unknown)
 }
 
-pub(crate) fn verdict(judge: &Judge<'_>) -> &'static str {
+fn verdict(judge: &Judge<'_>) -> &'static str {
     match judge.is_linearizable() {
         Some(true) => "yes",
         Some(false) => "no",

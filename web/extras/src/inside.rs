@@ -6,37 +6,24 @@ use splitbrain::check::goroutines::{self, Goroutine};
 use splitbrain::cluster::evidence::guest;
 use splitbrain::node::NodeId;
 use splitbrain_web::Playground;
+use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
 
-#[wasm_bindgen(typescript_custom_section)]
-const TYPES: &str = r#"
-/** What a server's program says of itself. */
-export interface Inside {
-    /** Its state: the fields of the program's own struct, as Go prints them. */
-    state: string;
-    /** Where each goroutine stands in the source code, as Go prints it. */
-    goroutines: string;
-    /** The goroutines in the user's own code: what each waits for, and its functions from the innermost on. */
-    stacks: { waits: string; frames: { name: string; place: string }[] }[];
-}
-
-/** What a server's program printed in one step. If it ended there, this has the whole trace. */
-export interface Printed {
-    at: number;
-    step: number;
-    text: string;
-}
-"#;
-
-#[derive(Serialize)]
+/// What a server's program says of itself.
+#[derive(Serialize, Tsify)]
 struct Inside<'a> {
+    /// Its state: the fields of the program's own struct, as Go prints them.
     state: &'a str,
+    /// Where each goroutine stands in the source code, as Go prints it.
     goroutines: &'a str,
+    /// The goroutines in the user's own code: what each waits for, and its functions from the innermost on.
+    #[tsify(type = "{ waits: string; frames: { name: string; place: string }[] }[]")]
     stacks: Vec<Goroutine<'a>>,
 }
 
-#[derive(Serialize)]
+/// What a server's program printed in one step. If it ended there, this has the whole trace.
+#[derive(Serialize, Tsify)]
 struct Printed<'a> {
     at: u64,
     step: u64,

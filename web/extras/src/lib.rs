@@ -1,45 +1,56 @@
-//! A WebAssembly module for the course's tests, the stories and the check of histories. It is separate from the page's main
-//! module, so that the page loads it only when it is needed.
+//! The extras: a second WebAssembly module, which the page loads only when it is needed. It has MIT's tests, the stories, the
+//! searches, the judge of histories and the events of the diagram, and it runs guests, which are users' own Raft programs.
 //!
-//! A test or a story produces a script, which is the recorded run. The page opens it like any other script. So this module
-//! neither draws nor steps through runs. It also reads, checks and writes histories, and lists the events of a run for its diagram.
+//! A test, a story or a search produces a script, which is the recorded run. The page opens it like any other script.
+//!
+//! The page can call every function and class that is exported here, with no code in between. Structs of this crate derive their
+//! TypeScript types. Types are written as text only for structs of the core and for objects that have no struct.
 
-mod check;
-mod difference;
-mod futures;
-mod diagram;
-mod guest;
-mod history;
-mod hunt;
-mod inside;
-mod orders;
-mod own_model;
+pub mod story;
+pub mod mit;
+pub mod guest;
+pub mod trial;
+pub mod inside;
+pub mod futures;
+pub mod hunt;
+pub mod orders;
+pub mod smaller;
+pub mod history;
+pub mod own_model;
 mod record;
 mod run;
-mod smaller;
-mod story;
-mod suite;
-mod trial;
+pub mod diagram;
+pub mod difference;
 
+use js_sys::Date;
 use serde::Serialize;
 use wasm_bindgen::{JsError, JsValue};
-
-pub use diagram::Diagram;
-pub use difference::difference;
-pub use futures::{future, futures, shares};
-pub use guest::set_guest_program;
-pub use history::History;
-pub use hunt::Hunt;
-pub use inside::{inside, printed};
-pub use orders::Orders;
-pub use own_model::OwnModel;
-pub use smaller::Smaller;
-pub use story::{acts, judge, language, story, write_story};
-pub use suite::{run, tests};
-pub use trial::trial;
 
 /// Converts a value into a JavaScript value. What may be absent is `null`, and a map is a `Map`.
 fn give<T: Serialize + ?Sized>(value: &T) -> Result<JsValue, JsError> {
     let serializer = serde_wasm_bindgen::Serializer::new().serialize_missing_as_null(true);
     value.serialize(&serializer).map_err(|error| JsError::new(&error.to_string()))
+}
+
+/// Reads a seed from a number of JavaScript.
+fn seed_of(seed: f64) -> Result<u64, JsError> {
+    const SAFE: f64 = 9_007_199_254_740_991.0;
+    if !(0.0..=SAFE).contains(&seed) || seed.trunc() != seed {
+        return Err(JsError::new("a seed is a whole number from 0 to 2^53 - 1"));
+    }
+    Ok(seed as u64)
+}
+
+/// Calls `advance` again and again for about this much real time. Returns true if the work is done, which `advance` tells by
+/// returning false.
+#[expect(clippy::float_arithmetic, reason = "real time decides how far a call gets, never what is found")]
+fn work_for(milliseconds: f64, mut advance: impl FnMut() -> bool) -> bool {
+    let end = Date::now() + milliseconds;
+    while advance() {
+        let has_time = Date::now() < end;
+        if !has_time {
+            return false;
+        }
+    }
+    true
 }

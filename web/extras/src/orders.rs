@@ -1,13 +1,13 @@
 //! The search through every order of events from a moment of a run.
 
-use crate::give;
 use crate::run::read;
-use js_sys::Date;
+use crate::{give, work_for};
 use serde::Serialize;
 use splitbrain::base::time::Span;
 use splitbrain::cluster::Watch;
 use splitbrain::search::orders::{Found, Limits, Search};
 use splitbrain::sim::timeline::{Target, Timeline};
+use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
 
@@ -24,28 +24,6 @@ export interface OrderLimits {
     losses: number | null;
     crashes: number | null;
 }
-
-/** How far such a search has come. */
-export interface OrdersProgress {
-    /** The moment from which the search goes, in microseconds. */
-    from: number;
-    /** The number of different states so far. */
-    states: number;
-    /** Every order of so many events has been tried. */
-    depth: number;
-    done: boolean;
-    /** Whether no state within the limits was left out. */
-    complete: boolean;
-    /** The shortest order that breaks a property; null if there is none so far. */
-    found: {
-        property: string;
-        why: string;
-        /** The number of its events. */
-        events: number;
-        /** A run in which exactly these events happen. It opens where the property is broken. */
-        script: string;
-    } | null;
-}
 "#;
 
 /// The number of states between two looks at the clock.
@@ -61,21 +39,30 @@ pub struct Orders {
     search: Search,
 }
 
-#[derive(Serialize)]
-struct Progress {
+/// How far a search through orders of events has come.
+#[derive(Serialize, Tsify)]
+struct OrdersProgress {
+    /// The moment from which the search goes, in microseconds.
     from: u64,
+    /// The number of different states so far.
     states: u32,
+    /// Every order of so many events has been tried.
     depth: u32,
     done: bool,
+    /// Whether no state within the limits was left out.
     complete: bool,
-    found: Option<Way>,
+    /// The shortest order that breaks a property; null if there is none so far.
+    found: Option<OrdersFind>,
 }
 
-#[derive(Serialize)]
-struct Way {
+/// An order of events that breaks a property.
+#[derive(Serialize, Tsify)]
+struct OrdersFind {
     property: &'static str,
     why: String,
+    /// The number of its events.
     events: usize,
+    /// A run in which exactly these events happen. It opens where the property is broken.
     script: String,
 }
 
@@ -115,23 +102,26 @@ impl Orders {
     ///
     /// # Errors
     /// If the run of a violation cannot be made.
-    #[expect(clippy::float_arithmetic, reason = "real time decides how far a call gets, never what is found")]
     #[wasm_bindgen(unchecked_return_type = "OrdersProgress")]
     pub fn advance(&mut self, milliseconds: f64) -> Result<JsValue, JsError> {
-        let end = Date::now() + milliseconds;
-        while !self.search.advance(SLICE) && Date::now() < end {}
+        work_for(milliseconds, || !self.search.advance(SLICE));
         let progress = self.search.progress();
-        let found = self.search.found().map_err(|why| JsError::new(&why))?.map(Way::of).transpose()?;
+        let found = self.search.found().map_err(|why| JsError::new(&why))?.map(OrdersFind::of).transpose()?;
         let (states, depth, done, complete) =
             (progress.states, progress.depth, progress.done, progress.complete);
-        give(&Progress { from: self.from, states, depth, done, complete, found })
+        give(&OrdersProgress { from: self.from, states, depth, done, complete, found })
     }
 }
 
-impl Way {
-    fn of(found: Found) -> Result<Way, JsError> {
+impl OrdersFind {
+    fn of(found: Found) -> Result<OrdersFind, JsError> {
         let Found { violation, events, script } = found;
         let script = script.to_json().map_err(|error| JsError::new(&error.0))?;
-        Ok(Way { property: violation.property.name(), why: violation.why, events: events.len(), script })
+        Ok(OrdersFind {
+            property: violation.property.name(),
+            why: violation.why,
+            events: events.len(),
+            script,
+        })
     }
 }

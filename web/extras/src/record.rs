@@ -1,9 +1,10 @@
 //! The record of a test for the page: its operations with their times, and what the tester and the student wrote into it.
 
-use crate::history::{Drawn, cut};
+use crate::history::{HistoryOperation, cut};
 use serde::Serialize;
 use splitbrain::check::history::record::{Note, Record, Times};
 use splitbrain::check::linearizable::{Model, Operation};
+use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 #[wasm_bindgen(typescript_custom_section)]
@@ -21,30 +22,23 @@ export interface TestNote {
     from: number;
     to: number;
 }
-
-/** What the record of a test tells besides its operations. */
-export interface TestRecord {
-    /** The test's function in the course's code, such as `TestReElection3A`; null if the record does not name it. */
-    test: string | null;
-    /** The numbers of the clients. The process of an operation is a place in this list. */
-    clients: number[];
-    /** In the order of their beginnings. */
-    notes: TestNote[];
-    /**
-     * `exact`: microseconds since the earliest moment. `estimated`: the same, but those of notes are estimated from the operations
-     * before and after them. `order`: they only tell the order.
-     */
-    times: "exact" | "estimated" | "order";
-    model: HistoryModel;
-}
 "#;
 
-#[derive(Serialize)]
-pub(crate) struct DrawnRecord<'a> {
+/// What the record of a test tells besides its operations.
+#[derive(Serialize, Tsify)]
+pub(crate) struct TestRecord<'a> {
+    /// The test's function in the course's code, such as `TestReElection3A`; null if the record does not name it.
     test: Option<&'a str>,
+    /// The numbers of the clients. The process of an operation is a place in this list.
     clients: Vec<f64>,
+    /// In the order of their beginnings.
+    #[tsify(type = "TestNote[]")]
     notes: Vec<Note>,
+    /// `exact`: microseconds since the earliest moment. `estimated`: the same, but those of notes are estimated from the operations
+    /// before and after them. `order`: they only tell the order.
+    #[tsify(type = r#""exact" | "estimated" | "order""#)]
     times: Times,
+    #[tsify(type = "HistoryModel")]
     model: &'static str,
 }
 
@@ -53,7 +47,7 @@ fn unit(record: &Record) -> u64 {
     if record.times == Times::Order { 1 } else { 1_000 }
 }
 
-pub(crate) fn drawn_record(record: &Record, model: Model) -> DrawnRecord<'_> {
+pub(crate) fn drawn_record(record: &Record, model: Model) -> TestRecord<'_> {
     let unit = unit(record);
     let note = |note: &Note| Note {
         tag: cut(&note.tag),
@@ -61,7 +55,7 @@ pub(crate) fn drawn_record(record: &Record, model: Model) -> DrawnRecord<'_> {
         to: note.to / unit,
         ..note.clone()
     };
-    DrawnRecord {
+    TestRecord {
         test: record.test.as_deref(),
         clients: record.clients.iter().map(|&client| client as f64).collect(),
         notes: record.notes.iter().map(note).collect(),
@@ -71,11 +65,11 @@ pub(crate) fn drawn_record(record: &Record, model: Model) -> DrawnRecord<'_> {
 }
 
 /// Returns the operations of a record. Those that are not understood have the words of the test.
-pub(crate) fn operations(record: &Record, understood: &[Operation]) -> Vec<Drawn> {
+pub(crate) fn operations(record: &Record, understood: &[Operation]) -> Vec<HistoryOperation> {
     let unit = unit(record);
     let drawn = |(place, bar): (usize, &splitbrain::check::history::record::Bar)| {
         let operation = understood.get(place);
-        Drawn {
+        HistoryOperation {
             process: bar.client as f64,
             key: operation.and_then(|operation| operation.key.as_ref()).map(|key| cut(key.as_str())),
             text: cut(&operation.map_or_else(|| bar.description.clone(), ToString::to_string)),

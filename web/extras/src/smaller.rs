@@ -1,36 +1,25 @@
 //! A run that breaks a property, made as small as it can be.
 
-use crate::give;
+use crate::{give, work_for};
 use serde::Serialize;
 use splitbrain::check::Property;
 use splitbrain::search::shrink::Shrink;
 use splitbrain::sim::timeline::Script;
+use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
 
-#[wasm_bindgen(typescript_custom_section)]
-const TYPES: &str = r#"
-/** A run that was made smaller. */
-export interface SmallRun {
-    acts: number;
-    servers: number;
-    clients: number;
-    /** The run, which opens where the property breaks. */
-    script: string;
-    /** What happens in it, in words. */
-    beats: string[];
-    /** The run as a scenario: a test that fails if the property holds. */
-    test: string;
-}
-"#;
-
-#[derive(Serialize)]
+/// A run that was made smaller.
+#[derive(Serialize, Tsify)]
 struct SmallRun {
     acts: usize,
     servers: u16,
     clients: u16,
+    /// The run, which opens where the property breaks.
     script: String,
+    /// What happens in it, in words.
     beats: Vec<String>,
+    /// The run as a scenario: a test that fails if the property holds.
     test: String,
 }
 
@@ -54,6 +43,12 @@ impl Smaller {
     /// Tries one smaller run. Returns false if there is none left.
     pub fn advance(&mut self) -> bool {
         self.0.advance()
+    }
+
+    /// Tries smaller runs for about this many milliseconds. Returns false if there is none left.
+    #[wasm_bindgen(js_name = advanceFor)]
+    pub fn advance_for(&mut self, milliseconds: f64) -> bool {
+        !work_for(milliseconds, || self.0.advance())
     }
 
     /// The number of acts in the smallest run so far.

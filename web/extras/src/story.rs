@@ -6,80 +6,12 @@ use serde::Serialize;
 use splitbrain::cluster::scenario::{self, Answered, Goal as Asked, Judge, Played, Scenario, Standing};
 use splitbrain::sim::timeline::{Moment, Place, Script};
 use std::cell::RefCell;
+use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
 
 #[wasm_bindgen(typescript_custom_section)]
 const TYPES: &str = r#"
-/** What is said at one moment of a story. */
-export interface Beat {
-    at: number;
-    step: number;
-    text: string;
-}
-
-/** A question, to which the run gives the answer. */
-export interface Question {
-    /** When it is asked. */
-    at: number;
-    step: number;
-    text: string;
-    /** The possible answers. Exactly one is right. */
-    choices: {
-        text: string;
-        right: boolean;
-        /** Why it is right, or why a person would choose it and what is wrong with that. */
-        why: string | null;
-    }[];
-    /** When the run has given the answer. */
-    answeredAt: number;
-    answeredStep: number;
-    /** The step that decided it: from this step until the answer, what the right answer says was true. */
-    decidedStep: number;
-}
-
-/** What the person is to do from the end of a story. */
-export interface Goal {
-    at: number;
-    step: number;
-    task: string;
-    /** What helps, from little to much. */
-    hints: string[];
-    /** The number of acts that the solution needs. */
-    par: number;
-    /** The virtual time that the person has, in microseconds. */
-    within: number;
-    /**
-     * The acts that are allowed, by the name of the act in a script. Some acts have several names: `cut`, `open` and `hold` for a link,
-     * `links` for the quality of links, `drop`, `duplicate`, `corrupt`, `deliver`, `hold`, `release` and `delay` for a message. `anything`
-     * stands for each act that the list does not name. If `most` is null, there is no limit, and the act is not counted.
-     */
-    allowance: { what: string; most: number | null }[];
-    /** A run that reaches the goal, as a `Playground` opens it. */
-    solution: string;
-    /** What is done in it, in words: a sentence for each act. */
-    deeds: string[];
-}
-
-/** A scenario that was run to its end, or to the moment at which its goal begins. */
-export interface Story {
-    title: string;
-    /** Where in the papers its claim stands. */
-    paper: string;
-    /** The panel that opens beside it, such as `logs`. */
-    panel: string | null;
-    beats: Beat[];
-    end: { at: number; step: number };
-    /** The run, as a `Playground` opens it. */
-    script: string;
-    questions: Question[];
-    /** The sentence to take along. */
-    take: string | null;
-    goal: Goal | null;
-    /** What goes another way than in an earlier release because a mistake was corrected, as a sentence. */
-    corrected: string | null;
-}
-
 /** A part of the language of scenarios, with examples of what can be written. */
 export interface Forms {
     title: string;
@@ -88,97 +20,113 @@ export interface Forms {
     written: "lines" | "facts" | "names";
     entries: { example: string; means: string }[];
 }
-
-/** How far a person has come with the goal of a story. */
-export interface Judged {
-    state: "open" | "solved" | "failed";
-    /** When this was decided; the run's end while the goal is open. */
-    at: number;
-    step: number;
-    /** The number of acts that count until then. */
-    spent: number;
-    /** How many of them belong to each item of the allowance. */
-    done: number[];
-    /** What is missing or what was not allowed, as a sentence; empty if the goal is reached. */
-    why: string;
-    /** When the goal will be reached if nothing changes, because what it wants is true and must only last; null while it is not. */
-    due: number | null;
-}
 "#;
 
-#[derive(Serialize)]
+/// What is said at one moment of a story.
+#[derive(Serialize, Tsify)]
 struct Beat {
     at: u64,
     step: u64,
     text: String,
 }
 
-#[derive(Serialize)]
+/// A question, to which the run gives the answer.
+#[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 struct Question {
+    /// When it is asked.
     at: u64,
     step: u64,
     text: String,
+    /// The possible answers. Exactly one is right.
     choices: Vec<Choice>,
+    /// When the run has given the answer.
     answered_at: u64,
     answered_step: u64,
+    /// The step that decided it: from this step until the answer, what the right answer says was true.
     decided_step: u64,
 }
 
-#[derive(Serialize)]
+/// A possible answer to a question.
+#[derive(Serialize, Tsify)]
 struct Choice {
     text: String,
     right: bool,
+    /// Why it is right, or why a person would choose it and what is wrong with that.
     why: Option<String>,
 }
 
-#[derive(Serialize)]
+/// What the person is to do from the end of a story.
+#[derive(Serialize, Tsify)]
 struct Goal {
     at: u64,
     step: u64,
     task: String,
+    /// What helps, from little to much.
     hints: Vec<String>,
+    /// The number of acts that the solution needs.
     par: u32,
+    /// The virtual time that the person has, in microseconds.
     within: u64,
+    /// The acts that are allowed, by the name of the act in a script. Some acts have several names: `cut`, `open` and `hold` for a link,
+    /// `links` for the quality of links, `drop`, `duplicate`, `corrupt`, `deliver`, `hold`, `release` and `delay` for a message. `anything`
+    /// stands for each act that the list does not name. If `most` is null, there is no limit, and the act is not counted.
     allowance: Vec<Allowed>,
+    /// A run that reaches the goal, as a `Playground` opens it.
     solution: String,
+    /// What is done in it, in words: a sentence for each act.
     deeds: Vec<String>,
 }
 
-#[derive(Serialize)]
+/// An act that a goal allows, and how often.
+#[derive(Serialize, Tsify)]
 struct Allowed {
     what: String,
     most: Option<u32>,
 }
 
-#[derive(Serialize)]
-struct End {
+/// The moment at which a story ends.
+#[derive(Serialize, Tsify)]
+struct StoryEnd {
     at: u64,
     step: u64,
 }
 
-#[derive(Serialize)]
+/// A scenario that was run to its end, or to the moment at which its goal begins.
+#[derive(Serialize, Tsify)]
 struct Story {
     title: String,
+    /// Where in the papers its claim stands.
     paper: String,
+    /// The panel that opens beside it, such as `logs`.
     panel: Option<&'static str>,
     beats: Vec<Beat>,
-    end: End,
+    end: StoryEnd,
+    /// The run, as a `Playground` opens it.
     script: String,
     questions: Vec<Question>,
+    /// The sentence to take along.
     take: Option<String>,
     goal: Option<Goal>,
+    /// What goes another way than in an earlier release because a mistake was corrected, as a sentence.
     corrected: Option<String>,
 }
 
-#[derive(Serialize)]
+/// How far a person has come with the goal of a story.
+#[derive(Serialize, Tsify)]
 struct Judged {
+    #[tsify(type = r#""open" | "solved" | "failed""#)]
     state: &'static str,
+    /// When this was decided; the run's end while the goal is open.
     at: u64,
     step: u64,
+    /// The number of acts that count until then.
     spent: u32,
+    /// How many of them belong to each item of the allowance.
     done: Vec<u32>,
+    /// What is missing or what was not allowed, as a sentence; empty if the goal is reached.
     why: String,
+    /// When the goal will be reached if nothing changes, because what it wants is true and must only last; null while it is not.
     due: Option<u64>,
 }
 
@@ -205,14 +153,14 @@ pub fn story(text: &str) -> Result<JsValue, JsError> {
         paper: scenario.paper,
         panel: scenario.panel,
         beats: telling.said.into_iter().map(beat).collect(),
-        end: End { at: at.0, step },
+        end: StoryEnd { at: at.0, step },
         script: telling.timeline.script().to_json()?,
         questions: telling.questions.into_iter().map(question).collect(),
         take,
         corrected: telling.corrected.map(|line| {
             format!("Line {line} of this story waits for a new answer. Before version 1.0.0 it took the earlier one.")
         }),
-        goal: goal.map(|(asked, played)| self::goal(End { at: at.0, step }, asked, &played)).transpose()?,
+        goal: goal.map(|(asked, played)| self::goal(StoryEnd { at: at.0, step }, asked, &played)).transpose()?,
     })
 }
 
@@ -259,7 +207,7 @@ fn question(answered: Answered) -> Question {
     }
 }
 
-fn goal(End { at, step }: End, asked: Asked, played: &Played) -> Result<Goal, JsError> {
+fn goal(StoryEnd { at, step }: StoryEnd, asked: Asked, played: &Played) -> Result<Goal, JsError> {
     let allowance = asked.allowance.into_iter();
     Ok(Goal {
         at,

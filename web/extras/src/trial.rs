@@ -1,8 +1,8 @@
 //! Runs of a user's program under faults that a seed draws, with an adversary that strikes at the worst moments.
 
-use crate::give;
-use crate::guest::guests;
-use crate::suite::{script_of, whole};
+use crate::guest::named_guest;
+use crate::mit::script_of;
+use crate::{give, seed_of};
 use serde::Serialize;
 use splitbrain::check::Violation;
 use splitbrain::cluster::config::Program;
@@ -10,6 +10,7 @@ use splitbrain::protocols::kv::Guests;
 use splitbrain::swarm::profile::{LATE_SNAPSHOTS, RAFT, VOTES};
 use splitbrain::swarm::{Kind, Plan, Profile, Run};
 use splitbrain_mit::{Failure, Options, Test, Verdict, drills};
+use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
 
@@ -45,66 +46,44 @@ const SOURCES: [Source; 12] = [
     Source::Faults(&RAFT),
 ];
 
-#[wasm_bindgen(typescript_custom_section)]
-const TYPES: &str = r#"
-/** A run under faults. */
-export interface Trial {
-    /** The seed. */
-    seed: number;
-    /** What went wrong first; null if everything held until the end. */
-    broken: {
-        /** The property that was broken; null if a condition of a test did not hold. */
-        rule: { name: string; sentence: string; citation: string } | null;
-        why: string;
-        at: number;
-        step: number;
-    } | null;
-    /** How long it ran, in microseconds of virtual time. */
-    took: number;
-    /** The run, which opens where it ended. */
-    script: string;
-}
-"#;
-
-#[derive(Serialize)]
+/// A run under faults.
+#[derive(Serialize, Tsify)]
 struct Trial {
+    /// The seed.
     seed: u64,
-    broken: Option<Broken>,
+    /// What went wrong first; null if everything held until the end.
+    broken: Option<TrialFailure>,
+    /// How long it ran, in microseconds of virtual time.
     took: u64,
+    /// The run, which opens where it ended.
     script: String,
 }
 
-#[derive(Serialize)]
-struct Broken {
-    rule: Option<Rule>,
+/// The first thing that went wrong in a run under faults.
+#[derive(Serialize, Tsify)]
+struct TrialFailure {
+    /// The property that was broken; null if a condition of a test did not hold.
+    rule: Option<BrokenRule>,
     why: String,
     at: u64,
     step: u64,
 }
 
-#[derive(Serialize)]
-struct Rule {
+/// A property, with the place in the paper that states it.
+#[derive(Serialize, Tsify)]
+struct BrokenRule {
     name: &'static str,
     sentence: &'static str,
     citation: &'static str,
 }
 
-impl Broken {
-    fn of(violation: &Violation) -> Broken {
+impl TrialFailure {
+    fn of(violation: &Violation) -> TrialFailure {
         let Violation { property, moment, why, .. } = violation;
         let (name, sentence, citation) = (property.name(), property.sentence(), property.citation());
-        let rule = Some(Rule { name, sentence, citation });
-        Broken { rule, why: why.clone(), at: moment.at.0, step: moment.step }
+        let rule = Some(BrokenRule { name, sentence, citation });
+        TrialFailure { rule, why: why.clone(), at: moment.at.0, step: moment.step }
     }
-}
-
-/// Returns the user's program that is set now, under this name, with what runs it.
-///
-/// # Errors
-/// If no program is set.
-pub(crate) fn seated(name: String) -> Result<(Program, Guests), JsError> {
-    let guests = guests(false).ok_or_else(|| JsError::new("no program was opened here yet"))?;
-    Ok((Program { name, hash: guests.program().to_owned() }, guests))
 }
 
 /// Runs the user's program that was passed to `setGuestProgram` as the servers of a cluster, under the faults of this seed,
@@ -114,15 +93,15 @@ pub(crate) fn seated(name: String) -> Result<(Program, Guests), JsError> {
 /// If no program was set, or if the seed is not a whole number from 0 to 2^53 - 1.
 #[wasm_bindgen(unchecked_return_type = "Trial")]
 pub fn trial(seed: f64, program: String, seconds: u32) -> Result<JsValue, JsError> {
-    let seed = whole(seed)?;
-    let (program, guests) = seated(program)?;
+    let seed = seed_of(seed)?;
+    let (program, guests) = named_guest(program)?;
     let profile = match SOURCES[(seed % SOURCES.len() as u64) as usize] {
         Source::Faults(profile) => profile,
         Source::Drill(test) => return drill(test, seed, &(program, guests)),
     };
     let plan = Plan::draw(seed, profile, seconds.clamp(1, 3_600)).with_program(program, guests);
     let (outcome, script) = Run::new(plan).trial();
-    let broken = outcome.violations.first().map(Broken::of);
+    let broken = outcome.violations.first().map(TrialFailure::of);
     let script = match &broken {
         Some(broken) => script.to_json_failed(&broken.why, &outcome.trace)?,
         None => script.to_json()?,
@@ -134,8 +113,10 @@ fn drill(test: &Test, seed: u64, program: &(Program, Guests)) -> Result<JsValue,
     let outcome = test.run_program(seed, &Options::default(), program).map_err(|why| JsError::new(&why))?;
     let script = script_of(&outcome)?;
     let broken = match outcome.report.verdict {
-        Verdict::Failed(Failure { violation: Some(violation), .. }) => Some(Broken::of(&violation)),
-        Verdict::Failed(Failure { why, at, step, .. }) => Some(Broken { rule: None, why, at: at.0, step }),
+        Verdict::Failed(Failure { violation: Some(violation), .. }) => Some(TrialFailure::of(&violation)),
+        Verdict::Failed(Failure { why, at, step, .. }) => {
+            Some(TrialFailure { rule: None, why, at: at.0, step })
+        }
         Verdict::Passed | Verdict::Unlucky(_) => None,
     };
     give(&Trial { seed, broken, took: outcome.report.figures.took.0, script })

@@ -1,9 +1,10 @@
-//! The course's tests: the list of all tests, and running one of them.
+//! MIT's tests: the list of all tests, and running one of them.
 
-use crate::give;
-use crate::trial::seated;
+use crate::guest::named_guest;
+use crate::{give, seed_of};
 use serde::Serialize;
 use splitbrain_mit::{self as mit, Figures, Options, Outcome, Report, Verdict};
+use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
 
@@ -19,18 +20,6 @@ export interface Figures {
     bytes: number | null;
     /** Commands committed; in lab 3 operations of clients that returned, in lab 1 tasks completed. */
     commits: number;
-}
-
-/** A test of the course. */
-export interface LabTest {
-    /** The lab or the part of one: 1, 2A to 2D, 3A and 3B. */
-    suite: string;
-    /** What the course prints before it runs. */
-    name: string;
-    /** Its function in the course's code. One function of lab 3 is three tests. */
-    function: string;
-    /** What the handout prints behind it; null if its year did not have the test. */
-    handout: Figures | null;
 }
 
 /** Why a test did not pass, and where it was seen. */
@@ -52,35 +41,27 @@ export interface LabReport {
     handout: Figures | null;
     steps: number;
 }
-
-/** A test that was run: what is said of it, and the run as a script that a `Playground` opens. */
-export interface LabOutcome {
-    report: LabReport;
-    script: string;
-}
 "#;
 
-#[derive(Serialize)]
-struct Known {
+/// A test of the course.
+#[derive(Serialize, Tsify)]
+struct LabTest {
+    /// The lab or the part of one: 1, 2A to 2D, 3A and 3B.
     suite: &'static str,
+    /// What the course prints before it runs.
     name: &'static str,
+    /// Its function in the course's code. One function of lab 3 is three tests.
     function: &'static str,
+    /// What the handout prints behind it; null if its year did not have the test.
     handout: Option<Figures>,
 }
 
-#[derive(Serialize)]
-struct Ran {
+/// A test that was run: what is said of it, and the run as a script that a `Playground` opens.
+#[derive(Serialize, Tsify)]
+struct LabOutcome {
+    #[tsify(type = "LabReport")]
     report: Report,
     script: String,
-}
-
-/// Returns a seed, if it is one.
-pub(crate) fn whole(seed: f64) -> Result<u64, JsError> {
-    const SAFE: f64 = 9_007_199_254_740_991.0;
-    if !(0.0..=SAFE).contains(&seed) || seed.trunc() != seed {
-        return Err(JsError::new("a seed is a whole number from 0 to 2^53 - 1"));
-    }
-    Ok(seed as u64)
 }
 
 /// Returns all tests in the course's order.
@@ -89,7 +70,7 @@ pub(crate) fn whole(seed: f64) -> Result<u64, JsError> {
 /// None that a caller could cause.
 #[wasm_bindgen(unchecked_return_type = "LabTest[]")]
 pub fn tests() -> Result<JsValue, JsError> {
-    let known = |test: &'static mit::Test| Known {
+    let known = |test: &'static mit::Test| LabTest {
         suite: test.suite,
         name: test.name,
         function: test.function,
@@ -112,18 +93,18 @@ pub fn run(
     chapters: Vec<String>,
     program: Option<String>,
 ) -> Result<JsValue, JsError> {
-    let seed = whole(seed)?;
+    let seed = seed_of(seed)?;
     let test = mit::all()
         .find(|test| test.name == name)
         .ok_or_else(|| JsError::new(&format!("there is no test called {name}")))?;
     let options = Options { without, chapters, ..Options::default() };
     let outcome = match program {
-        Some(name) => test.run_program(seed, &options, &seated(name)?),
+        Some(name) => test.run_program(seed, &options, &named_guest(name)?),
         None => test.run(seed, &options),
     };
     let outcome = outcome.map_err(|why| JsError::new(&why))?;
     let script = script_of(&outcome)?;
-    give(&Ran { report: outcome.report, script })
+    give(&LabOutcome { report: outcome.report, script })
 }
 
 /// Writes the run of a test. If a user's program failed, the script also says why.

@@ -6,7 +6,7 @@ import { gunzipSync } from "node:zlib";
 import init, { Playground } from "splitbrain";
 import initLabs, * as labs from "splitbrain/labs";
 import { expect } from "vitest";
-import { ownRaft } from "../../www/src/engine/own.js";
+import { ownRaft } from "../../www/src/engine/guest.js";
 import { Program } from "../../www/src/go-runtime/program.js";
 import { errorText } from "../../www/src/model/format.js";
 import { decode, PREFIX, STORY } from "../../www/src/model/share.js";

@@ -3,7 +3,7 @@
 import { basename } from "node:path";
 import { Worker } from "node:worker_threads";
 import init, { tests as courseOf, type LabTest } from "splitbrain/extras";
-import { ownRaft } from "../engine/own.js";
+import { ownRaft } from "../engine/guest.js";
 import { probe } from "../go-runtime/probe.js";
 import { Program } from "../go-runtime/program.js";
 import { testsIn } from "../go-runtime/suite.js";

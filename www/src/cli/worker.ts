@@ -2,7 +2,7 @@
 
 import { parentPort, workerData } from "node:worker_threads";
 import init, { setGuestProgram } from "splitbrain/extras";
-import type { OwnRaft } from "../engine/own.js";
+import type { OwnRaft } from "../engine/guest.js";
 import { Program } from "../go-runtime/program.js";
 import { errorText } from "../model/format.js";
 import { perform } from "./perform.js";

@@ -9,7 +9,7 @@ import type { Difference } from "splitbrain/extras";
 import { textOf } from "../dom/dom.js";
 import { Resized } from "../dom/resized.js";
 import type { Connection } from "../engine/connection.js";
-import { labs } from "../engine/labs.js";
+import { labs } from "../engine/mit.js";
 import { type Listed, listing } from "../engine/stories.js";
 import { headline, nodeOf, type View } from "../engine/view.js";
 import { commonStep, differing, otherOf } from "../model/beside.js";

@@ -1,6 +1,6 @@
 // A story beside the run: two-phase commit beside Raft, for example. Both go on by one clock, and each begins at a moment of its own.
 
-import { labs } from "../engine/labs.js";
+import { labs } from "../engine/mit.js";
 import type { Listed } from "../engine/stories.js";
 import type { View } from "../engine/view.js";
 import { isReached, type Place, type Scene, scenes } from "../model/narration.js";

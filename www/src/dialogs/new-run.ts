@@ -4,7 +4,7 @@ import { html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import type { Config } from "splitbrain";
 import { textOf } from "../dom/dom.js";
-import { SEATING } from "../engine/own.js";
+import { SEATING } from "../engine/guest.js";
 import { Dialog } from "./dialog.js";
 
 interface Setting<T = unknown> {

@@ -2,7 +2,7 @@
 
 import type { Action } from "splitbrain";
 import type { Connection } from "../engine/connection.js";
-import { labs } from "../engine/labs.js";
+import { labs } from "../engine/mit.js";
 import { linkOf, openLink } from "../shell/address.js";
 
 /** Does what a command says. Throws an error that says what would be right. */

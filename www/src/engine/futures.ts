@@ -5,7 +5,7 @@ import { errorText } from "../model/format.js";
 import type { Place } from "../model/narration.js";
 import { type Found, found, type Outcome, outcomes, turningPoint } from "../model/odds.js";
 import { collectionsIn } from "../model/saved.js";
-import { Crew } from "./crew.js";
+import { Crew } from "./search.js";
 import { textsOf } from "./texts.js";
 import { Engine } from "./watchdog.js";
 

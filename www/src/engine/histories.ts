@@ -15,7 +15,7 @@ import { collectionsIn } from "../model/saved.js";
 import type { WorkerHost } from "../worker/worker.js";
 import type { Connection } from "./connection.js";
 import { textsOf } from "./texts.js";
-import { isTrap } from "./trap.js";
+import { isTrap } from "../worker/contract.js";
 import { Engine } from "./watchdog.js";
 
 /** The largest history that the engine reads, in bytes. */

@@ -3,7 +3,7 @@
 import type { HuntProgress } from "splitbrain/extras";
 import { errorText } from "../model/format.js";
 import type { Place } from "../model/narration.js";
-import { Crew } from "./crew.js";
+import { Crew } from "./search.js";
 import { openRun } from "./futures.js";
 
 /** How long a worker searches between two reports, in milliseconds. */

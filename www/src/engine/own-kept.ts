@@ -1,7 +1,7 @@
 // The visitor's own Raft between two visits. The browser keeps the file, so that a reload of the page does not ask for it again.
 
 import { del, get, set } from "idb-keyval";
-import { own } from "./own.js";
+import { own } from "./guest.js";
 
 const KEY = "splitbrain.raft";
 

@@ -3,8 +3,8 @@
 import { address } from "virtual:files";
 import { type Remote, wrap } from "comlink";
 import type { WorkerHost } from "../worker/worker.js";
-import { type OwnRaft, own } from "./own.js";
-import { TRAP } from "./trap.js";
+import { type OwnRaft, own } from "./guest.js";
+import { TRAP } from "../worker/contract.js";
 
 /** The engine trapped or did not answer in time. The message is shown to the user. */
 export class EngineLost extends Error {}

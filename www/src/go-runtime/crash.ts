@@ -1,6 +1,6 @@
 // Why a program was stopped, and in which of its functions.
 
-import { isTrap } from "../engine/trap.js";
+import { isTrap } from "../worker/contract.js";
 import { Reader, SECTION, type Section } from "./binary.js";
 import type { Process } from "./process.js";
 

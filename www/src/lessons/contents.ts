@@ -1,7 +1,7 @@
 // The course as a table of contents: which story comes where, which one is next, and how one is opened.
 
 import type { Connection } from "../engine/connection.js";
-import { labs } from "../engine/labs.js";
+import { labs } from "../engine/mit.js";
 import { type Chapter, type Listed, type Listing, listing } from "../engine/stories.js";
 import { OpenStory } from "./open-story.js";
 import { isLaboratory, keep, type Progress, progress } from "./progress.js";

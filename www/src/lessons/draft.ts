@@ -2,7 +2,7 @@
 
 import type { ScriptProblem } from "splitbrain";
 import { type Connection, Handled } from "../engine/connection.js";
-import { labs } from "../engine/labs.js";
+import { labs } from "../engine/mit.js";
 import { errorText, sentence } from "../model/format.js";
 import { openStory } from "./contents.js";
 import { listedAs } from "./linked.js";

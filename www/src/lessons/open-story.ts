@@ -3,7 +3,7 @@
 
 import type { Goal, Judged, Question, Story } from "splitbrain/extras";
 import type { Connection } from "../engine/connection.js";
-import { labs } from "../engine/labs.js";
+import { labs } from "../engine/mit.js";
 import type { Listed } from "../engine/stories.js";
 import type { View } from "../engine/view.js";
 import {

@@ -5,7 +5,7 @@ import { css, html, LitElement, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { LabTest, TestNote, TestRecord } from "splitbrain/extras";
 import { send } from "../dom/dom.js";
-import { labs } from "../engine/labs.js";
+import { labs } from "../engine/mit.js";
 import { cut } from "../model/format.js";
 import { ourTests } from "../model/record.js";
 import { controls } from "../style/controls.js";

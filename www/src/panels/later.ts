@@ -4,7 +4,7 @@ import "./checks.js";
 import "./history.js";
 import "./inspector.js";
 import "./key-value.js";
-import "./labs.js";
+import "./mit.js";
 import "./logs.js";
 import "./mapreduce.js";
 import "./rules.js";

@@ -5,7 +5,7 @@ import { customElement, state } from "lit/decorators.js";
 import type { Forms } from "splitbrain/extras";
 import { download, fileOf, textOf } from "../dom/dom.js";
 import { loadEditor } from "../editor/load.js";
-import { labs } from "../engine/labs.js";
+import { labs } from "../engine/mit.js";
 import { draft } from "../lessons/draft.js";
 import { decodeText } from "../model/decode.js";
 import { encode, LARGEST_SCRIPT, STORY } from "../model/share.js";

@@ -1,7 +1,7 @@
 // The question which year's labs the visitor has. The answer is remembered.
 
 import { html } from "lit";
-import { labs } from "../engine/labs.js";
+import { labs } from "../engine/mit.js";
 import { storeYears, YEARS, type Years } from "../model/years.js";
 
 /** Buttons for the years. Until one is chosen, the labs of today are shown. */

@@ -4,11 +4,11 @@ import type { ProxyMarked } from "comlink";
 import type { Ahead, Config, Frame, Mark, Micros, NodeId, ToldStep } from "splitbrain";
 import { freshSeed, Playground, setInterpreter } from "splitbrain";
 import type { Inside, Printed } from "splitbrain/extras";
-import { isTrap, TRAP } from "../engine/trap.js";
+import { isTrap, TRAP } from "./contract.js";
 import type { View } from "../engine/view.js";
 import { errorText } from "../model/format.js";
 import { loadEngine, loadInterpreter, loadLabs } from "./modules.js";
-import { offer } from "./seat.js";
+import { offer } from "./guest.js";
 
 export interface Text {
   name: string;

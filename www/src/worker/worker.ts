@@ -3,9 +3,9 @@
 
 import { expose } from "comlink";
 import { Host } from "./host.js";
-import { laboratory } from "./laboratory.js";
+import { laboratory } from "./extras.js";
 import { locate } from "./modules.js";
-import { seat } from "./seat.js";
+import { seat } from "./guest.js";
 import { shrinker } from "./shrinker.js";
 
 const host = Object.assign(new Host(), laboratory, shrinker, { locate, seat });

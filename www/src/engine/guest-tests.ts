@@ -2,7 +2,7 @@
 
 import { errorText } from "../model/format.js";
 import { refusalIn } from "../model/unsuitable.js";
-import { Crew } from "./crew.js";
+import { Crew } from "./search.js";
 import { type Engine, EngineLost, GivenUp } from "./watchdog.js";
 
 /** One run: a test of ours by its name, a test of the program's own, or a run under faults. */

@@ -12,12 +12,12 @@ import type {
   Terms,
 } from "splitbrain/extras";
 import type { Model } from "splitbrain/script";
-import type { Abilities } from "../engine/own.js";
+import type { Abilities } from "../engine/guest.js";
 import type { Place } from "../model/narration.js";
-import type { DiagramAsk } from "./diagram-host.js";
+import type { DiagramAsk } from "../engine/diagram.js";
 import type { Text } from "./host.js";
 import { loadInterpreter, loadLabs } from "./modules.js";
-import { offer, program } from "./seat.js";
+import { offer, program } from "./guest.js";
 
 /** The history that was opened last. */
 let open: History | undefined;
@@ -154,8 +154,8 @@ export const laboratory = {
     return replace(History.ofRun(script, texts, programs, progress));
   },
   judgeHistory: async (steps: number, progress: HistoryProgress) => opened().judge(steps, progress),
-  diagram: async (ask: DiagramAsk) => (await import("./diagram-host.js")).look(ask),
-  tellEvent: async (step: number, to: number | null) => (await import("./diagram-host.js")).tell(step, to),
+  diagram: async (ask: DiagramAsk) => (await import("../engine/diagram.js")).look(ask),
+  tellEvent: async (step: number, to: number | null) => (await import("../engine/diagram.js")).tell(step, to),
   writeHistory: async (form: "edn" | "lines" | "porcupine", steps: number, progress: HistoryProgress) =>
     opened().write(form, steps, progress),
 };

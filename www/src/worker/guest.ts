@@ -1,7 +1,7 @@
 // The visitor's own Raft inside a worker. The file is read when it is first needed there, and what runs it is fetched then.
 
 import type { GuestProgram } from "splitbrain/extras";
-import type { OwnRaft } from "../engine/own.js";
+import type { OwnRaft } from "../engine/guest.js";
 import type { Program } from "../go-runtime/program.js";
 
 let given: { readonly raft: OwnRaft; reading: Promise<Program> | null } | null = null;

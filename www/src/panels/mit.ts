@@ -4,12 +4,12 @@ import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import type { Figures, LabOutcome, LabTest } from "splitbrain/extras";
 import { isChecked, showStage } from "../dom/dom.js";
-import { labs } from "../engine/labs.js";
+import { labs } from "../engine/mit.js";
 import { bytes, count, inWords, list, sentence } from "../model/format.js";
 import { labsOf, yearsWith } from "../model/years.js";
 import { controls } from "../style/controls.js";
 import { askYear } from "./year.js";
-import "./own-raft.js";
+import "./guest.js";
 import { Panel } from "./panel.js";
 
 /** What the labs are about, by the engine's names. */

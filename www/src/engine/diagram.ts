@@ -9,8 +9,8 @@ import type {
   DiagramTold,
   DiagramWords,
 } from "splitbrain/extras";
-import { loadInterpreter, loadLabs } from "./modules.js";
-import { offer } from "./seat.js";
+import { loadInterpreter, loadLabs } from "../worker/modules.js";
+import { offer } from "../worker/guest.js";
 
 export interface DiagramAsk {
   /** The run, if it is another one than before, or was changed. */

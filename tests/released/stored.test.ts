@@ -6,7 +6,7 @@ import { gunzipSync } from "node:zlib";
 import init, { Playground } from "splitbrain";
 import initLabs, * as labs from "splitbrain/labs";
 import { expect } from "vitest";
-import { ownRaft } from "../../www/src/engine/guest.js";
+import { guestFile } from "../../www/src/engine/guest.js";
 import { Program } from "../../www/src/go-runtime/program.js";
 import { errorText } from "../../www/src/model/format.js";
 import { decode, PREFIX, STORY } from "../../www/src/model/share.js";
@@ -86,7 +86,7 @@ stillOpens("each failure of a user's Raft fails again in the same step", async (
     const script = text(`failures/${file}`);
     const { config, saved, fingerprint } = JSON.parse(script);
     const bytes = new Uint8Array(gunzipSync(readFileSync(path(`failures/${config.program.name}.gz`))));
-    labs.setGuestProgram((await ownRaft(config.program.name, bytes)).hash, Program.read(bytes));
+    labs.setGuestProgram((await guestFile(config.program.name, bytes)).hash, Program.read(bytes));
     const run = labs.Playground.fromScript(script, [], false);
     while (!run.seek(saved.at, saved.step, 1000).done);
     expect([run.fingerprint(), run.checks().every(({ holds }) => holds)], file).toEqual([fingerprint, false]);

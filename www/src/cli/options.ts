@@ -2,8 +2,8 @@
 
 import { availableParallelism } from "node:os";
 import { errorText } from "../model/format.js";
+import { inYears } from "../model/years.js";
 import { flag, Misuse, oneFile, parsed, text } from "./command.js";
-import { LABS, labOf } from "./years.js";
 
 export interface Seeds {
   readonly from: number;
@@ -28,6 +28,12 @@ export interface Options {
   readonly out: string;
   readonly json: boolean;
 }
+
+/** The year in which MIT renamed its labs on Raft. The engine has the earlier names. */
+const RENAMED = 2024;
+
+/** The engine's names of the labs on Raft. */
+export const LABS: readonly string[] = ["2A", "2B", "2C", "2D"];
 
 /** The values of options that are not given. */
 export const DEFAULT = { suite: LABS.join(","), year: "2026", seeds: "10", timeout: "300", out: "splitbrain-failures" };
@@ -84,4 +90,17 @@ function pattern(given: string): RegExp {
   } catch (error) {
     throw new Misuse(`--run is no regular expression: ${errorText(error)}.`);
   }
+}
+
+/** A name of the engine's as it is in this year. */
+export const named = (name: string, year: number): string =>
+  inYears(name, year < RENAMED ? "until-2023" : "since-2025");
+
+/** The engine's name of a lab. The old names are understood in every year, since they cannot mean anything else. */
+function labOf(name: string, year: number): string {
+  const wanted = name.trim().toUpperCase();
+  const lab = LABS.find((lab) => wanted === lab || wanted === named(lab, year));
+  if (lab !== undefined) return lab;
+  const known = LABS.map((lab) => named(lab, year)).join(", ");
+  throw new Misuse(`The course of ${year} has no lab “${name}” on Raft. Choose from ${known}.`);
 }

@@ -3,7 +3,7 @@
 import { basename } from "node:path";
 import { Worker } from "node:worker_threads";
 import init, { tests as courseOf, type LabTest } from "splitbrain/extras";
-import { ownRaft } from "../engine/guest.js";
+import { guestFile } from "../engine/guest.js";
 import { probe } from "../go-runtime/probe.js";
 import { Program } from "../go-runtime/program.js";
 import { testsIn } from "../go-runtime/suite.js";
@@ -25,7 +25,7 @@ const FAILED = 1;
 export async function run(words: readonly string[]): Promise<Outcome> {
   const options = optionsOf(words);
   const { file, seeds, json, out, jobs, timeout } = options;
-  const raft = await ownRaft(basename(file), bytesOf(file));
+  const raft = await guestFile(basename(file), bytesOf(file));
   const tests = await chosen(raft.bytes, options);
   const tallies = new Map(tests.map((test) => [test, new Tally(test)]));
   const total = tests.length * (seeds.to - seeds.from + 1);

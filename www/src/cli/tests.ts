@@ -1,8 +1,7 @@
 // The tests to run: the course's as the engine has them, a run under faults, or those in the student's program.
 
 import type { LabTest } from "splitbrain/extras";
-import type { Options, Seeds } from "./options.js";
-import { LABS, named } from "./years.js";
+import { LABS, named, type Options, type Seeds } from "./options.js";
 
 export interface Test {
   readonly kind: "course" | "faults" | "own";

@@ -2,13 +2,13 @@
 
 import { parentPort, workerData } from "node:worker_threads";
 import init, { setGuestProgram } from "splitbrain/extras";
-import type { OwnRaft } from "../engine/guest.js";
 import { Program } from "../go-runtime/program.js";
 import { errorText } from "../model/format.js";
+import type { GuestFile } from "../worker/contract.js";
 import { perform } from "./perform.js";
 import type { Run } from "./tests.js";
 
-const { name, hash, bytes }: OwnRaft = workerData;
+const { name, hash, bytes }: GuestFile = workerData;
 
 // If the engine fails, it says where on the console, and then traps without a reason.
 let said: string | null = null;

@@ -9,7 +9,7 @@ import type { Difference } from "splitbrain/extras";
 import { textOf } from "../dom/dom.js";
 import { Resized } from "../dom/resized.js";
 import type { Connection } from "../engine/connection.js";
-import { labs } from "../engine/mit.js";
+import { firstDifference } from "../engine/extras.js";
 import { type Listed, listing } from "../engine/stories.js";
 import { headline, nodeOf, type View } from "../engine/view.js";
 import { commonStep, differing, otherOf } from "../model/beside.js";
@@ -195,7 +195,7 @@ export class Beside extends LitElement {
     const isLatest = () => compared === this.#compared && config === this.#config;
     try {
       const [here, there] = [await this.connection.script(this.#current), await this.connection.script(branch)];
-      const difference = await labs.difference(here, there, this.connection.programs === "run");
+      const difference = await firstDifference(here, there, this.connection.programs === "run");
       if (isLatest()) this.difference = difference;
     } catch (error) {
       if (isLatest()) this.problem = sentence(errorText(error));

@@ -1,6 +1,6 @@
 // A story beside the run: two-phase commit beside Raft, for example. Both go on by one clock, and each begins at a moment of its own.
 
-import { labs } from "../engine/mit.js";
+import { extras } from "../engine/extras.js";
 import type { Listed } from "../engine/stories.js";
 import type { View } from "../engine/view.js";
 import { isReached, type Place, type Scene, scenes } from "../model/narration.js";
@@ -23,7 +23,7 @@ export interface Tale {
 
 /** Opens a story in the second engine. It begins where something has first gone wrong in it, since that is what is compared. */
 export async function openTale(companion: Companion, listed: Listed, now: number): Promise<Tale> {
-  const story = await labs.story(listed.text);
+  const story = await extras.story(listed.text);
   await companion.openScript(story.script);
   const all = scenes(story);
   const fault = companion.view?.marks.find(({ kind }) => kind === "fault");

@@ -2,11 +2,10 @@
 
 import type { DiagramCounts, DiagramOutage, DiagramTold } from "splitbrain/extras";
 import type { Connection } from "../engine/connection.js";
-import { textsOf } from "../engine/texts.js";
+import { DiagramWorker } from "../engine/diagram.js";
 import type { View } from "../engine/view.js";
-import { Engine, GivenUp } from "../engine/watchdog.js";
+import { GivenUp } from "../engine/watchdog.js";
 import { errorText, sentence } from "../model/format.js";
-import { collectionsIn } from "../model/saved.js";
 import { Events } from "./events.js";
 
 /** A stretch of time in microseconds. */
@@ -20,7 +19,6 @@ const MARGIN = 60_000;
 /** The engine rests for this many times as long as its last answer took, but not longer than `LONGEST_REST` milliseconds. */
 const REST = 3;
 const LONGEST_REST = 500;
-const PATIENCE_MS = 60_000;
 
 export class Source {
   /** The events around the stretch in view; null if there are too many, or none yet. */
@@ -32,7 +30,7 @@ export class Source {
   problem: string | null = null;
 
   readonly #changed: () => void;
-  readonly #engine = new Engine();
+  readonly #engine = new DiagramWorker();
   #run: string | null = null;
   /** A run with which there was a problem is not tried again. */
   #failed: string | null = null;
@@ -52,7 +50,7 @@ export class Source {
 
   /** An event in words. */
   tell(step: number, to: number | null): Promise<DiagramTold | null> {
-    return this.#engine.call((host) => host.tellEvent(step, to), PATIENCE_MS);
+    return this.#engine.tell(step, to);
   }
 
   end(): void {
@@ -93,13 +91,11 @@ export class Source {
     const isCovered = covered.from <= Math.max(0, from) && (covered.to >= to || covered.to >= end.at);
     if (!script || script === this.#failed || (!isNew && isCovered && step === end.step)) return false;
     const programs = connection.programs === "run";
-    const texts = isNew ? (await textsOf(collectionsIn(script))).map(({ text }) => text) : [];
     const margin = Math.max(MARGIN, to - from);
     const wide = { from: Math.max(0, Math.floor(from - margin)), to: Math.ceil(to + margin) };
-    this.#engine.interprets ||= programs;
-    for (let run = isNew ? { script, texts, programs } : null; ; run = null) {
+    for (let run = isNew ? { script, programs } : null; ; run = null) {
       const ask = { run, to: end, from: wide.from, until: wide.to };
-      const answer = await this.#engine.call((host) => host.diagram(ask), PATIENCE_MS);
+      const answer = await this.#engine.look(ask);
       this.#run = script;
       this.problem = null;
       this.outages = answer.outages;

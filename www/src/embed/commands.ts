@@ -2,7 +2,7 @@
 
 import type { Action } from "splitbrain";
 import type { Connection } from "../engine/connection.js";
-import { labs } from "../engine/mit.js";
+import { extras } from "../engine/extras.js";
 import { linkOf, openLink } from "../shell/address.js";
 
 /** Does what a command says. Throws an error that says what would be right. */
@@ -38,9 +38,9 @@ const TIME = ["beat", "play", "pause", "step", "back", "open"];
 
 async function actsOf(connection: Connection, text: string, word: string): Promise<Action[]> {
   try {
-    return await labs.acts(await connection.script(), text);
+    return await extras.acts(await connection.script(), text);
   } catch (error) {
-    const deeds = (await labs.language()).find(({ title }) => title === "Deeds")?.entries ?? [];
+    const deeds = (await extras.language()).find(({ title }) => title === "Deeds")?.entries ?? [];
     const words = new Set(deeds.map(({ example }) => example.split(" ", 1)[0] ?? ""));
     if (words.has(word)) throw error;
     // The language's own answer lists what only a story can say, and none of the words of time.

@@ -16,11 +16,11 @@ import type { Inside, Printed } from "splitbrain/extras";
 import type { OpenStory } from "../lessons/open-story.js";
 import { errorText, sentence, span } from "../model/format.js";
 import type { Place } from "../model/narration.js";
-import { collectionsIn, failureIn, type Program, programsIn, savedMoment } from "../model/saved.js";
-import type { Answer } from "../worker/host.js";
+import { failureIn, type Program, programsIn, savedMoment } from "../model/saved.js";
+import type { Answer } from "../worker/contract.js";
 import type { Left } from "./kept.js";
 import { LONG_CALL_MS, Player, type Run } from "./player.js";
-import { textsOf } from "./texts.js";
+import { textsIn } from "./texts.js";
 import type { Consent } from "./turns.js";
 import type { View } from "./view.js";
 import { Engine, EngineLost, GivenUp } from "./watchdog.js";
@@ -156,10 +156,14 @@ export class Connection extends Player {
     });
   }
 
-  /** Opens a run that a search, a test or a judge has found. The visitor's own run waits meanwhile. */
+  /** Opens a run that a search, a test or a judge has found. The visitor's own run waits meanwhile. A notice shows any error. */
   async openFound(json: string): Promise<void> {
-    await this.openScript(json);
-    this.#isMine = false;
+    try {
+      await this.openScript(json);
+      this.#isMine = false;
+    } catch (error) {
+      this.tellError(error);
+    }
   }
 
   /** Opens the run of a story at one of its moments. What comes later has not been run, so nothing on the page can give it away. */
@@ -199,7 +203,7 @@ export class Connection extends Player {
   }
 
   async #load(json: string, consent: Consent): Promise<Answer> {
-    const texts = await textsOf(collectionsIn(json));
+    const texts = await textsIn(json);
     const programs = consent === "run";
     this.engine.interprets ||= programs;
     return this.engine.call((host) => host.openScript(json, texts, programs, this.ask(true, null)), LONG_CALL_MS);
@@ -341,7 +345,7 @@ export class Connection extends Player {
   branchAs(json: string, label: string): Promise<void> {
     return this.exclusive("starting a branch", async () => {
       this.pause();
-      const texts = await textsOf(collectionsIn(json));
+      const texts = await textsIn(json);
       await this.#change((run) => run.branchAs(json, texts, label), LONG_CALL_MS);
       const saved = savedMoment(json);
       if (saved !== null) await this.seekNow(saved.at, saved.step, "Replaying the branch");

@@ -1,56 +1,46 @@
-// The worker's side of the space-time diagram. It is loaded when the diagram is first shown.
+// The events of the space-time diagram, from a worker that goes through the run again.
 
-import { transfer } from "comlink";
-import type {
-  Diagram,
-  DiagramCounts,
-  DiagramEvents,
-  DiagramOutage,
-  DiagramTold,
-  DiagramWords,
-} from "splitbrain/extras";
-import { loadInterpreter, loadLabs } from "../worker/modules.js";
-import { offer } from "../worker/guest.js";
+import type { Diagram, DiagramTold } from "splitbrain/extras";
+import type { Place } from "../model/narration.js";
+import type { Remote } from "../worker/contract.js";
+import { ExtrasWorker, prepare, type SavedRun } from "./extras.js";
 
-export interface DiagramAsk {
-  /** The run, if it is another one than before, or was changed. */
-  run: { script: string; texts: string[]; programs: boolean } | null;
-  /** The moment up to which the diagram goes. */
-  to: { at: number; step: number };
-  /** The stretch of time that is wanted. */
-  from: number;
-  until: number;
-}
+export class DiagramWorker {
+  readonly #worker = new ExtrasWorker();
+  #diagram: Remote<Diagram> | null = null;
 
-export interface DiagramAnswer {
-  /** The time that the diagram has reached. */
-  reached: number;
-  /** What happened in the stretch; null while the diagram has not reached its moment. */
-  seen: DiagramEvents | DiagramCounts | null;
-  outages: DiagramOutage[];
-  words: DiagramWords;
-}
-
-let diagram: Diagram | undefined;
-
-export async function look({ run, to, from, until }: DiagramAsk): Promise<DiagramAnswer> {
-  const labs = await loadLabs();
-  if (run) {
-    await offer(labs);
-    if (run.programs) labs.setInterpreter(await loadInterpreter());
-    if (diagram) diagram.follow(run.script, run.texts, run.programs);
-    else diagram = labs.Diagram.open(run.script, run.texts, run.programs);
+  /**
+   * Takes the diagram some way towards the moment `to`. `seen` in the answer is null until it is there, and then has what happened between
+   * the times `from` and `until`. `run` is null if it has not changed since the last call.
+   */
+  async look({ run, to, from, until }: { run: SavedRun | null; to: Place; from: number; until: number }) {
+    const { extras } = this.#worker;
+    if (run) {
+      await extras.loadGuest();
+      const texts = await prepare(extras, run);
+      await this.#diagram?.follow(run.script, texts, run.programs);
+      this.#diagram ??= await extras.Diagram.open(run.script, texts, run.programs);
+    }
+    const diagram = this.#diagram;
+    if (!diagram) throw new Error("No run is open.");
+    const events = (await diagram.goOn(to.at, to.step)) ? diagram.between(from, until) : null;
+    const [seen, reached, outages, words] = await Promise.all([
+      events,
+      diagram.until(),
+      diagram.outages(),
+      extras.Diagram.words(),
+    ]);
+    return { seen, reached, outages, words };
   }
-  if (!diagram) throw new Error("No run is open.");
-  const seen = diagram.goOn(to.at, to.step) ? diagram.between(from, until) : null;
-  const answer = { reached: diagram.until(), seen, outages: diagram.outages(), words: labs.Diagram.words() };
-  const columns = Object.values(seen ?? {}).filter(ArrayBuffer.isView);
-  return transfer(
-    answer,
-    columns.map((column) => column.buffer),
-  );
-}
 
-/** A step in words, or a message that was sent in it to a node and did not arrive. */
-export const tell = (step: number, to: number | null): DiagramTold | null =>
-  diagram?.tell(step, to ?? undefined) ?? null;
+  /** Puts a step into words, or a message that was sent in it to the node `to` and did not arrive. */
+  async tell(step: number, to: number | null): Promise<DiagramTold | null> {
+    return this.#diagram?.tell(step, to) ?? null;
+  }
+
+  /** Ends the worker. The next call of `look` must bring the run. */
+  discard(): void {
+    this.#worker.engine.discard();
+    this.#diagram = null;
+  }
+}

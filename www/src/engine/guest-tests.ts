@@ -1,11 +1,17 @@
-// Judges the visitor's own Raft: the course's tests, and runs under faults, on many seeds, in as many workers as there are cores.
+// Tests the guest, a user's own Raft, on many seeds: with MIT's tests, with its own tests, and under faults. The guest is also stored
+// here, so that a reload of the page does not ask for its file again.
 
-import { errorText } from "../model/format.js";
+import { del, get, set } from "idb-keyval";
+import { count } from "../model/format.js";
 import { refusalIn } from "../model/unsuitable.js";
-import { Crew } from "./search.js";
-import { type Engine, EngineLost, GivenUp } from "./watchdog.js";
+import { inYears } from "../model/years.js";
+import type { Extras } from "../worker/contract.js";
+import { guest } from "./guest.js";
+import { mit } from "./mit.js";
+import { Search } from "./search.js";
+import { EngineLost, GivenUp, Trapped } from "./watchdog.js";
 
-/** One run: a test of ours by its name, a test of the program's own, or a run under faults. */
+/** One run: one of MIT's tests by its name, a test of the program's own, or a run under faults. */
 export interface Task {
   readonly kind: "test" | "own" | "trial";
   readonly name: string;
@@ -28,67 +34,46 @@ export interface Tally {
   readonly findings: readonly Finding[];
 }
 
-/** The time-out of one run in milliseconds. The slowest tests take half a minute. */
-const PATIENCE_MS = 240_000;
 /** How long a run under faults is, in virtual seconds. */
 const TRIAL_SECONDS = 20;
-/** Each worker has a cluster of its own, which takes about 200 MB. */
-const MOST_WORKERS = 6;
 
-class Judge {
+class GuestTests extends Search {
   /** The results by the name of the test, in the order in which the tests began. */
   readonly tallies = new Map<string, Tally>();
-  /** The progress, and the test that began last. */
-  running: { readonly done: number; readonly of: number; readonly name: string } | null = null;
-  problem: string | null = null;
-  changed: () => void = () => {};
-  /** Called for the first failure since `run`. */
-  found: (finding: Finding) => void = () => {};
 
-  readonly #crew = new Crew();
+  /** Each worker has a cluster of its own, which takes about 200 MB. */
+  protected override readonly mostWorkers = 6;
+  /** The slowest tests take half a minute. */
+  protected override readonly patience = 240_000;
 
-  /** Runs these tasks on the program with this file name. A second call replaces the first. */
-  async run(program: string, tasks: readonly Task[]): Promise<void> {
-    this.cancel();
-    this.tallies.clear();
-    this.problem = null;
-    const waiting = [...tasks];
-    let done = 0;
-    let isFirst = true;
-    this.running = { done, of: tasks.length, name: tasks[0]?.name ?? "" };
-    this.changed();
-    const work = async (engine: Engine, isOver: () => boolean) => {
-      for (let task = waiting.shift(); task !== undefined && !isOver(); task = waiting.shift()) {
-        this.running = { done, of: tasks.length, name: task.name };
-        this.changed();
-        const finding = await judged(engine, program, task);
-        if (isOver()) return;
-        const refusal = refusalIn(finding?.why ?? "");
-        if (refusal) throw new Error(refusal);
-        this.#count(task, finding);
-        this.running = { done: ++done, of: tasks.length, name: task.name };
-        if (finding && isFirst) {
-          isFirst = false;
-          this.found(finding);
-        }
-        this.changed();
-      }
-      engine.end();
-    };
-    const most = Math.min(tasks.length, MOST_WORKERS);
-    const all = this.#crew.work(most, (engines, isOver) => Promise.all(engines.map((engine) => work(engine, isOver))));
-    const isLast = await all.catch((error: unknown) => {
-      this.problem = errorText(error);
-      return true;
-    });
-    if (isLast) this.cancel();
+  /** All failures so far. */
+  get findings(): Finding[] {
+    return [...this.tallies.values()].flatMap((tally) => tally.findings);
   }
 
-  /** Stops. Results so far are kept. */
-  cancel(): void {
-    this.#crew.stop();
-    this.running = null;
-    this.changed();
+  /** Runs these tasks on the guest that is open. `foundFirst` is called for the first failure. */
+  async run(tasks: readonly Task[], foundFirst: (finding: Finding) => void): Promise<void> {
+    this.tallies.clear();
+    const program = guest.raft?.name ?? "";
+    const waiting = tasks.values();
+    let done = 0;
+    const report = ({ kind, name }: Task) => {
+      const now = kind === "trial" ? "" : `, now ${inYears(name, mit.years ?? "since-2025")}`;
+      this.report({ words: `${done} of ${count(tasks.length, "run")}${now}`, done, of: tasks.length });
+    };
+    const takeTasks = async (extras: Extras) => {
+      for (const task of waiting) {
+        report(task);
+        const finding = await runTask(extras, program, task);
+        const refusal = refusalIn(finding?.why ?? "");
+        if (refusal) throw new Error(refusal);
+        if (finding && this.findings.length === 0) foundFirst(finding);
+        this.#count(task, finding);
+        done++;
+        report(task);
+      }
+    };
+    await this.work((crew) => Promise.all(crew.map(takeTasks)));
   }
 
   /** Forgets all results, for another program. */
@@ -105,27 +90,28 @@ class Judge {
 }
 
 /** Makes one run. Returns what went wrong, if anything did. */
-async function judged(engine: Engine, program: string, task: Task): Promise<Finding | null> {
+async function runTask(extras: Extras, program: string, task: Task): Promise<Finding | null> {
   const { kind, name, seed } = task;
   try {
+    if (kind !== "own") await extras.loadGuest();
     switch (kind) {
       case "test": {
-        const { report, script } = await engine.call((host) => host.runTest(name, seed, [], [], program), PATIENCE_MS);
+        const { report, script } = await extras.run(name, seed, [], [], program);
         // An unlucky test says nothing about the program.
         return report.verdict.kind === "failed" ? { task, why: report.verdict.failure.why, script } : null;
       }
       case "trial": {
-        const { broken, script } = await engine.call((host) => host.trial(seed, program, TRIAL_SECONDS), PATIENCE_MS);
+        const { broken, script } = await extras.trial(seed, program, TRIAL_SECONDS);
         return broken ? { task, why: broken.why, rule: broken.rule, script } : null;
       }
       case "own": {
-        const result = await engine.call((host) => host.runOwnTest(name, seed), PATIENCE_MS);
+        const result = await extras.runGuestTest(name, seed);
         return result?.outcome === "failed" ? { task, why: lastLine(result.output), output: result.output } : null;
       }
     }
   } catch (error) {
-    if (!(error instanceof EngineLost) || error instanceof GivenUp) throw error;
-    engine.discard();
+    // A run that does not answer counts against the guest. A trap of our engine does not.
+    if (!(error instanceof EngineLost) || error instanceof GivenUp || error instanceof Trapped) throw error;
     return { task, why: `The run was stopped: ${error.message}.` };
   }
 }
@@ -136,5 +122,17 @@ function lastLine(output: string): string {
   return lines.at(-1)?.trim() ?? "It failed without a word.";
 }
 
-/** The only instance. It goes on while another panel is shown. */
-export const judge = new Judge();
+export const guestTests = new GuestTests();
+
+const STORAGE_KEY = "splitbrain.raft";
+
+/** Keeps the program that is open, or forgets the last one if none is. Without storage it lasts until the page is closed. */
+export async function storeGuest(): Promise<void> {
+  await (guest.raft ? set(STORAGE_KEY, { ...guest }) : del(STORAGE_KEY)).catch(() => {});
+}
+
+/** Opens the program that was kept, unless one is open. */
+export async function restoreGuest(): Promise<void> {
+  const last = await get<typeof guest>(STORAGE_KEY).catch(() => undefined);
+  if (last && !guest.raft) Object.assign(guest, last);
+}

@@ -1,39 +1,99 @@
-// Workers that share one long piece of work: one for each core.
+// Long work in workers of its own, with progress, cancelling and errors. It goes on while another panel is shown.
 
-import { Engine } from "./watchdog.js";
+import type { ReactiveControllerHost } from "lit";
+import { errorText, sentence } from "../model/format.js";
+import type { Extras } from "../worker/contract.js";
+import { ExtrasWorker } from "./extras.js";
+import { EngineLost } from "./watchdog.js";
 
-export class Crew {
-  #engines: readonly Engine[] = [];
-  #turn = 0;
+/** How long a worker should search between two reports, in milliseconds. */
+export const SLICE_MS = 200;
 
-  /**
-   * Starts up to `most` workers for this work and ends them when it is done. Resolves to false if another work or `stop` ended it before.
-   * Rejects with the error of a worker.
-   */
-  async work(
-    most: number,
-    task: (engines: readonly Engine[], isOver: () => boolean) => Promise<unknown>,
-  ): Promise<boolean> {
-    this.stop();
-    const turn = this.#turn;
-    const isOver = () => turn !== this.#turn;
-    const count = Math.max(1, Math.min(most, navigator.hardwareConcurrency || 2));
-    const engines = Array.from({ length: count }, () => new Engine());
-    this.#engines = engines;
-    try {
-      await task(engines, isOver);
-    } catch (error) {
-      if (!isOver()) throw error;
-    } finally {
-      for (const engine of engines) engine.end();
-    }
-    return !isOver();
+/** The extras in each worker of a search. */
+export type Crew = readonly [Extras, ...Extras[]];
+
+/** How far a search has come: in words, and in numbers if its end is known. */
+export interface Progress {
+  readonly words: string;
+  readonly done?: number;
+  readonly of?: number;
+}
+
+/** A subclass has the results as fields, and a method that fills them inside `work`. */
+export abstract class Search {
+  /** The progress; null unless the search is running. */
+  progress: Progress | null = null;
+  /** The error that ended the last work, as a sentence for the user. */
+  problem: string | null = null;
+
+  /** The largest number of workers. There are never more than cores. */
+  protected readonly mostWorkers: number = 1;
+  /** The time-out of a call in milliseconds. It is long, because guests are much slower than our own Raft. */
+  protected readonly patience: number = 120_000;
+  /** Whether the workers and their objects stay for the next work. Otherwise they end, which frees all their memory. */
+  protected readonly keepsWorkers: boolean = false;
+
+  #workers: readonly ExtrasWorker[] | null = null;
+  readonly #elements = new Set<ReactiveControllerHost>();
+
+  get isRunning(): boolean {
+    return this.progress !== null;
   }
 
-  /** Ends the work. */
-  stop(): void {
-    this.#turn++;
-    for (const engine of this.#engines) engine.end();
-    this.#engines = [];
+  /** Redraws an element after each change of the search, while the element is in the page. */
+  redraws(element: ReactiveControllerHost): void {
+    element.addController({
+      hostConnected: () => this.#elements.add(element),
+      hostDisconnected: () => this.#elements.delete(element),
+    });
+  }
+
+  /** Stops at once. The results so far are kept. */
+  cancel(): void {
+    this.#endWorkers();
+    this.report(null);
+  }
+
+  /**
+   * Runs a task in place of any that is running. Never rejects: an error becomes `problem`, and the result is then undefined.
+   * A task need not ask whether it was cancelled or replaced. Its workers have ended then, so every call of theirs throws.
+   */
+  protected async work<T>(task: (crew: Crew) => Promise<T>): Promise<T | undefined> {
+    if (this.isRunning) this.#endWorkers();
+    const length = Math.min(this.mostWorkers, navigator.hardwareConcurrency || 2);
+    const workers = this.#workers ?? Array.from({ length }, () => new ExtrasWorker(this.patience));
+    this.#workers = workers;
+    this.problem = null;
+    this.report({ words: "Starting…" });
+    let isLost = false;
+    try {
+      return await task(workers.map(({ extras }) => extras) as [Extras, ...Extras[]]);
+    } catch (error) {
+      isLost = error instanceof EngineLost;
+      if (workers === this.#workers) this.problem = this.explain(error);
+      return undefined;
+    } finally {
+      if (workers === this.#workers) {
+        if (isLost || !this.keepsWorkers) this.#endWorkers();
+        this.report(null);
+      }
+    }
+  }
+
+  /** Sets the progress, and redraws the elements that show the search. */
+  protected report(progress: Progress | null): void {
+    this.progress = progress;
+    for (const element of this.#elements) element.requestUpdate();
+  }
+
+  /** Puts an error into a sentence for the user. */
+  protected explain(error: unknown): string {
+    const why = errorText(error);
+    return error instanceof EngineLost ? `The engine stopped: ${why}. Try again.` : sentence(why);
+  }
+
+  #endWorkers(): void {
+    for (const { engine } of this.#workers ?? []) engine.end();
+    this.#workers = null;
   }
 }

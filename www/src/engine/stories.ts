@@ -1,6 +1,7 @@
-// The list of stories and the course that is made of them. It is fetched when it is first needed.
+// The list of stories and the chapters of lessons that are made of them. It is fetched when it is first needed.
 
 import { address } from "virtual:files";
+import { once } from "../model/once.js";
 
 /** A story of the list. */
 export interface Listed {
@@ -19,7 +20,7 @@ export interface Listed {
   readonly text: string;
 }
 
-/** A chapter of the course. */
+/** A chapter of our lessons. */
 export interface Chapter {
   readonly title: string;
   readonly about: string;
@@ -33,19 +34,9 @@ export interface Listing {
   readonly stories: readonly Listed[];
 }
 
-let fetched: Promise<Listing> | undefined;
-
-/** Returns the course and all stories. If they cannot be fetched, the error's message is shown to the user, and the next call tries again. */
-export function listing(): Promise<Listing> {
-  fetched ??= load().catch((error: unknown) => {
-    fetched = undefined;
-    throw error;
-  });
-  return fetched;
-}
-
-async function load(): Promise<Listing> {
+/** Returns the chapters and all stories. If they cannot be fetched, the error's message is shown to the user, and the next call tries again. */
+export const listing = once(async () => {
   const response = await fetch((await address("stories")) ?? "").catch(() => null);
   if (!response?.ok) throw new Error("The stories could not be fetched. Check the connection and try again.");
   return (await response.json()) as Listing;
-}
+});

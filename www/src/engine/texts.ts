@@ -1,29 +1,26 @@
 // The texts for MapReduce jobs that come with the page. They are fetched when they are first needed.
 
 import { address } from "virtual:files";
-import type { Collection } from "../model/saved.js";
-import type { Text } from "../worker/host.js";
+import { once } from "../model/once.js";
+import { type Collection, collectionsIn } from "../model/saved.js";
+import type { Text } from "../worker/contract.js";
 
 /** The number of files if Moby Dick is wanted in few large ones. */
 const EIGHTHS = 8;
 
-const FILES = {
-  "moby-dick": "The chapters of Moby Dick",
-  addresses: "The addresses",
-} as const;
-
-const fetched = new Map<string, Promise<Text[]>>();
+const mobyDick = once(() => load("moby-dick", "The chapters of Moby Dick"));
+const addresses = once(() => load("addresses", "The addresses"));
 
 /** Returns the texts in order. If they cannot be fetched, the error's message is shown to the user, and the next call tries again. */
 export async function bundledTexts(collection: Collection): Promise<Text[]> {
-  if (collection === "addresses") return once("addresses");
-  const chapters = await once("moby-dick");
+  if (collection === "addresses") return addresses();
+  const chapters = await mobyDick();
   return collection === "chapters" ? chapters : joined(chapters);
 }
 
-/** Returns the texts of several collections. */
-export async function textsOf(collections: readonly Collection[]): Promise<Text[]> {
-  return (await Promise.all(collections.map(bundledTexts))).flat();
+/** Returns the texts that the jobs in a script name by their hashes. */
+export async function textsIn(script: string): Promise<Text[]> {
+  return (await Promise.all(collectionsIn(script).map(bundledTexts))).flat();
 }
 
 /** Joins the chapters to eight files with about the same number of chapters. */
@@ -38,22 +35,12 @@ function joined(chapters: readonly Text[]): Text[] {
   });
 }
 
-function once(file: keyof typeof FILES): Promise<Text[]> {
-  const text =
-    fetched.get(file) ??
-    load(file).catch((error: unknown) => {
-      fetched.delete(file);
-      throw error;
-    });
-  fetched.set(file, text);
-  return text;
-}
-
-async function load(file: keyof typeof FILES): Promise<Text[]> {
+/** Fetches a file of texts. `title` names them in an error. */
+async function load(file: "moby-dick" | "addresses", title: string): Promise<Text[]> {
   const from = await address(file);
   const response = from ? await fetch(from).catch(() => null) : undefined;
   if (response === null)
-    throw new Error(`${FILES[file]} could not be fetched. Check the connection, or paste a text of your own.`);
-  if (!response?.ok) throw new Error(`${FILES[file]} are missing from this site. Paste a text of your own.`);
+    throw new Error(`${title} could not be fetched. Check the connection, or paste a text of your own.`);
+  if (!response?.ok) throw new Error(`${title} are missing from this site. Paste a text of your own.`);
   return (await response.json()) as Text[];
 }

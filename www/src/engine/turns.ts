@@ -3,7 +3,7 @@
 import { errorText, sentence } from "../model/format.js";
 import { joinMarks, joinSteps, MOST } from "../model/join.js";
 import { WINDOW } from "../model/log-window.js";
-import type { Answer, Ask } from "../worker/host.js";
+import type { Answer, Ask } from "../worker/contract.js";
 import type { Busy, Notice, View } from "./view.js";
 import { Engine, EngineLost } from "./watchdog.js";
 
@@ -89,16 +89,9 @@ export abstract class Turns {
         this.setBusy(null);
         throw new Handled(error);
       });
-    this.#queue = turn.then(
-      () => {
-        this.waiting--;
-      },
-      () => {
-        this.waiting--;
-      },
-    );
-    // A notice has shown the error already, so callers need not catch it.
-    turn.catch(() => {});
+    // This also handles the error. A notice has shown it already, so callers need not catch it.
+    const leave = () => this.waiting--;
+    this.#queue = turn.then(leave, leave);
     return turn;
   }
 

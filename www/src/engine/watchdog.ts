@@ -2,12 +2,14 @@
 
 import { address } from "virtual:files";
 import { type Remote, wrap } from "comlink";
-import type { WorkerHost } from "../worker/worker.js";
-import { type OwnRaft, own } from "./guest.js";
-import { TRAP } from "../worker/contract.js";
+import { type GuestFile, TRAP, type WorkerHost } from "../worker/contract.js";
+import { guest } from "./guest.js";
 
 /** The engine trapped or did not answer in time. The message is shown to the user. */
 export class EngineLost extends Error {}
+
+/** The engine trapped, for example because it had no memory left. */
+export class Trapped extends EngineLost {}
 
 /** The user cancelled a call, and the engine was stopped for that. */
 export class GivenUp extends EngineLost {}
@@ -20,44 +22,48 @@ export class Engine {
   interprets = false;
   /** Comlink's proxy is kept, since Comlink closes the connection when the proxy is garbage-collected. */
   #started: Promise<{ readonly worker: Worker; readonly host: Remote<WorkerHost> }> | null = null;
-  #lose: (reason: EngineLost) => void = () => {};
-  /** Rejects when the worker is lost. */
-  #lost: Promise<never> = this.#promise();
+  /** Is aborted with an `EngineLost` when the worker is lost. */
+  #life = new AbortController();
   #calledAt: number | null = null;
-  /** The visitor's own Raft that the worker has. */
-  #seated: OwnRaft | null = null;
+  /** The guest that the worker has. */
+  #guest: GuestFile | null = null;
   /** Whether there will be no worker any more. */
   isOver = false;
 
   /** Makes one call. Rejects with `EngineLost` when the worker must be replaced, else with the engine's own error. */
   async call<T>(make: (host: Remote<WorkerHost>) => Promise<T>, patience: number = PATIENCE_MS): Promise<T> {
     if (this.isOver) throw new GivenUp("the cluster was removed");
+    const { signal } = this.#life;
+    signal.throwIfAborted();
     this.#started ??= this.#start().catch((error: unknown) => {
       this.#started = null;
       throw error;
     });
     const started = this.#started;
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    this.#calledAt = performance.now();
-    const timeout = new Promise<never>((_, reject) => {
-      if (patience === Number.POSITIVE_INFINITY) return;
-      const reason = `no answer for ${Math.round(patience / 1000)} seconds`;
-      timer = setTimeout(() => reject(new EngineLost(reason)), patience);
+    let lose: (reason: EngineLost) => void = () => {};
+    const lost = new Promise<never>((_, reject) => {
+      lose = reject;
     });
+    const aborted = () => lose(signal.reason);
+    signal.addEventListener("abort", aborted);
+    const timedOut = () => lose(new EngineLost(`no answer for ${Math.round(patience / 1000)} seconds`));
+    const timer = Number.isFinite(patience) ? setTimeout(timedOut, patience) : undefined;
+    this.#calledAt = performance.now();
     try {
       const answer = started.then(async ({ host }) => {
-        if (own.raft !== this.#seated) {
-          this.#seated = own.raft;
-          if (own.raft) await host.seat(own.raft);
+        if (guest.raft !== this.#guest) {
+          this.#guest = guest.raft;
+          if (guest.raft) await host.setGuest(guest.raft);
         }
         return make(host);
       });
-      return await Promise.race([answer, timeout, this.#lost]);
+      return await Promise.race([answer, lost]);
     } catch (error) {
-      if (error instanceof Error && error.name === TRAP) throw new EngineLost(error.message);
+      if (error instanceof Error && error.name === TRAP) throw new Trapped(error.message);
       throw error;
     } finally {
       clearTimeout(timer);
+      signal.removeEventListener("abort", aborted);
       this.#calledAt = null;
     }
   }
@@ -69,7 +75,7 @@ export class Engine {
 
   /** Rejects the current call and all later ones, until the worker is replaced. */
   giveUp(): void {
-    this.#lose(new GivenUp("it was cancelled"));
+    this.#life.abort(new GivenUp("it was cancelled"));
   }
 
   /** Ends the worker for good. */
@@ -83,30 +89,22 @@ export class Engine {
     this.giveUp();
     void this.#started?.then(({ worker }) => worker.terminate());
     this.#started = null;
-    this.#seated = null;
+    this.#guest = null;
     this.interprets = false;
-    this.#lost = this.#promise();
+    this.#life = new AbortController();
   }
 
   async #start() {
-    const lose = this.#lose;
+    const life = this.#life;
     const code = await address("worker");
     const worker = workerAt(code ?? "");
     worker.addEventListener("error", (event) =>
-      lose(new EngineLost(event.message || "the engine could not be loaded")),
+      life.abort(new EngineLost(event.message || "the engine could not be loaded")),
     );
     const host = wrap<WorkerHost>(worker);
     const [splitbrain, labs, script] = await Promise.all([address("splitbrain"), address("labs"), address("script")]);
     void host.locate({ splitbrain, labs, script });
     return { worker, host };
-  }
-
-  #promise(): Promise<never> {
-    const lost = new Promise<never>((_, reject) => {
-      this.#lose = reject;
-    });
-    lost.catch(() => {});
-    return lost;
   }
 }
 

@@ -1,7 +1,7 @@
 // The course as a table of contents: which story comes where, which one is next, and how one is opened.
 
 import type { Connection } from "../engine/connection.js";
-import { labs } from "../engine/mit.js";
+import { extras } from "../engine/extras.js";
 import { type Chapter, type Listed, type Listing, listing } from "../engine/stories.js";
 import { OpenStory } from "./open-story.js";
 import { isLaboratory, keep, type Progress, progress } from "./progress.js";
@@ -51,7 +51,7 @@ export async function openStory(
   listed: Listed,
   from: "beginning" | "task" = "beginning",
 ): Promise<void> {
-  const [story, list] = await Promise.all([labs.story(listed.text), listing()]);
+  const [story, list] = await Promise.all([extras.story(listed.text), listing()]);
   const all = lessons(list);
   const at = isLaboratory() ? all.findIndex((lesson) => lesson.story.name === listed.name) : -1;
   const open = new OpenStory(connection, story, {

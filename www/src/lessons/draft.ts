@@ -2,7 +2,7 @@
 
 import type { ScriptProblem } from "splitbrain";
 import { type Connection, Handled } from "../engine/connection.js";
-import { labs } from "../engine/mit.js";
+import { extras } from "../engine/extras.js";
 import { errorText, sentence } from "../model/format.js";
 import { openStory } from "./contents.js";
 import { listedAs } from "./linked.js";
@@ -49,7 +49,7 @@ class Draft {
   async write(connection: Connection): Promise<void> {
     connection.pause();
     await this.working(async () => {
-      const text = await labs.writeStory(await connection.script(), TITLE);
+      const text = await extras.writeStory(await connection.script(), TITLE);
       this.isNew = true;
       this.replace(text, connection);
     });

@@ -3,7 +3,7 @@
 
 import type { Goal, Judged, Question, Story } from "splitbrain/extras";
 import type { Connection } from "../engine/connection.js";
-import { labs } from "../engine/mit.js";
+import { extras } from "../engine/extras.js";
 import type { Listed } from "../engine/stories.js";
 import type { View } from "../engine/view.js";
 import {
@@ -328,7 +328,7 @@ export class OpenStory {
         seen = now;
         const before = this.judged?.state ?? "open";
         const spent = this.judged?.spent ?? 0;
-        this.judged = await labs.judge(listed.text, await this.#connection.script());
+        this.judged = await extras.judge(listed.text, await this.#connection.script());
         if (this.judged.state !== before && this.judged.state !== "open") this.#connection.pause();
         this.#hurry(this.judged.due);
         if (this.judged.state === "solved") finish(listed.name, this.judged.spent);

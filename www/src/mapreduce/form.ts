@@ -27,7 +27,6 @@ export class JobForm extends LitElement {
   @property({ attribute: false }) job: Job | null = null;
   /** Whether a submitted job has no number yet. */
   @property({ type: Boolean }) claiming = false;
-  @state() private over = false;
   @state() private preparing = false;
   @state() private wrong = "";
   /** The program that was last checked, and its error. If that came up on a part of the text, the whole job is there too. */
@@ -87,11 +86,7 @@ export class JobForm extends LitElement {
           draft.text === "own"
             ? ownText(
                 draft,
-                this.over,
-                (change, over = this.over) => {
-                  this.over = over;
-                  this.#set(change);
-                },
+                (change) => this.#set(change),
                 (wrong) => {
                   this.wrong = wrong;
                 },

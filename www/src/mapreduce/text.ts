@@ -3,7 +3,9 @@
 import { html, type TemplateResult } from "lit";
 import { textOf } from "../dom/dom.js";
 import { bundledTexts } from "../engine/texts.js";
+import { decodeUnicode } from "../model/decode.js";
 import { bytes, count, errorText } from "../model/format.js";
+import { chosenFiles, dropZone } from "../shell/drops.js";
 import type { Draft, Input } from "./draft.js";
 
 /** The most text in bytes. The engine needs seconds to read more. */
@@ -36,67 +38,37 @@ function limit(size: number): void {
     throw new Error(`That is ${bytes(size)} of text; a job takes up to ${bytes(LARGEST)}. Leave some of it out.`);
 }
 
-/** Reads files as inputs. Their size, together with the inputs that exist, is checked first. */
-async function read(files: readonly File[], beside: readonly Input[]): Promise<Input[]> {
-  limit(files.reduce((sum, file) => sum + file.size, sizeOf(beside)));
-  return Promise.all(
-    files.map(async (file) => ({
-      name: file.name,
-      text: decoded(
-        file.name,
-        await file.arrayBuffer().catch(() => {
-          throw new Error(`${file.name} could not be read. If it is a folder, add the files in it instead.`);
-        }),
-      ),
-    })),
-  );
-}
-
-/** Decodes UTF-8, or UTF-16 with its mark. Accents are joined with their letters, or a word count would split words at them. */
-function decoded(name: string, data: ArrayBuffer): string {
-  const mark = data.byteLength < 2 ? 0 : new DataView(data).getUint16(0);
-  const encoding = mark === 0xfffe ? "utf-16le" : mark === 0xfeff ? "utf-16be" : "utf-8";
-  try {
-    return new TextDecoder(encoding, { fatal: true }).decode(data).normalize("NFC");
-  } catch {
-    throw new Error(`${name} is not a text in UTF-8. Save it as UTF-8, and add it again.`);
-  }
+/** Reads a file as an input. Accents are joined with their letters, or a word count would split words at them. */
+async function read(file: File): Promise<Input> {
+  const { name } = file;
+  const data = await file.arrayBuffer().catch(() => {
+    throw new Error(`${name} could not be read. If it is a folder, add the files in it instead.`);
+  });
+  const refusal = `${name} is not a text in UTF-8. Save it as UTF-8, and add it again.`;
+  return { name, text: decodeUnicode(new Uint8Array(data), refusal).normalize("NFC") };
 }
 
 /** The field for the user's own text. */
 export function ownText(
   draft: Draft,
-  over: boolean,
-  change: (change: Partial<Draft>, over?: boolean) => void,
+  change: (change: Partial<Draft>) => void,
   tell: (wrong: string) => void,
 ): TemplateResult {
-  const add = async (list: Iterable<File> | null | undefined) => {
+  const add = async (files: readonly File[]) => {
     try {
-      const added = await read([...(list ?? [])], draft.files);
+      limit(files.reduce((sum, file) => sum + file.size, sizeOf(draft.files)));
+      const added = await Promise.all(files.map(read));
       change({ files: [...draft.files, ...added] });
     } catch (error) {
       tell(errorText(error));
     }
   };
-  return html`<div class="drop ${over ? "over" : ""}" @dragover=${(event: DragEvent) => {
-    event.preventDefault();
-    change({}, true);
-  }} @dragleave=${() => change({}, false)} @drop=${(event: DragEvent) => {
-    event.preventDefault();
-    change({}, false);
-    void add(event.dataTransfer?.files);
-  }}>
+  const zone = dropZone(add, (event) => event.currentTarget as Element);
+  return html`<div class="drop" @dragover=${zone} @dragleave=${zone} @drop=${zone}>
     <textarea aria-label="Text to run on" placeholder="Paste text here, or drop text files. Each file is one input; pasted text is split at empty lines." .value=${draft.pasted}
       @input=${(event: Event) => change({ pasted: textOf(event) })}></textarea>
-    <div class="row"><input type="file" multiple accept="text/*,.txt,.md" aria-label="Text files" title="Add files, each one input" @change=${(
-      event: Event,
-    ) => {
-      const input = event.target as HTMLInputElement;
-      const files = [...(input.files ?? [])];
-      // Emptied, so that choosing the same file again is an event too.
-      input.value = "";
-      void add(files);
-    }} />
+    <div class="row"><input type="file" multiple accept="text/*,.txt,.md" aria-label="Text files" title="Add files, each one input"
+      @change=${(event: Event) => add(chosenFiles(event))} />
       ${
         draft.files.length > 0
           ? html`<span class="soft">${count(draft.files.length, "file")}</span><button type="button" title="Remove these files" @click=${() => change({ files: [] })}>Remove</button>`

@@ -2,7 +2,7 @@
 
 import type { ToldStep } from "splitbrain";
 import type { View } from "../engine/view.js";
-import type { Answer } from "../worker/host.js";
+import type { Answer } from "../worker/contract.js";
 
 /** The number of steps that the page keeps. */
 export const MOST = 1500;

@@ -4,10 +4,11 @@ import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import { send } from "../dom/dom.js";
 import { inWords, seconds } from "../model/format.js";
-import "../search/futures.js";
 import "../search/hunt.js";
+import "../search/futures.js";
 import "../search/orders.js";
 import "../search/smaller.js";
+import { searchPanels } from "../search/panel.js";
 import { controls } from "../style/controls.js";
 import { Panel } from "./panel.js";
 
@@ -64,7 +65,7 @@ export class Checks extends Panel {
     return html`<section class="row" role="group" aria-label="What is checked">
         ${choose(false, "This run", "The properties of the run so far")}${choose(true, "Its futures", "Search the futures of this moment for one that breaks a property")}
       </section>
-      ${this.searches ? html`<sb-hunt .connection=${this.connection} .view=${this.view}></sb-hunt><sb-futures .connection=${this.connection} .view=${this.view}></sb-futures><sb-orders .connection=${this.connection}></sb-orders>` : this.#properties()}`;
+      ${this.searches ? searchPanels.map((draw) => draw(this)) : this.#properties()}`;
   }
 
   #properties() {

@@ -1,4 +1,4 @@
-// The visitor's own Raft, in the panel Labs: open the program, let it take the servers' seats, and judge it.
+// The guest, a user's own Raft, in the panel Labs: open the program, run it as the servers, and test it.
 
 import { address } from "virtual:files";
 import { css, html, LitElement, nothing } from "lit";
@@ -6,16 +6,16 @@ import { customElement, property, state } from "lit/decorators.js";
 import type { LabTest } from "splitbrain/extras";
 import { textOf } from "../dom/dom.js";
 import type { Connection } from "../engine/connection.js";
-import { type Finding, judge, type Task } from "../engine/guest-tests.js";
-import { labs } from "../engine/mit.js";
-import { own, ownRaft, SEATING } from "../engine/guest.js";
-import { keepRaft, lastRaft } from "../engine/own-kept.js";
-import { Engine } from "../engine/watchdog.js";
-import { bytes, count, sentence } from "../model/format.js";
+import { ExtrasWorker } from "../engine/extras.js";
+import { guest, guestFile, SEATING } from "../engine/guest.js";
+import { type Finding, guestTests, restoreGuest, storeGuest, type Task } from "../engine/guest-tests.js";
+import { mit } from "../engine/mit.js";
+import { bytes, count, errorText, sentence } from "../model/format.js";
 import { raftIn } from "../model/saved.js";
 import { WITHOUT_SNAPSHOTS } from "../model/unsuitable.js";
 import { inYears, type Years } from "../model/years.js";
-import { dropped } from "../shell/drops.js";
+import { findingStyle, statusOf } from "../search/panel.js";
+import { chosenFiles, dropped } from "../shell/drops.js";
 import { controls } from "../style/controls.js";
 
 /** The name of the runs under faults among the results. */
@@ -43,9 +43,10 @@ const HELP: Readonly<Record<string, string>> = {
 const isRun = ({ name }: File) => /\.json$/i.test(name);
 
 @customElement("sb-own-raft")
-export class OwnRaftView extends LitElement {
+export class GuestView extends LitElement {
   static override styles = [
     controls,
+    findingStyle,
     css`
       section + section {
         margin-top: 18px;
@@ -62,7 +63,8 @@ export class OwnRaftView extends LitElement {
         margin: 8px 0;
       }
       .drop,
-      .going {
+      .going,
+      .finding {
         margin: 10px 0;
       }
       .drop .row + p {
@@ -115,12 +117,6 @@ export class OwnRaftView extends LitElement {
       input[type="number"] {
         width: 84px;
       }
-      .finding {
-        border-left: 3px solid var(--broken);
-        padding: 2px 0 2px 10px;
-        margin: 10px 0;
-        text-wrap: pretty;
-      }
       .finding p {
         margin: 0 0 4px;
       }
@@ -163,6 +159,11 @@ export class OwnRaftView extends LitElement {
   /** A failure that was opened before its program. */
   #waiting: string | null = null;
 
+  constructor() {
+    super();
+    guestTests.redraws(this);
+  }
+
   override connectedCallback() {
     super.connectedCallback();
     dropped.arrived = () => {
@@ -170,9 +171,7 @@ export class OwnRaftView extends LitElement {
       dropped.files = [];
     };
     dropped.arrived();
-    judge.changed = () => this.requestUpdate();
-    judge.found = (finding) => void this.#open(finding);
-    void Promise.all([labs.list(), lastRaft()]).then(() => this.requestUpdate());
+    void Promise.all([mit.list(), restoreGuest()]).then(() => this.requestUpdate());
     void Promise.all([address("shim"), address("example")]).then(([shim, example]) => {
       this.shim = shim;
       this.example = example;
@@ -182,15 +181,14 @@ export class OwnRaftView extends LitElement {
   override disconnectedCallback() {
     super.disconnectedCallback();
     dropped.arrived = () => {};
-    judge.changed = () => {};
   }
 
   override render() {
     // A program that is being read is shown when its servers run.
-    if (!own.raft) return this.#empty();
+    if (!guest.raft) return this.#empty();
     if (this.reading)
-      return html`<section><p role="status">Reading ${own.raft.name} and starting its servers…</p></section>`;
-    return this.#opened(own.raft.name, own.raft.bytes.length);
+      return html`<section><p role="status">Reading ${guest.raft.name} and starting its servers…</p></section>`;
+    return this.#opened(guest.raft.name, guest.raft.bytes.length);
   }
 
   // ── Opening ────────────────────────────────────────────────────────────────────────────────────────────────────
@@ -203,7 +201,7 @@ export class OwnRaftView extends LitElement {
         <li>Save ${this.shim ? html`<a href=${this.shim} download="splitbrain_test.go" title="The file through which this page runs your Raft">splitbrain_test.go</a>` : html`splitbrain_test.go`} beside your <code>raft.go</code>. In that folder, type <code>${COMMAND}</code>
           (<a href="learn/your-raft.html#year" target="_blank">labs until 2020</a>)</li>
         <li>Drop <code>raft.wasm</code> on this page, or choose it.
-          ${this.#dropZone(
+          ${this.#fileChoice(
             "Choose raft.wasm",
             this.example
               ? html`<button title="A small Raft of ours in Go. It forgets something when it crashes" ?disabled=${this.reading} @click=${this.#tryExample}>Try one of ours, which has a bug</button>`
@@ -215,27 +213,26 @@ export class OwnRaftView extends LitElement {
     </section>`;
   }
 
-  #dropZone(choose: string, beside: unknown = nothing) {
+  #fileChoice(choose: string, beside: unknown = nothing) {
     return html`<div class="drop">
-      <div class="row"><label>${choose}<input class="hidden-text" type="file" accept=".wasm,.json" multiple @change=${(event: Event) => void this.#takeAll((event.target as HTMLInputElement).files)} /></label>${beside}</div>
-      ${this.files.length > 1 ? html`<div class="row" role="group" aria-label="Files">${this.files.map((file) => html`<button aria-pressed=${own.raft?.name === file.name} title="Open this file" @click=${() => void this.#take(file)}>${file.name}</button>`)}</div>` : nothing}
+      <div class="row"><label>${choose}<input class="hidden-text" type="file" accept=".wasm,.json" multiple @change=${(event: Event) => void this.#takeAll(chosenFiles(event))} /></label>${beside}</div>
+      ${this.files.length > 1 ? html`<div class="row" role="group" aria-label="Files">${this.files.map((file) => html`<button aria-pressed=${guest.raft?.name === file.name} title="Open this file" @click=${() => void this.#take(file)}>${file.name}</button>`)}</div>` : nothing}
       ${this.reading ? html`<p role="status">Reading the program…</p>` : nothing}
       ${this.problem ? html`<p role="alert" class="broken">${this.problem}</p>` : nothing}
     </div>`;
   }
 
   /** Opens the first program, and then the first failure, which the command line has saved as a run. */
-  async #takeAll(chosen: Iterable<File> | null) {
-    const files = [...(chosen ?? [])];
+  async #takeAll(files: readonly File[]) {
     if (files.length === 0) return;
     this.files = files;
-    await lastRaft();
+    await restoreGuest();
     for (const file of [files.find((one) => !isRun(one)), files.find(isRun)]) if (file) await this.#take(file);
   }
 
   async #openRun(json: string) {
     const wanted = raftIn(json);
-    const isMissing = wanted && wanted.hash !== own.raft?.hash;
+    const isMissing = wanted && wanted.hash !== guest.raft?.hash;
     this.#waiting = isMissing ? json : null;
     this.problem = isMissing
       ? `This run needs ${wanted.name}, as it was built when it failed. Drop that file too, and the run opens.`
@@ -260,21 +257,21 @@ export class OwnRaftView extends LitElement {
     });
 
   async #read(name: string, load: () => Promise<ArrayBuffer>) {
-    const before = own.raft;
+    const before = guest.raft;
     this.reading = true;
     this.problem = null;
-    const engine = new Engine();
+    const { extras, engine } = new ExtrasWorker();
     try {
-      own.raft = await ownRaft(name, new Uint8Array(await load()));
-      own.can = await engine.call((host) => host.ownRaft(), 60_000);
-      this.failed = [...judge.tallies.values()].flatMap((tally) => tally.findings.map((finding) => finding.task));
-      judge.clear();
-      void keepRaft();
-      if (this.#waiting && raftIn(this.#waiting)?.hash === own.raft.hash) await this.#openRun(this.#waiting);
-      else if (own.can.serves) await this.#seat();
+      guest.raft = await guestFile(name, new Uint8Array(await load()));
+      guest.can = await extras.guestAbilities();
+      this.failed = guestTests.findings.map((finding) => finding.task);
+      guestTests.clear();
+      void storeGuest();
+      if (this.#waiting && raftIn(this.#waiting)?.hash === guest.raft.hash) await this.#openRun(this.#waiting);
+      else if (guest.can.serves) await this.#startRun();
     } catch (error) {
-      own.raft = before;
-      this.problem = error instanceof Error ? error.message : String(error);
+      guest.raft = before;
+      this.problem = errorText(error);
     } finally {
       engine.end();
       this.reading = false;
@@ -282,9 +279,9 @@ export class OwnRaftView extends LitElement {
   }
 
   /** Starts a run whose servers are the program. */
-  readonly #seat = async () => {
-    if (!own.raft) return;
-    const { name, hash } = own.raft;
+  readonly #startRun = async () => {
+    if (!guest.raft) return;
+    const { name, hash } = guest.raft;
     const config = {
       ...(await this.connection.defaults()),
       servers: this.servers,
@@ -298,21 +295,21 @@ export class OwnRaftView extends LitElement {
   // ── Judging ────────────────────────────────────────────────────────────────────────────────────────────────────
 
   #opened(name: string, size: number) {
-    const { running, problem } = judge;
-    const { serves, startsProcesses, lacksSnapshots, tests: ownTests } = own.can;
-    const tests = labs.tests.filter(({ suite }) => (lacksSnapshots ? /^2[A-C]$/ : /^2[A-D]$/).test(suite));
+    const { isRunning } = guestTests;
+    const { serves, startsProcesses, lacksSnapshots, tests: ownTests } = guest.can;
+    const tests = mit.tests.filter(({ suite }) => (lacksSnapshots ? /^2[A-C]$/ : /^2[A-D]$/).test(suite));
     return html`<section>
         <h2>${name} <span class="soft">${bytes(size)}</span></h2>
         <p>${serves ? "Your program runs as the servers of the cluster. Is it right? Each seed tries it under other faults." : "It cannot be a server, because the file “splitbrain_test.go” was not beside it when it was built. Its own tests can run."}</p>
         <div class="row">
           ${
             serves
-              ? html`<button class="primary" ?disabled=${running !== null} title="Crashes, partitions and lost messages right after votes, elections and writes: each seed is another run" @click=${() => this.#judge([{ kind: "trial", name: TRIALS }])}>Look for trouble</button>
-                <button ?disabled=${running !== null} title="The course's tests of Raft, in virtual time" @click=${() => this.#judge(tests.map(({ name }) => ({ kind: "test", name })))}>Run the course's tests</button>`
+              ? html`<button class="primary" ?disabled=${isRunning} title="Crashes, partitions and lost messages right after votes, elections and writes: each seed is another run" @click=${() => this.#runOnSeeds([{ kind: "trial", name: TRIALS }])}>Look for trouble</button>
+                <button ?disabled=${isRunning} title="The course's tests of Raft, in virtual time" @click=${() => this.#runOnSeeds(tests.map(({ name }) => ({ kind: "test", name })))}>Run the course's tests</button>`
               : nothing
           }
-          ${ownTests.length > 0 ? html`<button ?disabled=${running !== null} title="The ${ownTests.length} tests in the folder of your Raft, just as they are, in virtual time" @click=${() => this.#judge(ownTests.map((name) => ({ kind: "own", name })))}>Run the tests in your folder</button>` : nothing}
-          ${this.failed.length > 0 ? html`<button ?disabled=${running !== null} title="The same tests on the same seeds as those that failed before you changed your program" @click=${() => void judge.run(own.raft?.name ?? "", this.failed)}>Run what failed again</button>` : nothing}
+          ${ownTests.length > 0 ? html`<button ?disabled=${isRunning} title="The ${ownTests.length} tests in the folder of your Raft, just as they are, in virtual time" @click=${() => this.#runOnSeeds(ownTests.map((name) => ({ kind: "own", name })))}>Run the tests in your folder</button>` : nothing}
+          ${this.failed.length > 0 ? html`<button ?disabled=${isRunning} title="The same tests on the same seeds as those that failed before you changed your program" @click=${() => this.#run(this.failed)}>Run what failed again</button>` : nothing}
           <label class="row" title="Each seed is another run">Seeds <input type="number" min="1" max="10000" step="1" aria-label="Number of seeds" .value=${String(this.seeds)} @change=${(
             event: Event,
           ) => {
@@ -321,21 +318,15 @@ export class OwnRaftView extends LitElement {
         </div>
         ${lacksSnapshots ? html`<p class="soft">${WITHOUT_SNAPSHOTS}</p>` : nothing}
         ${startsProcesses ? html`<p class="soft">The tests in your folder cannot run here: since 2026 they start each server as a process.</p>` : nothing}
-        ${
-          running
-            ? html`<div class="going" role="group" aria-label="Judging"><span>${running.done} of ${count(running.of, "run")}${running.name === TRIALS ? "" : html`, now ${this.#named(running.name)}`}</span><button title="Stop here; results so far are kept" @click=${() => judge.cancel()}>Cancel</button>
-              <progress max=${running.of} .value=${running.done} aria-label="Runs done"></progress></div>`
-            : nothing
-        }
-        ${problem ? html`<p role="alert" class="broken">${problem}</p>` : nothing}
+        ${statusOf(guestTests, { label: "Judging", bar: "Runs done" })}
         ${this.#results(tests)}
       </section>
       <section>
         <div class="row">
-          ${serves ? this.#seats() : nothing}
+          ${serves ? this.#serversChoice() : nothing}
           <button title="Forget this program; the run stays as it is" @click=${this.#close}>Close it</button>
         </div>
-        ${this.#dropZone("Built it anew? Choose it, or drop it here")}
+        ${this.#fileChoice("Built it anew? Choose it, or drop it here")}
       </section>`;
   }
 
@@ -344,31 +335,36 @@ export class OwnRaftView extends LitElement {
     return inYears(name, this.years);
   }
 
-  #seats() {
+  #serversChoice() {
     return html`<label class="row">Servers <select aria-label="Number of servers" @change=${(event: Event) => {
       this.servers = Number(textOf(event));
     }}>${[3, 5, 7].map((n) => html`<option ?selected=${n === this.servers}>${n}</option>`)}</select></label>
-      <button title="Start a run whose servers are this program" @click=${this.#seat}>Start a run with it</button>`;
+      <button title="Start a run whose servers are this program" @click=${this.#startRun}>Start a run with it</button>`;
   }
 
-  #judge(what: readonly Omit<Task, "seed">[]) {
+  #runOnSeeds(what: readonly Omit<Task, "seed">[]) {
     // Seed by seed, so that every test has run once before any runs again. A run under faults is short; a whole suite takes a minute.
     const seeds = what.length === 1 ? this.seeds : Math.ceil(this.seeds / 20);
     const tasks = Array.from({ length: seeds }, (_, i) => what.map((one) => ({ ...one, seed: i + 1 }))).flat();
-    void judge.run(own.raft?.name ?? "", tasks);
+    this.#run(tasks);
+  }
+
+  /** Runs the tasks, and opens the first run that fails. */
+  #run(tasks: readonly Task[]) {
+    void guestTests.run(tasks, (finding) => void this.#open(finding));
   }
 
   #results(tests: readonly LabTest[]) {
-    if (judge.tallies.size === 0) return nothing;
-    const findings = [...judge.tallies.values()].flatMap((tally) => tally.findings);
+    if (guestTests.tallies.size === 0) return nothing;
+    const { findings } = guestTests;
     const title = (name: string) => (tests.some((test) => test.name === name) ? this.#named(name) : name);
-    const runs = [...judge.tallies.values()].reduce((sum, tally) => sum + tally.passed, 0);
+    const runs = [...guestTests.tallies.values()].reduce((sum, tally) => sum + tally.passed, 0);
     return html`
-      ${findings.length === 0 && !judge.running && !judge.problem ? html`<p role="status"><strong>No failure in ${count(runs, "run")}.</strong> That is a good sign, and no proof: more seeds find rarer mistakes.</p>` : nothing}
+      ${findings.length === 0 && !guestTests.isRunning && !guestTests.problem ? html`<p role="status"><strong>No failure in ${count(runs, "run")}.</strong> That is a good sign, and no proof: more seeds find rarer mistakes.</p>` : nothing}
       ${findings.slice(0, 3).map((finding) => this.#finding(finding, title(finding.task.name)))}
       <table class="small" aria-label="Results">
         <thead><tr><th scope="col">test</th><th scope="col">passed</th><th scope="col">failed on seed</th></tr></thead>
-        <tbody>${[...judge.tallies].map(
+        <tbody>${[...guestTests.tallies].map(
           ([
             name,
             { passed, findings },
@@ -399,13 +395,12 @@ export class OwnRaftView extends LitElement {
   }
 
   async #open({ script }: Finding) {
-    if (script) await this.connection.openFound(script).catch(() => {});
+    if (script) await this.connection.openFound(script);
   }
 
   readonly #close = () => {
-    own.raft = null;
-    void keepRaft();
-    judge.clear();
-    this.requestUpdate();
+    guest.raft = null;
+    void storeGuest();
+    guestTests.clear();
   };
 }

@@ -5,7 +5,7 @@ import { css, html, LitElement, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { LabTest, TestNote, TestRecord } from "splitbrain/extras";
 import { send } from "../dom/dom.js";
-import { labs } from "../engine/mit.js";
+import { mit } from "../engine/mit.js";
 import { cut } from "../model/format.js";
 import { ourTests } from "../model/record.js";
 import { controls } from "../style/controls.js";
@@ -15,8 +15,8 @@ export function headOf(record: TestRecord, tests: readonly LabTest[], operations
   const ours = record.test === null ? [] : ourTests(tests, record.test);
   const failed = record.notes.findLast((note) => note.kind === "failed");
   const run = () => {
-    labs.wanted = ours[0]?.name ?? null;
-    void labs.run(ours, 1, []);
+    mit.wanted = ours[0]?.name ?? null;
+    void mit.run(ours, 1, []);
     send(from, "sb-tab", "labs");
   };
   return html`<section role="region" aria-label="Test">

@@ -7,6 +7,7 @@ import { textOf } from "../dom/dom.js";
 import { LONGEST, type Source } from "../engine/histories.js";
 import { bytes, count, cut } from "../model/format.js";
 import { COUNTER, HEALTHY, STALE } from "../model/samples.js";
+import { chosenFiles, DROP_EVENTS, dropZone } from "../shell/drops.js";
 import { controls } from "../style/controls.js";
 import { optionsOf, optionsStyle } from "./history-options.js";
 
@@ -56,7 +57,6 @@ export class HistorySource extends LitElement {
   @state() private model: Choice = "any";
   @state() private options: HistoryOptions = {};
   @state() private code = COUNTER;
-  @state() private over = false;
   @state() private wrong = "";
   @query("#pasted") private pasted!: HTMLTextAreaElement | null;
 
@@ -68,9 +68,9 @@ export class HistorySource extends LitElement {
     this.#listening = new AbortController();
     const { signal } = this.#listening;
     const panel = (this.getRootNode() as ShadowRoot).host as HTMLElement;
-    panel.addEventListener("dragover", this.#dragover, { signal });
-    panel.addEventListener("dragleave", this.#dragover, { signal });
-    panel.addEventListener("drop", this.#dropped, { signal });
+    const box = () => this.renderRoot.querySelector(".drop");
+    const zone = dropZone((files) => this.#openFiles(files), box);
+    for (const name of DROP_EVENTS) panel.addEventListener(name, zone, { signal });
   }
 
   override disconnectedCallback() {
@@ -105,7 +105,7 @@ export class HistorySource extends LitElement {
         ${sample(HEALTHY, "A healthy register", "A small history that is linearizable")}
         ${sample(STALE, "A stale read", "A small history that is not")}
       </div>
-      <div class=${this.over ? "drop over" : "drop"}>
+      <div class="drop">
         <div class="row">
           <button title="The file is read in this tab and sent nowhere" @click=${() => this.renderRoot.querySelector<HTMLInputElement>("#file")?.click()}>Open a file</button>
           <input id="file" type="file" multiple hidden aria-label="File of a history" @change=${this.#picked} />
@@ -170,22 +170,7 @@ export class HistorySource extends LitElement {
     else this.#open("what was pasted", [text]);
   }
 
-  readonly #dragover = (event: DragEvent) => {
-    event.preventDefault();
-    this.over = event.type === "dragover";
-  };
-
-  readonly #dropped = (event: DragEvent) => {
-    event.preventDefault();
-    this.over = false;
-    this.#openFiles([...(event.dataTransfer?.files ?? [])]);
-  };
-
-  readonly #picked = (event: Event) => {
-    const input = event.target as HTMLInputElement;
-    this.#openFiles([...(input.files ?? [])]);
-    input.value = "";
-  };
+  readonly #picked = (event: Event) => this.#openFiles(chosenFiles(event));
 
   /** Several files are a report of etcd, which has one for each client. */
   #openFiles(given: readonly File[]) {

@@ -12,6 +12,7 @@ import { type Standings, standingsOf } from "../model/history.js";
 import { toggled, USUAL } from "../model/load.js";
 import type { Theme } from "../model/palette.js";
 import { highlightOf, isOperation } from "../model/way.js";
+import { statusOf } from "../search/panel.js";
 import { controls } from "../style/controls.js";
 import "./history-chart.js";
 import "./history-source.js";
@@ -117,7 +118,7 @@ export class HistoryPanel extends Panel {
   @query("sb-history-chart") private chart!: HistoryChart | null;
 
   /** In the page of an author it has no files, and follows the run by itself. */
-  #isGuest = false;
+  #isEmbedded = false;
   /** What the clients had sent and heard when the history was read, and whether it may be read again. */
   #followed = "";
   #isRested = true;
@@ -130,18 +131,17 @@ export class HistoryPanel extends Panel {
 
   override connectedCallback() {
     super.connectedCallback();
-    this.#isGuest = (this.getRootNode() as ShadowRoot).host.hasAttribute("embedded");
+    this.#isEmbedded = (this.getRootNode() as ShadowRoot).host.hasAttribute("embedded");
   }
 
   override disconnectedCallback() {
     super.disconnectedCallback();
-    this.#histories.changed = () => {};
-    if (this.#isGuest) this.#histories.rest();
+    if (this.#isEmbedded) this.#histories.rest();
     this.connection.operations = 0;
   }
 
   protected override updated() {
-    if (this.#isGuest) void this.#follow();
+    if (this.#isEmbedded) void this.#follow();
     const way = this.#chosenWay;
     if (way === this.#highlight) return;
     this.#highlight = way;
@@ -149,12 +149,12 @@ export class HistoryPanel extends Panel {
   }
 
   protected override firstUpdated() {
-    if (!this.#isGuest && this.#histories.source === null && this.#hasOperations) void this.#openRun();
+    if (!this.#isEmbedded && this.#histories.source === null && this.#hasOperations) void this.#openRun();
   }
 
-  protected override willUpdate(_: PropertyValues) {
+  protected override willUpdate(changed: PropertyValues) {
     // The panel may be in the page before its code is there, and has its properties only from now on.
-    this.#histories.changed = () => this.requestUpdate();
+    if (changed.has("connection")) this.#histories.redraws(this);
     if (this.#ofRun && this.connection.operations === 0) {
       this.connection.operations = FOLLOWED;
       void this.connection.refresh();
@@ -222,7 +222,7 @@ export class HistoryPanel extends Panel {
   override render() {
     const { operations, record, tests } = this.#histories;
     const picture = operations.length > 0 || record ? this.#picture() : nothing;
-    if (this.#isGuest) return html`${picture}${this.#verdict()}`;
+    if (this.#isEmbedded) return html`${picture}${this.#verdict()}`;
     return html`${this.#sources()}${record ? headOf(record, tests, operations.length, this) : nothing}${this.#verdict()}${picture}`;
   }
 
@@ -252,14 +252,12 @@ export class HistoryPanel extends Panel {
   // ── The verdict ────────────────────────────────────────────────────────────────────────────────────────────────
 
   #verdict() {
-    const { running, problem, source, judged, stopped, operations } = this.#histories;
-    if (running && !(this.#isGuest && operations.length > 0))
-      return html`<section><div class="going" role="group" aria-label="Judging the history"><span role="status">${running.words}</span>
-        <button title="Stop here; the operations stay" @click=${() => this.#histories.cancel()}>Cancel</button>
-        ${running.part === null ? html`<progress aria-label="Judging the history"></progress>` : html`<progress max="1" .value=${running.part} aria-label="Judging the history"></progress>`}</div></section>`;
+    const { isRunning, problem, source, judged, stopped, operations } = this.#histories;
+    if (isRunning && !(this.#isEmbedded && operations.length > 0))
+      return html`<section>${statusOf(this.#histories, { label: "Judging the history", cancel: "Stop here; the operations stay", isAnnounced: true })}</section>`;
     if (problem)
       return html`<section><p class="hold" role="alert">${source?.kind === "text" ? html`<b>${cut(source.name, 40)}</b>: ` : nothing}${problem}</p></section>`;
-    if (this.#isGuest && !this.#hasOperations) return this.#unasked();
+    if (this.#isEmbedded && !this.#hasOperations) return this.#unasked();
     if (!source)
       return html`<section><div class="empty"><p>No history yet. Send some operations under Key/value and look at them here, or begin with one of the two samples above: a linearizable history, and one with a stale read.</p></div></section>`;
     if (stopped)
@@ -274,7 +272,7 @@ export class HistoryPanel extends Panel {
           ? html`<p><button class="primary" title="Search on" @click=${() => void this.#histories.goOn()}>Search ten times longer</button></p>`
           : nothing
       }
-      <div class="row" role="group" aria-label="Save it" ?hidden=${this.#isGuest}>${(Object.keys(FILES) as Form[])
+      <div class="row" role="group" aria-label="Save it" ?hidden=${this.#isEmbedded}>${(Object.keys(FILES) as Form[])
         .filter((form) => form !== "edn" || !["versions", "etcd", "own"].includes(judged.model))
         .map(
           (form) =>
@@ -296,13 +294,13 @@ export class HistoryPanel extends Panel {
   /** If the run has gone on since, a button that judges it again. */
   #later() {
     const { source } = this.#histories;
-    if (this.#isGuest || source?.kind !== "run" || source.step === this.view.frame.moment.step) return nothing;
+    if (this.#isEmbedded || source?.kind !== "run" || source.step === this.view.frame.moment.step) return nothing;
     return html`<button class="link" title="With the operations up to this moment" @click=${() => void this.#openRun()}>Judge this run up to now</button>`;
   }
 
   async #save(form: Form) {
     const text = await this.#histories.write(form);
-    if (text !== null) download(FILES[form].file, [text]);
+    if (text !== undefined) download(FILES[form].file, [text]);
   }
 
   // ── The chart ──────────────────────────────────────────────────────────────────────────────────────────────────

@@ -1,14 +1,14 @@
-// The labs panel: runs the tests of the course's labs and compares their figures with the handout's. Each test opens as a run.
+// The panel Labs: runs MIT's tests and compares their figures with the handout's. Each test opens as a run.
 
 import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import type { Figures, LabOutcome, LabTest } from "splitbrain/extras";
 import { isChecked, showStage } from "../dom/dom.js";
-import { labs } from "../engine/mit.js";
+import { mit, shortTitle } from "../engine/mit.js";
 import { bytes, count, inWords, list, sentence } from "../model/format.js";
-import { labsOf, yearsWith } from "../model/years.js";
+import { labsOf, storeYears, YEARS, type Years, yearsWith } from "../model/years.js";
+import { statusOf } from "../search/panel.js";
 import { controls } from "../style/controls.js";
-import { askYear } from "./year.js";
 import "./guest.js";
 import { Panel } from "./panel.js";
 
@@ -31,7 +31,7 @@ const PARTS: Readonly<Record<string, string>> = {
 const countedIn = (suite: string) => (suite === "1" ? "tasks" : /^2[A-D]$/.test(suite) ? "commits" : "ops");
 
 @customElement("sb-labs")
-export class LabsPanel extends Panel {
+export class MitPanel extends Panel {
   static override styles = [
     controls,
     css`
@@ -139,58 +139,58 @@ export class LabsPanel extends Panel {
   @state() private found: string | null = null;
   #isLed = false;
 
-  override connectedCallback() {
-    super.connectedCallback();
-    labs.changed = () => this.requestUpdate();
-    void labs.list();
+  constructor() {
+    super();
+    mit.redraws(this);
   }
 
-  override disconnectedCallback() {
-    super.disconnectedCallback();
-    labs.changed = () => {};
+  override connectedCallback() {
+    super.connectedCallback();
+    void mit.list();
   }
 
   protected override updated() {
     this.#lead();
-    const row = labs.wanted === null ? null : this.renderRoot.querySelector<HTMLElement>("tr[aria-current]");
+    const row = mit.wanted === null ? null : this.renderRoot.querySelector<HTMLElement>("tr[aria-current]");
     if (!row) return;
     row.scrollIntoView({ block: "center" });
     // The row keeps its mark until another panel is shown.
-    this.found = labs.wanted;
-    labs.wanted = null;
+    this.found = mit.wanted;
+    mit.wanted = null;
   }
 
   /** On a phone the panel is below the cluster, so opening it leads there. The page of an author stays where it is. */
   #lead() {
-    if (this.#isLed || labs.tests.length === 0) return;
+    if (this.#isLed || mit.tests.length === 0) return;
     this.#isLed = true;
-    const own = this.renderRoot.querySelector("sb-own-raft");
+    const guest = this.renderRoot.querySelector("sb-own-raft");
     const isEmbedded = (this.getRootNode() as ShadowRoot).host.hasAttribute("embedded");
-    if (!isEmbedded && own && own.getBoundingClientRect().top > innerHeight / 2) own.scrollIntoView();
+    if (!isEmbedded && guest && guest.getBoundingClientRect().top > innerHeight / 2) guest.scrollIntoView();
   }
 
   override render() {
-    return html`<sb-own-raft .connection=${this.connection} .years=${labs.years ?? "since-2025"}></sb-own-raft>${this.#ours()}`;
+    return html`<sb-own-raft .connection=${this.connection} .years=${mit.years ?? "since-2025"}></sb-own-raft>${this.#ours()}`;
   }
 
   #ours() {
-    const { tests, running, problem, outcomes } = labs;
+    const { tests, isRunning, problem, outcomes } = mit;
     if (problem)
       return html`<section><div class="empty"><p role="alert">${problem}</p><p><button title="Fetch the tests again" @click=${this.#again}>Try again</button></p></div></section>`;
     if (tests.length === 0) return html`<section><p class="soft" role="status">Fetching the tests…</p></section>`;
     // Another panel may lead to a test of other years.
-    const wanted = tests.find((test) => test.name === (labs.wanted ?? this.found));
-    const years = labs.years ?? "since-2025";
+    const wanted = tests.find((test) => test.name === (mit.wanted ?? this.found));
+    const years = mit.years ?? "since-2025";
     const suites = labsOf(wanted ? yearsWith(wanted.suite, years) : years);
     const shown = tests.filter((test) => suites.some(({ suite }) => suite === test.suite));
     const done = shown.flatMap((test) => outcomes.get(test.name) ?? []);
     const passed = done.filter(({ report }) => report.verdict.kind === "passed").length;
     return html`<section>
         <h2>The course's tests, on Splitbrain's built-in Raft</h2>
-        ${askYear(() => {
-          this.found = null;
-          this.requestUpdate();
-        })}
+        <p>${mit.years ? "Your year of the course:" : "Which year of the course is yours?"}</p>
+        <div class="row" role="group" aria-label="Your year of the course">${(Object.keys(YEARS) as Years[]).map(
+          (one) =>
+            html`<button aria-pressed=${one === mit.years} title="The labs as they were numbered then" @click=${() => this.#setYears(one)}>${YEARS[one]}</button>`,
+        )}</div>
         <nav class="row labs" aria-label="Labs"><span>Lab</span>${suites.map(
           ({ suite, lab }) =>
             html`<button title=${PARTS[suite] ?? ""} aria-label="Lab ${lab}, ${PARTS[suite]}" @click=${() => this.#goTo(suite)}>${lab}</button>`,
@@ -199,16 +199,11 @@ export class LabsPanel extends Panel {
         <div class="row">
           <label class="row">Seed <input type="number" min="0" max=${Number.MAX_SAFE_INTEGER} step="1" required aria-label="Seed of the tests" .value=${String(this.seed)}
             @change=${(event: Event) => this.#setSeed(event.target as HTMLInputElement)} /></label>
-          <button class="primary" ?disabled=${running !== null} title="Run every test on this seed" @click=${() => this.#run(shown)}>Run all</button>
-          ${done.length > 0 && !running ? html`<span role="status" class=${passed === done.length ? "good" : "broken"}>${passed} of ${done.length} passed</span>` : nothing}
+          <button class="primary" ?disabled=${isRunning} title="Run every test on this seed" @click=${() => this.#run(shown)}>Run all</button>
+          ${done.length > 0 && !isRunning ? html`<span role="status" class=${passed === done.length ? "good" : "broken"}>${passed} of ${done.length} passed</span>` : nothing}
         </div>
         ${this.#without()}
-        ${
-          running
-            ? html`<div class="going" role="group" aria-label="Running the tests"><span>${short(running.name)}</span><button title="Stop here; what has run keeps its result" @click=${() => labs.cancel()}>Cancel</button>
-              <progress max=${running.of} .value=${running.done} aria-label="Tests run"></progress></div>`
-            : nothing
-        }
+        ${statusOf(mit, { label: "Running the tests", bar: "Tests run", cancel: "Stop here; what has run keeps its result" })}
       </section>
       ${suites.map(({ suite, lab }) =>
         this.#suite(
@@ -223,30 +218,30 @@ export class LabsPanel extends Panel {
   #without() {
     const off = this.view.frame.rulesOff;
     if (off.length === 0) return nothing;
-    return html`<label class="row"><input type="checkbox" .checked=${this.broken} ?disabled=${labs.running !== null} @change=${(
+    return html`<label class="row"><input type="checkbox" .checked=${this.broken} ?disabled=${mit.isRunning} @change=${(
       event: Event,
     ) => {
       this.broken = isChecked(event);
-      labs.outcomes.clear();
+      mit.outcomes.clear();
     }} /><span class="hold">without the ${inShort(off)}, as in the run shown</span></label>`;
   }
 
   /** Beside red rows: they failed because a rule is off, and not because Raft is wrong. */
   #excuse(tests: readonly LabTest[]) {
     const off = this.view.frame.rulesOff;
-    const failed = tests.some(({ name }) => labs.outcomes.get(name)?.report.verdict.kind === "failed");
+    const failed = tests.some(({ name }) => mit.outcomes.get(name)?.report.verdict.kind === "failed");
     if (!failed || !this.broken || off.length === 0) return nothing;
     return html`<p class="hold">These ran without the ${inShort(off)}, as in the run shown.
-      <button ?disabled=${labs.running !== null} title="The real protocol. The run shown stays as it is" @click=${() => {
+      <button ?disabled=${mit.isRunning} title="The real protocol. The run shown stays as it is" @click=${() => {
         this.broken = false;
-        labs.outcomes.clear();
+        mit.outcomes.clear();
         this.#run(tests);
       }}>Run them with all rules on</button></p>`;
   }
 
   #suite(suite: string, lab: string, tests: readonly LabTest[]) {
     return html`<section id="lab-${suite}" tabindex="-1" aria-label="Lab ${lab}">
-      <div class="row"><h2>${lab} <span class="soft">${PARTS[suite]}</span></h2><button ?disabled=${labs.running !== null} title="Run the tests of ${lab} on this seed" @click=${() => this.#run(tests)}>Run ${lab}</button></div>
+      <div class="row"><h2>${lab} <span class="soft">${PARTS[suite]}</span></h2><button ?disabled=${mit.isRunning} title="Run the tests of ${lab} on this seed" @click=${() => this.#run(tests)}>Run ${lab}</button></div>
       ${this.#excuse(tests)}
       <table class="small" aria-label="Tests of ${lab}">
         <thead><tr><th><span class="hidden-text">Verdict</span></th><th scope="col">test</th><th scope="col" class="number">seconds</th><th scope="col" class="number">RPCs</th><th scope="col" class="number">bytes</th><th scope="col" class="number">${countedIn(suite)}</th><th><span class="hidden-text">Run or open</span></th></tr></thead>
@@ -255,20 +250,20 @@ export class LabsPanel extends Panel {
   }
 
   #test(test: LabTest) {
-    const outcome = labs.outcomes.get(test.name);
+    const outcome = mit.outcomes.get(test.name);
     const figures = outcome?.report.figures;
     const figure = (read: (one: Figures) => string | null) => {
       const printed = test.handout && read(test.handout);
       return html`<td class="number">${figures ? read(figures) : html`<span>–</span>`}${printed === null ? nothing : html`<span title="The handout's">${printed}</span>`}</td>`;
     };
-    return html`<tr aria-current=${test.name === (labs.wanted ?? this.found) ? "true" : nothing}>
+    return html`<tr aria-current=${test.name === (mit.wanted ?? this.found) ? "true" : nothing}>
       <td class="sign">${outcome ? sign(outcome) : nothing}</td>
-      <th scope="row">${short(test.name)}${outcome ? why(outcome) : nothing}</th>
+      <th scope="row">${shortTitle(test.name)}${outcome ? why(outcome) : nothing}</th>
       ${figure((one) => (one.took / 1e6).toFixed(1))}${figure((one) => String(one.rpcs))}${figure((one) => (one.bytes === null ? null : bytes(one.bytes)))}${figure((one) => String(one.commits))}
       <td>${
         outcome
-          ? html`<button title="Open this run at the moment that the test is about" @click=${() => void this.#open(outcome)}>Open<span class="hidden-text"> ${short(test.name)}</span></button>`
-          : html`<button ?disabled=${labs.running !== null} title="Run this test on this seed" @click=${() => this.#run([test])}>Run<span class="hidden-text"> ${short(test.name)}</span></button>`
+          ? html`<button title="Open this run at the moment that the test is about" @click=${() => void this.#open(outcome)}>Open<span class="hidden-text"> ${shortTitle(test.name)}</span></button>`
+          : html`<button ?disabled=${mit.isRunning} title="Run this test on this seed" @click=${() => this.#run([test])}>Run<span class="hidden-text"> ${shortTitle(test.name)}</span></button>`
       }</td></tr>`;
   }
 
@@ -278,29 +273,36 @@ export class LabsPanel extends Panel {
     section?.focus({ preventScroll: true });
   }
 
-  #setSeed(field: HTMLInputElement) {
-    if (!field.reportValidity()) return;
-    this.seed = Number(field.value);
-    labs.outcomes.clear();
-  }
-
-  #again() {
-    labs.problem = null;
-    void labs.list();
+  #setYears(years: Years) {
+    storeYears(years);
+    mit.years = years;
+    this.found = null;
     this.requestUpdate();
   }
 
+  #setSeed(field: HTMLInputElement) {
+    if (!field.reportValidity()) return;
+    this.seed = Number(field.value);
+    mit.outcomes.clear();
+  }
+
+  #again() {
+    mit.problem = null;
+    mit.cancel();
+    void mit.list();
+  }
+
   #run(tests: readonly LabTest[]) {
-    for (const test of tests) labs.outcomes.delete(test.name);
-    void labs.run(tests, this.seed, this.broken ? this.view.frame.rulesOff : []);
+    for (const test of tests) mit.outcomes.delete(test.name);
+    void mit.run(tests, this.seed, this.broken ? this.view.frame.rulesOff : []);
   }
 
   async #open({ report, script }: LabOutcome) {
-    await this.connection.openFound(script).catch(() => {});
+    await this.connection.openFound(script);
     showStage(this);
     if (this.connection.notice === null)
       this.connection.say(
-        `${short(report.name)}, seed ${report.seed}, at the moment that the test is about. It is a run like any other: play on, or go back to its beginning.`,
+        `${shortTitle(report.name)}, seed ${report.seed}, at the moment that the test is about. It is a run like any other: play on, or go back to its beginning.`,
       );
   }
 }
@@ -308,13 +310,6 @@ export class LabsPanel extends Panel {
 /** `rule “entries persisted”`, `rules “entries persisted” and “majority to win”`. */
 const inShort = (rules: readonly string[]) =>
   `${rules.length === 1 ? "rule" : "rules"} ${list(rules.map((rule) => `“${inWords(rule).toLowerCase()}”`))}`;
-
-/** The name of a test without its suite, which the heading shows: `Test (2A): initial election`, `Test: one client (3A)`. */
-const short = (name: string) =>
-  name
-    .replace(/^Test(?: \(\w+\))?:? /, "")
-    .replace(/ \((?:\d[A-D]|reliable network)\)$/, "")
-    .replace(/ \(\d[A-D]\)$/, "");
 
 function sign({ report }: LabOutcome) {
   switch (report.verdict.kind) {

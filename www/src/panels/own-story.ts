@@ -5,7 +5,7 @@ import { customElement, state } from "lit/decorators.js";
 import type { Forms } from "splitbrain/extras";
 import { download, fileOf, textOf } from "../dom/dom.js";
 import { loadEditor } from "../editor/load.js";
-import { labs } from "../engine/mit.js";
+import { cancelExtras, extras } from "../engine/extras.js";
 import { draft } from "../lessons/draft.js";
 import { decodeText } from "../model/decode.js";
 import { encode, LARGEST_SCRIPT, STORY } from "../model/share.js";
@@ -81,7 +81,7 @@ export class OwnStory extends Panel {
     return html`${this.#editor()}
       <div class="row">
         <button class="primary" title="Opens it as a run, with your words (Ctrl Enter)" aria-busy=${busy} ?disabled=${busy} @click=${() => void draft.run(this.connection)}>${busy ? "Running…" : "Run the story"}</button>
-        ${busy ? html`<button title="Stops it. The text stays" @click=${() => labs.cancel()}>Cancel</button>` : nothing}
+        ${busy ? html`<button title="Stops it. The text stays" @click=${cancelExtras}>Cancel</button>` : nothing}
         <button title="Saves the text as a file" @click=${() => download("story.txt", [draft.text])}>Save as file</button>
         <button title="A link that opens the page with this story" ?disabled=${busy} @click=${() => void this.#copy("link")}>Copy link</button>
         <button title="Lines of HTML that show the story in a page of yours" ?disabled=${busy} @click=${() => void this.#copy("snippet")}>Copy snippet</button>
@@ -108,7 +108,7 @@ export class OwnStory extends Panel {
   async #fetch() {
     if (this.editor !== "none") return;
     this.editor = "coming";
-    const forms = labs.language().catch(() => null);
+    const forms = extras.language().catch(() => null);
     const isHere = await loadEditor(this.connection);
     this.forms = await forms;
     this.editor = isHere && this.forms ? "here" : "missing";

@@ -2,14 +2,17 @@
 
 import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
-import type { Share, Terms } from "splitbrain/extras";
+import type { Future, Share, Terms } from "splitbrain/extras";
 import { isChecked, textOf } from "../dom/dom.js";
-import { type Failure, futures, type Odds } from "../engine/futures.js";
+import { ExtrasWorker, openRun, type SavedRun, type Start, seek } from "../engine/extras.js";
+import { Search } from "../engine/search.js";
 import { nameIn } from "../engine/view.js";
 import { count, inWords, seconds } from "../model/format.js";
-import { decisive, WAITS } from "../model/odds.js";
-import { Panel } from "../panels/panel.js";
+import type { Place } from "../model/narration.js";
+import { decisive, type Found, found, type Outcome, outcomes, turningPoint, WAITS } from "../model/odds.js";
 import { controls } from "../style/controls.js";
+import type { Extras } from "../worker/contract.js";
+import { SearchPanel, searchPanels, statusOf } from "./panel.js";
 
 type Trouble = Terms["troubles"][number];
 
@@ -24,8 +27,133 @@ const TROUBLES: readonly { readonly id: Trouble; readonly name: string; readonly
 const LENGTHS = [1, 5, 20];
 const COUNTS = [200, 2_000, 10_000];
 
+/** How many futures a worker runs between two reports. */
+const AT_ONCE = 10;
+
+/** For the way to a failure: the moments at first, the futures that each worker runs from one, and how long they last in microseconds. */
+const POINTS = 9;
+const SAMPLE = 30;
+const AFTER = 5_000_000;
+
+/** An outcome, and its share of all futures. */
+interface Odds extends Outcome {
+  readonly share: Share;
+}
+
+/** A moment before a failure, and the share of its futures that fail. */
+interface Chance extends Place {
+  readonly share: Share;
+}
+
+/** A property that broke in an open run. */
+interface Failure extends Place {
+  readonly property: string;
+  /** The number of the run. */
+  readonly opened: number;
+}
+
+class Futures extends Search {
+  /** The moment that was searched from, and how. */
+  from: (Start & { readonly terms: Terms }) | null = null;
+  odds: readonly Odds[] = [];
+  /** Each property that was broken, with its share. */
+  broken: readonly (Found & { readonly share: Share })[] = [];
+  /** The shares of failing futures at some moments before a failure, in the order of time. */
+  chances: readonly Chance[] = [];
+  /** The failure that these are about. */
+  traced: Failure | null = null;
+
+  protected override readonly mostWorkers = 8;
+
+  /** Runs the futures of the seeds from 1 to `seeds`. */
+  async begin(start: Start, terms: Terms, seeds: number): Promise<void> {
+    Object.assign(this, { from: { ...start, terms }, odds: [], broken: [] });
+    const futures: Future[] = [];
+    let next = 1;
+    const takeSeeds = async (extras: Extras) => {
+      const run = await openRun(extras, start);
+      while (next <= seeds) {
+        const first = next;
+        next += AT_ONCE;
+        futures.push(...(await extras.futures(run, terms, first, Math.min(AT_ONCE, seeds - first + 1))));
+        await this.#count(extras, futures);
+        this.#reportDone(futures.length, seeds);
+      }
+    };
+    await this.work(async (crew) => {
+      await Promise.all(crew.map(takeSeeds));
+      // The counts of two workers can overtake each other.
+      await this.#count(crew[0], futures);
+    });
+  }
+
+  /**
+   * Finds the step after which a failure was hard to avoid: at some moments before it, and then ever closer to the one where the share of
+   * failing futures passes a half.
+   */
+  trace(saved: SavedRun, failure: Failure): Promise<void> {
+    this.chances = [];
+    this.traced = failure;
+    const terms: Terms = { lasts: AFTER, troubles: TROUBLES.map(({ id }) => id), busy: true };
+    const last = failure.step - 1;
+    const spread = Array.from({ length: POINTS }, (_, i) => Math.round((last * i) / (POINTS - 1)));
+    const moments = POINTS + Math.ceil(Math.log2(last / (POINTS - 1) + 1));
+    return this.work(async (crew) => {
+      const start = { ...saved, place: { at: 0, step: 0 } };
+      const opened = await Promise.all(crew.map(async (extras) => ({ extras, run: await openRun(extras, start) })));
+      const addChance = async (step: number) => {
+        const place = { at: failure.at, step };
+        const samples = opened.map(async ({ extras, run }, i) => {
+          await seek(run, place);
+          return extras.futures(run, terms, 1 + i * SAMPLE, SAMPLE);
+        });
+        const all = (await Promise.all(samples)).flat();
+        const hits = all.filter(({ broken }) => broken?.property === failure.property).length;
+        const added = await withShares(crew[0], [{ ...place, hits }], all.length);
+        this.chances = [...this.chances, ...added].sort((a, b) => a.step - b.step);
+        this.#reportDone(Math.min(this.chances.length, moments), moments);
+      };
+      for (const step of new Set(spread)) await addChance(step);
+      for (let gap = turningPoint(this.chances); gap; gap = turningPoint(this.chances))
+        await addChance(Math.floor((gap[0] + gap[1]) / 2));
+    });
+  }
+
+  /** Returns the future of a seed of the last search as a script. A search that is running goes on. */
+  async script(seed: number): Promise<string> {
+    const { from } = this;
+    if (!from) throw new Error("Nothing was searched yet.");
+    const { extras, engine } = new ExtrasWorker(this.patience);
+    try {
+      return await extras.future(await openRun(extras, from), from.terms, seed);
+    } finally {
+      engine.end();
+    }
+  }
+
+  #reportDone(done: number, of: number): void {
+    this.report({ words: `${done} of ${count(of, "future")}`, done, of });
+  }
+
+  /** Sets `odds` and `broken` from the futures so far. */
+  async #count(extras: Extras, futures: readonly Future[]): Promise<void> {
+    [this.odds, this.broken] = await Promise.all([
+      withShares(extras, outcomes(futures), futures.length),
+      withShares(extras, found(futures), futures.length),
+    ]);
+  }
+}
+
+/** Gives each item its estimated share of all futures, from its hits among `of` futures. */
+async function withShares<T extends { readonly hits: number }>(extras: Extras, items: readonly T[], of: number) {
+  const shares = await extras.shares(new Uint32Array(items.map(({ hits }) => hits)), of);
+  return items.map((item, i) => ({ ...item, share: shares[i] as Share }));
+}
+
+const futures = new Futures();
+
 @customElement("sb-futures")
-export class FuturesView extends Panel {
+export class FuturesView extends SearchPanel {
   static override styles = [
     controls,
     css`
@@ -83,18 +211,12 @@ export class FuturesView extends Panel {
   /** What happened in the step that made the failure likely. */
   @state() private decided: string | null = null;
 
-  override connectedCallback() {
-    super.connectedCallback();
-    futures.changed = () => this.requestUpdate();
-  }
-
-  override disconnectedCallback() {
-    super.disconnectedCallback();
-    futures.changed = () => {};
+  constructor() {
+    super(futures);
   }
 
   override render() {
-    const { running, problem } = futures;
+    const { isRunning } = futures;
     return html`<section aria-label="Search from here">
       <h2>Search from here</h2>
       <p>The run can go on in many ways from this moment. Try some of them, with trouble at the worst moments, and see how they end. What is under way, such as an election timer, stays as it is.</p>
@@ -116,16 +238,9 @@ export class FuturesView extends Panel {
         ${this.#choice("seconds each", LENGTHS, this.lasts, (lasts) => {
           this.lasts = lasts;
         })}
-        <button class="primary" ?disabled=${running !== null} title="Run these futures in the background; the run shown stays as it is" @click=${this.#search}>Search</button>
+        <button class="primary" ?disabled=${isRunning} title="Run these futures in the background; the run shown stays as it is" @click=${this.#search}>Search</button>
       </div>
-      ${
-        running
-          ? html`<div class="row" role="group" aria-label="Searching"><progress max=${running.of || 1} .value=${running.done} aria-label="Futures run"></progress>
-            <span>${running.of === 0 ? "Starting…" : `${running.done} of ${count(running.of, "future")}`}</span>
-            <button title="Stop here; results so far are kept" @click=${() => futures.cancel()}>Cancel</button></div>`
-          : nothing
-      }
-      ${problem ? html`<p role="alert" class="broken">${problem}</p>` : nothing}
+      ${statusOf(futures, { label: "Searching", bar: "Futures run" })}
       ${this.#results()}
     </section>
     ${this.#likely()}`;
@@ -133,7 +248,7 @@ export class FuturesView extends Panel {
 
   /** For a run that broke a property: the odds on the way there. */
   #likely() {
-    const { running, chances, traced } = futures;
+    const { isRunning, chances, traced } = futures;
     const broken = this.view.checks.find((check) => check.violation !== null);
     const now = broken?.violation && { ...broken.violation, property: broken.name, opened: this.view.opened };
     // The table stays when the user goes back to a moment before the failure.
@@ -143,8 +258,8 @@ export class FuturesView extends Panel {
     return html`<section aria-label="When did it become likely?">
       <h2>When did it become likely?</h2>
       <p>${inWords(failure.property)} broke at ${seconds(at)}. Futures of earlier moments show after which step that was hard to avoid.</p>
-      <div class="row"><button ?disabled=${running !== null} title="Run some futures of moments before the failure" @click=${() => void this.#trace(now ?? failure)}>Find the step</button></div>
-      ${running || chances.length === 0 ? nothing : html`<p role="status">${this.#verdict(decisive(chances)?.step)}</p>`}
+      <div class="row"><button ?disabled=${isRunning} title="Run some futures of moments before the failure" @click=${() => void this.#trace(now ?? failure)}>Find the step</button></div>
+      ${isRunning || chances.length === 0 ? nothing : html`<p role="status">${this.#verdict(decisive(chances)?.step)}</p>`}
       ${
         chances.length === 0
           ? nothing
@@ -170,9 +285,8 @@ export class FuturesView extends Panel {
   }
 
   async #trace(failure: Failure) {
-    this.connection.pause();
     this.decided = null;
-    await futures.trace(await this.connection.script(), failure, this.connection.programs === "run");
+    await futures.trace(await this.startHere(), failure);
     const gap = decisive(futures.chances);
     if (gap && gap.step > 0) this.decided = (await this.connection.why(gap.step))[0]?.text ?? null;
   }
@@ -190,15 +304,12 @@ export class FuturesView extends Panel {
   }
 
   readonly #search = async () => {
-    this.connection.pause();
-    const script = await this.connection.script();
     const terms = { lasts: this.lasts * 1_000_000, troubles: [...this.troubles], busy: this.busy };
-    const { at, step } = this.connection.view?.frame.moment ?? this.view.frame.moment;
-    await futures.search(script, { at, step }, terms, this.many, this.connection.programs === "run");
+    await futures.begin(await this.startHere(), terms, this.many);
   };
 
   #results() {
-    const { from, odds, broken, running } = futures;
+    const { from, odds, broken, isRunning } = futures;
     if (!from || (odds.length === 0 && broken.length === 0)) return nothing;
     const leaders = odds.filter(({ about }) => about === "leader");
     const waits = odds.filter(({ about }) => about === "wait");
@@ -206,7 +317,7 @@ export class FuturesView extends Panel {
     return html`<h3>From ${seconds(from.place.at)}, what breaks</h3>
       ${
         broken.length === 0
-          ? html`<p role="status">${running ? "Nothing so far." : "No future broke a property. That is a good sign, and no proof."}</p>`
+          ? html`<p role="status">${isRunning ? "Nothing so far." : "No future broke a property. That is a good sign, and no proof."}</p>`
           : html`<ul aria-label="Broken properties">${broken.map(
               ({ property, why, share, seed }) =>
                 html`<li class="bad"><strong>${inWords(property)}</strong>${this.#share(share, seed)}<span class="why">${why}</span></li>`,
@@ -232,12 +343,9 @@ export class FuturesView extends Panel {
     return html`<span class="share" title="In 95 of 100 searches the true share is between these bounds">${percent(seen)} % <span class="soft">(${percent(least)} to ${percent(most)})</span></span>`;
   }
 
-  async #open(seed: number) {
-    try {
-      const script = await futures.script(seed, this.connection.programs === "run");
-      await this.connection.branchAs(script, `Future ${seed} from ${seconds(futures.from?.place.at ?? 0)}`);
-    } catch (error) {
-      this.connection.tellError(error);
-    }
+  #open(seed: number) {
+    return this.openBranch(futures.script(seed), `Future ${seed} from ${seconds(futures.from?.place.at ?? 0)}`);
   }
 }
+
+searchPanels.push(({ connection, view }) => html`<sb-futures .connection=${connection} .view=${view}></sb-futures>`);

@@ -2,26 +2,58 @@
 
 import { css, html, nothing } from "lit";
 import { customElement, property } from "lit/decorators.js";
-import { ENOUGH, type Find, hunt } from "../engine/hunt.js";
+import type { HuntFind } from "splitbrain/extras";
+import { openRun, type Start } from "../engine/extras.js";
+import { Search, SLICE_MS } from "../engine/search.js";
 import { count, inWords, seconds } from "../model/format.js";
-import { Panel } from "../panels/panel.js";
 import { controls } from "../style/controls.js";
-import { shrinking } from "./shrinking.js";
+import type { Extras } from "../worker/contract.js";
+import { findingStyle, SearchPanel, searchPanels, statusOf } from "./panel.js";
+import { shrinking } from "./smaller.js";
+
+/** The search ends after so many runs if nothing breaks. */
+const ENOUGH = 1_000_000;
+
+class Hunt extends Search {
+  /** Where the last search started; null before the first one. */
+  start: Start | null = null;
+  tried = 0;
+  found: HuntFind | null = null;
+
+  /** Each worker needs up to 300 MB. */
+  protected override readonly mostWorkers = 4;
+
+  /** Searches with another seed in each worker, until one of them is done. */
+  begin(start: Start): Promise<void> {
+    Object.assign(this, { start, tried: 0, found: null });
+    return this.work((crew) => Promise.race(crew.map((extras, i) => this.#search(extras, start, i + 1))));
+  }
+
+  async #search(extras: Extras, start: Start, seed: number): Promise<void> {
+    const hunt = await new extras.Hunt(await openRun(extras, start), seed);
+    let counted = 0;
+    while (this.tried < ENOUGH) {
+      const { tried, found, done } = await hunt.advance(SLICE_MS);
+      this.tried += tried - counted;
+      counted = tried;
+      if (done || !this.found) this.found = found;
+      if (done) return;
+      this.report({ words: count(this.tried, "run"), done: this.tried, of: ENOUGH });
+    }
+  }
+}
+
+const hunt = new Hunt();
 
 @customElement("sb-hunt")
-export class HuntView extends Panel {
+export class HuntView extends SearchPanel {
   static override styles = [
     controls,
+    findingStyle,
     css`
       :host([brief]) section {
         padding: 0;
         border: 0;
-      }
-      .finding {
-        border-left: 3px solid var(--broken);
-        padding: 2px 0 2px 10px;
-        margin: 12px 0 0;
-        text-wrap: pretty;
       }
       .finding p {
         margin: 0;
@@ -31,22 +63,13 @@ export class HuntView extends Panel {
 
   /** Whether only the button and what was found are shown. */
   @property({ type: Boolean, reflect: true }) brief = false;
-  readonly #changed = () => this.requestUpdate();
 
-  override connectedCallback() {
-    super.connectedCallback();
-    hunt.changed = this.#changed;
-    shrinking.watchers.add(this.#changed);
-  }
-
-  override disconnectedCallback() {
-    super.disconnectedCallback();
-    shrinking.watchers.delete(this.#changed);
-    hunt.changed = () => {};
+  constructor() {
+    super(hunt, shrinking);
   }
 
   override render() {
-    const { isRunning, tried, found, problem, from } = hunt;
+    const { isRunning, tried, found, problem, start } = hunt;
     return html`<section aria-label="Break it">
       ${
         this.brief
@@ -56,19 +79,17 @@ export class HuntView extends Panel {
       }
       ${
         isRunning
-          ? html`<div class="row" role="group" aria-label="Trying to break it"><progress aria-label="Runs tried" max=${ENOUGH} .value=${tried}></progress>
-            <span>${tried === 0 ? "Starting…" : count(tried, "run")}</span>
-            <button title="Stop here; what was found is kept" @click=${() => hunt.stop()}>Cancel</button></div>`
+          ? nothing
           : html`<div class="row"><button class="primary" title="Looks in the background for the crashes, splits and late messages that break a property from this moment on. The run shown stays as it is" @click=${this.begin}>Find a run that breaks it</button></div>`
       }
-      ${problem ? html`<p role="alert" class="broken">${problem}</p>` : nothing}
+      ${statusOf(hunt, { label: "Trying to break it", bar: "Runs tried", cancel: "Stop here; what was found is kept" })}
       ${found ? this.#found(found) : nothing}
-      ${from && !found && !isRunning && !problem ? html`<p role="status">Nothing broke in ${count(tried, "run")} from ${seconds(from.at)}. That is a good sign, and no proof. Switch a rule off, and look again.</p>` : nothing}
+      ${start && !found && !isRunning && !problem ? html`<p role="status">Nothing broke in ${count(tried, "run")} from ${seconds(start.place.at)}. That is a good sign, and no proof. Switch a rule off, and look again.</p>` : nothing}
     </section>`;
   }
 
-  #found({ property, why, script }: Find) {
-    const isSmall = shrinking.progress?.property === property && shrinking.progress.found !== null;
+  #found({ property, why, script }: HuntFind) {
+    const isSmall = shrinking.property === property && shrinking.found !== null;
     return html`<div class="finding">
       <p role="status"><strong>${inWords(property)}</strong> can break${isSmall ? ". This small run shows it from the beginning:" : `: ${why}`}</p>
       ${
@@ -80,10 +101,9 @@ export class HuntView extends Panel {
   }
 
   readonly begin = async () => {
-    this.connection.pause();
-    const script = await this.connection.script();
-    const place = this.connection.view?.frame.moment ?? this.view.frame.moment;
-    await hunt.begin(script, { at: place.at, step: place.step }, this.connection.programs === "run");
+    await hunt.begin(await this.startHere());
     if (hunt.found) await shrinking.begin(hunt.found.script, hunt.found.property);
   };
 }
+
+searchPanels.push(({ connection, view }) => html`<sb-hunt .connection=${connection} .view=${view}></sb-hunt>`);

@@ -1,13 +1,14 @@
 // “Every order” in the panel Checks: tries everything that can happen next, and says whether anything of that breaks a property.
 
-import { css, html, LitElement, nothing } from "lit";
-import { customElement, property, state } from "lit/decorators.js";
+import { css, html, nothing } from "lit";
+import { customElement, state } from "lit/decorators.js";
 import type { OrderLimits, OrdersProgress } from "splitbrain/extras";
 import { isChecked, textOf } from "../dom/dom.js";
-import type { Connection } from "../engine/connection.js";
-import { orders } from "../engine/orders.js";
+import { prepare } from "../engine/extras.js";
+import { Search, SLICE_MS } from "../engine/search.js";
 import { count, inWords, seconds } from "../model/format.js";
 import { controls } from "../style/controls.js";
+import { findingStyle, SearchPanel, searchPanels, statusOf } from "./panel.js";
 
 /** A million states take about 100 MB. */
 const MOST_STATES = 4_000_000;
@@ -24,19 +25,35 @@ const KINDS = [
   { key: "crashes", label: "Crashes", title: "How many servers may crash. A crashed server may restart at any time" },
 ] as const;
 
+class Orders extends Search {
+  /** How far the last search has come, and its limits; null until its first report. */
+  reached: (OrdersProgress & { readonly limits: OrderLimits }) | null = null;
+
+  /** Searches from the moment at which a run was saved, or if `quiet` from the next one at which no message is in flight. */
+  begin(script: string, quiet: boolean, limits: OrderLimits): Promise<void> {
+    this.reached = null;
+    return this.work(async ([extras]) => {
+      const orders = await new extras.Orders(script, await prepare(extras, { script, programs: false }), quiet, limits);
+      do {
+        this.reached = { ...(await orders.advance(SLICE_MS)), limits };
+        this.report({ words: `${count(this.reached.states, "state")}, ${count(this.reached.depth, "event")} deep` });
+      } while (!this.reached.done);
+    });
+  }
+}
+
+const orders = new Orders();
+
 @customElement("sb-orders")
-export class OrdersView extends LitElement {
+export class OrdersView extends SearchPanel {
   static override styles = [
     controls,
+    findingStyle,
     css`
-      .row {
+      .row,
+      .going,
+      .broken {
         margin-top: 12px;
-      }
-      .finding {
-        border-left: 3px solid var(--broken);
-        padding: 2px 0 2px 10px;
-        margin: 12px 0 0;
-        text-wrap: pretty;
       }
       .answer {
         margin: 12px 0 0;
@@ -48,31 +65,24 @@ export class OrdersView extends LitElement {
     `,
   ];
 
-  @property({ attribute: false }) connection!: Connection;
   @state() private quiet = true;
   @state() private limits: OrderLimits = { depth: 12, states: MOST_STATES, alarms: 2, losses: 0, crashes: 0 };
 
   /** The answer is below the controls, so it is scrolled into view when the search ends. */
   #wasRunning = false;
 
-  override connectedCallback() {
-    super.connectedCallback();
-    orders.changed = () => this.requestUpdate();
-  }
-
-  override disconnectedCallback() {
-    super.disconnectedCallback();
-    orders.changed = () => {};
+  constructor() {
+    super(orders);
   }
 
   protected override updated() {
     if (this.#wasRunning && !orders.isRunning)
-      this.renderRoot.querySelector(".answer, .finding")?.scrollIntoView({ block: "nearest" });
+      this.renderRoot.querySelector(".answer, .finding, .broken")?.scrollIntoView({ block: "nearest" });
     this.#wasRunning = orders.isRunning;
   }
 
   override render() {
-    const { isRunning, state, problem } = orders;
+    const { isRunning, reached, problem } = orders;
     return html`<section aria-label="Every order">
       <h2>Every order</h2>
       <p>Tries everything that can happen from the moment shown, in every order, and checks each state.</p>
@@ -91,16 +101,11 @@ export class OrdersView extends LitElement {
         <input type="checkbox" .checked=${this.quiet} ?disabled=${isRunning} @change=${(event: Event) => {
           this.quiet = isChecked(event);
         }} /> First let the messages in flight arrive</label>
-      <div class="row">
-        ${
-          isRunning
-            ? html`<button title="Stop here; the count so far is kept" @click=${() => orders.cancel()}>Cancel</button>`
-            : html`<button class="primary" title="Search from the moment shown. The run itself does not change" @click=${this.#start}>Try every order</button>`
-        }
-        ${isRunning ? html`<span>${state?.progress ? going(state.progress) : "Starting…"}</span>` : nothing}
+      <div class="row" ?hidden=${isRunning}>
+        <button class="primary" title="Search from the moment shown. The run itself does not change" @click=${this.#start}>Try every order</button>
       </div>
-      ${problem ? html`<p role="alert" class="answer broken">${problem}</p>` : nothing}
-      ${!isRunning && !problem && state?.progress ? this.#answer(state.limits, state.progress) : nothing}
+      ${statusOf(orders, { label: "Trying every order", cancel: "Stop here; the count so far is kept" })}
+      ${!isRunning && !problem && reached ? this.#answer(reached.limits, reached) : nothing}
     </section>`;
   }
 
@@ -109,9 +114,8 @@ export class OrdersView extends LitElement {
   }
 
   readonly #start = async () => {
-    this.connection.pause();
-    const script = await this.connection.script();
-    await orders.search(script, this.quiet, this.limits);
+    const { script } = await this.startHere();
+    await orders.begin(script, this.quiet, this.limits);
   };
 
   #answer(limits: OrderLimits, progress: OrdersProgress) {
@@ -121,7 +125,7 @@ export class OrdersView extends LitElement {
       return html`<div class="finding" role="status">
         <p><strong>${found.why}</strong></p>
         <p class="soft">${inWords(found.property)} breaks after ${count(found.events, "event")} from ${seconds(from)}. There is no shorter way. ${all} searched.</p>
-        <button title="Open this run as a branch, where the property breaks" @click=${() => this.connection.branchAs(found.script, "Every order")}>See how it came to that</button>
+        <button title="Open this run as a branch, where the property breaks" @click=${() => this.openBranch(found.script, "Every order")}>See how it came to that</button>
       </div>`;
     if (!done)
       return html`<p class="answer" role="status">Cancelled after ${all}. Every order of ${count(depth, "event")} was tried, and nothing broke.</p>`;
@@ -133,4 +137,4 @@ export class OrdersView extends LitElement {
   }
 }
 
-const going = ({ states, depth }: OrdersProgress) => `${count(states, "state")}, ${count(depth, "event")} deep`;
+searchPanels.push(({ connection, view }) => html`<sb-orders .connection=${connection} .view=${view}></sb-orders>`);

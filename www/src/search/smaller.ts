@@ -4,10 +4,43 @@ import { css, html, LitElement, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { SmallRun } from "splitbrain/extras";
 import type { Connection } from "../engine/connection.js";
+import { Search, SLICE_MS } from "../engine/search.js";
 import { count } from "../model/format.js";
 import { encode, PREFIX, ShareError } from "../model/share.js";
 import { controls } from "../style/controls.js";
-import { shrinking } from "./shrinking.js";
+import { statusOf } from "./panel.js";
+
+class Shrinking extends Search {
+  /** The name of the broken property; null before the first search. */
+  property: string | null = null;
+  /** The smallest run, after the end, with the number of acts that the run had at first. */
+  found: (SmallRun & { readonly before: number }) | null = null;
+  isStopping = false;
+
+  /** Makes the run in this script smaller, unless a search is running. */
+  async begin(script: string, property: string): Promise<void> {
+    if (this.isRunning) return;
+    Object.assign(this, { property, found: null, isStopping: false });
+    await this.work(async ([extras]) => {
+      this.report({ words: "Replaying the run…" });
+      const smaller = await new extras.Smaller(script, property);
+      const before = await smaller.acts();
+      do {
+        const [acts, tried] = await Promise.all([smaller.acts(), smaller.tried()]);
+        this.report({ words: `${count(before, "act")} → ${acts}, after ${count(tried, "smaller run")}` });
+      } while (!this.isStopping && (await smaller.advanceFor(SLICE_MS)));
+      this.found = { ...(await smaller.result()), before };
+    });
+  }
+
+  /** Stops after the call that is under way, because the worker must still hand over the smallest run so far. */
+  override cancel(): void {
+    this.isStopping = true;
+    this.report(this.progress);
+  }
+}
+
+export const shrinking = new Shrinking();
 
 @customElement("sb-smaller")
 export class SmallerRun extends LitElement {
@@ -17,9 +50,6 @@ export class SmallerRun extends LitElement {
       :host {
         display: block;
         margin-top: 8px;
-      }
-      .going {
-        margin: 0;
       }
       p {
         margin: 0;
@@ -51,34 +81,21 @@ export class SmallerRun extends LitElement {
   @state() private said = "";
   /** What the browser did not let the page copy. */
   @state() private refused = "";
-  readonly #changed = () => this.requestUpdate();
 
-  override connectedCallback() {
-    super.connectedCallback();
-    shrinking.watchers.add(this.#changed);
-  }
-
-  override disconnectedCallback() {
-    super.disconnectedCallback();
-    shrinking.watchers.delete(this.#changed);
+  constructor() {
+    super();
+    shrinking.redraws(this);
   }
 
   override render() {
-    const progress = shrinking.progress?.property === this.broken ? shrinking.progress : null;
-    if (progress?.found) return this.#found(progress.found, progress.before ?? progress.found.acts);
-    if (progress && shrinking.isRunning) {
-      const { before, acts, tried } = progress;
-      const far =
-        before === null
-          ? "Replaying the run…"
-          : `${count(before, "act")} → ${acts}, after ${count(tried, "smaller run")}`;
-      return html`<div class="going" role="group" aria-label="Making this run small">
-        <span role="status">${far}</span>
-        <button title="Keeps the smallest run so far" ?disabled=${shrinking.isStopping} @click=${() => shrinking.stop()}>Cancel</button>
-        <progress aria-label="Making this run small"></progress></div>`;
-    }
-    return html`<button title="Looks for the fewest acts that break the same property" ?disabled=${shrinking.isRunning} @click=${this.#begin}>Make this run small</button>
-      ${progress?.problem ? html`<p class="hold" role="alert">${progress.problem}</p>` : nothing}`;
+    const { property, found, isRunning, isStopping } = shrinking;
+    const isMine = property === this.broken;
+    if (isMine && found) return this.#found(found, found.before);
+    const cancel = "Keeps the smallest run so far";
+    const status = statusOf(shrinking, { label: "Making this run small", cancel, isStopping, isAnnounced: true });
+    if (isMine && isRunning) return status;
+    return html`<button title="Looks for the fewest acts that break the same property" ?disabled=${isRunning} @click=${this.#begin}>Make this run small</button>
+      ${isMine ? status : nothing}`;
   }
 
   #found({ acts, servers, clients, beats }: SmallRun, before: number) {
@@ -103,12 +120,12 @@ export class SmallerRun extends LitElement {
   }
 
   #open() {
-    const small = shrinking.progress?.found?.script;
-    if (small) void this.connection.openFound(small).catch(() => {});
+    const small = shrinking.found?.script;
+    if (small) void this.connection.openFound(small);
   }
 
   async #copyLink() {
-    const script = shrinking.progress?.found?.script ?? "";
+    const script = shrinking.found?.script ?? "";
     try {
       await this.#copy(`${location.origin}${location.pathname}${PREFIX}${await encode(script)}`);
     } catch (error) {
@@ -117,7 +134,7 @@ export class SmallerRun extends LitElement {
   }
 
   #copyTest() {
-    void this.#copy(shrinking.progress?.found?.test ?? "");
+    void this.#copy(shrinking.found?.test ?? "");
   }
 
   async #copy(text: string) {

@@ -1,19 +1,40 @@
-// Files that are dropped anywhere on the laboratory: programs, failures and saved runs. A panel with a box of its own takes its files first.
+// Files that the user drops or chooses.
 
 import { send } from "../dom/dom.js";
 
-/** The files that wait for the panel of the visitor's own Raft, and what tells that panel. */
+export const DROP_EVENTS = ["dragover", "dragleave", "drop"] as const;
+
+/**
+ * Returns a listener for all `DROP_EVENTS`, which gives dropped files to `take`. Of nested zones, the innermost takes them. The element
+ * that `box` returns has the class `over` while files are dragged over the zone.
+ */
+export function dropZone(take: (files: File[]) => void, box?: (event: Event) => Element | null) {
+  return (event: DragEvent): void => {
+    if (event.defaultPrevented || !event.dataTransfer?.types.includes("Files")) return;
+    // Else the browser would leave the page and open the file.
+    event.preventDefault();
+    box?.(event)?.classList.toggle("over", event.type === "dragover");
+    if (event.type === "drop") take([...event.dataTransfer.files]);
+  };
+}
+
+/** The files of a file input. The input is emptied, so that choosing the same file again is an event too. */
+export function chosenFiles(event: Event): File[] {
+  const input = event.target as HTMLInputElement;
+  const files = [...(input.files ?? [])];
+  input.value = "";
+  return files;
+}
+
+/** The files that wait for the guest's panel, and the function that tells that panel of them. */
 export const dropped: { files: readonly File[]; arrived: () => void } = { files: [], arrived: () => {} };
 
+/** Makes the whole page a drop zone for guests, their failures and saved runs. */
 export function takeDrops(page: HTMLElement): void {
-  for (const name of ["dragover", "drop"] as const)
-    document.addEventListener(name, (event) => {
-      if (event.defaultPrevented || !event.dataTransfer?.types.includes("Files")) return;
-      // Else the browser would leave the page and open the file.
-      event.preventDefault();
-      if (name === "dragover") return;
-      dropped.files = [...event.dataTransfer.files];
-      dropped.arrived();
-      send(page.shadowRoot?.querySelector<HTMLElement>(".layout") ?? page, "sb-tab", "labs");
-    });
+  const zone = dropZone((files) => {
+    dropped.files = files;
+    dropped.arrived();
+    send(page.shadowRoot?.querySelector<HTMLElement>(".layout") ?? page, "sb-tab", "labs");
+  });
+  for (const name of DROP_EVENTS) document.addEventListener(name, zone);
 }

@@ -1,24 +1,42 @@
-// The visitor's own Raft inside a worker. The file is read when it is first needed there, and what runs it is fetched then.
+// The guest, a user's own Raft, inside a worker. Its file is read when it is first needed there, and what runs it is fetched then.
 
 import type { GuestProgram } from "splitbrain/extras";
-import type { OwnRaft } from "../engine/guest.js";
 import type { Program } from "../go-runtime/program.js";
+import type { Abilities, GuestFile } from "./contract.js";
+import { loadExtras } from "./modules.js";
 
-let given: { readonly raft: OwnRaft; reading: Promise<Program> | null } | null = null;
+let given: { readonly file: GuestFile; reading: Promise<Program> | null } | null = null;
 
-export function seat(raft: OwnRaft): void {
-  given = { raft, reading: null };
+export function setGuest(file: GuestFile): void {
+  given = { file, reading: null };
 }
 
-/** The program. If the file is no suitable one, the error says what to do. */
-export function program(): Promise<Program> {
+/** Lets the extras run the guest, if there is one. */
+export async function loadGuest(): Promise<void> {
+  if (given) (await loadExtras()).setGuestProgram(given.file.hash, (await readProgram()) as GuestProgram);
+}
+
+/** Finds out what the guest can do here. */
+export async function guestAbilities(): Promise<Abilities> {
+  const program = await readProgram();
+  const { serves, startsProcesses } = program;
+  const tests = program.tests && !startsProcesses ? (await import("../go-runtime/suite.js")).testsIn(program) : [];
+  const lacksSnapshots = serves && !(await import("../go-runtime/probe.js")).probe(program).snapshots;
+  return { serves, tests, startsProcesses, lacksSnapshots };
+}
+
+/** Runs one of the tests that were compiled into the guest, in virtual time. */
+export async function runGuestTest(test: string, seed: number) {
+  const { Suite } = await import("../go-runtime/suite.js");
+  const suite = new Suite(await readProgram(), { seed, tests: [test] });
+  while (!suite.step(Number.POSITIVE_INFINITY));
+  return suite.results[0];
+}
+
+/** Reads the guest's file once. If it is no suitable program, the error says what to do. */
+function readProgram(): Promise<Program> {
   if (!given) throw new Error("No Raft of your own is open yet.");
-  const { raft } = given;
-  given.reading ??= import("../go-runtime/program.js").then(({ Program }) => Program.read(raft.bytes));
+  const { file } = given;
+  given.reading ??= import("../go-runtime/program.js").then(({ Program }) => Program.read(file.bytes));
   return given.reading;
-}
-
-/** Hands the program to an engine of this worker, if there is one. */
-export async function offer(engine: { setGuestProgram(hash: string, program: GuestProgram): void }): Promise<void> {
-  if (given) engine.setGuestProgram(given.raft.hash, (await program()) as GuestProgram);
 }

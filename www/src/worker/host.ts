@@ -1,52 +1,12 @@
 // The calls of the worker for the run. It owns the engine's `Playground`, and answers with all that the page needs to draw.
 
 import type { ProxyMarked } from "comlink";
-import type { Ahead, Config, Frame, Mark, Micros, NodeId, ToldStep } from "splitbrain";
+import type { Config, Micros, NodeId } from "splitbrain";
 import { freshSeed, Playground, setInterpreter } from "splitbrain";
 import type { Inside, Printed } from "splitbrain/extras";
-import { isTrap, TRAP } from "./contract.js";
-import type { View } from "../engine/view.js";
-import { errorText } from "../model/format.js";
-import { loadEngine, loadInterpreter, loadLabs } from "./modules.js";
-import { offer } from "./guest.js";
-
-export interface Text {
-  name: string;
-  text: string;
-}
-
-/** What an answer holds besides the frame. */
-export interface Ask {
-  /** The window of log indexes in view. */
-  logs: { from: number | "latest"; count: number };
-  /** At most `limit` steps after this number. The page has the earlier ones. */
-  steps: { branch: number; after: number; limit: number };
-  /** The timeline marks of a branch from this place on. */
-  marks: { branch: number; from: number };
-  /** The number of client operations. */
-  operations: number;
-  /** How clients were served over time. */
-  service: boolean;
-  /** The attempts at the job's tasks. */
-  attempts: boolean;
-  /** Whether the marks that will follow are wanted. */
-  ahead: boolean;
-  /** Whether anything besides the frame is wanted now. */
-  whole: boolean;
-}
-
-export interface Answer {
-  frame: Frame;
-  done: boolean;
-  fraction: number;
-  /** What the panels show, if it is wanted now. */
-  panels?: Pick<View, "logs" | "checks" | "rules" | "feats" | "branches" | "operations" | "attempts" | "service">;
-  steps?: { branch: number; after: number; list: ToldStep[] };
-  marks?: { branch: number; from: number; list: Mark[] };
-  /** The run after a change: its configuration, and its script, from which a new engine can be started. */
-  changed?: { config: Config; script: string };
-  ahead?: Ahead;
-}
+import type { Answer, Ask, Text } from "./contract.js";
+import { loadGuest } from "./guest.js";
+import { guarded, loadEngine, loadExtras, loadInterpreter } from "./modules.js";
 
 /** A new run starts when its first leader is elected. The search for that takes strides of this length, up to this limit. */
 const SETTLE_WITHIN: Micros = 3_000_000;
@@ -105,12 +65,12 @@ export class Host {
 
   /** What the program of a server says of itself, if the servers run the visitor's own Raft. */
   async inside(node: NodeId): Promise<Inside | null> {
-    const { inside } = await loadLabs();
+    const { inside } = await loadExtras();
     return guarded(() => inside(this.#engine(), node));
   }
 
   async printed(node: NodeId): Promise<Printed[]> {
-    const { printed } = await loadLabs();
+    const { printed } = await loadExtras();
     return guarded(() => printed(this.#engine(), node));
   }
 
@@ -173,13 +133,12 @@ export class Host {
   }
 }
 
-/** The module that runs a cluster. The labs also run the visitor's own Raft, and are larger. */
+/** The module that runs a cluster. Only the extras, which are larger, can run a guest. */
 async function engineFor(config: Partial<Config>): Promise<{ Playground: typeof Playground }> {
   await loadEngine();
   if (!config.program) return { Playground };
-  const labs = await loadLabs();
-  await offer(labs);
-  return labs;
+  await loadGuest();
+  return loadExtras();
 }
 
 /** The configuration in a script. The engine itself tells what is wrong with one that has none. */
@@ -190,22 +149,3 @@ function configIn(json: string): Partial<Config> {
     return {};
   }
 }
-
-/** Runs a call into the engine, telling a trap (after which the instance is poisoned) from an ordinary error. */
-function guarded<T>(call: () => T): T {
-  try {
-    return call();
-  } catch (error) {
-    if (isLost(error)) {
-      const trap = new Error(errorText(error));
-      trap.name = TRAP;
-      throw trap;
-    }
-    throw error instanceof Error ? error : new Error(String(error));
-  }
-}
-
-/** Besides traps: the binding's own refusals once an earlier call has trapped. */
-const isLost = (error: unknown): boolean =>
-  isTrap(error) ||
-  (error instanceof Error && /recursive use of an object|null pointer passed to rust/.test(error.message));

@@ -1,7 +1,10 @@
-// The WebAssembly modules of a worker: the engine; the labs, and the interpreter of user programs, which are fetched when they are first
+// The WebAssembly modules of a worker: the engine; the extras, and the interpreter of user programs, which are fetched when they are first
 // needed.
 
 import init from "splitbrain";
+import { errorText } from "../model/format.js";
+import { once } from "../model/once.js";
+import { isTrap, TRAP } from "./contract.js";
 
 type Engine = "splitbrain" | "labs" | "script";
 
@@ -14,27 +17,15 @@ export function locate(all: typeof addresses): void {
 
 const at = (engine: Engine) => ({ module_or_path: addresses[engine] });
 
-/** Calls `load` once. After a failure the next call tries again. */
-function once<T>(load: () => Promise<T>): () => Promise<T> {
-  let loading: Promise<T> | undefined;
-  return () => {
-    loading ??= load().catch((error: unknown) => {
-      loading = undefined;
-      throw error;
-    });
-    return loading;
-  };
-}
-
 /** Resolves when the engine can be called. */
 export const loadEngine = once(() => init(at("splitbrain")));
 
-/** Resolves to the course's tests, the stories and the judge of histories. */
-export const loadLabs = once(async () => {
+/** Resolves to the extras: MIT's tests, the stories, the searches and the judge of histories. */
+export const loadExtras = once(async () => {
   try {
-    const labs = await import("splitbrain/extras");
-    await labs.default(at("labs"));
-    return labs;
+    const extras = await import("splitbrain/extras");
+    await extras.default(at("labs"));
+    return extras;
   } catch {
     throw new Error("The labs could not be fetched. Check the connection and try again.");
   }
@@ -52,3 +43,20 @@ export const loadInterpreter = once(async () => {
     );
   }
 });
+
+/** Makes a call into a module. Its error is thrown as `forPage` makes it. */
+export function guarded<T>(call: () => T): T {
+  try {
+    return call();
+  } catch (error) {
+    throw forPage(error);
+  }
+}
+
+/** Returns an error for the page. Its name is `TRAP` if the module has trapped, now or in an earlier call, and is of no more use. */
+export function forPage(error: unknown): Error {
+  const message = errorText(error);
+  const hasTrapped = isTrap(error) || /recursive use of an object|null pointer passed to rust/.test(message);
+  if (hasTrapped) return Object.assign(new Error(message), { name: TRAP });
+  return error instanceof Error ? error : new Error(message);
+}

@@ -1,0 +1,103 @@
+// The extras, the second WebAssembly module, as the page calls them. They run in a worker, and their objects stay there:
+//
+//     const hunt = await new extras.Hunt(await openRun(extras, start), seed);
+//     const progress = await hunt.advance(200);
+
+import { proxy } from "comlink";
+import type { Difference, Playground } from "splitbrain/extras";
+import type { Place } from "../model/narration.js";
+import { type Call, type Extras, type Handle, isHandle, type Remote } from "../worker/contract.js";
+import { textsIn } from "./texts.js";
+import { Engine, EngineLost, GivenUp } from "./watchdog.js";
+
+/** The handle behind each remote object, and the number of handles so far. */
+const handles = new WeakMap<object, Handle>();
+let handleCount = 0;
+
+/** A worker that runs the extras. It starts at the first call. After a trap or a time-out the next call starts another one. */
+export class ExtrasWorker {
+  readonly engine = new Engine();
+  readonly extras = this.#remote(null, []) as Extras;
+
+  /** `patience` is the time-out of each call in milliseconds. */
+  constructor(readonly patience = 60_000) {}
+
+  /** Returns a proxy for what `path` leads to in the worker, from an object or from the module. */
+  #remote(target: Handle | null, path: readonly string[]): object {
+    return new Proxy(class {}, {
+      // Without `then`, `await` does not take the proxy for a promise.
+      get: (_, name) =>
+        typeof name === "symbol" || name === "then" ? undefined : this.#remote(target, [...path, name]),
+      apply: (_, _this, values) => this.#call({ target, path, isConstructor: false }, values),
+      construct: (_, values) => this.#call({ target, path, isConstructor: true }, values),
+    });
+  }
+
+  /** Makes a call. Its values may be plain data, remote objects of this worker, and callbacks that return nothing. */
+  async #call(call: Omit<Call, "result">, values: readonly unknown[]): Promise<unknown> {
+    let isOver = false;
+    const sent = values.map((value) => {
+      if (typeof value !== "function") return value;
+      // A callback has a channel of its own, so its message can come after the answer. It is ignored then.
+      return handles.get(value) ?? proxy((...said: unknown[]) => void (isOver || value(...said)));
+    });
+    try {
+      const result = { wasmObject: ++handleCount };
+      const answer = await this.engine.call((host) => host.callExtras({ ...call, result }, ...sent), this.patience);
+      if (!isHandle(answer)) return answer;
+      const object = this.#remote(answer, []);
+      handles.set(object, answer);
+      return object;
+    } catch (error) {
+      if (error instanceof EngineLost && !(error instanceof GivenUp)) this.engine.discard();
+      throw error;
+    } finally {
+      isOver = true;
+    }
+  }
+}
+
+const shared = new ExtrasWorker();
+
+/** The extras for short calls, such as those of stories. Long work belongs in a `Search`. */
+export const { extras } = shared;
+
+/** Cancels all calls of `extras` that are under way. */
+export const cancelExtras = (): void => shared.engine.discard();
+
+/** A run as a script. `programs` is true if the user programs in it may run. */
+export interface SavedRun {
+  readonly script: string;
+  readonly programs: boolean;
+}
+
+/** A run, and the moment in it from which a search starts. */
+export interface Start extends SavedRun {
+  readonly place: Place;
+}
+
+/** Gives a worker the interpreter if a run needs it. Returns the texts that the run's jobs read. */
+export async function prepare(extras: Extras, { script, programs }: SavedRun): Promise<string[]> {
+  if (programs) await extras.allowPrograms();
+  return (await textsIn(script)).map(({ text }) => text);
+}
+
+/** Opens a run in a worker, and takes it to the moment of the start. */
+export async function openRun(extras: Extras, { script, programs, place }: Start): Promise<Remote<Playground>> {
+  await extras.loadGuest();
+  if (programs) await extras.allowPrograms();
+  const run = await extras.Playground.fromScript(script, await textsIn(script), programs);
+  await seek(run, place);
+  return run;
+}
+
+/** Takes a run in a worker to a moment. */
+export async function seek(run: Remote<Playground>, { at, step }: Place): Promise<void> {
+  while (!(await run.seek(at, step, 1000)).done);
+}
+
+/** Returns the first difference between the scripts of two branches. `programs` is true if user programs in them may run. */
+export async function firstDifference(here: string, there: string, programs: boolean): Promise<Difference | null> {
+  await extras.loadGuest();
+  return extras.difference(here, there, await prepare(extras, { script: `[${here},${there}]`, programs }), programs);
+}

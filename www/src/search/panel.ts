@@ -1,0 +1,67 @@
+// What the panels of all searches share. `hunt.ts` is a short example of a search with its panel.
+
+import { css, html, nothing, type TemplateResult } from "lit";
+import type { Start } from "../engine/extras.js";
+import type { Search } from "../engine/search.js";
+import { Panel } from "../panels/panel.js";
+
+/** The searches under “Its futures” in the panel Checks. Each adds itself here when its file is imported. */
+export const searchPanels: ((checks: Panel) => TemplateResult)[] = [];
+
+/** The panel of a search from the moment shown. */
+export abstract class SearchPanel extends Panel {
+  /** The panel is redrawn whenever one of these searches changes. */
+  constructor(...searches: Search[]) {
+    super();
+    for (const search of searches) search.redraws(this);
+  }
+
+  /** Pauses the run, and returns it with the moment shown. */
+  protected async startHere(): Promise<Start> {
+    this.connection.pause();
+    const script = await this.connection.script();
+    const { at, step } = (this.connection.view ?? this.view).frame.moment;
+    return { script, programs: this.connection.programs === "run", place: { at, step } };
+  }
+
+  /** Opens a run that was found as a branch of the run shown. A notice shows any error. */
+  protected async openBranch(script: string | Promise<string>, name: string): Promise<void> {
+    try {
+      await this.connection.branchAs(await script, name);
+    } catch (error) {
+      this.connection.tellError(error);
+    }
+  }
+}
+
+interface StatusOptions {
+  /** The names of the row and of its bar, for screen readers. */
+  readonly label: string;
+  readonly bar?: string;
+  /** The tooltip of the button Cancel, and whether that button is disabled. */
+  readonly cancel?: string;
+  readonly isStopping?: boolean;
+  /** Whether screen readers announce the progress. */
+  readonly isAnnounced?: boolean;
+}
+
+/** The progress of a running search with the button Cancel, or the problem that ended it, or nothing. */
+export function statusOf(search: Search, options: StatusOptions) {
+  const { progress, problem } = search;
+  if (!progress) return problem ? html`<p role="alert" class="broken">${problem}</p>` : nothing;
+  const { label, bar = label, cancel = "Stop here; results so far are kept", isStopping, isAnnounced } = options;
+  return html`<div class="going" role="group" aria-label=${label}>
+    <span role=${isAnnounced ? "status" : nothing}>${progress.words}</span>
+    <button title=${cancel} ?disabled=${isStopping} @click=${() => search.cancel()}>Cancel</button>
+    <progress aria-label=${bar} max=${progress.of ?? nothing} value=${progress.done ?? nothing}></progress></div>`;
+}
+
+/** The box around what a search has found. */
+export const findingStyle = css`
+  .finding {
+    border-left: 3px solid var(--broken);
+    padding: 2px 0 2px 10px;
+    margin: 12px 0 0;
+    text-wrap: pretty;
+  }
+`;

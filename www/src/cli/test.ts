@@ -73,7 +73,8 @@ function namesIn(program: Program): string[] {
 async function known(program: Program): Promise<LabTest[]> {
   if (!program.serves)
     throw new Misuse(
-      "This program cannot be a server, because the file “splitbrain_test.go” is not in it. “splitbrain file” writes that file. Or run your own tests, with --own.",
+      "This program cannot be a server, because the file “splitbrain_test.go” is not in it. " +
+        "“splitbrain file” writes that file. Or run your own tests, with --own.",
     );
   const { snapshots } = probe(program);
   if (!snapshots) console.error(WITHOUT_SNAPSHOTS);

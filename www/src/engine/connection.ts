@@ -448,7 +448,8 @@ export class Connection extends Player {
         return;
       }
       this.say(
-        `The engine stopped (${lost.message}) during: ${label}. A fresh one was started and your run restored to ${span(moment?.at ?? 0)}, just before that. It is paused; play on, or save it from Share.`,
+        `The engine stopped (${lost.message}) during: ${label}. ` +
+          `A fresh one was started and your run restored to ${span(moment?.at ?? 0)}, just before that. It is paused; play on, or save it from Share.`,
         "error",
       );
     } catch (error) {

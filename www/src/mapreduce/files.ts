@@ -100,13 +100,20 @@ export class JobFiles extends LitElement {
         )}</select>
         <button title="List the files there are now" @click=${this.#list}>Look again</button>
       </div>
-      <p class="soft" role="status">${count(found.length, "file")}${found.length > OFFERED ? `, of which the first ${OFFERED} are listed: search for the others` : ""}</p>`;
+      <p class="soft" role="status">${count(found.length, "file")}${
+        found.length > OFFERED ? `, of which the first ${OFFERED} are listed: search for the others` : ""
+      }</p>`;
   }
 
   #contents(file: StoredFile) {
     const more = this.read < file.bytes;
     return html`<pre tabindex="0" aria-label="Contents of ${file.name}">${this.read === 0 ? "Reading…" : this.text || "The file is empty."}</pre>
-      ${more ? html`<div class="row"><button title="The next ${bytes(PART)}" @click=${() => void this.#more()}>More</button><span class="soft">${bytes(this.read)} of ${bytes(file.bytes)}</span></div>` : nothing}`;
+      ${
+        more
+          ? html`<div class="row"><button title="The next ${bytes(PART)}" @click=${() => void this.#more()}>More</button>
+            <span class="soft">${bytes(this.read)} of ${bytes(file.bytes)}</span></div>`
+          : nothing
+      }`;
   }
 
   readonly #list = async () => {

@@ -65,13 +65,15 @@ export function ownText(
   };
   const zone = dropZone(add, (event) => event.currentTarget as Element);
   return html`<div class="drop" @dragover=${zone} @dragleave=${zone} @drop=${zone}>
-    <textarea aria-label="Text to run on" placeholder="Paste text here, or drop text files. Each file is one input; pasted text is split at empty lines." .value=${draft.pasted}
+    <textarea aria-label="Text to run on"
+      placeholder="Paste text here, or drop text files. Each file is one input; pasted text is split at empty lines." .value=${draft.pasted}
       @input=${(event: Event) => change({ pasted: textOf(event) })}></textarea>
     <div class="row"><input type="file" multiple accept="text/*,.txt,.md" aria-label="Text files" title="Add files, each one input"
       @change=${(event: Event) => add(chosenFiles(event))} />
       ${
         draft.files.length > 0
-          ? html`<span class="soft">${count(draft.files.length, "file")}</span><button type="button" title="Remove these files" @click=${() => change({ files: [] })}>Remove</button>`
+          ? html`<span class="soft">${count(draft.files.length, "file")}</span>
+            <button type="button" title="Remove these files" @click=${() => change({ files: [] })}>Remove</button>`
           : ""
       }</div>
   </div>`;

@@ -198,13 +198,18 @@ export class GuestView extends LitElement {
       <h2>Test your own Raft</h2>
       <p>It finds the crash, the split or the lost message that breaks the Raft that you wrote for the course's labs, in Go. Nothing leaves this computer.</p>
       <ol>
-        <li>Save ${this.shim ? html`<a href=${this.shim} download="splitbrain_test.go" title="The file through which this page runs your Raft">splitbrain_test.go</a>` : html`splitbrain_test.go`} beside your <code>raft.go</code>. In that folder, type <code>${COMMAND}</code>
+        <li>Save ${
+          this.shim
+            ? html`<a href=${this.shim} download="splitbrain_test.go" title="The file through which this page runs your Raft">splitbrain_test.go</a>`
+            : html`splitbrain_test.go`
+        } beside your <code>raft.go</code>. In that folder, type <code>${COMMAND}</code>
           (<a href="learn/your-raft.html#year" target="_blank">labs until 2020</a>)</li>
         <li>Drop <code>raft.wasm</code> on this page, or choose it.
           ${this.#fileChoice(
             "Choose raft.wasm",
             this.example
-              ? html`<button title="A small Raft of ours in Go. It forgets something when it crashes" ?disabled=${this.reading} @click=${this.#tryExample}>Try one of ours, which has a bug</button>`
+              ? html`<button title="A small Raft of ours in Go. It forgets something when it crashes"
+                ?disabled=${this.reading} @click=${this.#tryExample}>Try one of ours, which has a bug</button>`
               : nothing,
           )}</li>
         <li>Your program takes the seats of the servers. Click “Look for trouble”, and a run that breaks it opens at the step where it broke.</li>
@@ -215,8 +220,16 @@ export class GuestView extends LitElement {
 
   #fileChoice(choose: string, beside: unknown = nothing) {
     return html`<div class="drop">
-      <div class="row"><label>${choose}<input class="hidden-text" type="file" accept=".wasm,.json" multiple @change=${(event: Event) => void this.#takeAll(chosenFiles(event))} /></label>${beside}</div>
-      ${this.files.length > 1 ? html`<div class="row" role="group" aria-label="Files">${this.files.map((file) => html`<button aria-pressed=${guest.raft?.name === file.name} title="Open this file" @click=${() => void this.#take(file)}>${file.name}</button>`)}</div>` : nothing}
+      <div class="row"><label>${choose}<input class="hidden-text" type="file" accept=".wasm,.json" multiple
+        @change=${(event: Event) => void this.#takeAll(chosenFiles(event))} /></label>${beside}</div>
+      ${
+        this.files.length > 1
+          ? html`<div class="row" role="group" aria-label="Files">${this.files.map(
+              (file) => html`<button aria-pressed=${guest.raft?.name === file.name} title="Open this file"
+                @click=${() => void this.#take(file)}>${file.name}</button>`,
+            )}</div>`
+          : nothing
+      }
       ${this.reading ? html`<p role="status">Reading the program…</p>` : nothing}
       ${this.problem ? html`<p role="alert" class="broken">${this.problem}</p>` : nothing}
     </div>`;
@@ -300,21 +313,37 @@ export class GuestView extends LitElement {
     const tests = mit.tests.filter(({ suite }) => (lacksSnapshots ? /^2[A-C]$/ : /^2[A-D]$/).test(suite));
     return html`<section>
         <h2>${name} <span class="soft">${bytes(size)}</span></h2>
-        <p>${serves ? "Your program runs as the servers of the cluster. Is it right? Each seed tries it under other faults." : "It cannot be a server, because the file “splitbrain_test.go” was not beside it when it was built. Its own tests can run."}</p>
+        <p>${
+          serves
+            ? "Your program runs as the servers of the cluster. Is it right? Each seed tries it under other faults."
+            : "It cannot be a server, because the file “splitbrain_test.go” was not beside it when it was built. Its own tests can run."
+        }</p>
         <div class="row">
           ${
             serves
-              ? html`<button class="primary" ?disabled=${isRunning} title="Crashes, partitions and lost messages right after votes, elections and writes: each seed is another run" @click=${() => this.#runOnSeeds([{ kind: "trial", name: TRIALS }])}>Look for trouble</button>
-                <button ?disabled=${isRunning} title="The course's tests of Raft, in virtual time" @click=${() => this.#runOnSeeds(tests.map(({ name }) => ({ kind: "test", name })))}>Run the course's tests</button>`
+              ? html`<button class="primary" ?disabled=${isRunning}
+                title="Crashes, partitions and lost messages right after votes, elections and writes: each seed is another run"
+                @click=${() => this.#runOnSeeds([{ kind: "trial", name: TRIALS }])}>Look for trouble</button>
+                <button ?disabled=${isRunning} title="The course's tests of Raft, in virtual time"
+                  @click=${() => this.#runOnSeeds(tests.map(({ name }) => ({ kind: "test", name })))}>Run the course's tests</button>`
               : nothing
           }
-          ${ownTests.length > 0 ? html`<button ?disabled=${isRunning} title="The ${ownTests.length} tests in the folder of your Raft, just as they are, in virtual time" @click=${() => this.#runOnSeeds(ownTests.map((name) => ({ kind: "own", name })))}>Run the tests in your folder</button>` : nothing}
-          ${this.failed.length > 0 ? html`<button ?disabled=${isRunning} title="The same tests on the same seeds as those that failed before you changed your program" @click=${() => this.#run(this.failed)}>Run what failed again</button>` : nothing}
-          <label class="row" title="Each seed is another run">Seeds <input type="number" min="1" max="10000" step="1" aria-label="Number of seeds" .value=${String(this.seeds)} @change=${(
-            event: Event,
-          ) => {
-            this.seeds = Math.max(1, Math.min(10_000, Math.round(Number(textOf(event))) || 1));
-          }} /></label>
+          ${
+            ownTests.length > 0
+              ? html`<button ?disabled=${isRunning} title="The ${ownTests.length} tests in the folder of your Raft, just as they are, in virtual time"
+                @click=${() => this.#runOnSeeds(ownTests.map((name) => ({ kind: "own", name })))}>Run the tests in your folder</button>`
+              : nothing
+          }
+          ${
+            this.failed.length > 0
+              ? html`<button ?disabled=${isRunning} title="The same tests on the same seeds as those that failed before you changed your program"
+                @click=${() => this.#run(this.failed)}>Run what failed again</button>`
+              : nothing
+          }
+          <label class="row" title="Each seed is another run">Seeds <input type="number" min="1" max="10000" step="1" aria-label="Number of seeds"
+            .value=${String(this.seeds)} @change=${(event: Event) => {
+              this.seeds = Math.max(1, Math.min(10_000, Math.round(Number(textOf(event))) || 1));
+            }} /></label>
         </div>
         ${lacksSnapshots ? html`<p class="soft">${WITHOUT_SNAPSHOTS}</p>` : nothing}
         ${startsProcesses ? html`<p class="soft">The tests in your folder cannot run here: since 2026 they start each server as a process.</p>` : nothing}
@@ -360,7 +389,12 @@ export class GuestView extends LitElement {
     const title = (name: string) => (tests.some((test) => test.name === name) ? this.#named(name) : name);
     const runs = [...guestTests.tallies.values()].reduce((sum, tally) => sum + tally.passed, 0);
     return html`
-      ${findings.length === 0 && !guestTests.isRunning && !guestTests.problem ? html`<p role="status"><strong>No failure in ${count(runs, "run")}.</strong> That is a good sign, and no proof: more seeds find rarer mistakes.</p>` : nothing}
+      ${
+        findings.length === 0 && !guestTests.isRunning && !guestTests.problem
+          ? html`<p role="status"><strong>No failure in ${count(runs, "run")}.</strong>
+            That is a good sign, and no proof: more seeds find rarer mistakes.</p>`
+          : nothing
+      }
       ${findings.slice(0, 3).map((finding) => this.#finding(finding, title(finding.task.name)))}
       <table class="small" aria-label="Results">
         <thead><tr><th scope="col">test</th><th scope="col">passed</th><th scope="col">failed on seed</th></tr></thead>
@@ -369,7 +403,10 @@ export class GuestView extends LitElement {
             name,
             { passed, findings },
           ]) => html`<tr><th scope="row">${title(name)}</th><td class=${findings.length === 0 ? "good" : ""}>${passed}</td>
-            <td>${findings.map((finding) => html`<button class="link" title=${finding.why} @click=${() => void this.#open(finding)}>${finding.task.seed}</button> `)}</td></tr>`,
+            <td>${findings.map(
+              (finding) =>
+                html`<button class="link" title=${finding.why} @click=${() => void this.#open(finding)}>${finding.task.seed}</button> `,
+            )}</td></tr>`,
         )}</tbody>
       </table>`;
   }
@@ -380,8 +417,17 @@ export class GuestView extends LitElement {
     return html`<div class="finding" role="group" aria-label="A failure">
       <p><strong>${sentence(why)}</strong></p>
       ${rule ? html`<p class="soft">${rule.sentence} (${rule.citation})</p>` : nothing}
-      <p class="soft">${title}, seed ${task.seed}. ${script ? html`<button class="link" title="Open the run, and play the moments before the failure" @click=${() => void this.#replay(finding)}>See how it came to that</button>` : nothing}</p>
-      ${help ? html`<p class="soft"><a href="learn/lost-entry.html#${help}" target="_blank">What usually causes this, and which lines to check</a></p>` : nothing}
+      <p class="soft">${title}, seed ${task.seed}. ${
+        script
+          ? html`<button class="link" title="Open the run, and play the moments before the failure"
+            @click=${() => void this.#replay(finding)}>See how it came to that</button>`
+          : nothing
+      }</p>
+      ${
+        help
+          ? html`<p class="soft"><a href="learn/lost-entry.html#${help}" target="_blank">What usually causes this, and which lines to check</a></p>`
+          : nothing
+      }
       ${output ? html`<details><summary>Output</summary><pre tabindex="0">${output}</pre></details>` : nothing}
     </div>`;
   }

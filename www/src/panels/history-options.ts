@@ -38,7 +38,8 @@ export function optionsOf(
   return html`<details><summary title="How the history is read and judged">Options${set.length > 0 ? `: ${set.join(", ")}` : ""}</summary>
     <div class="options">
       <label for="initial">Initial value</label>
-      <input id="initial" type="text" placeholder="nil" title="What a register, or each key of a store, holds at first" .value=${initial} @change=${typed("initial")} />
+      <input id="initial" type="text" placeholder="nil" title="What a register, or each key of a store, holds at first"
+        .value=${initial} @change=${typed("initial")} />
       <label for="nil">A read of nil</label>
       <select id="nil" title="What a read of nil says about the value" @change=${(event: Event) => change({ nilIsUnknown: textOf(event) === "unknown" })}>
         <option value="absent" .selected=${!nilIsUnknown}>there was no value</option>
@@ -49,7 +50,8 @@ export function optionsOf(
       <select id="memory" title="The limit for the states of the search" @change=${(event: Event) => change({ memory: Number(textOf(event)) })}>
         ${MEMORIES.map((one) => html`<option value=${one} .selected=${one === memory}>${one} MiB</option>`)}</select>
     </div>
-    <button title="Choose the folder of a robustness test: the operations.json of all its clients are judged together" @click=${browse}>Open a report of etcd</button>
+    <button title="Choose the folder of a robustness test: the operations.json of all its clients are judged together"
+      @click=${browse}>Open a report of etcd</button>
     <input type="file" webkitdirectory hidden aria-label="Folder of a report of etcd" @change=${picked} /></details>`;
 }
 
@@ -61,7 +63,8 @@ export function remarksOn(
 ) {
   const offer = (label: string, change: HistoryOptions) =>
     source.kind === "text"
-      ? html`<button class="link" title="Judge the history again with this option" @click=${() => open({ ...source, options: { ...source.options, ...change } })}>${label}</button>`
+      ? html`<button class="link" title="Judge the history again with this option"
+        @click=${() => open({ ...source, options: { ...source.options, ...change } })}>${label}</button>`
       : nothing;
   const memory = MEMORIES.find((one) => source.kind === "text" && one > (source.options.memory ?? USUAL_MEMORY));
   const other = doubt?.initial
@@ -69,5 +72,8 @@ export function remarksOn(
     : offer("Take nil as unknown", { nilIsUnknown: true });
   return html`${doubt ? html`<p class="said">${doubt.text} ${other}</p>` : nothing}
     ${shortage && verdict === "undecided" ? html`<p class="said">${shortage.text} ${memory ? offer(`Allow ${memory} MiB`, { memory }) : nothing}</p>` : nothing}
-    ${notes.map((note) => html`<p class="said" role="note">${note.split("`").map((part, i) => (i % 2 ? html`<span class="mono">${part}</span>` : part))}</p>`)}`;
+    ${notes.map(
+      (note) =>
+        html`<p class="said" role="note">${note.split("`").map((part, i) => (i % 2 ? html`<span class="mono">${part}</span>` : part))}</p>`,
+    )}`;
 }

@@ -29,7 +29,9 @@ export function headOf(record: TestRecord, tests: readonly LabTest[], operations
     ${failed?.details ? html`<p class="said">${cut(failed.details, 400)}</p>` : nothing}
     ${
       operations === 0
-        ? html`<p class="soft said">This record has no operations of clients, so there is nothing to judge.${record.times === "order" ? " It tells what happened in which order, but not when." : ""}</p>`
+        ? html`<p class="soft said">This record has no operations of clients, so there is nothing to judge.${
+            record.times === "order" ? " It tells what happened in which order, but not when." : ""
+          }</p>`
         : nothing
     }
     ${
@@ -110,19 +112,27 @@ export class HistoryNotes extends LitElement {
             <button title="Later notes" ?disabled=${page >= last} @click=${() => turn(1)}>Later</button></div>`
           : nothing
       }
-      ${this.times === "estimated" ? html`<p class="fine row">The record keeps the order of these notes, not their times. The times are estimated from the operations before and after.</p>` : nothing}
+      ${
+        this.times === "estimated"
+          ? html`<p class="fine row">The record keeps the order of these notes, not their times.
+            The times are estimated from the operations before and after.</p>`
+          : nothing
+      }
       ${
         notes.some((note) => note.kind === "own")
           ? nothing
-          : html`<p class="fine row">Your own notes appear here too: write them in your code with <span class="mono">tester.Annotate("Server 0", "short", "details")</span>.</p>`
+          : html`<p class="fine row">Your own notes appear here too: write them in your code with
+            <span class="mono">tester.Annotate("Server 0", "short", "details")</span>.</p>`
       }`;
   }
 
   #row(note: TestNote, place: number) {
     const own = note.kind === "own";
     const text = html`<td class=${note.kind}>${own ? html`<span class="soft">${cut(note.tag, 24)}: </span>` : nothing}<button
-      class="link" title="Show it in the chart" @click=${() => this.dispatchEvent(new CustomEvent("choose", { detail: place }))}>${signOf(note)}${cut(note.text, 160)}</button></td>`;
+      class="link" title="Show it in the chart"
+        @click=${() => this.dispatchEvent(new CustomEvent("choose", { detail: place }))}>${signOf(note)}${cut(note.text, 160)}</button></td>`;
     const empty = html`<td></td>`;
-    return html`<tr aria-current=${place === this.chosen ? "true" : nothing}><td class="soft">${this.when(note.from)}</td>${own ? empty : text}${own ? text : empty}</tr>`;
+    return html`<tr aria-current=${place === this.chosen ? "true" : nothing}>
+      <td class="soft">${this.when(note.from)}</td>${own ? empty : text}${own ? text : empty}</tr>`;
   }
 }

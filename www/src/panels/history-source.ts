@@ -107,12 +107,14 @@ export class HistorySource extends LitElement {
       </div>
       <div class="drop">
         <div class="row">
-          <button title="The file is read in this tab and sent nowhere" @click=${() => this.renderRoot.querySelector<HTMLInputElement>("#file")?.click()}>Open a file</button>
+          <button title="The file is read in this tab and sent nowhere"
+            @click=${() => this.renderRoot.querySelector<HTMLInputElement>("#file")?.click()}>Open a file</button>
           <input id="file" type="file" multiple hidden aria-label="File of a history" @change=${this.#picked} />
-          <label class="row">model <select aria-label="Model" title="The kind of object that the history belongs to" ?disabled=${record !== null} @change=${this.#remodel}>${MODELS.map(
-            ({ id, name }) =>
-              html`<option value=${id} .selected=${id === (record?.model ?? this.model)}>${name}</option>`,
-          )}</select></label>
+          <label class="row">model <select aria-label="Model" title="The kind of object that the history belongs to"
+            ?disabled=${record !== null} @change=${this.#remodel}>${MODELS.map(
+              ({ id, name }) =>
+                html`<option value=${id} .selected=${id === (record?.model ?? this.model)}>${name}</option>`,
+            )}</select></label>
           <span class="soft">${name !== null && name !== "A healthy register" && name !== "A stale read" ? cut(name, 40) : "or drop one here"}</span>
         </div>
         ${this.model === "own" ? this.#editor() : nothing}
@@ -120,19 +122,21 @@ export class HistorySource extends LitElement {
         <details><summary>Paste one</summary>
           <textarea id="pasted" aria-label="History as text" placeholder='{:process 0, :type :invoke, :f :write, :value 1}' spellcheck="false"></textarea>
           <button title="Judge what is pasted" @click=${this.#paste}>Judge it</button></details>
-        <p class="fine">Jepsen's events (EDN, JSON, CSV or its log), a line of JSON for each operation, etcd's <span class="mono">operations.json</span>, or the page <span class="mono">porcupine-*.html</span> that a failed test of MIT 6.5840 writes. Up to 512 MiB and 1,000,000 operations. Nothing leaves this tab.</p>
+        <p class="fine">Jepsen's events (EDN, JSON, CSV or its log), a line of JSON for each operation, etcd's <span class="mono">operations.json</span>,
+          or the page <span class="mono">porcupine-*.html</span> that a failed test of MIT 6.5840 writes.
+          Up to 512 MiB and 1,000,000 operations. Nothing leaves this tab.</p>
       </div>
       ${this.wrong === "" ? nothing : html`<p class="hold" role="alert">${this.wrong}</p>`}
     </section>`;
   }
 
   #editor() {
-    return html`<textarea aria-label="Your model in JavaScript" title="It runs in this tab, without a network or a clock" rows="14" wrap="off" spellcheck="false" .value=${this.code} @input=${(
-      event: Event,
-    ) => {
-      this.code = textOf(event);
-    }}></textarea>
-      <button title="Judge the open history by this model" ?disabled=${this.source?.kind !== "text"} @click=${() => this.#change({})}>Judge by this model</button>`;
+    return html`<textarea aria-label="Your model in JavaScript" title="It runs in this tab, without a network or a clock"
+      rows="14" wrap="off" spellcheck="false" .value=${this.code} @input=${(event: Event) => {
+        this.code = textOf(event);
+      }}></textarea>
+      <button title="Judge the open history by this model" ?disabled=${this.source?.kind !== "text"}
+        @click=${() => this.#change({})}>Judge by this model</button>`;
   }
 
   #open(name: string, parts: readonly BlobPart[]) {

@@ -13,9 +13,13 @@ export function linearized(judged: JudgedHistory, operations: readonly HistoryOp
   switch (judged.verdict) {
     case "yes":
       return html`<p class="verdict"><span class="good" aria-hidden="true">✓</span> Linearizable.</p>
-        <p class="said">If the operations take effect one after the other in the order drawn, each between its call and its answer, they give exactly these answers.</p>`;
+        <p class="said">If the operations take effect one after the other in the order drawn, each between its call and its answer,
+          they give exactly these answers.</p>`;
     case "undecided":
-      return html`<p class="verdict">Not decided.</p><p class="said">${count(judged.steps, "step")} of the search were not enough${judged.keys.length > 1 ? `: ${decided} of ${judged.keys.length} keys are decided` : ""}. No error was found so far.</p>`;
+      return html`<p class="verdict">Not decided.</p>
+        <p class="said">${count(judged.steps, "step")} of the search were not enough${
+          judged.keys.length > 1 ? `: ${decided} of ${judged.keys.length} keys are decided` : ""
+        }. No error was found so far.</p>`;
     case "no": {
       const failed = judged.keys.find((key) => key.verdict === "no");
       const blamed = failed && operations[failed.blamed ?? -1];
@@ -23,7 +27,12 @@ export function linearized(judged: JudgedHistory, operations: readonly HistoryOp
       const isFirst = failed.unplaced.every((place) => operations[place]?.returned === blamed.returned);
       const others = failed.unplaced.length - 1;
       return html`<p class="verdict broken">✕ Not linearizable.</p>
-        <p class="said">Nothing explains <b class="mono">${blamed.text}</b> of ${who(blamed, name)}. ${isFirst ? "All earlier answers can be explained" : "An earlier answer may be wrong too"}: the longest order has ${count(failed.orders[0]?.length ?? 0, "operation")}, and after it ${failed.key ?? "the object"} holds <span class="mono">${failed.held ?? "nil"}</span>.${others > 0 ? ` ${count(others, "other operation")} cannot be placed either.` : ""}</p>`;
+        <p class="said">Nothing explains <b class="mono">${blamed.text}</b> of ${who(blamed, name)}.
+          ${isFirst ? "All earlier answers can be explained" : "An earlier answer may be wrong too"}:
+          the longest order has ${count(failed.orders[0]?.length ?? 0, "operation")},
+          and after it ${failed.key ?? "the object"} holds <span class="mono">${failed.held ?? "nil"}</span>.${
+            others > 0 ? ` ${count(others, "other operation")} cannot be placed either.` : ""
+          }</p>`;
     }
   }
 }
@@ -51,11 +60,12 @@ export function detailsOf({ operations, place, judged, standings, name, when, le
       ? html`${when(time)}`
       : html`<button class="link" title="Go to its ${what}" @click=${() => go(time, step)}>${when(time)}</button>`;
   return html`<h3 class="mono">${operation.text}</h3>
-    <p>${who(operation, name, true)}${operation.line === null ? "" : `, line ${operation.line} of the text`}: called at ${at(called, origin?.calledStep, "call")}, ${
-      returned === null
-        ? "and never answered. It may have taken effect at any later time, or never."
-        : html`answered at ${at(returned, origin?.returnedStep, "answer")}${took}.`
-    } ${stands(operation, place, judged, standings)}</p>`;
+    <p>${who(operation, name, true)}${operation.line === null ? "" : `, line ${operation.line} of the text`}:
+      called at ${at(called, origin?.calledStep, "call")}, ${
+        returned === null
+          ? "and never answered. It may have taken effect at any later time, or never."
+          : html`answered at ${at(returned, origin?.returnedStep, "answer")}${took}.`
+      } ${stands(operation, place, judged, standings)}</p>`;
 }
 
 function stands(operation: HistoryOperation, place: number, judged: JudgedHistory | null, standings: Standings) {
@@ -96,7 +106,9 @@ export function tableOf({ operations, standings, page, chosen, name, when, turn,
   const last = Math.max(0, Math.ceil(operations.length / ROWS) - 1);
   const first = page * ROWS;
   return html`<div class="scroll"><table aria-label="Operations of the history">
-      <thead><tr><th scope="col">who</th><th scope="col">operation</th><th scope="col">called</th><th scope="col">answered</th><th scope="col">in order</th></tr></thead>
+      <thead><tr>
+        <th scope="col">who</th><th scope="col">operation</th><th scope="col">called</th><th scope="col">answered</th><th scope="col">in order</th>
+      </tr></thead>
       <tbody>${operations.slice(first, first + ROWS).map((operation, i) => {
         const place = first + i;
         const standing = standings.standings[place];

@@ -254,16 +254,23 @@ export class HistoryPanel extends Panel {
   #verdict() {
     const { isRunning, problem, source, judged, stopped, operations } = this.#histories;
     if (isRunning && !(this.#isEmbedded && operations.length > 0))
-      return html`<section>${statusOf(this.#histories, { label: "Judging the history", cancel: "Stop here; the operations stay", isAnnounced: true })}</section>`;
+      return html`<section>${statusOf(this.#histories, {
+        label: "Judging the history",
+        cancel: "Stop here; the operations stay",
+        isAnnounced: true,
+      })}</section>`;
     if (problem)
       return html`<section><p class="hold" role="alert">${source?.kind === "text" ? html`<b>${cut(source.name, 40)}</b>: ` : nothing}${problem}</p></section>`;
     if (this.#isEmbedded && !this.#hasOperations) return this.#unasked();
     if (!source)
-      return html`<section><div class="empty"><p>No history yet. Send some operations under Key/value and look at them here, or begin with one of the two samples above: a linearizable history, and one with a stale read.</p></div></section>`;
+      return html`<section><div class="empty"><p>No history yet. Send some operations under Key/value and look at them here,
+        or begin with one of the two samples above: a linearizable history, and one with a stale read.</p></div></section>`;
     if (stopped)
-      return html`<section><p class="verdict">Stopped before there was an answer.</p><p><button title="Search again from the beginning" @click=${() => void this.#histories.judge()}>Judge it</button></p></section>`;
+      return html`<section><p class="verdict">Stopped before there was an answer.</p>
+        <p><button title="Search again from the beginning" @click=${() => void this.#histories.judge()}>Judge it</button></p></section>`;
     if (!judged) return nothing;
-    const size = `${count(operations.length, "operation")}${judged.keys.length > 1 ? ` on ${judged.keys.length} keys` : ""}, ${count(judged.steps, "step")} of the search.`;
+    const onKeys = judged.keys.length > 1 ? ` on ${judged.keys.length} keys` : "";
+    const size = `${count(operations.length, "operation")}${onKeys}, ${count(judged.steps, "step")} of the search.`;
     return html`<section role="region" aria-label="Verdict">${linearized(judged, operations, this.#name)}
       <p class="soft said">${size} ${this.#later()}</p>
       ${remarksOn(judged, source, (other) => void this.#histories.open(other))}
@@ -287,8 +294,13 @@ export class HistoryPanel extends Panel {
       void this.connection.act(...clients.map((node) => toggled(node, USUAL)));
       this.connection.play();
     };
-    return html`<section><div class="empty"><p>No client has asked the servers for anything yet. When one does, its operations are shown here as bars over time.</p>
-      ${clients.length > 0 ? html`<button title="Each client writes and reads a few keys, again and again" @click=${work}>Let the clients work</button>` : nothing}</div></section>`;
+    return html`<section><div class="empty"><p>No client has asked the servers for anything yet.
+      When one does, its operations are shown here as bars over time.</p>
+      ${
+        clients.length > 0
+          ? html`<button title="Each client writes and reads a few keys, again and again" @click=${work}>Let the clients work</button>`
+          : nothing
+      }</div></section>`;
   }
 
   /** If the run has gone on since, a button that judges it again. */
@@ -320,7 +332,12 @@ export class HistoryPanel extends Panel {
         keys.length > 1 || failed
           ? html`<div class="row over-chart">
             ${keys.length > 1 ? this.#keys(keys) : nothing}
-            ${failed ? html`<button class="primary" title="To the operation that nothing explains" @click=${() => this.#jump(failed)}>Jump to the first error</button>` : nothing}</div>`
+            ${
+              failed
+                ? html`<button class="primary" title="To the operation that nothing explains"
+                  @click=${() => this.#jump(failed)}>Jump to the first error</button>`
+                : nothing
+            }</div>`
           : nothing
       }
       <sb-history-chart .operations=${operations} .notes=${notes} .standings=${standings} .order=${order} .chosen=${this.chosen} .now=${now}
@@ -349,7 +366,13 @@ export class HistoryPanel extends Panel {
                   })
             }${this.#way()}</section>`
       }
-      ${notes.length > 0 ? html`<section><sb-history-notes .notes=${notes} .times=${record?.times} .when=${when} .chosen=${this.chosen === null ? null : this.chosen - operations.length} @choose=${(event: CustomEvent<number>) => this.#show(event.detail + operations.length)}></sb-history-notes></section>` : nothing}
+      ${
+        notes.length > 0
+          ? html`<section><sb-history-notes .notes=${notes} .times=${record?.times} .when=${when}
+            .chosen=${this.chosen === null ? null : this.chosen - operations.length}
+            @choose=${(event: CustomEvent<number>) => this.#show(event.detail + operations.length)}></sb-history-notes></section>`
+          : nothing
+      }
       ${
         operations.length === 0
           ? nothing
@@ -384,7 +407,8 @@ export class HistoryPanel extends Panel {
       operation.returned === null || origin.returnedStep === null
         ? [operation.called, origin.calledStep]
         : [operation.returned, origin.returnedStep];
-    return html`<p><button title="Go to this operation, to see its attempts, its log entry and its commit" @click=${() => this.connection.goTo(at, step)}>Follow its way</button></p>`;
+    return html`<p><button title="Go to this operation, to see its attempts, its log entry and its commit"
+      @click=${() => this.connection.goTo(at, step)}>Follow its way</button></p>`;
   }
 
   #keys(keys: readonly JudgedKey[]) {

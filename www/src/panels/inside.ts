@@ -80,7 +80,8 @@ export class InsideView extends LitElement {
   #prints() {
     if (this.printed.length === 0) return html`<p class="soft">Nothing until this step.</p>`;
     const one = ({ at, step, text }: Printed) =>
-      html`<li><button class="link" title="Go to this step" @click=${() => void this.connection.seek(at, step)}>step ${step}, ${seconds(at)}</button><pre>${text.trimEnd()}</pre></li>`;
+      html`<li><button class="link" title="Go to this step"
+        @click=${() => void this.connection.seek(at, step)}>step ${step}, ${seconds(at)}</button><pre>${text.trimEnd()}</pre></li>`;
     return html`<ul class="printed" aria-label="What it printed, the latest first">${this.printed.toReversed().map(one)}</ul>`;
   }
 

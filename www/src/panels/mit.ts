@@ -175,7 +175,8 @@ export class MitPanel extends Panel {
   #ours() {
     const { tests, isRunning, problem, outcomes } = mit;
     if (problem)
-      return html`<section><div class="empty"><p role="alert">${problem}</p><p><button title="Fetch the tests again" @click=${this.#again}>Try again</button></p></div></section>`;
+      return html`<section><div class="empty"><p role="alert">${problem}</p>
+        <p><button title="Fetch the tests again" @click=${this.#again}>Try again</button></p></div></section>`;
     if (tests.length === 0) return html`<section><p class="soft" role="status">Fetching the tests…</p></section>`;
     // Another panel may lead to a test of other years.
     const wanted = tests.find((test) => test.name === (mit.wanted ?? this.found));
@@ -189,18 +190,25 @@ export class MitPanel extends Panel {
         <p>${mit.years ? "Your year of the course:" : "Which year of the course is yours?"}</p>
         <div class="row" role="group" aria-label="Your year of the course">${(Object.keys(YEARS) as Years[]).map(
           (one) =>
-            html`<button aria-pressed=${one === mit.years} title="The labs as they were numbered then" @click=${() => this.#setYears(one)}>${YEARS[one]}</button>`,
+            html`<button aria-pressed=${one === mit.years} title="The labs as they were numbered then"
+              @click=${() => this.#setYears(one)}>${YEARS[one]}</button>`,
         )}</div>
         <nav class="row labs" aria-label="Labs"><span>Lab</span>${suites.map(
           ({ suite, lab }) =>
             html`<button title=${PARTS[suite] ?? ""} aria-label="Lab ${lab}, ${PARTS[suite]}" @click=${() => this.#goTo(suite)}>${lab}</button>`,
         )}</nav>
-        <p class="soft">${count(shown.length, "test")} with the names that the course prints. They run in virtual time, and the page checks all properties after every step. The handout's figures stand below ours.</p>
+        <p class="soft">${count(shown.length, "test")} with the names that the course prints.
+          They run in virtual time, and the page checks all properties after every step. The handout's figures stand below ours.</p>
         <div class="row">
-          <label class="row">Seed <input type="number" min="0" max=${Number.MAX_SAFE_INTEGER} step="1" required aria-label="Seed of the tests" .value=${String(this.seed)}
+          <label class="row">Seed <input type="number" min="0" max=${Number.MAX_SAFE_INTEGER} step="1" required
+            aria-label="Seed of the tests" .value=${String(this.seed)}
             @change=${(event: Event) => this.#setSeed(event.target as HTMLInputElement)} /></label>
           <button class="primary" ?disabled=${isRunning} title="Run every test on this seed" @click=${() => this.#run(shown)}>Run all</button>
-          ${done.length > 0 && !isRunning ? html`<span role="status" class=${passed === done.length ? "good" : "broken"}>${passed} of ${done.length} passed</span>` : nothing}
+          ${
+            done.length > 0 && !isRunning
+              ? html`<span role="status" class=${passed === done.length ? "good" : "broken"}>${passed} of ${done.length} passed</span>`
+              : nothing
+          }
         </div>
         ${this.#without()}
         ${statusOf(mit, { label: "Running the tests", bar: "Tests run", cancel: "Stop here; what has run keeps its result" })}
@@ -241,10 +249,16 @@ export class MitPanel extends Panel {
 
   #suite(suite: string, lab: string, tests: readonly LabTest[]) {
     return html`<section id="lab-${suite}" tabindex="-1" aria-label="Lab ${lab}">
-      <div class="row"><h2>${lab} <span class="soft">${PARTS[suite]}</span></h2><button ?disabled=${mit.isRunning} title="Run the tests of ${lab} on this seed" @click=${() => this.#run(tests)}>Run ${lab}</button></div>
+      <div class="row"><h2>${lab} <span class="soft">${PARTS[suite]}</span></h2>
+        <button ?disabled=${mit.isRunning} title="Run the tests of ${lab} on this seed" @click=${() => this.#run(tests)}>Run ${lab}</button></div>
       ${this.#excuse(tests)}
       <table class="small" aria-label="Tests of ${lab}">
-        <thead><tr><th><span class="hidden-text">Verdict</span></th><th scope="col">test</th><th scope="col" class="number">seconds</th><th scope="col" class="number">RPCs</th><th scope="col" class="number">bytes</th><th scope="col" class="number">${countedIn(suite)}</th><th><span class="hidden-text">Run or open</span></th></tr></thead>
+        <thead><tr>
+          <th><span class="hidden-text">Verdict</span></th><th scope="col">test</th>
+          <th scope="col" class="number">seconds</th><th scope="col" class="number">RPCs</th>
+          <th scope="col" class="number">bytes</th><th scope="col" class="number">${countedIn(suite)}</th>
+          <th><span class="hidden-text">Run or open</span></th>
+        </tr></thead>
         <tbody>${tests.map((test) => this.#test(test))}</tbody>
       </table></section>`;
   }
@@ -254,16 +268,23 @@ export class MitPanel extends Panel {
     const figures = outcome?.report.figures;
     const figure = (read: (one: Figures) => string | null) => {
       const printed = test.handout && read(test.handout);
-      return html`<td class="number">${figures ? read(figures) : html`<span>–</span>`}${printed === null ? nothing : html`<span title="The handout's">${printed}</span>`}</td>`;
+      return html`<td class="number">${figures ? read(figures) : html`<span>–</span>`}${
+        printed === null ? nothing : html`<span title="The handout's">${printed}</span>`
+      }</td>`;
     };
     return html`<tr aria-current=${test.name === (mit.wanted ?? this.found) ? "true" : nothing}>
       <td class="sign">${outcome ? sign(outcome) : nothing}</td>
       <th scope="row">${shortTitle(test.name)}${outcome ? why(outcome) : nothing}</th>
-      ${figure((one) => (one.took / 1e6).toFixed(1))}${figure((one) => String(one.rpcs))}${figure((one) => (one.bytes === null ? null : bytes(one.bytes)))}${figure((one) => String(one.commits))}
+      ${figure((one) => (one.took / 1e6).toFixed(1))}
+      ${figure((one) => String(one.rpcs))}
+      ${figure((one) => (one.bytes === null ? null : bytes(one.bytes)))}
+      ${figure((one) => String(one.commits))}
       <td>${
         outcome
-          ? html`<button title="Open this run at the moment that the test is about" @click=${() => void this.#open(outcome)}>Open<span class="hidden-text"> ${shortTitle(test.name)}</span></button>`
-          : html`<button ?disabled=${mit.isRunning} title="Run this test on this seed" @click=${() => this.#run([test])}>Run<span class="hidden-text"> ${shortTitle(test.name)}</span></button>`
+          ? html`<button title="Open this run at the moment that the test is about"
+            @click=${() => void this.#open(outcome)}>Open<span class="hidden-text"> ${shortTitle(test.name)}</span></button>`
+          : html`<button ?disabled=${mit.isRunning} title="Run this test on this seed"
+            @click=${() => this.#run([test])}>Run<span class="hidden-text"> ${shortTitle(test.name)}</span></button>`
       }</td></tr>`;
   }
 
@@ -302,7 +323,8 @@ export class MitPanel extends Panel {
     showStage(this);
     if (this.connection.notice === null)
       this.connection.say(
-        `${shortTitle(report.name)}, seed ${report.seed}, at the moment that the test is about. It is a run like any other: play on, or go back to its beginning.`,
+        `${shortTitle(report.name)}, seed ${report.seed}, at the moment that the test is about. ` +
+          "It is a run like any other: play on, or go back to its beginning.",
       );
   }
 }
@@ -324,5 +346,9 @@ function sign({ report }: LabOutcome) {
 
 function why({ report: { verdict } }: LabOutcome) {
   if (verdict.kind === "passed") return nothing;
-  return html`<span class="why ${verdict.kind}">${sentence(verdict.failure.why)}${verdict.kind === "unlucky" ? " A correct Raft may fail so too: another election during an agreement that may not be retried." : ""}</span>`;
+  return html`<span class="why ${verdict.kind}">${sentence(verdict.failure.why)}${
+    verdict.kind === "unlucky"
+      ? " A correct Raft may fail so too: another election during an agreement that may not be retried."
+      : ""
+  }</span>`;
 }

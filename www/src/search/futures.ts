@@ -219,17 +219,18 @@ export class FuturesView extends SearchPanel {
     const { isRunning } = futures;
     return html`<section aria-label="Search from here">
       <h2>Search from here</h2>
-      <p>The run can go on in many ways from this moment. Try some of them, with trouble at the worst moments, and see how they end. What is under way, such as an election timer, stays as it is.</p>
+      <p>The run can go on in many ways from this moment. Try some of them, with trouble at the worst moments, and see how they end.
+        What is under way, such as an election timer, stays as it is.</p>
       <fieldset aria-label="What may go wrong">
         ${TROUBLES.map(
           ({ id, name, title }) =>
-            html`<label title=${title}><input type="checkbox" .checked=${this.troubles.has(id)} @change=${(event: Event) => this.#allow(id, isChecked(event))} />${name}</label>`,
+            html`<label title=${title}><input type="checkbox" .checked=${this.troubles.has(id)}
+              @change=${(event: Event) => this.#allow(id, isChecked(event))} />${name}</label>`,
         )}
-        <label title="Every client sends one operation after another. Otherwise clients go on as they do now"><input type="checkbox" .checked=${this.busy} @change=${(
-          event: Event,
-        ) => {
-          this.busy = isChecked(event);
-        }} />busy clients</label>
+        <label title="Every client sends one operation after another. Otherwise clients go on as they do now"><input type="checkbox" .checked=${this.busy}
+          @change=${(event: Event) => {
+            this.busy = isChecked(event);
+          }} />busy clients</label>
       </fieldset>
       <div class="row">
         ${this.#choice("futures", COUNTS, this.many, (many) => {
@@ -238,7 +239,8 @@ export class FuturesView extends SearchPanel {
         ${this.#choice("seconds each", LENGTHS, this.lasts, (lasts) => {
           this.lasts = lasts;
         })}
-        <button class="primary" ?disabled=${isRunning} title="Run these futures in the background; the run shown stays as it is" @click=${this.#search}>Search</button>
+        <button class="primary" ?disabled=${isRunning} title="Run these futures in the background; the run shown stays as it is"
+          @click=${this.#search}>Search</button>
       </div>
       ${statusOf(futures, { label: "Searching", bar: "Futures run" })}
       ${this.#results()}
@@ -258,7 +260,8 @@ export class FuturesView extends SearchPanel {
     return html`<section aria-label="When did it become likely?">
       <h2>When did it become likely?</h2>
       <p>${inWords(failure.property)} broke at ${seconds(at)}. Futures of earlier moments show after which step that was hard to avoid.</p>
-      <div class="row"><button ?disabled=${isRunning} title="Run some futures of moments before the failure" @click=${() => void this.#trace(now ?? failure)}>Find the step</button></div>
+      <div class="row"><button ?disabled=${isRunning} title="Run some futures of moments before the failure"
+        @click=${() => void this.#trace(now ?? failure)}>Find the step</button></div>
       ${isRunning || chances.length === 0 ? nothing : html`<p role="status">${this.#verdict(decisive(chances)?.step)}</p>`}
       ${
         chances.length === 0
@@ -276,7 +279,8 @@ export class FuturesView extends SearchPanel {
   #verdict(step: number | undefined) {
     if (step === undefined) return "Most futures avoided it until the very last step.";
     if (step === 0) return "It was likely from the beginning.";
-    return html`After <button class="link" title="Go to this step" @click=${() => void this.#goTo(step)}>step ${step}</button> most futures broke it${this.decided ? html`: ${this.decided}` : "."}`;
+    return html`After <button class="link" title="Go to this step" @click=${() => void this.#goTo(step)}>step ${step}</button>
+      most futures broke it${this.decided ? html`: ${this.decided}` : "."}`;
   }
 
   async #goTo(step: number) {
@@ -323,7 +327,12 @@ export class FuturesView extends SearchPanel {
                 html`<li class="bad"><strong>${inWords(property)}</strong>${this.#share(share, seed)}<span class="why">${why}</span></li>`,
             )}</ul>`
       }
-      ${leaders.length === 0 ? nothing : html`<h3>Who leads after ${after}</h3>${this.#ends("Leaders", leaders, ({ which }) => (which === null ? "nobody" : nameIn(this.view.frame, which)))}`}
+      ${
+        leaders.length === 0
+          ? nothing
+          : html`<h3>Who leads after ${after}</h3>
+            ${this.#ends("Leaders", leaders, ({ which }) => (which === null ? "nobody" : nameIn(this.view.frame, which)))}`
+      }
       ${waits.length === 0 ? nothing : html`<h3>The longest wait of a client</h3>${this.#ends("Waits", waits, ({ which }) => WAITS[which ?? 0]?.name ?? "")}`}`;
   }
 
@@ -340,7 +349,8 @@ export class FuturesView extends SearchPanel {
 
   #percent({ seen, least, most }: Share) {
     const percent = (thousandths: number) => (thousandths / 10).toFixed(thousandths < 100 ? 1 : 0);
-    return html`<span class="share" title="In 95 of 100 searches the true share is between these bounds">${percent(seen)} % <span class="soft">(${percent(least)} to ${percent(most)})</span></span>`;
+    return html`<span class="share" title="In 95 of 100 searches the true share is between these bounds">${percent(seen)} %
+      <span class="soft">(${percent(least)} to ${percent(most)})</span></span>`;
   }
 
   #open(seed: number) {

@@ -75,16 +75,24 @@ export class HuntView extends SearchPanel {
         this.brief
           ? nothing
           : html`<h2>Break it</h2>
-      <p>Looks for the crashes, splits and late messages that break a property from this moment on. It goes on from what led furthest, and makes the run that it finds small.</p>`
+      <p>Looks for the crashes, splits and late messages that break a property from this moment on.
+        It goes on from what led furthest, and makes the run that it finds small.</p>`
       }
       ${
         isRunning
           ? nothing
-          : html`<div class="row"><button class="primary" title="Looks in the background for the crashes, splits and late messages that break a property from this moment on. The run shown stays as it is" @click=${this.begin}>Find a run that breaks it</button></div>`
+          : html`<div class="row"><button class="primary"
+            title="Looks in the background for the crashes, splits and late messages that break a property from this moment on. The run shown stays as it is"
+            @click=${this.begin}>Find a run that breaks it</button></div>`
       }
       ${statusOf(hunt, { label: "Trying to break it", bar: "Runs tried", cancel: "Stop here; what was found is kept" })}
       ${found ? this.#found(found) : nothing}
-      ${start && !found && !isRunning && !problem ? html`<p role="status">Nothing broke in ${count(tried, "run")} from ${seconds(start.place.at)}. That is a good sign, and no proof. Switch a rule off, and look again.</p>` : nothing}
+      ${
+        start && !found && !isRunning && !problem
+          ? html`<p role="status">Nothing broke in ${count(tried, "run")} from ${seconds(start.place.at)}.
+            That is a good sign, and no proof. Switch a rule off, and look again.</p>`
+          : nothing
+      }
     </section>`;
   }
 

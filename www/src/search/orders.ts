@@ -93,7 +93,12 @@ export class OrdersView extends SearchPanel {
         ${KINDS.map(
           ({ key, label, title }) => html`<label title=${title}>${label}
           <select ?disabled=${isRunning} @change=${(event: Event) => this.#limit(key, textOf(event) === "" ? null : Number(textOf(event)))}>
-            ${[0, 1, 2, 3, null].map((most) => html`<option value=${most ?? ""} ?selected=${this.limits[key] === most}>${most === 0 ? "none" : most === null ? "any number" : `at most ${most}`}</option>`)}
+            ${[0, 1, 2, 3, null].map(
+              (most) =>
+                html`<option value=${most ?? ""} ?selected=${this.limits[key] === most}>${
+                  most === 0 ? "none" : most === null ? "any number" : `at most ${most}`
+                }</option>`,
+            )}
           </select></label>`,
         )}
       </div>
@@ -124,13 +129,16 @@ export class OrdersView extends SearchPanel {
     if (found)
       return html`<div class="finding" role="status">
         <p><strong>${found.why}</strong></p>
-        <p class="soft">${inWords(found.property)} breaks after ${count(found.events, "event")} from ${seconds(from)}. There is no shorter way. ${all} searched.</p>
-        <button title="Open this run as a branch, where the property breaks" @click=${() => this.openBranch(found.script, "Every order")}>See how it came to that</button>
+        <p class="soft">${inWords(found.property)} breaks after ${count(found.events, "event")} from ${seconds(from)}.
+          There is no shorter way. ${all} searched.</p>
+        <button title="Open this run as a branch, where the property breaks"
+          @click=${() => this.openBranch(found.script, "Every order")}>See how it came to that</button>
       </div>`;
     if (!done)
       return html`<p class="answer" role="status">Cancelled after ${all}. Every order of ${count(depth, "event")} was tried, and nothing broke.</p>`;
     if (!complete)
-      return html`<p class="answer" role="status">Nothing broke in ${all}, but there is no room for more. Every order of ${count(depth, "event")} was tried. Allow less to happen, and the search goes further.</p>`;
+      return html`<p class="answer" role="status">Nothing broke in ${all}, but there is no room for more. Every order of ${count(depth, "event")} was tried.
+        Allow less to happen, and the search goes further.</p>`;
     return html`<p class="answer" role="status"><strong>All safe:</strong> ${all} from ${seconds(from)}, ${
       depth < limits.depth ? "and no others can follow." : `every order of ${count(depth, "event")}.`
     }</p>`;

@@ -1,6 +1,5 @@
 import type { Job, Task } from "splitbrain";
 import { describe, expect, test } from "vitest";
-import type { View } from "../src/engine/view.js";
 import {
   again,
   application,
@@ -14,6 +13,7 @@ import {
   standing,
   whatNext,
 } from "../src/model/jobs.js";
+import type { View } from "../src/model/view.js";
 
 const task = (more: Partial<Task> = {}): Task => ({
   state: "idle",

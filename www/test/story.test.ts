@@ -2,11 +2,11 @@ import type { Question } from "splitbrain/extras";
 import { describe, expect, test } from "vitest";
 import type { Connection } from "../src/engine/connection.js";
 import type { Listed } from "../src/engine/stories.js";
-import type { View } from "../src/engine/view.js";
 import { current, isChallenge, type Lesson, lessons, minutes } from "../src/lessons/contents.js";
 import { OpenStory } from "../src/lessons/open-story.js";
 import { parse } from "../src/lessons/progress.js";
 import { nextPlace, sceneAt, scenes } from "../src/model/narration.js";
+import type { View } from "../src/model/view.js";
 
 const listed = (name: string, more: Partial<Listed> = {}): Listed => ({
   name,

@@ -1,11 +1,11 @@
 // The logs of both runs, entry by entry: for each server a line of this run above one of the other.
 
 import { css, html } from "lit";
-import { nameIn, type View } from "../engine/view.js";
 import { type Cell, compareLogs } from "../model/beside.js";
 import { cut } from "../model/format.js";
 import { shorthand, WINDOW } from "../model/log-window.js";
 import { hue } from "../model/palette.js";
+import { nameIn, type View } from "../model/view.js";
 
 const SIGNS = { same: "", differs: "≠", missing: "∅", saved: "", none: "" } as const;
 const WORDS = { same: "", differs: "differs", missing: "missing", saved: "in a snapshot", none: "" } as const;

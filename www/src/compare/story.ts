@@ -2,8 +2,8 @@
 
 import { extras } from "../engine/extras.js";
 import type { Listed } from "../engine/stories.js";
-import type { View } from "../engine/view.js";
 import { isReached, type Place, type Scene, scenes } from "../model/narration.js";
+import type { View } from "../model/view.js";
 import type { Companion } from "./companion.js";
 
 /** What stands beside a run about two-phase commit, unless the user chooses something else, and beside a run of Raft. */

@@ -3,9 +3,9 @@
 import type { DiagramCounts, DiagramOutage, DiagramTold } from "splitbrain/extras";
 import type { Connection } from "../engine/connection.js";
 import { DiagramWorker } from "../engine/diagram.js";
-import type { View } from "../engine/view.js";
 import { GivenUp } from "../engine/watchdog.js";
 import { errorText, sentence } from "../model/format.js";
+import type { View } from "../model/view.js";
 import { Events } from "./events.js";
 
 /** A stretch of time in microseconds. */

@@ -5,8 +5,8 @@ import { customElement, property, state } from "lit/decorators.js";
 import type { Action, Frame, Node, NodeId } from "splitbrain";
 import { send } from "../dom/dom.js";
 import type { Connection } from "../engine/connection.js";
-import { nameIn, type View } from "../engine/view.js";
 import { partOf } from "../model/members.js";
+import { nameIn, type View } from "../model/view.js";
 import { controls } from "../style/controls.js";
 import { crashInWrite } from "./mid-write.js";
 

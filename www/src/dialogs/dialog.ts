@@ -3,7 +3,7 @@
 import { type CSSResultGroup, css, html, LitElement, type TemplateResult } from "lit";
 import { property, query, state } from "lit/decorators.js";
 import type { Connection } from "../engine/connection.js";
-import type { View } from "../engine/view.js";
+import type { View } from "../model/view.js";
 import { controls } from "../style/controls.js";
 
 export abstract class Dialog extends LitElement {

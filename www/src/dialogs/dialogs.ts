@@ -3,8 +3,8 @@
 import { html, nothing } from "lit";
 import { keyed } from "lit/directives/keyed.js";
 import type { Connection } from "../engine/connection.js";
-import type { View } from "../engine/view.js";
 import type { Tab } from "../model/parts.js";
+import type { View } from "../model/view.js";
 
 export function dialogs(connection: Connection, view: View | null, openTab: (tab: Tab) => void) {
   const { foreign } = connection;

@@ -4,9 +4,9 @@ import { css, html, LitElement, type PropertyValues } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import type { NodeId } from "splitbrain";
 import type { Connection } from "../engine/connection.js";
-import { nameIn, type View } from "../engine/view.js";
 import type { Point } from "../model/geometry.js";
 import type { Gate, Pair } from "../model/network.js";
+import { nameIn, type View } from "../model/view.js";
 import { controls } from "../style/controls.js";
 import { linkTable, linkTableStyle } from "./link-table.js";
 

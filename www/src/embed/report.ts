@@ -2,7 +2,7 @@
 
 import type { ClusterEvents } from "splitbrain/element";
 import type { Connection } from "../engine/connection.js";
-import { nameIn } from "../engine/view.js";
+import { nameIn } from "../model/view.js";
 
 export type Tell = <E extends keyof ClusterEvents>(name: E, detail: ClusterEvents[E]["detail"]) => void;
 

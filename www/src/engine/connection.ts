@@ -17,12 +17,12 @@ import type { OpenStory } from "../lessons/open-story.js";
 import { errorText, sentence, span } from "../model/format.js";
 import type { Place } from "../model/narration.js";
 import { failureIn, type Program, programsIn, savedMoment } from "../model/saved.js";
+import type { View } from "../model/view.js";
 import type { Answer } from "../worker/contract.js";
 import type { Left } from "./kept.js";
 import { LONG_CALL_MS, Player, type Run } from "./player.js";
 import { textsIn } from "./texts.js";
 import type { Consent } from "./turns.js";
-import type { View } from "./view.js";
 import { Engine, EngineLost, GivenUp } from "./watchdog.js";
 
 export { Handled } from "./turns.js";

@@ -4,9 +4,9 @@ import type { Remote } from "comlink";
 import type { Micros } from "splitbrain";
 import { calmPace, nearby, paced, slowStretches } from "../model/pace.js";
 import { DEFAULT_NOTCH, LONGEST_FRAME_MS, nearestNotch, virtualFor } from "../model/speed.js";
+import type { View } from "../model/view.js";
 import type { Answer, Ask, WorkerHost } from "../worker/contract.js";
 import { SLOW_MS, Turns } from "./turns.js";
-import type { View } from "./view.js";
 
 /** The run in the engine's worker. */
 export type Run = Remote<WorkerHost>["run"];

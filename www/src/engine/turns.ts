@@ -3,8 +3,8 @@
 import { errorText, sentence } from "../model/format.js";
 import { joinMarks, joinSteps, MOST } from "../model/join.js";
 import { WINDOW } from "../model/log-window.js";
+import type { Busy, Notice, View } from "../model/view.js";
 import type { Answer, Ask } from "../worker/contract.js";
-import type { Busy, Notice, View } from "./view.js";
 import { Engine, EngineLost } from "./watchdog.js";
 
 const STEPS_AT_ONCE = 400;

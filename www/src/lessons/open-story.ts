@@ -5,7 +5,6 @@ import type { Goal, Judged, Question, Story } from "splitbrain/extras";
 import type { Connection } from "../engine/connection.js";
 import { extras } from "../engine/extras.js";
 import type { Listed } from "../engine/stories.js";
-import type { View } from "../engine/view.js";
 import {
   answeredAt,
   askedAt,
@@ -18,6 +17,7 @@ import {
 } from "../model/narration.js";
 import type { Tab } from "../model/parts.js";
 import { savedMoment } from "../model/saved.js";
+import type { View } from "../model/view.js";
 import { Allowed } from "./acts.js";
 import type { Lesson } from "./contents.js";
 import { finish } from "./progress.js";

@@ -3,8 +3,8 @@
 import type { Action, Ahead, NodeId } from "splitbrain";
 import type { Question } from "splitbrain/extras";
 import type { Connection } from "../engine/connection.js";
-import type { View } from "../engine/view.js";
 import type { Place } from "../model/narration.js";
+import type { View } from "../model/view.js";
 import { OpenStory } from "./open-story.js";
 import { progress } from "./progress.js";
 

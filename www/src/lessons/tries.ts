@@ -1,8 +1,8 @@
 // Something to try on a run whose story is over.
 
 import type { Action, Frame } from "splitbrain";
-import { nameIn } from "../engine/view.js";
 import { isOver } from "../model/jobs.js";
+import { nameIn } from "../model/view.js";
 
 export interface Try {
   /** What to try, as an instruction. */

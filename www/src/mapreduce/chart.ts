@@ -6,10 +6,10 @@ import type { Attempt, Job } from "splitbrain";
 import { BarChart, chartStyle } from "../chart/bar-chart.js";
 import type { Scale } from "../chart/draw.js";
 import type { Connection } from "../engine/connection.js";
-import { nameIn, type View } from "../engine/view.js";
 import { seconds, trim } from "../model/format.js";
 import * as gantt from "../model/gantt.js";
 import { keyOf } from "../model/jobs.js";
+import { nameIn, type View } from "../model/view.js";
 import { controls } from "../style/controls.js";
 import { type Crash, drawAttempts } from "./chart-draw.js";
 

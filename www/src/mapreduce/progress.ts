@@ -2,9 +2,9 @@
 
 import { css, html, nothing, type TemplateResult } from "lit";
 import type { Job, Task } from "splitbrain";
-import { nameIn, type View } from "../engine/view.js";
 import { seconds, span } from "../model/format.js";
 import { again, application, done, isOver, marks, standing, whatNext } from "../model/jobs.js";
+import { nameIn, type View } from "../model/view.js";
 import { place } from "./form.js";
 
 export interface JobActions {

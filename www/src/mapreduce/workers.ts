@@ -4,8 +4,8 @@ import { css, html, nothing, type TemplateResult } from "lit";
 import type { Node } from "splitbrain";
 import { textOf } from "../dom/dom.js";
 import type { Connection } from "../engine/connection.js";
-import { nth, seatOf, shortName, type View } from "../engine/view.js";
 import { doneBy } from "../model/jobs.js";
+import { nth, seatOf, shortName, type View } from "../model/view.js";
 
 /** The speeds offered, in percent of the usual one and in words. */
 const SPEEDS: readonly (readonly [percent: number, words: string])[] = [

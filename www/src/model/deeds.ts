@@ -1,11 +1,11 @@
 // What can be done to a node or a message, as a list of buttons: the usual things first, the rest for whoever looks for it.
 
 import type { Action, Flight, Frame, Node } from "splitbrain";
-import { nameIn } from "../engine/view.js";
 import { travelled } from "./flight.js";
 import { span } from "./format.js";
 import { DOOR_PART, retimed } from "./pull.js";
 import { isolated, timersOf, toggles, whyNothing } from "./toggles.js";
+import { nameIn } from "./view.js";
 
 export interface Deed {
   readonly name: string;

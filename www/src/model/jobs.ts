@@ -1,8 +1,8 @@
 // MapReduce jobs in words: the applications, the state of a task, the progress of a job.
 
 import type { Job, JobInput, Task } from "splitbrain";
-import { nth, type View } from "../engine/view.js";
 import { count } from "./format.js";
+import { nth, type View } from "./view.js";
 
 /** An application's name as a job has it. */
 export type AppName = Exclude<JobInput["app"], object> | "grep" | "script";

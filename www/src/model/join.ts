@@ -1,8 +1,8 @@
 // What the page has of a run, joined with what has happened since.
 
 import type { ToldStep } from "splitbrain";
-import type { View } from "../engine/view.js";
 import type { Answer } from "../worker/contract.js";
+import type { View } from "./view.js";
 
 /** The number of steps that the page keeps. */
 export const MOST = 1500;

@@ -1,7 +1,7 @@
 // The state of the links between nodes. Each direction has its own.
 
 import type { Frame, NodeId } from "splitbrain";
-import { ringOf } from "../engine/view.js";
+import { ringOf } from "./view.js";
 
 export interface Pair {
   readonly a: NodeId;

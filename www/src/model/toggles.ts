@@ -1,8 +1,8 @@
 // The actions behind the keys c, i and t, which depend on the state of the node.
 
 import type { Action, Frame, Node, NodeId } from "splitbrain";
-import { nodeOf, ringOf } from "../engine/view.js";
 import { stateOf } from "./network.js";
+import { nodeOf, ringOf } from "./view.js";
 
 /** What the keys c (crash), i (isolate) and t (timer) do to a node, and the buttons with these names. */
 export function toggles(frame: Frame, id: NodeId): { crash: Action[]; isolate: Action[]; fire: Action[] } {

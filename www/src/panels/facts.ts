@@ -4,10 +4,10 @@ import { css, html, nothing } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import type { Durable, Node, Server } from "splitbrain";
 import { send } from "../dom/dom.js";
-import { nameIn } from "../engine/view.js";
 import { driftName, rangeName } from "../model/faults.js";
 import { bytes, span } from "../model/format.js";
 import { timersOf } from "../model/toggles.js";
+import { nameIn } from "../model/view.js";
 import { controls } from "../style/controls.js";
 import { Panel } from "./panel.js";
 

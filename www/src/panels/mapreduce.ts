@@ -3,7 +3,6 @@
 import { css, html, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import type { Job, JobInput } from "splitbrain";
-import { isClaiming, isInCharge, type View } from "../engine/view.js";
 import { countersView } from "../mapreduce/counters.js";
 import { draft } from "../mapreduce/draft.js";
 import type { JobForm } from "../mapreduce/form.js";
@@ -18,6 +17,7 @@ import {
 import { workersLook, workersView } from "../mapreduce/workers.js";
 import { keyOf, part } from "../model/jobs.js";
 import type { Theme } from "../model/palette.js";
+import { isClaiming, isInCharge, type View } from "../model/view.js";
 import { controls } from "../style/controls.js";
 import { inOrder, type Output, outputView } from "./output.js";
 import { Panel } from "./panel.js";

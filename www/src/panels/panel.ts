@@ -3,7 +3,7 @@
 import { LitElement } from "lit";
 import { property } from "lit/decorators.js";
 import type { Connection } from "../engine/connection.js";
-import type { View } from "../engine/view.js";
+import type { View } from "../model/view.js";
 
 export abstract class Panel extends LitElement {
   @property({ attribute: false }) connection!: Connection;

@@ -2,9 +2,9 @@
 
 import { html } from "lit";
 import type { Connection } from "../engine/connection.js";
-import type { View } from "../engine/view.js";
 import type { Theme } from "../model/palette.js";
 import type { Tab } from "../model/parts.js";
+import type { View } from "../model/view.js";
 import type { Highlight, OperationRef } from "../model/way.js";
 
 /** What the panels show. */

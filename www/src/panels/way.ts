@@ -4,8 +4,8 @@ import { css, html, nothing, type TemplateResult } from "lit";
 import type { Way } from "splitbrain";
 import { send } from "../dom/dom.js";
 import type { Connection } from "../engine/connection.js";
-import { nameIn, type View } from "../engine/view.js";
 import { seconds, span } from "../model/format.js";
+import { nameIn, type View } from "../model/view.js";
 import { highlightOf, partsOf } from "../model/way.js";
 
 export const wayStyle = css`

@@ -3,9 +3,9 @@
 
 import { html, nothing } from "lit";
 import type { Connection } from "../engine/connection.js";
-import type { View } from "../engine/view.js";
 import { doneAfter } from "../lessons/feats.js";
 import type { Parts } from "../model/parts.js";
+import type { View } from "../model/view.js";
 
 /** `lesson`: the first lesson that a returning visitor has not done; null if none is offered. */
 export function card(

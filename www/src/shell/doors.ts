@@ -1,7 +1,7 @@
 // The first screen: one sentence that says what this is, and three ways in. The cluster beside it is alive, and whoever touches it plays.
 
 import { html } from "lit";
-import type { View } from "../engine/view.js";
+import type { View } from "../model/view.js";
 
 /** What the ways in open. */
 interface Ways {

@@ -1,6 +1,6 @@
 // Loads the panels, dialogs and menus that the first picture does not need. They work as soon as their code is there.
 
-import type { View } from "../engine/view.js";
+import type { View } from "../model/view.js";
 
 export const loadLater = () => import("../panels/later.js").catch(() => null);
 

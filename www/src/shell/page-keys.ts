@@ -2,10 +2,10 @@
 
 import { keys } from "../dom/focus.js";
 import type { Connection } from "../engine/connection.js";
-import { headline } from "../engine/view.js";
 import { jump } from "../model/lanes.js";
 import { TABS, type Tab } from "../model/parts.js";
 import { FASTEST, SLOWEST } from "../model/speed.js";
+import { headline } from "../model/view.js";
 import type { DialogName } from "./header.js";
 
 /** What the page does for its keys. */

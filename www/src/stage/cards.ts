@@ -2,10 +2,10 @@
 
 import { nothing, type SVGTemplateResult, svg } from "lit";
 import type { Node } from "splitbrain";
-import { nth, seatOf, shortName } from "../engine/view.js";
 import { cut } from "../model/format.js";
 import { distance, n } from "../model/geometry.js";
 import type { Box } from "../model/layout.js";
+import { nth, seatOf, shortName } from "../model/view.js";
 import type { Context } from "./context.js";
 import { described } from "./server.js";
 

@@ -3,10 +3,10 @@
 
 import { nothing, type SVGTemplateResult, svg } from "lit";
 import type { Frame, NodeId } from "splitbrain";
-import { nameIn, ringOf } from "../engine/view.js";
 import { count } from "../model/format.js";
 import { n, type Point, polar } from "../model/geometry.js";
 import { bend, gaps, groups } from "../model/partition.js";
+import { nameIn, ringOf } from "../model/view.js";
 import type { Context } from "./context.js";
 
 /** The partition in words, or the number of links that are not open. */

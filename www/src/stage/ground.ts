@@ -1,8 +1,8 @@
 // The MapReduce part of the stage while there is no job: a button that leads to the form for one.
 
 import { nothing, type SVGTemplateResult, svg } from "lit";
-import { isClaiming } from "../engine/view.js";
 import { n } from "../model/geometry.js";
+import { isClaiming } from "../model/view.js";
 import type { Context } from "./context.js";
 
 export function drawStart(context: Context, start: () => void): SVGTemplateResult | typeof nothing {

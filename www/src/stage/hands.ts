@@ -2,12 +2,12 @@
 // partition is put elsewhere. This code is loaded when a pointer first enters the stage.
 
 import type { Action, NodeId } from "splitbrain";
-import { nameIn } from "../engine/view.js";
 import { list } from "../model/format.js";
 import { distance, type Line, n, type Point, polar } from "../model/geometry.js";
 import { caught, isLasso } from "../model/lasso.js";
 import { type Placed, split } from "../model/partition.js";
 import { isAside, pull } from "../model/pull.js";
+import { nameIn } from "../model/view.js";
 import type { Context } from "./context.js";
 import { parted, stretched } from "./cut-line.js";
 

@@ -2,9 +2,9 @@
 
 import { nothing, type SVGTemplateResult, svg } from "lit";
 import type { Job, Task } from "splitbrain";
-import { nameIn } from "../engine/view.js";
 import { n } from "../model/geometry.js";
 import { again, application, done, marks, standing } from "../model/jobs.js";
+import { nameIn } from "../model/view.js";
 import type { Context } from "./context.js";
 
 export function drawTiles(context: Context, job: Job): SVGTemplateResult | typeof nothing {

@@ -3,10 +3,10 @@
 import { css, html, LitElement } from "lit";
 import { customElement, property, query } from "lit/decorators.js";
 import type { Connection } from "../engine/connection.js";
-import type { View } from "../engine/view.js";
 import { span } from "../model/format.js";
 import { plain, type Theme } from "../model/palette.js";
 import { inWords, rates } from "../model/served.js";
+import type { View } from "../model/view.js";
 import { blank } from "../style/canvas.js";
 import { FONT, type Scale, xOf } from "./draw.js";
 

@@ -5,13 +5,13 @@ import { customElement, property, query, state } from "lit/decorators.js";
 import { textOf } from "../dom/dom.js";
 import { Resized } from "../dom/resized.js";
 import type { Connection } from "../engine/connection.js";
-import type { View } from "../engine/view.js";
 import type { OpenStory } from "../lessons/open-story.js";
 import { cut, seconds } from "../model/format.js";
 import { type Goal, jump } from "../model/lanes.js";
 import { isReached } from "../model/narration.js";
 import type { Theme } from "../model/palette.js";
 import { inWords } from "../model/served.js";
+import type { View } from "../model/view.js";
 import { controls } from "../style/controls.js";
 import { drawTimeline, type Scale, type Track, xOf } from "./draw.js";
 

@@ -3,7 +3,7 @@
 import { basename } from "node:path";
 import { Worker } from "node:worker_threads";
 import init, { tests as courseOf, type LabTest } from "splitbrain/extras";
-import { ownRaft } from "../engine/own.js";
+import { guestFile } from "../engine/guest.js";
 import { probe } from "../go-runtime/probe.js";
 import { Program } from "../go-runtime/program.js";
 import { testsIn } from "../go-runtime/suite.js";
@@ -25,7 +25,7 @@ const FAILED = 1;
 export async function run(words: readonly string[]): Promise<Outcome> {
   const options = optionsOf(words);
   const { file, seeds, json, out, jobs, timeout } = options;
-  const raft = await ownRaft(basename(file), bytesOf(file));
+  const raft = await guestFile(basename(file), bytesOf(file));
   const tests = await chosen(raft.bytes, options);
   const tallies = new Map(tests.map((test) => [test, new Tally(test)]));
   const total = tests.length * (seeds.to - seeds.from + 1);
@@ -73,7 +73,8 @@ function namesIn(program: Program): string[] {
 async function known(program: Program): Promise<LabTest[]> {
   if (!program.serves)
     throw new Misuse(
-      "This program cannot be a server, because the file “splitbrain_test.go” is not in it. “splitbrain file” writes that file. Or run your own tests, with --own.",
+      "This program cannot be a server, because the file “splitbrain_test.go” is not in it. " +
+        "“splitbrain file” writes that file. Or run your own tests, with --own.",
     );
   const { snapshots } = probe(program);
   if (!snapshots) console.error(WITHOUT_SNAPSHOTS);

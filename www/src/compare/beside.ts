@@ -9,11 +9,11 @@ import type { Difference } from "splitbrain/extras";
 import { textOf } from "../dom/dom.js";
 import { Resized } from "../dom/resized.js";
 import type { Connection } from "../engine/connection.js";
-import { labs } from "../engine/labs.js";
+import { firstDifference } from "../engine/extras.js";
 import { type Listed, listing } from "../engine/stories.js";
-import { headline, nodeOf, type View } from "../engine/view.js";
 import { cut, errorText, seconds, sentence } from "../model/format.js";
 import type { Theme } from "../model/palette.js";
+import { headline, nodeOf, type View } from "../model/view.js";
 import type { Highlight } from "../model/way.js";
 import { controls, hues } from "../style/controls.js";
 import { Companion } from "./companion.js";
@@ -194,7 +194,7 @@ export class Beside extends LitElement {
     const isLatest = () => compared === this.#compared && config === this.#config;
     try {
       const [here, there] = [await this.connection.script(this.#current), await this.connection.script(branch)];
-      const difference = await labs.difference(here, there, this.connection.programs === "run");
+      const difference = await firstDifference(here, there, this.connection.programs === "run");
       if (isLatest()) this.difference = difference;
     } catch (error) {
       if (isLatest()) this.problem = sentence(errorText(error));

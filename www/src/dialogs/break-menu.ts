@@ -6,8 +6,8 @@ import type { Action, Frame, Node, NodeId } from "splitbrain";
 import { send } from "../dom/dom.js";
 import { indexAfterKey } from "../dom/focus.js";
 import type { Connection } from "../engine/connection.js";
-import { nameIn, type View } from "../engine/view.js";
 import { partOf } from "../model/members.js";
+import { nameIn, type View } from "../model/view.js";
 import { controls } from "../style/controls.js";
 
 /** Actions, or one of the things that need more than that. */

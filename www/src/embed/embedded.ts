@@ -2,7 +2,7 @@
 
 import type { ClusterEvents } from "splitbrain/element";
 import type { Connection } from "../engine/connection.js";
-import { nameIn } from "../engine/view.js";
+import { nameIn } from "../model/view.js";
 import { loadLater, NOT_FETCHED } from "../shell/load-later.js";
 import { embeddedStyle } from "../style/embedded.js";
 

@@ -2,8 +2,8 @@
 // page, and a code holds the text of another.
 
 import type { Connection } from "../engine/connection.js";
+import { restoreGuest } from "../engine/guest-tests.js";
 import type { Kept } from "../engine/kept.js";
-import { lastRaft } from "../engine/own-kept.js";
 import { type Listed, listing } from "../engine/stories.js";
 import { errorText, sentence } from "../model/format.js";
 import { decode, LARGEST_SCRIPT, STORY } from "../model/share.js";
@@ -53,7 +53,7 @@ async function listedOf(named: string): Promise<Listed> {
 
 /** Opens a run again after a reload of the page, with the story that was told on it and the guest that it ran. */
 export async function reopen(connection: Connection, { run, story: text }: Pick<Kept, "run" | "story">): Promise<void> {
-  await lastRaft();
+  await restoreGuest();
   if (text === null) return connection.restore(run);
   const { stories } = await listing();
   await openStory(connection, stories.find((story) => story.text === text) ?? listedAs(text));

@@ -3,8 +3,8 @@
 import { css, html, nothing } from "lit";
 import { customElement } from "lit/decorators.js";
 import type { Action, Frame } from "splitbrain";
-import { nameIn } from "../engine/view.js";
 import { isOver } from "../model/jobs.js";
+import { nameIn } from "../model/view.js";
 import { openStory } from "./contents.js";
 import "./goal.js";
 import type { OpenStory } from "./open-story.js";

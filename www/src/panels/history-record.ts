@@ -5,7 +5,7 @@ import { css, html, LitElement, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { LabTest, TestNote, TestRecord } from "splitbrain/extras";
 import { send } from "../dom/dom.js";
-import { labs } from "../engine/labs.js";
+import { mit } from "../engine/mit.js";
 import { cut } from "../model/format.js";
 import { ourTests } from "../model/record.js";
 import { controls } from "../style/controls.js";
@@ -15,8 +15,8 @@ export function headOf(record: TestRecord, tests: readonly LabTest[], operations
   const ours = record.test === null ? [] : ourTests(tests, record.test);
   const failed = record.notes.findLast((note) => note.kind === "failed");
   const run = () => {
-    labs.wanted = ours[0]?.name ?? null;
-    void labs.run(ours, 1, []);
+    mit.wanted = ours[0]?.name ?? null;
+    void mit.run(ours, 1, []);
     send(from, "sb-tab", "labs");
   };
   return html`<section role="region" aria-label="Test">
@@ -29,7 +29,9 @@ export function headOf(record: TestRecord, tests: readonly LabTest[], operations
     ${failed?.details ? html`<p class="said">${cut(failed.details, 400)}</p>` : nothing}
     ${
       operations === 0
-        ? html`<p class="soft said">This record has no operations of clients, so there is nothing to judge.${record.times === "order" ? " It tells what happened in which order, but not when." : ""}</p>`
+        ? html`<p class="soft said">This record has no operations of clients, so there is nothing to judge.${
+            record.times === "order" ? " It tells what happened in which order, but not when." : ""
+          }</p>`
         : nothing
     }
     ${
@@ -110,19 +112,27 @@ export class HistoryNotes extends LitElement {
             <button title="Later notes" ?disabled=${page >= last} @click=${() => turn(1)}>Later</button></div>`
           : nothing
       }
-      ${this.times === "estimated" ? html`<p class="fine row">The record keeps the order of these notes, not their times. The times are estimated from the operations before and after.</p>` : nothing}
+      ${
+        this.times === "estimated"
+          ? html`<p class="fine row">The record keeps the order of these notes, not their times.
+            The times are estimated from the operations before and after.</p>`
+          : nothing
+      }
       ${
         notes.some((note) => note.kind === "own")
           ? nothing
-          : html`<p class="fine row">Your own notes appear here too: write them in your code with <span class="mono">tester.Annotate("Server 0", "short", "details")</span>.</p>`
+          : html`<p class="fine row">Your own notes appear here too: write them in your code with
+            <span class="mono">tester.Annotate("Server 0", "short", "details")</span>.</p>`
       }`;
   }
 
   #row(note: TestNote, place: number) {
     const own = note.kind === "own";
     const text = html`<td class=${note.kind}>${own ? html`<span class="soft">${cut(note.tag, 24)}: </span>` : nothing}<button
-      class="link" title="Show it in the chart" @click=${() => this.dispatchEvent(new CustomEvent("choose", { detail: place }))}>${signOf(note)}${cut(note.text, 160)}</button></td>`;
+      class="link" title="Show it in the chart"
+        @click=${() => this.dispatchEvent(new CustomEvent("choose", { detail: place }))}>${signOf(note)}${cut(note.text, 160)}</button></td>`;
     const empty = html`<td></td>`;
-    return html`<tr aria-current=${place === this.chosen ? "true" : nothing}><td class="soft">${this.when(note.from)}</td>${own ? empty : text}${own ? text : empty}</tr>`;
+    return html`<tr aria-current=${place === this.chosen ? "true" : nothing}>
+      <td class="soft">${this.when(note.from)}</td>${own ? empty : text}${own ? text : empty}</tr>`;
   }
 }

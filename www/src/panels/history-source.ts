@@ -7,6 +7,7 @@ import { textOf } from "../dom/dom.js";
 import { LONGEST, type Source } from "../engine/histories.js";
 import { bytes, count, cut } from "../model/format.js";
 import { COUNTER, HEALTHY, STALE } from "../model/samples.js";
+import { chosenFiles, DROP_EVENTS, dropZone } from "../shell/drops.js";
 import { controls } from "../style/controls.js";
 import { optionsOf, optionsStyle } from "./history-options.js";
 
@@ -56,7 +57,6 @@ export class HistorySource extends LitElement {
   @state() private model: Choice = "any";
   @state() private options: HistoryOptions = {};
   @state() private code = COUNTER;
-  @state() private over = false;
   @state() private wrong = "";
   @query("#pasted") private pasted!: HTMLTextAreaElement | null;
 
@@ -68,9 +68,9 @@ export class HistorySource extends LitElement {
     this.#listening = new AbortController();
     const { signal } = this.#listening;
     const panel = (this.getRootNode() as ShadowRoot).host as HTMLElement;
-    panel.addEventListener("dragover", this.#dragover, { signal });
-    panel.addEventListener("dragleave", this.#dragover, { signal });
-    panel.addEventListener("drop", this.#dropped, { signal });
+    const box = () => this.renderRoot.querySelector(".drop");
+    const zone = dropZone((files) => this.#openFiles(files), box);
+    for (const name of DROP_EVENTS) panel.addEventListener(name, zone, { signal });
   }
 
   override disconnectedCallback() {
@@ -105,14 +105,16 @@ export class HistorySource extends LitElement {
         ${sample(HEALTHY, "A healthy register", "A small history that is linearizable")}
         ${sample(STALE, "A stale read", "A small history that is not")}
       </div>
-      <div class=${this.over ? "drop over" : "drop"}>
+      <div class="drop">
         <div class="row">
-          <button title="The file is read in this tab and sent nowhere" @click=${() => this.renderRoot.querySelector<HTMLInputElement>("#file")?.click()}>Open a file</button>
+          <button title="The file is read in this tab and sent nowhere"
+            @click=${() => this.renderRoot.querySelector<HTMLInputElement>("#file")?.click()}>Open a file</button>
           <input id="file" type="file" multiple hidden aria-label="File of a history" @change=${this.#picked} />
-          <label class="row">model <select aria-label="Model" title="The kind of object that the history belongs to" ?disabled=${record !== null} @change=${this.#remodel}>${MODELS.map(
-            ({ id, name }) =>
-              html`<option value=${id} .selected=${id === (record?.model ?? this.model)}>${name}</option>`,
-          )}</select></label>
+          <label class="row">model <select aria-label="Model" title="The kind of object that the history belongs to"
+            ?disabled=${record !== null} @change=${this.#remodel}>${MODELS.map(
+              ({ id, name }) =>
+                html`<option value=${id} .selected=${id === (record?.model ?? this.model)}>${name}</option>`,
+            )}</select></label>
           <span class="soft">${name !== null && name !== "A healthy register" && name !== "A stale read" ? cut(name, 40) : "or drop one here"}</span>
         </div>
         ${this.model === "own" ? this.#editor() : nothing}
@@ -120,19 +122,21 @@ export class HistorySource extends LitElement {
         <details><summary>Paste one</summary>
           <textarea id="pasted" aria-label="History as text" placeholder='{:process 0, :type :invoke, :f :write, :value 1}' spellcheck="false"></textarea>
           <button title="Judge what is pasted" @click=${this.#paste}>Judge it</button></details>
-        <p class="fine">Jepsen's events (EDN, JSON, CSV or its log), a line of JSON for each operation, etcd's <span class="mono">operations.json</span>, or the page <span class="mono">porcupine-*.html</span> that a failed test of MIT 6.5840 writes. Up to 512 MiB and 1,000,000 operations. Nothing leaves this tab.</p>
+        <p class="fine">Jepsen's events (EDN, JSON, CSV or its log), a line of JSON for each operation, etcd's <span class="mono">operations.json</span>,
+          or the page <span class="mono">porcupine-*.html</span> that a failed test of MIT 6.5840 writes.
+          Up to 512 MiB and 1,000,000 operations. Nothing leaves this tab.</p>
       </div>
       ${this.wrong === "" ? nothing : html`<p class="hold" role="alert">${this.wrong}</p>`}
     </section>`;
   }
 
   #editor() {
-    return html`<textarea aria-label="Your model in JavaScript" title="It runs in this tab, without a network or a clock" rows="14" wrap="off" spellcheck="false" .value=${this.code} @input=${(
-      event: Event,
-    ) => {
-      this.code = textOf(event);
-    }}></textarea>
-      <button title="Judge the open history by this model" ?disabled=${this.source?.kind !== "text"} @click=${() => this.#change({})}>Judge by this model</button>`;
+    return html`<textarea aria-label="Your model in JavaScript" title="It runs in this tab, without a network or a clock"
+      rows="14" wrap="off" spellcheck="false" .value=${this.code} @input=${(event: Event) => {
+        this.code = textOf(event);
+      }}></textarea>
+      <button title="Judge the open history by this model" ?disabled=${this.source?.kind !== "text"}
+        @click=${() => this.#change({})}>Judge by this model</button>`;
   }
 
   #open(name: string, parts: readonly BlobPart[]) {
@@ -170,22 +174,7 @@ export class HistorySource extends LitElement {
     else this.#open("what was pasted", [text]);
   }
 
-  readonly #dragover = (event: DragEvent) => {
-    event.preventDefault();
-    this.over = event.type === "dragover";
-  };
-
-  readonly #dropped = (event: DragEvent) => {
-    event.preventDefault();
-    this.over = false;
-    this.#openFiles([...(event.dataTransfer?.files ?? [])]);
-  };
-
-  readonly #picked = (event: Event) => {
-    const input = event.target as HTMLInputElement;
-    this.#openFiles([...(input.files ?? [])]);
-    input.value = "";
-  };
+  readonly #picked = (event: Event) => this.#openFiles(chosenFiles(event));
 
   /** Several files are a report of etcd, which has one for each client. */
   #openFiles(given: readonly File[]) {

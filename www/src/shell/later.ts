@@ -4,7 +4,7 @@ import "../panels/checks.js";
 import "../panels/history.js";
 import "../panels/inspector.js";
 import "../panels/key-value.js";
-import "../panels/labs.js";
+import "../panels/mit.js";
 import "../panels/logs.js";
 import "../panels/mapreduce.js";
 import "../panels/rules.js";

@@ -3,9 +3,9 @@
 import { nothing, type SVGTemplateResult, svg } from "lit";
 import type { Job, Task } from "splitbrain";
 import { consume } from "../dom/focus.js";
-import { isClaiming, nameIn } from "../engine/view.js";
 import { n } from "../model/geometry.js";
 import { application, countDone, repetitions, taskInWords, tileClasses } from "../model/jobs.js";
+import { isClaiming, nameIn } from "../model/view.js";
 import type { Context } from "./context.js";
 
 export function drawTiles(context: Context, job: Job): SVGTemplateResult | typeof nothing {

@@ -1,0 +1,46 @@
+// The events of the space-time diagram, from a worker that goes through the run again.
+
+import type { Diagram, DiagramTold } from "splitbrain/extras";
+import type { Place } from "../model/narration.js";
+import type { Remote } from "../worker/contract.js";
+import { ExtrasWorker, prepare, type SavedRun } from "./extras.js";
+
+export class DiagramWorker {
+  readonly #worker = new ExtrasWorker();
+  #diagram: Remote<Diagram> | null = null;
+
+  /**
+   * Takes the diagram some way towards the moment `to`. `seen` in the answer is null until it is there, and then has what happened between
+   * the times `from` and `until`. `run` is null if it has not changed since the last call.
+   */
+  async look({ run, to, from, until }: { run: SavedRun | null; to: Place; from: number; until: number }) {
+    const { extras } = this.#worker;
+    if (run) {
+      await extras.loadGuest();
+      const texts = await prepare(extras, run);
+      await this.#diagram?.follow(run.script, texts, run.programs);
+      this.#diagram ??= await extras.Diagram.open(run.script, texts, run.programs);
+    }
+    const diagram = this.#diagram;
+    if (!diagram) throw new Error("No run is open.");
+    const events = (await diagram.goOn(to.at, to.step)) ? diagram.between(from, until) : null;
+    const [seen, reached, outages, words] = await Promise.all([
+      events,
+      diagram.until(),
+      diagram.outages(),
+      extras.Diagram.words(),
+    ]);
+    return { seen, reached, outages, words };
+  }
+
+  /** Puts a step into words, or a message that was sent in it to the node `to` and did not arrive. */
+  async tell(step: number, to: number | null): Promise<DiagramTold | null> {
+    return this.#diagram?.tell(step, to) ?? null;
+  }
+
+  /** Ends the worker. The next call of `look` must bring the run. */
+  discard(): void {
+    this.#worker.engine.discard();
+    this.#diagram = null;
+  }
+}

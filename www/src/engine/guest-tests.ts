@@ -1,0 +1,138 @@
+// Tests the guest, a user's own Raft, on many seeds: with MIT's tests, with its own tests, and under faults. The guest is also stored
+// here, so that a reload of the page does not ask for its file again.
+
+import { del, get, set } from "idb-keyval";
+import { count } from "../model/format.js";
+import { refusalIn } from "../model/unsuitable.js";
+import { inYears } from "../model/years.js";
+import type { Extras } from "../worker/contract.js";
+import { guest } from "./guest.js";
+import { mit } from "./mit.js";
+import { Search } from "./search.js";
+import { EngineLost, GivenUp, Trapped } from "./watchdog.js";
+
+/** One run: one of MIT's tests by its name, a test of the program's own, or a run under faults. */
+export interface Task {
+  readonly kind: "test" | "own" | "trial";
+  readonly name: string;
+  readonly seed: number;
+}
+
+/** What went wrong in a run. */
+export interface Finding {
+  readonly task: Task;
+  readonly why: string;
+  /** The rule of the paper that was broken, and where it stands. */
+  readonly rule?: { readonly name: string; readonly sentence: string; readonly citation: string } | null;
+  /** The run, which opens at the moment of the failure. A test of the program's own has its output instead. */
+  readonly script?: string;
+  readonly output?: string;
+}
+
+export interface Tally {
+  readonly passed: number;
+  readonly findings: readonly Finding[];
+}
+
+/** How long a run under faults is, in virtual seconds. */
+const TRIAL_SECONDS = 20;
+
+class GuestTests extends Search {
+  /** The results by the name of the test, in the order in which the tests began. */
+  readonly tallies = new Map<string, Tally>();
+
+  /** Each worker has a cluster of its own, which takes about 200 MB. */
+  protected override readonly mostWorkers = 6;
+  /** The slowest tests take half a minute. */
+  protected override readonly patience = 240_000;
+
+  /** All failures so far. */
+  get findings(): Finding[] {
+    return [...this.tallies.values()].flatMap((tally) => tally.findings);
+  }
+
+  /** Runs these tasks on the guest that is open. `foundFirst` is called for the first failure. */
+  async run(tasks: readonly Task[], foundFirst: (finding: Finding) => void): Promise<void> {
+    this.tallies.clear();
+    const program = guest.raft?.name ?? "";
+    const waiting = tasks.values();
+    let done = 0;
+    const report = ({ kind, name }: Task) => {
+      const now = kind === "trial" ? "" : `, now ${inYears(name, mit.years ?? "since-2025")}`;
+      this.report({ words: `${done} of ${count(tasks.length, "run")}${now}`, done, of: tasks.length });
+    };
+    const takeTasks = async (extras: Extras) => {
+      for (const task of waiting) {
+        report(task);
+        const finding = await runTask(extras, program, task);
+        const refusal = refusalIn(finding?.why ?? "");
+        if (refusal) throw new Error(refusal);
+        if (finding && this.findings.length === 0) foundFirst(finding);
+        this.#count(task, finding);
+        done++;
+        report(task);
+      }
+    };
+    await this.work((crew) => Promise.all(crew.map(takeTasks)));
+  }
+
+  /** Forgets all results, for another program. */
+  clear(): void {
+    this.cancel();
+    this.tallies.clear();
+    this.problem = null;
+  }
+
+  #count({ name }: Task, finding: Finding | null) {
+    const { passed, findings } = this.tallies.get(name) ?? { passed: 0, findings: [] };
+    this.tallies.set(name, finding ? { passed, findings: [...findings, finding] } : { passed: passed + 1, findings });
+  }
+}
+
+/** Makes one run. Returns what went wrong, if anything did. */
+async function runTask(extras: Extras, program: string, task: Task): Promise<Finding | null> {
+  const { kind, name, seed } = task;
+  try {
+    if (kind !== "own") await extras.loadGuest();
+    switch (kind) {
+      case "test": {
+        const { report, script } = await extras.run(name, seed, [], [], program);
+        // An unlucky test says nothing about the program.
+        return report.verdict.kind === "failed" ? { task, why: report.verdict.failure.why, script } : null;
+      }
+      case "trial": {
+        const { broken, script } = await extras.trial(seed, program, TRIAL_SECONDS);
+        return broken ? { task, why: broken.why, rule: broken.rule, script } : null;
+      }
+      case "own": {
+        const result = await extras.runGuestTest(name, seed);
+        return result?.outcome === "failed" ? { task, why: lastLine(result.output), output: result.output } : null;
+      }
+    }
+  } catch (error) {
+    // A run that does not answer counts against the guest. A trap of our engine does not.
+    if (!(error instanceof EngineLost) || error instanceof GivenUp || error instanceof Trapped) throw error;
+    return { task, why: `The run was stopped: ${error.message}.` };
+  }
+}
+
+/** The line of a test's output that says most: Go prints the reason last, before its own words. */
+function lastLine(output: string): string {
+  const lines = output.split("\n").filter((line) => line.trim() !== "" && !/^(---|FAIL|PASS|exit|=== )/.test(line));
+  return lines.at(-1)?.trim() ?? "It failed without a word.";
+}
+
+export const guestTests = new GuestTests();
+
+const STORAGE_KEY = "splitbrain.raft";
+
+/** Keeps the program that is open, or forgets the last one if none is. Without storage it lasts until the page is closed. */
+export async function storeGuest(): Promise<void> {
+  await (guest.raft ? set(STORAGE_KEY, { ...guest }) : del(STORAGE_KEY)).catch(() => {});
+}
+
+/** Opens the program that was kept, unless one is open. */
+export async function restoreGuest(): Promise<void> {
+  const last = await get<typeof guest>(STORAGE_KEY).catch(() => undefined);
+  if (last && !guest.raft) Object.assign(guest, last);
+}

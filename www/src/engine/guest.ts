@@ -1,0 +1,21 @@
+// The guest: a user's own Raft, which runs as the servers of the cluster. It stays in this browser.
+
+import type { Abilities, GuestFile } from "../worker/contract.js";
+
+/** How a program is run in a new run. */
+export const SEATING = { datesApart: true, snapshotsBetween: true };
+
+/** The program that was opened last, and what it can do. Workers get it before their next call. */
+export const guest: { raft: GuestFile | null; can: Abilities } = {
+  raft: null,
+  can: { serves: false, tests: [], startsProcesses: false },
+};
+
+/** Returns the file of a guest with its hash. */
+export async function guestFile(name: string, bytes: Uint8Array<ArrayBuffer>): Promise<GuestFile> {
+  // A page that comes by plain HTTP from another machine has no `crypto.subtle`.
+  const hash = crypto.subtle
+    ? new Uint8Array(await crypto.subtle.digest("SHA-256", bytes))
+    : (await import("@noble/hashes/sha2.js")).sha256(bytes);
+  return { name, bytes, hash: Array.from(hash.subarray(0, 8), (byte) => byte.toString(16).padStart(2, "0")).join("") };
+}

@@ -1,0 +1,54 @@
+// MIT's tests, run on our own Raft.
+
+import type { LabOutcome, LabTest } from "splitbrain/extras";
+import { storedYears, type Years } from "../model/years.js";
+import { cancelExtras, extras } from "./extras.js";
+import { Search } from "./search.js";
+import { bundledTexts } from "./texts.js";
+
+class MitTests extends Search {
+  /** The results of the tests that have run, by name. */
+  readonly outcomes = new Map<string, LabOutcome>();
+  tests: readonly LabTest[] = [];
+  /** The years whose labs the visitor has; null until the visitor says so. */
+  years: Years | null = storedYears();
+  /** The name of a test that the panel Labs brings into view when it opens. */
+  wanted: string | null = null;
+
+  protected override readonly patience = 60_000;
+  protected override readonly keepsWorkers = true;
+
+  /** Fetches the list of tests, unless it is here. */
+  async list(): Promise<void> {
+    if (this.tests.length > 0) return;
+    try {
+      this.tests = await extras.tests();
+      this.problem = null;
+    } catch (error) {
+      this.problem ??= this.explain(error);
+      // A worker does not try again to import a module that it could not fetch.
+      cancelExtras();
+    }
+    this.report(this.progress);
+  }
+
+  /** Runs tests one after another, without the rules in `without`. */
+  run(tests: readonly LabTest[], seed: number, without: readonly string[]): Promise<void> {
+    return this.work(async ([extras]) => {
+      for (const [done, { name, suite }] of tests.entries()) {
+        this.report({ words: shortTitle(name), done, of: tests.length });
+        const chapters = suite === "1" ? (await bundledTexts("chapters")).map(({ text }) => text) : [];
+        this.outcomes.set(name, await extras.run(name, seed, [...without], chapters));
+      }
+    });
+  }
+}
+
+export const mit = new MitTests();
+
+/** The name of a test without its suite, which the heading shows: `Test (2A): initial election`, `Test: one client (3A)`. */
+export const shortTitle = (name: string) =>
+  name
+    .replace(/^Test(?: \(\w+\))?:? /, "")
+    .replace(/ \((?:\d[A-D]|reliable network)\)$/, "")
+    .replace(/ \(\d[A-D]\)$/, "");

@@ -1,0 +1,75 @@
+// Carries out the page's calls of the extras. It finds functions and classes by name, so a new export of `web/extras` needs no code here.
+
+import { transfer } from "comlink";
+import type { History, HistoryOptions } from "splitbrain/extras";
+import { type Call, type Handle, isHandle, type WasmObject } from "./contract.js";
+import { guestAbilities, loadGuest, runGuestTest } from "./guest.js";
+import { forPage, loadExtras, loadInterpreter } from "./modules.js";
+
+/** Functions that the page calls like those of the extras. They need a second module, which cannot be sent in a message. */
+export const additions = { loadGuest, guestAbilities, runGuestTest, allowPrograms, readHistory };
+
+/** The objects that the page has handles of. */
+const objects = new Map<number, WasmObject>();
+
+/** Makes a call. Handles among the values stand for their objects, and an object is returned as a handle. */
+export async function callExtras(
+  { target, path, isConstructor, result }: Call,
+  ...values: unknown[]
+): Promise<unknown> {
+  try {
+    const name = path.at(-1) ?? "";
+    const root: object = target ? objectOf(target) : path.join(".") in additions ? additions : await loadExtras();
+    const owner = path.slice(0, -1).reduce((outer, key) => Reflect.get(outer, key), root);
+    const member = Reflect.get(owner, name);
+    if (typeof member !== "function") return member;
+    if (target && name === "free") objects.delete(target.wasmObject);
+    const given = values.map((value) => (isHandle(value) ? objectOf(value) : value));
+    const returned = isConstructor ? new member(...given) : await member.apply(owner, given);
+    if (typeof returned?.free !== "function") return withoutCopies(returned);
+    objects.set(result.wasmObject, returned);
+    return result;
+  } catch (error) {
+    throw forPage(error);
+  }
+}
+
+function objectOf({ wasmObject }: Handle): WasmObject {
+  const object = objects.get(wasmObject);
+  if (!object) throw new Error("This object was freed, or belongs to another worker.");
+  return object;
+}
+
+/** Marks the typed arrays among the fields of a value, so that they are moved to the page and not copied. */
+function withoutCopies(value: unknown): unknown {
+  if (typeof value !== "object" || value === null) return value;
+  const buffers = Object.values(value).flatMap((field) => (ArrayBuffer.isView(field) ? [field.buffer] : []));
+  return transfer(value, buffers);
+}
+
+/** Gives the extras the interpreter of user programs. */
+async function allowPrograms(): Promise<void> {
+  (await loadExtras()).setInterpreter(await loadInterpreter());
+}
+
+/** Reads a history from a file. `code` is the user's own model, if the history is judged by that. The model is freed with the history. */
+async function readHistory(file: Blob, options: HistoryOptions, code: string | null): Promise<History> {
+  const { History } = await loadExtras();
+  const bytes = await file.arrayBuffer().catch(() => {
+    throw new Error("It could not be read. If it has changed, open it again; a folder is opened under Options.");
+  });
+  if (code === null) return History.open(new Uint8Array(bytes), options);
+  await loadInterpreter();
+  const model = new (await import("splitbrain/script")).Model(code);
+  try {
+    const history = History.open(new Uint8Array(bytes), options, model);
+    history.free = () => {
+      History.prototype.free.call(history);
+      model.free();
+    };
+    return history;
+  } catch (error) {
+    model.free();
+    throw error;
+  }
+}

@@ -8,6 +8,7 @@
 
 pub mod futures;
 pub mod hunt;
+pub mod long_wait;
 pub mod odds;
 pub mod orders;
 pub mod shrink;

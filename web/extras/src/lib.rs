@@ -13,6 +13,7 @@ pub mod trial;
 pub mod inside;
 pub mod futures;
 pub mod hunt;
+pub mod long_wait;
 pub mod orders;
 pub mod smaller;
 pub mod history;

@@ -7,6 +7,7 @@ import { inWords, seconds } from "../model/format.js";
 import "../search/hunt.js";
 import "../search/futures.js";
 import "../search/orders.js";
+import "../search/long-wait.js";
 import "../search/smaller.js";
 import { searchPanels } from "../search/panel.js";
 import { controls } from "../style/controls.js";

@@ -8,8 +8,8 @@ import initLabs, * as labs from "splitbrain/labs";
 import { expect } from "vitest";
 import { guestFile } from "../../www/src/engine/guest.js";
 import { Program } from "../../www/src/go-runtime/program.js";
-import { errorText } from "../../www/src/model/format.js";
 import { decode, PREFIX, STORY } from "../../www/src/model/share.js";
+import { errorText } from "../../www/src/text/format.js";
 import { ROOT, stillOpens } from "./promise.js";
 
 interface Saved {

@@ -9,7 +9,6 @@ import { isNarrow } from "./dom/dom.js";
 import { consume, isForControl, keys, takeFocusBack } from "./dom/focus.js";
 import { Connection } from "./engine/connection.js";
 import type { OpenStory } from "./lessons/open-story.js";
-import type { Theme } from "./model/palette.js";
 import { ALL, NONE, type Parts, partsOf, SMALL, type Tab } from "./model/parts.js";
 import { toggles, whyNothing } from "./model/toggles.js";
 import type { View } from "./model/view.js";
@@ -31,6 +30,7 @@ import { DARK, storedTheme, storeTheme, type ThemeChoice, themeAround, themeOf }
 import { timeControls } from "./shell/time-controls.js";
 import { isFirstVisit, keepDetails, noteVisit, wantsDetails } from "./shell/visitor.js";
 import type { Selection } from "./stage/context.js";
+import type { Theme } from "./style/palette.js";
 import "./stage/stage.js";
 import { controls } from "./style/controls.js";
 import { pageStyle } from "./style/page.js";

@@ -1,6 +1,14 @@
 import { describe, expect, test } from "vitest";
-import { firstUntil, lanesOf, limitsOf, nearest, nearestInNextLane, nextInTime, revealed } from "../src/chart/bars.js";
-import { panned, zoomed } from "../src/chart/window.js";
+import {
+  firstUntil,
+  lanesOf,
+  limitsOf,
+  nearest,
+  nearestInNextLane,
+  nextInTime,
+  revealed,
+} from "../src/time-chart/bars.js";
+import { panned, zoomed } from "../src/time-chart/window.js";
 
 const item = (process: number, called: number, returned: number | null) => ({ process, called, returned });
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { angleOf } from "../src/model/ellipse.js";
-import { distance, type Point, polar } from "../src/model/geometry.js";
-import { layout } from "../src/model/layout.js";
+import { angleOf } from "../src/layout/ellipse.js";
+import { distance, type Point, polar } from "../src/layout/geometry.js";
+import { layout } from "../src/layout/layout.js";
 import { bend } from "../src/model/partition.js";
 
 const along = (a: Point, via: Point, b: Point, t: number): Point => ({

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { distance } from "../src/model/geometry.js";
-import { type Layout, layout } from "../src/model/layout.js";
+import { distance } from "../src/layout/geometry.js";
+import { type Layout, layout } from "../src/layout/layout.js";
 
 const SIZES = [
   [920, 560],

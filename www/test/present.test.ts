@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { codeOf } from "../src/dialogs/qr.js";
-import { distance } from "../src/model/geometry.js";
+import { distance } from "../src/layout/geometry.js";
 import { isReachable } from "../src/model/share.js";
 import { layout } from "../src/presentation/layout.js";
 import { read } from "./scanner.js";

@@ -2,9 +2,9 @@
 
 import { watchFile } from "node:fs";
 import init, { type Story, story } from "splitbrain/extras";
-import { decodeText } from "../model/decode.js";
-import { count, errorText, seconds } from "../model/format.js";
 import { encode, STORY } from "../model/share.js";
+import { decodeText } from "../text/decode.js";
+import { count, errorText, seconds } from "../text/format.js";
 import { bytesOf, flag, interruption, Misuse, type Outcome, oneFile, parsed, text } from "./command.js";
 
 export async function run(words: readonly string[]): Promise<Outcome> {

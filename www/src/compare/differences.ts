@@ -3,7 +3,7 @@
 import { html, nothing } from "lit";
 import type { Branch, Entry, Frame, LogRow, Node, NodeId } from "splitbrain";
 import type { Difference, DifferentStep } from "splitbrain/extras";
-import { seconds } from "../model/format.js";
+import { seconds } from "../text/format.js";
 
 /** The number of the last step that two branches have in common. */
 export function commonStep(branches: readonly Branch[], a: number, b: number): number {

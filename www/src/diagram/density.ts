@@ -1,7 +1,7 @@
 // Draws how much happened on each lane, when there are too many events to draw them one by one.
 
 import type { DiagramCounts } from "splitbrain/extras";
-import { plain } from "../model/palette.js";
+import { plain } from "../style/palette.js";
 import type { Events } from "./events.js";
 import type { Ink } from "./ink.js";
 import { across, along, gap, length, type Picture, point, type Scale } from "./picture.js";

@@ -1,7 +1,7 @@
 // Saves what the diagram shows as a file: a picture, or the events for another tool.
 
 import { download } from "../dom/dom.js";
-import { plain } from "../model/palette.js";
+import { plain } from "../style/palette.js";
 import { drawDiagram } from "./draw.js";
 import type { Event } from "./events.js";
 import { type Excerpt, mermaid, shiviz, trace } from "./formats.js";

@@ -1,6 +1,6 @@
 // What the diagram is drawn with: the part of a canvas that it needs, or the same as the text of an SVG picture.
 
-import { n } from "../model/geometry.js";
+import { n } from "../layout/geometry.js";
 
 type Canvas = CanvasRenderingContext2D;
 

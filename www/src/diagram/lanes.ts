@@ -4,7 +4,7 @@
 import type { Mark } from "splitbrain";
 import { bisect } from "../model/bisect.js";
 import { lanesOf, type Stretch, shortMark } from "../model/lanes.js";
-import { edge, fill, plain } from "../model/palette.js";
+import { edge, fill, plain } from "../style/palette.js";
 import type { Ink } from "./ink.js";
 import { across, along, gap, type Picture, point } from "./picture.js";
 

@@ -1,8 +1,8 @@
 // Draws messages as arrows from the moment of sending to the moment of arrival, and what else happened on the lanes.
 
 import { FONT } from "../dom/canvas.js";
-import { GONE } from "../model/flight.js";
-import { edge, fill, onFill, plain } from "../model/palette.js";
+import { GONE } from "../layout/flight.js";
+import { edge, fill, onFill, plain } from "../style/palette.js";
 import type { Event, Events } from "./events.js";
 import type { Ink } from "./ink.js";
 import { across, along, gap, type Picture, point } from "./picture.js";

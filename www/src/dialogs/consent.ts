@@ -4,8 +4,8 @@ import { css, html, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { hasEditor, loadEditor, markInvisible } from "../editor/load.js";
 import type { Connection } from "../engine/connection.js";
-import { count } from "../model/format.js";
 import { submissions } from "../model/saved.js";
+import { count } from "../text/format.js";
 import { Dialog } from "./dialog.js";
 
 /** The time in milliseconds after which the user can agree. */

@@ -4,7 +4,7 @@ import { css, html, LitElement, type PropertyValues } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import type { NodeId } from "splitbrain";
 import type { Connection } from "../engine/connection.js";
-import type { Point } from "../model/geometry.js";
+import type { Point } from "../layout/geometry.js";
 import type { Gate, Pair } from "../model/network.js";
 import { nameIn, type View } from "../model/view.js";
 import { controls } from "../style/controls.js";

@@ -2,8 +2,8 @@
 // rest of the code and the engine.
 
 import type { Cluster } from "splitbrain/element";
-import { declarations } from "../model/palette.js";
 import type { Page } from "../page.js";
+import { declarations } from "../style/palette.js";
 import type { Embedded } from "./embedded.js";
 
 /** A cluster that was removed for this many milliseconds is ended. Notebooks remove what is scrolled away, and put it back later. */

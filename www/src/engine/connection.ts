@@ -14,10 +14,10 @@ import type {
 } from "splitbrain";
 import type { Inside, Printed } from "splitbrain/extras";
 import type { OpenStory } from "../lessons/open-story.js";
-import { errorText, sentence, span } from "../model/format.js";
 import type { Place } from "../model/narration.js";
 import { failureIn, type Program, programsIn, savedMoment } from "../model/saved.js";
 import type { View } from "../model/view.js";
+import { errorText, sentence, span } from "../text/format.js";
 import type { Answer } from "../worker/contract.js";
 import type { Left } from "./kept.js";
 import { LONG_CALL_MS, Player, type Run } from "./player.js";

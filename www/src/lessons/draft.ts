@@ -4,7 +4,7 @@ import type { ScriptProblem } from "splitbrain";
 import { store, stored } from "../dom/storage.js";
 import { type Connection, Handled } from "../engine/connection.js";
 import { extras } from "../engine/extras.js";
-import { errorText, sentence } from "../model/format.js";
+import { errorText, sentence } from "../text/format.js";
 import { openStory } from "./contents.js";
 import { listedAs } from "./linked.js";
 

@@ -5,8 +5,8 @@ import type { Connection } from "../engine/connection.js";
 import { restoreGuest } from "../engine/guest-tests.js";
 import type { Kept } from "../engine/kept.js";
 import { type Listed, listing } from "../engine/stories.js";
-import { errorText, sentence } from "../model/format.js";
 import { decode, LARGEST_SCRIPT, STORY } from "../model/share.js";
+import { errorText, sentence } from "../text/format.js";
 import { openStory } from "./contents.js";
 
 /** What the list of stories would say of a text that is not in it. */

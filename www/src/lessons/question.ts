@@ -6,8 +6,8 @@ import type { ToldStep } from "splitbrain";
 import type { Question as Asked } from "splitbrain/extras";
 import { send } from "../dom/dom.js";
 import type { Connection } from "../engine/connection.js";
-import { seconds } from "../model/format.js";
 import { controls } from "../style/controls.js";
+import { seconds } from "../text/format.js";
 import type { Answered, OpenStory } from "./open-story.js";
 import { cardStyle } from "./style.js";
 

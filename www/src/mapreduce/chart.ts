@@ -3,13 +3,13 @@
 import { css, html, nothing, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { Attempt, Job } from "splitbrain";
-import { BarChart, chartStyle } from "../chart/bar-chart.js";
-import type { Scale } from "../chart/draw.js";
 import type { Connection } from "../engine/connection.js";
-import { seconds, trim } from "../model/format.js";
 import { keyOf } from "../model/jobs.js";
 import { nameIn, type View } from "../model/view.js";
 import { controls } from "../style/controls.js";
+import { seconds, trim } from "../text/format.js";
+import { BarChart, chartStyle } from "../time-chart/bar-chart.js";
+import type { Scale } from "../time-chart/draw.js";
 import { type Crash, drawAttempts } from "./chart-draw.js";
 import * as gantt from "./gantt.js";
 

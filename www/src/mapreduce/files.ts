@@ -5,10 +5,10 @@ import { customElement, property, state } from "lit/decorators.js";
 import type { StoredFile } from "splitbrain";
 import { textOf } from "../dom/dom.js";
 import type { Connection } from "../engine/connection.js";
-import { bytes, count } from "../model/format.js";
 import { keyOf } from "../model/jobs.js";
 import { nameIn, type View } from "../model/view.js";
 import { controls } from "../style/controls.js";
+import { bytes, count } from "../text/format.js";
 
 /** The number of bytes that are read at a time. */
 const PART = 20_000;

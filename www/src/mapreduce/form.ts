@@ -7,9 +7,9 @@ import { isChecked, textOf } from "../dom/dom.js";
 import type { Code } from "../editor/code.js";
 import { hasEditor, loadEditor } from "../editor/load.js";
 import { type Connection, Handled } from "../engine/connection.js";
-import { errorText } from "../model/format.js";
 import { type Application, type AppName, application, GROUPS, isOver } from "../model/jobs.js";
 import { controls } from "../style/controls.js";
+import { errorText } from "../text/format.js";
 import { appOf, type Draft, draft, EXAMPLES, type Input } from "./draft.js";
 import { inputsOf, ownText, TEXTS } from "./text.js";
 

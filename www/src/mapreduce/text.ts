@@ -3,9 +3,9 @@
 import { html, type TemplateResult } from "lit";
 import { textOf } from "../dom/dom.js";
 import { bundledTexts } from "../engine/texts.js";
-import { decodeUnicode } from "../model/decode.js";
-import { bytes, count, errorText } from "../model/format.js";
 import { chosenFiles, dropZone } from "../shell/drops.js";
+import { decodeUnicode } from "../text/decode.js";
+import { bytes, count, errorText } from "../text/format.js";
 import type { Draft, Input } from "./draft.js";
 
 /** The most text in bytes. The engine needs seconds to read more. */

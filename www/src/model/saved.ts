@@ -1,6 +1,6 @@
 // What the page must know about a script before the engine opens it: the moment to show, the user programs, and the texts.
 
-import { count, list, seconds } from "./format.js";
+import { count, list, seconds } from "../text/format.js";
 
 /** The fields of a script. If it is broken there are none, and the engine reports that. */
 function fieldsOf(json: string): Record<string, Record<string, unknown> | null | undefined> {

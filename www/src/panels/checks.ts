@@ -3,7 +3,7 @@
 import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import { send } from "../dom/dom.js";
-import { inWords, seconds } from "../model/format.js";
+import { inWords, seconds } from "../text/format.js";
 import "../search/hunt.js";
 import "../search/futures.js";
 import "../search/orders.js";

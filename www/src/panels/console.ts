@@ -5,9 +5,9 @@ import { customElement, property, query, state } from "lit/decorators.js";
 import type { Node } from "splitbrain";
 import { textOf } from "../dom/dom.js";
 import type { Connection } from "../engine/connection.js";
-import { choicesFor, completed, examplesOf, parseOperation, type Service, warning } from "../model/command.js";
-import { cut } from "../model/format.js";
 import { controls } from "../style/controls.js";
+import { choicesFor, completed, examplesOf, parseOperation, type Service, warning } from "../text/command.js";
+import { cut } from "../text/format.js";
 
 /** The last lines, refused ones too, oldest first. They are kept for other runs. */
 const sent: string[] = [];

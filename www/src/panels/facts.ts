@@ -5,10 +5,10 @@ import { customElement, property } from "lit/decorators.js";
 import type { Durable, Node, Server } from "splitbrain";
 import { send } from "../dom/dom.js";
 import { driftName, rangeName } from "../model/faults.js";
-import { bytes, span } from "../model/format.js";
 import { timersOf } from "../model/toggles.js";
 import { nameIn } from "../model/view.js";
 import { controls } from "../style/controls.js";
+import { bytes, span } from "../text/format.js";
 import { Panel } from "./panel.js";
 
 /** How a leader keeps a follower up to date. */

@@ -10,13 +10,13 @@ import { ExtrasWorker } from "../engine/extras.js";
 import { guest, guestFile, SEATING } from "../engine/guest.js";
 import { type Finding, guestTests, restoreGuest, storeGuest, type Task } from "../engine/guest-tests.js";
 import { mit } from "../engine/mit.js";
-import { bytes, count, errorText, sentence } from "../model/format.js";
 import { raftIn } from "../model/saved.js";
 import { WITHOUT_SNAPSHOTS } from "../model/unsuitable.js";
 import { inYears, type Years } from "../model/years.js";
 import { findingStyle, statusOf } from "../search/panel.js";
 import { chosenFiles, dropped } from "../shell/drops.js";
 import { controls } from "../style/controls.js";
+import { bytes, count, errorText, sentence } from "../text/format.js";
 
 /** The name of the runs under faults among the results. */
 const TRIALS = "Faults at the worst moments";

@@ -3,12 +3,12 @@
 import { css, html, type PropertyValues } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import type { HistoryOperation, TestNote } from "splitbrain/extras";
-import { BarChart, chartStyle } from "../chart/bar-chart.js";
-import { lanesOf } from "../chart/bars.js";
-import type { Scale } from "../chart/draw.js";
 import { extentOf, pointsOf, type Standings, windowAround } from "../model/history.js";
 import { noteLanes, rowName, rowsOf } from "../model/record.js";
 import { controls } from "../style/controls.js";
+import { BarChart, chartStyle } from "../time-chart/bar-chart.js";
+import { lanesOf } from "../time-chart/bars.js";
+import type { Scale } from "../time-chart/draw.js";
 import { drawHistory } from "./history-draw.js";
 
 @customElement("sb-history-chart")

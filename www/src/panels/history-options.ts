@@ -4,7 +4,7 @@ import { css, html, nothing } from "lit";
 import type { HistoryOptions, JudgedHistory } from "splitbrain/extras";
 import { textOf } from "../dom/dom.js";
 import type { Source } from "../engine/histories.js";
-import { cut } from "../model/format.js";
+import { cut } from "../text/format.js";
 
 /** The limits of memory that are offered, in MiB. */
 const MEMORIES = [256, 1024, 3072];

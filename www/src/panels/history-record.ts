@@ -6,9 +6,9 @@ import { customElement, property, state } from "lit/decorators.js";
 import type { LabTest, TestNote, TestRecord } from "splitbrain/extras";
 import { send } from "../dom/dom.js";
 import { mit } from "../engine/mit.js";
-import { cut } from "../model/format.js";
 import { ourTests } from "../model/record.js";
 import { controls } from "../style/controls.js";
+import { cut } from "../text/format.js";
 
 /** The head of a record: which test it is, and what its tester found last. */
 export function headOf(record: TestRecord, tests: readonly LabTest[], operations: number, from: EventTarget) {

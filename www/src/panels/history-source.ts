@@ -5,10 +5,10 @@ import { customElement, property, query, state } from "lit/decorators.js";
 import type { HistoryModel, HistoryOptions, TestRecord } from "splitbrain/extras";
 import { textOf } from "../dom/dom.js";
 import { LONGEST, type Source } from "../engine/histories.js";
-import { bytes, count, cut } from "../model/format.js";
 import { COUNTER, HEALTHY, STALE } from "../model/samples.js";
 import { chosenFiles, DROP_EVENTS, dropZone } from "../shell/drops.js";
 import { controls } from "../style/controls.js";
+import { bytes, count, cut } from "../text/format.js";
 import { optionsOf, optionsStyle } from "./history-options.js";
 
 type Choice = HistoryModel | "any" | "own";

@@ -5,10 +5,10 @@ import { customElement, property, state } from "lit/decorators.js";
 import type { Node } from "splitbrain";
 import { textOf } from "../dom/dom.js";
 import type { Connection } from "../engine/connection.js";
-import type { Service } from "../model/command.js";
-import { count, span } from "../model/format.js";
 import { changed, inBrief, loaded, type Mix, mixOf, notchOf, PAUSES, percent, renewed } from "../model/load.js";
 import { controls } from "../style/controls.js";
+import type { Service } from "../text/command.js";
+import { count, span } from "../text/format.js";
 
 interface Slider {
   readonly name: string;

@@ -6,13 +6,13 @@ import { customElement, property, state } from "lit/decorators.js";
 import type { Entry, LogRow } from "splitbrain";
 import { send } from "../dom/dom.js";
 import { Resized } from "../dom/resized.js";
-import { cut } from "../model/format.js";
 import { divergent, latest, shorthand, WINDOW } from "../model/log-window.js";
 import { lostBy, tellLosses } from "../model/lost.js";
-import { hue } from "../model/palette.js";
 import { nameIn, nodeOf } from "../model/view.js";
 import type { Highlight, OperationRef } from "../model/way.js";
 import { controls, hues } from "../style/controls.js";
+import { hue } from "../style/palette.js";
+import { cut } from "../text/format.js";
 import { Panel } from "./panel.js";
 import { stepRow, stepStyle } from "./step-row.js";
 

@@ -17,9 +17,9 @@ import {
 } from "../mapreduce/progress.js";
 import { workersLook, workersView } from "../mapreduce/workers.js";
 import { fractionDone, keyOf } from "../model/jobs.js";
-import type { Theme } from "../model/palette.js";
 import { isClaiming, isInCharge, type View } from "../model/view.js";
 import { controls } from "../style/controls.js";
+import type { Theme } from "../style/palette.js";
 import { Panel } from "./panel.js";
 import "../mapreduce/chart.js";
 import "../mapreduce/files.js";

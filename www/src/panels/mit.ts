@@ -5,10 +5,10 @@ import { customElement, state } from "lit/decorators.js";
 import type { Figures, LabOutcome, LabTest } from "splitbrain/extras";
 import { isChecked, showStage } from "../dom/dom.js";
 import { mit, shortTitle } from "../engine/mit.js";
-import { bytes, count, inWords, list, sentence } from "../model/format.js";
 import { labsOf, storeYears, YEARS, type Years, yearsWith } from "../model/years.js";
 import { statusOf } from "../search/panel.js";
 import { controls } from "../style/controls.js";
+import { bytes, count, inWords, list, sentence } from "../text/format.js";
 import "./guest.js";
 import { Panel } from "./panel.js";
 

@@ -8,9 +8,9 @@ import { download, fileOf, textOf } from "../dom/dom.js";
 import { loadEditor } from "../editor/load.js";
 import { cancelExtras, extras } from "../engine/extras.js";
 import { draft } from "../lessons/draft.js";
-import { decodeText } from "../model/decode.js";
 import { encode, LARGEST_SCRIPT, STORY } from "../model/share.js";
 import { controls } from "../style/controls.js";
+import { decodeText } from "../text/decode.js";
 import { Panel } from "./panel.js";
 
 /** A text with its parts between backquotes as code. */

@@ -2,7 +2,7 @@
 
 import { css, html, nothing, type TemplateResult } from "lit";
 import type { ToldStep } from "splitbrain";
-import { seconds } from "../model/format.js";
+import { seconds } from "../text/format.js";
 
 export const stepStyle = css`
   .steps li {

@@ -4,9 +4,9 @@ import { css, html, nothing, type TemplateResult } from "lit";
 import type { Way } from "splitbrain";
 import { send } from "../dom/dom.js";
 import type { Connection } from "../engine/connection.js";
-import { seconds, span } from "../model/format.js";
 import { nameIn, type View } from "../model/view.js";
 import { highlightOf, partsOf } from "../model/way.js";
+import { seconds, span } from "../text/format.js";
 
 export const wayStyle = css`
   .way {

@@ -6,11 +6,11 @@ import type { Future, Share, Terms } from "splitbrain/extras";
 import { isChecked, textOf } from "../dom/dom.js";
 import { ExtrasWorker, openRun, type SavedRun, type Start, seek } from "../engine/extras.js";
 import { Search } from "../engine/search.js";
-import { count, inWords, seconds } from "../model/format.js";
 import type { Place } from "../model/narration.js";
 import { decisive, type Found, found, type Outcome, outcomes, turningPoint, WAITS } from "../model/odds.js";
 import { nameIn } from "../model/view.js";
 import { controls } from "../style/controls.js";
+import { count, inWords, seconds } from "../text/format.js";
 import type { Extras } from "../worker/contract.js";
 import { SearchPanel, searchPanels, statusOf } from "./panel.js";
 

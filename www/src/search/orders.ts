@@ -6,8 +6,8 @@ import type { OrderLimits, OrdersProgress } from "splitbrain/extras";
 import { isChecked, textOf } from "../dom/dom.js";
 import { prepare } from "../engine/extras.js";
 import { Search, SLICE_MS } from "../engine/search.js";
-import { count, inWords, seconds } from "../model/format.js";
 import { controls } from "../style/controls.js";
+import { count, inWords, seconds } from "../text/format.js";
 import { findingStyle, SearchPanel, searchPanels, statusOf } from "./panel.js";
 
 /** A million states take about 100 MB. */

@@ -5,9 +5,9 @@ import { customElement, property, state } from "lit/decorators.js";
 import type { SmallRun } from "splitbrain/extras";
 import type { Connection } from "../engine/connection.js";
 import { Search, SLICE_MS } from "../engine/search.js";
-import { count } from "../model/format.js";
 import { encode, PREFIX, ShareError } from "../model/share.js";
 import { controls } from "../style/controls.js";
+import { count } from "../text/format.js";
 import { statusOf } from "./panel.js";
 
 class Shrinking extends Search {

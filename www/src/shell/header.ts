@@ -3,9 +3,9 @@
 
 import { html, nothing } from "lit";
 import type { Connection } from "../engine/connection.js";
-import { seconds } from "../model/format.js";
 import type { Parts, Tab } from "../model/parts.js";
 import { shape, type View } from "../model/view.js";
+import { seconds } from "../text/format.js";
 import { type ThemeChoice, themeAfter } from "./theme.js";
 import { timeControls } from "./time-controls.js";
 

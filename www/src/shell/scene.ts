@@ -2,8 +2,8 @@
 
 import { html, nothing } from "lit";
 import type { Connection } from "../engine/connection.js";
-import type { Theme } from "../model/palette.js";
 import type { View } from "../model/view.js";
+import type { Theme } from "../style/palette.js";
 
 const SCENES = [
   { id: "ring", name: "Ring", title: "The cluster at one moment (d)" },

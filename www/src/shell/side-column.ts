@@ -4,10 +4,10 @@ import { html, nothing, type TemplateResult } from "lit";
 import { keyed } from "lit/directives/keyed.js";
 import { consume, indexAfterKey } from "../dom/focus.js";
 import type { Connection } from "../engine/connection.js";
-import type { Theme } from "../model/palette.js";
 import { type Parts, TABS, type Tab } from "../model/parts.js";
 import type { View } from "../model/view.js";
 import type { Highlight, OperationRef } from "../model/way.js";
+import type { Theme } from "../style/palette.js";
 
 interface Side {
   readonly parts: Parts;

@@ -1,7 +1,7 @@
 // The theme that a visitor has chosen, which this browser keeps, or else that of the page.
 
 import { store, stored } from "../dom/storage.js";
-import type { Theme } from "../model/palette.js";
+import type { Theme } from "../style/palette.js";
 
 const THEMES = ["system", "light", "dark"] as const;
 export type ThemeChoice = (typeof THEMES)[number];

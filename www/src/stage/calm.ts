@@ -2,13 +2,13 @@
 
 import { nothing, type SVGTemplateResult, svg } from "lit";
 import type { Node } from "splitbrain";
+import { angleOf } from "../layout/ellipse.js";
+import { n, type Point, polar } from "../layout/geometry.js";
+import { emptyPlaces, layout as fullLayout, type Layout, NARROW, type Shape } from "../layout/layout.js";
 import { inWords, onItsWay } from "../model/commitment.js";
-import { angleOf } from "../model/ellipse.js";
-import { n, type Point, polar } from "../model/geometry.js";
-import { emptyPlaces, layout as fullLayout, type Layout, NARROW, type Shape } from "../model/layout.js";
 import { partOf } from "../model/members.js";
-import { hue } from "../model/palette.js";
 import { ringOf } from "../model/view.js";
+import { hue } from "../style/palette.js";
 import { drawClient } from "./cards.js";
 import type { Context, Look } from "./context.js";
 import { roleOf, serverButton, stateOf } from "./server.js";

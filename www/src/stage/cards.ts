@@ -2,10 +2,10 @@
 
 import { nothing, type SVGTemplateResult, svg } from "lit";
 import type { Node } from "splitbrain";
-import { cut } from "../model/format.js";
-import { between, distance, n } from "../model/geometry.js";
-import type { Box } from "../model/layout.js";
+import { between, distance, n } from "../layout/geometry.js";
+import type { Box } from "../layout/layout.js";
 import { nth, seatOf, shortName } from "../model/view.js";
+import { cut } from "../text/format.js";
 import { type Context, nodeButton } from "./context.js";
 import { serverInWords } from "./server.js";
 

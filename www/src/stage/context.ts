@@ -2,8 +2,8 @@
 
 import { type SVGTemplateResult, svg } from "lit";
 import type { Flight, Frame, LogRow, Node, NodeId } from "splitbrain";
-import type { Point } from "../model/geometry.js";
-import type { Layout, Shape } from "../model/layout.js";
+import type { Point } from "../layout/geometry.js";
+import type { Layout, Shape } from "../layout/layout.js";
 import type { Highlight } from "../model/way.js";
 
 export type Selection = { readonly node: NodeId } | { readonly flight: Flight["id"] } | null;

@@ -3,10 +3,10 @@
 
 import { nothing, type SVGTemplateResult, svg } from "lit";
 import type { Frame, NodeId } from "splitbrain";
-import { count } from "../model/format.js";
-import { n, type Point, polar } from "../model/geometry.js";
+import { n, type Point, polar } from "../layout/geometry.js";
 import { bend, gaps, groups } from "../model/partition.js";
 import { nameIn, ringOf } from "../model/view.js";
+import { count } from "../text/format.js";
 import type { Context } from "./context.js";
 
 /** The partition in words, or the number of links that are not open. */

@@ -2,10 +2,10 @@
 
 import type { Flight } from "splitbrain";
 import { blank, FONT } from "../dom/canvas.js";
-import { type Spot, spotOf } from "../model/flight.js";
-import { span } from "../model/format.js";
-import { distance, type Point } from "../model/geometry.js";
-import { edge, fill, onFill, plain, type Theme } from "../model/palette.js";
+import { type Spot, spotOf } from "../layout/flight.js";
+import { distance, type Point } from "../layout/geometry.js";
+import { edge, fill, onFill, plain, type Theme } from "../style/palette.js";
+import { span } from "../text/format.js";
 import type { Context } from "./context.js";
 
 /** A mouse this near to a message takes it, in pixels. A finger covers more. */

@@ -1,7 +1,7 @@
 // A stroke that ends where it began: a lasso around some servers.
 
 import type { NodeId } from "splitbrain";
-import { distance, type Point } from "../model/geometry.js";
+import { distance, type Point } from "../layout/geometry.js";
 import type { Placed } from "../model/partition.js";
 
 /** A shorter stroke is no lasso, in pixels. */

@@ -2,7 +2,7 @@
 
 import { nothing, type SVGTemplateResult, svg } from "lit";
 import { consume } from "../dom/focus.js";
-import { between, distance, n, type Point } from "../model/geometry.js";
+import { between, distance, n, type Point } from "../layout/geometry.js";
 import { type Gate, type Pair, pairs, stateOf } from "../model/network.js";
 import type { Context } from "./context.js";
 

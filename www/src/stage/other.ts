@@ -2,9 +2,9 @@
 
 import { type SVGTemplateResult, svg } from "lit";
 import type { Node } from "splitbrain";
-import { cut } from "../model/format.js";
-import { n, type Point } from "../model/geometry.js";
-import { hue } from "../model/palette.js";
+import { n, type Point } from "../layout/geometry.js";
+import { hue } from "../style/palette.js";
+import { cut } from "../text/format.js";
 import { type Context, nodeButton } from "./context.js";
 
 /** The number of fields that have room beside a node. */

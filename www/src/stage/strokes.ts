@@ -2,11 +2,11 @@
 // partition is put elsewhere. This code is loaded when a pointer first enters the stage.
 
 import type { Action, NodeId } from "splitbrain";
-import { list } from "../model/format.js";
-import { distance, type Line, n, type Point, polar } from "../model/geometry.js";
+import { distance, type Line, n, type Point, polar } from "../layout/geometry.js";
 import { type Placed, split } from "../model/partition.js";
 import { isAside, pull } from "../model/pull.js";
 import { nameIn } from "../model/view.js";
+import { list } from "../text/format.js";
 import type { Context } from "./context.js";
 import { cutAngles, stretched } from "./cut-line.js";
 import { caught, isLasso } from "./lasso.js";

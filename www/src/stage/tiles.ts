@@ -3,7 +3,7 @@
 import { nothing, type SVGTemplateResult, svg } from "lit";
 import type { Job, Task } from "splitbrain";
 import { consume } from "../dom/focus.js";
-import { n } from "../model/geometry.js";
+import { n } from "../layout/geometry.js";
 import { application, countDone, repetitions, taskInWords, tileClasses } from "../model/jobs.js";
 import { isClaiming, nameIn } from "../model/view.js";
 import type { Context } from "./context.js";

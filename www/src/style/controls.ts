@@ -1,7 +1,7 @@
 // The styles that all elements share: controls, tables, text and the colours of terms.
 
 import { css, unsafeCSS } from "lit";
-import { HUES } from "../model/palette.js";
+import { HUES } from "./palette.js";
 
 /** The classes `.h0` to `.h6` set the colours of a term: --fill, --edge and --on. */
 export const hues = unsafeCSS(

@@ -4,9 +4,9 @@ import { css, html, LitElement } from "lit";
 import { customElement, property, query } from "lit/decorators.js";
 import { blank, FONT } from "../dom/canvas.js";
 import type { Connection } from "../engine/connection.js";
-import { span } from "../model/format.js";
-import { plain, type Theme } from "../model/palette.js";
 import type { View } from "../model/view.js";
+import { plain, type Theme } from "../style/palette.js";
+import { span } from "../text/format.js";
 import { type Scale, xOf } from "./draw.js";
 import { inWords, rates } from "./served.js";
 

@@ -2,9 +2,9 @@
 
 import type { Branch, Mark } from "splitbrain";
 import { blank, FONT } from "../dom/canvas.js";
-import { seconds, tickLabel, ticks } from "../model/format.js";
 import { lanesOf, shortMark } from "../model/lanes.js";
-import { edge, fill, type PLAIN, plain, type Theme } from "../model/palette.js";
+import { edge, fill, type PLAIN, plain, type Theme } from "../style/palette.js";
+import { seconds, tickLabel, ticks } from "../text/format.js";
 
 export interface Scale {
   /** Left and right end of the axis, in pixels. */

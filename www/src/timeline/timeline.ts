@@ -6,12 +6,12 @@ import { textOf } from "../dom/dom.js";
 import { Resized } from "../dom/resized.js";
 import type { Connection } from "../engine/connection.js";
 import type { OpenStory } from "../lessons/open-story.js";
-import { cut, seconds } from "../model/format.js";
 import { type Goal, jump } from "../model/lanes.js";
 import { isReached } from "../model/narration.js";
-import type { Theme } from "../model/palette.js";
 import type { View } from "../model/view.js";
 import { controls } from "../style/controls.js";
+import type { Theme } from "../style/palette.js";
+import { cut, seconds } from "../text/format.js";
 import { drawTimeline, type Scale, type Track, xOf } from "./draw.js";
 import { inWords } from "./served.js";
 

@@ -1,6 +1,6 @@
 //! Tests of the coordinator's rules, one rule at a time.
 
-use super::ground::{COORDINATOR, worker};
+use super::simulator::{COORDINATOR, worker};
 use super::*;
 use crate::base::time::Span;
 use alloc::vec;

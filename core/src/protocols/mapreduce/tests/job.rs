@@ -1,16 +1,16 @@
-//! Tests that run whole jobs in the small simulator of [`ground`](super::ground).
+//! Tests that run whole jobs in the small simulator of [`sim`](super::sim).
 
-use super::ground::{COORDINATOR, Ground, STORE, Weather, worker};
+use super::simulator::{COORDINATOR, STORE, Simulator, Weather, worker};
 use super::*;
 use crate::base::time::Span;
 
 #[test]
 fn a_job_in_fair_weather_gives_the_right_output_and_runs_every_task_once() {
-    let mut ground = Ground::new(1, 3, &config());
-    ground.submit(&super::job(Program::WordCount, 5));
-    let took = ground.run_to(|ground| ground.is_done(1)).expect("the job is done");
-    assert_eq!(ground.lines(1), counted());
-    let job = ground.job().expect("it is still shown");
+    let mut sim = Simulator::new(1, 3, &config());
+    sim.submit(&super::job(Program::WordCount, 5));
+    let took = sim.run_to(|sim| sim.is_done(1)).expect("the job is done");
+    assert_eq!(sim.lines(1), counted());
+    let job = sim.job().expect("it is still shown");
     assert!(job.maps.iter().chain(job.reduces.iter()).all(|(_, task)| task.attempts == 1));
     assert!(took < Span::secs(10), "{took}");
 }
@@ -18,14 +18,14 @@ fn a_job_in_fair_weather_gives_the_right_output_and_runs_every_task_once() {
 #[test]
 fn a_job_that_is_run_in_one_place_has_the_files_and_counts_of_one_that_is_run_by_workers() {
     let job = Job::from(Spec { combine: true, ..super::job(Program::WordCount, 5).spec().clone() });
-    let mut ground = Ground::new(1, 3, &config());
-    ground.submit(&job);
-    ground.run_to(|ground| ground.is_done(1)).expect("the job is done");
+    let mut sim = Simulator::new(1, 3, &config());
+    sim.submit(&job);
+    sim.run_to(|sim| sim.is_done(1)).expect("the job is done");
     let local = local::run(&job, &Engine::default()).expect("the program does not fail");
-    let files = ground.files().expect("the store is up");
+    let files = sim.files().expect("the store is up");
     let outputs: Vec<String> = files.outputs(JobId(1)).map(|(_, file)| file.text()).collect();
     assert_eq!(local.outputs.iter().map(|file| file.text().into_owned()).collect::<Vec<_>>(), outputs);
-    assert_eq!(&local.counters, &*ground.job().expect("it is still shown").counters);
+    assert_eq!(&local.counters, &*sim.job().expect("it is still shown").counters);
 }
 
 #[test]
@@ -42,11 +42,11 @@ fn a_program_of_many_megabytes_is_refused_before_an_interpreter_reads_it() {
 fn the_output_is_the_same_whatever_the_number_of_workers_and_reduce_tasks() {
     for workers in [1, 2, 5] {
         for reduces in [1, 3, 40] {
-            let mut ground = Ground::new(7, workers, &config());
-            ground.submit(&super::job(Program::WordCount, reduces));
-            ground.run_to(|ground| ground.is_done(1)).expect("the job is done");
-            assert_eq!(ground.lines(1), counted());
-            let files = ground.files().expect("the store is up");
+            let mut sim = Simulator::new(7, workers, &config());
+            sim.submit(&super::job(Program::WordCount, reduces));
+            sim.run_to(|sim| sim.is_done(1)).expect("the job is done");
+            assert_eq!(sim.lines(1), counted());
+            let files = sim.files().expect("the store is up");
             assert_eq!(files.outputs(JobId(1)).count(), reduces as usize, "one file a reduce, even if empty");
         }
     }
@@ -54,101 +54,101 @@ fn the_output_is_the_same_whatever_the_number_of_workers_and_reduce_tasks() {
 
 #[test]
 fn a_crashed_workers_task_is_done_by_another_after_ten_seconds() {
-    let mut ground = Ground::new(3, 2, &config());
-    ground.submit(&super::job(Program::WordCount, 3));
-    let works = |ground: &Ground| {
-        ground.worker(worker(1)).is_some_and(|view| matches!(view.doing, Doing::Working { .. }))
+    let mut sim = Simulator::new(3, 2, &config());
+    sim.submit(&super::job(Program::WordCount, 3));
+    let works = |sim: &Simulator| {
+        sim.worker(worker(1)).is_some_and(|view| matches!(view.doing, Doing::Working { .. }))
     };
-    ground.run_to(works).expect("the first worker gets a task");
-    ground.crash(worker(1), Span::ZERO);
-    let took = ground.run_to(|ground| ground.is_done(1)).expect("the other one does everything");
+    sim.run_to(works).expect("the first worker gets a task");
+    sim.crash(worker(1), Span::ZERO);
+    let took = sim.run_to(|sim| sim.is_done(1)).expect("the other one does everything");
     assert!((Span::secs(9)..Span::secs(14)).contains(&took), "{took}");
-    assert_eq!((ground.job().map(|job| job.reissued), ground.lines(1)), (Some(1), counted()));
+    assert_eq!((sim.job().map(|job| job.reissued), sim.lines(1)), (Some(1), counted()));
 }
 
 #[test]
 fn a_worker_that_was_only_slow_may_still_finish_and_changes_nothing() {
-    let mut ground = Ground::new(3, 2, &config());
-    ground.submit(&super::job(Program::WordCount, 3));
-    let works = |ground: &Ground| {
-        ground.worker(worker(1)).is_some_and(|view| matches!(view.doing, Doing::Working { .. }))
+    let mut sim = Simulator::new(3, 2, &config());
+    sim.submit(&super::job(Program::WordCount, 3));
+    let works = |sim: &Simulator| {
+        sim.worker(worker(1)).is_some_and(|view| matches!(view.doing, Doing::Working { .. }))
     };
-    ground.run_to(works).expect("the first worker gets a task");
-    ground.pause(worker(1), Span::ZERO, Span::secs(11));
-    ground.run_to(|ground| ground.is_done(1)).expect("the other one does everything");
-    ground.run_for(Span::secs(5));
-    let job = ground.job().expect("it is still shown");
+    sim.run_to(works).expect("the first worker gets a task");
+    sim.pause(worker(1), Span::ZERO, Span::secs(11));
+    sim.run_to(|sim| sim.is_done(1)).expect("the other one does everything");
+    sim.run_for(Span::secs(5));
+    let job = sim.job().expect("it is still shown");
     assert_eq!((job.maps_completed, job.reduces_completed), (4, 3));
-    assert_eq!(ground.lines(1), counted());
+    assert_eq!(sim.lines(1), counted());
     assert_eq!(job.reissued, 1);
 }
 
 #[test]
 fn nothing_private_is_left_when_a_job_is_over() {
-    let mut ground = Ground::new(3, 3, &config());
-    ground.submit(&super::job(Program::InvertedIndex, 3));
-    let writes = |ground: &Ground| {
-        ground.worker(worker(1)).is_some_and(|view| matches!(view.doing, Doing::Writing { complete: 1, .. }))
+    let mut sim = Simulator::new(3, 3, &config());
+    sim.submit(&super::job(Program::InvertedIndex, 3));
+    let writes = |sim: &Simulator| {
+        sim.worker(worker(1)).is_some_and(|view| matches!(view.doing, Doing::Writing { complete: 1, .. }))
     };
-    ground.run_to(writes).expect("the first worker writes");
-    ground.crash(worker(1), Span::ZERO);
-    ground.run_to(|ground| ground.is_done(1)).expect("the job is done");
-    let private = |ground: &Ground| {
-        let files = ground.files().expect("the store is up").files;
+    sim.run_to(writes).expect("the first worker writes");
+    sim.crash(worker(1), Span::ZERO);
+    sim.run_to(|sim| sim.is_done(1)).expect("the job is done");
+    let private = |sim: &Simulator| {
+        let files = sim.files().expect("the store is up").files;
         files.iter().filter(|(name, _)| matches!(name.file, File::Temporary { .. })).count()
     };
-    assert_eq!(private(&ground), 3);
-    ground.run_for(Span::secs(1));
-    assert_eq!(private(&ground), 0);
+    assert_eq!(private(&sim), 3);
+    sim.run_for(Span::secs(1));
+    assert_eq!(private(&sim), 0);
 }
 
 #[test]
 fn the_store_may_crash_at_any_moment_of_a_job() {
     for moment in 0..40 {
-        let mut ground = Ground::new(moment, 2, &config());
-        ground.submit(&super::job(Program::WordCount, 2));
-        ground.crash(STORE, Span::millis(7 + 23 * moment));
-        ground.restart(STORE, Span::millis(57 + 23 * moment));
-        ground.run_to(|ground| ground.is_done(1)).expect("the job is done");
-        assert_eq!(ground.lines(1), counted(), "crash number {moment}");
+        let mut sim = Simulator::new(moment, 2, &config());
+        sim.submit(&super::job(Program::WordCount, 2));
+        sim.crash(STORE, Span::millis(7 + 23 * moment));
+        sim.restart(STORE, Span::millis(57 + 23 * moment));
+        sim.run_to(|sim| sim.is_done(1)).expect("the job is done");
+        assert_eq!(sim.lines(1), counted(), "crash number {moment}");
     }
 }
 
 #[test]
 fn inputs_that_the_store_loses_while_they_are_loaded_are_loaded_again() {
-    let mut ground = Ground::new(2, 2, &config());
-    ground.submit(&super::job(Program::WordCount, 2));
-    ground.run_for(Span::millis(14));
-    assert!(ground.job().is_some_and(|job| job.loaded == 0));
-    assert!(ground.files().is_some_and(|files| !files.files.is_empty()));
-    ground.wipe_store();
-    ground.run_to(|ground| ground.is_done(1)).expect("the job is done");
-    assert_eq!(ground.lines(1), counted());
+    let mut sim = Simulator::new(2, 2, &config());
+    sim.submit(&super::job(Program::WordCount, 2));
+    sim.run_for(Span::millis(14));
+    assert!(sim.job().is_some_and(|job| job.loaded == 0));
+    assert!(sim.files().is_some_and(|files| !files.files.is_empty()));
+    sim.wipe_store();
+    sim.run_to(|sim| sim.is_done(1)).expect("the job is done");
+    assert_eq!(sim.lines(1), counted());
 }
 
 #[test]
 fn a_job_dies_with_its_coordinator_and_can_be_submitted_again() {
-    let mut ground = Ground::new(5, 2, &config());
-    ground.submit(&super::job(Program::WordCount, 2));
-    ground.run_for(Span::millis(300));
-    ground.crash(COORDINATOR, Span::ZERO);
-    ground.restart(COORDINATOR, Span::millis(50));
-    ground.run_for(Span::secs(30));
-    assert_eq!(ground.coordinator().map(|view| view.died), Some(Some(JobId(1))));
-    assert!(!ground.is_done(1));
-    ground.submit(&super::job(Program::WordCount, 2));
-    ground.run_to(|ground| ground.is_done(2)).expect("the second one is done");
-    assert_eq!(ground.lines(2), counted());
+    let mut sim = Simulator::new(5, 2, &config());
+    sim.submit(&super::job(Program::WordCount, 2));
+    sim.run_for(Span::millis(300));
+    sim.crash(COORDINATOR, Span::ZERO);
+    sim.restart(COORDINATOR, Span::millis(50));
+    sim.run_for(Span::secs(30));
+    assert_eq!(sim.coordinator().map(|view| view.died), Some(Some(JobId(1))));
+    assert!(!sim.is_done(1));
+    sim.submit(&super::job(Program::WordCount, 2));
+    sim.run_to(|sim| sim.is_done(2)).expect("the second one is done");
+    assert_eq!(sim.lines(2), counted());
 }
 
 #[test]
 fn the_same_seed_gives_the_same_run() {
     let run = |seed| {
-        let mut ground = Ground::new(seed, 3, &config());
-        ground.weather = Weather::ROUGH;
-        ground.submit(&super::job(Program::WordCount, 3));
-        ground.run_to(|ground| ground.is_done(1));
-        (ground.now, ground.steps, ground.job())
+        let mut sim = Simulator::new(seed, 3, &config());
+        sim.weather = Weather::ROUGH;
+        sim.submit(&super::job(Program::WordCount, 3));
+        sim.run_to(|sim| sim.is_done(1));
+        (sim.now, sim.steps, sim.job())
     };
     assert_eq!(run(4), run(4));
     assert_ne!(run(4), run(5));

@@ -1,6 +1,6 @@
 //! Tests of lost and repeated work: slow workers, map output on lost disks, failures of the program, and bad records.
 
-use super::ground::{Ground, Weather, worker};
+use super::simulator::{Simulator, Weather, worker};
 use super::*;
 use crate::base::time::Span;
 use crate::protocols::mapreduce::script::{Failure, FailureKind};
@@ -174,36 +174,36 @@ fn a_worker_that_gets_no_answer_from_another_says_so_and_asks_for_another_task()
 #[test]
 fn a_worker_keeps_what_its_maps_have_written_serves_it_and_clears_it_up_when_another_job_comes() {
     let config = Config { disks: Disks::Local, ..config() };
-    let mut ground = Ground::new(3, 2, &config);
-    ground.submit(&super::job(Program::WordCount, 3));
-    assert!(ground.run_to(|ground| ground.is_done(1)).is_some());
-    assert_eq!(ground.lines(1), counted());
-    let kept = |ground: &Ground, of: u32| {
+    let mut sim = Simulator::new(3, 2, &config);
+    sim.submit(&super::job(Program::WordCount, 3));
+    assert!(sim.run_to(|sim| sim.is_done(1)).is_some());
+    assert_eq!(sim.lines(1), counted());
+    let kept = |sim: &Simulator, of: u32| {
         let files = (1..=2).flat_map(|number| {
-            let files = ground.worker(worker(number)).unwrap().disk.files;
+            let files = sim.worker(worker(number)).unwrap().disk.files;
             files.iter().map(|(name, _)| *name).collect::<Vec<_>>()
         });
         files.filter(|name| name.job == JobId(of)).count()
     };
-    assert_eq!(kept(&ground, 1), 4 * 3);
-    ground.submit(&super::job(Program::InvertedIndex, 1));
-    assert!(ground.run_to(|ground| ground.is_done(2)).is_some());
-    assert_eq!((kept(&ground, 1), kept(&ground, 2)), (0, 4));
+    assert_eq!(kept(&sim, 1), 4 * 3);
+    sim.submit(&super::job(Program::InvertedIndex, 1));
+    assert!(sim.run_to(|sim| sim.is_done(2)).is_some());
+    assert_eq!((kept(&sim, 1), kept(&sim, 2)), (0, 4));
 }
 
 #[test]
 fn a_disk_that_is_lost_half_way_costs_its_maps_and_nothing_else() {
     for seed in 0..20 {
         let config = Config { disks: Disks::Local, ..config() };
-        let mut ground = Ground::new(seed, 3, &config);
-        ground.weather = Weather::ROUGH;
-        ground.submit(&super::job(Program::WordCount, 3));
-        let half = |ground: &Ground| ground.job().is_some_and(|job| job.stage == Stage::Reduce);
-        ground.run_to(half).expect("all maps are completed");
-        ground.wipe(worker(1));
-        assert!(ground.run_to(|ground| ground.is_done(1)).is_some(), "seed {seed}");
-        assert_eq!(ground.lines(1), counted(), "seed {seed}");
-        let job = ground.job().unwrap();
+        let mut sim = Simulator::new(seed, 3, &config);
+        sim.weather = Weather::ROUGH;
+        sim.submit(&super::job(Program::WordCount, 3));
+        let half = |sim: &Simulator| sim.job().is_some_and(|job| job.stage == Stage::Reduce);
+        sim.run_to(half).expect("all maps are completed");
+        sim.wipe(worker(1));
+        assert!(sim.run_to(|sim| sim.is_done(1)).is_some(), "seed {seed}");
+        assert_eq!(sim.lines(1), counted(), "seed {seed}");
+        let job = sim.job().unwrap();
         assert_eq!(job.counters.get(Counters::MAP_RECORDS), 4, "seed {seed}: each map counts once");
     }
 }
@@ -212,10 +212,10 @@ fn a_disk_that_is_lost_half_way_costs_its_maps_and_nothing_else() {
 fn backup_tasks_spare_a_job_the_wait_for_a_straggler() {
     let took = |rules: Rules| {
         let config = Config { backup_after: Some(Span::secs(1)), rules, ..config() };
-        let mut ground = Ground::new(5, 3, &config);
-        ground.speed(worker(2), 2);
-        ground.submit(&super::job(Program::MapTiming, 3));
-        ground.run_to(|ground| ground.is_done(1)).expect("it is done")
+        let mut sim = Simulator::new(5, 3, &config);
+        sim.speed(worker(2), 2);
+        sim.submit(&super::job(Program::MapTiming, 3));
+        sim.run_to(|sim| sim.is_done(1)).expect("it is done")
     };
     let (with, without) = (took(Rules::ALL), took(Rules::ALL.without(Rule::BackupTasks)));
     assert!(with < Span::secs(6), "{with}");

@@ -1,6 +1,6 @@
 //! Tests of the rules of MapReduce (paper §3, and the lab), at the level of single messages.
 
-pub(crate) mod ground;
+pub(crate) mod simulator;
 
 mod coordinator;
 mod job;
@@ -41,7 +41,7 @@ pub(crate) fn job(app: Program, reduce_tasks: u32) -> Job {
 
 /// A configuration with small chunks, so that small texts take many messages.
 pub(crate) fn config() -> Config {
-    Config { chunk: 64, ..Config::new(ground::COORDINATOR, ground::STORE) }
+    Config { chunk: 64, ..Config::new(simulator::COORDINATOR, sim::STORE) }
 }
 
 /// The ending of a completed attempt that has counted nothing.
@@ -122,7 +122,7 @@ fn served<N: Node<Message = Message, Timer = Timer, Config = Config, Note = Note
             requests.push(request.clone());
             store.hear(NodeId(9), message);
             for answer in store.said() {
-                asker.hear(ground::STORE, answer);
+                asker.hear(simulator::STORE, answer);
                 said.extend(asker.said());
             }
         }

@@ -1,7 +1,7 @@
 //! Tests of replicated coordinators (§3.3). Each test has one coordinator at a time, and gives the answers of the replicated
 //! store by hand.
 
-use super::ground::{COORDINATOR, worker};
+use super::simulator::{COORDINATOR, worker};
 use super::*;
 use crate::base::time::Span;
 use crate::protocols::mapreduce::kept::{Shared, SharedJob};

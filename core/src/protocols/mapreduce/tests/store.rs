@@ -15,7 +15,7 @@ fn store() -> Bench<Store> {
 impl Bench<Store> {
     fn does(&mut self, request: FileRequest) -> FileOutcome {
         let call = Call { incarnation: 1, number: 1 };
-        self.hear(ground::COORDINATOR, Message::File { call, request });
+        self.hear(simulator::COORDINATOR, Message::File { call, request });
         match self.said().pop() {
             Some(Message::FileReply { outcome, .. }) => outcome,
             other => panic!("a request is answered, not {other:?}"),

@@ -1,6 +1,6 @@
 //! Tests of a worker: asking for tasks, and running attempts.
 
-use super::ground::{COORDINATOR, STORE};
+use super::simulator::{COORDINATOR, STORE};
 use super::*;
 use crate::base::time::Span;
 use crate::protocols::mapreduce::program::ihash;

@@ -77,7 +77,7 @@ enum Event {
     Hand { incarnation: u64, output: Output },
 }
 
-pub(crate) struct Ground {
+pub(crate) struct Simulator {
     pub(crate) now: Time,
     pub(crate) weather: Weather,
     /// Messages for which this returns true are lost.
@@ -93,9 +93,9 @@ pub(crate) struct Ground {
     workers: Vec<Machine<Worker>>,
 }
 
-impl Ground {
-    pub(crate) fn new(seed: u64, workers: u16, config: &Config) -> Ground {
-        let mut ground = Ground {
+impl Simulator {
+    pub(crate) fn new(seed: u64, workers: u16, config: &Config) -> Simulator {
+        let mut sim = Simulator {
             now: Time::ZERO,
             weather: Weather::FAIR,
             lose: |_, _, _| false,
@@ -111,9 +111,9 @@ impl Ground {
                 .map(|number| Machine::new(&Config { id: worker(number), ..config.clone() }))
                 .collect(),
         };
-        (0..workers + 2).for_each(|node| ground.restart(NodeId(node), Span::ZERO));
-        ground.run_for(Span::ZERO);
-        ground
+        (0..workers + 2).for_each(|node| sim.restart(NodeId(node), Span::ZERO));
+        sim.run_for(Span::ZERO);
+        sim
     }
 
     pub(crate) fn crash(&mut self, node: NodeId, after: Span) {
@@ -170,7 +170,7 @@ impl Ground {
     }
 
     /// Runs until the condition is true. Returns how long that took, or `None` if it took more than two minutes.
-    pub(crate) fn run_to(&mut self, mut so: impl FnMut(&Ground) -> bool) -> Option<Span> {
+    pub(crate) fn run_to(&mut self, mut so: impl FnMut(&Simulator) -> bool) -> Option<Span> {
         let began = self.now;
         while !so(self) {
             if self.now.since(began) > Span::secs(120) {
@@ -360,7 +360,7 @@ impl Ground {
     fn enact<N>(&mut self, node: NodeId, effects: Vec<Effect<N>>)
     where
         N: Node<Message = Message, Timer = Timer, Config = Config, Note = Note>,
-        Ground: Holds<N>,
+        Simulator: Holds<N>,
     {
         let incarnation = self.incarnation(node);
         for effect in effects {
@@ -426,7 +426,7 @@ trait Holds<N: Node> {
     fn output(output: N::Output) -> Option<Output>;
 }
 
-impl Holds<Coordinator> for Ground {
+impl Holds<Coordinator> for Simulator {
     fn machine(&mut self, _: NodeId) -> &mut Machine<Coordinator> {
         &mut self.coordinator
     }
@@ -435,7 +435,7 @@ impl Holds<Coordinator> for Ground {
     }
 }
 
-impl Holds<Store> for Ground {
+impl Holds<Store> for Simulator {
     fn machine(&mut self, _: NodeId) -> &mut Machine<Store> {
         &mut self.store
     }
@@ -444,7 +444,7 @@ impl Holds<Store> for Ground {
     }
 }
 
-impl Holds<Worker> for Ground {
+impl Holds<Worker> for Simulator {
     fn machine(&mut self, node: NodeId) -> &mut Machine<Worker> {
         &mut self.workers[node.index() - 2]
     }

@@ -4,7 +4,7 @@
 import { css, LitElement } from "lit";
 import { property, query, state } from "lit/decorators.js";
 import { Resized } from "../dom/resized.js";
-import type { Theme } from "../model/palette.js";
+import type { Theme } from "../style/palette.js";
 import { type Extent, type Lane, limitsOf, nearest, nearestInNextLane, nextInTime, revealed } from "./bars.js";
 import { AXIS, LABELS, LANE, type Scale, timeAt } from "./draw.js";
 import { Gestures } from "./gestures.js";

@@ -165,7 +165,7 @@ $(OUT)/script.ok: $(WASM) $(call files,web/script)
 	@$(stage) "user code as WebAssembly answers as it does natively" node --stack-size=700 --test-reporter=spec web/script/tests/wasm.test.mjs
 
 $(OUT)/go.ok: $(GO) $(WASM) $(CLI)
-	@$(stage) "a Raft in Go takes the seats of the servers, and its mistakes are found" sh -ec '\
+	@$(stage) "a Raft in Go runs as the servers, and its mistakes are found" sh -ec '\
 		cd tests/go/src && GOTOOLCHAIN=local "$$(../../../tools/go.sh)" test ./... && cd ../../..; \
 		CHROME="$$(tools/browser.sh)" node --test --test-reporter=spec tests/go'
 

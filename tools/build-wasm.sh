@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Builds the npm package `splitbrain` into web/pkg: the engine as WebAssembly, with its JavaScript and its TypeScript
-# types. The folder also gets two other modules, which the page loads when they are first needed: the labs (the course's
-# tests, the stories and the judge of histories), and the interpreter of user programs.
+# types. The folder also gets two other modules, which the page loads when they are first needed: the extras, whose files
+# keep their published name `labs`, and the interpreter of user programs.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 . tools/versions.sh

@@ -1,6 +1,6 @@
 // The service worker, with which the page works offline after the first visit. While there is a network, files come from there, so that the
 // page is never out of date. The page and the engine are cached at once (the build inserts their list below). The editor follows at the first
-// click or key. The labs, the interpreter of user programs and the texts are cached when they are used.
+// click or key. The extras, the interpreter of user programs and the texts are cached when they are used.
 
 const CACHE = "splitbrain";
 const first = FIRST;
@@ -16,7 +16,7 @@ self.addEventListener("activate", (event) => {
 
 self.addEventListener("message", (event) => {
   if (event.data === "keep the rest") event.waitUntil(keepTheRest());
-  // The tutorials tell stories, which need the labs.
+  // The tutorials tell stories, which need the extras.
   if (event.data === "keep everything") event.waitUntil(keepTheRest(true));
 });
 

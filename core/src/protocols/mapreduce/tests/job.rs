@@ -1,4 +1,4 @@
-//! Tests that run whole jobs in the small simulator of [`sim`](super::sim).
+//! Tests that run whole jobs in the small simulator of [`simulator`](super::simulator).
 
 use super::simulator::{COORDINATOR, STORE, Simulator, Weather, worker};
 use super::*;

@@ -45,6 +45,7 @@ pub(super) enum Look {
 }
 
 impl One {
+    /// Begins an agreement on `command`, which at least `servers` servers must deliver. With `retry`, a failed attempt is repeated.
     pub(super) fn new(tester: &Tester, command: Text, servers: usize, retry: bool) -> One {
         One { command, servers, retry, until: tester.now() + PATIENCE, asked: 0, taken: None }
     }

@@ -1,4 +1,6 @@
 //! A user of the service with sessions: it appends to keys and reads them.
+//!
+//! A *user* is a loop that runs in parallel with the test and calls operations through one client of the service.
 
 use super::appends;
 use super::service::ServiceTester;
@@ -25,6 +27,7 @@ pub(super) struct Appender {
 }
 
 impl Appender {
+    /// Creates the user with the number `me`. `work` says which keys it uses.
     pub(super) fn new(me: u32, work: Work) -> Appender {
         Appender { me, work, written: 0, known: None, waits: false }
     }
@@ -65,6 +68,7 @@ impl Appender {
         }
     }
 
+    /// Returns an operation that appends this user's next text to `key`.
     fn append(&mut self, key: Text) -> Op {
         Op::Append { key, value: self.write() }
     }

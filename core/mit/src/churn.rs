@@ -27,11 +27,12 @@ struct Waiting {
 }
 
 impl Churn {
+    /// Creates the client with the number `me`, which has given no command yet.
     pub(super) fn new(me: u64) -> Churn {
         Churn { me, waiting: None, seen: Vec::new() }
     }
 
-    /// Does the next step. Returns when to call this again, or `None` if the client has stopped.
+    /// Checks whether the last command was delivered, or gives a new one. Returns when to call this again; none if the client has stopped.
     pub(super) fn look(&mut self, tester: &mut Tester) -> Try<Option<Time>> {
         loop {
             if let Some(waiting) = &mut self.waiting {
@@ -56,7 +57,7 @@ impl Churn {
         }
     }
 
-    /// Returns the commands that it saw delivered.
+    /// Returns the commands of this client that it saw delivered.
     pub(super) fn seen(self) -> Vec<Text> {
         self.seen
     }

@@ -25,6 +25,7 @@ pub(super) struct Counts {
 }
 
 impl Counts {
+    /// Creates counters at zero for a cluster of `nodes` nodes.
     pub(super) fn new(nodes: u16) -> Counts {
         Counts { rpcs: 0, bytes: 0, incoming: vec![0; usize::from(nodes)], copies: None }
     }

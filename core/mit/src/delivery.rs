@@ -26,6 +26,7 @@ pub(super) struct Deliveries {
 }
 
 impl Deliveries {
+    /// Creates the record for a cluster of `servers` servers that have delivered nothing.
     pub(super) fn new(servers: u16) -> Deliveries {
         let zeros = vec![0; usize::from(servers)];
         Deliveries { agreed: Vec::new(), reached: zeros.clone(), last: zeros }

@@ -1,5 +1,8 @@
 //! Tests that MIT's labs do not have: rare situations, acted out step by step. Random faults need minutes to come
 //! across them, if they ever do.
+//!
+//! `t.one(command, n, retry)` and `t.one_random(n, retry)` give a command to the leader and wait until `n` servers deliver it.
+//! `t.interesting()` marks the moment at which the page opens the recorded run of a test.
 
 use super::stage::Try;
 use super::tester::Tester;
@@ -84,6 +87,7 @@ pub const SAME_COMMAND: Test = Test {
     )
 };
 
+/// Acts out `SAME_COMMAND`: a follower must replace an entry that has the leader's command but an older term.
 fn same_command(t: &mut Tester) -> Try<()> {
     t.one_random(5, true)?;
     let (same, other) = (t.random_command(), t.random_command());
@@ -126,6 +130,7 @@ pub const LONG_LOG: Test = Test {
     )
 };
 
+/// Acts out `LONG_LOG`: an old leader with 40 uncommitted entries gets a snapshot and stands for election. All must still agree.
 fn long_log(t: &mut Tester) -> Try<()> {
     t.one_random(3, true)?;
     let first = t.check_one_leader()?;
@@ -159,6 +164,7 @@ pub const CONFLICT: Test = Test {
     )
 };
 
+/// Acts out `CONFLICT`: an old leader returns with three uncommitted entries, which the new leader must replace.
 fn conflict(t: &mut Tester) -> Try<()> {
     t.one_random(3, true)?;
     let first = t.check_one_leader()?;

@@ -1,5 +1,8 @@
 //! The body of most tests of a replicated service. Users write while servers are partitioned and crashed, and this is repeated
 //! three times. After each round, everything that the users wrote must be there.
+//!
+//! A *user* is a loop that runs in parallel with the test and calls operations through one client of the service.
+//! `t.interesting()` marks the moment at which the page opens the recorded run of a test.
 
 use super::appends;
 use super::primitives::RAFT_ELECTION_TIMEOUT;
@@ -22,7 +25,7 @@ pub(super) struct Generic {
     has_versions: bool,
 }
 
-/// Returns a test without crashes and partitions, in which each user has its own key.
+/// Returns the conditions of a test with `users` users, each with its own key, and without crashes or partitions.
 pub(super) const fn of(users: u16) -> Generic {
     Generic { users, restarts: false, partitions: false, random_keys: false, has_versions: false }
 }
@@ -31,22 +34,22 @@ pub(super) const fn of(users: u16) -> Generic {
 const LOG_LIMIT: u64 = 8;
 
 impl Generic {
-    /// All servers are stopped and started again.
+    /// Makes the test stop and restart all servers in each round.
     pub(super) const fn restarts(self) -> Generic {
         Generic { restarts: true, ..self }
     }
 
-    /// The network is partitioned at random.
+    /// Makes the test partition the servers at random while the users write.
     pub(super) const fn partitions(self) -> Generic {
         Generic { partitions: true, ..self }
     }
 
-    /// Users write to each other's keys. There are as many keys as users.
+    /// Makes the users write to random keys, which they share.
     pub(super) const fn random_keys(self) -> Generic {
         Generic { random_keys: true, ..self }
     }
 
-    /// Keys have versions. All users write to one key, or to a hundred.
+    /// Makes the users put with versions: all to one key, or with `random_keys` to a hundred keys.
     pub(super) const fn versions(self) -> Generic {
         Generic { has_versions: true, ..self }
     }

@@ -98,6 +98,7 @@ impl Lab for Lab1 {
         Ok(())
     }
 
+    /// Removes and returns the acts that must be done right after the last step.
     fn due(&mut self) -> Vec<Act> {
         core::mem::take(&mut self.due)
     }
@@ -112,15 +113,17 @@ impl Lab for Lab1 {
         stage.lab.agenda.pop_first().map_or(Ok(()), |(_, act)| stage.act(act))
     }
 
+    /// Returns true if no crash or restart is planned any more.
     fn clients_have_ended(&self) -> bool {
         self.agenda.is_empty()
     }
 
+    /// Returns the number of completed tasks, which the report shows as commits.
     fn commits(&self) -> u64 {
         self.completed
     }
 
-    /// Sizes of files are not reported.
+    /// Returns none, because the report of lab 1 shows no number of bytes.
     fn bytes(&self, _: Option<u64>) -> Option<u64> {
         None
     }
@@ -220,6 +223,7 @@ impl Lab1 {
 /// The steps of a test.
 impl JobTester {
     /// Creates a world with this number of workers, and a job that runs this program on the chapters in `options`.
+    /// Random numbers depend on `seed` and on `place`, the test's position among all tests.
     pub(super) fn new(
         test: &Test,
         (workers, program): (u16, Program),
@@ -317,6 +321,7 @@ impl JobTester {
         self.lab.when_the_first_left.is_some()
     }
 
+    /// Returns the job's output files with their names; nothing while the shared file system is down.
     fn outputs(
         &self,
     ) -> impl Iterator<Item = (FileName, &splitbrain::protocols::mapreduce::view::StoredFile)> {

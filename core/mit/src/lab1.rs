@@ -8,7 +8,8 @@ use alloc::string::ToString;
 use splitbrain::base::time::Time;
 use splitbrain::protocols::mapreduce::{self, Phase};
 
-/// Returns a test in which `program` controls so many workers, which run the application `app`.
+/// Declares a test of lab 1 with the body `program`, in which `workers` workers run the application `app`.
+/// `name` is the title that MIT's tester prints, and `function` is the name of the test in MIT's code.
 const fn test(
     name: &'static str,
     function: &'static str,
@@ -38,6 +39,7 @@ fn same_output(t: &mut JobTester) -> Try<()> {
     t.all_have_left()
 }
 
+/// Tests that both workers execute map tasks, and that some map calls overlap in time.
 fn map_parallelism(t: &mut JobTester) -> Try<()> {
     same_output(t)?;
     let (executors, beside) = (t.executors(Phase::Map), t.calls_beside_others(Phase::Map));
@@ -45,12 +47,14 @@ fn map_parallelism(t: &mut JobTester) -> Try<()> {
     t.expect(beside > 0, || "no two maps were executed at the same time".into())
 }
 
+/// Tests that at least two reduce calls begin while another worker also executes one.
 fn reduce_parallelism(t: &mut JobTester) -> Try<()> {
     same_output(t)?;
     let beside = t.calls_beside_others(Phase::Reduce);
     t.expect(beside >= 2, || format!("{beside} reduces were executed beside another; there should be 2"))
 }
 
+/// Tests that each of the eight map tasks is executed exactly once if no worker fails.
 fn job_count(t: &mut JobTester) -> Try<()> {
     t.begin(2)?;
     // The other two workers start after the first worker was told to stop. They find no work.
@@ -63,7 +67,7 @@ fn job_count(t: &mut JobTester) -> Try<()> {
     t.expect(lines == ["a 8".to_string()], || format!("{} was printed; it should be 8", lines.join(", ")))
 }
 
-/// Workers crash during their calls and are restarted a second later, or sleep for so long that other workers get their tasks.
+/// Tests that the job's output is correct although workers crash, or sleep for so long that other workers get their tasks.
 fn crash(t: &mut JobTester) -> Try<()> {
     t.begin(4)?;
     t.until_done()

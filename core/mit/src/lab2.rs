@@ -1,5 +1,8 @@
 //! The tests of lab 2 since 2025: a key/value server whose keys have versions, and a lock that clients build on it. There is one
 //! server, which never crashes.
+//!
+//! A *user* is a loop that runs in parallel with the test and calls operations through one client of the service.
+//! `t.interesting()` marks the moment at which the page opens the recorded run of a test.
 
 use super::service::ServiceTester;
 use super::stage::Try;
@@ -13,7 +16,8 @@ use splitbrain::sim::Fault;
 
 const LAB: ServiceLab = ServiceLab::of("2", None).versions();
 
-/// Returns a test with this number of clients.
+/// Declares a test of lab 2 with one server, `clients` clients and the body `program`.
+/// `name` is the title that MIT's tester prints, and `function` is the name of the test in MIT's code.
 const fn test(
     name: &'static str,
     function: &'static str,
@@ -61,15 +65,17 @@ pub(super) const TESTS: &[Test] = &[
         .unreliable(),
 ];
 
+/// Returns an operation that writes `value` only if `key` has this version.
 fn put(key: &str, value: &str, version: u64) -> Op {
     Op::PutAt { key: key.into(), value: value.into(), version }
 }
 
+/// Returns an operation that reads `key`.
 fn get(key: &str) -> Op {
     Op::Get { key: key.into() }
 }
 
-/// Runs an operation and checks its reply.
+/// Runs `op` on the first client, and fails the test unless the reply equals `expected`.
 fn expect(t: &mut ServiceTester, op: Op, expected: &Reply) -> Try<()> {
     let client = t.client(0);
     let told = format!("{op:?}");
@@ -77,6 +83,7 @@ fn expect(t: &mut ServiceTester, op: Op, expected: &Reply) -> Try<()> {
     t.expect(reply == *expected, || format!("{told} returned {reply:?}; it should return {expected:?}"))
 }
 
+/// Tests that a put succeeds only at the key's current version, and that a refused put creates no key.
 fn reliable_put(t: &mut ServiceTester) -> Try<()> {
     expect(t, put("k", "6.5840", 0), &Reply::Done)?;
     expect(t, get("k"), &Reply::Versioned("6.5840".into(), 1))?;
@@ -165,7 +172,7 @@ fn unreliable_puts(t: &mut ServiceTester) -> Try<()> {
     t.expect(maybes > 0, || "no put returned “maybe”, although messages are lost".into())
 }
 
-/// Takes (true) and gives back (false) locks, one after the other.
+/// Lets the first client take and release locks. Each pair in `program` is true to take or false to release, and the lock's name.
 fn locks(t: &mut ServiceTester, program: &[(bool, &str)]) -> Try<()> {
     use splitbrain::cluster::Act;
     let client = t.client(0);
@@ -199,8 +206,7 @@ const NESTED: [(bool, &str); 10] = [
     (false, "a"),
 ];
 
-/// Clients take a lock for two seconds. MIT's condition is that its holder sees no other at work; the checks after every step
-/// also see if two clients hold it.
+/// Tests that no two clients hold a lock at once, while all clients compete for it for two seconds.
 fn users_of_locks(t: &mut ServiceTester) -> Try<()> {
     let users = t.config().clients.into();
     t.begin_users(users, Work::Lock)?;

@@ -1,4 +1,6 @@
 //! The tests of lab 2A, leader election.
+//!
+//! `t.interesting()` marks the moment at which the page opens the recorded run of a test.
 
 use super::primitives::RAFT_ELECTION_TIMEOUT;
 use super::stage::Try;
@@ -7,6 +9,8 @@ use super::{Program, Test};
 use alloc::format;
 use splitbrain::protocols::raft::log::Term;
 
+/// Declares a test of lab 2A with three servers and the body `program`.
+/// `name` is the title that MIT's tester prints, and `function` is the name of the test in MIT's code.
 const fn test(name: &'static str, function: &'static str, program: fn(&mut Tester) -> Try<()>) -> Test {
     Test::new("2A", name, function, Program::Raft { snapshots: false, program })
 }
@@ -20,6 +24,7 @@ pub(super) const TESTS: &[Test] = &[
         .servers(7),
 ];
 
+/// Tests that a leader is elected, and that the term stays the same while nothing fails.
 fn initial_election(t: &mut Tester) -> Try<()> {
     t.check_one_leader()?;
     t.interesting();
@@ -34,6 +39,7 @@ fn initial_election(t: &mut Tester) -> Try<()> {
     t.check_one_leader().map(drop)
 }
 
+/// Tests that a disconnected leader is replaced, and that no leader is elected without a majority.
 fn election_after_network_failure(t: &mut Tester) -> Try<()> {
     let first = t.check_one_leader()?;
     t.disconnect(first)?;
@@ -55,6 +61,7 @@ fn election_after_network_failure(t: &mut Tester) -> Try<()> {
     t.check_one_leader().map(drop)
 }
 
+/// Tests in nine rounds that there is a leader while up to three of seven servers are disconnected.
 fn multiple_elections(t: &mut Tester) -> Try<()> {
     t.check_one_leader()?;
     for round in 1..10 {

@@ -1,4 +1,7 @@
 //! The tests of lab 2B, log replication.
+//!
+//! `t.one(command, n, retry)` and `t.one_random(n, retry)` give a command to the leader and wait until `n` servers deliver it.
+//! `t.interesting()` marks the moment at which the page opens the recorded run of a test.
 
 use super::primitives::{RAFT_ELECTION_TIMEOUT, Waited};
 use super::stage::Try;
@@ -10,6 +13,8 @@ use alloc::vec::Vec;
 use splitbrain::base::time::Span;
 use splitbrain::protocols::kv::Text;
 
+/// Declares a test of lab 2B with three servers and the body `program`.
+/// `name` is the title that MIT's tester prints, and `function` is the name of the test in MIT's code.
 const fn test(name: &'static str, function: &'static str, program: fn(&mut Tester) -> Try<()>) -> Test {
     Test::new("2B", name, function, Program::Raft { snapshots: false, program })
 }
@@ -38,6 +43,7 @@ pub(super) const TESTS: &[Test] = &[
     test("Test (2B): RPC counts aren't too high", "TestCount2B", rpc_counts).handout(22, 60, 20_119, 12),
 ];
 
+/// Tests that all three servers deliver three commands at the indexes 1 to 3.
 fn basic_agreement(t: &mut Tester) -> Try<()> {
     for index in 1..=3 {
         let early = t.n_committed(index);
@@ -84,6 +90,7 @@ fn random_text(t: &mut Tester, size: u64) -> String {
     (0..size).map(|_| char::from(b'a' + t.draw(26) as u8)).collect()
 }
 
+/// Tests that a leader commits with one of its two followers, and commits nothing with neither.
 fn followers_fail(t: &mut Tester) -> Try<()> {
     t.one("101", 3, false)?;
     let first = t.check_one_leader()?;
@@ -102,6 +109,7 @@ fn followers_fail(t: &mut Tester) -> Try<()> {
     nobody_delivered(t, index)
 }
 
+/// Tests that a new leader commits after the first is disconnected, and that nothing is committed after the second is too.
 fn leaders_fail(t: &mut Tester) -> Try<()> {
     t.one("101", 3, false)?;
     let first = t.check_one_leader()?;
@@ -124,6 +132,7 @@ fn nobody_delivered(t: &Tester, index: u64) -> Try<()> {
     t.expect(servers == 0, || format!("{servers} servers delivered index {index} without a majority"))
 }
 
+/// Tests that a follower that has missed commands catches up after it reconnects.
 fn follower_reconnects(t: &mut Tester) -> Try<()> {
     t.one("101", 3, false)?;
     let leader = t.check_one_leader()?;
@@ -142,6 +151,7 @@ fn follower_reconnects(t: &mut Tester) -> Try<()> {
     t.one("107", 3, true).map(drop)
 }
 
+/// Tests that nothing is committed while three of five servers are disconnected, and that all agree after they return.
 fn too_many_followers_disconnect(t: &mut Tester) -> Try<()> {
     t.one("10", 5, false)?;
     let leader = t.check_one_leader()?;
@@ -212,6 +222,7 @@ fn try_concurrent_starts(t: &mut Tester) -> Try<bool> {
     Ok(true)
 }
 
+/// Tests that all servers agree after an old leader returns with entries that it could not commit.
 fn leader_rejoins(t: &mut Tester) -> Try<()> {
     t.one("101", 3, true)?;
     let first = t.check_one_leader()?;
@@ -231,6 +242,7 @@ fn leader_rejoins(t: &mut Tester) -> Try<()> {
     t.one("105", 3, true).map(drop)
 }
 
+/// Tests that a leader repairs, in time, the logs of followers that have 50 conflicting entries.
 fn leader_backs_up(t: &mut Tester) -> Try<()> {
     t.one_random(5, true)?;
     // The leader is left with one follower, and accepts many commands that it cannot commit.

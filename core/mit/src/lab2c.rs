@@ -1,4 +1,7 @@
 //! The tests of lab 2C, persistence.
+//!
+//! `t.one(command, n, retry)` and `t.one_random(n, retry)` give a command to the leader and wait until `n` servers deliver it.
+//! `t.interesting()` marks the moment at which the page opens the recorded run of a test.
 
 use super::primitives::{RAFT_ELECTION_TIMEOUT, Waited};
 use super::stage::Try;
@@ -9,6 +12,8 @@ use alloc::format;
 use splitbrain::base::time::Span;
 use splitbrain::cluster::act::MitNetwork;
 
+/// Declares a test of lab 2C with five servers and the body `program`.
+/// `name` is the title that MIT's tester prints, and `function` is the name of the test in MIT's code.
 const fn test(name: &'static str, function: &'static str, program: fn(&mut Tester) -> Try<()>) -> Test {
     Test { servers: 5, ..Test::new("2C", name, function, Program::Raft { snapshots: false, program }) }
 }
@@ -38,6 +43,7 @@ pub(super) const TESTS: &[Test] = &[
         .unreliable(),
 ];
 
+/// Tests that agreement continues after restarts of all servers, of the leader, and of a follower.
 fn basic_persistence(t: &mut Tester) -> Try<()> {
     t.one("11", 3, true)?;
     // Crash and restart all servers.
@@ -71,6 +77,7 @@ fn basic_persistence(t: &mut Tester) -> Try<()> {
     t.one("16", 3, true).map(drop)
 }
 
+/// Tests in five rounds that a committed entry survives if only one server of a restarted majority has it.
 fn more_persistence(t: &mut Tester) -> Try<()> {
     let mut command = 11;
     let mut next = || {
@@ -105,6 +112,7 @@ fn more_persistence(t: &mut Tester) -> Try<()> {
     t.one("1000", 5, true).map(drop)
 }
 
+/// Tests that a committed entry survives if both servers that have it crash, and at first only the leader restarts.
 fn leader_restarts(t: &mut Tester) -> Try<()> {
     t.one("101", 3, true)?;
     let leader = t.check_one_leader()?;
@@ -124,7 +132,7 @@ fn leader_restarts(t: &mut Tester) -> Try<()> {
     t.one("104", 3, true).map(drop)
 }
 
-/// The pause between two faults in both tests of Figure 8 (Raft paper, §5.4.2). Most pauses are very short.
+/// Sleeps between two faults in the tests of Figure 8 (Raft paper, §5.4.2): under 13 ms, or in one case of ten under 500 ms.
 fn pause(t: &mut Tester) -> Try<()> {
     let limit = if t.happens(100) { 500 } else { 13 };
     let pause = t.draw(limit);
@@ -161,6 +169,7 @@ fn figure_8(t: &mut Tester) -> Try<()> {
     t.one_random(5, true).map(drop)
 }
 
+/// Tests agreement on five concurrent commands in each of 49 rounds, on a network that loses messages.
 fn unreliable_agreement(t: &mut Tester) -> Try<()> {
     for round in 1..50 {
         for client in 0..4 {
@@ -207,7 +216,7 @@ fn figure_8_unreliable(t: &mut Tester) -> Try<()> {
     small_random(t, 5)
 }
 
-/// Reaches agreement on a random number below 10,000, which so many servers must deliver.
+/// Reaches agreement on a random number below 10,000, which at least `servers` servers must deliver.
 fn small_random(t: &mut Tester, servers: usize) -> Try<()> {
     let command = format!("{}", t.draw(10_000));
     t.one(command, servers, true).map(drop)

@@ -1,10 +1,15 @@
 //! The tests of lab 2D, log compaction. The tester takes a snapshot every ten entries.
+//!
+//! `t.one(command, n, retry)` and `t.one_random(n, retry)` give a command to the leader and wait until `n` servers deliver it.
+//! `t.interesting()` marks the moment at which the page opens the recorded run of a test.
 
 use super::stage::Try;
 use super::tester::Tester;
 use super::{Program, Test};
 use alloc::format;
 
+/// Declares a test of lab 2D with three servers, snapshots, and the body `program`.
+/// `name` is the title that MIT's tester prints, and `function` is the name of the test in MIT's code.
 const fn test(name: &'static str, function: &'static str, program: fn(&mut Tester) -> Try<()>) -> Test {
     Test::new("2D", name, function, Program::Raft { snapshots: true, program })
 }
@@ -48,6 +53,7 @@ enum Victim {
 
 /// The body of five tests. Each round has so many entries that a server that misses the round needs a snapshot from the
 /// leader.
+/// `fate` says what happens to one server during each round.
 fn snapshots(t: &mut Tester, fate: Victim) -> Try<()> {
     t.one_random(3, true)?;
     let mut leader = t.check_one_leader()?;
@@ -95,6 +101,7 @@ fn snapshots(t: &mut Tester, fate: Victim) -> Try<()> {
     Ok(())
 }
 
+/// Tests in five rounds that log indexes keep growing after all servers crash and restart from their snapshots.
 fn crash_all(t: &mut Tester) -> Try<()> {
     t.one_random(3, true)?;
     for round in 0..5 {
@@ -113,6 +120,7 @@ fn crash_all(t: &mut Tester) -> Try<()> {
     Ok(())
 }
 
+/// Crashes all three servers, then restarts and reconnects them.
 fn restart_all(t: &mut Tester) -> Try<()> {
     for server in 0..3 {
         t.crash(server)?;
@@ -124,6 +132,7 @@ fn restart_all(t: &mut Tester) -> Try<()> {
     Ok(())
 }
 
+/// Tests that a restarted server keeps its snapshot when it next saves its state.
 fn initialization_after_crash(t: &mut Tester) -> Try<()> {
     t.one_random(3, true)?;
     for _ in 0..11 {

@@ -1,4 +1,6 @@
 //! The tests of lab 3A, a key/value service without snapshots.
+//!
+//! `t.interesting()` marks the moment at which the page opens the recorded run of a test.
 
 use super::generic::of;
 use super::primitives::RAFT_ELECTION_TIMEOUT;
@@ -107,6 +109,7 @@ pub(super) fn fast_enough(t: &mut ServiceTester) -> Try<()> {
     t.expect(took <= limit, || format!("{APPENDS} appends took {took}; {limit} are enough"))
 }
 
+/// Tests that no append is lost, repeated or reordered when five clients each append ten times to one key.
 fn append_to_one_key(t: &mut ServiceTester) -> Try<()> {
     const USERS: u32 = 5;
     let reader = t.client(USERS);
@@ -122,7 +125,7 @@ fn append_to_one_key(t: &mut ServiceTester) -> Try<()> {
     Ok(())
 }
 
-/// What a client tries to write in the minority.
+/// Returns the put that a client sends to the minority side of a partition.
 fn put() -> Op {
     Op::Put { key: "1".into(), value: "15".into() }
 }
@@ -194,7 +197,7 @@ pub(super) fn no_progress_in_minority(t: &mut ServiceTester, sides: &Sides, writ
     t.check(client, "1", "16")
 }
 
-/// Heals the partition. Both clients of the minority must then be answered.
+/// Heals the partition and waits one election time-out. Both clients of the minority must then be answered within `patience`.
 pub(super) fn heal(t: &mut ServiceTester, patience: Span) -> Try<()> {
     t.begins_here();
     t.connect_all()?;

@@ -1,4 +1,6 @@
 //! The tests of lab 3B, a key/value service whose servers take a snapshot when their log reaches about a thousand bytes.
+//!
+//! `t.interesting()` marks the moment at which the page opens the recorded run of a test.
 
 use super::generic::{check_sizes, of};
 use super::lab3a::fast_enough;

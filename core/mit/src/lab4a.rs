@@ -1,6 +1,8 @@
 //! The tests of lab 4A since 2025, the replicated state machine between service and Raft. Its state is a counter: the length of a
 //! text. A client that works alone counts from one number to the next, so the answer tells whether its command found the number before.
 //! Clients that work at once append.
+//!
+//! `t.interesting()` marks the moment at which the page opens the recorded run of a test.
 
 use super::primitives::RAFT_ELECTION_TIMEOUT;
 use super::service::ServiceTester;
@@ -19,7 +21,8 @@ const LAB: ServiceLab = ServiceLab::of("4A", None);
 /// The clients that work at once. Each does an equal share of what MIT's tester does in parallel.
 const CLIENTS: u32 = 25;
 
-/// Returns a test with three servers.
+/// Declares a test of the counter with three servers and the body `program`.
+/// `name` is the title that MIT's tester prints, and `function` is the name of the test in MIT's code.
 pub(super) const fn test(
     lab: ServiceLab,
     name: &'static str,
@@ -65,6 +68,7 @@ pub(super) const TESTS: &[Test] = &[
     .handout_without_bytes(398, 463, 102),
 ];
 
+/// Returns an operation that adds one to the counter, by appending one character.
 fn increment() -> Op {
     Op::Append { key: "counter".into(), value: counter(1) }
 }
@@ -74,7 +78,7 @@ fn counter(count: usize) -> Text {
     "+".repeat(count).into()
 }
 
-/// The client that works alone.
+/// Returns the node of the client that takes no part in the parallel operations.
 fn alone(t: &ServiceTester) -> NodeId {
     t.client(CLIENTS)
 }
@@ -89,7 +93,7 @@ impl ServiceTester {
         self.expect(answered, || "a client is not answered after ten seconds".into())
     }
 
-    /// Checks that so many servers count this far before long.
+    /// Waits up to ten seconds until the counter equals `count` on at least `servers` servers. Otherwise the test fails.
     fn check_counter(&mut self, count: usize, servers: usize) -> Try<()> {
         let text = counter(count);
         let counts = |t: &ServiceTester| {
@@ -105,7 +109,7 @@ impl ServiceTester {
     }
 }
 
-/// Increments the counter this often. After each time all servers must have counted.
+/// Counts from zero up to `times`, and checks after each increment that all servers have the new count.
 pub(super) fn increments(t: &mut ServiceTester, times: usize) -> Try<()> {
     for count in 1..=times {
         one_more(t, count)?;
@@ -122,13 +126,13 @@ pub(super) fn one_more(t: &mut ServiceTester, count: usize) -> Try<()> {
     t.check_counter(count, t.servers())
 }
 
-/// A client counts from the number before to this one.
+/// Raises the counter from `count - 1` to `count` by a compare-and-set. The test fails if the counter had another value.
 fn count_to(t: &mut ServiceTester, count: usize) -> Try<()> {
     let expected = (count > 1).then(|| counter(count - 1));
     t.write(alone(t), Op::Cas { key: "counter".into(), expected, value: counter(count) })
 }
 
-/// Lets clients do this many operations in parallel.
+/// Starts `op` `operations` times, spread evenly over the clients, and does not wait for the answers.
 fn at_once(t: &mut ServiceTester, operations: u32, op: &Op) -> Try<()> {
     for _ in 0..operations / CLIENTS {
         for client in 0..CLIENTS {
@@ -139,6 +143,7 @@ fn at_once(t: &mut ServiceTester, operations: u32, op: &Op) -> Try<()> {
     Ok(())
 }
 
+/// Tests that two servers go on counting while the leader is cut off, and that the old leader catches up afterwards.
 fn leader_fails(t: &mut ServiceTester) -> Try<()> {
     increments(t, 1)?;
     let leader = t.leader().unwrap_or_default();

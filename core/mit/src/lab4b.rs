@@ -1,4 +1,6 @@
 //! The tests of lab 4B since 2025: a replicated key/value service whose keys have versions, without snapshots.
+//!
+//! `t.interesting()` marks the moment at which the page opens the recorded run of a test.
 
 use super::generic::{Generic, of};
 use super::lab3a::{ALL, MINORITY, heal, no_progress_in_minority, progress_in_majority};
@@ -11,7 +13,8 @@ use splitbrain::protocols::kv::{Op, Reply};
 
 const LAB: ServiceLab = ServiceLab::of("4B", None).versions();
 
-/// Returns a test with users that put all the time.
+/// Declares a test in which several clients write in parallel. `users` gives their number and the faults (restarts, partitions).
+/// `name` is the title that MIT's tester prints, and `function` is the name of the test in MIT's code.
 const fn users(name: &'static str, function: &'static str, users: Generic) -> Test {
     LAB.users(name, function, users.versions())
 }
@@ -107,12 +110,12 @@ pub(super) const TESTS: &[Test] = &[
     .unreliable(),
 ];
 
-/// What a client tries to write in the minority: two puts were done before.
+/// Returns the put that a client sends to the minority side of a partition. It names version 2, because two puts were done before.
 fn put() -> Op {
     Op::PutAt { key: "1".into(), value: "15".into(), version: 2 }
 }
 
-/// Puts a key a thousand times. The limit allows three puts per heartbeat of an idle leader.
+/// Tests that a thousand puts in a row take, on average, at most a third of a heartbeat interval each.
 pub(super) fn fast_enough(t: &mut ServiceTester) -> Try<()> {
     const PUTS: u64 = 1_000;
     let client = t.client(0);

@@ -1,4 +1,4 @@
-//! The tests of lab 4C since 2025: the same service, whose servers take a snapshot when their log reaches about a thousand bytes.
+//! The tests of lab 4C since 2025: a key/value service with versions, whose servers take a snapshot at about 1,000 bytes of log.
 
 use super::generic::{Generic, of};
 use super::lab3b::{install_snapshot, snapshots_stay_small};
@@ -11,7 +11,8 @@ use alloc::format;
 
 const LAB: ServiceLab = ServiceLab::of("4C", Some(1_000)).versions();
 
-/// Returns a test with users that put all the time.
+/// Declares a test in which several clients write in parallel. `users` gives their number and the faults (restarts, partitions).
+/// `name` is the title that MIT's tester prints, and `function` is the name of the test in MIT's code.
 const fn users(name: &'static str, function: &'static str, users: Generic) -> Test {
     LAB.users(name, function, users.versions())
 }
@@ -81,7 +82,7 @@ pub(super) const TESTS: &[Test] = &[
     .unreliable(),
 ];
 
-/// The counter of lab 4A must survive in snapshots, and logs must stay short.
+/// Tests that logs stay short during 100 increments of a counter, and that the count survives a restart from snapshots.
 fn counter_in_snapshots(t: &mut ServiceTester) -> Try<()> {
     increments(t, 100)?;
     let (size, limit) = (t.log_size(), 2 * 1_000);

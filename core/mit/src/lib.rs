@@ -206,6 +206,7 @@ enum Program {
 
 impl Test {
     /// Returns a test with three servers, a reliable network, and no figures from a handout.
+    /// `name` is the title that MIT's tester prints, and `function` is the name of the test in MIT's code.
     const fn new(suite: &'static str, name: &'static str, function: &'static str, program: Program) -> Test {
         Test { suite, name, function, handout: None, servers: 3, network: MitNetwork::Reliable, program }
     }
@@ -243,17 +244,18 @@ struct ServiceLab {
 }
 
 impl ServiceLab {
-    /// Returns a lab whose service has sessions.
+    /// Describes the lab `suite`, whose service has sessions. Servers take a snapshot near `max_raft_state` bytes; never if it is none.
     const fn of(suite: &'static str, max_raft_state: Option<u64>) -> ServiceLab {
         ServiceLab { suite, max_raft_state, service: Service::Sessions }
     }
 
-    /// Keys have versions, as in MIT's labs since 2025.
+    /// Returns this lab with a service whose keys have versions, as in MIT's labs since 2025.
     const fn versions(self) -> ServiceLab {
         ServiceLab { service: Service::Versions, ..self }
     }
 
-    /// Returns a test with this number of clients.
+    /// Declares a test of this lab with five servers, `clients` clients and the body `program`.
+    /// `name` is the title that MIT's tester prints, and `function` is the name of the test in MIT's code.
     const fn test(
         self,
         name: &'static str,
@@ -265,7 +267,8 @@ impl ServiceLab {
         Test { servers: 5, ..Test::new(self.suite, name, function, program) }
     }
 
-    /// Returns a test with users that write all the time.
+    /// Declares a test in which several clients write in parallel. `users` gives their number and the faults (restarts, partitions).
+    /// `name` is the title that MIT's tester prints, and `function` is the name of the test in MIT's code.
     const fn users(self, name: &'static str, function: &'static str, users: Generic) -> Test {
         let program = Program::Users { users, lab: self };
         Test { servers: 5, ..Test::new(self.suite, name, function, program) }

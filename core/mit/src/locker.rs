@@ -1,5 +1,7 @@
 //! A user of locks: it takes two of them, and then again and again one that all users share. While it holds that one, it
 //! changes a key that must be empty while the lock is free.
+//!
+//! A *user* is a loop that runs in parallel with the test and calls operations through one client of the service.
 
 use super::service::ServiceTester;
 use super::stage::Try;
@@ -33,6 +35,7 @@ pub(super) struct Locker {
 const AGAIN: usize = 5;
 
 impl Locker {
+    /// Creates the user with the number `me`, at the first step of its program.
     pub(super) fn new(me: u32) -> Locker {
         Locker { me, place: 0, version: 0, held: 0 }
     }

@@ -1,4 +1,6 @@
 //! A user of the service with versions: it puts keys that others put too, and reads them.
+//!
+//! A *user* is a loop that runs in parallel with the test and calls operations through one client of the service.
 
 use super::service::ServiceTester;
 use super::stage::Try;
@@ -32,6 +34,7 @@ enum Stage {
 }
 
 impl Putter {
+    /// Creates the user with the number `me`, which chooses among `keys` keys and assumes version 0 for each.
     pub(super) fn new(me: u32, keys: u32) -> Putter {
         let versions = vec![0; keys as usize];
         Putter { me, versions, key: 0, put: None, stage: Stage::Thinks, written: Written::default() }

@@ -2,6 +2,8 @@
 //!
 //! A partition separates only servers: a client reaches every server on both sides, unless the test has connected it to some
 //! servers only ([`ServiceTester::client_of`]).
+//!
+//! A *user* is a loop that runs in parallel with the test and calls operations through one client of the service.
 
 use super::history::{History, Operation, judge_history};
 use super::stage::{Lab, Stage, Try, id};
@@ -51,6 +53,7 @@ impl Lab for Clients {
         Ok(())
     }
 
+    /// Returns the earliest time at which a user acts or the next random partition is made.
     fn next_client(&self) -> Option<Time> {
         self.users.iter().filter_map(|user| user.due).chain(self.partitioner).min()
     }
@@ -71,18 +74,22 @@ impl Lab for Clients {
         Ok(())
     }
 
+    /// Returns true if all users have finished and the random partitions have stopped.
     fn clients_have_ended(&self) -> bool {
         self.users.is_empty() && self.partitioner.is_none()
     }
 
+    /// Returns the number of answered operations, which the report shows as commits.
     fn commits(&self) -> u64 {
         self.history.count()
     }
 
+    /// Checks that the clients' history is linearizable. The error says why it is not.
     fn judge(&self) -> Result<(), String> {
         judge_history(&self.history, self.service)
     }
 
+    /// Returns all operations that the clients have called.
     fn history(self) -> Vec<Operation> {
         self.history.into_operations()
     }
@@ -90,6 +97,7 @@ impl Lab for Clients {
 
 impl ServiceTester {
     /// Creates a world for this test of a lab, with this number of clients.
+    /// Random numbers depend on `seed` and on `place`, the test's position among all tests.
     pub(super) fn new<'a>(
         test: &Test,
         (clients, lab): (u16, ServiceLab),
@@ -185,7 +193,7 @@ impl ServiceTester {
         }
     }
 
-    /// Reads a key and checks its value.
+    /// Reads `key` through this client, and fails the test unless the value equals `expected`.
     pub(super) fn check(&mut self, client: NodeId, key: &str, expected: &str) -> Try<()> {
         let value = self.get(client, key)?;
         self.expect(value.as_str() == expected, || {

@@ -69,6 +69,7 @@ impl Lab for Lab2 {
         self.due.drain(..).map(|(node, index)| Act::Snapshot { node, index }).collect()
     }
 
+    /// Returns the earliest time at which one of the test's parallel clients acts.
     fn next_client(&self) -> Option<Time> {
         self.clients.iter().map(|&(due, _)| due).min()
     }
@@ -98,6 +99,7 @@ impl Lab for Lab2 {
         self.clients.is_empty()
     }
 
+    /// Returns the number of log indexes at which a command was delivered.
     fn commits(&self) -> u64 {
         self.deliveries.all().len() as u64
     }
@@ -105,6 +107,7 @@ impl Lab for Lab2 {
 
 impl Tester {
     /// Creates a world for this test. `snapshots` is true if the tester takes snapshots.
+    /// Random numbers depend on `seed` and on `place`, the test's position among all tests.
     pub(super) fn new<'a>(
         test: &Test,
         snapshots: bool,
@@ -225,13 +228,13 @@ impl Tester {
         Ok(taken)
     }
 
-    /// Starts a client that reaches one agreement in parallel with the test.
+    /// Starts a parallel client that offers `command` and waits for `servers` servers to deliver it. With `retry` it tries repeatedly.
     pub(super) fn begin_one(&mut self, command: Text, servers: usize, retry: bool) {
         let one = One::new(self, command, servers, retry);
         self.lab.clients.push((self.now(), Client::One(one)));
     }
 
-    /// Starts a client of the churn tests in parallel with the test.
+    /// Starts a parallel client with the number `me`, which gives commands to the leader until it is told to stop.
     pub(super) fn begin_churn(&mut self, me: u64) {
         self.lab.clients.push((self.now(), Client::Churn(Churn::new(me))));
     }

@@ -67,6 +67,7 @@ pub(super) struct Written {
 }
 
 impl Written {
+    /// Adds another user's counts of writes that were done, and of writes that may have been done.
     pub(super) fn add(&mut self, other: &Written) {
         self.done += other.done;
         self.maybe += other.maybe;
@@ -74,6 +75,7 @@ impl Written {
 }
 
 impl User {
+    /// Creates the user with the number `me`, which does `work` through the client node `clerk`, beginning at `now`.
     pub(super) fn new(me: u32, clerk: NodeId, work: Work, now: Time) -> User {
         let worker = match work {
             Work::OwnKey | Work::AnyKey(_) | Work::Append(_) => Worker::Appends(Appender::new(me, work)),
@@ -83,7 +85,7 @@ impl User {
         User { me, clerk, worker, due: Some(now) }
     }
 
-    /// Does the next work. Returns false if the user has finished.
+    /// Lets the user take its next step: a request to its client, or a pause. Returns false if the user has finished.
     pub(super) fn look(&mut self, tester: &mut ServiceTester) -> Try<bool> {
         self.due = None;
         let next = match &mut self.worker {
@@ -100,7 +102,7 @@ impl User {
         Ok(true)
     }
 
-    /// Returns what it has written so far.
+    /// Returns how many of this user's writes were done, and how many may have been done.
     pub(super) fn written(&self) -> Written {
         match &self.worker {
             Worker::Appends(appender) => Written { done: appender.written, maybe: 0 },

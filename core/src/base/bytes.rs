@@ -47,7 +47,7 @@ impl Bytes {
         self.bytes.is_empty()
     }
 
-    /// Returns their hash, which was computed when they were created.
+    /// Returns the hash of the bytes, which was computed when this value was created.
     pub fn hash(&self) -> Hash {
         self.hash
     }

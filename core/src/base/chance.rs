@@ -39,7 +39,7 @@ impl Chance {
         Chance(seed ^ 0x5851_f42d_4c95_7f2d)
     }
 
-    /// Returns the source for a longer key: this one's key with one more word.
+    /// Derives a separate source of random numbers by adding `word` to the key. The same words always give the same source.
     #[must_use]
     pub const fn key(self, word: u64) -> Chance {
         Chance(

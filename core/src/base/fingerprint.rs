@@ -33,7 +33,7 @@ impl Fingerprint {
         z ^ (z >> 32)
     }
 
-    /// Adds one word.
+    /// Mixes a 64-bit number into the fingerprint.
     #[inline]
     pub fn word(&mut self, word: u64) {
         self.0 = (self.0.rotate_left(26) ^ word)
@@ -41,7 +41,7 @@ impl Fingerprint {
             .wrapping_mul(0x9e37_79b9_7f4a_7c15);
     }
 
-    /// Adds bytes and their number.
+    /// Mixes the length of `bytes` and then their contents into the fingerprint.
     pub fn bytes(&mut self, bytes: &[u8]) {
         self.word(bytes.len() as u64);
         let mut chunks = bytes.chunks_exact(8);
@@ -73,6 +73,7 @@ impl Display for Unserialisable {
 impl core::error::Error for Unserialisable {}
 
 impl ser::Error for Unserialisable {
+    /// Panics, because a value that cannot be serialised is a bug in this crate.
     fn custom<T: Display>(why: T) -> Self {
         panic!("every value of ours can be serialised: {why}")
     }
@@ -187,6 +188,7 @@ impl ser::Serializer for &mut Fingerprint {
     fn collect_str<T: Display + ?Sized>(self, value: &T) -> Done {
         self.serialize_str(&alloc::format!("{value}"))
     }
+    /// Returns false, so that types with a stored hash serialise the hash instead of their contents.
     fn is_human_readable(&self) -> bool {
         false
     }

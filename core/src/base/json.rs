@@ -24,8 +24,7 @@ pub fn read<T: DeserializeOwned>(text: &str) -> Result<T, Error> {
     understand(data.map_err(Error::new)?)
 }
 
-/// Reads a value from plain data. Everything from outside comes this way, so that the code that reads a type is there once and not for
-/// each source.
+/// Deserialises a `T` from parsed JSON. All outside input goes through here, so each type's reader is compiled only once.
 pub fn understand<T: DeserializeOwned>(data: Value) -> Result<T, Error> {
     T::deserialize(Data(data))
 }
@@ -41,7 +40,7 @@ pub struct Limits {
     pub nulls: bool,
 }
 
-/// Reads data of any shape within limits.
+/// Deserialises any data into a JSON value. Fails if the data is nested deeper, or has more values, than `limits` allows.
 pub fn plain<'de, D: Deserializer<'de>>(data: D, limits: Limits) -> Result<Value, D::Error> {
     Plain { limits, left: &Cell::new(limits.values) }.deserialize(data)
 }
@@ -89,6 +88,7 @@ impl<'de> Visitor<'de> for Plain<'_> {
         Ok(number.into())
     }
 
+    /// Accepts a floating-point number only if it is finite.
     fn visit_f64<E: serde::de::Error>(self, number: f64) -> Result<Value, E> {
         // As `null` it would pass for "every node".
         let number = Number::from_f64(number);
@@ -111,6 +111,7 @@ impl<'de> Visitor<'de> for Plain<'_> {
         Ok(list.into())
     }
 
+    /// Reads an object. A repeated field is an error, and null fields are dropped unless the limits allow nulls.
     fn visit_map<A: MapAccess<'de>>(self, mut fields: A) -> Result<Value, A::Error> {
         let mut object = Map::new();
         while let Some(name) = fields.next_key::<String>()? {

@@ -38,12 +38,12 @@ pub struct About {
 pub trait Rule: Copy + Debug + Eq + Ord + 'static {
     /// Every rule, in reading order; at most 64.
     const ALL: &'static [Self];
-    /// Returns its row in the protocol's table.
+    /// Returns the rule's description: its name, what it promises, its citation and its meaning.
     fn about(self) -> &'static About;
     /// Returns its place in [`Rule::ALL`].
     fn place(self) -> u32;
 
-    /// Returns its name.
+    /// Returns the name by which a user switches this rule off.
     fn name(self) -> &'static str {
         self.about().name
     }
@@ -120,6 +120,7 @@ impl<R: Rule> Rules<R> {
     }
 }
 
+/// Returns the mask of this rule's bit in the set of rules that are off.
 fn bit<R: Rule>(rule: R) -> u64 {
     1u64.checked_shl(rule.place()).unwrap_or(0)
 }
@@ -155,6 +156,7 @@ impl<'de, R: Rule> Deserialize<'de> for Rules<R> {
             fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
                 f.write_str("a list of the names of the rules that are off")
             }
+            /// Reads a list of the names of the rules that are off. An unknown name is an error.
             fn visit_seq<A: SeqAccess<'de>>(self, mut names: A) -> Result<Rules<R>, A::Error> {
                 let mut rules = Rules::ALL;
                 while let Some(name) = names.next_element::<alloc::string::String>()? {

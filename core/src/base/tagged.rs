@@ -108,6 +108,7 @@ impl<'de, T: Tagged> Visitor<'de> for Reader<T> {
         write!(f, "an object with the field `{}`", T::TAG)
     }
 
+    /// Buffers fields until the tag is found, then reads the variant that the tag names.
     fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<T, A::Error> {
         let mut earlier = Vec::new();
         while let Some(field) = map.next_key::<String>()? {
@@ -132,6 +133,7 @@ struct Fields<A> {
 impl<'de, A: MapAccess<'de>> MapAccess<'de> for Fields<A> {
     type Error = A::Error;
 
+    /// Reads the next field's name: first those that were buffered before the tag, then the rest of the object.
     fn next_key_seed<K: DeserializeSeed<'de>>(&mut self, seed: K) -> Result<Option<K::Value>, A::Error> {
         self.value = self.earlier.next();
         match &self.value {
@@ -140,6 +142,7 @@ impl<'de, A: MapAccess<'de>> MapAccess<'de> for Fields<A> {
         }
     }
 
+    /// Reads the current field's value, from the buffer if the field came before the tag.
     fn next_value_seed<V: DeserializeSeed<'de>>(&mut self, seed: V) -> Result<V::Value, A::Error> {
         match self.value.take() {
             Some((field, value)) => seed

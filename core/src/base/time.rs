@@ -89,6 +89,7 @@ impl fmt::Display for Span {
     }
 }
 
+/// Writes a number with one decimal digit and a unit, such as `1.5 ms`. A decimal digit of zero is left out.
 fn decimal(f: &mut fmt::Formatter<'_>, whole: u64, tenth: u64, unit: &str) -> fmt::Result {
     if tenth == 0 { write!(f, "{whole} {unit}") } else { write!(f, "{whole}.{tenth} {unit}") }
 }

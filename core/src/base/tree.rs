@@ -30,12 +30,13 @@ impl<K, V> Clone for Node<K, V> {
     }
 }
 
+/// Returns the number of entries in a subtree.
 fn size<K, V>(link: &Link<K, V>) -> usize {
     link.as_ref().map_or(0, |node| node.size)
 }
 
 impl<K, V> Node<K, V> {
-    /// Makes the node right again after one of its subtrees has changed by one entry.
+    /// Restores the node's balance and size after one of its subtrees has gained or lost one entry.
     fn settle(&mut self) {
         let (left, right) = (size(&self.left), size(&self.right));
         if left + right > 1 {
@@ -101,7 +102,7 @@ fn insert<K: Ord, V>(link: &mut Link<K, V>, entry: Rc<(K, V)>) -> Option<Rc<(K, 
     old
 }
 
-/// Removes the entry at a place that exists.
+/// Removes and returns the entry at index `place` of this subtree, counted from the smallest key.
 fn remove<K, V>(link: &mut Link<K, V>, place: usize) -> Option<Rc<(K, V)>> {
     let node = Rc::make_mut(link.as_mut()?);
     let before = size(&node.left);
@@ -177,7 +178,7 @@ impl<K, V> Tree<K, V> {
 }
 
 impl<K: Ord, V> Tree<K, V> {
-    /// Returns the place of a key, or the place that it would have.
+    /// Returns the index of a key in sorted order, or as an error the index at which it would be inserted.
     fn find(&self, key: &K) -> Result<usize, usize> {
         let (mut link, mut place) = (&self.0, 0);
         while let Some(node) = link {
@@ -261,6 +262,7 @@ impl<K: Ord + Clone, V: Clone> Tree<K, V> {
 
     /// Calls a function with every entry, smallest key first, so that it can change the values.
     pub fn each_mut(&mut self, mut change: impl FnMut(&K, &mut V)) {
+        /// Calls `change` with each entry of a subtree in order. Nodes that another map shares are copied first.
         fn each<K: Clone, V: Clone>(link: &mut Link<K, V>, change: &mut impl FnMut(&K, &mut V)) {
             if let Some(node) = link {
                 let node = Rc::make_mut(node);

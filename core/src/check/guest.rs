@@ -51,7 +51,7 @@ pub struct Checker<C> {
 }
 
 impl<C: Command> Checker<C> {
-    /// Creates a checker of this many servers that has seen no step. `told` says a command in words.
+    /// Creates a checker for a cluster of `voters` servers. `told` formats a command for the message of a violation.
     pub fn new(voters: u16, told: fn(&C) -> String) -> Checker<C> {
         Checker {
             leaders: Rc::default(),

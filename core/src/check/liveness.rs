@@ -127,7 +127,7 @@ impl Liveness {
         }
     }
 
-    /// Records what is overdue. Until something can be overdue, this only compares two times.
+    /// Reports a violation for each time limit that has passed. Before the earliest limit, this only compares two times.
     pub fn judge(&mut self, verdicts: &mut Verdicts) {
         let now = verdicts.now().at;
         if self.led_at.is_none() && self.led_term == Some(self.highest_term) {

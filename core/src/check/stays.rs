@@ -39,6 +39,7 @@ pub struct Stays {
 
 impl Stays {
     /// Creates the checker for these servers, before the first election.
+    /// A server counts as hearing the leader for `silence` after each message. A majority must have heard it for `margin`.
     pub fn new(servers: impl Iterator<Item = NodeId>, silence: Span, margin: Span) -> Stays {
         let since: BTreeMap<NodeId, Option<Time>> = servers.map(|server| (server, None)).collect();
         Stays { silence, margin, majority: since.len() / 2 + 1, leads: None, heard: BTreeMap::new(), since }

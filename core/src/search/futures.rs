@@ -20,7 +20,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
 
-/// The swarms from which futures draw their faults, in turn. Most mistakes show in the first two.
+/// Returns the fault profiles for this cluster; a future's seed picks one of them. The first two find most bugs.
 fn swarms(config: &Config) -> Vec<&'static Profile> {
     let mut swarms = alloc::vec![&profile::RAFT, &profile::SERVICE, &profile::RIVALS];
     if config.service == Service::Versions {
@@ -64,7 +64,7 @@ impl Trouble {
         [Trouble::Crashes, Trouble::Partitions, Trouble::Messages, Trouble::Timers, Trouble::Disks];
 }
 
-/// The trouble that a kind of fault belongs to; none if it needs a MapReduce job.
+/// Returns the category of a kind of fault; none for faults of MapReduce and changes of the members.
 fn trouble(kind: Kind) -> Option<Trouble> {
     Some(match kind {
         _ if kind.needs_mapreduce() || kind.is_of_members() => return None,
@@ -125,7 +125,7 @@ pub struct Here {
 }
 
 impl Here {
-    /// The moment at which a run was saved.
+    /// Replays a script up to the moment at which it was saved, and returns that moment as the start of futures.
     ///
     /// # Errors
     /// If the script's cluster is not valid.
@@ -136,7 +136,7 @@ impl Here {
         Ok(Here::at(&timeline))
     }
 
-    /// The moment at which a run stands.
+    /// Copies the current moment of a run as the start of futures.
     pub fn at(timeline: &Timeline<Watch>) -> Here {
         Here {
             config: timeline.config().clone(),
@@ -146,7 +146,7 @@ impl Here {
         }
     }
 
-    /// The cluster.
+    /// Returns the cluster's configuration.
     pub(super) fn config(&self) -> &Config {
         &self.config
     }
@@ -156,7 +156,7 @@ impl Here {
         leader(&self.world)
     }
 
-    /// Runs the future of a seed.
+    /// Continues a copy of the run under random faults, and returns how it ended. `terms` gives the duration and the allowed faults.
     pub fn future(&self, terms: &Terms, seed: u64) -> Future {
         self.run(terms, seed).0
     }
@@ -166,7 +166,7 @@ impl Here {
         self.run(terms, seed).1.script()
     }
 
-    /// The same moment with an adversary that does nothing by itself. It can cause any fault that needs no MapReduce job.
+    /// Returns a copy of the run in which faults happen only on the caller's request. Faults of MapReduce are not available.
     pub(super) fn play(&self) -> Play {
         let mut plan = Plan::draw(0, &profile::SWARM, 1).onto(&self.config);
         (plan.config, plan.loads, plan.kinds) = (self.config.clone(), Vec::new(), Vec::new());
@@ -177,6 +177,8 @@ impl Here {
         play
     }
 
+    /// Runs the future of a seed until its time is up or a property breaks that matters outside the servers.
+    /// Returns its summary and the run.
     pub(super) fn run(&self, terms: &Terms, seed: u64) -> (Future, Play) {
         let known = self.watch.verdicts().violations().len();
         let plan = self.plan(terms, seed);
@@ -213,7 +215,7 @@ impl Here {
         (future, play)
     }
 
-    /// Draws what happens in a future: the faults and the load of a swarm, on this cluster's scale of time.
+    /// Draws the faults and the client load of a future, with their times scaled to this cluster's latencies.
     fn plan(&self, terms: &Terms, seed: u64) -> Plan {
         let swarms = swarms(&self.config);
         let swarm = swarms[(seed % swarms.len() as u64) as usize];
@@ -228,7 +230,7 @@ impl Here {
     }
 }
 
-/// Of the properties that were broken after the first `known`: one that matters outside the servers, or else the first.
+/// Returns the worst violation, skipping the first `known`: one that matters outside the servers, or else the earliest.
 pub(super) fn worst(play: &Play, known: usize) -> Option<&Rc<Violation>> {
     let new = &play.watch.verdicts().violations()[known..];
     new.iter().find(|violation| violation.property.is_consequence()).or(new.first())
@@ -254,6 +256,7 @@ struct Waits {
 }
 
 impl Waits {
+    /// Begins to measure how long clients wait. Operations that are already pending count from now.
     fn from(world: &World<Member>) -> Waits {
         let now = world.now();
         let pending = |node| match world.view(node)? {
@@ -263,12 +266,14 @@ impl Waits {
         Waits { answers: 0, longest: Span::ZERO, pending: world.ids().filter_map(pending).collect() }
     }
 
+    /// Returns the longest wait of any client, including waits that have not ended by `now`.
     fn longest(&self, now: Time) -> Span {
         self.pending.values().map(|&(_, since)| now.since(since)).fold(self.longest, Span::max)
     }
 }
 
 impl Onlooker for Waits {
+    /// Records whether a client's operation began or ended in the last step, and how long the client waited.
     fn see(&mut self, world: &World<Member>, _: &Watch) {
         let step = world.last_step();
         let Some(change) = &step.change else { return };

@@ -63,7 +63,7 @@ struct Kept {
 }
 
 impl Hunt {
-    /// Begins at a moment of a run. Another seed looks elsewhere.
+    /// Creates a search that starts from the moment `here`. `seed` determines which runs it tries.
     pub fn from(here: &Here, seed: u64) -> Hunt {
         let play = here.play();
         Hunt {
@@ -81,22 +81,22 @@ impl Hunt {
         }
     }
 
-    /// How many runs it has tried.
+    /// Returns the number of runs that the search has tried.
     pub fn tried(&self) -> u32 {
         self.tried
     }
 
-    /// How many situations it has met.
+    /// Returns the number of different situations for which the search keeps a run.
     pub fn situations(&self) -> usize {
         self.known.len()
     }
 
-    /// What breaks in the run that it has found: a property that matters outside the servers, or until then a promise on which those rest.
+    /// Returns the best violation so far. One that matters outside the servers replaces one of an internal promise.
     pub fn found(&self) -> Option<&Violation> {
         self.found.as_ref().map(|(violation, _)| &**violation)
     }
 
-    /// The run that it has found. It ends with the step that breaks the property.
+    /// Returns the run that the search has found, as a script that ends with the step that breaks the property.
     pub fn script(&self) -> Option<Script<Watch>> {
         self.found.as_ref().map(|(_, play)| play.script())
     }
@@ -115,6 +115,7 @@ impl Hunt {
         !self.is_over
     }
 
+    /// Extends a copy of a kept run by one random act. Keeps the result if its situation is new, or is reached with fewer acts than before.
     fn try_act(&mut self) {
         if self.kept.len() >= MOST_KEPT {
             self.kept.truncate(1);
@@ -164,7 +165,7 @@ impl Hunt {
         }
     }
 
-    /// Tries a random future of the first moment.
+    /// Runs the cluster from the search's starting moment under random faults, for 40 election time-outs.
     fn try_future(&mut self) {
         // Slow clusters need more time for the same events.
         let lasts = Span(self.here.config().election_timeout.1.0 * 40);
@@ -184,7 +185,7 @@ impl Hunt {
         }
     }
 
-    /// One of the runs: in half of the cases a suspect, and more likely one that was tried less.
+    /// Picks the index of a kept run to extend, preferring runs that were tried less. Half of the picks are among runs with a violation.
     fn choose(&mut self) -> usize {
         let is_suspect = !self.suspects.is_empty() && self.dice.happens(500);
         let some = (0..4).map(|_| match self.dice.pick(&self.suspects).filter(|_| is_suspect) {
@@ -194,7 +195,7 @@ impl Hunt {
         some.min_by_key(|&place| self.kept[place].tried).unwrap_or(0)
     }
 
-    /// How long a run goes on after an act at most, and whether only until something happens that matters.
+    /// Draws the longest time to run after an act, and whether to stop earlier at an interesting event, such as an election.
     fn pause(&mut self, config: &Config) -> (Span, bool) {
         let (message, election) = (config.latency.1 + config.disk_latency.1, config.election_timeout.1);
         let longest = Span(election.0 * 4);
@@ -211,5 +212,6 @@ impl Hunt {
 struct NoOnlooker;
 
 impl Onlooker for NoOnlooker {
+    /// Ignores the step.
     fn see(&mut self, _: &World<Member>, _: &Watch) {}
 }

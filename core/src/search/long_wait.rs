@@ -39,6 +39,7 @@ struct Wait {
 }
 
 impl Onlooker for Wait {
+    /// Marks the wait as over once the client's operation is no longer pending.
     fn see(&mut self, world: &World<Member>, _: &Watch) {
         let Some(View::Client(view)) = world.view(self.client) else { return };
         let pending = view.pending.as_ref().map(|pending| pending.number);
@@ -48,7 +49,8 @@ impl Onlooker for Wait {
 }
 
 impl LongWait {
-    /// Begins at a moment of a run. If the first running client is waiting already, that wait counts from this moment.
+    /// Creates a search from the moment `here` for a wait longer than `limit`.
+    /// A pending wait of the first running client counts from `here`.
     ///
     /// # Errors
     /// If the limit is not between 1 ms and a minute, or no client is running.

@@ -13,8 +13,8 @@ pub struct Share {
     pub most: u32,
 }
 
-/// Estimates a share from the number of futures with some outcome. The bounds are Wilson's, which are right for rare outcomes and few
-/// futures too.
+/// Estimates, in thousandths, the probability of an outcome that was seen in `hits` out of `of` runs.
+/// The bounds are Wilson's score interval, which also suits rare outcomes and few runs.
 pub fn share(hits: u32, of: u32) -> Share {
     if of == 0 {
         return Share { seen: 0, least: 0, most: 1_000 };

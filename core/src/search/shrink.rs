@@ -40,10 +40,10 @@ pub struct Shrink {
 }
 
 impl Shrink {
-    /// Takes a run that breaks the property at some moment before its end.
+    /// Begins to shrink the run in `script`, which must break `property` before its end.
     ///
     /// # Errors
-    /// If it does not.
+    /// If the property holds in that run.
     pub fn new(script: &Script<Watch>, property: Property) -> Result<Shrink, String> {
         let best = Case::read(script)?.attempt(property, None).ok_or_else(|| {
             alloc::format!("`{property}` holds in this run: choose a property that is broken")
@@ -113,7 +113,7 @@ impl Shrink {
         self.best.script()
     }
 
-    /// What happens in the smallest run so far, in words. The last of them say why the property is broken.
+    /// Describes the smallest run so far in sentences. The last sentences say why the property is broken.
     ///
     /// # Errors
     /// If the run cannot be replayed, which would be a mistake of the engine.

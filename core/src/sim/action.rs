@@ -75,7 +75,7 @@ pub enum ActionError {
 }
 
 impl ActionError {
-    /// Says why, in a clause. `name` gives a node its name.
+    /// Describes why the action is not possible, as part of a sentence. `name` returns a node's name for display.
     pub fn told(&self, name: &dyn Fn(NodeId) -> String) -> String {
         match self {
             Self::NoSuchNode { node, nodes } => {

@@ -42,6 +42,7 @@ pub struct Disk<N: Node> {
 }
 
 impl<N: Node> Disk<N> {
+    /// Creates an empty disk. `latency` is the shortest and the longest time that a write takes.
     pub(super) fn new(latency: (Span, Span)) -> Self {
         Disk {
             files: Files::<N>::new(),
@@ -55,6 +56,7 @@ impl<N: Node> Disk<N> {
 
     /// Adds a write to the queue and returns when it will be durable; none if the disk is stalled. `chance` is the source
     /// of random numbers for this disk's writes.
+    /// `issued_in` is the number of the step in which the node asked for the write.
     pub(super) fn queue(
         &mut self,
         batch: Batch<N>,
@@ -107,12 +109,12 @@ impl<N: Node> Disk<N> {
         Some(write)
     }
 
-    /// From now on a completed write is only in a cache, which a crash empties.
+    /// Makes the disk lie: from now on it reports writes as complete but keeps them only in a cache, which a crash empties.
     pub(super) fn lie(&mut self) {
         self.written = self.written.take().or_else(|| Some(self.files.clone()));
     }
 
-    /// Writes down what is in the cache, and lies no more.
+    /// Makes all cached writes durable, and ends the caching that `lie` began.
     pub(super) fn flush(&mut self) {
         self.written = None;
     }
@@ -122,8 +124,8 @@ impl<N: Node> Disk<N> {
         self.written.is_some()
     }
 
-    /// What a crash does: the write in progress stops at a drawn point, the ones behind it never began, and a cache is emptied.
-    /// Returns whether anything was lost, and whether a put was torn.
+    /// Simulates a crash: stops the write in progress at a random point, and drops the queued writes and the cache.
+    /// Returns whether anything was lost, and whether a file was left half written.
     pub(super) fn crash(&mut self, chance: Chance) -> (bool, bool) {
         let (lost, torn) = self.interrupt(chance);
         match &self.written {
@@ -135,6 +137,8 @@ impl<N: Node> Disk<N> {
         }
     }
 
+    /// Stops the write in progress at a random point, and drops the queued writes.
+    /// Returns whether anything was lost, and whether a file was left half written.
     fn interrupt(&mut self, chance: Chance) -> (bool, bool) {
         let Some(in_progress) = self.pending.pop_front() else { return (false, false) };
         let behind = core::mem::take(&mut self.pending);
@@ -177,6 +181,7 @@ fn is_put<F, C>(op: &&FileOp<F, C>) -> bool {
     matches!(op, FileOp::Put(..))
 }
 
+/// Applies one put, rename or remove to `files`. Renaming a missing file does nothing.
 fn do_op<N: Node>(files: &mut Files<N>, op: &FileOp<N::File, N::Content>) {
     match op {
         FileOp::Put(file, content) => {

@@ -2,6 +2,9 @@
 //!
 //! The delay and the loss of a message are drawn when it is sent, so that the page can draw its whole flight. Whether the
 //! link is cut is checked again when the message arrives.
+//!
+//! A *flight* is a message on its way, and its *slot* is its index in the network's list. A link's *gate* is open, cut, or holds messages.
+//! A message's *lot* is the key from which its random delay, loss and duplication are drawn.
 
 use crate::base::chance::{Chance, Ratio};
 use crate::base::time::{Span, Time};
@@ -128,7 +131,7 @@ pub struct Leg {
 pub(super) const DOOR: u16 = 980;
 
 impl<N: Node> Flight<N> {
-    /// Returns how far it has come, in thousandths of its way.
+    /// Returns how far the message has travelled at `now`, in thousandths of its way.
     pub(super) fn travelled(&self, now: Time) -> u16 {
         let Some(at) = self.arrives_at else { return self.leg.from };
         let (gone, whole) = (now.since(self.leg.since).0, at.since(self.leg.since).0.max(1));
@@ -136,7 +139,7 @@ impl<N: Node> Flight<N> {
         self.leg.from + (left * gone.min(whole) / whole) as u16
     }
 
-    /// Returns how far it would have come if it arrived at another time at the pace that it has now.
+    /// Returns where the message must be now, in thousandths of its way, to arrive at `arrives_at` at its current speed.
     pub(super) fn travelled_if(&self, now: Time, arrives_at: Time) -> u16 {
         let left = self.arrives_at.map_or(0, |at| at.since(now).0).max(1);
         let part = u64::from(1_000 - self.travelled(now).min(DOOR));
@@ -185,6 +188,7 @@ pub(super) struct Network<N: Node> {
 }
 
 impl<N: Node> Network<N> {
+    /// Creates a network of `nodes` nodes in which every link is open and has this quality.
     pub(super) fn new(nodes: usize, quality: Quality) -> Self {
         Network {
             nodes,
@@ -197,6 +201,7 @@ impl<N: Node> Network<N> {
         }
     }
 
+    /// Returns the index in `links` of the link from `from` to `to`.
     fn link(&self, from: NodeId, to: NodeId) -> usize {
         from.index() * self.nodes + to.index()
     }
@@ -206,15 +211,18 @@ impl<N: Node> Network<N> {
         from.index().max(to.index()) < self.nodes
     }
 
+    /// Returns whether a link is open, cut or held. A link of an unknown node counts as cut.
     pub(super) fn gate(&self, from: NodeId, to: NodeId) -> Gate {
         if self.knows(from, to) { self.links[self.link(from, to)].gate } else { Gate::Cut }
     }
 
+    /// Opens, cuts or holds one direction of a link. This does not release held messages.
     pub(super) fn set_gate(&mut self, from: NodeId, to: NodeId, gate: Gate) {
         let link = self.link(from, to);
         self.links[link].gate = gate;
     }
 
+    /// Returns the link's own quality, or else the default of the network.
     pub(super) fn quality(&self, from: NodeId, to: NodeId) -> Quality {
         let own = if self.knows(from, to) { self.links[self.link(from, to)].quality } else { None };
         own.unwrap_or(self.quality)
@@ -278,6 +286,7 @@ impl<N: Node> Network<N> {
         Some((key.within(latency), copy_of(lot, draws)))
     }
 
+    /// Returns the next unused id for a message.
     pub(super) fn new_id(&mut self) -> FlightId {
         self.last_id += 1;
         FlightId(self.last_id)
@@ -297,16 +306,19 @@ impl<N: Node> Network<N> {
         }
     }
 
+    /// Returns the message in `slot`, to be changed; none if the slot is free.
     pub(super) fn flight(&mut self, slot: u32) -> Option<&mut Flight<N>> {
         self.flights.get_mut(slot as usize)?.as_mut()
     }
 
+    /// Removes and returns the message in `slot`, and frees the slot.
     pub(super) fn land(&mut self, slot: u32) -> Option<Flight<N>> {
         let flight = self.flights.get_mut(slot as usize)?.take()?;
         self.free.push(slot);
         Some(flight)
     }
 
+    /// Returns the slot of the message with this id; none if it is no longer in flight.
     pub(super) fn slot_of(&self, id: FlightId) -> Option<u32> {
         self.flights().position(|flight| flight.is_some_and(|flight| flight.id == id)).map(|slot| slot as u32)
     }
@@ -330,10 +342,12 @@ impl<N: Node> Network<N> {
         found.into_iter().map(|(_, slot)| slot).collect()
     }
 
+    /// Returns the message in `slot`; none if the slot is free.
     pub(super) fn seen(&self, slot: u32) -> Option<&Flight<N>> {
         self.flights.get(slot as usize)?.as_ref()
     }
 
+    /// Returns the contents of all slots in order: a message, or none for a free slot.
     pub(super) fn flights(&self) -> impl Iterator<Item = Option<&Flight<N>>> {
         self.flights.iter().map(Option::as_ref)
     }

@@ -46,6 +46,7 @@ pub enum Found<N: Node> {
 }
 
 impl<N: Node> Step<N> {
+    /// Creates the step with this position in the run, time and cause. It has no effects yet.
     pub(super) fn new(number: u64, at: Time, cause: Cause<N>) -> Step<N> {
         Step { number, at, cause, effects: Vec::new(), deeds: Vec::new(), change: None, found: None }
     }
@@ -202,7 +203,7 @@ pub struct Change<N: Node> {
 }
 
 impl<N: Node> Change<N> {
-    /// Returns its views before and after.
+    /// Returns the node's views before and after the step. A view is none if the node was down.
     pub fn views(&self) -> (Option<&N::View>, Option<&N::View>) {
         (self.before.as_deref(), self.after.as_deref())
     }

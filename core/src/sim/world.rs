@@ -237,6 +237,7 @@ impl<N: Node> World<N> {
         Ok(&self.step)
     }
 
+    /// Begins the record of the next step, which has this cause.
     fn open_step(&mut self, cause: Cause<N>) {
         self.steps += 1;
         match Rc::get_mut(&mut self.step) {
@@ -246,9 +247,8 @@ impl<N: Node> World<N> {
         }
     }
 
-    /// Adds the step to the fingerprint, each part where it is new: a message when its node sends it, not again when it
-    /// leaves and arrives; an output when the node asks for it; a view when it has changed, not again as the view before
-    /// the next step.
+    /// Ends the current step by adding it to the run's fingerprint.
+    /// Each message, output and view is hashed only in the step that creates it.
     fn close_step(&mut self) {
         let Step { number, at, cause, effects, deeds, change, found: _ } = &*self.step;
         let fingerprint = &mut self.fingerprint;

@@ -74,7 +74,7 @@ impl Adversary {
         self.calm
     }
 
-    /// Returns the time of its next act.
+    /// Returns the time at which the adversary acts next.
     pub fn due(&self) -> Time {
         let planned = self.agenda.first_key_value().map_or(Time(u64::MAX), |(&(at, _), _)| at);
         self.waits.map_or(planned, |(_, until)| planned.min(until))
@@ -177,6 +177,7 @@ impl Adversary {
     }
 
     /// Plans a fault of a random kind within a short time, while the last event still matters.
+    /// `actor` is the node of the last interesting event, which is the preferred target.
     fn strike_soon(&mut self, plan: &Plan, now: Time, actor: Option<NodeId>) {
         self.waits = None;
         let Some(kind) = self.dice.weighted(&plan.kinds) else { return };
@@ -193,6 +194,7 @@ impl Adversary {
     }
 
     /// Causes a fault now, drawn from this seed.
+    /// `actor` is the node of the last interesting event, which is the preferred target.
     pub(super) fn strike_once(
         &mut self,
         plan: &Plan,

@@ -103,7 +103,7 @@ impl Calm {
         self.liveness.led_after().map(|span| span.0 * 100 / plan.config.election_timeout.1.0)
     }
 
-    /// Observes the step just taken.
+    /// Shows the last step to the checkers of progress, which add their violations to `verdicts`.
     pub fn see(&mut self, world: &World<Member>, verdicts: &mut Verdicts) {
         verdicts.begin_step(Moment { step: world.steps(), at: world.now() });
         let step = world.last_step();
@@ -115,7 +115,7 @@ impl Calm {
         self.judge(world, verdicts);
     }
 
-    /// Records what is overdue at this moment.
+    /// Reports a violation for each time limit of progress that has passed.
     pub fn judge(&mut self, world: &World<Member>, verdicts: &mut Verdicts) {
         verdicts.begin_step(Moment { step: world.steps(), at: world.now() });
         self.liveness.judge(verdicts);

@@ -11,7 +11,7 @@ pub struct Dice {
 }
 
 impl Dice {
-    /// Creates the source for one seed and one purpose.
+    /// Creates a sequence of draws from `seed`. Each value of `purpose` gives a separate sequence, so one use does not affect another.
     pub fn new(seed: u64, purpose: u64) -> Dice {
         Dice { chance: Chance::new(seed).key(purpose), drawn: 0 }
     }

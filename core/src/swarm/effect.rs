@@ -41,6 +41,7 @@ impl Counts {
         self.0.iter_mut().zip(&other.0).for_each(|(sum, more)| *sum += more);
     }
 
+    /// Counts one more fault of this kind that had an effect.
     fn count(&mut self, kind: Kind) {
         self.0[kind as usize] += 1;
     }
@@ -92,7 +93,7 @@ impl Effects {
         }
     }
 
-    /// Returns the counts.
+    /// Returns, for each kind of fault, how many have had an effect so far.
     pub fn counts(&self) -> &Counts {
         &self.counts
     }

@@ -29,6 +29,7 @@ pub(super) struct Changes {
 }
 
 impl Changes {
+    /// Creates the checker. From the time `calm`, when faults are over, a change of the members may take at most `limit`.
     pub(super) fn new(calm: Time, limit: Span) -> Changes {
         Changes { calm, limit, term: Term(0), open: None }
     }
@@ -67,6 +68,7 @@ pub(super) struct HandOvers {
 }
 
 impl HandOvers {
+    /// Creates the checker, which allows a hand-over as many heartbeats as fit into three of the longest election time-outs.
     pub(super) fn new(config: &Config) -> HandOvers {
         let most = 3 * config.election_timeout.1.0.div_ceil(config.heartbeat.0);
         HandOvers { most, beats: BTreeMap::new(), roster: config.roster() }

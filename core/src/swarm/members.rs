@@ -25,7 +25,7 @@ pub(super) enum Way {
 }
 
 impl Strike<'_> {
-    /// Asks a leader to change the members.
+    /// Returns an act that asks a random leader to add, remove or replace members, as `way` says; no act if that does not fit now.
     pub(super) fn members(&mut self, way: Way) -> Acts {
         let leaders = self.leaders();
         let Some(node) = self.dice.pick(&leaders) else { return Acts::new() };
@@ -54,7 +54,7 @@ impl Strike<'_> {
     }
 }
 
-/// Returns the way in which members have changed if a leader has just committed them.
+/// Returns whether members were added, removed or replaced, if a leader committed the end of such a change in this step.
 pub(super) fn changed(step: &Step<Member>, world: &World<Member>) -> Option<Way> {
     let change = step.change.as_ref()?;
     let (Some(View::Server(before)), Some(View::Server(after))) = change.views() else { return None };

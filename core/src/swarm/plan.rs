@@ -192,7 +192,7 @@ impl Plan {
         }
     }
 
-    /// The plan for servers that run a user's program.
+    /// Adapts the plan to servers that run a user's Raft program.
     ///
     /// Its election time-outs are in its code, and much longer than the ones that are drawn here. What a plan finds depends on
     /// how its times compare, so all of them are as much longer.
@@ -247,7 +247,7 @@ impl Plan {
         self
     }
 
-    /// Returns the `n`-th job.
+    /// Draws the run's MapReduce job number `n`. The same seed and number always give the same job.
     pub fn job(&self, n: u32) -> Job {
         text::job(&mut Dice::new(self.seed, purpose::JOBS + u64::from(n)), self.longest_text)
     }

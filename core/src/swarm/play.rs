@@ -46,7 +46,7 @@ pub struct Play {
 }
 
 impl Play {
-    /// Goes on from this moment by a plan. `acts` were done before it.
+    /// Creates a run that continues `world` under the faults of `plan`. `watch` has the checkers, and `acts` is what was done before.
     pub fn new(plan: Plan, watch: Watch, world: World<Member>, acts: Vec<Recorded<Act>>) -> Play {
         Play { adversary: Adversary::new(&plan, world.now()), plan, world, watch, acts }
     }
@@ -80,7 +80,7 @@ impl Play {
         }
     }
 
-    /// Does an act if it is possible now.
+    /// Does and records an act if it is possible now. `kind` is the kind of fault that it belongs to, and `on` observes its steps.
     pub fn act(&mut self, act: Act, kind: Option<Kind>, on: &mut impl Onlooker) {
         let Ok(actions) = self.watch.translate(&act, &self.world) else { return };
         if actions.iter().any(|action| self.world.allows(action).is_err()) {

@@ -128,11 +128,13 @@ impl Run {
         }
     }
 
+    /// Returns the violations so far: first those of the cluster's own checkers, then those of this run's additional checks.
     fn violations(&self) -> impl Iterator<Item = &Violation> {
         let found = self.play.watch.verdicts().violations().iter().chain(self.seen.overdue.violations());
         found.map(|violation| &**violation)
     }
 
+    /// Ends the run and returns its summary, with the violations in the order in which they happened.
     fn outcome(self) -> Outcome {
         let mut violations: Vec<Violation> = self.violations().cloned().collect();
         violations.sort_by_key(|violation| violation.moment);
@@ -183,10 +185,12 @@ impl Run {
 }
 
 impl Onlooker for Seen {
+    /// Shows a fault's act, before it is done, to the counter of faults that have an effect.
     fn before(&mut self, act: &Act, kind: Kind, world: &World<Member>) {
         self.effects.before(act, kind, world);
     }
 
+    /// Shows the last step to each of this run's counters and additional checkers.
     fn see(&mut self, world: &World<Member>, watch: &Watch) {
         self.overdue.begin_step(Moment { step: world.steps(), at: world.now() });
         self.pace.see(&mut self.overdue);

@@ -87,6 +87,7 @@ impl Strike<'_> {
         late || matches!(self.world.view(node), Some(View::Worker(view)) if view.speed < 100)
     }
 
+    /// Returns acts that crash all servers at nearly the same time, and restart each after a random time.
     pub(super) fn crash_all_servers(&mut self) -> Acts {
         let servers = self.nodes_of(Some(NodeKind::Server));
         let jitter = self.plan.spans.short.1;

@@ -102,7 +102,7 @@ impl Counter {
         }
     }
 
-    /// Returns the counts.
+    /// Returns the counts of events so far, such as elections and answers.
     pub fn tally(&self) -> Tally {
         self.tally
     }

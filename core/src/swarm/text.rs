@@ -84,7 +84,7 @@ pub(super) fn job(dice: &mut Dice, longest: u32) -> Job {
     Job::from(Spec { records, combine: dice.happens(500), skip_bad_records, ..job.spec().clone() })
 }
 
-/// Draws a text of words and lines. In a bad text one or two lines are not valid.
+/// Draws a text of about `bytes` bytes. With `is_bad`, one or two of its lines are invalid records.
 fn text(dice: &mut Dice, bytes: usize, is_bad: bool) -> String {
     let mut text = String::with_capacity(bytes + 32);
     // Some inputs have few different words, so some reduce tasks get none.

@@ -103,7 +103,9 @@ impl Diagram {
         Ok(Diagram { diagram: Core::new(run) })
     }
 
-    /// Follows the run after a change. What it had in common with the run before stays, if that is all of the diagram.
+    /// Switches to the changed run in `script`.
+    /// The events are kept if the runs differ only after the diagram's end; otherwise it starts again.
+    /// `texts` and `programs` are as in `open`.
     ///
     /// # Errors
     /// If the text is not a script.
@@ -112,19 +114,20 @@ impl Diagram {
         Ok(())
     }
 
-    /// Goes on towards a moment, by some thousand steps at most. Returns true when it is there.
+    /// Extends the diagram towards the time `at` (microseconds) and the step numbered `step`, by a few thousand steps at most.
+    /// Returns true when it has reached them.
     #[wasm_bindgen(js_name = goOn)]
     pub fn go_on(&mut self, at: f64, step: f64) -> bool {
         let to = Target { at: Time(at as u64), step: Some(step as u64) };
         self.diagram.go_on(to, SLICE)
     }
 
-    /// Returns the time up to which the diagram goes.
+    /// Returns the virtual time at which the diagram ends so far, in microseconds.
     pub fn until(&self) -> f64 {
         self.diagram.now().at.0 as f64
     }
 
-    /// Returns the events between two times with all messages that were on their way then, or counts if there are too many.
+    /// Returns the events and the messages in flight between two virtual times (microseconds), or only counts if there are too many.
     ///
     /// # Errors
     /// None that a caller could cause.
@@ -154,8 +157,7 @@ impl Diagram {
         give(&outages.collect::<Vec<_>>())
     }
 
-    /// Puts a step into words; with `to`, the message that was sent to that node in the step and did not arrive. Returns null if there
-    /// is no such step.
+    /// Describes the step numbered `step`; null if there is none. With `to`, describes the step's message to that node that did not arrive.
     ///
     /// # Errors
     /// None that a caller could cause.
@@ -179,6 +181,7 @@ impl Diagram {
     }
 }
 
+/// Converts events to a JavaScript object with one typed array for each field. A missing value is -1, or the largest unsigned value.
 fn columns(events: &[Event]) -> Result<Object, JsValue> {
     let way = |event: &Event| event.message;
     let floats = |value: &dyn Fn(&Event) -> Option<u64>| -> JsValue {
@@ -208,6 +211,7 @@ fn columns(events: &[Event]) -> Result<Object, JsValue> {
     ])
 }
 
+/// Builds a JavaScript object from pairs of a property's name and its value.
 fn object(fields: &[(&str, JsValue)]) -> Result<Object, JsValue> {
     let pairs = Array::new();
     for (name, value) in fields {

@@ -31,8 +31,9 @@ export interface DifferentStep {
 }
 "#;
 
-/// Returns the first difference between two runs of one cluster; null if they are equal. They are followed for a minute beyond
-/// the moments at which they were saved. `texts` and `programs` are as in `History.ofRun`.
+/// Returns the first difference between the runs in the scripts `here` and `there`; null if they are equal. Both are
+/// followed for a minute beyond the moments at which they were saved. `texts` are the job inputs that the scripts name by
+/// hash. Programs that users have written run only if `programs` is true.
 ///
 /// # Errors
 /// If a text is not a script, or if the runs began with different configurations.

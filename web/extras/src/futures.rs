@@ -1,4 +1,7 @@
 //! The futures of a run from the moment at which it stands.
+//!
+//! A *future* is one way in which the run could continue, under faults drawn from a seed.
+//! `terms` gives its duration and the allowed faults.
 
 use crate::{give, seed_of};
 use serde::Serialize;
@@ -55,6 +58,7 @@ struct FutureViolation {
 }
 
 impl FutureViolation {
+    /// Converts a violation to the form that the page shows.
     fn of(violation: Violation) -> FutureViolation {
         FutureViolation {
             property: violation.property.name(),
@@ -104,7 +108,7 @@ pub fn future(
     Ok(Here::at(run.run().timeline()).script(&read(terms)?, seed_of(seed)?).to_json()?)
 }
 
-/// Estimates the shares of all futures from the number of those that ended in some way, among `of`.
+/// Estimates the probability of each outcome, with its bounds. `hits` has each outcome's count among a total of `of` futures.
 ///
 /// # Errors
 /// None that a caller could cause.
@@ -113,6 +117,7 @@ pub fn shares(hits: Vec<u32>, of: u32) -> Result<JsValue, JsError> {
     give(&hits.into_iter().map(|hits| odds::share(hits, of)).collect::<Vec<_>>())
 }
 
+/// Parses the settings of the futures from a JavaScript object.
 fn read(terms: JsValue) -> Result<Terms, JsError> {
     serde_wasm_bindgen::from_value(terms)
         .map_err(|error| JsError::new(&format!("these are no terms of a search: {error}")))

@@ -43,22 +43,28 @@ extern "C" {
     #[wasm_bindgen(typescript_type = "GuestProgram")]
     #[derive(Clone)]
     pub type GuestProgram;
+    /// Starts a new process of the user's program. All its random numbers come from `seed`.
     #[wasm_bindgen(method)]
     fn boot(this: &GuestProgram, seed: u32) -> GuestInstance;
+    /// Creates a process that continues from a saved copy of its memory.
     #[wasm_bindgen(method)]
     fn restore(this: &GuestProgram, saved: &GuestSaved) -> GuestInstance;
 
     #[wasm_bindgen(typescript_type = "GuestInstance")]
     type GuestInstance;
+    /// Delivers an encoded event at the time `at` (microseconds), and returns the program's encoded answer.
     #[wasm_bindgen(method)]
     fn feed(this: &GuestInstance, at: f64, event: &[u8]) -> Vec<u8>;
+    /// Copies the memory of the process, so that it can be restored later.
     #[wasm_bindgen(method)]
     fn save(this: &GuestInstance) -> GuestSaved;
+    /// Tells the page that this process is no longer needed.
     #[wasm_bindgen(method)]
     fn release(this: &GuestInstance);
 
     #[wasm_bindgen(typescript_type = "GuestSaved")]
     type GuestSaved;
+    /// Returns the number of bytes that this copy of the memory does not share with earlier copies.
     #[wasm_bindgen(method, getter)]
     fn bytes(this: &GuestSaved) -> f64;
 }
@@ -68,20 +74,20 @@ thread_local! {
     static PROGRAM: RefCell<Option<(String, GuestProgram)>> = const { RefCell::new(None) };
 }
 
-/// Sets the program that runs use whose servers are a user's. `hash` is the hash of its file, by which runs name it.
+/// Registers the user's Raft program for later runs. `hash` is the hash of its file, by which scripts refer to it.
 #[wasm_bindgen(js_name = setGuestProgram)]
 pub fn set_guest_program(hash: String, program: GuestProgram) {
     PROGRAM.set(Some((hash, program)));
     splitbrain_web::set_guest(guests(true));
 }
 
-/// Returns what runs the program that is set now. If `rewinds` is false, it only ever goes forward.
+/// Returns a runner for the registered program; none if there is none. With `rewinds`, it caches states so that runs can go back fast.
 pub(crate) fn guests(rewinds: bool) -> Option<Guests> {
     let set = PROGRAM.with_borrow(Option::clone);
     set.map(|(hash, program)| Guests::new(Rc::new(Program::new(&hash, Rc::new(Page(program)), rewinds))))
 }
 
-/// Returns the user's program that is set now, under this name, with what runs it.
+/// Returns the registered program's entry for a configuration, called `name`, and a runner for runs that only go forward.
 ///
 /// # Errors
 /// If no program is set.
@@ -93,6 +99,7 @@ pub(crate) fn named_guest(name: String) -> Result<(config::Program, Guests), JsE
 struct Page(GuestProgram);
 
 impl Machine for Page {
+    /// Starts a new process of the user's program. All its random numbers come from `seed`.
     fn boot(&self, seed: u32) -> Box<dyn Instance> {
         Box::new(Running { program: self.0.clone(), instance: self.0.boot(seed) })
     }
@@ -104,16 +111,19 @@ struct Running {
 }
 
 impl Instance for Running {
+    /// Delivers an encoded event to the process, and returns the program's encoded answer.
     fn feed(&mut self, at: Time, event: &[u8]) -> Vec<u8> {
         self.instance.feed(at.0 as f64, event)
     }
 
+    /// Copies the memory of the process, so that it can be restored later.
     fn save(&mut self) -> Rc<dyn Saved> {
         Rc::new(Copy { program: self.program.clone(), saved: self.instance.save() })
     }
 }
 
 impl Drop for Running {
+    /// Tells the page that this process is no longer needed.
     fn drop(&mut self) {
         self.instance.release();
     }
@@ -125,10 +135,12 @@ struct Copy {
 }
 
 impl Saved for Copy {
+    /// Creates a process that continues from a saved copy of its memory.
     fn restore(&self) -> Box<dyn Instance> {
         Box::new(Running { program: self.program.clone(), instance: self.program.restore(&self.saved) })
     }
 
+    /// Returns the number of bytes that this copy of the memory does not share with earlier copies.
     fn bytes(&self) -> u64 {
         self.saved.bytes() as u64
     }

@@ -248,6 +248,7 @@ impl History {
     }
 
     /// Judges the history in at most `steps` steps, and tells the verdict as text.
+    /// With `draws`, the result also has the data for Porcupine's visualization.
     ///
     /// # Errors
     /// If there is no history to judge, or any exception that `progress` throws.
@@ -286,11 +287,13 @@ impl History {
 }
 
 impl History {
+    /// Creates the history of a simulated run. `origins` gives each operation's session, number and moments in that run.
     pub(crate) fn with_origins(model: Model, operations: Vec<Operation>, origins: Vec<Origin>) -> History {
         let file = File::of(model, history::History { operations, lines: Vec::new() });
         History { file, origins: Some(origins), own: None, memory: MEMORY }
     }
 
+    /// Parses a history file with the user's options `asked`. A user's model `own` replaces the model that the options name.
     fn of_bytes(bytes: &[u8], asked: HistoryOptions, own: Option<OwnModel>) -> Result<History, JsError> {
         let HistoryOptions { model, initial, nil_is_unknown, key, memory } = asked;
         if memory > Some(MOST_MEMORY) {
@@ -331,6 +334,7 @@ impl History {
         }
     }
 
+    /// Converts the operation at the index `place` of the history to the form that the page draws.
     fn drawn(&self, place: usize, operation: &Operation) -> HistoryOperation {
         let mut drawn = HistoryOperation {
             process: operation.process as f64,
@@ -358,12 +362,14 @@ impl History {
     }
 }
 
+/// Returns the built-in model with this name. The error lists the valid names.
 fn model_named(name: &str) -> Result<Model, JsError> {
     let unknown =
         || JsError::new(&format!("there is no model `{name}`: there are {}", history::model_names()));
     history::model_named(name).ok_or_else(unknown)
 }
 
+/// Returns whether the history is linearizable, as the word that the page expects.
 fn verdict(judge: &Judge<'_>) -> &'static str {
     match judge.is_linearizable() {
         Some(true) => "yes",
@@ -372,6 +378,7 @@ fn verdict(judge: &Judge<'_>) -> &'static str {
     }
 }
 
+/// Converts the verdict on one key for the page: its orders of operations and, after a failure, the operation to blame.
 fn key(judge: &Judge<'_>, part: &splitbrain::check::linearizable::Part) -> JudgedKey {
     let mut key = JudgedKey {
         key: part.key.as_ref().map(|key| cut(key.as_str())),
@@ -412,6 +419,7 @@ fn told(held: &[Value]) -> String {
     cut(&held.iter().map(one).collect::<Vec<_>>().join(" "))
 }
 
+/// Shortens a text to `SHOWN` characters and an ellipsis, if it is longer.
 pub(crate) fn cut(text: &str) -> String {
     match text.char_indices().nth(SHOWN) {
         Some((end, _)) => format!("{}…", &text[..end]),

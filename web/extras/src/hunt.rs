@@ -34,7 +34,7 @@ pub struct Hunt(hunt::Hunt);
 
 #[wasm_bindgen]
 impl Hunt {
-    /// Begins at the moment at which the run stands. Another seed looks elsewhere.
+    /// Creates a search that starts from the run's current moment. `seed` determines which runs it tries.
     ///
     /// # Errors
     /// If the seed is not a whole number from 0 to 2^53 - 1.
@@ -43,7 +43,7 @@ impl Hunt {
         Ok(Hunt(hunt::Hunt::from(&Here::at(run.run().timeline()), seed_of(seed)?)))
     }
 
-    /// Goes on for about this many milliseconds, and returns how far it has come.
+    /// Continues the search for about `milliseconds` of real time, and returns its progress and what it has found.
     ///
     /// # Errors
     /// If the run that was found cannot be written as a script.

@@ -30,7 +30,8 @@ struct Printed<'a> {
     text: &'a str,
 }
 
-/// Asks the program of a server; null if the server is down or runs our Raft. The run does not change.
+/// Returns the state and the goroutine stacks of the user's program on the server `node`; null if it is down or runs our Raft.
+/// The run does not change.
 ///
 /// # Errors
 /// None that a caller could cause.

@@ -33,7 +33,7 @@ fn give<T: Serialize + ?Sized>(value: &T) -> Result<JsValue, JsError> {
     value.serialize(&serializer).map_err(|error| JsError::new(&error.to_string()))
 }
 
-/// Reads a seed from a number of JavaScript.
+/// Converts a JavaScript number to a seed. Fails unless it is a whole number from 0 to 2^53 - 1.
 fn seed_of(seed: f64) -> Result<u64, JsError> {
     const SAFE: f64 = 9_007_199_254_740_991.0;
     if !(0.0..=SAFE).contains(&seed) || seed.trunc() != seed {

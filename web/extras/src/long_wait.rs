@@ -49,7 +49,7 @@ impl LongWait {
         Ok(LongWait { search, roster: timeline.subject().roster(), tried: 0, runs })
     }
 
-    /// Goes on for about this many milliseconds, and returns how far it has come.
+    /// Continues the search for about `milliseconds` of real time, and returns its progress and what it has found.
     ///
     /// # Errors
     /// If the run that was found cannot be written as a script.

@@ -98,7 +98,7 @@ impl Orders {
         Ok(Orders { from, search })
     }
 
-    /// Goes on for about this many milliseconds, and returns how far it has come.
+    /// Continues the search for about `milliseconds` of real time, and returns its progress and what it has found.
     ///
     /// # Errors
     /// If the run of a violation cannot be made.
@@ -114,6 +114,7 @@ impl Orders {
 }
 
 impl OrdersFind {
+    /// Converts a violation that the search found to the form that the page shows, with its run as a JSON script.
     fn of(found: Found) -> Result<OrdersFind, JsError> {
         let Found { violation, events, script } = found;
         let script = script.to_json().map_err(|error| JsError::new(&error.0))?;

@@ -24,10 +24,13 @@ extern "C" {
     /// A user's model.
     #[wasm_bindgen(typescript_type = "OwnModel")]
     pub type OwnModel;
+    /// Returns the model's state before the first operation, as text.
     #[wasm_bindgen(method, catch)]
     fn initial(this: &OwnModel) -> Result<String, JsValue>;
+    /// Returns the state after `operation`, which is given as JSON; none if its answer is impossible in `state`.
     #[wasm_bindgen(method, catch)]
     fn step(this: &OwnModel, state: &str, operation: &str) -> Result<Option<String>, JsValue>;
+    /// Returns true if `operation`, which is given as JSON, never changes the state.
     #[wasm_bindgen(method, catch)]
     fn reads(this: &OwnModel, operation: &str) -> Result<bool, JsValue>;
 }
@@ -50,14 +53,18 @@ struct Cache {
 }
 
 impl Scripted {
+    /// Wraps a user's model, with an empty cache and no error.
     pub(crate) fn new(model: OwnModel) -> Scripted {
         Scripted { model, error: RefCell::default(), cache: RefCell::default() }
     }
 
+    /// Returns the exception that the user's model has thrown, if there was one.
     pub(crate) fn check(&self) -> Result<(), JsValue> {
         self.error.borrow().clone().map_or(Ok(()), Err)
     }
 
+    /// Calls `ask` with the operation as JSON, unless an answer for this state and operation is cached.
+    /// An exception is stored for `check`; this call and all later ones then return none.
     fn ask(
         &self,
         state: &str,
@@ -93,27 +100,33 @@ impl Scripted {
 impl Specification for Scripted {
     type State = String;
 
+    /// Returns the model's initial state. If the model throws, stores the exception and returns an empty text.
     fn initial(&self) -> String {
         self.model.initial().map_err(|error| self.error.replace(Some(error))).unwrap_or_default()
     }
 
+    /// Returns the state after `operation`; none if the user's model rejects its answer or throws.
     fn step(&self, state: &String, operation: &Operation) -> Option<String> {
         self.ask(state, operation, &|json| self.model.step(state, json))
     }
 
+    /// Returns true if the user's model says that `operation` changes no state.
     fn reads(&self, operation: &Operation) -> bool {
         self.ask("", operation, &|json| Ok(self.model.reads(json)?.then(String::new))).is_some()
     }
 
+    /// Returns the state's text, shortened for display.
     fn describe(&self, state: &String) -> String {
         cut(state)
     }
 
+    /// Returns the bytes that a state has allocated, for the search's memory limit.
     fn bytes(&self, state: &String) -> usize {
         state.capacity()
     }
 }
 
+/// Formats an operation as the JSON object that a user's model receives; none for a call of a built-in model.
 fn json(operation: &Operation) -> Option<String> {
     let Operation { call: Call::Own(name, input), process, key, .. } = operation else { return None };
     let (name, key) = (serde_json::to_string(name).ok()?, serde_json::to_string(key).ok()?);

@@ -42,11 +42,12 @@ pub(crate) struct TestRecord<'a> {
     model: &'static str,
 }
 
-/// The number of units of a record in one unit of the page, which counts in microseconds.
+/// Returns the divisor that converts a record's times to the page's microseconds; 1 if the times only give an order.
 fn unit(record: &Record) -> u64 {
     if record.times == Times::Order { 1 } else { 1_000 }
 }
 
+/// Converts a test's name, clients and notes to the form that the page draws.
 pub(crate) fn drawn_record(record: &Record, model: Model) -> TestRecord<'_> {
     let unit = unit(record);
     let note = |note: &Note| Note {
@@ -64,7 +65,7 @@ pub(crate) fn drawn_record(record: &Record, model: Model) -> TestRecord<'_> {
     }
 }
 
-/// Returns the operations of a record. Those that are not understood have the words of the test.
+/// Converts a record's operations for the page. `understood` has their parsed forms; without one, the test's own description is shown.
 pub(crate) fn operations(record: &Record, understood: &[Operation]) -> Vec<HistoryOperation> {
     let unit = unit(record);
     let drawn = |(place, bar): (usize, &splitbrain::check::history::record::Bar)| {

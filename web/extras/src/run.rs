@@ -66,7 +66,7 @@ impl History {
     }
 }
 
-/// Reads a script, and gives it the texts and the interpreter that its jobs need.
+/// Parses a script. `texts` are the job inputs that it names by hash. Programs that users have written run only if `programs` is true.
 pub(crate) fn read(script: &str, texts: &[String], programs: bool) -> Result<Script<Watch>, JsError> {
     let mut script = Script::<Watch>::from_json(script).map_err(|error| JsError::new(&error.0))?;
     let texts: Vec<Bytes> = texts.iter().map(|text| Bytes::from(text.as_str())).collect();

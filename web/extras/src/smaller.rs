@@ -29,7 +29,7 @@ pub struct Smaller(Shrink);
 
 #[wasm_bindgen]
 impl Smaller {
-    /// Takes a run that was saved at or after the moment at which it breaks the property with this name.
+    /// Begins to shrink the run in `script`. It must have been saved at or after the moment at which it breaks the named property.
     ///
     /// # Errors
     /// If the script is not a run, or if the property holds in it.

@@ -164,7 +164,7 @@ pub fn story(text: &str) -> Result<JsValue, JsError> {
     })
 }
 
-/// Writes a run as a scenario, to which words can be put.
+/// Converts the run in `script` to the text of a scenario with this title, to which an author can add explanations.
 ///
 /// # Errors
 /// If the script is not a run, or if the run cannot be written as a scenario that leads to the same state.
@@ -173,7 +173,7 @@ pub fn write_story(script: &str, title: &str) -> Result<String, JsError> {
     scenario::write(&Script::from_json(script)?, title).map_err(|why| JsError::new(&why))
 }
 
-/// Returns the acts that a deed of the scenario language stands for, such as `crash leader`, at the moment at which a run was saved.
+/// Translates one line of a scenario, such as `crash leader`, to acts for the moment at which `script` was saved.
 ///
 /// # Errors
 /// If the script is not a run, or the line is not a deed that can be done at that moment.
@@ -188,6 +188,7 @@ pub fn language() -> Result<JsValue, JsError> {
     give(&scenario::language())
 }
 
+/// Converts a story's multiple-choice question for the page, with the right choice and the moments of question and answer.
 fn question(answered: Answered) -> Question {
     let choices = answered.question.choices.into_iter().enumerate();
     Question {
@@ -207,6 +208,7 @@ fn question(answered: Answered) -> Question {
     }
 }
 
+/// Converts a story's final task for the page. `asked` has the task and its limits, and `played` is the run of the sample solution.
 fn goal(StoryEnd { at, step }: StoryEnd, asked: Asked, played: &Played) -> Result<Goal, JsError> {
     let allowance = asked.allowance.into_iter();
     Ok(Goal {

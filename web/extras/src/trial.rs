@@ -78,6 +78,7 @@ struct BrokenRule {
 }
 
 impl TrialFailure {
+    /// Converts a violation to the form that the page shows.
     fn of(violation: &Violation) -> TrialFailure {
         let Violation { property, moment, why, .. } = violation;
         let (name, sentence, citation) = (property.name(), property.sentence(), property.citation());
@@ -109,6 +110,7 @@ pub fn trial(seed: f64, program: String, seconds: u32) -> Result<JsValue, JsErro
     give(&Trial { seed, broken, took: outcome.at.0, script })
 }
 
+/// Runs a drill, a scripted test of one rare situation, on the user's program. Returns the run and its failure, if any.
 fn drill(test: &Test, seed: u64, program: &(Program, Guests)) -> Result<JsValue, JsError> {
     let outcome = test.run_program(seed, &Options::default(), program).map_err(|why| JsError::new(&why))?;
     let script = script_of(&outcome)?;

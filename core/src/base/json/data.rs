@@ -25,11 +25,12 @@ pub struct Error {
 }
 
 impl Error {
+    /// Creates an error with the message `why` and an empty path. `within` adds the path later.
     pub(super) fn new(why: impl Display) -> Error {
         Error { place: String::new(), why: why.to_string() }
     }
 
-    /// Adds the field or the number of the item in which the error was found.
+    /// Puts `step`, a field's name or an index such as `[3]`, at the front of the error's path.
     fn within(self, step: &str) -> Error {
         let joint = if self.place.is_empty() || self.place.starts_with('[') { "" } else { "." };
         Error { place: [step, joint, &self.place].concat(), ..self }
@@ -61,7 +62,7 @@ impl serde::de::Error for Error {
     }
 }
 
-/// Describes what was found. Serde's own words would bring the printing of fractions with them, which nothing else needs.
+/// Describes an unexpected value for an error. Serde's own text is not used, because it would link in the code that formats floats.
 fn told(found: Unexpected<'_>) -> String {
     match found {
         Unexpected::Bool(flag) => format!("boolean `{flag}`"),
@@ -138,6 +139,7 @@ impl<'de> Deserializer<'de> for Data {
         visitor.visit_newtype_struct(self)
     }
 
+    /// Reads an enum from a variant's name, or from an object whose only field is named after the variant.
     fn deserialize_enum<V: Visitor<'de>>(
         self,
         _: &'static str,
@@ -181,6 +183,7 @@ impl<'de> Deserializer<'de> for Data {
 }
 
 impl Data {
+    /// Passes a number to `visitor` as the first of `u64`, `i64` and `f64` that fits. Other data is an error.
     fn number<'de, V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
         match (self.0.as_u64(), self.0.as_i64(), self.0.as_f64()) {
             (Some(number), ..) => visitor.visit_u64(number),
@@ -190,10 +193,12 @@ impl Data {
         }
     }
 
+    /// Passes a string to `visitor`. Other data is an error.
     fn text<'de, V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
         if let Value::String(text) = self.0 { visitor.visit_string(text) } else { Err(self.wrong(&visitor)) }
     }
 
+    /// Passes an array's items to `visitor`. Other data is an error, and so are items that the visitor leaves unread.
     fn list<'de, V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
         let Value::Array(items) = self.0 else { return Err(self.wrong(&visitor)) };
         let mut items = Items { items: items.into_iter(), read: 0 };
@@ -204,6 +209,7 @@ impl Data {
         }
     }
 
+    /// Passes an object's fields to `visitor`. Other data is an error.
     fn object<'de, V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
         let Value::Object(fields) = self.0 else { return Err(self.wrong(&visitor)) };
         visitor.visit_map(Fields { fields: fields.into_iter(), value: None })
@@ -218,6 +224,7 @@ struct Items {
 impl<'de> SeqAccess<'de> for &mut Items {
     type Error = Error;
 
+    /// Reads the next item of the array, and adds its index to the path of an error.
     fn next_element_seed<T: DeserializeSeed<'de>>(&mut self, seed: T) -> Result<Option<T::Value>, Error> {
         let Some(item) = self.items.next() else { return Ok(None) };
         let place = self.read;
@@ -245,6 +252,7 @@ impl<'de> MapAccess<'de> for Fields {
         seed.deserialize(name_of(name.clone())).map(Some)
     }
 
+    /// Reads the value of the current field, and adds the field's name to the path of an error.
     fn next_value_seed<T: DeserializeSeed<'de>>(&mut self, seed: T) -> Result<T::Value, Error> {
         let (name, value) = self.value.take().unwrap_or_default();
         seed.deserialize(Data(value)).map_err(|error| error.within(&name))
@@ -267,6 +275,7 @@ impl<'de> EnumAccess<'de> for Variant {
 }
 
 impl Variant {
+    /// Returns the variant's name and its value; an error if only the name was given.
     fn content(self) -> Result<(String, Data), Error> {
         let value = self.value.ok_or_else(|| Error::new(format_args!("`{}` needs a value", self.name)))?;
         Ok((self.name, Data(value)))
@@ -303,6 +312,7 @@ impl<'de> VariantAccess<'de> for Variant {
     }
 }
 
+/// Returns a deserialiser that yields the name of a field or of a variant.
 fn name_of(name: String) -> StringDeserializer<Error> {
     name.into_deserializer()
 }

@@ -39,6 +39,7 @@ impl<'a> Datum<'a> {
         if let Datum::Map(fields) = self { fields } else { &[] }
     }
 
+    /// Returns the value of a map's field; none if the field is missing or this datum is not a map.
     pub(super) fn field(&self, name: &str) -> Option<&Datum<'a>> {
         self.fields().iter().find(|(key, _)| key.name() == Some(name)).map(|(_, value)| value)
     }
@@ -109,7 +110,7 @@ impl<'a> Datum<'a> {
         }
     }
 
-    /// Returns the error that something else was expected in its place.
+    /// Returns the error for a datum of the wrong kind. `expected` describes the right kind, such as "a list of values".
     pub(super) fn is_not(&self, expected: impl Into<String>) -> Wrong {
         (expected.into(), shown(self))
     }

@@ -13,7 +13,7 @@ const BINARY: [(&[u8], &str); 4] = [
     (b"\0asm", "a WebAssembly program, not a history"),
 ];
 
-/// Decodes UTF-8, UTF-16 with its mark, or else one character for each byte.
+/// Decodes a file as UTF-8, as UTF-16 if it has a byte order mark, or else as Latin-1, which adds a warning to `notes`.
 pub(super) fn text_of<'a>(bytes: &'a [u8], notes: &mut Vec<String>) -> Result<Cow<'a, str>, String> {
     if let Some((_, what)) = BINARY.iter().find(|(mark, _)| bytes.starts_with(mark)) {
         return Err(format!("this is {what}"));

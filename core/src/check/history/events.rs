@@ -48,7 +48,7 @@ pub(super) struct Events {
 }
 
 impl Events {
-    /// Takes the next event, which begins at this byte of the text.
+    /// Adds the next event, which begins or ends an operation. `offset` is the event's position in the text, in bytes.
     pub(super) fn add(
         &mut self,
         reading: &mut Reading<'_>,

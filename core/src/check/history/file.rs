@@ -148,7 +148,7 @@ impl File {
         Ok(file)
     }
 
-    /// Reads by the chosen model, or by the first that fits. If none fits, the error is of the one that came furthest.
+    /// Parses a history for the model in `options`, or for the first model that fits. If none fits, returns the error furthest in the text.
     fn of_text(text: &str, options: &Options) -> Result<File, Malformed> {
         let read = |model: Model| -> Result<File, Malformed> {
             let mut reading = Reading::new(text, model);

@@ -37,10 +37,10 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::fmt::Write;
 
-/// Reads a history for an object of this kind.
+/// Parses a history of operations on an object of the kind `model`, such as a register or a queue.
 ///
 /// # Errors
-/// The first event that is none, and why.
+/// The first event that is not valid, and why.
 pub fn read(text: &str, model: Model) -> Result<History, Malformed> {
     Reading::new(text, model).strictly(read_into)
 }
@@ -100,7 +100,7 @@ fn in_order(map: &Datum<'_>, last_index: &mut Option<u64>) -> Result<(), Wrong> 
     }
 }
 
-/// The event that a map tells; none if it is of a nemesis, which is no client.
+/// Parses a map as a client's event; none if the event belongs to the nemesis, the process with which Jepsen injects faults.
 fn event_of<'a>(reading: &mut Reading<'_>, map: &'a Datum<'a>) -> Result<Option<Event<'a>>, Wrong> {
     if !matches!(map, Datum::Map(_)) {
         return Err(map.is_not("an event as a map"));
@@ -132,7 +132,7 @@ fn event_of<'a>(reading: &mut Reading<'_>, map: &'a Datum<'a>) -> Result<Option<
     Ok(Some(Event { process, kind, f, key: map.field(reading.key), value }))
 }
 
-/// Reads the lines that tell an event. A log has others as well.
+/// Parses the lines of Jepsen's log that contain an event, and adds them to `events`. Other lines are skipped.
 fn read_log(reading: &mut Reading<'_>, events: &mut Events) -> Result<(), Malformed> {
     let (text, mut offset) = (reading.text, 0);
     for line in text.split_inclusive('\n') {
@@ -274,7 +274,7 @@ fn f_and_value(operation: &Operation, is_end: bool) -> (&str, String) {
     }
 }
 
-/// A value in EDN: a number where it looks like one, or else a string.
+/// Formats a value as EDN: `nil`, a number if the text is a plain integer, or else a quoted string.
 pub(super) fn written(value: &Value) -> String {
     let Some(text) = value else { return "nil".into() };
     let number = text.as_str().parse::<i64>().ok().filter(|number| number.to_string() == text.as_str());

@@ -16,7 +16,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// Reads a history of an object of this kind.
+/// Parses a history of operations on an object of the kind `model`, such as a register or a queue.
 ///
 /// # Errors
 /// The first line that is not a valid operation, and why.
@@ -146,7 +146,7 @@ fn reply(model: Model, datum: &Datum<'_>) -> Result<Option<Reply>, Wrong> {
     }))
 }
 
-/// Writes a history.
+/// Formats a history as one line of JSON for each operation.
 pub fn write(operations: &[Operation]) -> String {
     let mut text = String::new();
     for operation in operations {

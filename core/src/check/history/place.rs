@@ -17,11 +17,12 @@ pub struct Malformed {
 }
 
 impl Malformed {
+    /// Returns the error for a file above the size limit.
     pub(super) fn too_long() -> Malformed {
         Malformed::at("", 0, "a file of at most 512 MiB", "one that is longer")
     }
 
-    /// Creates the error for this byte of the text.
+    /// Creates the error for the byte `offset` of `text`. `expected` describes what should be there, and `found` what is there.
     pub(super) fn at(
         text: &str,
         offset: usize,

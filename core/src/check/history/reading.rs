@@ -1,4 +1,6 @@
-//! One attempt to read a text by a model: what the reader was told, and what it passed over.
+//! One attempt to parse a history file for one model: the settings, the operations so far, and the fields that were ignored.
+//!
+//! A *record* is one top-level map of the EDN or JSON text. A *model* is the kind of object that the history is about, such as a queue.
 
 use super::datum::{Datum, Wrong, shown};
 use super::syntax::Reader;
@@ -52,6 +54,7 @@ struct Field {
 }
 
 impl<'a> Reading<'a> {
+    /// Begins to read `text` as a history for `model`, with the default settings.
     pub(super) fn new(text: &'a str, model: Model) -> Reading<'a> {
         let (notes, fields, operations) = Default::default();
         Reading {
@@ -67,7 +70,7 @@ impl<'a> Reading<'a> {
         }
     }
 
-    /// Reads the text in the form that its first record has.
+    /// Detects the format of the text from its first record, and parses the whole text in that format.
     pub(super) fn any_form(&mut self) -> Result<(), Malformed> {
         let Some(mut reader) = Reader::of_records(self.text) else { return jepsen::read_into(self) };
         let Ok(Some(first)) = reader.record("") else {
@@ -91,7 +94,8 @@ impl<'a> Reading<'a> {
         }
     }
 
-    /// Gives each record with its offset to `take`.
+    /// Parses the text record by record, and calls `take` with each record and its byte offset. Stops at the first error.
+    /// `expected` describes a record in the message of a syntax error, for example "an operation as a line of JSON".
     pub(super) fn records(
         &mut self,
         expected: &str,
@@ -117,7 +121,7 @@ impl<'a> Reading<'a> {
         }
     }
 
-    /// Adds an operation. Returns false if it is left out.
+    /// Adds the operation found at the byte `offset`. Returns false if it is a read of nil that `nil_is_unknown` leaves out.
     pub(super) fn add(&mut self, operation: Operation, offset: usize) -> Result<bool, Wrong> {
         if self.nil_is_unknown && reads_nil(&operation) {
             self.note("Reads of nil are taken as unknown, as Jepsen takes them, and are left out.");
@@ -130,7 +134,8 @@ impl<'a> Reading<'a> {
         Ok(true)
     }
 
-    /// Remembers the fields of a record that are not read. `call` is its offset if it tells a call.
+    /// Remembers a record's unknown fields, to warn about them later. `read` names the fields that the parser knows.
+    /// `call` is the record's byte offset if the record is a call. A field that differs between calls could be a key.
     pub(super) fn pass_over(&mut self, record: &Datum<'_>, read: &[&str], call: Option<usize>) {
         for (name, value) in record.fields() {
             let name = name.name().unwrap_or("?");
@@ -145,7 +150,7 @@ impl<'a> Reading<'a> {
         }
     }
 
-    /// Returns the name of a field that was passed over.
+    /// Returns the name of one unknown field that the parser ignored, if there was any.
     pub(super) fn passed_over(&self) -> Option<&String> {
         self.fields.keys().next()
     }
@@ -171,7 +176,7 @@ impl<'a> Reading<'a> {
         Ok(self.finish().0)
     }
 
-    /// Returns the history and the notes.
+    /// Returns the history, and the warnings for the user, including those about ignored fields.
     pub(super) fn finish(mut self) -> (History, Vec<String>) {
         for (differs, why) in [
             (false, "What is the same in all calls, or only in answers, cannot be a key."),
@@ -201,6 +206,7 @@ impl<'a> Reading<'a> {
     }
 }
 
+/// Returns true if the operation is a read that was answered with nil.
 pub(super) fn reads_nil(operation: &Operation) -> bool {
     operation.call == Call::Read && operation.reply() == Some(&Reply::Value(None))
 }

@@ -52,7 +52,7 @@ impl<'a> Reader<'a> {
         Some(Reader { is_json, ..Reader::new(text) })
     }
 
-    /// Reads the next record. `expected` is what an error calls it.
+    /// Reads the next top-level value; none at the end. `expected` describes a record in the message of a syntax error.
     pub(super) fn record(&mut self, expected: &str) -> Result<Option<Record<'a>>, Malformed> {
         let is_first = self.at == 0;
         if let Some(open @ ('[' | '(')) = self.peek_at_top().filter(|_| is_first) {
@@ -88,7 +88,7 @@ impl<'a> Reader<'a> {
         reader.datum(0).ok().filter(|_| reader.peek().is_none())
     }
 
-    /// Reads the next value. The error says what was found.
+    /// Reads the next value, which is nested inside `depth` brackets. The error says what was found instead.
     pub(super) fn datum(&mut self, depth: u32) -> Result<Datum<'a>, String> {
         if depth > DEEPEST {
             return Err(format!("more than {DEEPEST} brackets inside each other"));
@@ -192,6 +192,7 @@ impl<'a> Reader<'a> {
         &rest[..length]
     }
 
+    /// Returns the part of the text that is not read yet.
     fn rest(&self) -> &'a str {
         &self.text[self.at..]
     }

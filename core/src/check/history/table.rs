@@ -33,7 +33,7 @@ impl<'a> Table<'a> {
         None
     }
 
-    /// Gives each row to `take`, as a map with its offset.
+    /// Calls `take` with each row, as a map from column names to cells, and with the row's byte offset.
     pub(super) fn read(
         mut self,
         reading: &mut Reading<'_>,

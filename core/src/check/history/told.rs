@@ -100,6 +100,7 @@ fn divided<'a>(text: &'a str, separator: &str) -> Option<(&'a str, &'a str)> {
     text.split_once(separator).filter(|(_, after)| !after.contains(separator))
 }
 
+/// Removes the single quotes around a text, if it has both.
 fn unquoted(text: &str) -> &str {
     text.strip_prefix('\'').and_then(|text| text.strip_suffix('\'')).unwrap_or(text)
 }

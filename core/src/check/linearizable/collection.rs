@@ -19,6 +19,7 @@ pub(super) struct Collection {
 }
 
 impl Collection {
+    /// Creates an empty collection of the kind that `model` names.
     pub(super) fn new(model: Model) -> Collection {
         Collection { model, held: Rc::default() }
     }
@@ -50,10 +51,12 @@ impl Collection {
 }
 
 impl Object for Collection {
+    /// Returns the state after `operation`; none if its answer is impossible in this state.
     fn step(&self, operation: &Operation) -> Option<Self> {
         self.clone().into_next(operation)
     }
 
+    /// Applies `operation` to this collection and returns the result; none if its answer is impossible with these contents.
     fn into_next(mut self, operation: &Operation) -> Option<Self> {
         if !self.fits(operation) {
             return None;
@@ -75,6 +78,7 @@ impl Object for Collection {
         Some(self)
     }
 
+    /// Estimates the bytes that this state has allocated, for the search's memory limit.
     fn bytes(&self) -> usize {
         80 + self.held.capacity() * size_of::<Value>()
     }
@@ -85,10 +89,12 @@ impl Object for Collection {
         hash.value()
     }
 
+    /// Returns all values in the collection.
     fn held(&self) -> Vec<Value> {
         self.held.iter().cloned().collect()
     }
 
+    /// Returns the first few values, for display.
     fn glimpse(&self) -> Vec<Value> {
         first_of(self.held.iter().cloned())
     }

@@ -1,4 +1,6 @@
 //! The judge of a whole history: it searches all keys in turn.
+//!
+//! A *place* is an index into `history`. `places` selects the operations that are judged together.
 
 use super::collection::Collection;
 use super::model::{Cell, Lock, Model, Object};
@@ -65,6 +67,7 @@ type Check<'a> = Box<dyn Advance + 'a>;
 
 /// A verdict that needed no search counts as one step.
 impl Advance for Found {
+    /// Returns this verdict, which is known without a search, for one step of `budget`; `NotYet` if no step is left.
     fn advance(&mut self, budget: &mut u64, _: usize) -> Found {
         let Some(left) = budget.checked_sub(1) else { return Found::NotYet };
         *budget = left;
@@ -228,6 +231,7 @@ impl<'a> Judge<'a> {
         self.steps
     }
 
+    /// Returns true if the verdict is known, or if the memory limit allows no further step.
     fn is_over(&self) -> bool {
         self.is_stuck || self.is_linearizable().is_some()
     }
@@ -271,6 +275,7 @@ trait Replay {
 }
 
 impl<S: Object> Replay for S {
+    /// Executes `order`, and calls `look` with each state's contents from operation number `from` on, shortened unless `whole` is true.
     fn replay(
         &self,
         history: &[Operation],

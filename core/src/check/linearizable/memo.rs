@@ -64,10 +64,12 @@ impl<S: Eq> Memo<S> {
         2 * (size_of_val(&self.pairs[..]) + size_of_val(&self.words[..])) + 40 * self.pairs.len()
     }
 
+    /// Returns the slot of the hash table at which the linear probing for `hash` begins.
     fn first_slot(&self, hash: u64) -> usize {
         (hash ^ hash >> 32) as usize & (self.slots.len() - 1)
     }
 
+    /// Makes the hash table four times as large, and inserts all pairs again.
     fn grow(&mut self) {
         self.slots = vec![0; self.slots.len() * 4];
         for place in 0..self.pairs.len() {

@@ -116,6 +116,7 @@ pub(super) enum Cell {
 impl Object for Cell {
     const PASSES: usize = 3;
 
+    /// Estimates the bytes that this state has allocated, for the search's memory limit.
     fn bytes(&self) -> usize {
         match self {
             Cell::Holds(Some(held)) => held.as_str().len(),
@@ -123,6 +124,7 @@ impl Object for Cell {
         }
     }
 
+    /// Returns the state after `operation`; none if its answer is impossible in this state.
     fn step(&self, operation: &Operation) -> Option<Self> {
         let (call, reply) = (&operation.call, operation.reply());
         let next = match call {
@@ -148,6 +150,7 @@ impl Object for Cell {
         Some(Cell::Holds(next))
     }
 
+    /// Replaces the value by `Unseen` if no remaining operation reads or compares a text that begins with it.
     fn seen_by(self, questions: &Questions) -> Self {
         match &self {
             Cell::Holds(Some(held)) if !held.is_empty() && !questions.are_left(held) => Cell::Unseen,
@@ -155,6 +158,7 @@ impl Object for Cell {
         }
     }
 
+    /// Returns true if no remaining operation can observe the value.
     fn is_unseen(&self) -> bool {
         *self == Cell::Unseen
     }
@@ -167,6 +171,7 @@ impl Object for Cell {
         }
     }
 
+    /// Returns the value as a list of one; an empty list if the value is `Unseen`.
     fn held(&self) -> Vec<Value> {
         match self {
             Cell::Holds(value) => [value.clone()].into(),
@@ -176,6 +181,7 @@ impl Object for Cell {
 }
 
 impl Cell {
+    /// Returns true if the cell holds exactly this value.
     fn holds(&self, value: &Value) -> bool {
         matches!(self, Cell::Holds(held) if held == value)
     }
@@ -191,6 +197,7 @@ impl Cell {
 pub(super) struct Lock(pub(super) bool);
 
 impl Object for Lock {
+    /// Returns the lock after an acquire or a release; none if the answer is wrong. Exactly the calls that change nothing are refused.
     fn step(&self, operation: &Operation) -> Option<Self> {
         let wanted = operation.call == Call::Acquire;
         let is_refused = operation.reply() == Some(&Reply::Refused);
@@ -198,6 +205,7 @@ impl Object for Lock {
         (fits && Model::Lock.has(&operation.call)).then_some(Lock(wanted))
     }
 
+    /// Returns 0, because a lock's state allocates no memory.
     fn bytes(&self) -> usize {
         0
     }
@@ -206,6 +214,7 @@ impl Object for Lock {
         self.0.into()
     }
 
+    /// Returns `locked` or `free`, for display.
     fn held(&self) -> Vec<Value> {
         [Some(if self.0 { "locked" } else { "free" }.into())].into()
     }

@@ -72,6 +72,7 @@ pub(super) struct Own<'a, S: Specification> {
 }
 
 impl<'a, S: Specification> Own<'a, S> {
+    /// Creates an object in the initial state of the user's model.
     pub(super) fn new(specification: &'a S) -> Self {
         Own { specification, state: Rc::new(specification.initial()) }
     }
@@ -92,14 +93,17 @@ impl<S: Specification> PartialEq for Own<'_, S> {
 impl<S: Specification> Eq for Own<'_, S> {}
 
 impl<S: Specification> Object for Own<'_, S> {
+    /// Asks the user's model for the state after `operation`; none if the model rejects the answer.
     fn step(&self, operation: &Operation) -> Option<Self> {
         Some(Own { state: Rc::new(self.specification.step(&self.state, operation)?), ..*self })
     }
 
+    /// Returns true if the user's model says that the operation changes no state.
     fn only_looked(&self, operation: &Operation) -> bool {
         self.specification.reads(operation)
     }
 
+    /// Estimates the bytes that this state has allocated, for the search's memory limit.
     fn bytes(&self) -> usize {
         32 + size_of::<S::State>() + self.specification.bytes(&self.state)
     }
@@ -108,6 +112,7 @@ impl<S: Specification> Object for Own<'_, S> {
         fingerprint(&*self.state)
     }
 
+    /// Returns the state as the one text with which the user's model describes it.
     fn held(&self) -> Vec<Value> {
         [Some(self.specification.describe(&self.state).into())].into()
     }

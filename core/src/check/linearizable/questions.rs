@@ -23,6 +23,7 @@ pub(super) struct Questions {
 }
 
 impl Questions {
+    /// Collects the texts that the operations read or compare with, and counts every operation as remaining.
     pub(super) fn new(history: &[&Operation]) -> Questions {
         let mut texts: Vec<Text> = history.iter().filter_map(|operation| asked(operation)).collect();
         texts.sort_unstable();
@@ -50,7 +51,7 @@ impl Questions {
         questions
     }
 
-    /// Records that an operation was executed, or that its execution was undone.
+    /// Records that the operation with this index was executed (`done` is true) or undone (`done` is false).
     pub(super) fn executed(&mut self, operation: u32, done: bool) {
         if let Some(place) = self.asks[operation as usize] {
             self.add(place, !done);
@@ -85,7 +86,7 @@ impl Questions {
         }
     }
 
-    /// Returns how many remaining operations ask for one of the first texts.
+    /// Returns how many remaining operations ask for a text whose index is below `first`.
     fn sum(&self, mut first: usize) -> u32 {
         let mut sum = 0;
         while first > 0 {

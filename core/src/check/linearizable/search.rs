@@ -1,4 +1,6 @@
 //! The search for an order of the operations on one key that explains all answers.
+//!
+//! A *place* is an index into `history`. `places` selects the operations that are judged together.
 
 use super::memo::Memo;
 use super::model::Object;
@@ -88,7 +90,8 @@ pub(super) enum Found {
 
 /// A check of the operations on one key, which can be stopped and continued.
 pub(super) trait Advance {
-    /// Continues, and takes the steps used from the budget. Stops early when it holds more than `room` bytes.
+    /// Continues the search for an order, and returns what it has found.
+    /// Subtracts its steps from `budget`. Returns `NotYet` when that is used up, or when the search holds more than `room` bytes.
     fn advance(&mut self, budget: &mut u64, room: usize) -> Found;
 
     /// Returns about how many bytes the states of the search take.
@@ -134,15 +137,19 @@ impl<'a, S: Object> Search<'a, S> {
 }
 
 impl<S: Object> Advance for Search<'_, S> {
+    /// Estimates the bytes that the cache of tried states and the current path take.
     fn bytes(&self) -> usize {
         let path = size_of_val(&self.frames[..]) + size_of_val(&self.candidates[..]);
         self.memo.bytes() + self.remembered + self.framed + 2 * path
     }
 
+    /// Frees the search's cache of tried states. The verdict stays the same, but may take more steps.
     fn forget(&mut self) {
         (self.memo, self.remembered) = (Memo::new(), 0);
     }
 
+    /// Continues the depth-first search for an order.
+    /// Subtracts its steps from `budget`. Returns `NotYet` when that is used up, or when the search holds more than `room` bytes.
     fn advance(&mut self, budget: &mut u64, room: usize) -> Found {
         if let Some(initial) = self.initial.take()
             && self.enter(initial)

@@ -13,6 +13,8 @@
 //!   1997, compare the same two times).
 //! - So it is enough to check this one order: if the times contradict it, they contradict every order.
 //! - The answer to blame is the first one for which there is no order. The answers before it still have one.
+//!
+//! A *place* is an index into `history`. `places` selects the operations that are judged together.
 
 use super::operation::{Call, Operation, Reply, Value};
 use super::search::{Failure, Found};

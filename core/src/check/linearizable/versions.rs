@@ -27,7 +27,8 @@ struct Held {
 }
 
 impl Held {
-    /// Returns what the key may hold after a call with this answer: if the put is done, and if nothing is done.
+    /// Returns the two states that may follow a call with this answer: with the put done, and with nothing done.
+    /// Each is none if impossible.
     fn after(&self, call: &Call, reply: Option<&Reply>) -> [Option<Held>; 2] {
         let (can_be_done, can_be_left) = match (call, reply) {
             (Call::Read, None) => (false, true),
@@ -68,12 +69,15 @@ impl Held {
 }
 
 impl Versions {
+    /// Creates the state of a key that does not exist yet: version 0, and no value.
     pub(super) fn new() -> Self {
         Versions([Held { version: 0, value: None, late: Vec::new() }].into())
     }
 }
 
 impl Object for Versions {
+    /// Returns all states that the key may have after `operation`, also through puts that take effect late;
+    /// none if the answer fits no state.
     fn step(&self, operation: &Operation) -> Option<Self> {
         let (call, reply) = (&operation.call, operation.reply());
         let mut after: Vec<Held> = self.0.iter().flat_map(|held| held.after(call, reply)).flatten().collect();
@@ -94,6 +98,7 @@ impl Object for Versions {
         (!after.is_empty()).then_some(Versions(after))
     }
 
+    /// Estimates the bytes that this state has allocated, for the search's memory limit.
     fn bytes(&self) -> usize {
         self.0.capacity() * size_of::<Held>()
             + self.0.iter().map(|held| size_of_val(&held.late[..])).sum::<usize>()

@@ -69,7 +69,7 @@ pub struct CoordinatorStep<'a> {
 }
 
 impl Checker {
-    /// Creates a checker that has seen no step.
+    /// Creates a checker. `engine` runs users' programs for the sequential run, and `disks` says where map output is stored.
     pub fn new(engine: Engine, disks: Disks) -> Checker {
         Checker { engine, disks, ..Checker::default() }
     }

@@ -45,10 +45,12 @@ struct Emitted {
 }
 
 impl Sink for Emitted {
+    /// Collects one pair that the map function emits.
     fn emit(&mut self, key: &str, value: &str) {
         self.pairs.push((key.to_string(), value.to_string()));
     }
 
+    /// Returns the counters to which the map function may add.
     fn counters(&mut self) -> &mut Counters {
         &mut self.counters
     }

@@ -16,6 +16,7 @@ pub(super) struct Committed<C: 'static> {
 }
 
 impl<C: Command> Committed<C> {
+    /// Creates a record in which no leader has committed anything.
     pub(super) fn new() -> Committed<C> {
         Committed { term: Term(0), log: Log::new(), earlier: Tree::new() }
     }

@@ -3,6 +3,8 @@
 //!
 //! A disk does one write after the other. A crash loses the writes that had not begun, and the write in progress is done
 //! completely or not at all. So a restart finds the state of the last completed write or of the one after it.
+//!
+//! `past` is the longest log that any server has applied. It supplies the hashes of entries that a snapshot has replaced.
 
 use super::super::{Property, Server, Verdicts};
 use super::{Durable, decide, logs};
@@ -41,6 +43,7 @@ struct State {
 }
 
 impl State {
+    /// Summarises a server's persistent state: its term, its vote, and the bounds and hash of its log.
     fn of<C>(saved: &Durable<'_, C>) -> State {
         State {
             term: saved.current_term,
@@ -72,6 +75,7 @@ pub(super) struct Written {
 }
 
 impl Written {
+    /// Creates a record in which no server has written anything.
     pub(super) fn new() -> Written {
         Written { disks: Vec::new(), majority_at: 0 }
     }

@@ -16,6 +16,8 @@
 //!
 //! A crash may lose a vote or an entry that was never sent, and that is no violation: a vote counts once its message has
 //! left the server.
+//!
+//! `past` is the longest log that any server has applied. It supplies the hashes of entries that a snapshot has replaced.
 
 mod committed;
 mod logs;
@@ -93,8 +95,7 @@ impl<C: Command> Checker<C> {
         }
     }
 
-    /// For a group whose leaders hold leases: a server that hears one may pass over requests for its vote (dissertation
-    /// §6.4.1).
+    /// Sets whether leaders hold leases. If so, a server that hears from a leader may ignore vote requests (dissertation §6.4.1).
     pub fn with_leases(self, leases: bool) -> Checker<C> {
         Checker { leases, ..self }
     }

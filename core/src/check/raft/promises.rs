@@ -1,5 +1,7 @@
 //! Checks of the messages that servers send: their votes, their terms, and whether these were on disk before the message
 //! left.
+//!
+//! `past` is the longest log that any server has applied. It supplies the hashes of entries that a snapshot has replaced.
 
 use super::super::{Property, Server, Verdicts};
 use super::logs;
@@ -24,6 +26,7 @@ pub(super) struct Promises {
 }
 
 impl Promises {
+    /// Creates a record in which no server has sent a message or voted.
     pub(super) fn new() -> Promises {
         Promises { spoken: Vec::new(), votes: Tree::new() }
     }
@@ -52,7 +55,7 @@ impl Promises {
         outside.into_iter().chain(members.all().into_iter().map(vote)).collect::<Vec<_>>().join(", ")
     }
 
-    /// Judges a message that leaves its sender.
+    /// Checks that the term, vote or entries that a departing message promises are in `durable`, the state on the sender's disk.
     #[expect(clippy::too_many_arguments, reason = "they are what there is to know of one departure")]
     pub(super) fn departed<C: Command>(
         &mut self,

@@ -1,4 +1,6 @@
 //! The leader of every term, and the one log on which all entries of the term must be.
+//!
+//! `past` is the longest log that any server has applied. It supplies the hashes of entries that a snapshot has replaced.
 
 use super::logs;
 use crate::base::tree::Tree;
@@ -20,6 +22,7 @@ pub(super) struct Record<C> {
 }
 
 impl<C> Record<C> {
+    /// Creates the record of a term that has no leader and no entries yet.
     fn new(term: Term) -> Record<C> {
         Record { term, leader: None, log: Log::new() }
     }
@@ -34,6 +37,7 @@ pub(super) struct Terms<C: 'static> {
 }
 
 impl<C: Command> Terms<C> {
+    /// Creates the records of a new cluster: only term 0, without a leader.
     pub(super) fn new() -> Terms<C> {
         Terms { latest: Record::new(Term(0)), earlier: Tree::new() }
     }

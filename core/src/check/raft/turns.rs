@@ -358,6 +358,7 @@ fn from_leader<C: Command>(message: &Message<C>) -> bool {
     matches!(message, Message::AppendEntries { .. } | Message::InstallSnapshot { .. })
 }
 
+/// Returns the role as a word for the message of a violation.
 fn name(role: &Role) -> &'static str {
     match role {
         Role::Follower => "follower",

@@ -350,7 +350,7 @@ impl Checker {
     }
 }
 
-/// Returns true if a client may be told this of a write that was executed with that reply.
+/// Returns true if the reply `told`, which a client got, is allowed for a write whose execution gave the reply `executed`.
 fn agree(executed: &Reply, told: &Reply) -> bool {
     // “Maybe” promises nothing. Without a key a put is refused in another way than with another version, and a put that is in the
     // log twice can be refused in both ways.

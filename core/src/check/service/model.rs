@@ -30,6 +30,7 @@ pub(super) struct Model {
 }
 
 impl Model {
+    /// Creates an empty store that has applied no entry. `service` says whether it uses sessions or versions.
     pub(super) fn new(service: Service) -> Model {
         Model {
             service,
@@ -67,17 +68,17 @@ impl Model {
         }
     }
 
-    /// Goes past an entry that is no command.
+    /// Counts a log entry without a command as applied. The store does not change.
     pub(super) fn pass(&mut self) {
         self.applied += 1;
     }
 
-    /// Records that a client sends the command with this number under another number.
+    /// Records that a client retries its command `number` under the new number `sent_as`.
     pub(super) fn renames(&mut self, session: Session, number: u64, sent_as: u64) {
         self.renamed.insert(session, (number, sent_as));
     }
 
-    /// Returns the operations that were sent under other numbers.
+    /// Returns each session that retried a command under a new number, with the first and the latest number of that command.
     pub(super) fn renamed(&self) -> impl Iterator<Item = (&Session, &(u64, u64))> {
         self.renamed.iter()
     }
@@ -92,6 +93,7 @@ impl Model {
         self.executed.get(&session).filter(|executed| executed.number == number)
     }
 
+    /// Returns the keys and values after all applied entries.
     pub(super) fn store(&self) -> &Store {
         &self.store
     }

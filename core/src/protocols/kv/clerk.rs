@@ -1,5 +1,7 @@
 //! The client of the key/value service, called `Clerk` in the code. It takes operations from its host, executes one at
 //! a time, and repeats each request until a server answers it (§8).
+//!
+//! The *host* is the code that uses this client. A *load* is a stream of random operations that the client generates itself.
 
 use super::history::{History, Returned};
 use super::load::Mix;
@@ -184,6 +186,7 @@ impl Node for Clerk {
         }
     }
 
+    /// Handles one input: the start, a request of the host, a timer, or a server's reply.
     fn handle(&mut self, at: Time, input: Input<Self>, out: &mut impl Outbox<Self>) {
         match input {
             // No request leaves before this write is durable. So the next incarnation cannot get the number of one that
@@ -203,6 +206,7 @@ impl Node for Clerk {
         }
     }
 
+    /// Returns a copy of the state that the checkers and the page may see.
     fn view(&self) -> ClerkView {
         ClerkView {
             session: self.session,
@@ -218,6 +222,7 @@ impl Node for Clerk {
 }
 
 impl Clerk {
+    /// Handles the host's request: queues work, or starts or stops the load. `key` is the random seed of a new load.
     fn called(&mut self, at: Time, request: Request, key: u64, out: &mut impl Outbox<Self>) {
         match request {
             Request::Do(op) => self.enqueue(Wish::Do(op)),
@@ -238,12 +243,13 @@ impl Clerk {
         self.interrupt_rest(at, out);
     }
 
+    /// Adds an operation, or the taking or release of a lock, to the end of the queue.
     fn enqueue(&mut self, wish: Wish) {
         let ticket = self.queue.last().map_or(0, |(ticket, _)| ticket + 1);
         self.queue.insert(ticket, wish);
     }
 
-    /// Begins what has come up, unless an operation is pending. If there is nothing to begin, the pause of the load goes on.
+    /// Begins the next queued work at once, unless an operation is pending. If there is no such work, the load's pause continues.
     fn interrupt_rest(&mut self, at: Time, out: &mut impl Outbox<Self>) {
         if self.pending.is_none() {
             if self.load.is_some() {
@@ -253,6 +259,7 @@ impl Clerk {
         }
     }
 
+    /// Handles the end of the load's pause: draws the next work and begins it.
     fn load_due(&mut self, at: Time, out: &mut impl Outbox<Self>) {
         match &self.load {
             Some(load) if self.pending.is_none() => {
@@ -289,7 +296,7 @@ impl Clerk {
         }
     }
 
-    /// Looks again at the locks that other clients had.
+    /// Handles the lock timer: reads those locks again that other clients held, to see if they are free now.
     fn lock_due(&mut self, at: Time, out: &mut impl Outbox<Self>) {
         for lock in self.locks.iter_mut().filter(|lock| lock.known == Known::Taken) {
             lock.known = Known::Nothing;
@@ -297,6 +304,7 @@ impl Clerk {
         self.interrupt_rest(at, out);
     }
 
+    /// Returns this client's record of the lock named `key`, if it has one.
     fn lock(&mut self, key: &Text) -> Option<&mut Lock> {
         self.locks.iter_mut().find(|lock| lock.key == *key)
     }
@@ -312,6 +320,7 @@ impl Clerk {
         format!("{}", self.session).into()
     }
 
+    /// Begins the next operation. If there is none and a load runs, sets the timer for the end of the load's pause.
     fn begin_next_or_rest(&mut self, at: Time, out: &mut impl Outbox<Self>) {
         self.begin_next(at, out);
         if self.pending.is_none() && self.load.is_some() {
@@ -339,6 +348,8 @@ impl Clerk {
         self.ask(out);
     }
 
+    /// Returns the next operation to send: one that a lock needs, or else the first in the queue.
+    /// Queued lock requests are applied on the way.
     fn next_operation(&mut self, out: &mut impl Outbox<Self>) -> Option<Op> {
         loop {
             if let Some((place, op)) = self.next_of_lock() {
@@ -375,6 +386,7 @@ impl Clerk {
         out.set_timer(Timer::Retry, self.config.retry);
     }
 
+    /// Handles the retry timer: sends the request after a pause, or asks another server if the last one did not answer.
     fn retry_due(&mut self, out: &mut impl Outbox<Self>) {
         match &self.pending {
             None => out.note(Note::TimerOutOfPlace),
@@ -418,6 +430,8 @@ impl Clerk {
         }
     }
 
+    /// Handles a server's reply to the request `number` of `session`: finishes the operation, or asks another server.
+    /// Ignores stale replies.
     fn answered(
         &mut self,
         at: Time,
@@ -448,6 +462,7 @@ impl Clerk {
         }
     }
 
+    /// Finishes the pending operation with the reply of the server `from`: records it, tells the host, and begins the next one.
     fn returned(&mut self, at: Time, from: NodeId, reply: Reply, out: &mut impl Outbox<Self>) {
         let Some(Pending { number, op, since, attempt, .. }) = self.pending.take() else { return };
         self.leader = Some(from);
@@ -474,6 +489,7 @@ impl Clerk {
         self.begin_next_or_rest(at, out);
     }
 
+    /// Updates the lock that `op` was sent for. If another client holds it, sets a timer to try again.
     fn learn_of_lock(&mut self, op: &Op, reply: &Reply, out: &mut impl Outbox<Self>) {
         let me = self.me();
         let Some(lock) = self.locks.iter_mut().find(|lock| lock.asked) else { return };

@@ -54,7 +54,7 @@ pub struct Guests {
 }
 
 impl Guests {
-    /// Uses this program, with seed 0 and the default options.
+    /// Creates the settings for servers that run `program`, with seed 0 and the default options.
     pub fn new(program: Rc<dyn Program>) -> Guests {
         Guests { program, seed: 0, options: GuestOptions::default() }
     }

@@ -33,7 +33,7 @@ pub struct Mix {
 }
 
 impl Mix {
-    /// The same load on a service with or without versions, which know different operations.
+    /// Returns this mix without the kinds of operation that `service` does not support.
     #[must_use]
     pub fn on(self, service: Service) -> Mix {
         match service {
@@ -43,10 +43,12 @@ impl Mix {
     }
 }
 
+/// Returns true for a share of zero, which is left out when a mix is serialised.
 fn is_zero(share: &u32) -> bool {
     *share == 0
 }
 
+/// Returns true for a flag that is off, which is left out when a mix is serialised.
 fn is_false(flag: &bool) -> bool {
     !*flag
 }
@@ -60,6 +62,7 @@ impl Load {
     /// Returns the operation number `n`, counted from zero. It depends on the load's key, on `n` and on what the client
     /// has read. Each written value names its command, so all written values differ, and a value shows which writes
     /// produced it.
+    /// `session` and `number` identify the command that will carry the operation.
     pub(super) fn operation(&self, n: u64, session: Session, number: u64, history: &History) -> Op {
         let Mix { keys, hot, writes, cas, deletes, versions, .. } = self.mix;
         let chance = Chance::new(self.key).key(n);
@@ -85,7 +88,7 @@ impl Load {
     }
 }
 
-/// Returns the version that a key has as far as the client knows; none if the client knows only that it is another one.
+/// Returns a key's version according to the client's latest operation on it; none if the client must read the version first.
 fn last_version(history: &History, key: &Text) -> Option<u64> {
     let Some(last) = history.recent().filter(|one| one.op.key() == key).last() else { return Some(0) };
     match (&last.op, &last.reply) {

@@ -38,6 +38,7 @@ pub enum Known {
 }
 
 impl Lock {
+    /// Creates the record of a lock that the client wants and has not read yet.
     pub(super) fn new(key: Text) -> Lock {
         Lock { key, wanted: true, known: Known::Nothing, asked: false }
     }
@@ -52,7 +53,7 @@ impl Lock {
         !self.wanted && !self.asked && matches!(self.known, Known::Free(_) | Known::Taken)
     }
 
-    /// Returns the next operation on the way to what the client wants; none if it has that, or must wait for another client.
+    /// Returns the next operation that takes or releases the lock for the session named `me`; none if it is done or must wait.
     pub(super) fn next(&self, me: &Text) -> Option<Op> {
         let put = |value: Text, version| Some(Op::PutAt { key: self.key.clone(), value, version });
         match (self.wanted, self.known) {
@@ -63,7 +64,7 @@ impl Lock {
         }
     }
 
-    /// Learns from the answer to an operation on the lock.
+    /// Updates who holds the lock, given the reply to `op`. `me` is the name under which this client holds locks.
     pub(super) fn learn(&mut self, op: &Op, reply: &Reply, me: &Text, rules: Rules) {
         self.asked = false;
         let holds = |holder: &Text, version| match holder {

@@ -53,8 +53,7 @@ impl node::Message for Message {
         Message::Reply { .. } => reply(15, "answer", "–");
     }
 
-    /// A put that names a version must arrive only once each time that it is sent: otherwise its client can be told first that the
-    /// copy was refused. So it travels over a connection, which drops copies.
+    /// Returns false for a put with a version, which the network must not duplicate: the refusal of the copy could reach the client first.
     fn can_be_copied(&self) -> bool {
         !matches!(self, Message::Request { op: Op::PutAt { .. }, .. })
     }

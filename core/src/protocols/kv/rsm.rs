@@ -31,6 +31,7 @@ pub(super) struct Rsm {
 }
 
 impl Rsm {
+    /// Boots Raft from the files on disk, and restores the state machine from Raft's snapshot, if there is one.
     pub(super) fn boot(config: &Config, durable: &Files<Server>) -> Rsm {
         let raft = AnyRaft::boot(&config.raft, config.guests.as_ref(), durable);
         let is_service = config.host == Host::Service;
@@ -51,7 +52,7 @@ impl Rsm {
         Rsm { raft, executor }
     }
 
-    /// Takes over what may change while the server runs.
+    /// Sets the rules that are on, and the size of Raft's state, in bytes, near which a snapshot is taken.
     pub(super) fn configure(&mut self, rules: Rules, max_raft_state: Option<u64>) {
         self.executor.rules = rules;
         self.executor.max_raft_state = max_raft_state;
@@ -62,7 +63,7 @@ impl Rsm {
         self.executor.rules
     }
 
-    /// Returns its Raft.
+    /// Returns this server's Raft, which is ours or a user's program.
     pub(super) fn raft(&self) -> &AnyRaft {
         &self.raft
     }
@@ -72,6 +73,7 @@ impl Rsm {
         &self.executor.machine
     }
 
+    /// Returns a copy of the state that the checkers and the page may see.
     pub(super) fn view(&self) -> ServerView {
         let executor = &self.executor;
         ServerView {
@@ -152,6 +154,7 @@ struct Reader {
 }
 
 impl Executor {
+    /// Handles one effect of Raft: passes on writes, messages and timers, and acts on outputs such as a committed command.
     fn take_over(&mut self, effect: Effect<Raft<Command>>, out: &mut impl Outbox<Server>) {
         match effect {
             Effect::Write(batch) => out.write(batch),
@@ -190,7 +193,7 @@ impl Executor {
         raft::Request::Read { read }
     }
 
-    /// Handles Raft's decision on a read: answers it from the present store, or redirects the client.
+    /// Handles Raft's decision on the read numbered `read`: answers it from the store if `may` is true, or else redirects the client.
     fn read_now(&mut self, read: u64, may: bool, out: &mut impl Outbox<Server>) {
         let Some(place) = self.reading.iter().position(|reader| reader.read == read) else { return };
         let Reader { session, number, key, .. } = Rc::make_mut(&mut self.reading).remove(place);
@@ -309,6 +312,7 @@ impl Executor {
     }
 }
 
+/// Sends `outcome` to a client that waits for a log entry.
 fn reply_to(waiter: &Waiter, outcome: Outcome, out: &mut impl Outbox<Server>) {
     let Waiter { session, number, .. } = *waiter;
     out.send(session.client, Message::Reply { session, number, outcome });
@@ -328,6 +332,7 @@ fn turn_away(
     }
 }
 
+/// Sends `outcome` to the client that issued `command`.
 pub(super) fn answer(command: &Command, outcome: Outcome, out: &mut impl Outbox<Server>) {
     let Command { session, number, .. } = *command;
     out.send(session.client, Message::Reply { session, number, outcome });

@@ -84,10 +84,12 @@ impl Node for Server {
     type View = ServerView;
     type Note = Note;
 
+    /// Creates the server from the files on its disk, at its first start and after each crash.
     fn boot(config: &Config, durable: &Files<Self>) -> Self {
         Server { rsm: Rsm::boot(config, durable), reads: config.reads }
     }
 
+    /// Handles a client's request or a new configuration, and passes Raft's messages, timers and calls on to Raft.
     fn handle(&mut self, at: Time, input: Input<Self>, out: &mut impl Outbox<Self>) {
         match input {
             Input::Start => self.rsm.drive(at, Input::Start, out),
@@ -108,6 +110,7 @@ impl Node for Server {
         }
     }
 
+    /// Returns a copy of the state that the checkers and the page may see.
     fn view(&self) -> ServerView {
         self.rsm.view()
     }

@@ -55,6 +55,7 @@ impl Command {
 
 /// The size adds up the session, the number, the kind of operation, and the texts with their lengths.
 impl raft::Command for Command {
+    /// Returns the encoded size in bytes: the session, the number, the kind of operation, and its arguments.
     fn size(&self) -> u64 {
         let texts = match &self.op {
             Op::Get { key } | Op::Delete { key } => 4 + key.len(),
@@ -67,7 +68,7 @@ impl raft::Command for Command {
         2 + 8 + 8 + 1 + texts
     }
 
-    /// A tester's command is its value alone, as in the course. A client's is short, because it is in every message about it.
+    /// Encodes the command for a user's Raft: a tester's command as its value alone, and a client's as a short JSON array.
     fn text(&self) -> String {
         match &self.op {
             Op::Put { key, value } if key.is_empty() => value.as_str().into(),
@@ -78,6 +79,7 @@ impl raft::Command for Command {
         }
     }
 
+    /// Decodes the result of `text`. Any text that is not a client's command counts as a tester's command.
     fn of_text(text: &str) -> Option<Command> {
         let of_client = text.starts_with('[').then(|| json::read(text).ok()).flatten();
         Some(match of_client {

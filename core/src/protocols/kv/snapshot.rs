@@ -106,6 +106,7 @@ fn count(len: u64) -> u32 {
     u32::try_from(len).unwrap_or(u32::MAX)
 }
 
+/// Appends a text to `bytes`: its length in four bytes, then its UTF-8.
 fn put_text(bytes: &mut Vec<u8>, text: &Text) {
     bytes.extend(count(text.len()).to_le_bytes());
     bytes.extend(text.as_str().as_bytes());
@@ -115,12 +116,14 @@ fn put_text(bytes: &mut Vec<u8>, text: &Text) {
 struct Rest<'a>(&'a [u8]);
 
 impl<'a> Rest<'a> {
+    /// Consumes the next `len` bytes; none if fewer are left.
     fn take(&mut self, len: usize) -> Option<&'a [u8]> {
         let (taken, rest) = self.0.split_at_checked(len)?;
         self.0 = rest;
         Some(taken)
     }
 
+    /// Consumes the next `N` bytes; none if fewer are left.
     fn array<const N: usize>(&mut self) -> Option<[u8; N]> {
         self.take(N)?.try_into().ok()
     }
@@ -129,18 +132,22 @@ impl<'a> Rest<'a> {
         self.array().map(u8::from_le_bytes)
     }
 
+    /// Consumes a little-endian number; none if too few bytes are left.
     fn u16(&mut self) -> Option<u16> {
         self.array().map(u16::from_le_bytes)
     }
 
+    /// Consumes a little-endian number; none if too few bytes are left.
     fn u32(&mut self) -> Option<u32> {
         self.array().map(u32::from_le_bytes)
     }
 
+    /// Consumes a little-endian number; none if too few bytes are left.
     fn u64(&mut self) -> Option<u64> {
         self.array().map(u64::from_le_bytes)
     }
 
+    /// Consumes a length and then a text; none if the text is cut off, longer than `limit` bytes, or not UTF-8.
     fn text(&mut self, limit: u64) -> Option<Text> {
         let len = self.u32()?;
         if u64::from(len) > limit {

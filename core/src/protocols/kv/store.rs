@@ -26,7 +26,7 @@ pub enum Service {
 }
 
 impl Service {
-    /// Returns true for the service that a cluster has unless it says otherwise.
+    /// Returns true for the default service.
     pub fn is_usual(&self) -> bool {
         *self == Service::default()
     }

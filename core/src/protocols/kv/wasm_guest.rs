@@ -1,4 +1,6 @@
-//! Implements the traits of [`super::guest`] for a guest that is compiled to WebAssembly. The traits document the methods.
+//! Implements the traits of [`super::guest`] for a guest that is compiled to WebAssembly.
+//!
+//! A *guest* is a user's own Raft program, which runs in place of our Raft.
 
 use super::guest::{Guest, Program};
 use super::session::Command;
@@ -16,40 +18,49 @@ impl Program for guest::Program {
         self.hash()
     }
 
+    /// Creates the guest of one server from its saved state, if any. All its random numbers come from `seed`.
     fn boot(&self, config: &Config, seed: u64, durable: Option<&HardState<Command>>) -> Box<dyn Guest> {
         Box::new(WasmGuest::boot(config, self, seed, durable))
     }
 }
 
 impl Guest for WasmGuest<Command> {
+    /// Passes one input to the guest, and appends the guest's effects to `out`.
     fn handle(&mut self, at: Time, input: Input<Raft<Command>>, out: &mut Vec<Effect<Raft<Command>>>) {
         self.handle(at, input, out);
     }
 
+    /// Returns the guest's Raft state, as far as the checkers and the page can see it.
     fn view(&self) -> &View<Command> {
         self.view()
     }
 
+    /// Returns the size of the state that the guest saved last, without the snapshot, in bytes.
     fn state_size(&self) -> u64 {
         self.state_size()
     }
 
+    /// Returns two texts for debugging: the guest's state, and the stacks of its goroutines.
     fn tell(&self, at: Time) -> [String; 2] {
         self.tell(at)
     }
 
+    /// Sets the options with which the guest is run. It is called before the first input.
     fn seat(&mut self, options: GuestOptions) {
         self.options = options;
     }
 
+    /// Returns the last two texts that the guest printed, each with the hash of its inputs up to then.
     fn printed(&self) -> &[(u64, Rc<str>)] {
         &self.printed
     }
 
+    /// Clones the guest into a new trait object.
     fn copy(&self) -> Box<dyn Guest> {
         Box::new(self.clone())
     }
 
+    /// Returns a hash of the program and of all its inputs so far.
     fn chain(&self) -> u64 {
         self.chain()
     }

@@ -41,6 +41,7 @@ struct Open {
 }
 
 impl Calls {
+    /// Creates an empty set of requests. `incarnation` identifies this boot of the node, so that answers from before a crash are ignored.
     pub(super) fn new(incarnation: u64) -> Calls {
         let (waiting, open) = (VecDeque::new(), Tree::new());
         Calls { incarnation, coordinator: 0, asked: 0, waiting, open, armed: false }
@@ -112,6 +113,7 @@ impl Calls {
         given_up
     }
 
+    /// Sends waiting requests until `config.window` of them are open, and starts the retry timer.
     fn fill_window<N>(&mut self, config: &Config, out: &mut impl Outbox<N>)
     where
         N: Node<Message = Message, Timer = Timer>,
@@ -127,6 +129,7 @@ impl Calls {
         self.arm(config, out);
     }
 
+    /// Starts the retry timer if a request is open and the timer is not running.
     fn arm<N>(&mut self, config: &Config, out: &mut impl Outbox<N>)
     where
         N: Node<Message = Message, Timer = Timer>,
@@ -139,6 +142,7 @@ impl Calls {
 }
 
 impl Question {
+    /// Returns the node to which this request goes. `coordinator` is the index of the coordinator that is currently asked.
     fn addressee(&self, config: &Config, coordinator: usize) -> NodeId {
         match self {
             Question::Task | Question::Report { .. } => config.coordinator(coordinator),
@@ -146,6 +150,7 @@ impl Question {
         }
     }
 
+    /// Builds the message for this request. `call` is the identifier that the answer will repeat.
     fn message(&self, call: Call) -> Message {
         match self {
             Question::Task => Message::Ask { call },

@@ -92,6 +92,7 @@ impl Dealer<'_> {
 }
 
 impl Sink for Dealer<'_> {
+    /// Adds a pair to the file of its reduce task, or keeps it in memory if a combiner runs first.
     fn emit(&mut self, key: &str, value: &str) {
         let partition = self.partition(key);
         match &mut self.pairs {
@@ -109,6 +110,7 @@ impl Sink for Dealer<'_> {
         }
     }
 
+    /// Returns the counters to which the map function may add.
     fn counters(&mut self) -> &mut Counters {
         &mut self.counters
     }
@@ -267,6 +269,7 @@ impl Compute<'_> {
 
     /// Calls the user's program. The call contains only the records that are not skipped, so the index of a failed record is
     /// translated back to its index in the task.
+    /// `taken` has that index for each record of the call.
     fn ask(&self, code: &Bytes, call: &Call<'_>, taken: &[u32]) -> Result<Rc<Answer>, Failure> {
         self.engine.ask(code, call).map_err(|mut failure| {
             failure.record = failure.record.and_then(|place| taken.get(place as usize).copied());
@@ -293,7 +296,7 @@ fn longer(one: (Span, Span), other: (Span, Span)) -> (Span, Span) {
     (one.0 + other.0, one.1 + other.1)
 }
 
-/// Makes a failure from a built-in program's complaint about a record.
+/// Converts a built-in program's error message into a failure at the record with the index `record`.
 fn complaint(why: Complaint, record: u32) -> Failure {
     Failure { record: Some(record), ..Failure::new(FailureKind::Thrown, why) }
 }

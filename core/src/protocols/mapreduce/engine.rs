@@ -81,6 +81,7 @@ impl Engine {
     }
 }
 
+/// Estimates the bytes that an answer takes in the cache.
 fn size(answer: &Answer) -> u64 {
     let Answer { pairs, texts, numbers, skipped, counters, combine: _, partition: _ } = answer;
     let pairs = pairs.iter().map(|(key, value)| key.len() + value.len() + 48);

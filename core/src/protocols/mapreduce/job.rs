@@ -356,12 +356,12 @@ pub struct TaskId {
 }
 
 impl TaskId {
-    /// A map task.
+    /// Returns the id of the map task with this number.
     pub const fn map(number: u32) -> TaskId {
         TaskId { phase: Phase::Map, number }
     }
 
-    /// A reduce task.
+    /// Returns the id of the reduce task with this number.
     pub const fn reduce(number: u32) -> TaskId {
         TaskId { phase: Phase::Reduce, number }
     }

@@ -132,6 +132,7 @@ impl SharedJob {
 
 impl Shared {
     /// Returns the state after these events, as text and as a value.
+    /// `reduces` is the number of reduce tasks of the running job. The flag beside each event is ignored.
     pub(super) fn with(&self, at: Time, events: &[(Event, bool)], reduces: u32) -> (Rc<str>, Shared) {
         let mut shared = self.clone();
         events.iter().for_each(|(event, _)| shared.note(at, event, reduces));

@@ -74,7 +74,9 @@ pub enum Program {
 
 /// Receives the pairs and counts of a built-in map function.
 pub(crate) trait Sink {
+    /// Receives one intermediate pair from the map function.
     fn emit(&mut self, key: &str, value: &str);
+    /// Returns the counters to which the map function may add.
     fn counters(&mut self) -> &mut Counters;
 }
 
@@ -250,6 +252,7 @@ fn host(address: &str) -> &str {
     rest.and_then(|rest| rest.split('/').next()).unwrap_or_default()
 }
 
+/// Adds up decimal numbers. Fails if a value is not a whole number, or if the sum overflows.
 fn sum(values: &[&str]) -> Result<u64, Complaint> {
     values.iter().try_fold(0u64, |sum, value| {
         let value: u64 = value.parse().map_err(|_| "a value is no number")?;

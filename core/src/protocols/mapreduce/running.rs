@@ -213,6 +213,7 @@ impl Running {
         false
     }
 
+    /// Returns true if this attempt at the task is in progress, on any worker.
     fn is_under_way(&self, id: TaskId, attempt: u32) -> bool {
         self.view.task(id).is_some_and(|task| task.runs().any(|run| run.attempt == attempt))
     }

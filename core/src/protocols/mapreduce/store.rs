@@ -33,10 +33,12 @@ pub struct Chunk {
 }
 
 impl Content for Bytes {
+    /// Returns the length in bytes. A file with a length can be left half written by a crash.
     fn bytes(&self) -> Option<u64> {
         Some(self.len())
     }
 
+    /// Returns the first `len` bytes: what remains of a write that a crash interrupts.
     fn prefix(&self, len: u64) -> Bytes {
         let len = usize::try_from(len.min(self.len())).unwrap_or(0);
         Bytes::new(self.as_slice().get(..len).unwrap_or_default())
@@ -54,6 +56,7 @@ impl Node for Store {
     type View = StoreView;
     type Note = Note;
 
+    /// Rebuilds the files from the chunks on the disk.
     fn boot(_: &Config, durable: &Files<Store>) -> Store {
         let mut view = StoreView::default();
         let mut reading: Option<(FileName, StoredFile)> = None;
@@ -79,6 +82,7 @@ impl Node for Store {
         Store { view }
     }
 
+    /// Executes a file request and sends the reply. Other inputs are ignored.
     fn handle(&mut self, _: Time, input: Input<Store>, out: &mut impl Outbox<Store>) {
         match input {
             Input::Message { from, body: Message::File { call, request } } => {
@@ -91,12 +95,14 @@ impl Node for Store {
         }
     }
 
+    /// Returns a copy of the state that the checkers and the page may see.
     fn view(&self) -> StoreView {
         self.view.clone()
     }
 }
 
 impl Store {
+    /// Executes one file request, and returns the outcome for the reply.
     fn serve(&mut self, request: FileRequest, out: &mut impl Outbox<Store>) -> FileOutcome {
         match request {
             FileRequest::Create { files, truncate } => self.create(&files, truncate, out),
@@ -154,6 +160,7 @@ impl Store {
         FileOutcome::Done
     }
 
+    /// Returns chunk number `chunk` of a file, with the file's number of chunks. A chunk beyond the end is empty.
     fn read(&self, file: FileName, chunk: u32, out: &mut impl Outbox<Store>) -> FileOutcome {
         let Some(stored) = self.view.files.get(&file) else { return self.missing(out) };
         let bytes = stored.chunk(chunk).cloned().unwrap_or_else(|| Bytes::new(&[]));
@@ -199,6 +206,7 @@ impl Store {
         self.remove(others, out);
     }
 
+    /// Removes all temporary files of a job. A repeated request also succeeds.
     fn remove_temporary(&mut self, job: JobId, out: &mut impl Outbox<Store>) -> FileOutcome {
         let first = FileName { job, file: File::FIRST_TEMPORARY };
         let all = self.view.files.range(first..).take_while(|(name, _)| name.job == job);

@@ -302,7 +302,7 @@ impl StoredFile {
         u32::try_from(self.chunks.len()).unwrap_or(u32::MAX)
     }
 
-    /// Returns a chunk.
+    /// Returns the chunk with this index, counted from 0; none beyond the end of the file.
     pub fn chunk(&self, index: u32) -> Option<&Bytes> {
         self.chunks.get(&index)
     }

@@ -72,6 +72,7 @@ impl<C: Command> Raft<C> {
         self.members.all().into_iter().map(vote).collect()
     }
 
+    /// Sends RequestVote to all other members. `transfer` is true if the leader told this server to start the election.
     fn ask_for_votes(&self, transfer: bool, out: &mut impl Outbox<Self>) {
         let term = self.hard.current_term;
         let (last_log_index, last_log_term) = (self.hard.log.last_index(), self.hard.log.last_term());
@@ -108,6 +109,7 @@ impl<C: Command> Raft<C> {
         out.send(candidate, Message::VoteReply { term: self.hard.current_term, granted: refusal.is_none() });
     }
 
+    /// Returns why a vote is refused; none if it is granted. `last` is the term and the index of the candidate's last entry.
     fn reason_against(&self, candidate: NodeId, term: Term, last: (Term, Index)) -> Option<Note> {
         if term < self.hard.current_term && self.keeps(Rule::StaleRequestsRefused) {
             return Some(Note::VoteRefusedStaleTerm);
@@ -125,6 +127,7 @@ impl<C: Command> Raft<C> {
         None
     }
 
+    /// Handles a reply to RequestVote: records the vote and checks for a majority. A reply of another term is ignored.
     pub(super) fn vote_answered(
         &mut self,
         voter: NodeId,
@@ -152,6 +155,7 @@ impl<C: Command> Raft<C> {
         }
     }
 
+    /// Makes this candidate the leader if a majority has granted its vote (§5.2).
     fn count_votes(&mut self, out: &mut impl Outbox<Self>) {
         let Role::Candidate { votes } = &self.role else { return };
         let mut granted = votes.iter().filter(|&&(_, vote)| vote == Vote::Granted).map(|&(peer, _)| peer);

@@ -43,7 +43,7 @@ pub trait Command: Clone + Debug + Eq + Serialize + DeserializeOwned + 'static {
         serde_json::to_string(self).unwrap_or_default()
     }
 
-    /// Returns the command that has this text; none if there is none.
+    /// Decodes the result of `text`; none if the text is not a valid command.
     fn of_text(text: &str) -> Option<Self> {
         json::read(text).ok()
     }
@@ -51,6 +51,7 @@ pub trait Command: Clone + Debug + Eq + Serialize + DeserializeOwned + 'static {
 
 /// A number is encoded in eight bytes.
 impl Command for u64 {
+    /// Returns the encoded size in bytes.
     fn size(&self) -> u64 {
         8
     }
@@ -58,6 +59,7 @@ impl Command for u64 {
 
 /// A text is encoded as its length, in four bytes, and its UTF-8 bytes.
 impl Command for String {
+    /// Returns the encoded size in bytes: four for the length, and the text.
     fn size(&self) -> u64 {
         4 + self.len() as u64
     }
@@ -88,7 +90,7 @@ impl<C> Entry<C> {
         Entry { term, content: Content::Command(command) }
     }
 
-    /// Returns its command; none if it is about the members.
+    /// Returns the entry's command; none if the entry changes the cluster's members.
     pub fn command(&self) -> Option<&C> {
         if let Content::Command(command) = &self.content { Some(command) } else { None }
     }
@@ -165,14 +167,14 @@ impl<C> Log<C> {
         Log { base: Base { index, term, chain, bytes: 0, members: None }, root: index, last: None }
     }
 
-    /// The same log, whose base has these members.
+    /// Returns this log with `members` as the cluster's members at the base, where the snapshot ends.
     #[must_use]
     pub fn with_members(mut self, members: Option<Rc<Members>>) -> Log<C> {
         self.base.members = members;
         self
     }
 
-    /// Returns the members that the last entry about them gives; none if there never was one.
+    /// Returns the cluster's members according to the latest membership entry; none if they have never changed.
     pub fn members(&self) -> Option<&Rc<Members>> {
         self.last.as_ref().map_or(&self.base.members, |last| &last.members).as_ref()
     }
@@ -323,6 +325,7 @@ impl<C> Log<C> {
         link.map_or(0, |link| link.index).max(self.base.index)
     }
 
+    /// Finds the link at `index` in logarithmic time, along the jump pointers; none at or before the base, or beyond the end.
     fn find(&self, index: Index) -> Option<&Rc<Link<C>>> {
         let mut link = self.last.as_ref()?;
         if index <= self.base.index || index > link.index {
@@ -345,6 +348,7 @@ impl<C: Command> Log<C> {
         self.link_on(entry, chain)
     }
 
+    /// Appends an entry and returns its index. `chain` is the hash of all entries up to and including the new one.
     fn link_on(&mut self, entry: Entry<C>, chain: u64) -> Index {
         let index = self.last_index() + 1;
         let before = self.last.take();

@@ -18,24 +18,24 @@ pub struct Members {
 }
 
 impl Members {
-    /// Members among whom no change is under way.
+    /// Creates a membership with these voters and no change under way.
     pub fn new(voters: impl IntoIterator<Item = NodeId>) -> Members {
         Members { voters: merged(Vec::new(), voters).into(), next: None }
     }
 
-    /// The members while a joint change from these to other voters is under way.
+    /// Returns the joint membership (§6) for a change from the current voters to the voters `next`.
     #[must_use]
     pub fn joint(&self, next: impl IntoIterator<Item = NodeId>) -> Members {
         Members { voters: self.voters.clone(), next: Some(merged(Vec::new(), next).into()) }
     }
 
-    /// Their encoded size in bytes.
+    /// Returns the encoded size of the membership in bytes.
     pub fn size(&self) -> u64 {
         let ids = self.voters.len() + self.next.as_ref().map_or(0, |next| next.len());
         4 + 2 * ids as u64
     }
 
-    /// Returns true if these servers, each named once, are a majority; during a joint change, one of the old voters and one of the new.
+    /// Returns true if `agreeing`, without duplicates, is a majority. A joint change needs a majority of both the old and the new voters.
     pub fn decide(&self, agreeing: &mut dyn Iterator<Item = NodeId>) -> bool {
         let next = self.next.as_deref().unwrap_or(&self.voters);
         let (mut old, mut new) = (0, 0);
@@ -57,8 +57,7 @@ impl Members {
     }
 }
 
-/// Adds servers to a list in the order of their ids, each once. The lists are short, and a general sort would be many times this code in
-/// the page's first load.
+/// Inserts `more` into the sorted `list`, without duplicates. A general sort is avoided because it would enlarge the page's download.
 pub(super) fn merged(mut list: Vec<NodeId>, more: impl IntoIterator<Item = NodeId>) -> Vec<NodeId> {
     for server in more {
         if let Err(place) = list.binary_search(&server) {
@@ -68,8 +67,7 @@ pub(super) fn merged(mut list: Vec<NodeId>, more: impl IntoIterator<Item = NodeI
     list
 }
 
-/// Serialises members that may never have changed. None is a unit, which adds nothing to a fingerprint. So runs in which the members do not
-/// change have the fingerprints that they had before members could.
+/// Serialises the members, or a unit if they never changed. A unit adds nothing to a fingerprint, so old saved runs keep theirs.
 pub(super) fn if_changed<S: Serializer>(
     members: &Option<Rc<Members>>,
     serializer: S,
@@ -80,6 +78,7 @@ pub(super) fn if_changed<S: Serializer>(
     }
 }
 
+/// Returns true if `server` is in the sorted list `voters`.
 fn votes(voters: &[NodeId], server: NodeId) -> bool {
     voters.binary_search(&server).is_ok()
 }

@@ -94,6 +94,7 @@ impl<C: Command> Node for Raft<C> {
         }
     }
 
+    /// Passes one input (the start, a message, a timer or a request of the host) to its handler. `at` is this server's clock.
     fn handle(&mut self, at: Time, input: Input<Self>, out: &mut impl Outbox<Self>) {
         self.now = at;
         if !matches!(self.role, Role::Leader { .. }) && !self.keeps(Rule::ResetTimerOnlyWhen) {
@@ -119,6 +120,7 @@ impl<C: Command> Node for Raft<C> {
         }
     }
 
+    /// Returns a copy of the state that the checkers and the page may see.
     fn view(&self) -> View<C> {
         let receiving =
             |incoming: &Incoming| Receiving { index: incoming.index, bytes: incoming.data.len() as u64 };
@@ -188,6 +190,7 @@ impl<C: Command> Raft<C> {
 }
 
 impl<C: Command> Raft<C> {
+    /// Handles the first input after a boot: starts the election timer and, with leases, assumes that a leader was just heard.
     fn start(&mut self, out: &mut impl Outbox<Self>) {
         self.reset_election_timer(out);
         if self.config.lease_drift.is_some() {
@@ -200,6 +203,7 @@ impl<C: Command> Raft<C> {
         }
     }
 
+    /// Handles a message from another server: adopts a later term (§5.1), then calls the handler for that kind of message.
     fn receive(&mut self, from: NodeId, body: Message<C>, out: &mut impl Outbox<Self>) {
         if let Message::RequestVote { transfer: false, .. } = body
             && self.owes_a_leader(from)
@@ -344,6 +348,7 @@ impl<C: Command> Raft<C> {
         }
     }
 
+    /// Returns true if this rule of the protocol is switched on. Users can switch rules off to see what breaks.
     pub(super) fn keeps(&self, rule: Rule) -> bool {
         self.config.rules.has(rule)
     }

@@ -30,6 +30,7 @@ impl<C: Command> Raft<C> {
 
     /// Answers a pre-vote request: would this server vote for `candidate` in the term after `term`? The answer changes
     /// no state, so it does not bind this server later.
+    /// `last` is the term and the index of the candidate's last entry.
     pub(super) fn pre_vote_requested(
         &self,
         candidate: NodeId,
@@ -53,6 +54,7 @@ impl<C: Command> Raft<C> {
         out.send(candidate, Message::PreVoteReply { term: self.hard.current_term, asked_in: term, granted });
     }
 
+    /// Handles the reply to a pre-vote request that was sent in the term `asked_in`. Starts the election once a majority agrees.
     pub(super) fn pre_vote_answered(
         &mut self,
         voter: NodeId,

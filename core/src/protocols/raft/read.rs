@@ -69,6 +69,7 @@ impl<C: Command> Raft<C> {
     }
 
     /// Handles the host's request to read its state machine.
+    /// `read` is the host's number for the request, which the answer repeats.
     pub(super) fn read(&mut self, read: u64, out: &mut impl Outbox<Self>) {
         let Role::Leader { .. } = self.role else {
             out.note(Note::ReadWithoutLeading);
@@ -239,6 +240,7 @@ impl<C: Command> Raft<C> {
         self.become_follower(out);
     }
 
+    /// With `check_quorum` on, sets the timer after which the leader checks that a majority still answers it.
     pub(super) fn set_quorum_timer(&self, out: &mut impl Outbox<Self>) {
         if self.config.check_quorum {
             let (_, longest) = self.config.election_timeout;

@@ -6,6 +6,8 @@
 //!
 //! A lost message needs no special treatment. The follower refuses the next heartbeat or entry, because both include
 //! the consistency check, and the leader then sends the missing entries.
+//!
+//! A parameter `place` is the index of a follower in the leader's `progress` list.
 
 use super::host::{Output, Timer};
 use super::log::{Command, Entry, Index, Log, Term};
@@ -96,6 +98,7 @@ impl<C: Command> Raft<C> {
         );
     }
 
+    /// Sends new entries to the follower at index `place`, unless it is being probed or is receiving a snapshot.
     pub(super) fn send_unless_probing(&mut self, place: usize, out: &mut impl Outbox<Self>) {
         if let Role::Leader { progress } = &self.role
             && progress[place].1.sending == Sending::Replicating
@@ -132,6 +135,8 @@ impl<C: Command> Raft<C> {
         );
     }
 
+    /// Handles a reply to AppendEntries: advances the follower's progress, or steps back after a refusal.
+    /// `prev_log_index` and `round`, the number of the heartbeat round, are repeated from the request.
     pub(super) fn append_answered(
         &mut self,
         follower: NodeId,
@@ -265,6 +270,7 @@ pub(super) struct Entries<C: Command> {
 }
 
 impl<C: Command> Entries<C> {
+    /// Returns true if the request carries no entries.
     fn is_heartbeat(&self) -> bool {
         self.entries.last_index() <= self.prev_log_index
     }
@@ -325,6 +331,7 @@ impl<C: Command> Raft<C> {
         self.reset_election_timer(out);
     }
 
+    /// Sends the leader the reply to its AppendEntries request.
     fn answer(&self, leader: NodeId, request: &Entries<C>, outcome: Appended, out: &mut impl Outbox<Self>) {
         let (term, prev_log_index, round) = (self.hard.current_term, request.prev_log_index, request.round);
         out.send(leader, Message::AppendReply { term, prev_log_index, outcome, round });

@@ -4,6 +4,8 @@
 //! server then drops the entries up to that index, which are committed and applied. If a follower needs entries that
 //! its leader has dropped, the leader sends the snapshot instead (Figure 13), whole or in chunks. It sends the next
 //! chunk only after the answer to the one before.
+//!
+//! A parameter `place` is the index of a follower in the leader's `progress` list.
 
 use super::host::Output;
 use super::log::{Command, Index, LONGEST, Log, Term};
@@ -128,6 +130,8 @@ impl<C: Command> Raft<C> {
         );
     }
 
+    /// Handles a reply to InstallSnapshot: records that the follower has installed the snapshot, or continues with the next chunk.
+    /// `last_included_index`, the byte `offset` and `round`, the number of the heartbeat round, are repeated from the request.
     pub(super) fn snapshot_answered(
         &mut self,
         follower: NodeId,
@@ -227,6 +231,7 @@ impl<C: Command> Raft<C> {
         out.output(Output::Snapshot { index, term, data });
     }
 
+    /// Sends the leader the reply to one chunk of its snapshot.
     fn answer_chunk(&self, leader: NodeId, chunk: &Chunk, outcome: Received, out: &mut impl Outbox<Self>) {
         out.send(
             leader,

@@ -3,6 +3,8 @@
 //! The leader refuses new commands and sends the chosen server all missing entries. Then it tells that server to start
 //! an election at once. If the server has not taken over within an election time-out, the leader accepts commands
 //! again.
+//!
+//! A parameter `place` is the index of a follower in the leader's `progress` list.
 
 use super::host::{Output, Timer};
 use super::log::{Command, Term};
@@ -52,6 +54,7 @@ impl<C: Command> Raft<C> {
     }
 
     /// Handles the leader's TimeoutNow message: starts an election at once, without waiting for the election timer.
+    /// `newer` is true if this server has just adopted the message's term and has not saved it yet.
     pub(super) fn told_to_stand(&mut self, term: Term, newer: bool, out: &mut impl Outbox<Self>) {
         if newer {
             self.persist(out);

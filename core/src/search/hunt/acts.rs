@@ -66,7 +66,7 @@ pub(super) fn draw(play: &Play, dice: &mut Dice, actor: Option<NodeId>, number: 
     })
 }
 
-/// A client uses the service with versions, or a lock that is built on it.
+/// Draws a client's act for the service with versions: a get, a put of `number`, a lock, an unlock, or a load with pauses of `every`.
 fn versioned(client: NodeId, every: Span, dice: &mut Dice, number: u32) -> Act {
     let key = Text::from("x");
     match dice.below(8) {
@@ -79,7 +79,7 @@ fn versioned(client: NodeId, every: Span, dice: &mut Dice, number: u32) -> Act {
     }
 }
 
-/// A leader is asked to change the members: by one server, or to any others.
+/// Draws a request to a leader to change the members, by one server or to any other set; none if there is no leader.
 fn members(play: &Play, dice: &mut Dice) -> Option<Act> {
     let (world, roster) = (&play.world, play.plan.config.roster());
     let leads = |&node: &NodeId| {
@@ -99,7 +99,7 @@ fn members(play: &Play, dice: &mut Dice) -> Option<Act> {
     (!voters.is_empty()).then_some(Act::Members { node, voters, single })
 }
 
-/// Something happens to a message in flight. Every kind of message is equally likely, since the rare ones matter most.
+/// Draws a fault for a message in flight. Each kind of message is equally likely. `election` is the election time-out.
 fn message(world: &World<Member>, dice: &mut Dice, election: Span) -> Option<Act> {
     let mut kinds: Vec<&'static str> = world.flights().map(|flight| flight.body.kind().name).collect();
     kinds.sort_unstable();

@@ -8,7 +8,7 @@ use crate::protocols::raft::log::Term;
 use crate::sim::{Gate, World};
 use alloc::vec::Vec;
 
-/// Returns it as a hash. It is the same for another order of the servers, and for other terms in the same order.
+/// Returns a hash of how the servers' Raft states differ. It ignores the order of the servers, and uses only the ranks of terms.
 pub(super) fn situation(world: &World<Member>, config: &Config) -> u64 {
     let rafts: Vec<_> = config
         .roster()

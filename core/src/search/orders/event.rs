@@ -66,7 +66,7 @@ impl Default for Limits {
 pub(super) struct Spent(pub(super) u32);
 
 impl Spent {
-    /// Returns the count after one more; none if the limit is reached.
+    /// Adds one to the counter in byte number `place`; none if it has reached `most`. Without a limit, nothing is counted.
     fn more(self, place: u32, most: Option<u8>) -> Option<Spent> {
         match most {
             None => Some(self),
@@ -77,14 +77,17 @@ impl Spent {
         }
     }
 
+    /// Counts one more timer that runs out; none if `limits` allows no more.
     pub(super) fn alarm(self, limits: &Limits) -> Option<Spent> {
         self.more(0, limits.alarms)
     }
 
+    /// Counts one more lost message; none if `limits` allows no more.
     pub(super) fn loss(self, limits: &Limits) -> Option<Spent> {
         self.more(1, limits.losses)
     }
 
+    /// Counts one more crash; none if `limits` allows no more.
     pub(super) fn crash(self, limits: &Limits) -> Option<Spent> {
         self.more(2, limits.crashes)
     }

@@ -130,7 +130,7 @@ impl<N: Node, J: Judge<N>> Orders<N, J> {
         }
     }
 
-    /// Goes on from this many states. Returns true when the search is over.
+    /// Explores the successors of at most `states` more states. Returns true when the search is over.
     pub fn advance(&mut self, states: u32) -> bool {
         for _ in 0..states {
             if self.is_over() {
@@ -146,6 +146,7 @@ impl<N: Node, J: Judge<N>> Orders<N, J> {
         self.is_over()
     }
 
+    /// Returns true if a violation was found, no state is left to explore, or the limit on states or on depth is reached.
     fn is_over(&self) -> bool {
         self.found.is_some() || self.full || self.layer.is_empty() || self.depth == self.limits.depth
     }
@@ -177,7 +178,7 @@ impl<N: Node, J: Judge<N>> Orders<N, J> {
         self.seen.bytes() + 4 * words as u64
     }
 
-    /// Finds every state that is one event after the next state.
+    /// Takes the next unexplored state, and visits every state that one event leads to from there.
     fn expand(&mut self) {
         let nodes = self.parts.len();
         let (from, _) = self.next;
@@ -224,7 +225,7 @@ impl<N: Node, J: Judge<N>> Orders<N, J> {
         self.state = state;
     }
 
-    /// Something happens to a node that is no message.
+    /// Visits the state after the event `code`, a timer, crash or restart of `node`. `spent` counts the limited events, this one included.
     fn happen(&mut self, state: &[u32], node: usize, code: Code, spent: Spent) {
         let turn = Some((node, self.turns.number_of(state[HEAD + node], code)));
         self.reach(state, Successor { code, taken: None, turn, spent });

@@ -22,9 +22,11 @@ pub trait Judge<N: Node>: Clone {
 
 /// No checkers, for a search that only counts.
 impl<N: Node> Judge<N> for () {
+    /// Finds no violation, because there are no checkers.
     fn observe(&mut self, _: &Change<N>) -> Option<Violation> {
         None
     }
+    /// Returns a constant hash, because there are no checkers that remember anything.
     fn memory(&self) -> u64 {
         0
     }
@@ -40,6 +42,7 @@ pub(super) struct Pasts<J> {
 }
 
 impl<J> Pasts<J> {
+    /// Creates the table with `first`, the checkers at the start of the search, as past number 0.
     pub(super) fn new<N: Node>(first: J) -> Pasts<J>
     where
         J: Judge<N>,
@@ -49,7 +52,8 @@ impl<J> Pasts<J> {
         Pasts { pasts: [first].into(), known, after: Table::new() }
     }
 
-    /// Returns the past after a turn that an onlooker can see, or what it breaks.
+    /// Shows the turn numbered `turn` to the checkers' state numbered `past`. Returns the number of their new state, or the violation.
+    /// A turn is one node's handling of one event. `of` is that node's index, and the number of its state before the turn.
     #[inline]
     pub(super) fn after<N: Node>(
         &mut self,

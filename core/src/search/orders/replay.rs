@@ -15,7 +15,7 @@ const NEVER: Span = Span::secs(3_600);
 /// The pause between two events, so that a person who watches the run can tell them apart.
 const PAUSE: Span = Span::millis(20);
 
-/// From now on nothing happens by itself: messages stay in flight and timers do not run out. Waits until all writes are durable.
+/// Freezes the run, so that messages stay in flight and timers do not run out. Then waits until all writes are durable.
 pub(super) fn stand_still(run: &mut Timeline<Watch>) -> Result<(), String> {
     let (latency, none) = (Some((NEVER, NEVER)), Some(0));
     run.act(Fault::Quality {
@@ -51,6 +51,7 @@ pub(super) fn replay(run: &mut Timeline<Watch>, events: &[Event<Member>]) -> Res
     Ok(())
 }
 
+/// Returns the act that makes `event` happen in this run; none if the event's message is not in flight.
 fn act(run: &Timeline<Watch>, event: &Event<Member>) -> Option<Act> {
     let flight = |from: &NodeId, to: &NodeId, body| -> Option<FlightId> {
         let mut flights = run.world().flights_in_order().filter(|flight| !flight.corrupt);

@@ -66,7 +66,7 @@ impl Search {
         Ok(Search { run, orders })
     }
 
-    /// Goes on from this many states. Returns true when the search is over.
+    /// Explores the successors of at most `states` more states. Returns true when the search is over.
     pub fn advance(&mut self, states: u32) -> bool {
         self.orders.advance(states)
     }
@@ -93,7 +93,7 @@ impl Search {
     }
 }
 
-/// Refuses clusters of which a search without clocks would say too much or too little.
+/// Returns an error for a configuration that the search cannot judge, such as one in which servers depend on their clocks.
 fn check(config: &Config) -> Result<(), String> {
     if config.pre_vote || config.reads == Reads::Lease {
         return Err("with pre-votes or leases, what servers do depends on their clocks, and every order of events has none: set \
@@ -121,6 +121,7 @@ struct Safety {
 }
 
 impl Safety {
+    /// Copies the run's safety checkers, and notes which properties are already broken.
     fn of(run: &Timeline<Watch>) -> Safety {
         let (raft, service, judges) = run.subject().checkers();
         let service = Some(service).filter(|_| run.config().host == Host::Service);
@@ -131,6 +132,7 @@ impl Safety {
 }
 
 impl Judge<Member> for Safety {
+    /// Shows a node's change to the checkers, and returns a violation of a property that was not broken before the search.
     fn observe(&mut self, change: &Change<Member>) -> Option<Violation> {
         let mut verdicts = Verdicts::new();
         self.judges.observe(change, &mut verdicts);
@@ -148,6 +150,7 @@ impl Judge<Member> for Safety {
         found.map(|found| (**found).clone())
     }
 
+    /// Returns a hash of everything that the checkers remember, so that the search can tell their states apart.
     fn memory(&self) -> u64 {
         let mut memory = Fingerprint::default();
         memory.word(self.raft.memory());

@@ -53,12 +53,12 @@ impl<V: Copy + Default> Table<V> {
         }
     }
 
-    /// Returns the memory that this table takes.
+    /// Returns the memory that this table takes, in bytes.
     pub(super) fn bytes(&self) -> u64 {
         (self.keys.len() * (size_of::<u64>() + size_of::<V>())) as u64
     }
 
-    /// Returns the place of a key, or the place that it would have.
+    /// Returns the index of the slot that holds `key`, or of the empty slot in which it would be stored.
     #[inline]
     fn place(&self, key: u64) -> usize {
         let mask = self.keys.len() - 1;
@@ -70,6 +70,7 @@ impl<V: Copy + Default> Table<V> {
         place
     }
 
+    /// Doubles the number of slots, and inserts all entries again.
     #[cold]
     fn grow(&mut self) {
         let size = self.keys.len() * 2;
@@ -103,7 +104,7 @@ impl<T: PartialEq> Numbered<T> {
         &self.values[number as usize]
     }
 
-    /// Returns the number of a value, given its hash.
+    /// Returns the number that identifies `value`, whose hash is `hash`. A new value is stored and gets the next number.
     pub(super) fn number(&mut self, hash: u64, value: T) -> u32 {
         let hash = hash.max(1);
         let mut same_hash = self.last.get(hash);

@@ -2,6 +2,9 @@
 //!
 //! A node is a function, so a turn is computed once, whatever the other nodes do meanwhile. In millions of states of a
 //! cluster there are only some thousand different turns.
+//!
+//! The search stores each node state and each message once.
+//! A parameter `local` is the number of a node state, and `letter` that of a message.
 
 use super::event::Event;
 use super::table::{Numbered, Table};
@@ -23,6 +26,7 @@ struct Local<N: Node> {
 }
 
 impl<N: Node> Local<N> {
+    /// Returns a hash of the node's view, its running timers and its files.
     fn hash(&self) -> u64 {
         let mut hash = Fingerprint::default();
         hash.absorb(&self.node.as_ref().map(N::view));
@@ -59,18 +63,23 @@ impl Code {
     const KIND: u32 = 28;
     const TIMER: u32 = 8;
 
+    /// Encodes the event that the message numbered `letter` arrives.
     pub(super) const fn delivery(letter: u32) -> Code {
         Code(1 << Code::KIND | letter)
     }
+    /// Encodes the event that the message numbered `letter` is lost.
     pub(super) const fn loss(letter: u32) -> Code {
         Code(2 << Code::KIND | letter)
     }
+    /// Encodes the event that the timer numbered `timer` runs out on `node`.
     pub(super) const fn alarm(node: usize, timer: u32) -> Code {
         Code(3 << Code::KIND | (node as u32) << Code::TIMER | timer)
     }
+    /// Encodes the event that `node` crashes.
     pub(super) const fn crash(node: usize) -> Code {
         Code(4 << Code::KIND | node as u32)
     }
+    /// Encodes the event that `node` restarts.
     pub(super) const fn restart(node: usize) -> Code {
         Code(5 << Code::KIND | node as u32)
     }
@@ -91,6 +100,7 @@ pub(super) struct Turns<N: Node> {
 }
 
 impl<N: Node> Turns<N> {
+    /// Creates empty tables, and copies the time, the nodes' configurations and the cut links from `world`.
     pub(super) fn new(world: &World<N>) -> Turns<N> {
         let cut = |from| world.ids().map(move |to| world.gate(from, to) == Gate::Cut);
         Turns {
@@ -106,7 +116,7 @@ impl<N: Node> Turns<N> {
         }
     }
 
-    /// Returns the number of a node as it is in a world.
+    /// Stores the state that the node `id` has in `world`, and returns the number of that state.
     pub(super) fn local_in(&mut self, world: &World<N>, id: NodeId) -> u32 {
         let node = Some(id).filter(|&id| world.status(id) != Status::Down);
         let mut timers: Vec<N::Timer> = world.timers(id).map(|(timer, _)| timer).collect();
@@ -143,7 +153,7 @@ impl<N: Node> Turns<N> {
         self.locals.of(local).timers.len()
     }
 
-    /// Returns the event of one of these timers.
+    /// Returns the event that a timer of `node` runs out. `place` is the timer's index among those that run in the state `local`.
     pub(super) fn alarm(&mut self, node: usize, local: u32, place: usize) -> Code {
         let timer = self.locals.of(local).timers[place];
         let known = self.timers.iter().position(|&known| known == timer).unwrap_or_else(|| {
@@ -159,7 +169,7 @@ impl<N: Node> Turns<N> {
         &self.sent[turn.sent.0 as usize..turn.sent.1 as usize]
     }
 
-    /// Returns the number of a node's turn.
+    /// Returns the number of the turn in which a node in the state `local` handles the event `code`. Computes the turn on first use.
     #[inline]
     pub(super) fn number_of(&mut self, local: u32, code: Code) -> u32 {
         let key = u64::from(local) << 32 | u64::from(code.0);
@@ -175,19 +185,19 @@ impl<N: Node> Turns<N> {
         }
     }
 
-    /// Returns a turn.
+    /// Returns the turn to which `number_of` gave this number.
     #[inline]
     pub(super) fn of(&self, number: u32) -> Turn {
         self.turns[number as usize]
     }
 
-    /// Returns what an onlooker sees of a turn.
+    /// Returns the node's views before and after a turn that began in the state `local`, for the checkers.
     pub(super) fn change(&self, node: usize, local: u32, turn: Turn) -> Change<N> {
         let view = |local| self.locals.of(local).node.as_ref().map(|node| Rc::new(node.view()));
         Change { node: NodeId(node as u16), before: view(local), after: view(turn.local) }
     }
 
-    /// Returns an event for people and for a replay.
+    /// Decodes `code` into the full event, for display and for a replay.
     pub(super) fn event(&self, code: Code) -> Event<N> {
         let rest = code.0 & ((1 << Code::KIND) - 1);
         let node = |number: u32| NodeId(number as u16);
@@ -210,11 +220,12 @@ impl<N: Node> Turns<N> {
         }
     }
 
+    /// Returns the number of a node's state, and stores the state if it is new.
     fn number(&mut self, local: Local<N>) -> u32 {
         self.locals.number(local.hash(), local)
     }
 
-    /// Lets a node handle an event.
+    /// Lets a node in the state numbered `before` handle the event `code`, and returns the turn.
     ///
     /// Its writes are durable at once. A crash between a write and the messages that wait for it is not left out: it leaves
     /// what a loss of the event and then a crash leave. Only a crash between two writes of one turn is left out.

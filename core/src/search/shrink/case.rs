@@ -73,6 +73,7 @@ struct Live {
 }
 
 impl Live {
+    /// Creates the cluster and its checkers at time zero. Fails if the configuration is not valid.
     fn open(config: &Config) -> Result<Live, String> {
         let (watch, world) = Watch::open(config)?;
         Ok(Live { world, watch: watch.only_checks(), turn: (Time::ZERO, 0) })
@@ -103,6 +104,7 @@ impl Live {
         true
     }
 
+    /// Returns true if this run has violated `property` so far.
     fn breaks(&self, property: Property) -> bool {
         let verdicts = self.watch.verdicts();
         !verdicts.all_hold() && verdicts.of(property).is_some()
@@ -113,13 +115,15 @@ impl Live {
         if self.turn.0 == time { self.turn.1 } else { 0 }
     }
 
+    /// Returns the sender, receiver and kind of the message in flight that `act` targets; none if it targets no such message.
     fn aim(&self, act: &Act) -> Option<Aim> {
         let Act::Fault(Fault::Flight { flight, .. }) = act else { return None };
         let found = self.world.flights().find(|one| one.id == *flight)?;
         Some(Aim { from: found.from, to: found.to, kind: found.body.kind().name })
     }
 
-    /// The message in flight that fits: the one with this number, or else the oldest. Only a held one can be released.
+    /// Finds a message in flight that matches `aim`: the one with the id `number`, or else the oldest.
+    /// If `fate` is a release, it must be held.
     fn find(&self, aim: Aim, number: FlightId, fate: FlightAction) -> Option<FlightId> {
         let fits = |one: &&Flight<Member>| {
             (one.from, one.to, one.body.kind().name) == (aim.from, aim.to, aim.kind)
@@ -204,7 +208,7 @@ impl Case {
         })
     }
 
-    /// The same without a node, and without what is done to that node alone. The nodes after it get its number and so on.
+    /// Returns this case for the smaller cluster `config`, without the node `gone` and the acts on it. Higher node ids go down by one.
     pub(super) fn without(&self, gone: NodeId, config: Config) -> Case {
         let moved = |node: NodeId| match node {
             _ if node == gone => None,
@@ -223,6 +227,7 @@ impl Case {
 }
 
 impl Culprit {
+    /// Returns the kind of node at which `step` happened, and the kind of event that caused it.
     fn of(step: &Step<Member>, config: &Config) -> Culprit {
         let node = step.node().and_then(|node| config.roster().kind(node));
         Culprit { node, event: core::mem::discriminant(&step.cause) }

@@ -41,12 +41,12 @@ impl Edit {
         Edit::Pace,
     ];
 
-    /// With how many other seeds it is tried. What is left of a long run is short, so many of them take little time.
+    /// Returns how many other seeds to try with this edit: `usual`, or 12 more for `End`, whose runs are short and cheap.
     pub(super) fn seeds(self, usual: u64) -> u64 {
         if let Edit::End = self { usual + 12 } else { usual }
     }
 
-    /// Applies it to a run. Returns none if there are no more places.
+    /// Returns the run `best` with this edit made at `place`, such as the index of the act to remove; none if there are no more places.
     pub(super) fn apply(self, best: &Broken, place: usize) -> Option<Case> {
         let case = &best.case;
         let count = case.acts.len();
@@ -119,14 +119,15 @@ const SETTINGS: &[fn(&mut Config)] = &[
 ];
 
 impl Case {
+    /// Returns a copy without the `count` acts that begin at the index `from`.
     fn without_acts(&self, from: usize, count: usize) -> Case {
         let mut acts = self.acts.clone();
         acts.drain(from..(from + count).min(acts.len()));
         Case { config: self.config.clone(), acts, end: self.end }
     }
 
-    /// Keeps the last acts and every load before them. The time until the first of these acts is as short as it takes to elect a
-    /// leader.
+    /// Returns a copy with only the last `kept` acts and earlier client loads.
+    /// The time before those acts shrinks to what an election needs.
     fn only_end(&self, kept: usize) -> Case {
         let (before, end) = self.acts.split_at(self.acts.len() - kept);
         let election = Time::ZERO + self.config.election_timeout.1 + self.config.election_timeout.0;

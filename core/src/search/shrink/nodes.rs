@@ -6,12 +6,12 @@ use crate::node::NodeId;
 use alloc::vec::Vec;
 use core::any::Any;
 
-/// Gives every node that an act names its new number. Returns false if the act is about a node that has none.
+/// Replaces each node id in `act` by the id that `moved` returns. Returns false if the act needs a node for which that is none.
 pub(super) fn renumber(act: &mut Act, moved: &dyn Fn(NodeId) -> Option<NodeId>) -> bool {
     act.fields().into_iter().all(|field| renumber_field(field, moved))
 }
 
-/// A field holds a node, perhaps one, or groups of nodes. Other fields stay as they are.
+/// Renumbers a field that holds a node, an optional node or groups of nodes. Returns false if its node is gone or under two groups remain.
 fn renumber_field(field: &mut dyn Any, moved: &dyn Fn(NodeId) -> Option<NodeId>) -> bool {
     if let Some(node) = field.downcast_mut::<NodeId>() {
         moved(*node).map(|new| *node = new).is_some()

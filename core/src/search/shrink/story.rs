@@ -12,7 +12,7 @@ use crate::sim::{Cause, Step};
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// Tells a run up to the moment at which it was saved. In the last step only this property counts.
+/// Replays a script, and describes its important steps in sentences. Of the last step's violations, only that of `property` is described.
 pub(super) fn story(script: &Script<Watch>, property: Property) -> Result<Vec<Said>, String> {
     let mut run = Timeline::<Watch>::from_script(script.clone())?;
     let mut said: Vec<Said> = Vec::new();
@@ -37,6 +37,8 @@ pub(super) fn story(script: &Script<Watch>, property: Property) -> Result<Vec<Sa
     Ok(said)
 }
 
+/// Returns true if a step belongs in the story: an action, an election, a term's first commit, or a removal of log entries.
+/// `committed` is the last term whose first commit was seen; this function updates it.
 fn matters(step: &Step<Member>, committed: &mut u64) -> bool {
     if let Cause::Action(_) = step.cause {
         return true;

@@ -28,6 +28,7 @@ pub struct Branch {
 }
 
 impl Branch {
+    /// Returns the first branch of a run, which has no parent and no steps yet.
     pub(super) fn root() -> Branch {
         Branch { parent: None, forked_at: None, end: Moment { at: Time::ZERO, step: 0, branch: 0 } }
     }
@@ -42,6 +43,7 @@ impl Moment {
 }
 
 impl<S: Subject> Timeline<S> {
+    /// Starts a new branch at `now` and makes it the current one. It inherits the acts, checkpoints and marks up to that moment.
     pub(super) fn fork(&mut self, now: Moment) {
         let parent = &self.branches[self.current];
         let branch = self.branches.len() as u32;
@@ -74,8 +76,8 @@ impl<S: Subject> Timeline<S> {
         Ok(())
     }
 
-    /// Starts a branch that goes as a script does, and goes to the place where the two begin to differ: seek from there. The
-    /// script must be of a run with the same configuration.
+    /// Starts a branch with the acts of `script`, and goes to the moment at which it begins to differ from the current branch:
+    /// seek from there. The script must have the same configuration as this run.
     pub fn branch(&mut self, script: Script<S>) -> Result<(), String>
     where
         S::Config: PartialEq,

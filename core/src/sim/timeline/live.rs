@@ -20,6 +20,7 @@ pub(super) struct Live<S: Subject> {
 impl<S: Subject> Live<S> {
     /// Does the next act if it is due, or takes the next step of the world, up to `limit`. Returns false if there is
     /// neither.
+    /// The checkers add notable events to `marks`, and `seen` is called with the world after each step.
     pub(super) fn advance(
         &mut self,
         acts: &[Recorded<S::Act>],

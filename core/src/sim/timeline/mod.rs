@@ -146,6 +146,7 @@ impl<S: Subject> Timeline<S> {
         Self::with_acts(script.config, script.acts, Some(saved))
     }
 
+    /// Creates a run at time zero that will do `acts`. `saved` is the moment at which its script was saved, if it comes from one.
     fn with_acts(
         config: S::Config,
         acts: Vec<Recorded<S::Act>>,
@@ -385,6 +386,7 @@ impl<S: Subject> Timeline<S> {
         }
     }
 
+    /// Replaces the trace of recent steps by their fingerprints, so that `verify` can compare a replay with them.
     fn expect_again(&mut self) {
         let fingerprints =
             |step: &Rc<Step<S::Node>>| (step.number, crate::base::fingerprint::fingerprint(&**step));

@@ -24,7 +24,7 @@ impl<S: Subject> Timeline<S> {
         found
     }
 
-    /// Replays some steps of this branch on a copy of the run.
+    /// Replays the steps numbered `first` to `last` on a copy of the run, and calls `seen` with each.
     pub(super) fn replay(&self, first: u64, last: u64, mut seen: impl FnMut(&Rc<Step<S::Node>>)) {
         let track = &self.branches[self.current];
         let mut live = Live::clone(track.checkpoints.before(first - 1));

@@ -45,7 +45,7 @@ pub struct Script<S: Subject> {
 }
 
 impl<S: Subject> Script<S> {
-    /// The script of a run, saved at the moment at which its world is.
+    /// Creates the script of a run, saved at the current moment of `world`. `subject` says whether the fingerprint is portable.
     pub fn of(
         config: S::Config,
         acts: Vec<Recorded<S::Act>>,
@@ -136,6 +136,7 @@ impl<S: Subject> Script<S> {
         self.write(Some(Failure { why: why.into(), trace: trace.into() }))
     }
 
+    /// Serialises the script as JSON, with a test's failure if there is one. Fails if the text would be too long to open again.
     fn write(&self, failure: Option<Failure>) -> Result<String, ScriptError> {
         let written = Written::<S> {
             splitbrain: FORMAT,

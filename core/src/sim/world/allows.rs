@@ -47,7 +47,7 @@ impl<N: Node> World<N> {
         }
     }
 
-    /// Refuses a node that is down. A paused one runs.
+    /// Returns an error if the node does not exist or is down. A paused node counts as running.
     pub(super) fn running(&self, node: NodeId) -> Result<(), ActionError> {
         match self.known(node).map(|()| self.status(node))? {
             Status::Down => Err(ActionError::Down(node)),
@@ -55,7 +55,7 @@ impl<N: Node> World<N> {
         }
     }
 
-    /// The running timer of this name.
+    /// Returns the node's running timer with this name; an error if there is none, or if the node is down.
     pub(super) fn armed(&self, node: NodeId, name: &str) -> Result<N::Timer, ActionError> {
         self.running(node)?;
         let names = || self.timers(node).map(|(timer, _)| N::timer_name(timer));

@@ -1,4 +1,7 @@
 //! Gives one input to a node, and carries out the node's effects in order.
+//!
+//! A *flight* is a message on its way, and its *slot* is its index in the network's list. A link's *gate* is open, cut, or holds messages.
+//! A message's *lot* is the key from which its random delay, loss and duplication are drawn.
 
 use super::slot::{Armed, Leaving, TimerSlot, Waiting};
 use super::{World, open, purpose};
@@ -11,6 +14,7 @@ use crate::sim::step::{Change, Deed, Fate};
 use alloc::rc::Rc;
 
 impl<N: Node> World<N> {
+    /// Gives `input` to a running node, carries out its effects, and records them and its new view in the current step.
     pub(super) fn handle(&mut self, id: NodeId, input: Input<N>) {
         let mut effects = core::mem::take(&mut open(&mut self.step).effects);
         let slot = &mut self.nodes[id.index()];
@@ -51,6 +55,7 @@ impl<N: Node> World<N> {
         }
     }
 
+    /// Queues a write on the node's disk, and schedules its completion unless the disk is stalled.
     pub(super) fn write(&mut self, id: NodeId, batch: crate::node::Batch<N>) {
         let chance = self.chance.key(purpose::DISK).key(u64::from(id.0));
         let disk = &mut self.nodes[id.index()].disk;
@@ -85,6 +90,7 @@ impl<N: Node> World<N> {
         }
     }
 
+    /// Sends a node's message into the network, or records its output in the current step, without waiting for writes.
     pub(super) fn depart(&mut self, id: NodeId, what: Leaving<N>) {
         match what {
             Leaving::Output(output) => open(&mut self.step).deeds.push(Deed::Handed { node: id, output }),
@@ -94,6 +100,7 @@ impl<N: Node> World<N> {
         }
     }
 
+    /// Sends a message: draws its delay, loss and duplication, records its departure, and puts it in flight unless the link is cut.
     pub(super) fn send(&mut self, from: NodeId, to: NodeId, body: N::Message) {
         let draw = self.network.draw(self.chance.key(purpose::FATE), from, to, &body);
         let flight = self.network.new_id();
@@ -117,6 +124,7 @@ impl<N: Node> World<N> {
         }
     }
 
+    /// Puts a duplicate of a message in flight, which arrives after `latency`.
     pub(super) fn copy(&mut self, from: NodeId, to: NodeId, body: N::Message, latency: Span, lot: u64) {
         let flight = self.network.new_id();
         let at = self.now + latency;
@@ -130,6 +138,7 @@ impl<N: Node> World<N> {
         self.fly(flight, (from, to), body, Some(at), false, lot);
     }
 
+    /// Puts a message in flight and schedules its arrival. Without `arrives_at` it is held. With `lost` it is dropped when it is due.
     pub(super) fn fly(
         &mut self,
         id: FlightId,
@@ -162,6 +171,7 @@ impl<N: Node> World<N> {
         }
     }
 
+    /// Starts or restarts a node's timer, with a random duration from the range `within`, measured on the node's own clock.
     pub(super) fn set_timer(&mut self, id: NodeId, which: N::Timer, within: (Span, Span)) {
         let slot = &mut self.nodes[id.index()];
         let place = slot.timers.iter().position(|timer| timer.which == which).unwrap_or_else(|| {
@@ -176,6 +186,7 @@ impl<N: Node> World<N> {
         self.arm(id, place, due);
     }
 
+    /// Makes the node's timer with the index `place` run out at `due`. Adds an event only if the timer has none by that time.
     pub(super) fn arm(&mut self, id: NodeId, place: usize, due: Time) {
         let ticket = self.agenda.ticket();
         let timer = &mut self.nodes[id.index()].timers[place];
@@ -187,6 +198,7 @@ impl<N: Node> World<N> {
         }
     }
 
+    /// Boots a node from its disk, and schedules its start event for now. `asked_in` is the number of the step that caused the boot.
     pub(super) fn schedule_boot(&mut self, id: NodeId, asked_in: u64) {
         let slot = &mut self.nodes[id.index()];
         let node = N::boot(&slot.config, &slot.disk.files);

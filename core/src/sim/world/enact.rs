@@ -1,4 +1,6 @@
 //! Carries out actions that have passed the check in `allows`.
+//!
+//! A *flight* is a message on its way, and its *slot* is its index in the network's list. A link's *gate* is open, cut, or holds messages.
 
 use super::fault::FlightAction;
 use super::slot::{Clock, TimerSlot};
@@ -37,13 +39,14 @@ impl<N: Node> World<N> {
         }
     }
 
-    /// A crashed node boots.
+    /// Boots a crashed node from its disk, and records its new view in the current step.
     pub(super) fn restart(&mut self, node: NodeId) {
         self.schedule_boot(node, self.steps);
         let after = self.nodes[node.index()].view.clone();
         open(&mut self.step).change = Some(Change { node, before: None, after });
     }
 
+    /// Stops a node. It loses its memory, its timers, its unsent messages, and possibly writes that are not durable yet.
     pub(super) fn crash(&mut self, node: NodeId) {
         let slot = &mut self.nodes[node.index()];
         let key = self.chance.key(purpose::CRASH).key(u64::from(node.0)).key(slot.incarnation);
@@ -61,6 +64,7 @@ impl<N: Node> World<N> {
         self.unpark(node);
     }
 
+    /// Ends a node's pause: sends its waiting messages, and schedules the events that came during the pause.
     pub(super) fn resume(&mut self, node: NodeId) {
         self.nodes[node.index()].paused = false;
         self.release(node);
@@ -92,7 +96,7 @@ impl<N: Node> World<N> {
         }
     }
 
-    /// Moves a running timer. It still counts as set by the step that set it.
+    /// Moves the node's running timer with the index `place` to `due`. The record of the step that set the timer is kept.
     pub(super) fn rearm(&mut self, node: NodeId, place: usize, due: Time) {
         let armed = self.nodes[node.index()].timers[place].armed;
         self.arm(node, place, due);
@@ -102,7 +106,7 @@ impl<N: Node> World<N> {
         }
     }
 
-    /// Changes the rate of a node's clock. Running timers continue at the new rate.
+    /// Makes a node's clock run fast by `ppm` parts per million, or slow if negative. Running timers continue at the new rate.
     pub(super) fn set_drift(&mut self, node: NodeId, ppm: i32) {
         let slot = &mut self.nodes[node.index()];
         let before = slot.clock;
@@ -117,7 +121,7 @@ impl<N: Node> World<N> {
         }
     }
 
-    /// Moves the running timer of this name, given the time now and when it is due.
+    /// Moves the node's running timer with this name. `due` computes the new deadline from the current time and the old deadline.
     pub(super) fn retime(&mut self, node: NodeId, name: &str, due: impl FnOnce(Time, Time) -> Time) {
         let timers = &self.nodes[node.index()].timers;
         let is_it = |timer: &TimerSlot<N::Timer>| timer.armed.is_some() && N::timer_name(timer.which) == name;
@@ -127,7 +131,7 @@ impl<N: Node> World<N> {
         }
     }
 
-    /// Sets the gate of each link for which there is one.
+    /// Sets each link to the state that `gate` returns for its sender and receiver. A link for which it returns none stays as it is.
     pub(super) fn set_gates(&mut self, gate: impl Fn(NodeId, NodeId) -> Option<Gate>) {
         for from in self.ids() {
             for to in self.ids() {
@@ -138,7 +142,7 @@ impl<N: Node> World<N> {
         }
     }
 
-    /// Returns true if each link for which there is a gate has that one.
+    /// Returns true if every link already has the state that `gate` returns for it. Links for which it returns none are ignored.
     pub(super) fn gates_are(&self, gate: &dyn Fn(NodeId, NodeId) -> Option<Gate>) -> bool {
         let differs = |from, to| from != to && gate(from, to).is_some_and(|gate| gate != self.gate(from, to));
         !self.ids().any(|from| self.ids().any(|to| differs(from, to)))
@@ -163,6 +167,7 @@ impl<N: Node> World<N> {
         }
     }
 
+    /// Opens, cuts or holds the link between two different nodes. Opening it releases the messages that it held.
     pub(super) fn set_gate(&mut self, from: NodeId, to: NodeId, gate: Gate) {
         if from == to {
             return;
@@ -182,6 +187,7 @@ impl<N: Node> World<N> {
         }
     }
 
+    /// Makes the message in `slot` arrive at `at`, continuing from its current position. Its earlier arrival event becomes void.
     pub(super) fn reschedule(&mut self, slot: u32, at: Time) {
         let ticket = self.agenda.add(at, What::Arrival(slot));
         let now = self.now;
@@ -193,6 +199,7 @@ impl<N: Node> World<N> {
         }
     }
 
+    /// Applies a fault, such as a drop or a duplication, to the message `id`. Does nothing if that message is no longer in flight.
     pub(super) fn handle_flight(&mut self, id: FlightId, action: FlightAction) {
         let Some(slot) = self.network.slot_of(id) else { return };
         let Some(flight) = self.network.flight(slot) else { return };
@@ -228,7 +235,8 @@ impl<N: Node> World<N> {
         }
     }
 
-    /// Moves a message along its way so that it arrives at another time at its old pace. A held message has no such time.
+    /// Changes when the message in `slot` arrives, keeping its speed.
+    /// `arrives` maps the old time to the new one. Held messages are ignored.
     fn retime_flight(&mut self, slot: u32, arrives: impl FnOnce(Time) -> Time) {
         let now = self.now;
         let Some(flight) = self.network.flight(slot) else { return };
@@ -241,6 +249,7 @@ impl<N: Node> World<N> {
         }
     }
 
+    /// Lets a stalled disk work again, and schedules the completion of its waiting writes.
     pub(super) fn unstall(&mut self, node: NodeId) {
         let chance = self.chance.key(purpose::DISK).key(u64::from(node.0));
         for (write, at) in self.nodes[node.index()].disk.unstall(self.now, chance) {

@@ -339,7 +339,7 @@ pub enum FlightAction {
 }
 
 impl FlightAction {
-    /// What was done to the message, after “was”.
+    /// Returns the word that completes “the message was …”, such as `dropped`.
     pub fn done(self) -> &'static str {
         match self {
             FlightAction::Drop => "dropped",
@@ -354,7 +354,7 @@ impl FlightAction {
     }
 }
 
-/// The gates of the links between groups, and of those within each.
+/// Returns a function that gives a link's state in a partition: open within a group, cut between groups, none for other nodes.
 fn parted(groups: &[Vec<NodeId>]) -> impl Fn(NodeId, NodeId) -> Option<Gate> {
     let group_of = |node: NodeId| groups.iter().position(|group| group.contains(&node));
     move |from, to| {
@@ -363,12 +363,12 @@ fn parted(groups: &[Vec<NodeId>]) -> impl Fn(NodeId, NodeId) -> Option<Gate> {
     }
 }
 
-/// The gates of an isolated node's links.
+/// Returns a function that gives `Cut` for each link from or to `node`, and none for other links.
 fn around(node: NodeId) -> impl Fn(NodeId, NodeId) -> Option<Gate> {
     move |from, to| (from == node || to == node).then_some(Gate::Cut)
 }
 
-/// A range in words.
+/// Formats a range of durations as `1 ms to 5 ms`, or as one duration if both ends are equal.
 fn range((from, to): Range) -> String {
     if from == to { format!("{from}") } else { format!("{from} to {to}") }
 }

@@ -1,4 +1,6 @@
 //! Events that are due: a message arrives, a timer runs out, a write completes, a node starts or gets its configuration.
+//!
+//! A *flight* is a message on its way, and its *slot* is its index in the network's list. A link's *gate* is open, cut, or holds messages.
 
 use super::World;
 use crate::base::time::{Span, Time};
@@ -9,6 +11,8 @@ use crate::sim::step::{Cause, Missed};
 
 /// Each function returns true if the event makes a step. If `only_silent` is true, it leaves such an event as it is.
 impl<N: Node> World<N> {
+    /// Handles the arrival of the message in `slot`: delivers it, drops it, or postpones it if the receiver is paused or slow.
+    /// Returns true if the event makes a step. With `only_silent`, that step is not taken.
     pub(super) fn arrive(&mut self, slot: u32, event: Event, only_silent: bool) -> bool {
         let Some(flight) = self.network.flight(slot).filter(|flight| flight.ticket == event.ticket) else {
             return false;
@@ -55,6 +59,8 @@ impl<N: Node> World<N> {
         true
     }
 
+    /// Handles the event of the node's timer with the index `place`: fires it, unless it was cancelled or moved, or the node is paused.
+    /// Returns true if the event makes a step. With `only_silent`, that step is not taken.
     pub(super) fn alarm(&mut self, node: NodeId, place: u16, event: Event, only_silent: bool) -> bool {
         let slot = &mut self.nodes[node.index()];
         let Some(timer) = slot.timers.get_mut(usize::from(place)).filter(|timer| timer.event == Some(event))
@@ -80,6 +86,7 @@ impl<N: Node> World<N> {
         true
     }
 
+    /// Fires the node's timer with the index `place`, as a new step. `set_in` is the number of the step that set the timer.
     pub(super) fn ring(&mut self, node: NodeId, place: u16, set_in: u64) {
         let timer = &mut self.nodes[node.index()].timers[usize::from(place)];
         timer.armed = None;
@@ -88,6 +95,8 @@ impl<N: Node> World<N> {
         self.handle(node, Input::Timer(timer));
     }
 
+    /// Completes the disk write numbered `write` if it is still due at `due`, and sends the messages that waited for it.
+    /// Returns true if the event makes a step. With `only_silent`, that step is not taken.
     pub(super) fn complete(&mut self, node: NodeId, write: u64, due: Time, only_silent: bool) -> bool {
         let slot = &mut self.nodes[node.index()];
         if only_silent {
@@ -102,6 +111,8 @@ impl<N: Node> World<N> {
         true
     }
 
+    /// Gives a booted node its start input, unless it has crashed since the boot numbered `incarnation`.
+    /// Returns true if the event makes a step. With `only_silent`, that step is not taken.
     pub(super) fn start(&mut self, node: NodeId, incarnation: u64, event: Event, only_silent: bool) -> bool {
         let slot = &mut self.nodes[node.index()];
         if slot.incarnation != incarnation || slot.node.is_none() || slot.started {
@@ -120,6 +131,8 @@ impl<N: Node> World<N> {
         true
     }
 
+    /// Gives a node its new configuration, unless it has crashed since the boot numbered `incarnation`.
+    /// Returns true if the event makes a step. With `only_silent`, that step is not taken.
     pub(super) fn configured(
         &mut self,
         node: NodeId,

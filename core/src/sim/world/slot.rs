@@ -75,6 +75,7 @@ pub(super) struct Clock {
 }
 
 impl Clock {
+    /// Returns the time that this drifting clock shows at the virtual time `now`.
     pub(super) fn reading(self, now: Time) -> Time {
         let elapsed = now.since(self.at).0;
         self.read + Span(scaled(elapsed, self.rate(), 1_000_000))
@@ -90,11 +91,13 @@ impl Clock {
         Span(scaled(span.0, self.rate(), 1_000_000))
     }
 
+    /// Returns how many microseconds this clock advances in one second of virtual time.
     pub(super) fn rate(self) -> u64 {
         1_000_000u64.saturating_add_signed(i64::from(self.ppm))
     }
 }
 
+/// Returns `value * by / out_of`, rounded down and limited to `u64::MAX`.
 fn scaled(value: u64, by: u64, out_of: u64) -> u64 {
     if by == out_of {
         return value;
@@ -102,6 +105,7 @@ fn scaled(value: u64, by: u64, out_of: u64) -> u64 {
     u64::try_from(u128::from(value) * u128::from(by) / u128::from(out_of)).unwrap_or(u64::MAX)
 }
 impl<N: Node> Slot<N> {
+    /// Creates the record of a node that has not booted yet. `disk_latency` is the shortest and the longest time of a write.
     pub(super) fn new(config: N::Config, disk_latency: (Span, Span)) -> Self {
         Slot {
             config,

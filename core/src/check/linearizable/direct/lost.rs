@@ -3,6 +3,8 @@
 //! The most urgent value goes to the earliest such operation. In a queue that is the value that was surely added first, and no
 //! other choice is better. In a stack or a priority queue each value gets a deadline that every order must keep. There the
 //! choice is only a good guess: if it fails although all deadlines are kept, the history may have to be searched.
+//!
+//! An *item* is a value with the operations that add and take it. A *point* is the rank of a time; `end` is the point after all others.
 
 use super::values::{Free, Item, Span, sorted};
 use crate::check::linearizable::Model;

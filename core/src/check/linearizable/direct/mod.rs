@@ -6,6 +6,9 @@
 //!
 //! Each check explains the answers up to a given time, and may use or leave out the operations that are under way then. To name
 //! the first answer that has no order, it runs log n times.
+//!
+//! A *place* is an index into `history`. `places` selects the operations that are judged together.
+//! An *order* is a linearization: a sequence of the operations that respects their times and explains their answers.
 
 mod values;
 mod queues;

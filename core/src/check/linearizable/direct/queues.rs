@@ -1,4 +1,7 @@
 //! The orders of a queue and of a priority queue.
+//!
+//! An *order* is a linearization: a sequence of the operations that respects their times and explains their answers.
+//! An *item* is a value with the operations that add and take it. A *point* is the rank of a time; `end` is the point after all others.
 
 use super::values::{Free, Item, Step, sorted};
 use alloc::collections::VecDeque;

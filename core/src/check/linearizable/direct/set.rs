@@ -1,4 +1,7 @@
 //! The orders of a set: value by value, or, if it is read whole and only grows, read by read.
+//!
+//! A *place* is an index into `history`. `places` selects the operations that are judged together.
+//! An *order* is a linearization: a sequence of the operations that respects their times and explains their answers.
 
 use super::NoOrder;
 use crate::check::linearizable::blame;
@@ -23,6 +26,7 @@ pub(super) struct ByValue<'a> {
 }
 
 impl<'a> ByValue<'a> {
+    /// Groups the operations at `places` by the value that they add, remove or look for. Each group is searched separately.
     pub(super) fn new(history: &'a [Operation], places: &[u32]) -> ByValue<'a> {
         let mut values: BTreeMap<&Value, Vec<u32>> = BTreeMap::new();
         for &place in places {
@@ -50,6 +54,8 @@ impl<'a> ByValue<'a> {
 }
 
 impl Advance for ByValue<'_> {
+    /// Continues the search, one value after the other, and merges the orders when all values are done.
+    /// Subtracts its steps from `budget`. Returns `NotYet` when that is used up, or when the search holds more than `room` bytes.
     fn advance(&mut self, budget: &mut u64, room: usize) -> Found {
         loop {
             if self.search.is_none() {
@@ -77,10 +83,12 @@ impl Advance for ByValue<'_> {
         }
     }
 
+    /// Estimates the memory that the current search holds, in bytes.
     fn bytes(&self) -> usize {
         self.search.as_ref().map_or(0, Advance::bytes)
     }
 
+    /// Frees the search's cache of tried states. The verdict stays the same, but may take more steps.
     fn forget(&mut self) {
         self.search.iter_mut().for_each(Advance::forget);
     }

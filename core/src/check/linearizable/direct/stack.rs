@@ -3,6 +3,9 @@
 //! While one value or another is surely inside, the stack is never empty. So one value is at its bottom all that time: it can
 //! be pushed at the beginning of this stretch and popped at its end. Any such value will do. Without it, the stretch falls into
 //! smaller ones, which are ordered in the same way, from left to right.
+//!
+//! An *order* is a linearization: a sequence of the operations that respects their times and explains their answers.
+//! An *item* is a value with the operations that add and take it. A *point* is the rank of a time; `end` is the point after all others.
 
 use super::values::{Item, Step, sorted};
 use alloc::vec;
@@ -78,6 +81,7 @@ impl Node {
 struct Tree(Vec<Node>);
 
 impl Tree {
+    /// Builds a segment tree over `leaves`: each inner node summarises its two children.
     fn new(leaves: impl ExactSizeIterator<Item = Node>) -> Tree {
         let width = leaves.len().next_power_of_two();
         let mut nodes = vec![GONE; 2 * width];
@@ -86,6 +90,7 @@ impl Tree {
         Tree(nodes)
     }
 
+    /// Replaces the leaf with the index `leaf`, and updates the summaries above it.
     fn set(&mut self, leaf: usize, node: Node) {
         let mut at = self.0.len() / 2 + leaf;
         self.0[at] = node;

@@ -91,6 +91,7 @@ impl Facts {
     }
 
     /// Returns true if no fact contradicts a new revision that changed these keys.
+    /// `is_answered` is true if the request that made the revision got an answer.
     pub(super) fn allow(&self, before: &Store, after: &Store, changed: &[Text], is_answered: bool) -> bool {
         let may_change = |key: &Text| {
             let old = before.pair(key).and_then(|old| self.revisions.get(&old.mod_revision)?.wrote.get(key));

@@ -107,6 +107,7 @@ impl Request {
         parts.iter().filter(|part| part.1).map(|part| part.0).eq([self.r#type.as_str()])
     }
 
+    /// Returns true if the request cannot change a key: a range read, a defragmentation, or a transaction that only reads.
     pub(crate) fn is_read(&self) -> bool {
         self.range.is_some()
             || self.defragment.is_some()

@@ -3,6 +3,9 @@
 //! All keys share one revision, so they cannot be judged one by one. But each answer names its revision, which leaves the search
 //! hardly a choice. Only requests without an answer can be in many places, and what other answers tell about each revision
 //! (`facts`) rules out most of them.
+//!
+//! A *place* is an index into `history`. `places` selects the operations that are judged together.
+//! An *order* is a linearization: a sequence of the operations that respects their times and explains their answers.
 
 mod messages;
 mod store;
@@ -40,6 +43,7 @@ pub(super) struct Check<'a> {
 }
 
 impl<'a> Check<'a> {
+    /// Prepares the check of the operations at `places`. If an answer's revision goes backwards, only earlier answers are searched.
     pub(super) fn new(history: &'a [Operation], places: &[u32]) -> Check<'a> {
         let times = blame::times(history, places);
         let failed = turns_back(history, places).map(|time| times.partition_point(|&other| other <= time));
@@ -66,7 +70,7 @@ fn patience(places: &[u32]) -> u64 {
     PATIENCE + 10 * places.len() as u64
 }
 
-/// Returns the time of the first answer with a lower revision than one that came before its call.
+/// Returns the time of the first answer whose revision is lower than a revision that was answered before its operation was called.
 fn turns_back(history: &[Operation], places: &[u32]) -> Option<u64> {
     let operations = places.iter().map(|&place| &history[place as usize]);
     let mut answers: Vec<(u64, u64, i64)> = operations
@@ -91,6 +95,8 @@ fn search<'a>(history: &'a [Operation], places: &[u32], until: u64) -> Search<'a
 }
 
 impl Advance for Check<'_> {
+    /// Continues the search for an order. If there is none, searches shorter parts of the history to find the answer to blame.
+    /// Subtracts its steps from `budget`. Returns `NotYet` when that is used up, or when the search holds more than `room` bytes.
     fn advance(&mut self, budget: &mut u64, room: usize) -> Found {
         loop {
             let is_first = self.failed.is_none();
@@ -139,10 +145,12 @@ impl Advance for Check<'_> {
         }
     }
 
+    /// Estimates the memory that the current search holds, in bytes.
     fn bytes(&self) -> usize {
         self.search.bytes()
     }
 
+    /// Frees the search's cache of tried states. The verdict stays the same, but may take more steps.
     fn forget(&mut self) {
         self.search.forget();
     }

@@ -33,7 +33,7 @@ impl Default for Store {
 }
 
 impl Store {
-    /// Creates an empty store that makes no revision which an answer up to this time contradicts.
+    /// Creates an empty store. It will refuse any new revision that contradicts an answer given in `operations` up to the time `until`.
     pub(crate) fn new<'a>(operations: impl Iterator<Item = &'a Operation>, until: u64) -> Store {
         Store { facts: Rc::new(Facts::of(operations, until)), ..Store::default() }
     }
@@ -63,7 +63,7 @@ impl Store {
             && seen.iter().zip(inside).all(is_same)
     }
 
-    /// Returns a word of the error with which etcd refuses a request now.
+    /// Returns a word that etcd's error message must contain if etcd refuses this request now; none if it accepts the request.
     fn refusal(&self, request: &Request) -> Option<&'static str> {
         let (revision, oldest) = match (&request.range, &request.compact) {
             (Some(range), _) if range.revision > 0 => (range.revision, self.compacted),
@@ -163,6 +163,7 @@ pub(super) fn revision_of(operation: &Operation) -> Option<i64> {
 }
 
 impl Object for Store {
+    /// Returns the state after `operation`; none if its answer is impossible in this state.
     fn step(&self, operation: &Operation) -> Option<Store> {
         let (request, response) = match (&operation.call, operation.reply()) {
             (Call::Etcd(request), Some(Reply::Etcd(response))) => (&**request, Some(&**response)),
@@ -208,6 +209,7 @@ impl Object for Store {
             .then_some(next)
     }
 
+    /// Returns true if the operation's answer names an older revision than the store's, so that it can never fit again.
     fn is_past(&self, operation: &Operation) -> bool {
         revision_of(operation).is_some_and(|named| named < self.revision)
     }
@@ -222,10 +224,12 @@ impl Object for Store {
         fingerprint(&(self.hash, self.revision, self.compacted))
     }
 
+    /// Returns the revision and all keys with their values, as texts for display.
     fn held(&self) -> Vec<Value> {
         self.contents().collect()
     }
 
+    /// Returns the revision and the first few keys with their values, as texts for display.
     fn glimpse(&self) -> Vec<Value> {
         first_of(self.contents())
     }

@@ -5,6 +5,8 @@
 //! so (§3.3: "our current implementation aborts the MapReduce computation if the master fails"). Its disk holds only the
 //! [`Journal`], with the number of accepted jobs, so that no job number and no folder is used twice. The
 //! `replica` module describes coordinators that survive a crash.
+//!
+//! A coordinator's *seat* is its role among its replicas: alone, on standby, taking over, or in charge.
 
 mod replica;
 mod reports;
@@ -70,6 +72,7 @@ impl Node for Coordinator {
     type View = CoordinatorView;
     type Note = Note;
 
+    /// Creates the coordinator from the journal on its disk. A job that the journal shows as running is recorded as lost.
     fn boot(config: &Config, durable: &Files<Coordinator>) -> Coordinator {
         let Journal { incarnation, jobs, running, died } =
             durable.get(&JournalFile).copied().unwrap_or_default();
@@ -84,6 +87,7 @@ impl Node for Coordinator {
         }
     }
 
+    /// Handles one input, such as a submitted job, a worker's request or report, an answer of a store, or a timer.
     fn handle(&mut self, at: Time, input: Input<Coordinator>, out: &mut impl Outbox<Coordinator>) {
         match input {
             Input::Start => {
@@ -120,6 +124,7 @@ impl Node for Coordinator {
         }
     }
 
+    /// Returns a copy of the state that the checkers and the page may see.
     fn view(&self) -> CoordinatorView {
         CoordinatorView {
             incarnation: self.journal.incarnation,

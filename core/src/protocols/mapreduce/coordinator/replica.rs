@@ -7,6 +7,8 @@
 //!
 //! Workers stay correct even if two coordinators believe they are in charge: an attempt's files are private until they are
 //! renamed, and attempts of different epochs have different numbers.
+//!
+//! A coordinator's *seat* is its role among its replicas: alone, on standby, taking over, or in charge.
 
 use super::Coordinator;
 use crate::base::json;
@@ -63,6 +65,7 @@ enum Asked {
 const ATTEMPTS: u32 = 100_000;
 
 impl Replica {
+    /// Creates the state after a boot: on standby if coordinators are replicated, and otherwise alone.
     pub(super) fn new(config: &Config) -> Replica {
         let seat = if config.replicated { Seat::Standby } else { Seat::Alone };
         Replica {

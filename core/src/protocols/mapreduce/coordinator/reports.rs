@@ -27,7 +27,7 @@ pub(super) struct Named {
 
 /// Handling of reports.
 impl Coordinator {
-    /// Handles a report. Returns true if the worker may be told that the report has arrived.
+    /// Handles a worker's report that the attempt in `named` has ended. Returns true if the report may be acknowledged now.
     pub(super) fn report(
         &mut self,
         at: Time,
@@ -149,6 +149,7 @@ impl Coordinator {
 
     /// Handles a report that a reduce could not read a map's output from the map's worker (§3.3). The map runs again, and then
     /// the reduce.
+    /// `task` and `attempt` identify the reduce. `sought` is the attempt of the map task `map` whose output it tried to read.
     fn unread(
         &mut self,
         at: Time,
@@ -175,7 +176,7 @@ impl Coordinator {
         }
     }
 
-    /// Returns true if a map counts as completed by exactly this attempt.
+    /// Returns true if the map task `map` counts as completed by the attempt with the number `sought`.
     fn is_completed_by(&self, map: u32, sought: u32) -> bool {
         let state = self.job.as_ref().and_then(|job| job.view.task(TaskId::map(map))).map(|task| task.state);
         matches!(state, Some(TaskState::Completed { attempt, .. }) if attempt == sought)

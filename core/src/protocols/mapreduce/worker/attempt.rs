@@ -301,6 +301,7 @@ impl Worker {
         self.calls.ask(Question::File(to, request), &self.config, out);
     }
 
+    /// Returns the stage of the current attempt, such as reading or writing; none if the worker has no task.
     fn stage(&mut self) -> Option<&mut Stage> {
         match &mut self.state {
             State::Attempting(attempt) => Some(&mut attempt.stage),
@@ -308,6 +309,7 @@ impl Worker {
         }
     }
 
+    /// Moves the current attempt to `stage`. Does nothing if the worker has no task.
     fn set_stage(&mut self, stage: Stage) {
         if let State::Attempting(attempt) = &mut self.state {
             attempt.stage = stage;
@@ -372,10 +374,12 @@ impl Assignment {
         }
     }
 
+    /// Returns the name that output file number `part` gets once it is complete.
     fn final_name(&self, part: u32) -> FileName {
         FileName { job: self.job, file: File::of(self.task, part) }
     }
 
+    /// Returns the name, unique to this attempt, under which output file number `part` is written.
     fn temporary_name(&self, part: u32) -> FileName {
         let file = File::Temporary { task: self.task, attempt: self.attempt, part };
         FileName { job: self.job, file }

@@ -25,6 +25,7 @@ pub enum WorkerContent {
 }
 
 impl Content for WorkerContent {
+    /// Returns a chunk's length in bytes; none for the incarnation (the boot number), which is written whole or not at all.
     fn bytes(&self) -> Option<u64> {
         match self {
             WorkerContent::Incarnation(_) => None,
@@ -32,6 +33,7 @@ impl Content for WorkerContent {
         }
     }
 
+    /// Returns what remains of a write that a crash interrupts after `len` bytes. Only a chunk can be cut short.
     fn prefix(&self, len: u64) -> WorkerContent {
         match self {
             WorkerContent::Incarnation(_) => self.clone(),

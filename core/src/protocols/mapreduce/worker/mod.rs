@@ -56,6 +56,7 @@ impl Node for Worker {
     type View = WorkerView;
     type Note = Note;
 
+    /// Creates the worker from its disk: restores the stored map output, and takes the next incarnation (boot number).
     fn boot(config: &Config, durable: &Files<Worker>) -> Worker {
         let mut incarnation = 1;
         let mut chunks = Files::<Store>::new();
@@ -74,6 +75,7 @@ impl Node for Worker {
         Worker { config: config.clone(), incarnation, calls, state, done: 0, disk, keeps }
     }
 
+    /// Handles one input, such as an answer to a request, a request for a file on this worker's disk, or a timer.
     fn handle(&mut self, at: Time, input: Input<Worker>, out: &mut impl Outbox<Worker>) {
         match input {
             Input::Start => {
@@ -103,6 +105,7 @@ impl Node for Worker {
         }
     }
 
+    /// Returns a copy of the state that the checkers and the page may see.
     fn view(&self) -> WorkerView {
         let attempt = match &self.state {
             State::Attempting(attempt) => Some(attempt),
@@ -133,6 +136,7 @@ impl Worker {
         }
     }
 
+    /// Sends the coordinator a request for a task, which is repeated until it is answered.
     fn ask_for_a_task(&mut self, out: &mut impl Outbox<Worker>) {
         self.state = State::Asking;
         self.calls.ask(Question::Task, &self.config, out);

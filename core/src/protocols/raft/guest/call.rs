@@ -1,4 +1,6 @@
 //! The messages between guests: calls of each other's methods, and the replies. Their contents are the programs' own.
+//!
+//! A *guest* is a user's own Raft program, which runs in place of our Raft.
 
 use super::gob::{self, Field};
 use crate::base::bytes::Bytes;
@@ -58,7 +60,7 @@ pub enum Sort {
 }
 
 impl Call {
-    /// Creates a call of the process `caller`.
+    /// Creates the call of `method` with the gob-encoded arguments `body`. The process `caller` matches the reply by `number`.
     pub(super) fn new(caller: u64, number: u64, method: Rc<str>, body: Bytes) -> Call {
         Call::read(caller, number, method, body, None)
     }

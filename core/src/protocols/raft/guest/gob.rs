@@ -21,7 +21,7 @@ enum Type {
 /// Values nest no deeper than this in what is read here.
 const DEEPEST: u32 = 16;
 
-/// Reads the fields of a message; none if this is no message of a struct.
+/// Decodes a gob message into the names and values of its fields; none if it does not encode a struct.
 pub(super) fn fields(bytes: &[u8]) -> Option<Vec<Field>> {
     let (mut types, mut rest) = (BTreeMap::new(), Reader(bytes));
     loop {
@@ -40,6 +40,7 @@ pub(super) fn fields(bytes: &[u8]) -> Option<Vec<Field>> {
 struct Reader<'a>(&'a [u8]);
 
 impl<'a> Reader<'a> {
+    /// Consumes the next `length` bytes; none if fewer are left.
     fn take(&mut self, length: u64) -> Option<&'a [u8]> {
         let (taken, rest) = self.0.split_at_checked(usize::try_from(length).ok()?)?;
         self.0 = rest;
@@ -63,6 +64,7 @@ impl<'a> Reader<'a> {
         Some(if bits & 1 == 1 { !number } else { number })
     }
 
+    /// Reads a string: its length, then its bytes. Invalid UTF-8 becomes replacement characters.
     fn text(&mut self) -> Option<String> {
         let length = self.uint()?;
         Some(String::from_utf8_lossy(self.take(length)?).into_owned())

@@ -4,6 +4,8 @@
 //! None of this is part of a world. A world that is copied, replayed or taken up again asks for the same steps, gets the
 //! remembered answers, and runs nothing. A world that takes another turn gets an instance that is restored from the last copy
 //! before that turn, and brought up to date with the events since.
+//!
+//! `chain` is the hash of a process's program, seed and events so far. It identifies a state of the process in the caches.
 
 use super::process::{Event, Process};
 use super::record::{Record, decode};

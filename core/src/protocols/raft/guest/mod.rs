@@ -172,6 +172,7 @@ impl<C: Command> WasmGuest<C> {
         }
     }
 
+    /// Returns the guest's Raft state, as far as the checkers and the page can see it.
     pub(crate) fn view(&self) -> &View<C> {
         &self.view
     }

@@ -35,6 +35,7 @@ pub(super) struct Event {
 }
 
 impl Process {
+    /// Returns a handle to the program that this process runs.
     pub(super) fn program(&self) -> Program {
         self.program.clone()
     }

@@ -1,6 +1,8 @@
 //! The binary format in which the engine and a guest communicate: records of one operation, three numbers and data.
 //!
 //! The file `splitbrain_test.go`, which is built into the program, has the other side of this.
+//!
+//! A *guest* is a user's own Raft program, which runs in place of our Raft.
 
 use crate::base::bytes::Bytes;
 use alloc::vec::Vec;
@@ -77,7 +79,7 @@ pub(super) mod deed {
 /// The length of a record without its data.
 const HEADER: usize = 25;
 
-/// Encodes an event.
+/// Encodes an event for the guest: the operation code `op`, three numbers whose meaning depends on it, and the parts of `data`.
 pub(super) fn encode(op: u8, [a, b, c]: [i64; 3], data: &[&[u8]]) -> Bytes {
     let mut bytes = Vec::with_capacity(HEADER + data.iter().map(|part| part.len()).sum::<usize>());
     bytes.push(op);

@@ -1,4 +1,6 @@
 //! Builds a guest's view from its answers to `GetState`, from its messages, and from the fields of its memory.
+//!
+//! A *guest* is a user's own Raft program, which runs in place of our Raft.
 
 use super::WasmGuest;
 use super::call::{Call, Sort};

@@ -7,7 +7,7 @@ import "./embed/split-brain.js";
 
 const cluster = document.querySelector("split-brain") as SplitBrain;
 
-/** The link to a story or a run comes with the attributes of the element. */
+/** Copies the options in the URL fragment to the element: story or run, controls, panel, theme and height. */
 function read() {
   const given = new URLSearchParams(location.hash.slice(1));
   const link = ["story", "run"].find((name) => given.has(name));
@@ -24,9 +24,10 @@ window.addEventListener("hashchange", read);
 
 const EVENTS: readonly (keyof ClusterEvents)[] = ["beat", "leader", "commit", "violation", "solved"];
 
+/** Posts a message to the page that contains this iframe. */
 const tell = (message: Told) => window.parent.postMessage(message, "*");
 
-/** The page around follows the height of the cluster, if the address does not give it one. */
+/** Starts to report the cluster's height and its events to the page that contains this iframe. */
 function follow() {
   document.documentElement.classList.toggle("follows", !document.documentElement.style.getPropertyValue("--height"));
   new ResizeObserver(() =>

@@ -7,6 +7,7 @@ import { isLink } from "./shell/address.js";
 import { takeDrops } from "./shell/drops.js";
 
 const cluster = document.querySelector("split-brain") as SplitBrain;
+/** Opens the run or the story in the URL fragment, if there is one. */
 const open = () => {
   if (isLink(location.hash)) cluster.setAttribute("story", location.hash);
 };
@@ -16,6 +17,7 @@ window.addEventListener("hashchange", open);
 const page = await cluster.start();
 takeDrops(page);
 page.focus({ preventScroll: true });
+/** Copies the element's theme to the whole document. */
 const follow = () => {
   document.documentElement.dataset.theme = page.theme;
 };

@@ -137,7 +137,7 @@ export class Page extends LitElement {
     this.#hash = location.hash;
   }
 
-  /** Makes a follower with `begin`, and tells it of every change of the run from now on. */
+  /** Creates an observer by calling `begin`, and calls its `changed` after every change of the run. There is only one observer. */
   join<T extends { changed(): void }>(begin: (connection: Connection, started: Promise<void>) => T): T {
     const follower = begin(this.#connection, this.started);
     this.#follower = follower;
@@ -154,10 +154,12 @@ export class Page extends LitElement {
     await this.#connection.provokeTrap().catch(() => {});
   }
 
+  /** Reads whether the surrounding page is light or dark. */
   readonly #readThemeAround = () => {
     this.around = themeAround(this);
   };
 
+  /** Saves the run, so that a reload restores it. An embedded cluster saves nothing. */
   readonly #keepRun = () => {
     if (this.parts.all) keepRun(this.#connection, this.#hash);
   };
@@ -199,6 +201,7 @@ export class Page extends LitElement {
     if (later && !this.doors && !this.#connection.story) this.offered = await later.nextLesson().catch(() => null);
   }
 
+  /** Redraws the page after a change of the connection. While playing, panels get a new view only every `PANELS_EVERY_MS`. */
   #changed() {
     const [{ view, playing }, now] = [this.#connection, performance.now()];
     if (playing && !this.#wasPlaying) this.#restoreStoryPanel();
@@ -220,7 +223,7 @@ export class Page extends LitElement {
     this.requestUpdate();
   }
 
-  /** A story opens the panel that it is about. One that is being written stays beside its text. */
+  /** Switches to the panel of a newly opened story. For a story that is not a lesson, an open Stories panel stays. */
   #storyChanged(story: OpenStory | null) {
     this.#story = story;
     if (!story || story.isQuiz || !this.parts.all) return;
@@ -345,6 +348,7 @@ export class Page extends LitElement {
     `;
   }
 
+  /** Draws the side column: the open panel, and the inspector of the selected node or message. */
   #side() {
     const { tab, panelView, selected, followed, highlight, parts } = this;
     const connection = this.#connection;
@@ -395,11 +399,13 @@ export class Page extends LitElement {
     this.renderRoot.querySelector<KeyValue>("sb-key-value")?.focus();
   }
 
+  /** Shows the path of a client's operation in the key/value panel; null closes it. */
   #follow(operation: OperationRef | null) {
     this.followed = operation;
     if (operation) this.tab = "kv";
   }
 
+  /** Selects a node or a message for the inspector; null deselects. Selecting a message pauses the run. */
   #select(selection: Selection) {
     this.selected = selection;
     if (selection && this.doors) this.#leaveFirstScreen();
@@ -428,12 +434,12 @@ export class Page extends LitElement {
     } else if (this.matches(":fullscreen")) void document.exitFullscreen();
   }
 
-  /** The browser has left the full screen, which Escape does without telling the page of the key. */
+  /** Ends the presentation when the browser leaves full-screen mode. The page gets no key event for that Escape. */
   readonly #fullscreen = () => {
     if (!this.matches(":fullscreen")) this.#present(false);
   };
 
-  /** Leaves the first screen. */
+  /** Closes the welcome screen, remembers the visit, and opens the panel `tab` if one is given. */
   #leaveFirstScreen(tab: Tab | null = null) {
     noteVisit();
     this.doors = false;
@@ -478,6 +484,7 @@ export class Page extends LitElement {
     else this.#connection.say(NOT_FETCHED, "error");
   }
 
+  /** Crashes or restarts the selected node, isolates or reconnects it, or fires its timer. A notice says why if that fails. */
   #actOnSelected(deed: "crash" | "isolate" | "fire") {
     const { view } = this.#connection;
     if (!view || !this.selected || !("node" in this.selected)) {
@@ -490,6 +497,7 @@ export class Page extends LitElement {
     else void this.#connection.act(...toggles(view.frame, node)[deed]);
   }
 
+  /** Handles Escape: closes the notice if there is one. Otherwise clears the selection and closes a temporary panel. */
   #escape() {
     if (this.#connection.notice) this.#connection.dismiss();
     else {
@@ -500,9 +508,10 @@ export class Page extends LitElement {
     }
   }
 
+  /** Takes the focus back from a clicked button, so that Space plays or pauses. */
   readonly #clicked = (event: Event) => takeFocusBack(this, event);
 
-  /** Every page has Space and Escape. The laboratory has many more. Elsewhere the arrow keys turn the slides or scroll the text. */
+  /** Handles the keyboard shortcuts. An embedded cluster has only Space and Escape, and leaves other keys to its host page. */
   readonly #keys = (event: KeyboardEvent) => {
     this.#ownKeys(event);
     if (this.parts.all) this.#laboratoryKeys(event);

@@ -14,6 +14,7 @@ interface Steered {
 }
 const known = new WeakMap<Model, Steered>();
 
+/** Runs a command such as `crash leader` on a cluster. A failure is logged to the console. */
 const give = (cluster: SplitBrain, command: string) =>
   cluster.do(command).catch((error: unknown) => {
     console.warn(`splitbrain: “${command}” was not done: ${error instanceof Error ? error.message : error}`);

@@ -15,10 +15,11 @@ export interface Task {
 /** How far the search is, or its result. */
 export type News = { readonly steps: number; readonly decided: number; readonly of: number } | HistoryReport;
 
+/** Sends the progress or the result to the main thread. */
 const tell = (news: News) => parentPort?.postMessage(news);
 const task: Task = workerData;
 
-/** The model runs in the same interpreter as in the page, so that both give the same verdict. */
+/** Compiles the user's JavaScript model with the same interpreter as the page, so that both give the same verdict. */
 async function modelOf(code: string) {
   const script = await import("splitbrain/script");
   await script.default();

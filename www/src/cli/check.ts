@@ -12,6 +12,7 @@ import { Progress } from "./progress.js";
 const WORKER = new URL("./check-worker.js", import.meta.url);
 const EXIT_CODES = { yes: 0, no: 1, undecided: 2 };
 
+/** Checks the history that the command-line arguments `words` name. Exit code: 0 linearizable, 1 not linearizable, 2 undecided. */
 export async function run(words: readonly string[]): Promise<Outcome> {
   const { values, positionals } = parsed(words, {
     model: text,
@@ -50,6 +51,7 @@ export async function run(words: readonly string[]): Promise<Outcome> {
   return { text: ended.text.trimEnd(), exitCode: EXIT_CODES[ended.verdict] };
 }
 
+/** Parses the value of `--option` as a whole number. Throws a usage error if it is not one. */
 function whole(option: string, value: string): number {
   if (!/^\d+$/.test(value)) throw new Misuse(`--${option} is a whole number, not “${value}”.`);
   return Number(value);
@@ -67,6 +69,7 @@ function historyIn(path: string): Uint8Array<ArrayBuffer> {
   return new Uint8Array(Buffer.concat(files.map(bytesOf)));
 }
 
+/** Checks the history in a worker thread, shows the progress, and resolves to the final report. */
 const judge = (task: Task, progress: Progress): Promise<HistoryReport> =>
   new Promise((resolve, reject) => {
     const worker = new Worker(WORKER, { workerData: task, transferList: [task.bytes.buffer] });
@@ -76,6 +79,7 @@ const judge = (task: Task, progress: Progress): Promise<HistoryReport> =>
     });
   });
 
+/** Writes the report's data for the Porcupine visualizer to a file. */
 function save(file: string, { drawing, text }: HistoryReport): void {
   try {
     writeFileSync(file, drawing ?? "");

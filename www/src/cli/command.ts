@@ -17,6 +17,7 @@ export class Misuse extends Error {}
 export const text = { type: "string" } as const;
 export const flag = { type: "boolean", default: false } as const;
 
+/** Parses the command-line arguments `words`. Throws `Misuse` for an unknown option or a missing value. */
 export function parsed<Known extends ParseArgsConfig["options"]>(words: readonly string[], options: Known) {
   try {
     return parseArgs({ args: [...words], options, allowPositionals: true });
@@ -33,6 +34,7 @@ export function oneFile([file, ...others]: readonly string[], what: string, exam
   return file;
 }
 
+/** Reads a whole file. Throws `Misuse` with the reason if the file cannot be read. */
 export function bytesOf(file: string): Uint8Array<ArrayBuffer> {
   try {
     return new Uint8Array(readFileSync(file));

@@ -37,7 +37,7 @@ export async function performAll(
   await Promise.all(Array.from({ length: size }, employ));
 }
 
-/** Returns the result, or why there is none. */
+/** Sends a run to a worker and waits at most `timeout` seconds. Returns the result, or an error message. */
 async function ask(worker: Worker, run: Run, timeout: number): Promise<Result | string> {
   const signal = AbortSignal.timeout(timeout * 1000);
   try {

@@ -7,6 +7,7 @@ import { BUILD } from "./help.js";
 
 const GO_FILE = "splitbrain_test.go";
 
+/** Writes splitbrain_test.go into the current folder. Refuses to overwrite an existing file. */
 export function run(): Outcome {
   if (existsSync(GO_FILE)) throw new Misuse(`There is a file ${GO_FILE} here already. Delete it to get a new one.`);
   writeFileSync(GO_FILE, goFile);

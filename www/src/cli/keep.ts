@@ -6,7 +6,7 @@ import { failureIn } from "../model/saved.js";
 import type { Failure } from "./perform.js";
 import type { Run } from "./tests.js";
 
-/** Returns the path of the file; null if there is nothing to keep. */
+/** Saves a failed run in `folder`, with its trace in a .log file. Returns the run's path; null if there is nothing to save. */
 export function keep({ test, seed }: Run, failure: Failure | null, folder: string): string | null {
   if (failure?.kept == null) return null;
   const { ending, text } = failure.kept;
@@ -19,7 +19,7 @@ export function keep({ test, seed }: Run, failure: Failure | null, folder: strin
   return path;
 }
 
-/** `Test (3B): RPC byte count` is `3B-RPC-byte-count`. */
+/** Turns a test's title into a file name: `Test (3B): RPC byte count` becomes `3B-RPC-byte-count`. */
 export const plain = (title: string): string =>
   title
     .replace(/^Test /, "")

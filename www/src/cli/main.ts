@@ -18,9 +18,11 @@ const COMMANDS: Record<Name, () => Promise<{ run: (words: readonly string[]) => 
 };
 
 const isCommand = (word = ""): word is Name => Object.hasOwn(COMMANDS, word);
+/** A successful outcome that prints `text`. */
 const says = (text: string): Outcome => ({ text, exitCode: 0 });
 const version = (): string => JSON.parse(readFileSync(new URL("../package.json", import.meta.url), "utf8")).version;
 
+/** Runs the command that the command-line arguments `all` name, or returns the help or the version. */
 async function run(all: readonly string[]): Promise<Outcome> {
   const [command, ...words] = all;
   if (command === undefined || command === "help" || all.includes("--help") || all.includes("-h")) {

@@ -51,6 +51,7 @@ const KNOWN = {
   json: flag,
 } as const;
 
+/** Parses and checks the command-line arguments of `splitbrain test`. Throws a usage error for a wrong one. */
 export function optionsOf(words: readonly string[]): Options {
   const { values, positionals } = parsed(words, KNOWN);
   const file = oneFile(positionals, "program", "test raft.wasm");
@@ -70,12 +71,13 @@ export function optionsOf(words: readonly string[]): Options {
   };
 }
 
+/** Parses the value of `--option` as a whole number from 1 to 9,999,999. Throws a usage error otherwise. */
 function whole(option: string, given: string): number {
   if (!/^[1-9]\d{0,6}$/.test(given)) throw new Misuse(`--${option} is a whole number from 1 on, not “${given}”.`);
   return Number(given);
 }
 
-/** `500` is 1 to 500. */
+/** Parses the value of `--seeds`: a range such as `501-1000`, or `500` for the seeds 1 to 500. */
 function seedsOf(given: string): Seeds {
   const [, first, last] = /^(?:(\d{1,9})-)?(\d{1,9})$/.exec(given) ?? [];
   const seeds = { from: Number(first ?? 1), to: Number(last) };
@@ -84,6 +86,7 @@ function seedsOf(given: string): Seeds {
   return seeds;
 }
 
+/** Compiles the value of `--run` as a regular expression that ignores case. */
 function pattern(given: string): RegExp {
   try {
     return new RegExp(given, "i");
@@ -92,7 +95,7 @@ function pattern(given: string): RegExp {
   }
 }
 
-/** A name of the engine's as it is in this year. */
+/** Renames a lab or a test for a year of MIT's course: `2A` becomes `3A` from 2024 on. */
 export const named = (name: string, year: number): string =>
   inYears(name, year < RENAMED ? "until-2023" : "since-2025");
 

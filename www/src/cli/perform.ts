@@ -26,6 +26,7 @@ export interface Result {
 const UNDER_FAULTS = 20;
 const SECOND = 1_000_000;
 
+/** Runs one test with one seed on the student's program. `file` is the program's file name. */
 export function perform({ test, seed }: Run, program: Program, file: string): Result {
   const does: Record<Test["kind"], () => Result> = {
     course: () => course(test.name, seed, file),
@@ -35,6 +36,7 @@ export function perform({ test, seed }: Run, program: Program, file: string): Re
   return does[test.kind]();
 }
 
+/** Runs our version of the MIT test `name` on the program whose file name is `file`. */
 function course(name: string, seed: number, file: string): Result {
   const { report, script } = run(name, seed, [], [], file);
   const { took, rpcs, bytes, commits } = report.figures;
@@ -46,6 +48,7 @@ function course(name: string, seed: number, file: string): Result {
   return { verdict: report.verdict.kind, figures, failure };
 }
 
+/** Runs the program whose file name is `file` under random faults. The run fails if a check breaks. */
 function faults(seed: number, file: string): Result {
   const { broken, took, script } = trial(seed, file, UNDER_FAULTS);
   const figures = [took / SECOND];
@@ -59,6 +62,7 @@ function faults(seed: number, file: string): Result {
   };
 }
 
+/** Runs the Go test `name` that is compiled into the student's program. */
 function own(name: string, seed: number, program: Program): Result {
   const suite = new Suite(program, { seed, tests: [name] });
   while (!suite.step(1000));

@@ -16,6 +16,7 @@ export class Progress {
     this.show(line);
   }
 
+  /** Replaces the progress line. A terminal shows the new line at once. */
   show(line: string): void {
     this.line = line;
     if (this.#isTerminal) process.stderr.write(`${CLEAR}${line}`);
@@ -26,13 +27,14 @@ export class Progress {
     process.stderr.write(this.#isTerminal ? `${CLEAR}${text}\n${this.line}` : `${text}\n`);
   }
 
+  /** Stops the periodic output, and erases the progress line on a terminal. */
   end(): void {
     clearInterval(this.#timer);
     if (this.#isTerminal) process.stderr.write(CLEAR);
   }
 }
 
-/** `took`: the milliseconds until now. */
+/** Formats the progress: `40 of 100 runs, 2 failed, about 30 s left`. `took` is the time so far in milliseconds. */
 export function line(done: number, total: number, failed: number, took: number): string {
   const left = (took / done) * (total - done);
   return [

@@ -7,6 +7,7 @@ import { decodeText } from "../text/decode.js";
 import { count, errorText, seconds } from "../text/format.js";
 import { bytesOf, flag, interruption, Misuse, type Outcome, oneFile, parsed, text } from "./command.js";
 
+/** Runs the story file that the command-line arguments `words` name; with `--watch`, again after each change. */
 export async function run(words: readonly string[]): Promise<Outcome> {
   const { values, positionals } = parsed(words, { base: text, watch: flag });
   const file = oneFile(positionals, "story", "story lost-leader.txt");
@@ -22,12 +23,14 @@ export async function run(words: readonly string[]): Promise<Outcome> {
   return { text: "", exitCode: await interruption() };
 }
 
+/** Checks that the value of `--base` is an HTTP or HTTPS URL, and returns it without its fragment. */
 function address(given: string): string {
   if (!/^https?:\/\//i.test(given) || !URL.canParse(given))
     throw new Misuse(`--base is the address of the page, such as http://127.0.0.1:8080/, not “${given}”.`);
   return new URL(given).href.replace(/#.*/, "");
 }
 
+/** Runs a story file. Returns its narration and its link to the page at `base`, or its error with exit code 1. */
 async function judge(file: string, base: string): Promise<Outcome> {
   const bytes = bytesOf(file);
   try {
@@ -43,7 +46,7 @@ async function judge(file: string, base: string): Promise<Outcome> {
   }
 }
 
-/** The beats and the questions in the order of the run, then the task. */
+/** Returns the lines to print for a story: the title, the paragraphs and questions in order of time, then the task. */
 function told({ title, beats, questions, take, goal, corrected }: Story): string[] {
   const row = (label: string, text: string) => `${label.padStart(10)}  ${text}`;
   const asked = questions.map(({ at, step, text, choices }) => ({

@@ -16,7 +16,7 @@ const COLUMNS = [
   [5, 0],
 ] as const;
 
-/** `isInterrupted`: whether there should have been more runs. */
+/** Formats the results of all tests. `program` is the tested file's name; `isInterrupted` is true if runs were left undone. */
 export function summary(tallies: readonly Tally[], program: string, isInterrupted: boolean): string {
   const begun = tallies.filter(({ runs }) => runs > 0);
   const sum = (of: (tally: Tally) => number) => begun.reduce((total, tally) => total + of(tally), 0);
@@ -36,6 +36,7 @@ export function summary(tallies: readonly Tally[], program: string, isInterrupte
   return lines.join("\n");
 }
 
+/** Returns the summary lines of one test: its title, then its verdict or its first failures. */
 function told(tally: Tally): string[] {
   const { test, runs, failures } = tally;
   const title = `${test.title} ...`;
@@ -49,6 +50,7 @@ function told(tally: Tally): string[] {
   ];
 }
 
+/** Formats the result of a test without failures: “Passed” with the average figures, “Skipped” or “Unlucky”. */
 function verdict({ passed, skipped, unlucky, figures }: Tally): string {
   if (passed === 0) return unlucky.length > 0 ? `Unlucky with ${named(unlucky)}` : "Skipped";
   const columns = figures.map((figure, i) => {
@@ -62,10 +64,11 @@ function verdict({ passed, skipped, unlucky, figures }: Tally): string {
   return `Passed -- ${columns.join(" ")}${notes.map((note) => `, ${note}`).join("")}`;
 }
 
-/** `seed 7`, `seeds 7, 9`. */
+/** Lists seeds as text, at most `MOST_NAMED` of them: `seed 7`, `seeds 7, 9`. */
 const named = (seeds: readonly number[]): string =>
   `seed${seeds.length > 1 ? "s" : ""} ${seeds.slice(0, MOST_NAMED).join(", ")}${seeds.length > MOST_NAMED ? ", …" : ""}`;
 
+/** Returns the lines for one failed run: its seed, time and reason, then the file in which it was saved. */
 const failure = ({ seed, at, why, file }: Reported): string[] => [
   `      seed ${seed}${at === null ? "" : `, at ${at.toFixed(3)} s`}: ${why}`,
   ...(file === null ? [] : [`        ${file}`]),

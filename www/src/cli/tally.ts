@@ -28,7 +28,7 @@ export class Tally {
     return this.#sums.map((sum) => sum / this.passed);
   }
 
-  /** `file`: where the run was kept. */
+  /** Counts the result of one run. `file` is the path at which a failed run was saved. */
   add(seed: number, { verdict, figures, failure }: Result, file: string | null): void {
     if (verdict === "passed") {
       this.passed++;

@@ -22,6 +22,7 @@ const WORKER = new URL("./worker.js", import.meta.url);
 const PASSED = 0;
 const FAILED = 1;
 
+/** Runs the tests that the command-line arguments `words` select, on every seed, in worker threads. Returns the summary. */
 export async function run(words: readonly string[]): Promise<Outcome> {
   const options = optionsOf(words);
   const { file, seeds, json, out, jobs, timeout } = options;
@@ -54,6 +55,7 @@ export async function run(words: readonly string[]): Promise<Outcome> {
   };
 }
 
+/** Returns the tests that the options select for the compiled Go program in `bytes`. Throws if there are none. */
 async function chosen(bytes: Uint8Array, options: Options): Promise<Test[]> {
   const program = Program.read(bytes);
   const tests = options.own ? ownTests(namesIn(program), options) : courseTests(await known(program), options);
@@ -61,6 +63,7 @@ async function chosen(bytes: Uint8Array, options: Options): Promise<Test[]> {
   return tests;
 }
 
+/** Returns the names of the Go tests in the program. Throws if it has no tests, or if they cannot run here. */
 function namesIn(program: Program): string[] {
   if (!program.tests) throw new Misuse("This program has no Go tests. Build it with “go test -c”.");
   if (program.startsProcesses)
@@ -70,6 +73,7 @@ function namesIn(program: Program): string[] {
   return testsIn(program);
 }
 
+/** Returns our versions of MIT's tests, without those of snapshots if the program lacks them. Throws if it cannot be a server. */
 async function known(program: Program): Promise<LabTest[]> {
   if (!program.serves)
     throw new Misuse(

@@ -102,10 +102,12 @@ export class Beside extends LitElement {
     return this.stories.find((story) => story.name === name);
   }
 
+  /** The branch that is shown beside this run; undefined if a story is shown, or if there is no other branch. */
   get #other(): Branch | undefined {
     return this.#story ? undefined : otherOf(this.view.branches, Number(this.chosen ?? Number.NaN));
   }
 
+  /** The number of the branch that this run is on. */
   get #current(): number {
     return this.view.frame.moment.branch;
   }
@@ -130,16 +132,19 @@ export class Beside extends LitElement {
 
   // ── The other run ──────────────────────────────────────────────────────────────────────────────────────────────
 
+  /** Opens a branch of this run in the second engine, `companion`. Returns null, because a branch has no story. */
   async #replay(companion: Companion, branch: number) {
     await companion.openScript(await this.connection.script(branch), this.connection.programs);
     return null;
   }
 
+  /** Pauses this run, and opens a story in the second engine, `companion`. */
   #openStory(companion: Companion, story: Listed): Promise<Tale> {
     this.connection.pause();
     return openTale(companion, story, this.view.now);
   }
 
+  /** Opens the other side's run by calling `open`. `name` identifies that run. The result is dropped if a newer call was made. */
   async #open(name: string, open: (companion: Companion) => Promise<Tale | null>) {
     const held = { name, isOpen: false };
     this.#held = held;
@@ -156,7 +161,7 @@ export class Beside extends LitElement {
     }
   }
 
-  /** Brings the companion to the moment shown. Moments that pass meanwhile are left out. */
+  /** Moves the second engine to the moment that this run shows. Moments that pass meanwhile are skipped. */
   async #follow() {
     if (this.#following) return;
     this.#following = true;
@@ -181,12 +186,14 @@ export class Beside extends LitElement {
     return this.view === this.pair?.here && this.pair.ahead === (this.tale?.ahead ?? 0);
   }
 
+  /** Sets the two views that are drawn. The clock of `there` is `ahead` microseconds ahead of the clock of `here`. */
   #show(here: View, there: View, ahead: number) {
     // Nodes of different systems are not compared.
     const nodes = this.tale ? [] : differing(here.frame, there.frame);
     this.pair = { here, there, ahead, highlight: { nodes, entries: [] } };
   }
 
+  /** Finds the first difference between the current branch and `branch`. `compared` is a key that detects outdated results. */
   async #compare(branch: number, compared: string) {
     const config = this.view.config;
     [this.#compared, this.#config] = [compared, config];
@@ -218,10 +225,12 @@ export class Beside extends LitElement {
     if (playing) connection.play();
   }
 
+  /** Starts a branch with a new random seed at this moment. */
   readonly #anotherFuture = async () => {
     await this.#actOnNewBranch({ do: "reseed", seed: await this.connection.freshSeed() });
   };
 
+  /** Exchanges the two sides: the other branch becomes the current one, at the same time of the run. */
   readonly #swap = async () => {
     const other = this.#other;
     if (!other) return;
@@ -237,7 +246,7 @@ export class Beside extends LitElement {
     }
   };
 
-  /** Brings another beat of the story beside the moment that this run shows. */
+  /** Shifts the story's clock, so that its next (1) or previous (-1) paragraph is beside the moment that this run shows. */
   #moveBeat(by: 1 | -1) {
     const { tale, view } = this;
     const to = tale && beatBeside(tale, view.now, by);
@@ -311,7 +320,7 @@ export class Beside extends LitElement {
       </div>`;
   }
 
-  /** What can stand beside this run. */
+  /** Draws the drop-down list of the branches and stories that can be shown beside this run. */
   #drawChoice() {
     const shown = this.#story?.name ?? String(this.#other?.id ?? "");
     const option = (value: string, text: string) =>
@@ -326,6 +335,7 @@ export class Beside extends LitElement {
     </select></label>`;
   }
 
+  /** Draws one of the two runs: the heading `name`, the description `what`, and the cluster. `view` is null while it loads. */
   #drawSide(name: string, view: View | null, connection: Connection | null, what: unknown) {
     const leader = view && nodeOf(view.frame, view.frame.leader);
     const shown = connection === this.connection ? nothing : this.#refuseInput;
@@ -360,7 +370,7 @@ export class Beside extends LitElement {
     </section>`;
   }
 
-  /** The inspector and the menus are about this run, so nothing can be selected or done in the other one. */
+  /** Blocks clicks and keys on the other run's cluster, because the inspector and the menus act only on this run. */
   readonly #refuseInput = {
     capture: true,
     handleEvent: (event: Event) => {

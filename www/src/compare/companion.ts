@@ -13,7 +13,7 @@ export class Companion extends Connection {
   /** The logs of the first run when those of this one were last asked for. */
   #logs: View["logs"] | null = null;
 
-  /** `refuse` is called when somebody wants to do something to the second run. */
+  /** `refuse` is called when the user tries to act on the second run, which is read-only. */
   constructor(refuse: () => void) {
     super(() => {});
     this.#refuse = refuse;
@@ -38,6 +38,7 @@ export class Companion extends Connection {
     });
   }
 
+  /** Ignores the actions and calls `refuse`, because the second run is read-only. */
   override async act(..._: Action[]): Promise<void> {
     this.#refuse();
   }

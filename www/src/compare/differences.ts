@@ -18,7 +18,7 @@ export function commonStep(branches: readonly Branch[], a: number, b: number): n
   return step;
 }
 
-/** The branch that is compared with the current one unless another is chosen: the one that it left, else the latest. */
+/** Returns the branch to compare with: number `chosen` if it exists, else the current branch's parent, else the newest other one. */
 export function otherOf(branches: readonly Branch[], chosen: number | null): Branch | undefined {
   const others = branches.filter(({ current }) => !current);
   const parent = branches.find(({ current }) => current)?.parent;
@@ -66,6 +66,7 @@ export function compareLogs(
   });
 }
 
+/** Returns `count` cells of the log `row` from index `from` on, each compared with the same index in the log `other`. */
 function cells(row: LogRow, other: LogRow, from: number, count: number): Cell[] {
   return Array.from({ length: count }, (_, i) => {
     const index = from + i;
@@ -90,7 +91,7 @@ const entryAt = (row: LogRow, index: number) => row.entries.find((entry) => entr
 const isSame = (a: Entry, b: Entry) =>
   a.term === b.term && a.text === b.text && a.client === b.client && a.number === b.number;
 
-/** The earliest moment of a difference. It has a step if that belongs to this run. */
+/** Returns the time at which two runs first differ, with the step's number if that step is in the run `here`. */
 export function startOf({ here, there }: Difference): { readonly at: number; readonly step?: number } {
   const ours = here.act ?? here.step;
   const theirs = there.act ?? there.step;
@@ -98,7 +99,7 @@ export function startOf({ here, there }: Difference): { readonly at: number; rea
   return { at: theirs?.at ?? 0 };
 }
 
-/** What one run did there: the act that only it has, and what came of it, or will come of it after the moment shown. */
+/** Draws one side of the first difference: its action and the resulting step. Steps after `now` (microseconds) are pale. */
 export function drawDifference({ here, there }: Difference, side: keyof Difference, now: number) {
   const { act, step } = side === "here" ? here : there;
   const line = (one: DifferentStep | null) =>

@@ -15,6 +15,7 @@ const NAMES = 66;
 const ENTRY = 46;
 const MOST_ENTRIES = 12;
 
+/** Draws a table, at most `width` pixels wide, that compares the log entries of this run (`here`) and the other (`there`). */
 export function drawLogs(here: View, there: View, width: number) {
   const columns = Math.max(3, Math.min(MOST_ENTRIES, Math.floor((width - NAMES) / ENTRY)));
   const pitch = (width - NAMES) / columns;
@@ -44,6 +45,7 @@ export function drawLogs(here: View, there: View, width: number) {
     })}</tbody></table>`;
 }
 
+/** Draws one log entry as a table cell. `room` is the number of characters that fit. */
 function drawCell({ entry, committed, state }: Cell, room: number) {
   const words = [entry && !committed ? "not committed" : "", WORDS[state]].filter(Boolean).join(", ");
   const term = entry ? `h${hue(entry.term)}` : "";

@@ -10,7 +10,7 @@ import type { Companion } from "./companion.js";
 const RAFT = "raft/election";
 export const TWO_PHASE_COMMIT = "two-phase-commit/blocked";
 
-/** The story that belongs beside a run; null if a branch does, or the user must choose. */
+/** Returns the name of the default story to compare with: Raft's election for a run of two-phase commit, else null. */
 export const usualBeside = ({ frame }: View): string | null =>
   frame.nodes.some(({ kind }) => kind === "participant") ? RAFT : null;
 
@@ -21,7 +21,7 @@ export interface Tale {
   readonly ahead: number;
 }
 
-/** Opens a story in the second engine. It begins where something has first gone wrong in it, since that is what is compared. */
+/** Opens a story in the second engine. Its first scene after a fault is aligned with this run's time `now` (microseconds). */
 export async function openTale(companion: Companion, listed: Listed, now: number): Promise<Tale> {
   const story = await extras.story(listed.text);
   await companion.openScript(story.script);
@@ -31,7 +31,7 @@ export async function openTale(companion: Companion, listed: Listed, now: number
   return { listed, scenes: all, ahead: begin.at - now };
 }
 
-/** The beat before or after the moment that is shown. */
+/** Returns the story's next (1) or previous (-1) scene, seen from this run's time `now` in microseconds. */
 export function beatBeside({ scenes, ahead }: Tale, now: number, by: 1 | -1): Place | undefined {
   const at = now + ahead;
   return by > 0 ? scenes.find((scene) => scene.at > at) : scenes.findLast((scene) => scene.at < at);

@@ -60,6 +60,7 @@ export function drawCounts(ink: Ink, picture: Picture, { length: period, nodes, 
   });
 }
 
+/** Draws `bars` bars along each lane. A bar is thicker and darker the larger `count`, its number of events, is. */
 function drawBars(
   ink: Ink,
   { scale, theme, lanes }: Picture,
@@ -96,7 +97,7 @@ function drawBars(
   ink.globalAlpha = alpha;
 }
 
-/** The part of a lane from `time` on, as high as `high` to both sides. */
+/** Returns x, y, width and height of a bar: `size` long from `time`, and `high` to each side of `lane`. All are in pixels. */
 function box(scale: Scale, time: number, size: number, lane: number, high: number): [number, number, number, number] {
   const [x, y] = point(scale, Math.round(time), Math.round(lane - high));
   const across = Math.max(1, Math.round(2 * high));

@@ -75,6 +75,7 @@ export class Diagram extends LitElement {
     this.#source.end();
   }
 
+  /** Stores the size of the drawing area in pixels, unless the area is hidden. */
   #measure() {
     const box = this.box?.getBoundingClientRect();
     if (!box || box.width === 0) return;
@@ -93,6 +94,7 @@ export class Diagram extends LitElement {
 
   // ── Drawing ────────────────────────────────────────────────────────────────────────────────────────────────────
 
+  /** The nodes that get a lane. MapReduce nodes are left out while there is no job. */
   get #lanes() {
     const { frame } = this.view;
     const works = frame.job !== null || isClaiming(frame);
@@ -101,12 +103,14 @@ export class Diagram extends LitElement {
       .map((node) => ({ node: node.id, name: shortName(node) }));
   }
 
+  /** The size, the time window and the direction of the diagram, which together map times to pixels. */
   get #scale(): Scale {
     const { width, height } = this.size;
     const { from, to } = this.stretch ?? { from: 0, to: 1 };
     return { width, height, from, to, down: width < NARROW, lanes: this.#lanes.length };
   }
 
+  /** Collects all data that one drawing of the diagram needs. */
   get #picture(): Picture {
     const { events, counts, outages } = this.#source;
     const view = this.connection.view ?? this.view;
@@ -193,6 +197,7 @@ export class Diagram extends LitElement {
         effects. Enter goes to that moment. Plus and minus zoom, 0 shows the whole run, N the present.</p>`;
   }
 
+  /** The text below the diagram: the chosen event, a hint to zoom in if there are too many events (`isDense`), or the legend. */
   #sentence(isDense: boolean) {
     const { told, chosen } = this;
     if (chosen && told) {
@@ -206,11 +211,13 @@ export class Diagram extends LitElement {
 
   // ── Choosing ───────────────────────────────────────────────────────────────────────────────────────────────────
 
+  /** Returns the index of the nearest event within `reach` pixels of a point; null if there is none. */
   #eventAt(x: number, y: number, reach: number): number | null {
     const { events } = this.#source;
     return events && eventAt(this.#picture, events, x, y, reach);
   }
 
+  /** Selects the event with the index `place` and fetches its description; null deselects. `by` is the input device. */
   #choose(place: number | null, by: Chosen["by"]): void {
     const { events } = this.#source;
     if (place === null || !events) {
@@ -232,7 +239,7 @@ export class Diagram extends LitElement {
     });
   }
 
-  /** Chooses the nearest event at the moment that the page shows, or else one beside the chosen one. */
+  /** Moves the selection by `lanes` lanes or, if that is 0, by `along` events on its lane. The first call selects near now. */
   #chooseNeighbour(lanes: number, along: 1 | -1): void {
     const { events } = this.#source;
     if (!events) return;
@@ -257,7 +264,7 @@ export class Diagram extends LitElement {
     }
   }
 
-  /** Chooses the cause of the chosen event, or the first event that came of it. */
+  /** Selects the cause (-1) or the first effect (1) of the selected event. */
   #chooseCauseOrEffect(by: 1 | -1): void {
     const { events } = this.#source;
     const place = this.#chosenRow;
@@ -266,6 +273,7 @@ export class Diagram extends LitElement {
     if (next !== undefined) this.#choose(next, "key");
   }
 
+  /** Moves the run to the selected event; for a message that did not arrive, to the moment of sending. */
   #goToChosen(): void {
     const { events } = this.#source;
     const place = this.#chosenRow;
@@ -274,6 +282,7 @@ export class Diagram extends LitElement {
     this.connection.goTo(events.isAstray(place) ? (way?.sent ?? at) : at, step);
   }
 
+  /** Handles a click or tap at a pixel: selects the event there. A mouse click also moves the run to that moment. */
   #press(x: number, y: number, by: "mouse" | "touch"): void {
     const place = this.#eventAt(x, y, by === "touch" ? 26 : 14);
     if (place !== null) {
@@ -288,6 +297,7 @@ export class Diagram extends LitElement {
 
   // ── Moving ─────────────────────────────────────────────────────────────────────────────────────────────────────
 
+  /** Multiplies the time in view by `by`, around `pixel`. The default centre is the moment shown, or else the middle. */
   #zoom(by: number, pixel?: number): void {
     if (!this.stretch) return;
     const { from, to } = this.stretch;
@@ -296,21 +306,25 @@ export class Diagram extends LitElement {
     this.stretch = zoomed(this.stretch, LIMITS, by, at);
   }
 
+  /** Shifts the time in view by a distance in pixels. Returns false if nothing is in view yet. */
   #pan(pixels: number): boolean {
     const scale = this.#scale;
     this.stretch &&= panned(this.stretch, LIMITS, timeAt(scale, pixels) - timeAt(scale, 0));
     return this.stretch !== null;
   }
 
+  /** Zooms to the whole run. */
   #fit(): void {
     const end = Math.max(this.#now, this.view.marks.at(-1)?.at ?? 0, 1_000);
     this.stretch = { from: -end / 50, to: end * 1.05 };
   }
 
+  /** Scrolls the moment that the page shows into view. */
   #toNow(): void {
     if (this.stretch) this.stretch = revealed(this.stretch, this.#now);
   }
 
+  /** Returns the diagram's keyboard handlers by key name. The arrows swap their roles when time runs down. */
   #keys(event: KeyboardEvent) {
     const turned = this.#scale.down;
     const arrow = (lanes: -1 | 0 | 1, along: 1 | -1) => () =>
@@ -329,6 +343,7 @@ export class Diagram extends LitElement {
     return acts;
   }
 
+  /** Downloads what is in view, in the format that the user chose in the list “Save as”. */
   readonly #export = (event: Event) => {
     const select = event.target as HTMLSelectElement;
     const form = select.value as Form;

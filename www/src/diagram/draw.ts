@@ -14,6 +14,7 @@ const SINGLY = 1_500;
 /** With more events than this there is no room for what is on the lanes. */
 const POINTS = 600;
 
+/** Draws the whole diagram on `ink`, a canvas context or an SVG writer. With many events, their density replaces the details. */
 export function drawDiagram(ink: Ink, picture: Picture): void {
   const { scale, events, lit } = picture;
   ink.textBaseline = "middle";
@@ -35,14 +36,14 @@ export function drawDiagram(ink: Ink, picture: Picture): void {
   drawNames(ink, picture);
 }
 
-/** Times in the unit that suits the distance of the ticks and the end of the axis. */
+/** Formats the tick at time `at`. The tick distance `step` and the axis `end` decide the unit. All are in microseconds. */
 function timeLabel(at: number, step: number, end: number): string {
   if (step >= 60e6) return `${trim(at / 60e6, 1)} min`;
   if (end >= 1e6) return `${trim(at / 1e6, step >= 1_000 ? 3 : 6)} s`;
   return `${trim(at / 1_000, 3)} ms`;
 }
 
-/** What is later than the moment that the page shows is paler. */
+/** Makes the part of the diagram after the moment shown paler. */
 function fadeFuture(ink: Ink, { scale, theme, now }: Picture): void {
   if (now >= scale.to) return;
   const start = along(scale, Math.max(now, scale.from));
@@ -54,7 +55,7 @@ function fadeFuture(ink: Ink, { scale, theme, now }: Picture): void {
   ink.globalAlpha = 1;
 }
 
-/** The names of the lanes, over what would run into them from earlier times. */
+/** Draws the lanes' names on an opaque background, which hides arrows that begin before the time in view. */
 function drawNames(ink: Ink, { scale, theme, lanes }: Picture): void {
   const start = along(scale, scale.from);
   ink.fillStyle = plain("ground", theme);
@@ -93,6 +94,7 @@ function drawAxis(ink: Ink, { scale, theme }: Picture): void {
   }
 }
 
+/** Draws a line across all lanes at the moment that the page shows. */
 function drawNow(ink: Ink, { scale, theme, now }: Picture): void {
   if (now < scale.from || now > scale.to) return;
   const t = along(scale, now);

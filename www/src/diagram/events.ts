@@ -32,6 +32,7 @@ export interface Event {
 }
 
 const NOWHERE = 65_535;
+/** Reads an optional number from a column, in which a negative number means “none”. */
 const orNull = (value: number | undefined) => (value === undefined || value < 0 ? null : value);
 
 export class Events {
@@ -47,16 +48,18 @@ export class Events {
     return this.columns.at.length;
   }
 
+  /** Returns the kind of the event in row `place`, such as "receive" or "crash". */
   what(place: number): What {
     return this.words.whats[this.columns.what[place] ?? 0] ?? "fault";
   }
 
-  /** Whether this is a message that did not arrive, and no step. */
+  /** Returns true if the event in row `place` is a message that was lost or is still in flight. Such an event is not a step. */
   isAstray(place: number): boolean {
     const what = this.what(place);
     return what === "lose" || what === "fly";
   }
 
+  /** Reads row `place` of all columns as one object. */
   event(place: number): Event {
     const { columns, words } = this;
     const what = this.what(place);
@@ -83,12 +86,12 @@ export class Events {
     };
   }
 
-  /** The first event at a time or later. */
+  /** Returns the row of the first event at or after `time` (microseconds), or the number of events if there is none. */
   firstAt(time: number): number {
     return bisect(this.columns.at, (at) => at >= time);
   }
 
-  /** The event that is a step, if it is among these. */
+  /** Returns the row of the step with this number; null if the step is not among these events. */
   ofStep(step: number | null): number | null {
     if (step === null) return null;
     const { columns } = this;
@@ -110,7 +113,7 @@ export class Events {
     return null;
   }
 
-  /** The event of a step; with `to`, the message that was sent in it to that node and did not arrive. */
+  /** Returns the row of a step or, with `to`, of the undelivered message that the step sent to that node; null if there is none. */
   find(step: number, to: number | null): number | null {
     if (to === null) return this.ofStep(step);
     const { columns } = this;
@@ -118,7 +121,7 @@ export class Events {
     return place < 0 ? null : place;
   }
 
-  /** The events that led to this one, the latest first, as far as they are among these. */
+  /** Returns the rows of the chain of causes of the event in row `place`, the latest first. */
   causes(place: number): number[] {
     const found: number[] = [];
     let cause = this.ofStep(this.event(place).cause);
@@ -146,7 +149,7 @@ export class Events {
     return found;
   }
 
-  /** The next event on the same lane, forwards or back. */
+  /** Returns the row of the next (1) or previous (-1) event at the same node as row `place`; null if there is none. */
   along(place: number, by: 1 | -1): number | null {
     const node = this.columns.node[place];
     for (let next = place + by; next >= 0 && next < this.length; next += by)
@@ -154,7 +157,7 @@ export class Events {
     return null;
   }
 
-  /** The event of a lane that is nearest to a time. */
+  /** Returns the row of the node's event that is nearest to `time` (microseconds); null if the node has no events. */
   nearest(node: number, time: number): number | null {
     const start = this.firstAt(time);
     let [after, before] = [start, start - 1];

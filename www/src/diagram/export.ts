@@ -23,6 +23,7 @@ const TEXTS = {
   trace: { write: trace, ending: "json", type: "application/json" },
 } as const;
 
+/** Downloads the part of the diagram that is in view, in the file format `form`. */
 export async function save(form: Form, shown: Picture): Promise<void> {
   // A file does not show what was pointed at.
   const picture = { ...shown, lit: null };
@@ -34,6 +35,7 @@ export async function save(form: Form, shown: Picture): Promise<void> {
   }
 }
 
+/** Collects the events in view for a text file. Throws if there are none, or too many. */
 function excerpt({ events, scale, lanes }: Picture): Excerpt {
   if (!events) throw new Error("There are too many events in view for a file. Zoom in first.");
   const nodes = new Set(lanes.map(({ node }) => node));
@@ -46,6 +48,7 @@ function excerpt({ events, scale, lanes }: Picture): Excerpt {
   return { events: found, nodes: lanes };
 }
 
+/** Returns the diagram as the text of an SVG file. */
 function svg(picture: Picture): string {
   const measure = document.createElement("canvas").getContext("2d");
   const ink = new SvgInk((text, font) => {
@@ -59,7 +62,7 @@ function svg(picture: Picture): string {
   return ink.picture(width, height, plain("ground", picture.theme), title);
 }
 
-/** The picture has twice the resolution of the page. */
+/** Downloads the diagram as a PNG file, at twice its size in CSS pixels. */
 async function savePng(picture: Picture): Promise<void> {
   const { width, height } = picture.scale;
   const canvas = document.createElement("canvas");

@@ -117,7 +117,7 @@ const PLAIN: Record<Exclude<What, "receive" | "miss" | "lose" | "fly">, string> 
   crash: "crashes",
 };
 
-/** `receives a vote request from S1`. */
+/** Describes an event in a few words: `receives a vote request from S1`. */
 function inShort({ what, way }: Event, name: (node: number) => string): string {
   if (!way) return PLAIN[what as keyof typeof PLAIN];
   const message = way.term === null ? way.name : `${way.name} of term ${way.term}`;

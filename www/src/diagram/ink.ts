@@ -66,7 +66,7 @@ export class SvgInk implements Ink {
   rect(x: number, y: number, width: number, height: number): void {
     this.#path += `M${n(x)} ${n(y)}h${n(width)}v${n(height)}h${n(-width)}Z`;
   }
-  /** Only whole circles are drawn. */
+  /** Adds a whole circle to the path. Unlike a canvas, it takes no angles. */
   arc(x: number, y: number, radius: number): void {
     const r = n(radius);
     this.#path += `M${n(x - radius)} ${n(y)}a${r} ${r} 0 1 0 ${n(2 * radius)} 0a${r} ${r} 0 1 0 ${n(-2 * radius)} 0Z`;
@@ -101,11 +101,13 @@ export class SvgInk implements Ink {
     );
   }
 
+  /** Appends an SVG element, after any rectangles that are still buffered. */
   #add(part: string): void {
     this.#flush();
     this.#parts.push(part);
   }
 
+  /** Writes the rectangles that `fillRect` has buffered as one SVG path. */
   #flush(): void {
     const { path, style } = this.#rects;
     this.#rects = { style: "", path: "" };
@@ -116,7 +118,7 @@ export class SvgInk implements Ink {
     return this.globalAlpha < 1 ? ` opacity="${Math.round(this.globalAlpha * 100) / 100}"` : "";
   }
 
-  /** The picture, with a title for readers who do not see it. */
+  /** Returns the finished SVG document. `ground` is the background colour, and `title` is for screen readers. */
   picture(width: number, height: number, ground: string, title: string): string {
     this.#flush();
     const size = `width="${width}" height="${height}" viewBox="0 0 ${width} ${height}"`;

@@ -10,6 +10,7 @@ import { across, along, gap, type Picture, point } from "./picture.js";
 
 const WIDTHS: Record<Stretch["role"], number> = { follower: 2, candidate: 5, leader: 9, down: 0 };
 
+/** Draws each node's line. For a server, the thickness shows its Raft role and the colour its term. */
 export function drawLanes(ink: Ink, picture: Picture): void {
   const { scale, theme, lanes, servers, marks, outages } = picture;
   const known = Math.min(scale.to, picture.end);
@@ -41,7 +42,7 @@ export function drawLanes(ink: Ink, picture: Picture): void {
   });
 }
 
-/** A node that is down has a dashed lane. */
+/** Draws the dashed line of a node that is down between `from` and `to` (microseconds). `lane` is the line's position in pixels. */
 function drawDashedLane(ink: Ink, { scale, theme }: Picture, lane: number, from: number, to: number): void {
   ink.strokeStyle = plain("soft", theme);
   ink.lineWidth = 1.2;
@@ -53,12 +54,13 @@ function drawDashedLane(ink: Ink, { scale, theme }: Picture, lane: number, from:
   ink.setLineDash([]);
 }
 
-/** The marks of a stretch. A list of marks is in the order of time. */
+/** Returns the marks from time `from` up to, but not including, `to` (microseconds). `marks` must be sorted by time. */
 function marksBetween(marks: readonly Mark[], from: number, to: number): readonly Mark[] {
   const place = (time: number) => bisect(marks, ({ at }) => at >= time);
   return marks.slice(place(from), place(to));
 }
 
+/** Draws the notable events in view with their labels: commits, elections, new leaders, faults, jobs and broken properties. */
 export function drawMarks(ink: Ink, picture: Picture): void {
   const { scale, theme, lanes } = picture;
   const seen = marksBetween(picture.marks, scale.from, scale.to);
@@ -114,7 +116,7 @@ export function drawMarks(ink: Ink, picture: Picture): void {
   }
 }
 
-/** A fault or a broken property is a line over all lanes. */
+/** Draws a fault, a job event or a broken property as a line across all lanes, at pixel `t` of the time axis. */
 function drawFault(ink: Ink, { scale, theme }: Picture, mark: Mark, t: number): void {
   ink.strokeStyle = plain(mark.kind === "violation" ? "broken" : mark.kind === "fault" ? "hold" : "accent", theme);
   ink.lineWidth = mark.kind === "violation" ? 2 : 1.2;

@@ -22,7 +22,7 @@ interface Arrow {
   readonly lost: boolean;
 }
 
-/** With `kinds`, only messages of the kinds are drawn for which it has a 1. */
+/** Draws the messages in view as arrows. `kinds` is an optional filter: 1 for each kind of message to draw, 0 for the others. */
 export function drawMessages(ink: Ink, picture: Picture, events: Events, kinds: Uint8Array | null): void {
   const { scale, theme } = picture;
   const { kind, sent, at, term } = events.columns;
@@ -105,6 +105,7 @@ function arrowOf({ scale, now }: Pick<Picture, "scale" | "now">, places: Places,
   };
 }
 
+/** Draws the lines of the arrows, without their heads. */
 function drawShafts(ink: Ink, arrows: readonly Arrow[]): void {
   ink.beginPath();
   for (const { from, to } of arrows) {
@@ -114,6 +115,7 @@ function drawShafts(ink: Ink, arrows: readonly Arrow[]): void {
   ink.stroke();
 }
 
+/** Draws an arrowhead, `size` pixels long, for each message that arrives. Very short arrows get none. */
 function drawHeads(ink: Ink, arrows: readonly Arrow[], size: number): void {
   ink.beginPath();
   for (const { from, to, arrives } of arrows) {
@@ -267,7 +269,7 @@ function drawDot(ink: Ink, [x, y]: readonly [number, number], r: number): void {
   ink.fill();
 }
 
-/** The event nearest to a point, if it is within reach. An arrow is as near as the line that is drawn. */
+/** Returns the index of the event or message arrow nearest to a point; null if none is within `reach` pixels. */
 export function eventAt(picture: Picture, events: Events, x: number, y: number, reach: number): number | null {
   const { scale } = picture;
   const places = lanePlaces(picture);

@@ -44,6 +44,7 @@ export interface Picture {
 const ACROSS = { names: 62, words: 22, times: 20, end: 10 };
 const DOWN = { names: 24, words: 50, times: 0, end: 8 };
 
+/** Returns the margins in pixels for the direction in which time runs. */
 const room = (scale: Pick<Scale, "down">) => (scale.down ? DOWN : ACROSS);
 
 /** The pixels from the first time in view to the last. */
@@ -56,6 +57,7 @@ export const length = (scale: Scale): number => {
 export const along = (scale: Scale, at: number): number =>
   room(scale).names + ((at - scale.from) / (scale.to - scale.from)) * length(scale);
 
+/** Converts a pixel on the time axis to a time in microseconds. It is the inverse of `along`. */
 export const timeAt = (scale: Scale, pixel: number): number =>
   scale.from + ((pixel - room(scale).names) / length(scale)) * (scale.to - scale.from);
 
@@ -74,7 +76,7 @@ export function laneAt(scale: Scale, pixel: number): number | null {
   return lane >= 0 && lane < scale.lanes ? lane : null;
 }
 
-/** A point as x and y, from its place along time and across the lanes. */
+/** Converts pixel positions along the time axis (`time`) and across the lanes (`lane`) to x and y. */
 export const point = (scale: Scale, time: number, lane: number): readonly [x: number, y: number] =>
   scale.down ? [lane, time] : [time, lane];
 
@@ -83,7 +85,7 @@ export const point = (scale: Scale, time: number, lane: number): readonly [x: nu
 /** The diagram shows from 20 microseconds to an hour of a run, which has no end. */
 export const LIMITS: Limits = { from: 0, to: Number.POSITIVE_INFINITY, shortest: 20, longest: 3_600e6, margin: 1 / 20 };
 
-/** The stretch moved so far that a time is inside, with some room after it. */
+/** Returns the time window unchanged if it contains `at` (microseconds), else centred on `at`. */
 export function revealed(stretch: TimeWindow, at: number): TimeWindow {
   const span = stretch.to - stretch.from;
   if (at >= stretch.from && at <= stretch.to) return stretch;
@@ -91,8 +93,8 @@ export function revealed(stretch: TimeWindow, at: number): TimeWindow {
 }
 
 /**
- * The stretch after the moment that the page shows has changed from `was` to `now`. If that was in view, it stays in view. `calm`: instead of
- * gliding along, the stretch moves on when the moment has reached its end.
+ * Scrolls the time window after the time shown has changed from `was` to `now` (microseconds), if `was` was in view. With
+ * `calm` (reduced motion) the window jumps instead of gliding.
  */
 export function followed(stretch: TimeWindow, was: number, now: number, calm: boolean): TimeWindow {
   const { from, to } = stretch;

@@ -37,23 +37,25 @@ export class Source {
     this.#changed = changed;
   }
 
-  /** Makes sure that the events of a stretch are here, or fetches them. */
+  /** Fetches the events of the time window `stretch` in the background, unless they are loaded. The newest request wins. */
   want(connection: Connection, view: View, stretch: TimeWindow): void {
     this.#wanted = { connection, view, stretch };
     if (!this.#isAsking) void this.#fetch();
   }
 
-  /** An event in words. */
+  /** Fetches the description of a step or, with `to`, of the undelivered message that the step sent to that node. */
   tell(step: number, to: number | null): Promise<DiagramTold | null> {
     return this.#engine.tell(step, to);
   }
 
+  /** Stops the worker. The next request replays the run in a new one. */
   end(): void {
     this.#engine.discard();
     this.#run = null;
     this.#covered = { from: 0, to: 0, step: -1 };
   }
 
+  /** Serves the newest request until none is left, with a pause after each. An error is stored in `problem`. */
   async #fetch(): Promise<void> {
     this.#isAsking = true;
     const run = this.#wanted?.connection.recorded ?? null;
@@ -77,7 +79,7 @@ export class Source {
     }
   }
 
-  /** Returns false if everything is here already. */
+  /** Fetches the events of a time window, with a margin. Returns false if they are loaded already, or the run is missing or failed. */
   async #ask(connection: Connection, view: View, { from, to }: TimeWindow): Promise<boolean> {
     const { recorded: script } = connection;
     const end = endOf(view);

@@ -45,7 +45,7 @@ const onLinksOfLeader = (action: (leader: NodeId, other: NodeId) => Action) => (
 /** One change of the quality of every link. */
 const onEveryLink = (change: object) => (): Action[] => [{ do: "quality", from: null, to: null, ...change }];
 
-/** Two halves that only one server reaches both of. */
+/** Returns the actions that split the servers into two sides, with one server that reaches both; null for fewer than 3 servers. */
 function bridge(frame: Frame): Action[] | null {
   const ids = frame.nodes.filter(isServer).map((node) => node.id);
   if (ids.length < 3) return null;
@@ -322,6 +322,7 @@ export class BreakMenu extends LitElement {
     return this.open && this.view ? this.#list(this.view) : nothing;
   }
 
+  /** Draws the open menu: the groups of faults, then the repairs. */
   #list(view: View) {
     const group = (name: string, items: unknown) =>
       html`<div role="group" aria-label=${name}><h3 aria-hidden="true">${name}</h3>${items}</div>`;
@@ -356,6 +357,7 @@ export class BreakMenu extends LitElement {
     </div>`;
   }
 
+  /** Closes the menu, and carries out the chosen item. */
   #do(actions: Doing) {
     this.#close();
     if (actions === "mid-write") void crashInWrite(this.connection, isServer);
@@ -363,6 +365,7 @@ export class BreakMenu extends LitElement {
     else void this.connection.act(...actions);
   }
 
+  /** Handles keys in the menu: the arrows, Home and End move the focus, and Escape closes the menu. */
   #keys(event: KeyboardEvent) {
     const items = [...this.renderRoot.querySelectorAll<HTMLElement>("[role=menuitem]:not(:disabled)")];
     const at = items.indexOf((this.renderRoot as ShadowRoot).activeElement as HTMLElement);

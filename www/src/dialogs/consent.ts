@@ -44,7 +44,7 @@ export class ConsentDialog extends Dialog {
       });
   }
 
-  /** Code runs only after its button was pressed. */
+  /** Ignores Enter, so that the user cannot agree to run the code by accident. */
   protected override enter() {}
 
   protected body() {
@@ -74,6 +74,7 @@ export class ConsentDialog extends Dialog {
       </div>`;
   }
 
+  /** Draws a program's source code, read-only: in the editor if that is loaded, else as plain text. */
   #program(code: string, label: string) {
     return html`<div><h3>${label}</h3>${
       this.editor
@@ -82,6 +83,7 @@ export class ConsentDialog extends Dialog {
     }</div>`;
   }
 
+  /** Closes the dialog and opens the run. `how` says whether the run's programs may be executed. */
   #open(how: "run" | "refuse") {
     const { json } = this.run;
     this.close();

@@ -69,6 +69,7 @@ export abstract class Dialog extends LitElement {
   @query("dialog") private dialog!: HTMLDialogElement | null;
 
   protected abstract readonly heading: string;
+  /** Draws the content of the dialog, below its heading. */
   protected abstract body(): TemplateResult;
 
   show(): void {

@@ -29,6 +29,7 @@ const GATES: readonly Choice<Gate>[] = [
   { name: "holds messages", value: "hold" },
 ];
 
+/** Draws the settings of the link between the nodes `a` and `b`. `act` receives the action for each change. */
 export function linkTable(frame: Frame, config: Config, { a, b }: Pair, act: (action: Action) => void): TemplateResult {
   const ways: readonly [NodeId, NodeId][] = [
     [a, b],
@@ -75,7 +76,10 @@ export function linkTable(frame: Frame, config: Config, { a, b }: Pair, act: (ac
   </table>`;
 }
 
-/** A list that shows the current value. It is marked if that is not the value of the run's configuration. */
+/**
+ * Draws a drop-down list with the value `now` selected. If `now` is not among the choices, it is added under the name
+ * `otherwise`. `changed` highlights the list, and `take` receives the value that the user chooses.
+ */
 export function choiceList<T>(
   label: string,
   choices: readonly Choice<T>[],

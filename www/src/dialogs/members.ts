@@ -106,6 +106,7 @@ export class MembersDialog extends Dialog {
       </div>`;
   }
 
+  /** Adds a server to the chosen members, or removes it if `on` is false. */
   #toggle(node: NodeId, on: boolean) {
     const chosen = new Set(this.chosen);
     if (on) chosen.add(node);
@@ -113,6 +114,7 @@ export class MembersDialog extends Dialog {
     this.chosen = chosen;
   }
 
+  /** Closes the dialog, and asks the leader for the chosen members. `single`: with one log entry instead of joint consensus. */
   #change(single: boolean) {
     const frame = this.view?.frame;
     this.close();

@@ -137,6 +137,7 @@ export class NewRun extends Dialog {
     void this.#fillForm(null);
   }
 
+  /** Fills the form with the default settings, or with those of the run `last`. */
   async #fillForm(last: Config | null) {
     this.config = settings(await this.connection.defaults(), last);
   }
@@ -160,6 +161,7 @@ export class NewRun extends Dialog {
       </form>`;
   }
 
+  /** Draws a group of settings. The MapReduce group is disabled if there are no workers. */
   #group(group: Group, config: Config) {
     // A group that disappeared would move the button that is being clicked.
     return html`<fieldset
@@ -168,6 +170,7 @@ export class NewRun extends Dialog {
     >${Object.entries(group).map(([name, one]) => this.#setting(name as keyof Config, one))}</fieldset>`;
   }
 
+  /** Draws one setting with its label: a drop-down list, a pair of numbers, or a number. */
   #setting(name: keyof Config, setting: Setting) {
     const { label, title, choices } = setting;
     const now = this.config?.[name];
@@ -185,6 +188,7 @@ export class NewRun extends Dialog {
     return html`<label title=${title ?? nothing}>${label}${field}</label>`;
   }
 
+  /** Draws a number input. Its value `now` and the value for `set` are in the engine's units; null means an empty field. */
   #numberField(
     { min = 0, max = 60_000, unit = 1, empty }: Setting,
     label: string,
@@ -200,6 +204,7 @@ export class NewRun extends Dialog {
     if (this.config) this.config = { ...this.config, ...change };
   }
 
+  /** Puts a new random seed into the form. */
   async #drawSeed() {
     this.#set({ seed: await this.connection.freshSeed() });
   }

@@ -56,6 +56,7 @@ export class PartitionDialog extends Dialog {
     return this.view?.frame.nodes.filter((node) => node.kind === "server") ?? [];
   }
 
+  /** The nodes that can be put on a side: servers and clients. */
   get #nodes(): readonly Node[] {
     return this.view?.frame.nodes.filter((node) => node.kind === "server" || node.kind === "client") ?? [];
   }
@@ -72,7 +73,7 @@ export class PartitionDialog extends Dialog {
     return [...ids.slice(at), ...ids.slice(0, at)];
   }
 
-  /** The leader gets a minority. */
+  /** Fills in two sides, with the leader on the smaller one. */
   #suggestMinority() {
     const ids = this.#fromLeader;
     const few = Math.floor((ids.length - 1) / 2);
@@ -141,6 +142,7 @@ export class PartitionDialog extends Dialog {
       </div>`;
   }
 
+  /** The sorted nodes of each side that is not empty. */
   get #groups(): NodeId[][] {
     const groups = Array.from({ length: this.count }, (_, side) =>
       [...this.sides].filter(([, on]) => on === side).map(([id]) => id),
@@ -148,6 +150,7 @@ export class PartitionDialog extends Dialog {
     return groups.filter((group) => group.length > 0).map((group) => group.sort((a, b) => a - b));
   }
 
+  /** Closes the dialog, and partitions the network into the chosen sides. */
   #cut() {
     this.close();
     // A partition does not change the links of nodes on no side, so links that an earlier partition cut are opened first.

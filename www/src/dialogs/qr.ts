@@ -90,6 +90,7 @@ export class Qr extends LitElement {
     >${svg`<svg viewBox="0 0 ${code.size} ${code.size}" aria-hidden="true"><path d=${code.path} /></svg>`}</button>`;
   }
 
+  /** Switches the QR code between its small size and the size of the window. */
   readonly #resize = () => {
     this.large = !this.large;
   };

@@ -48,6 +48,7 @@ export class Share extends Dialog {
     void this.#makeLink();
   }
 
+  /** Pauses the run and encodes it into `link`. If that fails, `problem` says why. */
   async #makeLink() {
     this.connection.pause();
     try {
@@ -105,10 +106,12 @@ export class Share extends Dialog {
       ${link ? html`<p class="soft">${aboutCode(link)}</p>` : nothing}</div></div>`;
   }
 
+  /** Copies the HTML that embeds this run in another page. */
   async #copySnippet() {
     this.said = await copyOrShow(snippet(new URL(this.link ?? "").hash, "A cluster to break"), "Snippet");
   }
 
+  /** Closes the dialog, and opens this run as an editable text in the Stories panel. */
   #makeStory() {
     this.close();
     send(this, "sb-tab", "stories");
@@ -119,6 +122,7 @@ export class Share extends Dialog {
     this.said = await copyOrShow(this.link ?? "", "Link to copy");
   }
 
+  /** Downloads the run as a JSON file. */
   async #save() {
     const script = await this.connection.script().catch(() => null);
     if (script === null) return;
@@ -148,7 +152,7 @@ export class Share extends Dialog {
   }
 }
 
-/** What the code is for, or why there is none. */
+/** Returns the hint beside the QR code: how to use the code, or why this link has none. */
 function aboutCode(link: string): string {
   const [most, length] = [LONGEST_ADDRESS, link.length].map((one) => one.toLocaleString("en"));
   if (link.length > LONGEST_ADDRESS)

@@ -2,7 +2,7 @@
 
 export const FONT = 'system-ui, "Noto Sans", "DejaVu Sans", sans-serif';
 
-/** Clears a canvas of this size, and returns its context, which is then drawn on in the same unit: `zoom` CSS pixels, usually one. */
+/** Resizes and clears a canvas, and returns its context. One unit of `width`, `height` and the context is `zoom` CSS pixels. */
 export function blank(
   canvas: HTMLCanvasElement,
   width: number,

@@ -16,7 +16,7 @@ export async function copyOrShow(text: string, name: string): Promise<string | T
   }
 }
 
-/** A frame with what the fragment of an address names or holds. It works on every site that allows frames. */
+/** Returns the HTML of an iframe that embeds the run or story in the URL fragment `fragment`. */
 export function snippet(fragment: string, title: string): string {
   const address = new URL("embed.html", location.href);
   address.hash = `${fragment}&controls=step,crash`;

@@ -25,8 +25,9 @@ export function takeFocusBack(page: HTMLElement, event: Event): void {
 }
 
 /**
- * Makes a handler that calls a key's deed, unless a control needs the key. Some keyboards type "[", "?" or "1" only with Shift or AltGr, so these two
- * belong to the character. Keys with Ctrl, Alt or ⌘ belong to the browser.
+ * Returns a keydown listener that calls the handler in `deeds` for the pressed key, unless the focused control needs that key.
+ * Keys with Ctrl, Alt or ⌘ are left to the browser. Shift and AltGr are allowed, because some keyboards need them for "[", "?"
+ * or "1".
  */
 export const keys = (deeds: Readonly<Record<string, (event: KeyboardEvent) => void>>) => (event: KeyboardEvent) => {
   if (event.defaultPrevented || event.isComposing || isForControl(event)) return;

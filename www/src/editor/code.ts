@@ -45,6 +45,7 @@ export class Code extends LitElement {
     this.#showProblem();
   }
 
+  /** Returns the CodeMirror configuration: language, highlighting, keys, and the listener that sends `edit` events. */
   #extensions() {
     return [
       // By default the editor does not mark all characters that reverse the direction of text.
@@ -82,11 +83,13 @@ export class Code extends LitElement {
     return EditorView.contentAttributes.of({ "aria-label": this.label, "aria-readonly": String(this.readonly) });
   }
 
+  /** Hides a key from the page's shortcuts. Returns false, so that CodeMirror still handles the key. */
   #stopKey(event: KeyboardEvent): boolean {
     event.stopPropagation();
     return false;
   }
 
+  /** Sends an event from this element. Returns true, which tells CodeMirror that the key was handled. */
   #dispatch(what: "run"): boolean {
     this.dispatchEvent(new CustomEvent(what));
     return true;

@@ -23,7 +23,7 @@ const lines = StreamLanguage.define({
 /** The words after which a fact follows. */
 const BEFORE_FACT = /^\s*(?:until|expect|reach) (?:not )?/;
 
-/** What can be written at the caret: a line, or a fact. */
+/** Returns the completions at the caret: conditions after `until`, `expect` or `reach`, else whole lines. `forms` is the grammar. */
 function complete(forms: readonly Forms[], context: CompletionContext): CompletionResult | null {
   const { from, text } = context.state.doc.lineAt(context.pos);
   const before = text.slice(0, context.pos - from);

@@ -36,7 +36,7 @@ export async function command(connection: Connection, text: string): Promise<voi
 
 const TIME = ["beat", "play", "pause", "step", "back", "open"];
 
-/** Translates a deed into actions. For an unknown first word it throws an error that lists all commands. */
+/** Translates a command such as `crash leader` into actions. If its first `word` is unknown, the error lists all commands. */
 async function actsOf(connection: Connection, text: string, word: string): Promise<Action[]> {
   try {
     return await extras.acts(await connection.script(), text);

@@ -5,6 +5,7 @@ import { type Asked, messageOf, type Told } from "./messages.js";
 
 const known = new WeakMap<HTMLIFrameElement, Frame>();
 
+/** Returns an object that sends commands to the cluster in an iframe and emits its events. Each iframe has only one. */
 export function connect(frame: HTMLIFrameElement): Cluster {
   const one = known.get(frame) ?? new Frame(frame);
   known.set(frame, one);
@@ -26,6 +27,7 @@ class Frame extends EventTarget implements Cluster {
     this.#post({ splitbrain: "hello" });
   }
 
+  /** Sends a command such as `crash leader` to the iframe, and waits until it is done. Rejects with the iframe's error. */
   async do(command: string): Promise<void> {
     // A frame that loads lazily does so now.
     this.#frame.loading = "eager";
@@ -38,6 +40,7 @@ class Frame extends EventTarget implements Cluster {
     if (error !== null) throw new Error(error);
   }
 
+  /** Returns a new promise that resolves at the iframe's next message "ready". */
   #untilReady(): Promise<void> {
     return new Promise((ready) => {
       this.#resolveReady = ready;

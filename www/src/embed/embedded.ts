@@ -30,7 +30,7 @@ export class Embedded {
     this.#report = reporter(connection, tell);
   }
 
-  /** Tells what is new in the cluster. */
+  /** Emits an event for each change since the last call, such as a new leader or a commit. */
   changed(): void {
     this.#report();
   }
@@ -42,6 +42,7 @@ export class Embedded {
     return turn;
   }
 
+  /** Loads the code for commands and runs one. An error is shown to the reader and thrown again. */
   async #do(command: string): Promise<void> {
     const connection = this.#connection;
     const playedOn = connection.playsOn;
@@ -63,6 +64,7 @@ export class Embedded {
     void this.#turns.then(() => this.#pauseOrResume());
   }
 
+  /** Pauses a cluster that was scrolled out of view, and resumes it when it is back. */
   #pauseOrResume(): void {
     const connection = this.#connection;
     if (this.#away && connection.playing) {

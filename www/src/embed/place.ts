@@ -27,7 +27,7 @@ const elements = () => [...((customElements.get("split-brain") as typeof SplitBr
 export const clusterById = (id: string): Element | null =>
   elements().find((cluster) => cluster.id === id) ?? document.getElementById(id);
 
-/** The cluster in the smallest part of the page that has one besides this element. Of several it is the last one before the element. */
+/** Returns the cluster in the closest ancestor of `from` that has one. Of several, the last before `from` wins, else the first. */
 export function nearest(from: Element): Element | null {
   const around = pathFromRoot(from).slice(0, -1).reverse() as (Element | Document | ShadowRoot)[];
   for (const part of around) {

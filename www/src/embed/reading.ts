@@ -35,12 +35,13 @@ export class Reading {
     this.#notePassed(new Map(texts.map(({ target, isIntersecting }) => [target, isIntersecting])));
   }, READ);
 
+  /** `orderOf` reads the command of a text element, and `give` executes a command. */
   constructor(orderOf: (text: Element) => Order, give: (order: Order) => void) {
     this.#orderOf = orderOf;
     this.#give = give;
   }
 
-  /** Follows a text from now on. */
+  /** Watches a text element, so that its command runs when the reader scrolls to it. */
   follow(text: Element): void {
     this.#scrolled.observe(text);
   }
@@ -69,6 +70,7 @@ export class Reading {
     for (const cluster of changed) this.#giveCommands(cluster);
   }
 
+  /** Runs the commands that bring a cluster to the state of the last text that the reader has passed. */
   #giveCommands(cluster: Element | null) {
     const mine = [...this.#passed].filter(([, order]) => order.cluster === cluster);
     mine.sort(([a], [b]) => (follows(a, b) ? -1 : 1));

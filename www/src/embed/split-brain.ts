@@ -95,6 +95,7 @@ export class SplitBrain extends HTMLElement implements Cluster {
     else if (now) void this.#page.open(now);
   }
 
+  /** Starts the cluster if needed, and runs a command such as `crash leader`. With `controls="all"` the command is ignored. */
   async do(command: string): Promise<void> {
     await this.start();
     await this.#embedded?.do(command);
@@ -110,10 +111,12 @@ export class SplitBrain extends HTMLElement implements Cluster {
     return this.#loading;
   }
 
+  /** Whether this element is the full application, and not a cluster that is embedded in an author's page. */
   get #isLaboratory(): boolean {
     return this.getAttribute("controls") === "all";
   }
 
+  /** Imports the application's code, and replaces the still picture with the running cluster. */
   async #fetch(): Promise<Page> {
     // Only a cluster in an author's page takes commands and reports events.
     const [{ Page }, embedding] = await Promise.all([
@@ -134,6 +137,7 @@ export class SplitBrain extends HTMLElement implements Cluster {
     return page;
   }
 
+  /** Starts or resumes the cluster when it comes near the viewport, and pauses it when it leaves. */
   #setNear(isNear: boolean) {
     this.#isNear = isNear;
     this.#embedded?.rest(!isNear);

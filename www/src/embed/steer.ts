@@ -8,12 +8,13 @@ import type { SplitBrain } from "./split-brain.js";
 
 const LINK = "#splitbrain:";
 
-/** The cluster that a command is for is the one that it names, as in `#east crash leader`, or the nearest. */
+/** Parses a command and finds its cluster: the one named by id, as in `#east crash leader`, or the one nearest to `from`. */
 function orderOf(text: string, from: Element): Order {
   const [, id, command = text] = /^#(\S+)\s+(.*)$/.exec(text) ?? [];
   return { command, cluster: id ? clusterById(id) : nearest(from) };
 }
 
+/** Runs a command on its cluster, which is an element or an iframe. A failure is logged to the console. */
 async function give({ command, cluster }: Order): Promise<void> {
   try {
     if (cluster instanceof HTMLIFrameElement) await connect(cluster).do(command);
@@ -26,6 +27,7 @@ async function give({ command, cluster }: Order): Promise<void> {
 
 const reading = new Reading((text) => orderOf(text.getAttribute("data-splitbrain") ?? "", text), give);
 
+/** Makes the `data-splitbrain` commands under `root` run when the reader scrolls to them, and connects the cluster iframes there. */
 export function steer(root: ParentNode): void {
   for (const text of root.querySelectorAll(TEXT)) reading.follow(text);
   // A connected frame is as high as what it shows. That must not change first when the reader clicks.

@@ -63,6 +63,7 @@ export class Connection extends Player {
     });
   }
 
+  /** Returns the default configuration of a run. The engine is asked only once. */
   async defaults(): Promise<Config> {
     this.#defaults ??= await this.engine.call((host) => host.defaults(), LONG_CALL_MS);
     return this.#defaults;
@@ -73,6 +74,7 @@ export class Connection extends Player {
     return this.exclusive("opening a new run", () => this.#begin(config));
   }
 
+  /** Opens a new run with this configuration, closes any story, and plays. */
   async #begin(config: Config): Promise<void> {
     const now = this.#now();
     this.opened(await this.engine.call((host) => host.open(config, this.ask(true, null)), LONG_CALL_MS), null);
@@ -83,7 +85,7 @@ export class Connection extends Player {
     this.play();
   }
 
-  /** The run as it is now; null if it is not the visitor's own. */
+  /** Returns the current run and its moment, so that it can be reopened later; null if it is not the visitor's own run. */
   #now(): Left | null {
     const { view, story } = this;
     if (!view || !this.restorable || !this.#isMine || (story && !story.isQuiz)) return null;
@@ -91,6 +93,7 @@ export class Connection extends Player {
     return { ...this.restorable, at, step };
   }
 
+  /** Adds a run to those that the visitor can go back to, and marks the open run as not the visitor's own. */
   #leave(run: Left | null): void {
     if (run) this.left = [...this.left, run].slice(-MOST_LEFT);
     this.#isMine = false;
@@ -118,6 +121,7 @@ export class Connection extends Player {
     this.changed();
   }
 
+  /** Loads a saved run of the visitor, and replays it to the saved moment. The run is then paused. */
   async #reopen({ script, programs, at, step }: Left): Promise<void> {
     this.pause();
     const load = () => this.#load(script, programs);
@@ -195,6 +199,7 @@ export class Connection extends Player {
     else if (!this.story?.goOn()) this.play();
   }
 
+  /** Closes the open story or quiz. Its run stays open for free play. */
   endStory(): void {
     // What a story did is not the visitor's feat. A quiz only asks.
     if (!this.story?.isQuiz) this.featsAfter = Number.POSITIVE_INFINITY;
@@ -202,6 +207,7 @@ export class Connection extends Player {
     this.changed();
   }
 
+  /** Loads a saved run into the engine, with the input texts of its jobs. `consent` says whether its user programs may run. */
   async #load(json: string, consent: Consent): Promise<Answer> {
     const texts = await textsIn(json);
     const programs = consent === "run";
@@ -230,12 +236,13 @@ export class Connection extends Player {
     }
   }
 
+  /** Cancels the long operation that is under way: opening a run, seeking or running ahead. */
   override cancel(): void {
     if (this.#opening) this.engine.giveUp();
     else super.cancel();
   }
 
-  /** Does not open the run that waits for consent, if it still waits. */
+  /** Discards `run`, if it is still the run that waits for the user's consent to its programs. */
   dismissForeign(run: Connection["foreign"]): void {
     if (this.foreign !== run) return;
     this.foreign = null;
@@ -259,7 +266,7 @@ export class Connection extends Player {
     return this.#allows(actions) ? this.enact(...actions) : Promise.resolve();
   }
 
-  /** An act that would end the attempt at a task is not done, and a notice says why. */
+  /** Returns true if the lesson's task, if there is one, allows these actions. Otherwise shows a notice with the reason. */
   #allows(actions: readonly Action[]): boolean {
     const { view, story } = this;
     const allowed = view && story?.allowed(view);
@@ -271,7 +278,7 @@ export class Connection extends Player {
     return why === null;
   }
 
-  /** Does something to the cluster, whatever the open task allows. */
+  /** Applies actions to the cluster like `act`, but does not check whether the lesson's task allows them. */
   enact(...actions: Action[]): Promise<void> {
     const label = actions.map(describe).join(", ");
     return this.exclusive(label, async () => {
@@ -281,7 +288,7 @@ export class Connection extends Player {
     });
   }
 
-  /** Returns what will happen from here on if nothing else is done. The run does not change. */
+  /** Returns what will happen in the next `within` microseconds if the user does nothing. The run does not change. */
   foresee(within: Micros): Promise<Ahead> {
     return this.exclusive("looking ahead", () => {
       const until = (this.view?.now ?? 0) + within;
@@ -309,12 +316,13 @@ export class Connection extends Player {
     });
   }
 
-  /** Tells only feats that happen after a step. */
+  /** Hides the visitor's achievements (“feats”, such as a split vote) up to this step. Later ones are still announced. */
   tellFeatsAfter(step: number): void {
     this.featsAfter = step;
     this.changed();
   }
 
+  /** Applies actions to the run in order. Without an open story, the run then counts as the visitor's own. */
   async #act(actions: readonly Action[]): Promise<void> {
     this.featsAfter = Math.min(this.featsAfter, this.view?.frame.moment.step ?? 0);
     this.#isMine ||= this.story === null;
@@ -323,6 +331,7 @@ export class Connection extends Player {
     });
   }
 
+  /** Submits a MapReduce job. If the job has a user program, the interpreter is loaded first. */
   submit(job: JobInput): Promise<void> {
     return this.exclusive("submitting a job", async () => {
       const own = typeof job.app === "object" && "script" in job.app;
@@ -331,6 +340,7 @@ export class Connection extends Player {
     });
   }
 
+  /** Makes branch `id` the current one, and goes to the moment at which it forked, or to its end if it is the first branch. */
   switchBranch(id: number): Promise<void> {
     return this.exclusive("switching branches", async () => {
       const target = this.view?.branches.find((branch) => branch.id === id);
@@ -341,7 +351,7 @@ export class Connection extends Player {
     });
   }
 
-  /** Starts a branch that goes as the run in a script does, which began as this one. Shows it at the moment at which the script was saved. */
+  /** Adds the saved run `json` as a branch named `label`, and goes to its saved moment. It must begin like the current run. */
   branchAs(json: string, label: string): Promise<void> {
     return this.exclusive("starting a branch", async () => {
       this.pause();
@@ -352,15 +362,17 @@ export class Connection extends Player {
     });
   }
 
-  /** What the program of a server says of itself, if the servers run the visitor's own Raft. */
+  /** Returns the state and the goroutine stacks of a server that runs the visitor's own Raft in Go. */
   inside(node: NodeId): Promise<Inside | null> {
     return this.exclusive("looking into a program", () => this.engine.call((host) => host.inside(node)));
   }
 
+  /** Returns the console output of a server that runs the visitor's own Raft in Go. */
   printed(node: NodeId): Promise<Printed[]> {
     return this.exclusive("reading what a program printed", () => this.engine.call((host) => host.printed(node)));
   }
 
+  /** Returns the step with this number, then its cause, the cause of that, and so on. */
   why(step: number): Promise<ToldStep[]> {
     return this.exclusive("looking for causes", () => this.engine.call((host) => host.run.why(step)));
   }
@@ -373,7 +385,7 @@ export class Connection extends Player {
     });
   }
 
-  /** Runs a job in one place, and returns the error in its program, if there is one. */
+  /** Runs a MapReduce job outside the cluster as a trial. Returns the error in its user program, if there is one. */
   tryJob(job: JobInput): Promise<ScriptProblem | undefined> {
     return this.exclusive("trying the program", async () => {
       await this.#admitPrograms();
@@ -381,6 +393,7 @@ export class Connection extends Player {
     });
   }
 
+  /** Loads the interpreter for user programs. Throws if the user has refused to run the programs of this run. */
   async #admitPrograms(): Promise<void> {
     if (this.programs === "refuse")
       throw new Error(
@@ -390,10 +403,12 @@ export class Connection extends Player {
     await this.engine.call((host) => host.interpret(), LONG_CALL_MS);
   }
 
+  /** Lists the MapReduce files on the nodes' disks. */
   files(): Promise<StoredFile[]> {
     return this.exclusive("listing files", () => this.engine.call((host) => host.run.files()));
   }
 
+  /** Reads up to `count` bytes of a file on the disk of node `at`, starting at byte `from`. */
   file(at: number, name: string, from: number, count: number): Promise<string> {
     return this.exclusive("reading a file", () => this.engine.call((host) => host.run.file(at, name, from, count)));
   }
@@ -408,6 +423,7 @@ export class Connection extends Player {
     return this.exclusive("saving the run", () => this.engine.call((host) => save(host.run), LONG_CALL_MS));
   }
 
+  /** Scrolls the servers' logs to begin at index `from`. With "latest" the view follows the end of the logs. */
   showLogs(from: number | "latest"): void {
     this.logsFrom = from;
     void this.refresh();
@@ -420,12 +436,12 @@ export class Connection extends Player {
 
   // ── Inside ─────────────────────────────────────────────────────────────────────────────────────────────────────
 
-  /** Changes the run, and shows it. */
+  /** Changes the run by calling `act`, and shows the result. `patience` is the time-out in milliseconds. */
   async #change(act: (run: Run) => Promise<unknown>, patience?: number, programs = this.programs): Promise<void> {
     this.keep(await this.after(act, this.ask(true), patience, true), programs);
   }
 
-  /** Starts a new engine and restores the run as it was before the trap. */
+  /** Replaces an engine that crashed, hung or was cancelled, and restores the run. `label` names the interrupted work in the notice. */
   protected async recover(label: string, lost: EngineLost): Promise<void> {
     if (this.engine.isOver) return;
     this.engine.discard();
@@ -461,6 +477,7 @@ export class Connection extends Player {
   }
 }
 
+/** Names an action for a notice: `“crash” on node 2`. */
 function describe(action: Action): string {
   return "node" in action ? `“${action.do}” on node ${action.node + 1}` : `“${action.do}”`;
 }

@@ -10,8 +10,8 @@ export class DiagramWorker {
   #diagram: Remote<Diagram> | null = null;
 
   /**
-   * Takes the diagram some way towards the moment `to`. `seen` in the answer is null until it is there, and then has what happened between
-   * the times `from` and `until`. `run` is null if it has not changed since the last call.
+   * Replays the run part of the way to the moment `to`; call it until `seen` in the answer is not null. `seen` then has the
+   * events between `from` and `until` (microseconds). Pass null as `run` if the run has not changed since the last call.
    */
   async look({ run, to, from, until }: { run: SavedRun | null; to: Place; from: number; until: number }) {
     const { extras } = this.#worker;
@@ -33,7 +33,7 @@ export class DiagramWorker {
     return { seen, reached, outages, words };
   }
 
-  /** Puts a step into words, or a message that was sent in it to the node `to` and did not arrive. */
+  /** Describes a step or, with `to`, the undelivered message that the step sent to that node. */
   async tell(step: number, to: number | null): Promise<DiagramTold | null> {
     return this.#diagram?.tell(step, to) ?? null;
   }

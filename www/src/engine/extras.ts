@@ -22,7 +22,7 @@ export class ExtrasWorker {
   /** `patience` is the time-out of each call in milliseconds. */
   constructor(readonly patience = 60_000) {}
 
-  /** Returns a proxy for what `path` leads to in the worker, from an object or from the module. */
+  /** Returns a proxy that forwards calls to the worker. `path` lists the property names from `target`, or from the module if null. */
   #remote(target: Handle | null, path: readonly string[]): object {
     return new Proxy(class {}, {
       // Without `then`, `await` does not take the proxy for a promise.

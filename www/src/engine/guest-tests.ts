@@ -83,13 +83,14 @@ class GuestTests extends Search {
     this.problem = null;
   }
 
+  /** Adds one run to the results of its test. `finding` is the failure; null if the run passed. */
   #count({ name }: Task, finding: Finding | null) {
     const { passed, findings } = this.tallies.get(name) ?? { passed: 0, findings: [] };
     this.tallies.set(name, finding ? { passed, findings: [...findings, finding] } : { passed: passed + 1, findings });
   }
 }
 
-/** Makes one run. Returns what went wrong, if anything did. */
+/** Runs one task in the worker `extras`, on the guest whose file name is `program`. Returns the failure; null if there is none. */
 async function runTask(extras: Extras, program: string, task: Task): Promise<Finding | null> {
   const { kind, name, seed } = task;
   try {
@@ -116,7 +117,7 @@ async function runTask(extras: Extras, program: string, task: Task): Promise<Fin
   }
 }
 
-/** The line of a test's output that says most: Go prints the reason last, before its own words. */
+/** Returns the reason for a Go test's failure: the last line of its output that is not a status line of `go test`. */
 function lastLine(output: string): string {
   const lines = output.split("\n").filter((line) => line.trim() !== "" && !/^(---|FAIL|PASS|exit|=== )/.test(line));
   return lines.at(-1)?.trim() ?? "It failed without a word.";
@@ -126,7 +127,7 @@ export const guestTests = new GuestTests();
 
 const STORAGE_KEY = "splitbrain.raft";
 
-/** Keeps the program that is open, or forgets the last one if none is. Without storage it lasts until the page is closed. */
+/** Saves the open guest in IndexedDB, or deletes the saved one if no guest is open. Storage errors are ignored. */
 export async function storeGuest(): Promise<void> {
   await (guest.raft ? set(STORAGE_KEY, { ...guest }) : del(STORAGE_KEY)).catch(() => {});
 }

@@ -45,7 +45,7 @@ class Histories extends Search {
   /** The history that was read last, with its source and the worker that has it. */
   #opened: { readonly history: Remote<History>; readonly source: Source; readonly extras: Extras } | null = null;
 
-  /** Reads a history and judges it. It replaces the previous one: at once, or when it is read if it is a later moment of the same run. */
+  /** Reads a history and checks its linearizability. With `isLater` (a later moment of the same run) the old one is shown meanwhile. */
   open(source: Source, isLater = false): Promise<void> {
     this.source = source;
     if (!isLater) Object.assign(this, { operations: [], record: null, tests: [], judged: null });

@@ -31,7 +31,7 @@ export const LONG_CALL_MS = 60_000;
 
 /** The part of `Connection` that moves through time. */
 export abstract class Player extends Turns {
-  /** The speed, as its number in the list of speeds in `speed.ts`. */
+  /** The speed, as its number in the list of speeds in `model/speed.ts`. */
   notch = DEFAULT_NOTCH;
   /** Whether the user has given up what is under way. */
   protected cancelled = false;
@@ -44,6 +44,7 @@ export abstract class Player extends Turns {
   /** When the panels were last refreshed. */
   #panelsAt = 0;
 
+  /** Starts playback: the run advances in every animation frame until it is paused. */
   play(): void {
     if (this.playing) return;
     this.playing = true;
@@ -53,13 +54,13 @@ export abstract class Player extends Turns {
     this.changed();
   }
 
-  /** Plays to a moment and stops there. If that takes long, it plays faster, as if it had begun `head` milliseconds ago. */
+  /** Plays to a moment and pauses there. Playback speeds up over time; `head` gives that a head start in real milliseconds. */
   playTo(at: Micros, step?: number, head = 0): void {
     this.#target = { at, step, since: performance.now() - head };
     this.play();
   }
 
-  /** Whether it plays on until it is paused, and not to a moment. */
+  /** Whether the run is playing without a target moment at which it stops. */
   get playsOn(): boolean {
     return this.playing && this.#target === null;
   }
@@ -79,13 +80,13 @@ export abstract class Player extends Turns {
     void this.refresh();
   }
 
-  /** Plays no more, and leaves the page as it is. */
+  /** Stops playback without redrawing the page. */
   protected halt(): void {
     this.playing = false;
     cancelAnimationFrame(this.#raf);
   }
 
-  /** Sets a fixed speed. */
+  /** Switches to a fixed speed. `notch` is the position of the speed slider; 0 is the slowest. */
   setSpeed(notch: number): void {
     this.auto = false;
     this.notch = notch;
@@ -98,7 +99,7 @@ export abstract class Player extends Turns {
     this.changed();
   }
 
-  /** The virtual time that passes in some real milliseconds, at the fixed speed or at one that suits the events nearby. */
+  /** Returns the virtual microseconds to play in `realMs`. At automatic speed it also moves the speed slider. */
   #passing(realMs: number, view: View): number {
     if (!this.auto) return virtualFor(realMs, this.notch);
     const { now, ahead } = view;
@@ -112,7 +113,7 @@ export abstract class Player extends Turns {
     return passing;
   }
 
-  /** Plays for one animation frame. */
+  /** Advances the run for one animation frame. `at` is the frame's timestamp in real milliseconds. */
   readonly #tick = (at: number): void => {
     if (!this.playing) return;
     this.#raf = requestAnimationFrame(this.#tick);
@@ -142,6 +143,7 @@ export abstract class Player extends Turns {
     });
   };
 
+  /** Pauses, and runs the next event of the simulation. */
   step(): Promise<void> {
     this.pause();
     return this.exclusive("stepping", async () => {
@@ -225,7 +227,7 @@ export abstract class Player extends Turns {
     if (this.engine.interprets && this.engine.silence > SLOW_MS) this.engine.giveUp();
   }
 
-  /** The time-out of a call. User programs may take seconds; they have limits of their own. */
+  /** The time-out of an engine call in milliseconds: long if user programs may run, else undefined for the default. */
   protected get patience(): number | undefined {
     return this.engine.interprets ? LONG_CALL_MS : undefined;
   }
@@ -237,7 +239,7 @@ export abstract class Player extends Turns {
     });
   }
 
-  /** Does something with the run, and returns what `ask` wants to know after it. `changed`: whether this changes the run. */
+  /** Calls `act` on the run, then fetches the data in `ask`. `patience`: time-out in ms. `changed`: also fetch the changed script. */
   protected after(act: (run: Run) => Promise<unknown>, ask: Ask, patience?: number, changed = false): Promise<Answer> {
     return this.engine.call(async (host) => {
       await act(host.run);

@@ -56,12 +56,13 @@ export abstract class Turns {
     return this.restorable?.script ?? null;
   }
 
+  /** Shows a notice to the user, in place of any earlier one. */
   say(text: string, kind: Notice["kind"] = "info"): void {
     this.notice = { kind, text };
     this.changed();
   }
 
-  /** Takes a notice away that has done its work: another run is open, or this one plays on. An error stays until it is dismissed. */
+  /** Removes the notice, unless it is an error. An error stays until the user dismisses it. */
   protected dropInfo(): void {
     if (this.notice?.kind === "info") this.notice = null;
   }
@@ -71,6 +72,7 @@ export abstract class Turns {
     if (!(error instanceof Handled)) this.say(sentence(errorText(error)), "error");
   }
 
+  /** Closes the notice that is shown. */
   dismiss(): void {
     this.notice = null;
     this.changed();
@@ -111,17 +113,19 @@ export abstract class Turns {
     }
   }
 
-  /** Starts a new engine after a trap. */
+  /** Replaces an engine that crashed, hung or was cancelled during the work named `label`. */
   protected abstract recover(label: string, lost: EngineLost): Promise<void>;
 
   abstract pause(): void;
 
+  /** Shows the progress bar of a long operation; null hides it. */
   protected setBusy(busy: Busy | null): void {
     if (this.busy === busy) return;
     this.busy = busy;
     this.changed();
   }
 
+  /** Builds the request for the data that `view` lacks. `whole` asks for the panels' data too, and not only the cluster's state. */
   protected ask(whole: boolean, view = this.view): Ask {
     const branch = view?.frame.moment.branch ?? -1;
     return {
@@ -164,7 +168,7 @@ export abstract class Turns {
     this.take(answer);
   }
 
-  /** Makes the next view from an answer. */
+  /** Makes the next view from the engine's answer. `now`: the time to show, in microseconds. `before`: the nodes before a single step. */
   protected take(answer: Answer, now: number = answer.frame.moment.at, before: View["before"] = null): void {
     const old = this.view;
     const { frame } = answer;

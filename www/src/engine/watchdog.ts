@@ -30,7 +30,10 @@ export class Engine {
   /** Whether there will be no worker any more. */
   isOver = false;
 
-  /** Makes one call. Rejects with `EngineLost` when the worker must be replaced, else with the engine's own error. */
+  /**
+   * Calls the worker, with a time-out of `patience` milliseconds. Rejects with `EngineLost` if the worker must be replaced, else
+   * with the engine's own error.
+   */
   async call<T>(make: (host: Remote<WorkerHost>) => Promise<T>, patience: number = PATIENCE_MS): Promise<T> {
     if (this.isOver) throw new GivenUp("the cluster was removed");
     const { signal } = this.#life;
@@ -94,6 +97,7 @@ export class Engine {
     this.#life = new AbortController();
   }
 
+  /** Starts the Web Worker, and sends it the URLs of the WebAssembly modules. */
   async #start() {
     const life = this.#life;
     const code = await address("worker");
@@ -108,7 +112,7 @@ export class Engine {
   }
 }
 
-/** A browser starts a worker only from the page's own origin. That worker can then import its code from another one. */
+/** Starts a worker from a URL. Browsers refuse a URL of another origin, so that one is imported by a small local script. */
 function workerAt(address: string): Worker {
   const options = { type: "module", name: "splitbrain" } as const;
   if (address.startsWith("blob:") || new URL(address, location.href).origin === location.origin)

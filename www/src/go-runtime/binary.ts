@@ -41,6 +41,7 @@ export class Reader {
     while (this.byte() >= 0x80);
   }
 
+  /** Reads the next `length` bytes, without copying them. */
   take(length: number): Uint8Array {
     const from = this.at;
     this.skip(length);
@@ -107,6 +108,7 @@ export class Writer {
     return this.#bytes.subarray(0, this.length);
   }
 
+  /** Grows the buffer, if needed, so that `more` further bytes fit. */
   #reserve(more: number): void {
     if (this.length + more <= this.#bytes.length) return;
     const larger = new Uint8Array(Math.max(this.#bytes.length * 2, this.length + more));

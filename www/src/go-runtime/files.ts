@@ -67,7 +67,7 @@ export class Files {
     return copy;
   }
 
-  /** Returns a handle. Missing directories on the way are no error. */
+  /** Opens a file or directory and returns its descriptor. `flags` are bits of `OPEN`. Parent directories need not exist. */
   open(name: string, flags: number): number {
     const path = resolve(name);
     const isDirectory = this.#directories.has(path);
@@ -101,6 +101,7 @@ export class Files {
     return bytes.length;
   }
 
+  /** Writes at the byte offset `position`, or at the current offset if that is null. In append mode it writes at the end. */
   write(handle: number, bytes: Uint8Array, position: number | null): void {
     const opened = this.#file(handle);
     const { file } = opened;
@@ -114,6 +115,7 @@ export class Files {
     if (position === null) opened.position = end;
   }
 
+  /** Sets the length in bytes of a file, which is given by its path or its descriptor. */
   truncate(file: string | number, length: number): void {
     if (length > ROOM) throw new HostError("ENOSPC");
     const found = typeof file === "number" ? this.#file(file).file : this.#files.get(resolve(file));
@@ -121,6 +123,7 @@ export class Files {
     resize(found, length);
   }
 
+  /** Returns the size and the kind of a file, which is given by its path or its descriptor, like `stat`. */
   status(file: string | number): Status {
     if (typeof file === "number") {
       // The standard streams are neither files nor directories; a size is all that is asked of them.
@@ -180,7 +183,7 @@ export class Files {
   }
 }
 
-/** Gives a file a length and bytes of its own, which may change. The room doubles, so that many small writes stay cheap. */
+/** Sets a file's length, and copies its bytes first if they are shared. The buffer doubles, so that small writes stay cheap. */
 function resize(file: File, length: number): void {
   if (file.isShared || length > file.bytes.length) {
     const bytes = new Uint8Array(

@@ -17,6 +17,7 @@ export interface Image {
 
 export const EMPTY: Image = { pages: [], added: 0 };
 
+/** The size of the saved memory in bytes. */
 export const sizeOf = (image: Image): number => image.pages.length * PAGE;
 
 /** Takes an image of the first `size` bytes. Pages that have not changed are shared with `before`. */

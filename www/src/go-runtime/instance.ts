@@ -47,6 +47,7 @@ export class Instance {
     return new Instance(program, records, Process.create(machine, seed, records), "new", program.birth);
   }
 
+  /** Creates an instance that continues from a snapshot made by `save`. */
   static restore(program: Program, { process, phase, environment }: Saved): Instance {
     const records = new Records();
     const restored = Process.restore(program.takeMachine(), process, records);

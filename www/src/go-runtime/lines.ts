@@ -108,6 +108,8 @@ export class Lines {
     return value;
   }
 
+  /** Reads the unsigned 32-bit number at byte offset `at` of the table. */
   #word = (at: number): number => this.#view.getUint32(at, true);
+  /** Reads the zero-terminated string at byte offset `at` of the table. */
   #text = (at: number): string => new TextDecoder().decode(this.#bytes.subarray(at, this.#bytes.indexOf(0, at)));
 }

@@ -71,7 +71,7 @@ export class Machine {
     this.#work.value = BigInt(bytes);
   }
 
-  /** Chooses the places in the code at which a program is stopped when it has no work left. After `load` these are all. */
+  /** Sets the range of code positions in which an endless loop is stopped at once. `load` resets the range to all code. */
   stopWithin({ from, to }: { readonly from: number; readonly to: number }): void {
     this.#stop.from.value = from;
     this.#stop.places.value = to - from;

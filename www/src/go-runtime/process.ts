@@ -66,7 +66,7 @@ export class Process implements Caller {
   #workLeft = 0;
   readonly #listener: Listener;
 
-  /** A process that has not started yet. The machine must hold the program as it was built. */
+  /** Creates a process on a machine that holds the program's initial memory. `pace`: virtual nanoseconds for each unit of work. */
   static create(machine: Machine, seed: number, listener: Listener, pace = 0): Process {
     const state = { now: 0, pace, skew: 0, chance: seed, timer: null, timers: 0, exitCode: null };
     // The places of these values are part of `syscall/js`.
@@ -76,6 +76,7 @@ export class Process implements Caller {
     return process;
   }
 
+  /** Loads a snapshot made by `save` into a machine, and returns the process that continues from it. */
   static restore(machine: Machine, saved: SavedProcess, listener: Listener): Process {
     machine.load(saved.contents);
     return new Process(machine, { ...saved.state }, saved.references.copy(), saved.files.copy(), listener);
@@ -128,7 +129,7 @@ export class Process implements Caller {
     this.#state.skew += micros * MICROSECOND;
   }
 
-  /** Sets the work that the program may do until it is stopped. */
+  /** Sets how many bytes of code the program may execute in loops before it is stopped. */
   set workLeft(work: number) {
     this.machine.work = work;
     this.#workLeft = work;

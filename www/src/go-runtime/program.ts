@@ -75,11 +75,12 @@ export class Program {
     this.giveBack(first);
   }
 
-  /** A process that has not started. The first event starts it. `seed`: 32 bits, from which all its chance comes. */
+  /** Creates a server process, which starts at its first event. All its random numbers come from the 32-bit `seed`. */
   boot(seed: number): Instance {
     return Instance.boot(this, seed);
   }
 
+  /** Creates a server process that continues from a snapshot. */
   restore(saved: Saved): Instance {
     return Instance.restore(this, saved);
   }

@@ -57,6 +57,7 @@ export class Records implements Listener {
     this.#text.length = 0;
   }
 
+  /** Appends a record: its length, a header with `kind` and `number`, then the data. */
   #add(kind: number, number: number, data: Uint8Array): void {
     const header = new DataView(new ArrayBuffer(HEADER));
     header.setUint8(0, kind);

@@ -37,6 +37,7 @@ export class References {
     return new References(copyValues(this.#values), this.#counts, this.#free);
   }
 
+  /** Returns the value with the index `place` in the table. */
   at(place: number): Value {
     return this.#values[place];
   }

@@ -101,6 +101,7 @@ export class Suite {
     this.stop();
   }
 
+  /** Decides from the exit code and the output whether the test `name` passed, failed or was skipped. */
   #outcome(name: string, exitCode: number | null): Outcome {
     if (exitCode !== 0) return "failed";
     return this.#output.some((line) => line.startsWith(`--- SKIP: ${name} `)) ? "skipped" : "passed";
@@ -170,6 +171,7 @@ class Run implements Listener {
     }
   }
 
+  /** Receives the program's output, and passes each complete line to `onLine`. */
   print(bytes: Uint8Array): void {
     const lines = (this.#line + this.#text.decode(bytes, { stream: true })).split("\n");
     this.#line = lines.pop() ?? "";
@@ -179,6 +181,7 @@ class Run implements Listener {
   /** Records are for the cluster, so a test's are ignored. */
   emit(): void {}
 
+  /** Returns the process's WebAssembly instance to the program's pool, for reuse. */
   release(): void {
     this.#program.giveBack(this.#process.machine);
   }

@@ -44,7 +44,7 @@ const answers = (call: Call): HostFunction =>
     return undefined;
   });
 
-/** The same for a function without a result. */
+/** Like `answers`, for a function of `fs` whose callback gets no result. */
 const acts = (act: (caller: Caller, values: readonly Value[]) => void): HostFunction =>
   answers((caller, values) => {
     act(caller, values);
@@ -165,6 +165,6 @@ const CONSOLE = fixed({
   }),
 });
 
-/** What Go's `syscall/js` knows of the host: it makes functions, and it finds the event that it was woken for. */
+/** Creates the host object of Go's `syscall/js`. Go uses it to wrap its functions and to read the pending event. */
 export const goSide = (): Thing =>
   new Thing({ _makeFuncWrapper: does((_, [id]) => new GoFunction(number(id))), _pendingEvent: null });

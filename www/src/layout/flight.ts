@@ -24,7 +24,7 @@ export function travelled(flight: Pick<Flight, "legFrom" | "legSince" | "arrives
   return whole <= 0 ? 1 : from + (1 - from) * Math.min(1, Math.max(0, (now - flight.legSince) / whole));
 }
 
-/** The parts of the line between two nodes at which a message leaves the one and reaches the other. */
+/** Returns where a message starts and ends, as fractions of the line between two nodes. `insets` are the gaps there, in pixels. */
 export function ends(from: Point, to: Point, insets: readonly [number, number]): [number, number] {
   const length = distance(from, to) || 1;
   return [Math.min(0.45, insets[0] / length), 1 - Math.min(0.45, insets[1] / length)];

@@ -48,5 +48,5 @@ export function segment(centre: Point, r: number, drop: number): string {
 /** On which side of the line from `a` to `b` a point lies: negative, positive, or 0 when on it. */
 export const side = (a: Point, b: Point, p: Point): number => (b.x - a.x) * (p.y - a.y) - (b.y - a.y) * (p.x - a.x);
 
-/** A number short enough for an attribute. */
+/** Formats a number for an SVG attribute, rounded to one decimal place. */
 export const n = (value: number): string => String(Math.round(value * 10) / 10);

@@ -27,7 +27,7 @@ const LANE = { wide: 80, narrow: 40 };
 /** The room for the text above the tiles. */
 const TITLE = 22;
 
-/** The cards of a ground below the ring: their numbers and sizes. */
+/** Computes the columns and the pixel sizes of the MapReduce cards and task tiles below the ring of servers. */
 function sizes({ heads, workers }: Party, narrow: boolean, width: number) {
   const columns = narrow ? 2 : Math.max(1, Math.ceil(workers.length / 3));
   const rows = Math.max(narrow ? 1 : 3, Math.ceil(workers.length / columns));
@@ -38,7 +38,7 @@ function sizes({ heads, workers }: Party, narrow: boolean, width: number) {
   return { columns, card, headsHeight, workersHeight, height, tiles: narrow ? 74 : Math.max(46, height - 24) };
 }
 
-/** The height of the ground below the ring. */
+/** The height in pixels of the MapReduce area below the ring of servers. */
 export function groundHeight(party: Party, narrow: boolean, margin: number): number {
   const { height, tiles } = sizes(party, narrow, 0);
   return narrow ? TITLE + tiles + 10 + height + margin : height + margin + 12;

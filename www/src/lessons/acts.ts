@@ -24,6 +24,7 @@ interface Kind {
   readonly at: Place;
 }
 
+/** Builds entries of `ACTS` for acts that are done at the same part of the page. `names` maps each keyword to its description. */
 const kinds = (at: Place, names: Record<string, string>) =>
   Object.entries(names).map(([word, name]): [string, Kind] => [word, { name, at }]);
 
@@ -89,6 +90,7 @@ const ACTS: ReadonlyMap<string, Kind> = new Map([
   ...kinds("mapreduce", { speed: "change the speed of a worker", submit: "submit a job" }),
 ]);
 
+/** Returns the description of the act with the keyword `word`, such as `crash`, and where on the page it is done. */
 export const kindOf = (word: string): Kind => ACTS.get(word) ?? { name: inWords(word).toLowerCase(), at: "node" };
 
 /** Whether an action does to one direction of a link what the one before did to the other. Together they count once. */
@@ -110,6 +112,7 @@ export class Allowed {
     this.#done = done;
   }
 
+  /** Returns the index of the allowance item for the act `word`, or else of the item `anything`; -1 if there is neither. */
   #indexOf(word: string): number {
     const named = (name: string) => this.#allowance.findIndex(({ what }) => what === name);
     const own = named(word);
@@ -122,7 +125,7 @@ export class Allowed {
     return item ? (item.most ?? Number.POSITIVE_INFINITY) : 0;
   }
 
-  /** How often it can still be done. */
+  /** Returns how many more times the act with the keyword `word` is allowed. */
   left(word: string): number {
     return this.most(word) - (this.#done[this.#indexOf(word)] ?? 0);
   }
@@ -132,7 +135,7 @@ export class Allowed {
     return words.some((word) => this.most(word) > 0);
   }
 
-  /** Whether a deed is among the allowed ones, even if none is left. */
+  /** Returns true if the task allows these kinds of action, even if their number is used up. */
   has(actions: readonly Action[]): boolean {
     return actions.every((action) => this.most(wordOf(action)) > 0);
   }

@@ -21,6 +21,7 @@ class Draft {
   /** Called whenever any of this changed. */
   changed: () => void = () => {};
 
+  /** Replaces the story's text, clears its error, and saves the text in local storage. */
   set(text: string): void {
     this.text = text;
     this.problem = null;
@@ -44,6 +45,7 @@ class Draft {
     });
   }
 
+  /** Opens the text as a story and runs it. An error is stored in `problem`. */
   async run(connection: Connection): Promise<void> {
     await this.working(() => openStory(connection, listedAs(this.text)));
   }

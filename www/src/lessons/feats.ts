@@ -13,6 +13,7 @@ export function managed(): ReadonlySet<string> {
   return known;
 }
 
+/** Adds achievements (“feats”), by name, to those that are saved in local storage. */
 export function remember(names: readonly string[]): void {
   if (names.every((name) => managed().has(name))) return;
   known = new Set([...managed(), ...names]);

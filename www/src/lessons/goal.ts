@@ -147,7 +147,7 @@ export class Goal extends LitElement {
     })}${never.map((what) => html`<li>${what === "rule" ? "Rules stay on" : `You may not ${kindOf(what).name}`}</li>`)}</ul>`;
   }
 
-  /** The name of an act. What is not done on the stage is a link to where it is done. */
+  /** Draws the name of the allowed action `what`. If the action has a dialog, a panel or a shortcut, the name is a link to it. */
   #act(what: string): TemplateResult | string {
     const { name, at } = kindOf(what);
     const link = (title: string, go: () => void) =>
@@ -168,6 +168,7 @@ export class Goal extends LitElement {
     }
   }
 
+  /** Draws the card of a solved task. It compares `spent`, the number of actions used, with the number in our solution. */
   #solved(spent: number) {
     const { par } = this.goal;
     const against =

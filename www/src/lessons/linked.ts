@@ -9,7 +9,7 @@ import { decode, LARGEST_SCRIPT, STORY } from "../model/share.js";
 import { errorText, sentence } from "../text/format.js";
 import { openStory } from "./contents.js";
 
-/** What the list of stories would say of a text that is not in it. */
+/** Builds an entry like those in the list of stories, from the text of a user's own story. */
 export function listedAs(text: string): Listed {
   const field = (word: string) => new RegExp(`^\\s*${word} (.+)$`, "m").exec(text)?.[1] ?? "";
   const questions = text.match(/^\s*question /gm)?.length ?? 0;
@@ -35,16 +35,17 @@ export async function openLinked(connection: Connection, hash: string): Promise<
   });
 }
 
-/** Only the address of a file has a dot. */
+/** Returns true if the value after `#story=` is a file's address: a single line that contains a dot. */
 const isFile = (named: string) => named.includes(".") && !named.includes("\n");
 
-/** The text of a story that is none of the page's: an author's own text has several lines, and the code of a link has no slash. */
+/** Returns the story text for the value after `#story=`: inline, from a file, or decoded. Returns null for a built-in story's name. */
 async function textOf(named: string): Promise<string | null> {
   if (named.includes("\n")) return named;
   if (isFile(named)) return storyFile(named);
   return named.includes("/") ? null : decode(named);
 }
 
+/** Finds a built-in story by its name, such as `raft/election`. Throws if there is none. */
 async function listedOf(named: string): Promise<Listed> {
   const listed = (await listing()).stories.find(({ name }) => name === named);
   if (!listed) throw new Error(`There is no story “${named.slice(0, 80)}” here. The tab Stories lists all of them.`);

@@ -240,7 +240,7 @@ export class Narrator extends Panel {
     </div>`;
   }
 
-  /** A question of free play, and then the way on. */
+  /** Draws the card of a quiz: its question, then the answer and the button “Play on”. */
   #quiz(story: OpenStory) {
     const { view } = this;
     const asked = story.asked(view);
@@ -251,18 +251,19 @@ export class Narrator extends Panel {
       ${answered?.isKnown ? html`<footer><button class="primary" title="Let time go on" @click=${this.#playOn}>Play on</button></footer>` : nothing}</div>`;
   }
 
-  /** The inspector would hide the list. */
+  /** Opens the list of lessons, and closes the inspector, which would hide the list. */
   readonly #showLessons = () => {
     send(this, "sb-select", null);
     send(this, "sb-tab", "stories");
   };
 
+  /** Closes the quiz, and resumes the run. */
   readonly #playOn = () => {
     this.connection.endStory();
     this.connection.play();
   };
 
-  /** Where the story stands among the lessons, and the way out of it. */
+  /** Draws the card's header: the chapter, the progress in it, and the button that leaves the story. */
   #header({ context: { lesson }, paper }: OpenStory) {
     const { done } = progress();
     const names = lesson?.chapter.lessons ?? [];
@@ -282,6 +283,7 @@ export class Narrator extends Panel {
       <button title="Keep the run, and play with it as you like" @click=${() => this.connection.endStory()}>Free play</button></header>`;
   }
 
+  /** Draws Back, Next and Skip, which move between the story's scenes (“beats”). `now` is the index of the current scene. */
   #beatButtons(story: OpenStory, now: number) {
     const { view, connection } = this;
     if (!story.isFollowed(view))
@@ -334,6 +336,7 @@ export class Narrator extends Panel {
       }`;
   }
 
+  /** Leaves the story, applies the suggested actions to its run, and plays. */
   #try(actions: Parameters<Panel["connection"]["act"]>) {
     this.connection.endStory();
     void this.connection.act(...actions);
@@ -368,7 +371,7 @@ export interface Try {
   readonly actions: Action[];
 }
 
-/** Returns what would be most interesting at a moment; null if there is nothing to do it to. */
+/** Suggests an experiment for the cluster's current state, such as crashing the leader; null if no node suits one. */
 export function nextTry(frame: Frame): Try | null {
   const down = frame.nodes.filter((node) => node.status === "down");
   const busy = frame.nodes.find((node) => node.worker && node.status === "up" && node.worker.task !== null);

@@ -130,7 +130,7 @@ export class OpenStory {
     return this.#left === null && view.frame.moment.branch === this.branch;
   }
 
-  /** The scene that a moment belongs to. After the user has left the story, it is the one in which that was. */
+  /** Returns the index of the scene at the moment shown. If the user has changed the run, it is the scene of the first change. */
   sceneAt(view: View): number {
     return this.#left === null ? sceneAt(this.scenes, view.frame.moment) : sceneAt(this.scenes, this.#left);
   }
@@ -187,6 +187,7 @@ export class OpenStory {
 
   // ── Going on ───────────────────────────────────────────────────────────────────────────────────────────────────
 
+  /** Selects the choice with this index in the open question. `goOn` submits it. */
   pick(choice: number): void {
     this.#picked = choice;
     this.changed();
@@ -211,6 +212,7 @@ export class OpenStory {
     return next !== null;
   }
 
+  /** Plays on without answering the open question. */
   skip(): void {
     this.#picked = null;
     this.goOn();
@@ -271,6 +273,7 @@ export class OpenStory {
 
   // ── The task ───────────────────────────────────────────────────────────────────────────────────────────────────
 
+  /** Reveals one more hint for the task. */
   hint(): void {
     this.hints++;
     this.changed();
@@ -303,7 +306,7 @@ export class OpenStory {
     this.changed();
   }
 
-  /** Plays quickly to `due`, when waiting until then solves the task. With null it returns to the usual speed. */
+  /** Plays quickly to the time `due` (microseconds), at which waiting solves the task. With null it returns to the usual speed. */
   #hurry(due: number | null): void {
     const connection = this.#connection;
     if (due !== null && connection.playsOn) connection.playTo(due, undefined, HASTE_MS);

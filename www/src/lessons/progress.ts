@@ -22,7 +22,7 @@ export function progress(): Progress {
   return known;
 }
 
-/** Whether this page is the laboratory. In the page of an author a cluster keeps nothing in the storage. */
+/** Returns true if this page is the full application. A cluster that is embedded in an author's page stores no progress. */
 export const isLaboratory = () => document.querySelector('split-brain[controls="all"]') !== null;
 
 export function saveProgress(change: Partial<Progress>): void {

@@ -146,7 +146,7 @@ export class Answer extends LitElement {
       ${this.isLed ? nothing : this.#drawDecision(!said.why)}</div>`;
   }
 
-  /** Where the question was decided. A story that does not say why an answer is wrong leaves that to this step. */
+  /** Draws the button that goes to the step that decided the question. With `isReason`, the step's text is shown as the reason. */
   #drawDecision(isReason: boolean) {
     const { decided } = this;
     return html`${decided && isReason ? html`<p class="soft">Decided at ${seconds(decided.at)}: ${decided.text}</p>` : nothing}

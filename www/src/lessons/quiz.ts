@@ -21,7 +21,7 @@ const OCCASIONS: Partial<Record<Action["do"], Occasion>> = {
   heal: "heal",
 };
 
-/** Tells an open story what the user does. In free play the quiz asks about it, if it is on. */
+/** Listens to the user's actions: an open story is notified of them, and otherwise they may start a quiz. */
 export function watch(connection: Connection): void {
   connection.acted = (actions) => {
     const { story } = connection;
@@ -36,6 +36,7 @@ export function watch(connection: Connection): void {
   };
 }
 
+/** Pauses after the user's actions, simulates ahead to find the answer, and opens a quiz question. */
 async function ask(connection: Connection, occasion: Occasion, actions: readonly Action[]): Promise<void> {
   const { view } = connection;
   if (!view || view.config.servers < 3) return;
@@ -57,7 +58,7 @@ async function ask(connection: Connection, occasion: Occasion, actions: readonly
   connection.tell(OpenStory.quiz(connection, asked));
 }
 
-/** Who leads is known at the next election, or at the end if the leader stays. */
+/** Builds the question “Who will lead next?”. `ahead` is the simulated future, and `leader` the last elected server. */
 function whoLeads(view: View, ahead: Ahead, leader: NodeId | null): Question {
   const next = ahead.marks.find((mark) => mark.kind === "leader");
   const stays = view.frame.nodes.some((node) => node.id === leader && node.status === "up");
@@ -86,6 +87,7 @@ function whoLeads(view: View, ahead: Ahead, leader: NodeId | null): Question {
   ]);
 }
 
+/** Builds the question whether the write of the named client will be committed. `ahead` is the simulated future. */
 function canCommit(view: View, ahead: Ahead, client: string): Question {
   const commit = ahead.marks.find((mark) => mark.kind === "commit");
   return question(view, `${client} writes a key now. Can the cluster still commit it?`, commit ?? end(ahead), [
@@ -104,7 +106,7 @@ function canCommit(view: View, ahead: Ahead, client: string): Question {
   ]);
 }
 
-/** If nothing happens, that is known when the time is over. */
+/** The last moment of the simulated future. A question is answered there if no event answers it earlier. */
 const end = ({ until }: Ahead): Place => ({ at: until, step: 0 });
 
 /** A question that is asked now, and to which the run gives the answer at a later moment. */

@@ -28,6 +28,7 @@ export interface Picture extends Chart {
   readonly chosen: number | null;
 }
 
+/** Draws the Gantt chart of a job: a bar for each attempt at a task, and marks for crashes. */
 export function drawAttempts(canvas: HTMLCanvasElement, picture: Picture): void {
   drawChart(canvas, picture, {
     bar: (ink, bar, y) => drawBar(ink, picture, bar, y),
@@ -39,6 +40,7 @@ export function drawAttempts(canvas: HTMLCanvasElement, picture: Picture): void 
 /** The term whose colour an end has; the others are drawn as outlines. */
 const TERM: Partial<Record<Attempt["end"], number>> = { committed: 2, running: 4 };
 
+/** Draws one attempt with its top edge at pixel `y`: filled if it is running or committed, else as an outline. */
 function drawBar(ink: CanvasRenderingContext2D, picture: Picture, bar: Bar, y: number): void {
   const attempt = picture.attempts[bar.place];
   if (!attempt) return;
@@ -116,6 +118,7 @@ function drawSigns(
   ink.fillText(must, x, y + 0.5);
 }
 
+/** Fills the canvas's current path with diagonal stripes. The rectangle is the path's bounding box, in pixels. */
 function hatch(
   ink: CanvasRenderingContext2D,
   left: number,

@@ -81,6 +81,7 @@ export class JobChart extends BarChart {
 
   readonly #name = (worker: number) => nameIn(this.view.frame, worker);
 
+  /** The crashes of workers and coordinators since the job was submitted. */
   get #crashes(): Crash[] {
     const kinds = new Map(this.view.frame.nodes.map(({ id, kind }) => [id, kind]));
     return this.view.marks
@@ -136,6 +137,7 @@ export class JobChart extends BarChart {
       }}><summary title="The attempts, the newest first">As a table</summary>${this.listed ? this.#table() : nothing}</details>`;
   }
 
+  /** Draws the newest attempts as a table, the accessible alternative to the chart. */
   #table() {
     const newest = this.#attempts
       .map((attempt, place) => ({ attempt, place }))
@@ -159,6 +161,7 @@ export class JobChart extends BarChart {
       )}</tbody></table></div>${this.#attempts.length > LISTED ? html`<p class="soft">The newest ${LISTED} of ${this.#attempts.length}.</p>` : nothing}`;
   }
 
+  /** Selects the attempt with the index `place`. A mouse click also moves the run to the attempt's start. */
   protected override choose(place: number, by: "key" | "mouse" | "touch") {
     this.chosen = place;
     this.over = null;
@@ -166,6 +169,7 @@ export class JobChart extends BarChart {
     if (by === "mouse") this.enter();
   }
 
+  /** Remembers the index of the attempt under the mouse; null for none. */
   protected override hover(place: number | null) {
     this.over = place;
   }

@@ -59,6 +59,7 @@ export const draft: Draft = {
   last: null,
 };
 
+/** Converts the form's choice of application to the engine's format, with the grep pattern or the user's code. */
 export function appOf({ app, pattern, code }: Draft): JobInput["app"] {
   if (app === "grep") return { grep: { pattern } };
   return app === "script" ? { script: { code } } : app;

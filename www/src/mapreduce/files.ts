@@ -62,6 +62,7 @@ export class JobFiles extends LitElement {
     </details>`;
   }
 
+  /** Draws the file chooser, or a message while the list is loading, has failed or is empty. */
   #listed() {
     const { files } = this;
     if (files === null) return html`<p class="soft" role="status">Looking…</p>`;
@@ -71,10 +72,12 @@ export class JobFiles extends LitElement {
       : this.#choice(files);
   }
 
+  /** Draws the message `why` in place of the file list, with a button that reloads the list. */
   #none(why: string) {
     return html`<div class="empty"><p>${why}</p></div><p></p><button title="List the files there are now" @click=${this.#list}>Look again</button>`;
   }
 
+  /** Draws the search field and a drop-down list of the matching files, grouped by node. */
   #choice(files: readonly StoredFile[]) {
     const wanted = this.sought.trim().toLowerCase();
     const found = files.filter(({ name }) => name.toLowerCase().includes(wanted));
@@ -105,6 +108,7 @@ export class JobFiles extends LitElement {
       }</p>`;
   }
 
+  /** Draws the part of the file that was read so far, and a button that reads more. */
   #contents(file: StoredFile) {
     const more = this.read < file.bytes;
     return html`<pre tabindex="0" aria-label="Contents of ${file.name}">${this.read === 0 ? "Reading…" : this.text || "The file is empty."}</pre>
@@ -116,6 +120,7 @@ export class JobFiles extends LitElement {
       }`;
   }
 
+  /** Fetches the list of files. The answer is dropped if another job is shown by then. */
   readonly #list = async () => {
     const of = this.#of;
     // If this fails, a notice says why.
@@ -123,11 +128,13 @@ export class JobFiles extends LitElement {
     if (of === this.#of) this.files = files;
   };
 
+  /** Selects a file, and reads its first part. */
   async #open(file: StoredFile) {
     [this.chosen, this.text, this.read] = [file, "", 0];
     await this.#more();
   }
 
+  /** Reads the next `PART` bytes of the selected file, and appends them to the text shown. */
   async #more() {
     const { chosen, read } = this;
     if (!chosen) return;

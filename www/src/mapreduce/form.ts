@@ -165,6 +165,7 @@ export class JobForm extends LitElement {
       </form>`;
   }
 
+  /** Draws the input for the grep pattern. */
   #pattern() {
     return html`<label class="field">Pattern<input
       aria-label="Pattern"
@@ -178,6 +179,7 @@ export class JobForm extends LitElement {
     /></label>`;
   }
 
+  /** Draws the job's options: the kind of record, the combiner, and skipping bad records. */
   #options() {
     return html`<div class="row options">
       <label class="row" title="What map is called with: each file as a whole, or each of its lines">Records<select
@@ -206,6 +208,7 @@ export class JobForm extends LitElement {
 
   // ── A program of one's own ─────────────────────────────────────────────────────────────────────────────────────
 
+  /** Draws the section for the user's own program: examples, editor, help, and any error. */
   #program() {
     const problem = this.#problem;
     return html`
@@ -226,6 +229,7 @@ export class JobForm extends LitElement {
       }`;
   }
 
+  /** Draws the code editor with `problem` marked in it, or a placeholder while the editor loads. */
   #editor(problem: ScriptProblem | null) {
     if (this.editor === "here")
       return html`<sb-code label="Program" .code=${draft.code} .problem=${problem} @edit=${(event: CustomEvent<string>) => this.#set({ code: event.detail })}
@@ -255,6 +259,7 @@ export class JobForm extends LitElement {
 
   // ── Doing ──────────────────────────────────────────────────────────────────────────────────────────────────────
 
+  /** Updates fields of the form, clears its error message, and redraws it. */
   #set(change: Partial<Draft>) {
     Object.assign(draft, change);
     this.wrong = "";
@@ -266,6 +271,7 @@ export class JobForm extends LitElement {
     this.#set({ reduceTasks: Math.min(100, Math.max(1, wanted)) });
   }
 
+  /** Handles “Run”: builds the job from the form, checks a user program, and submits the job unless one is running. */
   async #run(event: Event) {
     event.preventDefault();
     if (this.preparing || this.claiming || !isOver(this.job)) return;
@@ -294,6 +300,7 @@ export class JobForm extends LitElement {
     return !problem;
   }
 
+  /** Submits the job although its program failed on the sample input. */
   readonly #runAnyway = async () => {
     const job = this.found?.job;
     this.found = null;
@@ -308,7 +315,7 @@ function sample({ inputs, records }: JobInput): Input {
   return { name, text: records === "lines" ? text.split("\n", LINES).join("\n") : text };
 }
 
-/** `line 3, column 7: `, or what is known of it. */
+/** Formats a position in source code as the prefix of an error: `line 3, column 7: `. Unknown parts are left out. */
 export function positionText({ line, column }: { line: number | null; column: number | null }): string {
   if (line === null) return "";
   return column === null ? `line ${line}: ` : `line ${line}, column ${column}: `;

@@ -55,11 +55,13 @@ export const LEGEND: readonly (readonly [sign: string, words: string])[] = [
   ["B", "backup"],
 ];
 
+/** The symbol for how an attempt ended, such as ✓. */
 export const signOf = (attempt: Attempt): string => ENDS[attempt.end][0];
 
+/** How an attempt ended, in words. */
 export const endOf = (attempt: Attempt): string => ENDS[attempt.end][1];
 
-/** The sign for why a task got another attempt; empty for the first one. */
+/** The symbol for why a task got attempt number `which` (from 1): `B` for a backup, `↻` for a retry, empty for the first. */
 export const reasonOf = (attempt: Attempt, which: number): string => (attempt.backup ? "B" : which > 1 ? "↻" : "");
 
 /** For each attempt, its number among the attempts at its task, from 1. The engine's own numbers jump when a coordinator takes over. */
@@ -72,11 +74,11 @@ export function ordinals(attempts: readonly Attempt[]): number[] {
   });
 }
 
-/** `map 7, attempt 2`, `reduce 1, backup`, with the numbers that the files of the tasks have. */
+/** Names attempt number `which` (from 1) at a task: `map 7, attempt 2` or `reduce 1, backup`. */
 export const titleOf = (attempt: Attempt, which: number): string =>
   `${attempt.phase} ${attempt.number}${attempt.backup ? ", backup" : which > 1 ? `, attempt ${which}` : ""}`;
 
-/** An attempt in a sentence. */
+/** Describes attempt number `which` (from 1) at a task: its worker, its times and how it ended. */
 export function told(attempt: Attempt, which: number, name: (node: number) => string): string {
   const { from, to, overdueAt, note } = attempt;
   const when = to === null ? `from ${seconds(from)}` : `${seconds(from)} to ${seconds(to)} (${span(to - from)})`;

@@ -23,6 +23,7 @@ export const inOrder = ({ files }: JobOutput): Output => ({
     .sort(),
 });
 
+/** Draws the job's output, filtered by the search text `sought`. `search` is called when the user edits that text. */
 export function outputView({ files, lines }: Output, sought: string, search: (text: string) => void): TemplateResult {
   const found = matching(lines, sought);
   return html`<section>
@@ -42,6 +43,7 @@ export function outputView({ files, lines }: Output, sought: string, search: (te
   </section>`;
 }
 
+/** Returns the lines that contain `sought`, ignoring case. Lines that start with it as a whole word come first. */
 function matching(lines: readonly string[], sought: string): readonly string[] {
   const wanted = sought.trim().toLowerCase();
   if (wanted === "") return lines;

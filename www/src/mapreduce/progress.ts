@@ -61,9 +61,11 @@ function durationText(view: View, job: Job): string {
   return job.doneAt === null ? `, running for ${took}` : `, done in ${took}`;
 }
 
+/** Draws the progress of storing the job's inputs, while that is under way. */
 const loading = (job: Job) =>
   job.phase === "loading" ? progressBar("loading", "inputs stored", job.loaded, job.maps.length) : nothing;
 
+/** Draws the progress bar of the map tasks or the reduce tasks. */
 const phase = (name: string, tasks: readonly Task[]) =>
   progressBar(name, `${name} tasks done`, countDone(tasks), tasks.length);
 
@@ -75,6 +77,7 @@ function progressBar(name: string, label: string, done: number, all: number) {
   </div>`;
 }
 
+/** Draws the error of a failed job, with advice and buttons to edit or resubmit the job. */
 function failure(job: Job, actions: JobActions) {
   const { failure, code } = job;
   if (job.phase !== "failed" || !failure) return nothing;
@@ -88,6 +91,7 @@ function failure(job: Job, actions: JobActions) {
     ${actions.resubmit ? html`<button title="The same job once more" @click=${actions.resubmit}>Submit again</button>` : nothing}</div></div>`;
 }
 
+/** Draws whether the job's output equals that of a sequential run, once that is known. */
 const verdict = (job: Job) =>
   job.equal === null
     ? nothing
@@ -121,7 +125,10 @@ export function waitingView(wait: Wait, actions: JobActions): TemplateResult {
   return html`<section><h2>${title}</h2><p role="status">${words}</p>${wait === "restart" ? nothing : runToEndButton(actions)}</section>`;
 }
 
-/** The state of a job that was lost when its coordinator crashed. */
+/**
+ * Explains a coordinator's crash, which was at time `at` (microseconds). `died`: whether a job was lost with it. `replicated`:
+ * whether the run has a standby coordinator.
+ */
 export function diedView(
   died: boolean,
   replicated: boolean,

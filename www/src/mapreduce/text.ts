@@ -33,6 +33,7 @@ export async function inputsOf({ text, pasted, files }: Draft): Promise<Input[]>
 
 const sizeOf = (inputs: readonly Input[]) => inputs.reduce((sum, one) => sum + one.text.length, 0);
 
+/** Throws an error for the user if `size` bytes are more input than a job accepts. */
 function limit(size: number): void {
   if (size > LARGEST)
     throw new Error(`That is ${bytes(size)} of text; a job takes up to ${bytes(LARGEST)}. Leave some of it out.`);
@@ -48,7 +49,7 @@ async function read(file: File): Promise<Input> {
   return { name, text: decodeUnicode(new Uint8Array(data), refusal).normalize("NFC") };
 }
 
-/** The field for the user's own text. */
+/** Draws the fields for the user's own input text and files. `change` updates the form, and `tell` shows an error. */
 export function ownText(
   draft: Draft,
   change: (change: Partial<Draft>) => void,

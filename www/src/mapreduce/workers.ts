@@ -34,9 +34,11 @@ export function workersView(view: View, connection: Connection): TemplateResult 
     )}</tbody></table></section>`;
 }
 
+/** Draws a coordinator's “seat”, which is its role among its replicas: alone, standing by, taking over or in charge. */
 const coordinatorState = (node: Node) =>
   html`${seatOf(node)}${node.coordinator?.seat === "in-charge" ? html`<div class="fine">keeps its state in the servers' log</div>` : nothing}`;
 
+/** Draws a worker's current task, such as `map 3, again`, and what the worker is doing. */
 function workerState(node: Node) {
   const task = node.worker?.task;
   const doing = node.worker?.doing ?? "";
@@ -44,6 +46,7 @@ function workerState(node: Node) {
   return html`${task.phase} ${task.number}${nth(task.attempt) > 1 ? ", again" : ""}${doing ? html`<div class="fine">${doing}</div>` : nothing}`;
 }
 
+/** Draws the drop-down list that sets how fast a worker computes. */
 function speedChoice(node: Node, connection: Connection) {
   const now = node.worker?.speed ?? 100;
   const offered = SPEEDS.some(([percent]) => percent === now) ? SPEEDS : [...SPEEDS, [now, `${now}%`] as const];

@@ -19,9 +19,10 @@ export interface Deed {
 /** How much longer a timer runs after it was put off, in microseconds. */
 const PUT_OFF = 200_000;
 
+/** The reason why a button is disabled for the crashed node `name`. */
 const down = (name: string) => `${name} has crashed. Restart it first.`;
 
-/** What people do to a node most of the time. */
+/** Returns the main buttons for a node: its own requests, crash or restart, fire a timer, isolate, and pause. */
 export function deedsTo(frame: Frame, node: Node): Deed[] {
   const { id, name, status } = node;
   const can = toggles(frame, id);
@@ -68,7 +69,7 @@ export function deedsTo(frame: Frame, node: Node): Deed[] {
   ];
 }
 
-/** What is done to a node now and then. */
+/** Returns the less common buttons for a node: postpone a timer, and stop or resume its disk. */
 export function moreDeedsTo(node: Node): Deed[] {
   const { id, kind, stalled, status, name } = node;
   const timers = timersOf(node).map((timer) => ({
@@ -94,7 +95,7 @@ export function moreDeedsTo(node: Node): Deed[] {
   ];
 }
 
-/** What can be done to a message on its way. */
+/** Returns the buttons for a message in flight, such as deliver, drop and delay. `now` is the time shown, in microseconds. */
 export function deedsToFlight(frame: Frame, now: number, flight: Flight): Deed[] {
   type Fate = Extract<Action, { do: "flight" }>["fate"];
   const deed = (name: string, title: string, ...fates: Fate[]): Deed => ({
@@ -128,7 +129,7 @@ export function deedsToFlight(frame: Frame, now: number, flight: Flight): Deed[]
   ];
 }
 
-/** The word that the allowance of a task has for an action. */
+/** Returns the keyword by which a lesson's task allows or limits an action, such as `crash`, `cut` or `drop`. */
 export function wordOf(action: Action): string {
   if (action.do === "link") return action.state;
   if (action.do === "quality") return "links";

@@ -84,6 +84,7 @@ export function offered<T>(
   return at >= 0 ? { list: choices, at } : { list: [...choices, { name, value: now }], at: choices.length };
 }
 
+/** Formats a range of durations that are given in microseconds: `40 ms – 120 ms`. */
 export const rangeName = ([from, to]: Range): string => (from === to ? span(from) : `${span(from)} – ${span(to)}`);
 
 /** The error of a clock in words. */

@@ -47,10 +47,11 @@ export interface Standings {
   readonly standings: readonly Standing[];
 }
 
-/** Whether an operation is one that the judge could not place. */
+/** Returns true if the linearizability check could not fit the operation with the index `place` into an order. */
 export const isBad = ({ standings }: Standings, place: number): boolean =>
   standings[place] === "blamed" || standings[place] === "unplaced";
 
+/** Converts the result of the linearizability check into a position and a `Standing` for each operation. */
 export function standingsOf(operations: readonly HistoryOperation[], judged: JudgedHistory | null): Standings {
   const numbers: (number | null)[] = operations.map(() => null);
   const standings: Standing[] = operations.map(() => "open");

@@ -74,6 +74,7 @@ export const GROUPS: readonly { readonly name: string; readonly apps: readonly A
 
 const APPS = GROUPS.flatMap(({ apps }) => apps);
 
+/** Looks up an application by name. An unknown name is treated as a user's program. */
 export const application = (name: string): Application =>
   APPS.find((app) => app.name === name) ?? { name: "script", label: name.replaceAll("-", " "), about: "" };
 

@@ -10,7 +10,7 @@ export const USUAL: Mix = { every: 60_000, keys: 5, hot: 0, writes: 600, cas: 0,
 /** Pauses between two operations, in microseconds. */
 export const PAUSES = [5_000, 10_000, 20_000, 60_000, 120_000, 250_000, 500_000, 1_000_000] as const;
 
-/** The slider's notch for a pause, or for the next longer one. */
+/** Returns the slider position (an index into `PAUSES`) for a pause of `every` microseconds, rounded up. */
 export const notchOf = (every: number): number => {
   const notch = PAUSES.findIndex((pause) => pause >= every);
   return notch < 0 ? PAUSES.length - 1 : notch;
@@ -28,6 +28,7 @@ export function changed(mix: Mix, change: Partial<Mix>): Mix {
   return change.cas === undefined ? { ...next, cas: 1000 - next.deletes } : { ...next, deletes: 1000 - next.cas };
 }
 
+/** Returns the action that puts a client under a steady load with these settings. */
 const begin = (node: Node, { every, keys, hot, writes, cas, deletes, locks }: Mix): Action => ({
   do: "load",
   client: node.id,
@@ -57,9 +58,10 @@ export function loaded(clients: readonly Node[], wanted: number, mix: Mix): Acti
 export const toggled = (node: Node, mix: Mix): Action =>
   node.client?.load ? { do: "quiet", client: node.id } : begin(node, mix);
 
+/** Formats a share in thousandths as a percentage. */
 export const percent = (share: number): string => `${Math.round(share / 10)}%`;
 
-/** A load in a line. */
+/** Describes the load in one line. `busy` is the number of clients under load. */
 export function inBrief(busy: number, mix: Mix): string {
   if (busy === 0) return "no client is under load";
   const writes = mix.writes === 0 ? "only reads" : `${percent(mix.writes)} writes`;

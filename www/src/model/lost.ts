@@ -6,7 +6,7 @@ import { list } from "../text/format.js";
 /** A loss is shown for this long after it, in microseconds of the run. */
 const SHOWN_FOR = 3_000_000;
 
-/** What a server has lost shortly before a moment. */
+/** Returns the entries that a server's log has lost within `SHOWN_FOR` before `now` (microseconds); null if there are none. */
 export const lostBy = (row: LogRow, now: number): Lost | null =>
   row.lost && now - row.lost.at <= SHOWN_FOR ? row.lost : null;
 
@@ -28,7 +28,7 @@ export function tellLosses(rows: readonly LogRow[], now: number, name: (node: No
   });
 }
 
-/** `Entry 2 of term 2`, `Entries 2 to 4 of terms 2 and 3`. */
+/** Names a range of log entries: `Entry 2 of term 2`, `Entries 2 to 4 of terms 2 and 3`. */
 function entries(lost: readonly Entry[]): string {
   const [first, last] = [lost[0]?.index, lost.at(-1)?.index];
   const terms = [...new Set(lost.map(({ term }) => String(term)))];
@@ -37,6 +37,7 @@ function entries(lost: readonly Entry[]): string {
 
 const crashReason = (many: boolean) => `the server crashed before ${many ? "they were" : "it was"} on its disk`;
 
+/** Says why the named leader removed the `lost` entries from the log `row`: it lacks them, or its own entries replaced them. */
 function replacementReason(row: LogRow, lost: Lost, leader: string): string {
   const places = new Set(lost.entries.map(({ index }) => index));
   const [first, ...more] = row.entries.filter(({ index }) => places.has(index));

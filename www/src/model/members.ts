@@ -5,6 +5,7 @@ import type { Action, Config, Frame, NodeId } from "splitbrain";
 /** A server's part in the cluster. */
 export type Part = "member" | "joining" | "leaving" | "spare";
 
+/** Returns whether a server is a member, is joining or leaving in a membership change, or is a spare. */
 export function partOf({ members: { voters, next } }: Pick<Frame, "members">, server: NodeId): Part {
   const [now, then] = [voters.includes(server), (next ?? voters).includes(server)];
   return now ? (then ? "member" : "leaving") : then ? "joining" : "spare";
@@ -24,13 +25,13 @@ export const whyNoChange = ({ frame, config }: { frame: Frame; config: Config })
         ? "A change is under way. The next one can begin when it is committed."
         : null;
 
-/** The leader is asked to make these servers the members; nothing if no server leads. */
+/** Returns the action that asks the leader to make `voters` the members; none without a leader. `single`: no joint consensus. */
 export const changeMembers = ({ leader }: Frame, voters: NodeId[], single: boolean): Action[] =>
   leader === null
     ? []
     : [{ do: "members", node: leader, voters: voters.sort((a, b) => a - b), ...(single ? { single } : {}) }];
 
-/** One server is added, or removed if it is a member. */
+/** Returns the action that adds a server to the members, or removes it if it is a member. */
 export function toggled(frame: Frame, server: NodeId): Action[] {
   const { voters } = frame.members;
   const others = voters.filter((one) => one !== server);

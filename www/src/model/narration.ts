@@ -14,7 +14,7 @@ export interface Scene extends Place {
   readonly paragraphs: readonly string[];
 }
 
-/** Groups the beats of a story by moment. If steps follow the last beat, its words stay for a last scene at the end of the story. */
+/** Groups a story's paragraphs (“beats”) by moment. If the run goes on after the last one, a final scene repeats its text. */
 export function scenes(story: Pick<Story, "beats" | "end">): Scene[] {
   const out: { at: number; step: number; paragraphs: string[] }[] = [];
   for (const { at, step, text } of story.beats as readonly Beat[]) {
@@ -31,7 +31,7 @@ export function scenes(story: Pick<Story, "beats" | "end">): Scene[] {
 export const isReached = (moment: Place, place: Place): boolean =>
   moment.at > place.at || (moment.at === place.at && moment.step >= place.step);
 
-/** The place of the scene that a moment belongs to: the last one that has begun. */
+/** Returns the index of the last scene that has begun at a moment; 0 if none has. */
 export function sceneAt(all: readonly Scene[], moment: Place): number {
   return Math.max(
     0,

@@ -1,4 +1,4 @@
-// Counts the futures that ended alike.
+// Counts the futures that ended alike. A future is one simulated continuation of a run, with a random seed of its own.
 
 import type { Future } from "splitbrain/extras";
 
@@ -31,7 +31,7 @@ export const WAITS: readonly { readonly from: number; readonly name: string }[] 
   { from: 3_000_000, name: "3 s or more" },
 ];
 
-/** How the futures ended: who leads, the likeliest first, and how long clients waited. A future that broke a property has no end. */
+/** Counts simulated continuations (“futures”) by final leader and by longest client wait. Those that broke a property are skipped. */
 export function outcomes(futures: readonly Future[]): Outcome[] {
   const whole = futures.filter((future) => future.broken === null);
   const leaders = grouped(whole, (future) => future.leader).map(
@@ -57,18 +57,19 @@ export function found(futures: readonly Future[]): Found[] {
     .sort((a, b) => b.hits - a.hits || a.seed - b.seed);
 }
 
-/** The first moment from which on most futures fail. */
+/** Returns the first moment from which on at least half of the futures fail, or null. `share.seen` is in thousandths. */
 export function decisive<T extends { readonly share: { readonly seen: number } }>(chances: readonly T[]): T | null {
   return chances[chances.findLastIndex(({ share }) => share.seen < 500) + 1] ?? null;
 }
 
-/** The two steps between which the share of failing futures passes a half, if there are others between them. */
+/** Returns the two sampled steps between which the share of failing futures reaches a half; null if none exist or they are adjacent. */
 export function turningPoint(chances: readonly { step: number; share: { seen: number } }[]): [number, number] | null {
   const after = chances.findLastIndex(({ share }) => share.seen < 500) + 1;
   const [before, first] = [chances[after - 1], chances[after]];
   return before && first && first.step - before.step > 1 ? [before.step, first.step] : null;
 }
 
+/** Returns the size of a group of futures, and its lowest seed as an example. */
 const tally = (all: readonly { readonly seed: number }[]) => ({
   hits: all.length,
   seed: Math.min(...all.map(({ seed }) => seed)),

@@ -41,7 +41,7 @@ const ROUTINE = 150_000;
 /** Marks longer ago than this no longer matter to the pace, in microseconds. */
 const RECENT = 200_000;
 
-/** The stretches around marks, which must be in order of time. */
+/** Returns the time spans to play slowly, around notable events (`marks`) such as elections. `marks` must be sorted by time. */
 export function slowStretches(marks: readonly Mark[]): SlowStretch[] {
   let committed = Number.NEGATIVE_INFINITY;
   return marks.flatMap(({ kind, at }) => {
@@ -58,7 +58,7 @@ export function nearby(marks: readonly Mark[], now: number): Mark[] {
   return marks.slice(firstAfter(now - RECENT), firstAfter(now));
 }
 
-/** The pace while nothing is followed. */
+/** Returns the virtual seconds for each real second while no notable event is near. A large MapReduce job plays faster. */
 export function calmPace(job: Job | null): number {
   if (job === null || job.phase === "done" || job.phase === "failed") return CALM;
   return job.phase === "loading" || job.maps.length + job.reduces.length > FEW_TASKS ? JOB : CALM;

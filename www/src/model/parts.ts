@@ -67,6 +67,7 @@ export function partsOf(controls: string | null, panels: string | null): Parts {
   };
 }
 
+/** Splits a list at commas and spaces. Throws for a name that is not in `known`; `what` is the noun for that error. */
 function parseNames<T extends string>(text: string | null, known: readonly T[], what: string): T[] {
   return (text ?? "")
     .split(/[\s,]+/)

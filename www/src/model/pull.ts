@@ -26,7 +26,10 @@ export interface Pull {
   readonly words: string;
 }
 
-/** `receiver` is the name of the message's receiver. */
+/**
+ * Returns the actions for dragging a message from `by.from` to `by.to`, with a description. `now` is the time shown, in
+ * microseconds, and `receiver` is the name of the message's receiver.
+ */
 export function pull(flight: Flight, now: number, line: Line, by: { from: Point; to: Point }, receiver: string): Pull {
   const does = (words: string, ...fates: Extract<Action, { do: "flight" }>["fate"][]): Pull => ({
     words,
@@ -45,7 +48,7 @@ export function pull(flight: Flight, now: number, line: Line, by: { from: Point;
   return does(hurry > 0 ? `arrives ${span(hurry)} sooner` : `arrives ${span(delay)} later`, ...fates);
 }
 
-/** How much sooner or later a message arrives that goes on at its pace from another part of its way. */
+/** Returns how many microseconds sooner or later a message arrives if it is moved to the fraction `part` of its path at `now`. */
 export function retimed(flight: Flight, now: number, part: number): { hurry: number; delay: number } {
   const rest = Math.max(0, (flight.arrivesAt ?? now) - now);
   const then = Math.round((rest * (1 - part)) / Math.max(0.02, 1 - travelled(flight, now)));
@@ -57,7 +60,7 @@ export function isAside({ from, to }: Pick<Line, "from" | "to">, point: Point): 
   return Math.abs(side(from, to, point)) > ASIDE * distance(from, to);
 }
 
-/** The part of its way at a point, below 0 behind the sender, and how far the point is from the receiver's edge. */
+/** Projects a point onto a message's path. Returns the fraction travelled (negative behind the sender) and the pixels left. */
 function along({ from, to, insets }: Line, point: Point): { part: number; left: number } {
   const length = distance(from, to) || 1;
   const on = ((point.x - from.x) * (to.x - from.x) + (point.y - from.y) * (to.y - from.y)) / length;

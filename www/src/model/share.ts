@@ -57,7 +57,7 @@ export const isReachable = ({ protocol, hostname }: Pick<Location, "protocol" | 
 
 const damaged = () => new ShareError("This link is damaged: part of it is missing or changed. Copy it again, whole.");
 
-/** Reads a stream. Throws as soon as there are more than `most` bytes, since a short code can inflate to gigabytes. */
+/** Reads a whole stream. Throws the message `otherwise` after `most` bytes, because a short code can inflate to gigabytes. */
 async function collect(
   stream: ReadableStream<Uint8Array>,
   most: number,

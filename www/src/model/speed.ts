@@ -21,6 +21,7 @@ export const FASTEST = NOTCHES.length - 1;
 /** 1/20 of real time: a message travels for about a quarter of a second, and a heartbeat follows every two seconds. */
 export const DEFAULT_NOTCH = 5;
 
+/** Returns the speed and the label at position `n` of the speed slider. `n` is clamped to the slider's range. */
 const notch = (n: number) => NOTCHES[Math.min(FASTEST, Math.max(SLOWEST, Math.round(n)))] as (typeof NOTCHES)[number];
 
 /** Virtual seconds for each real second at a notch. */

@@ -63,7 +63,7 @@ export interface Notice {
   readonly text: string;
 }
 
-/** The most important thing of the last moments, and its step. After a single step that is the step itself, if it did anything to tell. */
+/** Returns the sentence above the cluster: the most important recent event or, after a single notable step, that step. */
 export function headline({ before, frame, steps }: Pick<View, "before" | "frame" | "steps">): Headline {
   const last = steps.at(-1);
   if (before && last?.number === frame.moment.step && last.kind !== "quiet" && last.kind !== "disk")
@@ -71,7 +71,7 @@ export function headline({ before, frame, steps }: Pick<View, "before" | "frame"
   return { text: frame.headline, step: frame.headlineStep, section: frame.section };
 }
 
-/** How many servers, clients and workers there are. */
+/** Describes the size of a cluster: `5 servers · 2 clients · 4 workers`. */
 export const shape = ({ servers, spares = 0, clients, workers }: Config) =>
   [count(servers + spares, "server"), clients && count(clients, "client"), workers && count(workers, "worker")]
     .filter(Boolean)
@@ -87,20 +87,21 @@ const BESIDE = ["client", "coordinator", "store", "worker"];
 export const ringOf = (frame: Pick<Frame, "nodes">): readonly Node[] =>
   frame.nodes.filter((node) => !BESIDE.includes(node.kind));
 
+/** Returns the name of a node, such as `S1`, or "none" if there is no id. */
 export const nameIn = (frame: Frame, id: number | null | undefined): string =>
   id === null || id === undefined ? "none" : (nodeOf(frame, id)?.name ?? `node ${id}`);
 
-/** A shorter name for small places. */
+/** Returns a node's name for narrow places: `J` for the coordinator, `J2` for its standby, and `D` for the file store. */
 export const shortName = ({ kind, name }: Node): string =>
   kind === "coordinator" ? (name === "standby" ? "J2" : "J") : kind === "store" ? "D" : name;
 
-/** The role of a coordinator among its replicas, in words. */
+/** Describes a coordinator's “seat”, which is its role among its replicas: alone, standing by, taking over or in charge. */
 export const seatOf = ({ coordinator }: Node): string => {
   const seat = coordinator?.seat ?? "alone";
   return seat === "alone" ? "coordinator" : seat === "standby" ? "stands by" : seat.replace("-", " ");
 };
 
-/** Whether a submitted job has no number yet. A coordinator that was replaced and does not know it is ignored. */
+/** Returns true if a coordinator still waits for the number of a submitted job. A coordinator that was replaced is ignored. */
 export const isClaiming = ({ nodes }: Frame): boolean => {
   const later = (epoch: number) =>
     nodes.some(({ coordinator: other }) => other?.seat === "in-charge" && other.epoch > epoch);

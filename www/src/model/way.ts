@@ -80,7 +80,7 @@ export function partsOf(way: Way, name: (node: NodeId) => string): WayPart[] {
   return spared ? stages.filter((one) => one.name !== "committed" && one.name !== "applied") : stages;
 }
 
-/** The index and the term of the first entry. The other servers repeat them only if theirs differ. */
+/** Returns the index and term of log entry `i` as text; empty if they only repeat those of the first entry. */
 function placeNote(logged: readonly Logged[], i: number): string {
   const [first, one] = [logged[0], logged[i]];
   if (!first || !one || (i > 0 && one.index === first.index && one.term === first.term)) return "";
@@ -105,7 +105,7 @@ export type OperationRef =
   | { readonly client: NodeId; readonly number: number; readonly life?: number }
   | Pick<Logged, "node" | "index" | "term">;
 
-/** Whether an operation has this name. */
+/** Returns true if `meant` refers to the operation whose path through the cluster is `way`. */
 export const isOperation = (way: Way, meant: OperationRef): boolean =>
   "client" in meant
     ? way.client === meant.client && way.number === meant.number && (meant.life ?? way.life) === way.life

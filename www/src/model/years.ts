@@ -26,17 +26,17 @@ const LABS: Readonly<Record<string, Partial<Record<Years, string>>>> = {
   "4C": { "since-2025": "4C" },
 };
 
-/** The engine's names of the labs of these years, each with its number then, in their order. */
+/** Lists the labs of these years in order. `suite` is a lab's name in the engine, and `lab` its number in those years. */
 export const labsOf = (years: Years): readonly { readonly suite: string; readonly lab: string }[] =>
   Object.entries(LABS)
     .flatMap(([suite, numbers]) => (numbers[years] === undefined ? [] : [{ suite, lab: numbers[years] }]))
     .sort((a, b) => (a.lab < b.lab ? -1 : 1));
 
-/** These years, or the latest ones that had this lab. */
+/** Returns `years` if the course had the lab `suite` then, else the latest years in which it had that lab. */
 export const yearsWith = (suite: string, years: Years): Years =>
   [years, ...(Object.keys(YEARS) as Years[])].find((years) => LABS[suite]?.[years] !== undefined) ?? years;
 
-/** A name of a test or a part of Raft as it was until 2023, in the numbers of the given years: `Test (2A): …`, `TestReElection2A`, `2A`. */
+/** Renumbers the Raft lab in a name for the given years: `TestReElection2A` becomes `TestReElection3A` from 2024 on. */
 export const inYears = (name: string, years: Years): string =>
   years === "until-2023" ? name : name.replace(/2([A-D])\b/, "3$1");
 

@@ -70,6 +70,7 @@ export class Checks extends Panel {
       ${this.searches ? searchPanels.map((draw) => draw(this)) : this.#properties()}`;
   }
 
+  /** Draws the list of checked properties. A broken one has its reason, and a button that goes to its step. */
   #properties() {
     const { checks } = this.view;
     return html`<section>

@@ -95,6 +95,7 @@ export class Console extends LitElement {
       </form>`;
   }
 
+  /** Draws a button for each of the first `texts`. `name` labels them for screen readers, and `title` is their tooltip. */
   #suggestions(name: string, texts: readonly string[], title: string, choose: (text: string) => void) {
     return html`<div class="row small" role="group" aria-label="${name}s">${texts
       .slice(0, OFFERED)
@@ -120,6 +121,7 @@ export class Console extends LitElement {
     this.#complete(choices);
   }
 
+  /** Replaces the input with the previous (-1) or next (1) line of the command history. */
   #recall(event: KeyboardEvent, by: number) {
     if (sent.length === 0) return;
     event.preventDefault();
@@ -129,6 +131,7 @@ export class Console extends LitElement {
     this.#write(sent[at] ?? this.#draft);
   }
 
+  /** Completes the last word of the input as far as all choices agree. */
   #complete(choices: readonly string[]) {
     this.#writeAndFocus(completed(this.typed, choices));
   }
@@ -138,11 +141,13 @@ export class Console extends LitElement {
     this.line?.focus();
   }
 
+  /** Replaces the text in the input field. */
   #write(line: string) {
     this.typed = line;
     if (this.line) this.line.value = line;
   }
 
+  /** Adds the typed line to the history, parses it, and lets the client send the operation. A syntax error is shown instead. */
   #send(event: Event) {
     event.preventDefault();
     if (!this.line) return;

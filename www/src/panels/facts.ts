@@ -155,11 +155,12 @@ export class Facts extends Panel {
       <dt>in memory</dt><dd>nothing: it crashed</dd>`;
   }
 
-  /** A link from a client's pending operation to its way. */
+  /** Draws a link to the path of a client's pending operation. `life` tells the client's restarts apart. */
   #operationLink(client: number, life: number, { number, text }: { number: number; text: string }) {
     return html`<button class="link" title="Follow its way" @click=${() => send(this, "sb-follow", { client, life, number })}>#${number} ${text}</button>`;
   }
 
+  /** Draws a client's rows: session, pending operation, known leader and locks. Draws nothing for other nodes. */
   #client(node: Node) {
     const client = node.client;
     if (!client) return nothing;
@@ -174,12 +175,14 @@ export class Facts extends Panel {
       ${client.locks.map((lock) => html`<dt>lock ${lock.key}</dt><dd>${lock.state}</dd>`)}`;
   }
 
+  /** Draws a MapReduce worker's rows: its task, the number of finished tasks, and its activity. */
   #worker(node: Node) {
     const task = node.worker?.task;
     return html`<dt>task</dt><dd>${task ? `${task.phase} ${task.number}, attempt ${task.attempt}` : "none"}</dd>
       <dt>done since it started</dt><dd>${node.worker?.done ?? 0}</dd><dt>doing</dt><dd>${node.worker?.doing || "nothing"}</dd>`;
   }
 
+  /** Draws the rows that any node can have: timers, disk writes, slowness, clock drift and restarts. */
   #common(node: Node) {
     const { now, config } = this.view;
     return html`
@@ -197,6 +200,7 @@ export class Facts extends Panel {
       ${node.incarnation > 1 ? html`<dt>restarts</dt><dd>${node.incarnation - 1}</dd>` : nothing}`;
   }
 
+  /** Draws a leader's table of nextIndex, matchIndex and sending mode for each follower. */
   #progress(node: Node, server: Server) {
     const { frame } = this.view;
     const before = this.view.before?.find((one) => one.id === node.id)?.server?.progress;

@@ -40,6 +40,7 @@ const HELP: Readonly<Record<string, string>> = {
   "answer-in-time": "no-commit",
 };
 
+/** Returns true if the file is a saved run, and not a compiled program. */
 const isRun = ({ name }: File) => /\.json$/i.test(name);
 
 @customElement("sb-own-raft")
@@ -193,6 +194,7 @@ export class GuestView extends LitElement {
 
   // ── Opening ────────────────────────────────────────────────────────────────────────────────────────────────────
 
+  /** Draws the instructions for building and opening a program, while none is open. */
   #empty() {
     return html`<section>
       <h2>Test your own Raft</h2>
@@ -218,6 +220,7 @@ export class GuestView extends LitElement {
     </section>`;
   }
 
+  /** Draws the file chooser with the label `choose`, and the content `beside` next to it. */
   #fileChoice(choose: string, beside: unknown = nothing) {
     return html`<div class="drop">
       <div class="row"><label>${choose}<input class="hidden-text" type="file" accept=".wasm,.json" multiple
@@ -243,6 +246,7 @@ export class GuestView extends LitElement {
     for (const file of [files.find((one) => !isRun(one)), files.find(isRun)]) if (file) await this.#take(file);
   }
 
+  /** Opens a saved run. If the run needs a program that is not open, it waits until the user opens that program. */
   async #openRun(json: string) {
     const wanted = raftIn(json);
     const isMissing = wanted && wanted.hash !== guest.raft?.hash;
@@ -253,6 +257,7 @@ export class GuestView extends LitElement {
     if (!isMissing) await this.connection.openScript(json).catch(() => {});
   }
 
+  /** Opens a file that the user chose or dropped: a saved run, or a compiled Go program. */
   async #take(file: File) {
     if (isRun(file)) return this.#openRun(await file.text());
     if (file.size > LARGEST) {
@@ -269,6 +274,7 @@ export class GuestView extends LitElement {
       return response.arrayBuffer();
     });
 
+  /** Loads a compiled Go program as the guest, and starts a run with it if it can be a server. On an error the old guest stays. */
   async #read(name: string, load: () => Promise<ArrayBuffer>) {
     const before = guest.raft;
     this.reading = true;
@@ -307,6 +313,7 @@ export class GuestView extends LitElement {
 
   // ── Judging ────────────────────────────────────────────────────────────────────────────────────────────────────
 
+  /** Draws the test buttons and the results for the open program, whose file has this name and `size` in bytes. */
   #opened(name: string, size: number) {
     const { isRunning } = guestTests;
     const { serves, startsProcesses, lacksSnapshots, tests: ownTests } = guest.can;
@@ -371,6 +378,7 @@ export class GuestView extends LitElement {
       <button title="Start a run whose servers are this program" @click=${this.#startRun}>Start a run with it</button>`;
   }
 
+  /** Runs a single test on the chosen number of seeds, or several tests on a twentieth of that number each. */
   #runOnSeeds(what: readonly Omit<Task, "seed">[]) {
     // Seed by seed, so that every test has run once before any runs again. A run under faults is short; a whole suite takes a minute.
     const seeds = what.length === 1 ? this.seeds : Math.ceil(this.seeds / 20);
@@ -383,6 +391,7 @@ export class GuestView extends LitElement {
     void guestTests.run(tasks, (finding) => void this.#open(finding));
   }
 
+  /** Draws the first three failures, and a table of the passes and failed seeds of each test. */
   #results(tests: readonly LabTest[]) {
     if (guestTests.tallies.size === 0) return nothing;
     const { findings } = guestTests;
@@ -411,6 +420,7 @@ export class GuestView extends LitElement {
       </table>`;
   }
 
+  /** Draws one failure of the test `title`: its reason, the broken rule, and links to the run and to help. */
   #finding(finding: Finding, title: string) {
     const { why, rule, script, output, task } = finding;
     const help = rule && HELP[rule.name];
@@ -440,10 +450,12 @@ export class GuestView extends LitElement {
     this.connection.playTo(at, step);
   }
 
+  /** Opens the run of a failure, if it has one. */
   async #open({ script }: Finding) {
     if (script) await this.connection.openFound(script);
   }
 
+  /** Forgets the program, its stored copy and its test results. */
   readonly #close = () => {
     guest.raft = null;
     void storeGuest();

@@ -21,6 +21,7 @@ export const optionsStyle = css`
   }
 `;
 
+/** Draws the options of the linearizability check. `change` gets each edit, and `picked` the choice of an etcd report's folder. */
 export function optionsOf(
   options: HistoryOptions,
   change: (change: HistoryOptions) => void,
@@ -55,7 +56,7 @@ export function optionsOf(
     <input type="file" webkitdirectory hidden aria-label="Folder of a report of etcd" @change=${picked} /></details>`;
 }
 
-/** What a verdict rests on, with buttons that judge the history by another assumption. */
+/** Draws the caveats of a verdict, with buttons that call `open` to check the history again with another option. */
 export function remarksOn(
   { verdict, doubt, shortage, notes }: JudgedHistory,
   source: Source,

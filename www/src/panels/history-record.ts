@@ -10,7 +10,7 @@ import { ourTests } from "../model/record.js";
 import { controls } from "../style/controls.js";
 import { cut } from "../text/format.js";
 
-/** The head of a record: which test it is, and what its tester found last. */
+/** Draws the name and the last failure of a recorded MIT test. `operations` counts its client operations; `from` sends events. */
 export function headOf(record: TestRecord, tests: readonly LabTest[], operations: number, from: EventTarget) {
   const ours = record.test === null ? [] : ourTests(tests, record.test);
   const failed = record.notes.findLast((note) => note.kind === "failed");
@@ -41,12 +41,13 @@ export function headOf(record: TestRecord, tests: readonly LabTest[], operations
     }</section>`;
 }
 
-/** A note that is chosen in the chart or in the list. */
+/** Draws the details of the selected note. `when` formats a time. */
 export const noteOf = (note: TestNote, when: (at: number) => string) =>
   html`<h3>${signOf(note)}${note.text}</h3>
     ${note.details ? html`<p class="said mono">${note.details}</p>` : nothing}
     <p class="soft">${note.tag}, ${when(note.from)}${note.to > note.from ? ` to ${when(note.to)}` : ""}.</p>`;
 
+/** Draws ✕ for a failed check and ✓ for a passed one. Other notes have no sign. */
 function signOf({ kind }: TestNote) {
   if (kind === "failed") return html`<span class="broken" role="img" aria-label="failed">✕ </span>`;
   return kind === "passed" ? html`<span class="good" role="img" aria-label="passed">✓ </span>` : nothing;
@@ -126,6 +127,7 @@ export class HistoryNotes extends LitElement {
       }`;
   }
 
+  /** Draws the note with the index `place` as a table row, in the tester's column or the student's. */
   #row(note: TestNote, place: number) {
     const own = note.kind === "own";
     const text = html`<td class=${note.kind}>${own ? html`<span class="soft">${cut(note.tag, 24)}: </span>` : nothing}<button

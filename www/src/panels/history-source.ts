@@ -130,6 +130,7 @@ export class HistorySource extends LitElement {
     </section>`;
   }
 
+  /** Draws the text field for the user's own model in JavaScript, and the button that applies it. */
   #editor() {
     return html`<textarea aria-label="Your model in JavaScript" title="It runs in this tab, without a network or a clock"
       rows="14" wrap="off" spellcheck="false" .value=${this.code} @input=${(event: Event) => {
@@ -139,6 +140,7 @@ export class HistorySource extends LitElement {
         @click=${() => this.#change({})}>Judge by this model</button>`;
   }
 
+  /** Joins `parts` into one history file, and sends it to the parent with the chosen model and options, as the event `text`. */
   #open(name: string, parts: readonly BlobPart[]) {
     this.wrong = "";
     const { model } = this;
@@ -158,25 +160,29 @@ export class HistorySource extends LitElement {
     this.#open(name, [text]);
   }
 
+  /** Updates the options, and checks the open file again with them. */
   readonly #change = (change: HistoryOptions) => {
     this.options = { ...this.options, ...change };
     if (this.source?.kind === "text") this.#open(this.source.name, [this.source.file]);
   };
 
+  /** Switches to the model that the user chose in the list, and checks the open file again. */
   #remodel(event: Event) {
     this.model = textOf(event) as Choice;
     this.#change({});
   }
 
+  /** Opens the history in the text field, or shows an error if the field is empty. */
   #paste() {
     const text = this.pasted?.value ?? "";
     if (text.trim() === "") this.wrong = "Paste a history first: Jepsen's EDN, or a line of JSON for each operation.";
     else this.#open("what was pasted", [text]);
   }
 
+  /** Opens the files that the user chose in a file input. */
   readonly #picked = (event: Event) => this.#openFiles(chosenFiles(event));
 
-  /** Several files are a report of etcd, which has one for each client. */
+  /** Opens one history file, or joins the `operations.json` files of one etcd report. Shows an error for anything else. */
   #openFiles(given: readonly File[]) {
     if (given.length === 0) return;
     const files = given.filter(({ name }) => given.length === 1 || /^operations.*\.json$/.test(name));

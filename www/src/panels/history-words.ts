@@ -7,7 +7,7 @@ import { count } from "../text/format.js";
 
 type Named = (process: number) => string;
 
-/** The verdict in a sentence or two. */
+/** Draws the verdict of the linearizability check, with its explanation. `name` names a process. */
 export function linearized(judged: JudgedHistory, operations: readonly HistoryOperation[], name: Named) {
   const decided = judged.keys.filter((key) => key.verdict !== "undecided").length;
   switch (judged.verdict) {
@@ -68,6 +68,7 @@ export function detailsOf({ operations, place, judged, standings, name, when, le
       } ${stands(operation, place, judged, standings)}</p>`;
 }
 
+/** Says where the operation with the index `place` is in the linearization order, or why it is not in that order. */
 function stands(operation: HistoryOperation, place: number, judged: JudgedHistory | null, standings: Standings) {
   if (!judged) return "";
   const key = judged.keys.find((one) => one.key === operation.key);
@@ -127,7 +128,7 @@ export function tableOf({ operations, standings, page, chosen, name, when, turn,
     }`;
 }
 
-/** `C1`, or `process 1` if processes have no names. */
+/** Names an operation's client: `C1`, or `process 1` if it has no name. `first` capitalizes it for the start of a sentence. */
 function who({ process }: HistoryOperation, name: Named, first = false): string {
   const called = name(process);
   if (called !== String(process)) return called;

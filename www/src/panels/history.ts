@@ -192,14 +192,17 @@ export class HistoryPanel extends Panel {
     );
   }
 
+  /** The linearizability checker of this cluster, with the open history and its verdict. */
   get #histories() {
     return historiesOf(this.connection);
   }
 
+  /** Whether any client of the run has sent an operation or has restarted. */
   get #hasOperations(): boolean {
     return this.view.frame.nodes.some((node) => node.client && (node.client.next > 1 || node.client.life > 1));
   }
 
+  /** Whether the open history comes from the simulated run, and not from a file. */
   get #ofRun(): boolean {
     return this.#histories.source?.kind === "run";
   }
@@ -209,7 +212,7 @@ export class HistoryPanel extends Panel {
     return this.#ofRun || (this.#histories.record !== null && this.#histories.record.times !== "order");
   }
 
-  /** A client of the run is a new process after each restart: `C1`, then `C1'2`. */
+  /** Names a process of the history. A client of the run is a new process after each restart: `C1`, then `C1'2`. */
   readonly #name = (process: number) => {
     if (this.#histories.record) return `C${this.#histories.record.clients[process]}`;
     if (!this.#ofRun) return String(process);
@@ -217,6 +220,7 @@ export class HistoryPanel extends Panel {
     return `${nameIn(this.view.frame, process % LIVES)}${life > 1 ? `'${life}` : ""}`;
   };
 
+  /** Formats a time for the chart's axis. */
   readonly #tick = (at: number) => (this.#isTimed ? `${trim(at / 1e6, 4)} s` : String(at));
 
   override render() {
@@ -228,6 +232,7 @@ export class HistoryPanel extends Panel {
 
   // ── Where it comes from ────────────────────────────────────────────────────────────────────────────────────────
 
+  /** Draws the controls that choose a history: this run, a sample, a file or pasted text. */
   #sources() {
     const { source, record } = this.#histories;
     return html`<sb-history-source .source=${source} .record=${record} .hasOperations=${this.#hasOperations}
@@ -242,6 +247,7 @@ export class HistoryPanel extends Panel {
       this.renderRoot.querySelector("section p")?.scrollIntoView({ block: "nearest" });
   }
 
+  /** Checks the history of this run up to the moment shown. With `isLater`, the old history stays visible meanwhile. */
   async #openRun(isLater = false) {
     const step = this.view.frame.moment.step;
     const script = await this.connection.script().catch(() => null);
@@ -251,6 +257,7 @@ export class HistoryPanel extends Panel {
 
   // ── The verdict ────────────────────────────────────────────────────────────────────────────────────────────────
 
+  /** Draws the state of the linearizability check: its progress, its error, or its verdict with the download buttons. */
   #verdict() {
     const { isRunning, problem, source, judged, stopped, operations } = this.#histories;
     if (isRunning && !(this.#isEmbedded && operations.length > 0))
@@ -287,7 +294,7 @@ export class HistoryPanel extends Panel {
         )}</div></section>`;
   }
 
-  /** What an author's reader sees before the first operation. */
+  /** Draws the placeholder of an embedded panel before the first operation, with a button that starts the clients. */
   #unasked() {
     const clients = this.view.frame.nodes.filter((node) => node.client);
     const work = () => {
@@ -310,6 +317,7 @@ export class HistoryPanel extends Panel {
     return html`<button class="link" title="With the operations up to this moment" @click=${() => void this.#openRun()}>Judge this run up to now</button>`;
   }
 
+  /** Downloads the history in the file format `form`. */
   async #save(form: Form) {
     const text = await this.#histories.write(form);
     if (text !== undefined) download(FILES[form].file, [text]);
@@ -317,6 +325,7 @@ export class HistoryPanel extends Panel {
 
   // ── The chart ──────────────────────────────────────────────────────────────────────────────────────────────────
 
+  /** Draws the chart with its legend, the details of the selection, and the tables of notes and operations. */
   #picture() {
     const { operations, judged, record } = this.#histories;
     const notes = record?.notes ?? NO_NOTES;
@@ -397,6 +406,7 @@ export class HistoryPanel extends Panel {
     return meant ? this.view.operations.find((one) => isOperation(one, meant)) : undefined;
   }
 
+  /** Draws the selected operation's path through the cluster, or a button that goes to a moment at which the path is known. */
   #way() {
     const operation = this.#histories.operations[this.chosen ?? -1];
     const origin = operation?.origin;
@@ -411,6 +421,7 @@ export class HistoryPanel extends Panel {
       @click=${() => this.connection.goTo(at, step)}>Follow its way</button></p>`;
   }
 
+  /** Draws the drop-down list that chooses the key whose linearization order is drawn. */
   #keys(keys: readonly JudgedKey[]) {
     return html`<label class="row">order of <select aria-label="Key" title="The key whose order is drawn as a line" @change=${(
       event: Event,
@@ -423,17 +434,20 @@ export class HistoryPanel extends Panel {
     )}</select></label>`;
   }
 
+  /** Selects a key that is not linearizable, and shows its operation that no order explains. */
   #jump(failed: JudgedKey) {
     if (failed.blamed === null) return;
     this.key = this.#histories.judged?.keys.indexOf(failed) ?? null;
     this.#show(failed.blamed);
   }
 
+  /** Selects the operation or note with the index `place`, and brings it into view in the chart. */
   #show(place: number) {
     this.#choose(place);
     this.chart?.show(place);
   }
 
+  /** Selects a bar by its index. The indexes of notes follow those of the operations. */
   #choose(place: number) {
     this.chosen = place;
   }

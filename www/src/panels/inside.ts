@@ -63,6 +63,7 @@ export class InsideView extends LitElement {
     if (!this.playing && isElsewhere) void this.#ask();
   }
 
+  /** Fetches the server's output and, if that section is open, its goroutines. An outdated answer is dropped. */
   async #ask() {
     const { node, step } = this;
     const printed = await this.connection.printed(node).catch(() => []);
@@ -77,6 +78,7 @@ export class InsideView extends LitElement {
     </details>${this.#stands()}`;
   }
 
+  /** Draws the server's output, the newest first, with links to the steps that printed it. */
   #prints() {
     if (this.printed.length === 0) return html`<p class="soft">Nothing until this step.</p>`;
     const one = ({ at, step, text }: Printed) =>
@@ -85,6 +87,7 @@ export class InsideView extends LitElement {
     return html`<ul class="printed" aria-label="What it printed, the latest first">${this.printed.toReversed().map(one)}</ul>`;
   }
 
+  /** Draws the collapsible section that shows where the server's goroutines are in the user's code. */
   #stands() {
     return html`<details ?hidden=${this.down} @toggle=${(event: Event) => {
       this.open = (event.target as HTMLDetailsElement).open;
@@ -94,6 +97,7 @@ export class InsideView extends LitElement {
     </details>`;
   }
 
+  /** Draws each goroutine's stack, and Go's own dumps of the goroutines and of the state. */
   #told({ state, goroutines, stacks: all }: Inside) {
     return html`
       <ul aria-label="Goroutines">${all.map(

@@ -91,6 +91,7 @@ export class Inspector extends Panel {
     return node ? this.#node(node) : nothing;
   }
 
+  /** Wraps `body` in the inspector's heading and close button. */
   #frame(title: string, body: TemplateResult) {
     return html`<section aria-label="Inspector"><div class="row small"><h2>${title}</h2>
       <button aria-label="Close the inspector" title="Deselect (Escape)" @click=${() => this.#select(null)}>✕</button></div>${body}</section>`;
@@ -109,6 +110,7 @@ export class Inspector extends Panel {
     return this.connection.story?.allowed(this.view) ?? null;
   }
 
+  /** Draws the button for an action. If the action is impossible or the lesson forbids it, the button is disabled and says why. */
   #deedButton({ name, title, key, actions, why }: Deed) {
     const no = why ?? this.#allowed?.refusal(actions) ?? null;
     const act = () => {
@@ -124,7 +126,7 @@ export class Inspector extends Panel {
     >${name}${key ? html` <kbd aria-hidden="true">${key}</kbd>` : nothing}</button>`;
   }
 
-  /** The deeds that the open task allows, with a sentence if there are none or if they must wait. */
+  /** Draws the buttons among `deeds` that the lesson's task allows, or why there are none. `to` names the node or message. */
   #task(to: string, deeds: readonly Deed[], allowed: Allowed) {
     const mine = deeds.filter(({ actions }) => allowed.has(actions));
     const reason = mine.map(({ why, actions }) => why ?? allowed.refusal(actions)).find(Boolean);
@@ -138,6 +140,7 @@ export class Inspector extends Panel {
 
   // ── A node ─────────────────────────────────────────────────────────────────────────────────────────────────────
 
+  /** Draws the inspector of a node: its actions, links, messages and state. */
   #node(node: Node) {
     const state = node.status === "down" ? "crashed" : node.status === "paused" ? "paused" : null;
     const title = node.server
@@ -160,6 +163,7 @@ export class Inspector extends Panel {
     );
   }
 
+  /** Draws the output and the goroutines of a server that runs the user's own Raft. */
   #inside({ id, status }: Node) {
     return html`<sb-inside
       .connection=${this.connection}
@@ -170,6 +174,7 @@ export class Inspector extends Panel {
     ></sb-inside>`;
   }
 
+  /** Draws all action buttons for a node, when no lesson's task limits them. */
   #freePlayButtons(node: Node) {
     return html`<div
       class="row small"
@@ -179,6 +184,7 @@ export class Inspector extends Panel {
       <details><summary>More to do to ${node.name}</summary>${this.#more(node)}</details>`;
   }
 
+  /** Draws the less common actions for a node: timers, disk faults, membership and speeds. */
   #more(node: Node) {
     const { id, name, kind } = node;
     return html`<div class="row small" role="group" aria-label="More to do to ${name}">
@@ -225,6 +231,7 @@ export class Inspector extends Panel {
       </div>`;
   }
 
+  /** Draws the button that erases a server's disk, with a warning. Draws nothing for other nodes. */
   #wipe({ kind, id, name }: Node) {
     if (kind !== "server") return nothing;
     return html`<details><summary>Wipe its disk…</summary>
@@ -234,6 +241,7 @@ export class Inspector extends Panel {
         <button class="danger" @click=${() => this.#act({ do: "wipe", node: id })}>Wipe disk of ${name}</button></details>`;
   }
 
+  /** Draws the buttons that add or remove a server as a voting member. The user's own Raft has none. */
   #membership({ id }: Node) {
     const { frame, config } = this.view;
     if (config.program) return nothing;
@@ -262,6 +270,7 @@ export class Inspector extends Panel {
       and sends only later entries, so ${node.name} stays behind until another server leads. Raft assumes that disks keep what was written (Figure 2).</p>`;
   }
 
+  /** Draws a button for each of the node's peers, and the settings of the link to the chosen peer. */
   #links(node: Node) {
     const { frame, config } = this.view;
     const peers = peersOf(frame, node);
@@ -288,6 +297,7 @@ export class Inspector extends Panel {
       ${linkTable(frame, config, { a: node.id, b: chosen.id }, (action) => this.#act(action))}</details>`;
   }
 
+  /** Draws the list of messages in flight to and from a node. `isOpen` unfolds the list. */
   #messages(node: Node, isOpen: boolean) {
     const { frame } = this.view;
     const mine = frame.flights.filter((flight) => flight.from === node.id || flight.to === node.id);
@@ -303,6 +313,7 @@ export class Inspector extends Panel {
 
   // ── A message ──────────────────────────────────────────────────────────────────────────────────────────────────
 
+  /** Draws the inspector of a message in flight: its actions, its content, and when it arrives. */
   #flight(flight: Flight) {
     const { frame, now } = this.view;
     const deeds = deedsToFlight(frame, now, flight);

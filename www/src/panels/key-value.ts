@@ -130,6 +130,7 @@ export class KeyValue extends Panel {
     return this.all ? FURTHER : FOLLOWED;
   }
 
+  /** The selected operation with its path through the cluster; undefined if it is not among the recent operations. */
   get #followedWay(): Way | undefined {
     const meant = this.followed;
     return meant ? this.view.operations.find((one) => isOperation(one, meant)) : undefined;
@@ -143,6 +144,7 @@ export class KeyValue extends Panel {
     return this.view.frame.nodes.filter((node) => node.kind === "client");
   }
 
+  /** The selected client, or else the first one. */
   get #client(): Node | undefined {
     return this.#clients.find((node) => node.id === this.chosen) ?? this.#clients[0];
   }
@@ -154,6 +156,7 @@ export class KeyValue extends Panel {
     return html`${this.#console(node)}${this.#history(node)}${this.#stores()}`;
   }
 
+  /** Draws the choice of client, and the locks, the command line and the load settings of the client `node`. */
   #console(node: Node) {
     const loaded = node.client?.load ?? null;
     return html`<section>
@@ -192,6 +195,7 @@ export class KeyValue extends Panel {
     </section>`;
   }
 
+  /** The kind of key/value service in this run: with client sessions, or with versioned keys. */
   get #service() {
     return this.view.config.service ?? "sessions";
   }
@@ -213,6 +217,7 @@ export class KeyValue extends Panel {
     return [...new Set([...stored, ...asked])].filter((key) => key !== "" && !key.endsWith("…")).sort();
   }
 
+  /** Draws the table of a client's recent operations, the newest first. */
   #history(node: Node) {
     const mine = this.view.operations.filter((way) => way.client === node.id);
     if (mine.length === 0) {
@@ -248,6 +253,7 @@ export class KeyValue extends Panel {
     </section>`;
   }
 
+  /** Draws one operation (`way`) as a table row. The selected one has its path through the cluster below it. */
   #operation(way: Way) {
     const open = this.followed !== null && isOperation(way, this.followed);
     const reply = way.returned?.reply;
@@ -276,6 +282,7 @@ export class KeyValue extends Panel {
     return way ? highlightOf(way) : null;
   }
 
+  /** Shows an operation's path through the cluster, or hides the path if it is shown already. */
   #follow(way: Way) {
     const { client, number, life } = way;
     const detail = this.followed && isOperation(way, this.followed) ? null : { client, number, life };
@@ -288,6 +295,7 @@ export class KeyValue extends Panel {
     return this.connection.operations === 0 || this.view.operations.length === 0;
   }
 
+  /** Draws a card for each server, with its keys and values and its session table. */
   #stores() {
     const servers = this.view.frame.nodes.filter((node) => node.kind === "server");
     return html`<section>
@@ -344,7 +352,7 @@ function storedKey(key: string, value: string, version: number) {
   return html`<dt>${cut(key, 24)}</dt><dd title=${value}>${badge}${text}</dd>`;
 }
 
-/** A client's session as clients write it into keys: its node, and its life if it has crashed before. */
+/** Returns the session name that a client writes into a lock's key: `n5`, or `n5'2` after its first restart. */
 const sessionOf = ({ id, client }: Node) => `n${id}${client && client.life > 1 ? `'${client.life}` : ""}`;
 
 /** The operation that a client waits for, in words. */

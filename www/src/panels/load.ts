@@ -69,6 +69,7 @@ export class LoadSliders extends LitElement {
     return this.mine ?? mixOf(this.clients);
   }
 
+  /** The number of clients that are under load. */
   get #busy(): number {
     return this.clients.filter((node) => node.client?.load).length;
   }
@@ -124,6 +125,7 @@ export class LoadSliders extends LitElement {
       </div></details>`;
   }
 
+  /** Draws slider number `i`. `said` formats its value, and `set` converts the value to a change of the load. */
   #slider({ name, title, min = 0, max, step = 1, value, said, set }: Slider, i: number) {
     return html`<label class="fine" for="slider-${i}">${name}</label>
       <input id="slider-${i}" type="range" min=${min} max=${max} step=${step} .value=${String(value)} title=${title} aria-valuetext=${said(value)}
@@ -132,6 +134,7 @@ export class LoadSliders extends LitElement {
         }} @change=${() => void this.#renew()} /><output class="number fine">${said(value)}</output>`;
   }
 
+  /** Starts or stops clients' loads, so that as many clients are under load as the slider says. */
   async #setClients(event: Event) {
     const actions = loaded(this.clients, numberOf(event), this.mix);
     if (actions.length > 0) await this.connection.act(...actions).catch(() => {});

@@ -256,6 +256,7 @@ export class Logs extends Panel {
     return leader?.server?.commitIndex ?? Math.max(0, ...logs.rows.map((row) => row.commitIndex));
   }
 
+  /** Draws the placeholder for when no log has an entry. */
   #empty() {
     if (this.view.logs.rows.length === 0)
       return html`<div class="empty"><p>No server of this cluster runs Raft, so there are no logs.</p></div>`;
@@ -264,12 +265,14 @@ export class Logs extends Panel {
       and watch its entry reach one log, then a majority, then be committed.</p></div>`;
   }
 
+  /** Scrolls the logs by `by` entries. At their end, the view follows new entries again. */
   #scroll(by: number) {
     const { longest } = this.view.logs;
     const from = Math.max(1, this.view.logs.from + by);
     this.connection.showLogs(from >= latest(longest) ? "latest" : from);
   }
 
+  /** Draws the visible part of all logs as an SVG grid, with the commit line and the legend. */
   #table() {
     const { logs } = this.view;
     const columns = Math.max(4, Math.min(WINDOW, Math.floor((this.width - LABEL) / NARROWEST)));
@@ -321,6 +324,10 @@ export class Logs extends Panel {
       </ul>`;
   }
 
+  /**
+   * Draws one server's log at pixel `y`. `at` has the first visible index, the number of columns and their width (`pitch`), the
+   * conflicting entries as `server:index`, and the cluster's commit index.
+   */
   #row(
     row: LogRow,
     y: number,
@@ -417,6 +424,7 @@ export class Logs extends Panel {
     return `index ${entry.index}, term ${entry.term}: ${entry.text}${asked}`;
   }
 
+  /** Opens a client's operation in the key/value panel. */
   #follow(operation: OperationRef) {
     send(this, "sb-follow", operation);
   }
@@ -425,12 +433,14 @@ export class Logs extends Panel {
     return this.view.logs.rows[row]?.entries.find((one) => one.index === index);
   }
 
+  /** The description of the entry at the keyboard cursor, for screen readers. */
   get #underCursor(): string | undefined {
     const row = this.cursor && this.view.logs.rows[this.cursor.row];
     const entry = this.cursor && this.#entry(this.cursor.row, this.cursor.index);
     return row && entry ? `${nameIn(this.view.frame, row.server)}, ${this.#entryText(entry)}` : undefined;
   }
 
+  /** Handles keys in the grid: the arrows move the cursor, and Enter opens the entry's operation. */
   readonly #key = (event: KeyboardEvent) => {
     const { rows } = this.view.logs;
     const ways: Record<string, [row: number, index: number]> = {

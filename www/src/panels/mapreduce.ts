@@ -96,6 +96,7 @@ export class MapReduce extends Panel {
       ${job ? nothing : workersView(view, connection)}`;
   }
 
+  /** Draws a job: its progress, output, chart of attempts, workers, counters and files. */
   #job(job: Job) {
     const { connection, view, theme } = this;
     return html`${progressView(view, job, this.#actions)}${this.#output(job)}
@@ -104,6 +105,7 @@ export class MapReduce extends Panel {
       <section><sb-job-files .connection=${connection} .view=${view}></sb-job-files></section>`;
   }
 
+  /** Explains that the coordinator is down, or that its crash lost the job. A replica whose role (“seat”) is standby is ignored. */
   #drawLostJob() {
     const { config, frame, marks } = this.view;
     const coordinators = frame.nodes.filter((node) => node.kind === "coordinator");
@@ -118,6 +120,7 @@ export class MapReduce extends Panel {
     return diedView(died || draft.last !== null, replicated, crash?.at ?? null, this.#actions.resubmit);
   }
 
+  /** The callbacks for the buttons in the job's progress view. */
   get #actions(): JobActions {
     const { last } = draft;
     return {
@@ -158,6 +161,7 @@ export class MapReduce extends Panel {
 
   // ── The output ─────────────────────────────────────────────────────────────────────────────────────────────────
 
+  /** Draws the output of a finished job, and fetches it first if needed. */
   #output(job: Job) {
     if (job.phase !== "done") return nothing;
     if (this.output?.of !== keyOf(this.view)) {
@@ -169,6 +173,7 @@ export class MapReduce extends Panel {
     });
   }
 
+  /** Fetches and sorts the job's output. `wanted` is the key of the job; if another job is shown by then, the panel is redrawn. */
   async #fetchOutput(wanted: string) {
     if (this.#asking) return;
     this.#asking = true;

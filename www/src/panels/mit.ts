@@ -159,7 +159,7 @@ export class MitPanel extends Panel {
     mit.wanted = null;
   }
 
-  /** On a phone the panel is below the cluster, so opening it leads there. The page of an author stays where it is. */
+  /** Scrolls to this panel once, if it begins in the lower half of the window, as on a phone. An embedded panel does not scroll. */
   #lead() {
     if (this.#isLed || mit.tests.length === 0) return;
     this.#isLed = true;
@@ -172,6 +172,7 @@ export class MitPanel extends Panel {
     return html`<sb-own-raft .connection=${this.connection} .years=${mit.years ?? "since-2025"}></sb-own-raft>${this.#ours()}`;
   }
 
+  /** Draws MIT's tests for the built-in Raft: the choice of year and seed, then a table for each lab. */
   #ours() {
     const { tests, isRunning, problem, outcomes } = mit;
     if (problem)
@@ -234,7 +235,7 @@ export class MitPanel extends Panel {
     }} /><span class="hold">without the ${inShort(off)}, as in the run shown</span></label>`;
   }
 
-  /** Beside red rows: they failed because a rule is off, and not because Raft is wrong. */
+  /** If any of these tests failed with a rule switched off, draws a note and a button that reruns them with all rules. */
   #excuse(tests: readonly LabTest[]) {
     const off = this.view.frame.rulesOff;
     const failed = tests.some(({ name }) => mit.outcomes.get(name)?.report.verdict.kind === "failed");
@@ -247,6 +248,7 @@ export class MitPanel extends Panel {
       }}>Run them with all rules on</button></p>`;
   }
 
+  /** Draws the table of one lab's tests. `suite` is the lab's name in the engine, and `lab` its number in the chosen year. */
   #suite(suite: string, lab: string, tests: readonly LabTest[]) {
     return html`<section id="lab-${suite}" tabindex="-1" aria-label="Lab ${lab}">
       <div class="row"><h2>${lab} <span class="soft">${PARTS[suite]}</span></h2>
@@ -263,6 +265,7 @@ export class MitPanel extends Panel {
       </table></section>`;
   }
 
+  /** Draws a test's row: its verdict, our figures above those of MIT's handout, and the button Run or Open. */
   #test(test: LabTest) {
     const outcome = mit.outcomes.get(test.name);
     const figures = outcome?.report.figures;
@@ -288,6 +291,7 @@ export class MitPanel extends Panel {
       }</td></tr>`;
   }
 
+  /** Scrolls to the table of the lab `suite`, and focuses it. */
   #goTo(suite: string) {
     const section = this.renderRoot.querySelector<HTMLElement>(`#lab-${suite}`);
     section?.scrollIntoView();
@@ -307,17 +311,20 @@ export class MitPanel extends Panel {
     mit.outcomes.clear();
   }
 
+  /** Clears the error, and fetches the list of tests if it is still missing. */
   #again() {
     mit.problem = null;
     mit.cancel();
     void mit.list();
   }
 
+  /** Runs these tests on the chosen seed, in place of their earlier results. */
   #run(tests: readonly LabTest[]) {
     for (const test of tests) mit.outcomes.delete(test.name);
     void mit.run(tests, this.seed, this.broken ? this.view.frame.rulesOff : []);
   }
 
+  /** Opens the recorded run of a finished test in the simulator. */
   async #open({ report, script }: LabOutcome) {
     await this.connection.openFound(script);
     showStage(this);
@@ -329,10 +336,11 @@ export class MitPanel extends Panel {
   }
 }
 
-/** `rule “entries persisted”`, `rules “entries persisted” and “majority to win”`. */
+/** Names rules for a sentence: `rule “entries persisted”`, `rules “entries persisted” and “majority to win”`. */
 const inShort = (rules: readonly string[]) =>
   `${rules.length === 1 ? "rule" : "rules"} ${list(rules.map((rule) => `“${inWords(rule).toLowerCase()}”`))}`;
 
+/** Draws the symbol of a test's verdict. “Unlucky” is a failure that a correct Raft can have too. */
 function sign({ report }: LabOutcome) {
   switch (report.verdict.kind) {
     case "passed":
@@ -344,6 +352,7 @@ function sign({ report }: LabOutcome) {
   }
 }
 
+/** Draws the reason why a test did not pass; nothing if it passed. */
 function why({ report: { verdict } }: LabOutcome) {
   if (verdict.kind === "passed") return nothing;
   return html`<span class="why ${verdict.kind}">${sentence(verdict.failure.why)}${

@@ -87,6 +87,7 @@ export class OwnStory extends Panel {
       }</section>`;
   }
 
+  /** Draws the story's editor, its buttons, and the reference of the story language. */
   #draft() {
     const { busy } = draft;
     return html`${this.#editor()}
@@ -107,11 +108,13 @@ export class OwnStory extends Panel {
       ${this.forms ? html`<details><summary>All that can be written</summary>${this.forms.map((chapter) => this.#chapter(chapter))}</details>` : nothing}`;
   }
 
+  /** Draws one chapter of the story language's reference: examples and their meanings. */
   #chapter({ title, about, entries }: Forms) {
     return html`<h2>${title}</h2><p class="soft">${about}</p>
       <dl>${entries.map(({ example, means }) => html`<dt>${example}</dt>${means ? html`<dd>${withCode(means)}</dd>` : nothing}`)}</dl>`;
   }
 
+  /** Draws the code editor for the story, or a placeholder while the editor loads. */
   #editor() {
     if (this.editor === "here" && this.forms)
       return html`<sb-code

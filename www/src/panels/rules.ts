@@ -123,16 +123,19 @@ export class Rules extends Panel {
       })}`;
   }
 
+  /** Returns true if a rule matches the search text and the chosen kind. */
   #fits(rule: Rule): boolean {
     const words = `${inWords(rule.name)} ${rule.name} ${rule.section} ${rule.sentence}`.toLowerCase();
     return (this.kind === null || rule.kind === this.kind) && words.includes(this.sought.trim().toLowerCase());
   }
 
+  /** Draws the rules of one kind, such as Safety, under their heading. */
   #group({ name, keeps }: (typeof KINDS)[number], rules: readonly Rule[]) {
     if (rules.length === 0) return nothing;
     return html`<h3 class="fine" title=${keeps}>${name} <span>· ${count(rules.length, "rule")}</span></h3>${rules.map((rule) => this.#rule(rule))}`;
   }
 
+  /** Draws a rule with its switch. A rule that is off has a button that searches for a failing run. */
   #rule(rule: Rule) {
     return html`<label class=${rule.on ? "" : "off"}>
       <input type="checkbox" role="switch" .checked=${rule.on} aria-label=${inWords(rule.name)}

@@ -51,6 +51,7 @@ export interface StepOptions {
   readonly now?: boolean;
 }
 
+/** Draws a step as a list item. `go` and `why` add buttons, `detail` adds the state changes, and `now` marks the current step. */
 export function stepRow(step: ToldStep, { why, go, detail = false, now = false }: StepOptions = {}): TemplateResult {
   const facts = detail ? [...step.changes, ...step.notes] : [];
   return html`<li class="${step.kind} ${now ? "now" : ""}" aria-current=${now ? "step" : nothing} data-step=${step.number}>

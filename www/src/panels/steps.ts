@@ -95,6 +95,7 @@ export class Steps extends Panel {
       </section>`;
   }
 
+  /** Draws a chain of steps, in which each step was caused by the one below it. */
   #why(causes: readonly ToldStep[]) {
     const rows = causes.map((step) =>
       stepRow(step, { go: (one) => this.connection.goTo(one.at, one.number), detail: true }),
@@ -110,6 +111,7 @@ export class Steps extends Panel {
       }</section>`;
   }
 
+  /** Shows or hides the steps of one kind. */
   #toggle(kind: ToldStep["kind"]) {
     const hidden = new Set(this.unlisted);
     if (!hidden.delete(kind)) hidden.add(kind);

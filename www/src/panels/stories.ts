@@ -206,6 +206,7 @@ export class Stories extends Panel {
       <sb-own-story .connection=${this.connection} .view=${this.view}></sb-own-story> ${this.#others(this.listing, all)}`;
   }
 
+  /** Draws the course: a button for the next lesson, then each chapter with its lessons and the visitor's progress. */
   #chapters(all: readonly Lesson[], { course: chapters, stories }: Listing) {
     const { done, last } = progress();
     const open = this.connection.story?.context.lesson ?? null;
@@ -236,6 +237,7 @@ export class Stories extends Panel {
       <p class="read more">More to read: ${TUTORIALS.map(({ file, title }) => html`<a href="learn/${file}.html">${title}</a> `)}</p></section>`;
   }
 
+  /** Draws the button that opens a lesson, with its state and its duration or best score. */
   #lesson(story: Listed, isOpen: boolean) {
     const { done } = progress();
     const acts = done.get(story.name);
@@ -253,6 +255,7 @@ export class Stories extends Panel {
       }</span></button></li>`;
   }
 
+  /** Draws the frequently asked questions, each with its answer and a link to a story. */
   #answers(stories: readonly Listed[]) {
     return html`<details><summary>Questions<span>${ANSWERS.length} short answers</span></summary>
       <dl class="answers" aria-label="Questions and answers">${ANSWERS.map(({ question, answer, story: name }) => {
@@ -265,7 +268,7 @@ export class Stories extends Panel {
       })}</dl></details>`;
   }
 
-  /** What can be brought about in free play. What the visitor has not managed yet is an idea for what to try. */
+  /** Draws the achievements (“feats”), such as a split vote, that the visitor has not reached yet, each with a hint. */
   #feats() {
     const { feats } = this.view;
     const missing = feats.filter(({ name }) => !managed().has(name));
@@ -278,6 +281,7 @@ export class Stories extends Panel {
       )}</ul></details></section>`;
   }
 
+  /** Draws the switch that turns quiz questions on or off. */
   #quiz() {
     return html`<section><label class="quiz"><input type="checkbox" role="switch" .checked=${progress().quiz} aria-label="Quiz me" @change=${(
       event: Event,
@@ -318,6 +322,7 @@ export class Stories extends Panel {
       })}`;
   }
 
+  /** Draws the button that opens a story in the list “More stories”. */
   #other(story: Listed) {
     const isOpen = this.connection.story?.context.listed === story;
     return html`<li><button

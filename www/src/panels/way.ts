@@ -24,7 +24,7 @@ export const wayStyle = css`
   }
 `;
 
-/** Draws a way. A station highlights its node and that node's entry while the mouse or the focus is on it; otherwise all of them are. */
+/** Draws an operation's path through the cluster. Pointing at a stop highlights only that node and its log entry. */
 export function drawWay(way: Way, connection: Connection, view: View): TemplateResult {
   const name = (node: number) => nameIn(view.frame, node);
   const all = highlightOf(way);

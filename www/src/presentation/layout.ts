@@ -30,6 +30,7 @@ const BESIDE_LOGS = 480;
 /** Windows narrower than this have room for neither, and show the page's own layout. */
 const NARROWEST = 560;
 
+/** Places the nodes in `width` × `height` pixels: the MapReduce job if that is the subject, else the servers and clients. */
 export function layout(width: number, height: number, shape: Shape): Layout {
   if (width < NARROWEST) return pageLayout(width, 0, { ...shape, workers: shape.working ? shape.workers : 0 });
   const isAboutJob = shape.workers > 0 && (shape.clients === 0 || shape.working);
@@ -41,11 +42,13 @@ export function layout(width: number, height: number, shape: Shape): Layout {
 
 type Size = Pick<Box, "width" | "height">;
 
+/** Fills the picture with the MapReduce job, without servers and clients. */
 function jobLayout({ width, height }: Size, shape: Shape): Layout {
   const place = { x: MARGIN, y: 22, width: width - 2 * MARGIN, height: height - 22 - MARGIN };
   return jobAlone({ width, height, narrow: false }, place, partyOf(shape));
 }
 
+/** Places the servers on an ellipse, and the clients in a column to its right. */
 function clusterLayout({ width, height }: Size, shape: Shape): Layout {
   const { servers, clients } = shape;
   const count = servers + (shape.others ?? 0);

@@ -12,7 +12,7 @@ import { cut } from "../text/format.js";
 const COLUMNS = 5;
 const LETTERS = 4;
 
-/** Whether the logs say something: an entry is not committed yet, or some server has another one. */
+/** Returns true if the logs are worth showing: an entry is not committed yet, or two logs conflict. */
 export const haveNews = ({ logs: { rows } }: View): boolean =>
   rows.some((row) => row.lastIndex > row.commitIndex) || divergent(rows).size > 0;
 
@@ -29,6 +29,7 @@ export function drawLogs({ logs, frame, now }: View) {
     ${gone.map((text) => html`<p>${text}</p>`)}</div>`;
 }
 
+/** Draws the entry at `index` of a server's log. An entry that was lost there shortly before `now` (microseconds) is struck out. */
 function drawEntry(row: LogRow, index: number, now: number) {
   const entry = row.entries.find((one) => one.index === index);
   const lost = lostBy(row, now)?.entries.find((one) => one.index === index);

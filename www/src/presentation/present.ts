@@ -232,7 +232,7 @@ export class Present extends LitElement {
     return [...words, ...last.flatMap((text) => (text ? { text } : []))];
   }
 
-  /** Whether the logs are shown: the story is about them, or they have had something to say. */
+  /** Whether the logs are shown. They appear for a story about logs or at an uncommitted or conflicting entry, and then stay. */
   get #showsLogs(): boolean {
     const { view } = this;
     if (view.logs.longest === 0 || view.frame.job) return false;
@@ -277,7 +277,7 @@ export class Present extends LitElement {
       </footer>`;
   }
 
-  /** Why there is no code; empty if there is one. */
+  /** The reason why there is no QR code; empty if there is one. */
   get #noCode(): string {
     if (!isReachable(location)) return "No QR code: this page runs on this computer only, and phones cannot reach it.";
     if (this.link.length > LONGEST_ADDRESS)
@@ -302,6 +302,7 @@ export class Present extends LitElement {
     if (moment) this.#timer = setTimeout(() => void this.#makeLink(moment), REST_MS);
   }
 
+  /** Encodes the run as the link for the QR code. The link is dropped if `moment` is no longer the key of the moment shown. */
   async #makeLink(moment: string) {
     const script = await this.connection.script().catch(() => null);
     // A run that is too long for a link is too long for a code as well.
@@ -309,12 +310,13 @@ export class Present extends LitElement {
     if (moment === this.#linked) this.link = code && `${location.origin}${location.pathname}${PREFIX}${code}`;
   }
 
+  /** Enlarges or shrinks the QR code. If there is none, shows or hides the reason. */
   readonly #showCode = () => {
     if (this.qr) this.qr.large = !this.qr.large;
     else this.wantsCode = !this.wantsCode;
   };
 
-  /** To what a story says next or said before, else by a step. A second press while it plays on goes there at once. */
+  /** Goes to the next (1) or previous (-1) slide of the story, or by one step without a story. While playing, 1 skips to the next stop. */
   #go(by: 1 | -1) {
     const { connection, view } = this;
     const story = this.#story;
@@ -332,11 +334,13 @@ export class Present extends LitElement {
     }
   }
 
+  /** Shrinks the QR code if it is enlarged, and otherwise ends the presentation. */
   readonly #leave = () => {
     if (this.qr?.large) this.qr.large = false;
     else this.dispatchEvent(new CustomEvent("sb-close"));
   };
 
+  /** Handles the presentation's keys, and blocks the page's shortcuts that are not in `PAGE_KEYS`. */
   readonly #keys = (event: KeyboardEvent) => {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     // A dialog above the presentation has its keys for itself.

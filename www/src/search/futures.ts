@@ -65,7 +65,7 @@ class Futures extends Search {
 
   protected override readonly mostWorkers = 8;
 
-  /** Runs the futures of the seeds from 1 to `seeds`. */
+  /** Simulates one continuation (“future”) of the run for each seed from 1 to `seeds`. `terms` sets their length and their faults. */
   async begin(start: Start, terms: Terms, seeds: number): Promise<void> {
     Object.assign(this, { from: { ...start, terms }, odds: [], broken: [] });
     const futures: Future[] = [];
@@ -88,8 +88,8 @@ class Futures extends Search {
   }
 
   /**
-   * Finds the step after which a failure was hard to avoid: at some moments before it, and then ever closer to the one where the share of
-   * failing futures passes a half.
+   * Finds the step after which a failure was hard to avoid. It samples futures from evenly spaced steps before the failure, then
+   * bisects to the step at which the share of failing futures reaches a half.
    */
   trace(saved: SavedRun, failure: Failure): Promise<void> {
     this.chances = [];
@@ -248,7 +248,7 @@ export class FuturesView extends SearchPanel {
     ${this.#likely()}`;
   }
 
-  /** For a run that broke a property: the odds on the way there. */
+  /** If the run broke a property, draws the share of futures that break it from each sampled earlier step. */
   #likely() {
     const { isRunning, chances, traced } = futures;
     const broken = this.view.checks.find((check) => check.violation !== null);
@@ -276,6 +276,7 @@ export class FuturesView extends SearchPanel {
     </section>`;
   }
 
+  /** Says after which step most futures failed. `step` is undefined if there is no such step. */
   #verdict(step: number | undefined) {
     if (step === undefined) return "Most futures avoided it until the very last step.";
     if (step === 0) return "It was likely from the beginning.";
@@ -283,11 +284,13 @@ export class FuturesView extends SearchPanel {
       most futures broke it${this.decided ? html`: ${this.decided}` : "."}`;
   }
 
+  /** Looks up the time of a step, and moves the run there. */
   async #goTo(step: number) {
     const [told] = step > 0 ? await this.connection.why(step) : [];
     this.connection.goTo(told?.at ?? 0, step);
   }
 
+  /** Searches for the step that made a failure likely, and stores that step's description in `decided`. */
   async #trace(failure: Failure) {
     this.decided = null;
     await futures.trace(await this.startHere(), failure);
@@ -295,11 +298,13 @@ export class FuturesView extends SearchPanel {
     if (gap && gap.step > 0) this.decided = (await this.connection.why(gap.step))[0]?.text ?? null;
   }
 
+  /** Draws a drop-down list of the numbers `all`, followed by the label `name`. */
   #choice(name: string, all: readonly number[], chosen: number, choose: (one: number) => void) {
     return html`<label class="row"><select aria-label=${name} @change=${(event: Event) => choose(Number(textOf(event)))}>
       ${all.map((one) => html`<option value=${one} ?selected=${one === chosen}>${one.toLocaleString("en")}</option>`)}</select> ${name}</label>`;
   }
 
+  /** Switches a kind of fault on or off for the next search. */
   #allow(trouble: Trouble, on: boolean) {
     const troubles = new Set(this.troubles);
     if (on) troubles.add(trouble);
@@ -307,11 +312,13 @@ export class FuturesView extends SearchPanel {
     this.troubles = troubles;
   }
 
+  /** Starts the search from the moment shown, with the settings in the form. */
   readonly #search = async () => {
     const terms = { lasts: this.lasts * 1_000_000, troubles: [...this.troubles], busy: this.busy };
     await futures.begin(await this.startHere(), terms, this.many);
   };
 
+  /** Draws how the futures ended: the broken properties, the final leaders, and the clients' longest waits. */
   #results() {
     const { from, odds, broken, isRunning } = futures;
     if (!from || (odds.length === 0 && broken.length === 0)) return nothing;
@@ -336,6 +343,7 @@ export class FuturesView extends SearchPanel {
       ${waits.length === 0 ? nothing : html`<h3>The longest wait of a client</h3>${this.#ends("Waits", waits, ({ which }) => WAITS[which ?? 0]?.name ?? "")}`}`;
   }
 
+  /** Draws a list of outcomes, each with its share of all futures. */
   #ends(label: string, ends: readonly Odds[], name: (one: Odds) => string) {
     return html`<ul aria-label=${label}>${ends.map((one) => html`<li>${name(one)}${this.#share(one.share, one.seed)}</li>`)}</ul>`;
   }
@@ -347,12 +355,14 @@ export class FuturesView extends SearchPanel {
       <progress max="1000" .value=${share.seen} aria-hidden="true"></progress>`;
   }
 
+  /** Draws a share and its 95 % confidence interval, all given in thousandths, as percentages. */
   #percent({ seen, least, most }: Share) {
     const percent = (thousandths: number) => (thousandths / 10).toFixed(thousandths < 100 ? 1 : 0);
     return html`<span class="share" title="In 95 of 100 searches the true share is between these bounds">${percent(seen)} %
       <span class="soft">(${percent(least)} to ${percent(most)})</span></span>`;
   }
 
+  /** Opens the future with this seed as a branch of the run. */
   #open(seed: number) {
     return this.openBranch(futures.script(seed), `Future ${seed} from ${seconds(futures.from?.place.at ?? 0)}`);
   }

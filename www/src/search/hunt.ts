@@ -29,6 +29,7 @@ class Hunt extends Search {
     return this.work((crew) => Promise.race(crew.map((extras, i) => this.#search(extras, start, i + 1))));
   }
 
+  /** Searches in the worker `extras`, until its search is done or all workers together have tried `ENOUGH` runs. */
   async #search(extras: Extras, start: Start, seed: number): Promise<void> {
     const hunt = await new extras.Hunt(await openRun(extras, start), seed);
     let counted = 0;
@@ -96,6 +97,7 @@ export class HuntView extends SearchPanel {
     </section>`;
   }
 
+  /** Draws the broken property that was found and, after the search, the minimized run. */
   #found({ property, why, script }: HuntFind) {
     const isSmall = shrinking.property === property && shrinking.found !== null;
     return html`<div class="finding">
@@ -108,6 +110,7 @@ export class HuntView extends SearchPanel {
     </div>`;
   }
 
+  /** Searches from the moment shown, then minimizes the failing run if one was found. */
   readonly begin = async () => {
     await hunt.begin(await this.startHere());
     if (hunt.found) await shrinking.begin(hunt.found.script, hunt.found.property);

@@ -17,6 +17,7 @@ class LongWait extends Search {
   limit = 1;
   reached: WaitProgress | null = null;
 
+  /** Searches from `start` for the run with the fewest faults in which a client waits longer than `limit` seconds. */
   begin(start: Start, limit: number): Promise<void> {
     Object.assign(this, { limit, reached: null });
     return this.work(async ([extras]) => {

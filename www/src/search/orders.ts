@@ -114,15 +114,18 @@ export class OrdersView extends SearchPanel {
     </section>`;
   }
 
+  /** Sets one limit of the next search; null means no limit. */
   #limit(key: keyof OrderLimits, value: number | null) {
     this.limits = { ...this.limits, [key]: value };
   }
 
+  /** Starts the search from the moment shown, with the limits in the form. */
   readonly #start = async () => {
     const { script } = await this.startHere();
     await orders.begin(script, this.quiet, this.limits);
   };
 
+  /** Draws the result of the search: a property broke, it was cancelled, it reached its limit of states, or all states are safe. */
   #answer(limits: OrderLimits, progress: OrdersProgress) {
     const { from, states, depth, done, complete, found } = progress;
     const all = count(states, "state");

@@ -98,6 +98,7 @@ export class SmallerRun extends LitElement {
       ${isMine ? status : nothing}`;
   }
 
+  /** Draws the minimized run: its size, its events and its buttons. `before` is the number of actions in the original run. */
   #found({ acts, servers, clients, beats }: SmallRun, before: number) {
     const size = acts < before ? `${count(acts, "act")} instead of ${before}` : count(acts, "act");
     return html`<p><strong>${size}</strong>, with ${count(servers, "server")} and ${count(clients, "client")}:</p>
@@ -112,6 +113,7 @@ export class SmallerRun extends LitElement {
       ${this.refused ? html`<textarea readonly rows="3" aria-label="To copy" .value=${this.refused}></textarea>` : nothing}`;
   }
 
+  /** Pauses, and starts to minimize the run in `script`, or else the run that is shown. */
   async #begin() {
     this.said = "";
     this.refused = "";
@@ -119,6 +121,7 @@ export class SmallerRun extends LitElement {
     await shrinking.begin(this.script ?? (await this.connection.script()), this.broken);
   }
 
+  /** Opens the minimized run in the simulator. */
   #open() {
     const small = shrinking.found?.script;
     if (small) void this.connection.openFound(small);
@@ -137,6 +140,7 @@ export class SmallerRun extends LitElement {
     void this.#copy(shrinking.found?.test ?? "");
   }
 
+  /** Copies text to the clipboard. If the browser refuses, shows the text selected in a field. */
   async #copy(text: string) {
     this.refused = "";
     try {

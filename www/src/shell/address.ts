@@ -11,8 +11,8 @@ export const OWN_RAFT = "#your-raft";
 export const isLink = (hash: string) => hash.startsWith(PREFIX) || hash.startsWith(STORY);
 
 /**
- * The fragment for what an author calls `raft/election` or `lost-leader.txt`, has copied from a link, with or without its `#`, or has written:
- * a story's own text has several lines.
+ * Converts the attribute `story` to a URL fragment. The attribute is a name (`raft/election`), a file (`lost-leader.txt`), a
+ * link with or without its `#`, or a story's own text of several lines.
  */
 export function linkOf(story: string): string {
   const fragment = `#${story.slice(story.indexOf("#") + 1)}`;

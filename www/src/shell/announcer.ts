@@ -18,6 +18,7 @@ export class Announcer {
     this.#changed = changed;
   }
 
+  /** Announces a new leader or a newly broken property, compared with the previous view. */
   look(view: View): void {
     const { frame } = view;
     const leader =
@@ -39,6 +40,7 @@ export class Announcer {
     if (this.#timer === undefined) this.#speak();
   }
 
+  /** Publishes the waiting sentence, if there is one, and checks for the next after `QUIET_MS`. */
   #speak(): void {
     if (this.#next === null) {
       this.#timer = undefined;

@@ -7,7 +7,10 @@ import { doneAfter } from "../lessons/feats.js";
 import type { Parts } from "../model/parts.js";
 import type { View } from "../model/view.js";
 
-/** `lesson`: the first lesson that a returning visitor has not done; null if none is offered. */
+/**
+ * Draws the card beside the cluster: the open story, else a new achievement, else the offer of the lesson with the title
+ * `lesson`. `open` and `decline` answer that offer.
+ */
 export function card(
   connection: Connection,
   view: View,

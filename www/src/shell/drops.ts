@@ -26,10 +26,10 @@ export function chosenFiles(event: Event): File[] {
   return files;
 }
 
-/** The files that wait for the guest's panel, and the function that tells that panel of them. */
+/** The dropped files that wait for the panel of the user's own Raft, and the callback that notifies that panel. */
 export const dropped: { files: readonly File[]; arrived: () => void } = { files: [], arrived: () => {} };
 
-/** Makes the whole page a drop zone for guests, their failures and saved runs. */
+/** Makes the whole page a drop zone for compiled Raft programs and saved runs, which the panel Labs then opens. */
 export function takeDrops(page: HTMLElement): void {
   const zone = dropZone((files) => {
     dropped.files = files;

@@ -26,6 +26,7 @@ interface Bar {
   setTheme(theme: ThemeChoice): void;
 }
 
+/** Draws the top bar, with the controls that `bar.parts` enables. */
 export function header(bar: Bar) {
   const { connection, view } = bar;
   const { all, controls } = bar.parts;
@@ -59,7 +60,7 @@ const PRESENT_ICON = html`<svg viewBox="0 0 14 14" width="14" aria-hidden="true"
 </svg>`;
 const LOGO = html`<span class="logo">split<b>/</b>brain</span>`;
 
-/** The bar of the laboratory while only the cluster is shown. A story brings what its reader needs, so there is less. */
+/** Draws the top bar of the simple view. It has fewer buttons on the welcome screen and while a story is open. */
 function smallHeader(bar: Bar) {
   const { connection, view, doors } = bar;
   if (doors) return html`<header>${LOGO}<span class="space"></span>${shareButton(bar)} ${keysButton(bar)}</header>`;
@@ -104,6 +105,7 @@ function crashButtons(connection: Connection, { frame }: View) {
     }`;
 }
 
+/** Draws the button “Break something” with its menu of faults. */
 const breakSomething = ({ connection, view, parts, open }: Bar) =>
   html`<span class="break"><button
     aria-haspopup="menu"
@@ -118,7 +120,7 @@ const breakSomething = ({ connection, view, parts, open }: Bar) =>
       ?embedded=${!parts.all}
     ></sb-break-menu></span>`;
 
-/** The way back to the visitor's own run, while something else has its place. */
+/** Draws the button that returns to the visitor's own run, if a story or another run has replaced that run. */
 function wayBack(connection: Connection) {
   const run = connection.left.at(-1);
   return run

@@ -13,6 +13,7 @@ interface Around {
   why(step: number): void;
 }
 
+/** Draws the sentence about the latest important event, with a hint, and a warning if rules are switched off. */
 export function drawHeadline(view: View | null, { all, told, showChecks, why }: Around) {
   if (!view)
     return html`<div class="say"><h1 role=${all ? nothing : "presentation"}>A cluster is starting</h1>
@@ -42,6 +43,7 @@ interface Ways {
   play(): void;
 }
 
+/** Draws the welcome screen with its three choices: learn Raft, test your own Raft, or play. */
 export function drawFirstScreen(view: View | null, { learn, test, play }: Ways) {
   const door = (name: string, what: string, open: () => void) =>
     html`<button class="door" @click=${open}><b>${name}</b><span>${what}</span><i aria-hidden="true">→</i></button>`;

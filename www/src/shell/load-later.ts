@@ -2,11 +2,12 @@
 
 import type { View } from "../model/view.js";
 
+/** Imports the panels, dialogs and menus. Resolves to null if they cannot be fetched. */
 export const loadLater = () => import("./later.js").catch(() => null);
 
 /**
- * Loads the logs, which are in view from the beginning. As long as they are empty, the picture of the first leader comes first. The function
- * is to be called for each view.
+ * Returns a function to call with each view, which imports the logs panel once. In the full application (`all`) it waits for
+ * the first log entry, or until a second after the first leader, so that the cluster is drawn first.
  */
 export function logsLoader() {
   let begun = false;

@@ -21,6 +21,7 @@ interface Deeds {
   toSelected(deed: "crash" | "isolate" | "fire"): void;
 }
 
+/** Returns the keydown listener with the shortcuts of the full application. `deeds` has the callbacks that the keys trigger. */
 export function laboratoryKeys(deeds: Deeds) {
   const { connection } = deeds;
   const opens = (dialog: DialogName) => (event: KeyboardEvent) => consume(event, () => deeds.open(dialog));

@@ -24,6 +24,7 @@ interface Side {
 export const tabsOf = ({ panels }: Parts, tab: Tab | null) =>
   TABS.filter(({ id }) => panels.includes(id) || id === tab);
 
+/** Draws the side column: the tabs, the open panel and the inspector. If only one fits, the inspector replaces the panel. */
 export function drawSide({ parts, tab, panel, inspector, one, show }: Side) {
   const { all, small } = parts;
   const tabs = tabsOf(parts, tab);
@@ -77,6 +78,7 @@ const SMALL_NAMES: Partial<Record<Tab, string>> = {
   labs: "Your Raft",
 };
 
+/** Wraps content in the side column. Only in the full application (`all`) is the column an ARIA landmark. */
 const side = (all: boolean, content: TemplateResult) =>
   html`<div class="side" part="panel" role=${all ? "complementary" : "group"} aria-label="Panels">${content}</div>`;
 

@@ -6,6 +6,7 @@ import type { Connection } from "../engine/connection.js";
 import type { Parts } from "../model/parts.js";
 import { FASTEST, SLOWEST, speedLabel } from "../model/speed.js";
 
+/** Draws Play or Pause, and the step and speed controls if they are enabled. With `all`, the step tooltips name their keys. */
 export function timeControls(connection: Connection, { all, controls }: Parts) {
   const { playing, view } = connection;
   return html`<button class="primary play" title="${playing ? "Pause" : "Play"} (space)" ?disabled=${!view} @click=${() => connection.toggle()}>
@@ -27,6 +28,7 @@ export function timeControls(connection: Connection, { all, controls }: Parts) {
     ${controls.has("speed") ? speed(connection) : nothing}`;
 }
 
+/** Draws the switch for automatic speed, and the speed slider. */
 function speed(connection: Connection) {
   const label = speedLabel(connection.notch);
   return html`<button

@@ -9,9 +9,12 @@ const DETAILS_KEY = "splitbrain.details";
 /** Whether this is a first visit: the visitor has neither begun a lesson nor chosen a way in. */
 export const isFirstVisit = (): boolean => stored(LESSONS_KEY) === null;
 
+/** Records the visit in local storage, so that the welcome screen is not shown again. */
 export function noteVisit(): void {
   if (isFirstVisit()) store(LESSONS_KEY, "{}");
 }
 
+/** Returns true if the visitor last chose the view with all details. */
 export const wantsDetails = (): boolean => stored(DETAILS_KEY) === "all";
+/** Saves whether the visitor chose the view with all details. */
 export const keepDetails = (all: boolean): void => store(DETAILS_KEY, all ? "all" : "few");

@@ -27,7 +27,7 @@ const CLIENT = { width: 150, height: 56 };
 const ENTRIES = 3;
 const ENTRY = 19;
 
-/** The ring fills the stage. Clients stand in its corners or, on a narrow page, below the ring. */
+/** Places the nodes in `room` × `height` pixels: the servers on a ring, and clients in the corners or, on a narrow page, below. */
 function layout(room: number, height: number, shape: Shape): Layout {
   const onRing = shape.servers + (shape.others ?? 0);
   const narrow = room < NARROW;
@@ -66,6 +66,7 @@ function layout(room: number, height: number, shape: Shape): Layout {
   return { width: room, height: total, narrow, ring: { centre, r }, nodeR, timerR, at, inset, cards, ground: null };
 }
 
+/** Draws a large server with its name, its role and its last log entries, and its term beside it. */
 function server(context: Context, node: Node): SVGTemplateResult {
   const state = stateOf(node);
   const at = context.layout.at.get(node.id) as Point;
@@ -100,7 +101,7 @@ function tail(context: Context, node: Node, at: Point) {
   )}`;
 }
 
-/** The term, and what a leader counts, on the outer side of a server, where there are no links. */
+/** Draws a server's term outside the ring. `counted` says how many servers hold a leader's first uncommitted entry. */
 function label(
   { layout: { at, timerR, narrow, width }, frame }: Context,
   node: Node,
@@ -123,6 +124,7 @@ function label(
 const client = (context: Context, node: Node): SVGTemplateResult =>
   takesPart(node) ? drawClient(context, node) : svg``;
 
+/** Returns true if a client has sent an operation, is under load, or holds or awaits a lock. */
 const takesPart = ({ client }: Node): boolean =>
   client !== undefined &&
   client !== null &&

@@ -9,6 +9,7 @@ import { cut } from "../text/format.js";
 import { type Context, nodeButton } from "./context.js";
 import { serverInWords } from "./server.js";
 
+/** Draws a client's card: its name, its pending operation or lock, and how often it has sent the request. */
 export function drawClient(context: Context, node: Node): SVGTemplateResult {
   const client = node.client;
   const box = context.layout.cards.get(node.id) as Box;
@@ -57,7 +58,7 @@ export function drawWaiting(context: Context, node: Node): SVGTemplateResult | t
   return svg`<line class="waiting" x1=${n(from.x)} y1=${n(from.y)} x2=${n(end.x)} y2=${n(end.y)} />`;
 }
 
-/** The coordinator, the store, a worker, or a server that nothing asks. */
+/** Draws the card of a MapReduce coordinator, the file store, a worker or an unused server: its name, and its role or task. */
 export function drawCard(context: Context, node: Node): SVGTemplateResult {
   const box = context.layout.cards.get(node.id) as Box;
   const doing =
@@ -97,6 +98,7 @@ export function drawCard(context: Context, node: Node): SVGTemplateResult {
   return nodeButton(context, node, node.worker?.task ? "worker busy" : "worker", title, drawing);
 }
 
+/** Describes a worker's task: `map 3`, `map 3, again` for a later attempt, or `idle`. */
 function task(node: Node): string {
   const given = node.worker?.task;
   if (!given) return "idle";

@@ -45,11 +45,12 @@ export function cutAngles(context: Context): number[] {
   return gaps(found, count).map((i) => (2 * Math.PI * (i + 0.5)) / count);
 }
 
-/** A point of the circle as it stands on the ellipse. */
+/** Maps a point of the servers' circle to the ellipse that is drawn, by stretching it horizontally. */
 export function stretched({ layout: { ring } }: Context, { x, y }: Point): Point {
   return { x: ring.centre.x + (x - ring.centre.x) * (ring.wide ?? 1), y };
 }
 
+/** Returns the SVG path of a straight line from a point to the ring's centre. */
 function spoke(centre: Point, from: Point): string {
   return `M${n(from.x)} ${n(from.y)}L${n(centre.x)} ${n(centre.y)}`;
 }

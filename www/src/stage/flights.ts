@@ -12,6 +12,7 @@ import type { Context } from "./context.js";
 const REACH = 14;
 export const FINGER = 24;
 
+/** Clears the canvas, and draws all messages in flight. `zoom` is the number of CSS pixels for each unit of the layout. */
 export function drawFlights(canvas: HTMLCanvasElement, context: Context, theme: Theme, zoom: number): void {
   const { width, height } = context.layout;
   const ink = blank(canvas, width, height, zoom);
@@ -25,7 +26,7 @@ export function drawFlights(canvas: HTMLCanvasElement, context: Context, theme: 
   ink.globalAlpha = 1;
 }
 
-/** The message nearest to a point; of several at one place the one that was sent last. */
+/** Returns the nearest message within `reach` pixels of a point. Of equally near ones, the last sent wins. */
 export function flightAt(context: Context, at: Point, reach = REACH): Flight | undefined {
   let found: Flight | undefined;
   for (const flight of context.frame.flights) {
@@ -45,6 +46,7 @@ export function fate(flight: Flight, now: number): string {
   return `arrives in ${span(Math.max(0, flight.arrivesAt - now))}`;
 }
 
+/** Returns where a message is drawn now, which is at the pointer while it is dragged; null if it is not visible. */
 function place(context: Context, flight: Flight): Spot | null {
   const { at, inset } = context.layout;
   const from = at.get(flight.from);
@@ -54,6 +56,7 @@ function place(context: Context, flight: Flight): Spot | null {
   return spot && context.pulled?.flight === flight.id ? { ...spot, at: context.pulled.to, opacity: 1 } : spot;
 }
 
+/** Draws one message at `mark`, in its term's colour: a dot for a heartbeat, else a shape with a letter. A reply is hollow. */
 function draw(ink: CanvasRenderingContext2D, flight: Flight, mark: Spot, context: Context, theme: Theme): void {
   const { term } = flight;
   const inside = term === null ? plain("ink", theme) : fill(term, theme);
@@ -97,6 +100,7 @@ function draw(ink: CanvasRenderingContext2D, flight: Flight, mark: Spot, context
   ink.fillText(flight.letter, x, y + 0.5);
 }
 
+/** Sets the canvas path to a message's outline, centred at `x`, `y`. The caller fills and strokes it. */
 function shape(ink: CanvasRenderingContext2D, flight: Flight, x: number, y: number): void {
   ink.beginPath();
   switch (flight.shape) {
@@ -116,7 +120,7 @@ function shape(ink: CanvasRenderingContext2D, flight: Flight, x: number, y: numb
   }
 }
 
-/** An arrow in the direction of travel, for a paused page. */
+/** Draws an arrowhead `away` pixels ahead of a message, to show its direction while the run is paused. */
 function arrow(ink: CanvasRenderingContext2D, mark: Spot, away: number, colour: string): void {
   const dx = Math.sin(mark.heading);
   const dy = -Math.cos(mark.heading);

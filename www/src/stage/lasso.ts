@@ -9,6 +9,7 @@ const SHORTEST = 120;
 /** The ends of a lasso are at most this far apart, as a part of its length. */
 const OPEN = 0.22;
 
+/** Returns true if a pointer's path is long enough, and ends near enough to its start, to count as a closed loop. */
 export function isLasso(path: readonly Point[]): boolean {
   const [first, last] = [path[0], path.at(-1)];
   if (!first || !last) return false;

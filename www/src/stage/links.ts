@@ -6,6 +6,7 @@ import { between, distance, n, type Point } from "../layout/geometry.js";
 import { type Gate, type Pair, pairs, stateOf } from "../model/network.js";
 import type { Context } from "./context.js";
 
+/** Draws each link as a button. `focus` is the index of the link that Tab reaches; `open` opens its menu; `key` gets other keys. */
 export function drawLinks(
   context: Context,
   focus: number,
@@ -38,6 +39,7 @@ export function drawLinks(
   });
 }
 
+/** Draws a cross for a cut direction of a link, or a pause symbol for one that holds messages. */
 function sign(state: Gate, at: Point) {
   if (state === "open") return nothing;
   const d =

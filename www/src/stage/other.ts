@@ -10,6 +10,7 @@ import { type Context, nodeButton } from "./context.js";
 /** The number of fields that have room beside a node. */
 const FIELDS = 3;
 
+/** Draws a node of another protocol as a circle with its name and role, and its first fields beside it. */
 export function drawOther(context: Context, node: Node): SVGTemplateResult {
   const at = context.layout.at.get(node.id) as Point;
   const { nodeR: r, timerR, ring, narrow } = context.layout;

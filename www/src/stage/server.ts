@@ -36,7 +36,10 @@ export function drawServer(context: Context, node: Node): SVGTemplateResult {
     <g class=${down ? "beside down" : "beside"} aria-hidden="true">${label(context, node, server, way, at)}</g>`;
 }
 
-/** What every look draws of a server: its circle, timer, crown and votes. `face` stands in the circle, and the halo `haloGap` outside the timer. */
+/**
+ * Draws the parts that all styles of a server share: circle, timer, crown and votes, with `face` inside the circle. `part` is
+ * its membership, `way` a leader's first uncommitted entry, and `haloGap` the pixels between the timer and the selection ring.
+ */
 export function serverButton(
   context: Context,
   node: Node,
@@ -63,6 +66,7 @@ export function serverButton(
 /** The state that is drawn: the server's own, or while it is down what is on its disk. */
 type Shown = Pick<Server, "role" | "term" | "lastIndex" | "commitIndex" | "durable">;
 
+/** Returns the Raft state to draw for a server. For a crashed server it is made from the server's disk. */
 export function stateOf(node: Node): Shown {
   if (node.server) return node.server;
   const durable = node.durable ?? { known: true, term: 0, votedFor: null, lastIndex: 0, base: 0 };
@@ -78,7 +82,7 @@ export function serverInWords(node: Node, part: Part = "member"): string {
 
 const PARTS = { joining: "joins", leaving: "leaves", spare: "stands by" } as const;
 
-/** A server's role. A follower has another word if it does not vote, or will not when the members have changed. */
+/** Returns the word for a server's state: crashed, paused or its Raft role. A follower that joins, leaves or is a spare says that. */
 export function roleOf(node: Node, server: Shown, part: Part) {
   if (node.status !== "up") return node.status === "down" ? "crashed" : "paused";
   return part !== "member" && server.role === "follower" ? PARTS[part] : server.role;
@@ -163,6 +167,7 @@ function pips(context: Context, node: Node, way: OnItsWay | null, at: Point) {
   return [...voters.map((id) => pip(id, 6)), ...(next ?? []).map((id) => pip(id, 18))];
 }
 
+/** Draws the text beside the server at `at`: term, log length, and how many servers hold a leader's uncommitted entry (`way`). */
 function label(context: Context, node: Node, server: Shown, way: OnItsWay | null, at: Point) {
   const { layout } = context;
   const angle = angleOf(node.id, ringOf(context.frame).length);
@@ -198,5 +203,6 @@ function label(context: Context, node: Node, server: Shown, way: OnItsWay | null
 /** The length of the log and its commit index. It is one string, because the background of a text node would cover the end of the node before it. */
 const log = (server: Shown) => `log ${server.lastIndex}, committed ${server.commitIndex}`;
 
+/** Draws the log's length and commit index, then `more`, as the continuation of a one-line label. */
 const logSuffix = (server: Shown, more: string | null) =>
   svg`<tspan class="held">${` · ${log(server)}${more ? ` · ${more}` : ""}`}</tspan>`;

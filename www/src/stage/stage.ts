@@ -34,6 +34,7 @@ const SHORTEST_STROKE = 40;
 const SHORTEST_DRAG = 10;
 const ARROWS = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 } as const;
 
+/** Returns true if the pointer stayed so near its start that the gesture is a click, and not a drag. */
 const isClick = ({ from, path, line, flight }: Stroke): boolean =>
   path.every((at) => distance(from, at) < (line || flight !== null ? SHORTEST_DRAG : SHORTEST_STROKE));
 
@@ -85,10 +86,12 @@ export class Stage extends LitElement {
     });
   }
 
+  /** The functions that place and draw the nodes: those given by the parent, or those of the simple or the detailed view. */
   get #look(): Look {
     return this.look ?? (this.small ? CALM : PAGE);
   }
 
+  /** Collects what the drawing functions need; null until there is a view and a size. The layout is cached. */
   get #context(): Context | null {
     const view = this.view;
     if (!view || this.width === 0) return null;
@@ -210,6 +213,7 @@ export class Stage extends LitElement {
     tip.style.top = `${y > tip.offsetHeight + 16 ? y - tip.offsetHeight - 12 : y + 18}px`;
   }
 
+  /** Fixes the height of the drawing in pixels, for a narrow page. With null the page's layout decides the height. */
   #setHeight(height: number | null) {
     this.toggleAttribute("narrow", height !== null);
     const box = this.renderRoot.querySelector<HTMLElement>(".box");
@@ -219,6 +223,7 @@ export class Stage extends LitElement {
 
   // ── Links ──────────────────────────────────────────────────────────────────────────────────────────────────────
 
+  /** While links are cut or hold messages, draws a summary of that and the button that opens all links. */
   #healChip() {
     const frame = this.view?.frame;
     if (!frame || frame.links.length === 0) return nothing;
@@ -245,6 +250,7 @@ export class Stage extends LitElement {
 
   // ── Keys ───────────────────────────────────────────────────────────────────────────────────────────────────────
 
+  /** Handles a key on a focused node: Enter or Space selects it, and the arrows move to another node. */
   #nodeKey(event: KeyboardEvent, node: NodeId) {
     const ids = [...this.renderRoot.querySelectorAll<SVGElement>("[data-node]")].map((drawn) =>
       Number(drawn.dataset.node),
@@ -261,6 +267,7 @@ export class Stage extends LitElement {
     consume(event);
   }
 
+  /** Handles a key on the focused link number `index`: the arrows, Home and End move to another link. */
   #linkKey(event: KeyboardEvent, index: number) {
     if (!this.view) return;
     const next = indexAfterKey(event.key, index, pairs(this.view.frame).length, ARROWS);
@@ -272,6 +279,7 @@ export class Stage extends LitElement {
 
   // ── The mouse and fingers ──────────────────────────────────────────────────────────────────────────────────────────
 
+  /** Converts a pointer's position to the coordinates of the drawing. */
   #point(event: PointerEvent): Point {
     const box = this.drawing?.getBoundingClientRect();
     // An author's page may scale the whole element, as slides do.
@@ -279,6 +287,7 @@ export class Stage extends LitElement {
     return { x: (event.clientX - (box?.left ?? 0)) / zoom, y: (event.clientY - (box?.top ?? 0)) / zoom };
   }
 
+  /** Starts a drag gesture (“stroke”), unless the pointer is pressed on a node. Pressing a message pauses the run. */
   #down(event: PointerEvent) {
     if (event.button !== 0) return;
     this.pointer = null;
@@ -306,10 +315,12 @@ export class Stage extends LitElement {
 
   #strokes: typeof Strokes | null = null;
 
+  /** Imports the code that interprets drag gestures. After a failure, the next call tries again. */
   readonly #loadStrokes = async () => {
     this.#strokes ??= await import("./strokes.js").catch(() => null);
   };
 
+  /** Extends the drag gesture that is under way, or tracks the mouse for the tooltip. */
   #move(event: PointerEvent) {
     const at = this.#point(event);
     if (this.stroke) {
@@ -322,6 +333,7 @@ export class Stage extends LitElement {
     else if (event.pointerType === "mouse") this.pointer = at;
   }
 
+  /** Ends a gesture. A click selects the message under it; a drag moves a message or changes the partition. */
   async #up(event: PointerEvent) {
     const to = this.#point(event);
     const stroke = this.stroke && { ...this.stroke, to };
@@ -346,12 +358,14 @@ export class Stage extends LitElement {
     if (stroke.resumes) this.connection.toggle();
   }
 
+  /** Abandons the drag gesture, and resumes the run if the gesture paused it. */
   #cancelStroke() {
     if (this.stroke?.resumes) this.connection.toggle();
     this.stroke = null;
     this.pointer = null;
   }
 
+  /** Hides the tooltip when the pointer leaves the stage. */
   #leave() {
     this.pointer = null;
   }

@@ -30,6 +30,7 @@ export interface Meaning {
   readonly drawn?: string;
 }
 
+/** Interprets a drag gesture: returns the actions that move a message or change the partition, and their description. */
 export function meaning(context: Context, stroke: Stroke): Meaning {
   const servers = context.frame.nodes
     .filter((node) => node.kind === "server" && context.layout.at.has(node.id))
@@ -55,6 +56,7 @@ function isAcross({ frame, layout }: Context, { from, to, flight }: Stroke, serv
   return isAside({ from: ends[0], to: ends[1] }, to) && split(from, to, servers) !== null;
 }
 
+/** Interprets a drag of the message `id`: it arrives sooner or later, is held, or is lost. */
 function pullMessage(context: Context, stroke: Stroke, id: number): Meaning {
   const { frame, now, layout } = context;
   const flight = frame.flights.find((one) => one.id === id);
@@ -76,6 +78,7 @@ function movePartition(context: Context, { from, to }: Stroke, servers: readonly
   return { actions: [{ do: "heal" }], told: "The partition is removed: every link is open" };
 }
 
+/** Returns the action that separates two groups of servers, with its description. */
 function partition(context: Context, groups: [NodeId[], NodeId[]]): Meaning {
   const names = groups.map((ids) => list(ids.map((id) => nameIn(context.frame, id))));
   return { actions: [{ do: "partition", groups }], told: `Partition: ${names.join(" apart from ")}` };

@@ -32,7 +32,7 @@ export function drawTiles(context: Context, job: Job): SVGTemplateResult | typeo
     </g>`;
 }
 
-/** A large tile says in words which task it is, and whose. */
+/** Draws the text of a large tile with its corner at `x`, `y`: the task's name, its state and its worker. */
 function words(name: string, task: Task, context: Context, x: number, y: number): SVGTemplateResult {
   const by =
     task.state === "idle"
@@ -53,6 +53,7 @@ function sign(state: string, x: number, y: number, size: number): SVGTemplateRes
   return svg`<path class="cross" d="M${n(left)} ${n(top)}L${n(right)} ${n(bottom)}M${n(right)} ${n(top)}L${n(left)} ${n(bottom)}" />`;
 }
 
+/** The end of a job's summary that reports its failure and repeated tasks: ` · failed · 2 re-issued`. */
 const troubleSuffix = (job: Job) =>
   [job.phase === "failed" ? "failed" : "", ...repetitions(job)]
     .filter(Boolean)

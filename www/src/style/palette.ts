@@ -60,13 +60,18 @@ export const PLAIN = {
   broken: ["#c24a00", "#ff7a2e"],
 } as const satisfies Record<string, Colour>;
 
+/** Returns the light or the dark variant of a colour. */
 export const pick = (pair: Colour, theme: Theme): string => pair[theme === "light" ? 0 : 1];
+/** Returns the colour of a Raft term from a table such as `FILL`. */
 const ofTerm = (colours: readonly Colour[], term: number | null, theme: Theme): string =>
   pick(colours[hue(term)] ?? PLAIN.soft, theme);
-/** A term's colours for a canvas: inside a shape, along its edge, and text upon it. */
+/** The colour inside a shape of a Raft term, for a canvas. */
 export const fill = (term: number | null, theme: Theme): string => ofTerm(FILL, term, theme);
+/** The colour of the lines and outlines of a Raft term, for a canvas. */
 export const edge = (term: number | null, theme: Theme): string => ofTerm(EDGE, term, theme);
+/** The colour of text on a Raft term's fill colour, for a canvas. */
 export const onFill = (term: number | null, theme: Theme): string => ofTerm(ON_FILL, term, theme);
+/** A named colour that belongs to no term, for a canvas. */
 export const plain = (name: keyof typeof PLAIN, theme: Theme): string => pick(PLAIN[name], theme);
 
 /** The colours as custom properties for a stylesheet, each following the colour scheme in force. */

@@ -34,6 +34,7 @@ const NOTHING = "nothing";
 
 /** An empty value, as the engine writes it too. */
 const EMPTY = '""';
+/** Converts a typed value to the real one: `""` stands for the empty string. */
 const plain = (value: string) => (value === EMPTY ? "" : value);
 
 /** A value and the version that it replaces. */

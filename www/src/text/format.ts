@@ -21,11 +21,11 @@ export function bytes(n: number): string {
   return `${trim(n / 1e6, 1)} MB`;
 }
 
-/** `1 server`, `3 servers`. */
+/** Formats a number with its noun in the singular or the plural: `1 server`, `3 servers`. */
 export const count = (n: number, one: string, many = `${one}s`): string =>
   `${n.toLocaleString("en")} ${n === 1 ? one : many}`;
 
-/** `S1`, `S1 and S2`, `S1, S2 and S3`. */
+/** Joins names for a sentence: `S1`, `S1 and S2`, `S1, S2 and S3`. */
 export function list(names: readonly string[], word: "and" | "or" = "and"): string {
   if (names.length < 2) return names.join("");
   return `${names.slice(0, -1).join(", ")} ${word} ${names.at(-1)}`;

@@ -58,12 +58,13 @@ export abstract class BarChart extends LitElement {
   }
 
   protected abstract readonly chosen: number | null;
+  /** Draws the chart. `scale` has its size in pixels and the time in view. */
   protected abstract draw(canvas: HTMLCanvasElement, scale: Scale): void;
-  /** Chooses a bar, which is in view then. */
+  /** Called when the user selects the bar with the index `place`. `by` is the input device. */
   protected abstract choose(place: number, by: "key" | "mouse" | "touch"): void;
-  /** Enter was pressed. */
+  /** Called when the user presses Enter in the chart. It does nothing unless a subclass overrides it. */
   protected enter(): void {}
-  /** The mouse points at a bar, or at none. */
+  /** Called with the index of the bar under the mouse, or null. It does nothing unless a subclass overrides it. */
   protected hover(_place: number | null): void {}
 
   protected override updated() {
@@ -81,7 +82,7 @@ export abstract class BarChart extends LitElement {
     this.top = 0;
   }
 
-  /** Moves the window no further than needed to show a bar. */
+  /** Scrolls the time and the lanes just far enough to show the bar with the index `place`. */
   protected reveal(place: number): void {
     const lane = this.lanes.findIndex(({ bars }) => bars.some((bar) => bar.place === place));
     const bar = this.lanes[lane]?.bars.find((one) => one.place === place);
@@ -91,25 +92,28 @@ export abstract class BarChart extends LitElement {
     this.#scroll(Math.min(0, above) + Math.max(0, above - (MOST_LANES - 1) * LANE));
   }
 
+  /** The chart's size and scroll offset in pixels, and the time in view. */
   get #scale(): Scale {
     const { from, to } = this.window ?? limitsOf(this.extent);
     const height = Math.min(this.lanes.length, MOST_LANES) * LANE + AXIS;
     return { width: this.width, height, from, to, top: this.top };
   }
 
+  /** Multiplies the time in view by `by`, around the x position `pixel` or the middle. It shows at most the whole extent. */
   #zoom(by: number, pixel?: number): void {
     const [scale, limits] = [this.#scale, limitsOf(this.extent)];
     const at = pixel === undefined ? undefined : timeAt(scale, pixel);
     this.window = (scale.to - scale.from) * by < limits.longest ? zoomed(scale, limits, by, at) : null;
   }
 
+  /** Shifts the time in view by a distance in pixels. Returns false if the whole extent is in view. */
   #pan(pixels: number): boolean {
     const by = timeAt(this.#scale, pixels) - timeAt(this.#scale, 0);
     this.window &&= panned(this.window, limitsOf(this.extent), by);
     return this.window !== null;
   }
 
-  /** Scrolls the lanes. Returns false if they cannot be scrolled further. */
+  /** Scrolls the lanes down by `by` pixels. Returns false if they cannot be scrolled further. */
   #scroll(by: number): boolean {
     const before = this.top;
     this.top = Math.max(0, Math.min((this.lanes.length - MOST_LANES) * LANE, before + by));
@@ -122,6 +126,7 @@ export abstract class BarChart extends LitElement {
     this.choose(place, by);
   }
 
+  /** Returns the keyboard handlers by key name. The arrows, Home and End move the selection among the bars. */
   #keys() {
     const { lanes, chosen } = this;
     const count = lanes.reduce((sum, { bars }) => sum + bars.length, 0);
@@ -136,7 +141,7 @@ export abstract class BarChart extends LitElement {
     };
   }
 
-  /** The place of the bar at a point of the chart. */
+  /** Returns the index of the bar at or near a pixel of the chart; null if there is none. */
   #barAt({ x, y }: { x: number; y: number }): number | null {
     const scale = this.#scale;
     if (x < LABELS - NEAR || y > scale.height - AXIS) return null;

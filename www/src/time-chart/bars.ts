@@ -50,7 +50,7 @@ export function nearest(lane: Lane | undefined, at: number, end: number, reach: 
   return best;
 }
 
-/** The place before or after one among `count`; the first or the last if none is chosen. */
+/** Returns the index after (1) or before (-1) `place` among `count` bars. If `place` is null, it is the first or the last index. */
 export function nextInTime(count: number, place: number | null, by: 1 | -1): number | null {
   if (count === 0) return null;
   if (place === null) return by > 0 ? 0 : count - 1;
@@ -71,7 +71,7 @@ export function nearestInNextLane(lanes: readonly Lane[], place: number | null, 
   return place;
 }
 
-/** A window of a chart never leaves its extent. */
+/** Returns the limits for zooming and panning: the view stays inside the extent, and zooms in at most 100,000 times. */
 export function limitsOf([from, to]: Extent): Limits {
   return { from, to, shortest: (to - from) / 100_000, longest: to - from, margin: 0 };
 }

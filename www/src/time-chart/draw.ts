@@ -49,15 +49,18 @@ type Range = Pick<Scale, "width" | "from" | "to">;
 
 const plotWidth = (scale: Range) => Math.max(1, scale.width - LABELS - 8);
 
+/** Converts the time `at` to an x position in pixels. */
 export const xOf = (scale: Range, at: number): number =>
   LABELS + (plotWidth(scale) * (at - scale.from)) / Math.max(1e-9, scale.to - scale.from);
 
+/** Converts an x position in pixels to a time. */
 export const timeAt = (scale: Range, x: number): number =>
   scale.from + ((x - LABELS) * (scale.to - scale.from)) / plotWidth(scale);
 
 /** The upper edge of the bars of a lane. */
 export const yOf = ({ top }: Pick<Scale, "top">, lane: number): number => lane * LANE - top + (LANE - BAR) / 2;
 
+/** Draws the axis, the lanes and the line of the time shown, and lets `painter` draw each visible bar. */
 export function drawChart(canvas: HTMLCanvasElement, chart: Chart, painter: Painter): void {
   const { width, height, lanes, from, to, top, now, theme } = chart;
   const ink = blank(canvas, width, height);
@@ -114,12 +117,14 @@ export function outline(
   ink.stroke();
 }
 
+/** Limits further drawing to the pixels between `left` and `right`, from the top down to `height`. */
 function clip(ink: CanvasRenderingContext2D, left: number, right: number, height: number): void {
   ink.beginPath();
   ink.rect(left, 0, right - left, height);
   ink.clip();
 }
 
+/** Draws the lines of the lanes from index `first` to before `last`, and each process's name at its first lane. */
 function drawNames(ink: CanvasRenderingContext2D, chart: Chart, first: number, last: number): void {
   ink.font = `600 12px ${FONT}`;
   ink.textAlign = "left";

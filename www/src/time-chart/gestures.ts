@@ -44,13 +44,14 @@ export class Gestures {
       @pointerup=${this.#up} @pointercancel=${this.#leave} @pointerleave=${this.#leave}><canvas aria-hidden="true"></canvas>${overlay}</div>`;
   }
 
-  /** `all` is the title of the button that shows all of the time. */
+  /** Draws the buttons that zoom out, zoom in and show everything. `all` is the tooltip of the last one. */
   zoomButtons(all: string) {
     return html`<button aria-label="Zoom out" title="Zoom out (−)" @click=${() => this.#target.zoom(2)}>−</button>
       <button aria-label="Zoom in" title="Zoom in (+)" @click=${() => this.#target.zoom(0.5)}>+</button>
       <button title="${all} (0)" @click=${() => this.#target.fit()}>All</button>`;
   }
 
+  /** Handles the zoom keys (+, − and 0) and the chart's own keys. */
   readonly #key = (event: KeyboardEvent) => {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     const act = {
@@ -63,7 +64,7 @@ export class Gestures {
     if (act) consume(event, act);
   };
 
-  /** A movement of the wheel that the chart cannot use scrolls the page. */
+  /** Pans, scrolls or zooms with the wheel. A movement that the chart cannot use scrolls the page. */
   readonly #wheel = (event: WheelEvent) => {
     const { deltaX, deltaY } = event;
     const withCtrl = event.ctrlKey || event.metaKey;
@@ -76,12 +77,14 @@ export class Gestures {
     if (isUsed) event.preventDefault();
   };
 
+  /** Starts to track a finger or the primary mouse button when it is pressed. */
   readonly #down = (event: PointerEvent) => {
     if (event.button !== 0) return;
     if (this.#pressed.size === 0) this.#moved = 0;
     this.#pressed.set(event.pointerId, pointOf(event));
   };
 
+  /** Handles a pointer's movement: an unpressed mouse hovers, one pressed pointer pans, and two fingers zoom. */
   readonly #move = (event: PointerEvent) => {
     const at = pointOf(event);
     const before = this.#pressed.get(event.pointerId);
@@ -103,22 +106,26 @@ export class Gestures {
     }
   };
 
+  /** Handles a released pointer. If it has hardly moved, that is a click or a tap. */
   readonly #up = (event: PointerEvent) => {
     const at = this.#pressed.get(event.pointerId);
     this.#pressed.delete(event.pointerId);
     if (at && this.#moved <= SLIP) this.#target.press(at, event.pointerType === "mouse" ? "mouse" : "touch");
   };
 
+  /** Forgets a pointer that left the chart or was cancelled, and ends the hover. */
   readonly #leave = (event: PointerEvent) => {
     this.#pressed.delete(event.pointerId);
     this.#target.hover(null);
   };
 
+  /** Returns a point's coordinate on the time axis, in pixels. */
   #alongTime({ x, y }: Point): number {
     return this.#target.isDown?.() ? y : x;
   }
 }
 
+/** Returns the pointer's position in pixels, relative to the element that handles the event. */
 function pointOf(event: MouseEvent): Point {
   const box = (event.currentTarget as HTMLElement).getBoundingClientRect();
   return { x: event.clientX - box.left, y: event.clientY - box.top };

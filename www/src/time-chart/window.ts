@@ -19,6 +19,7 @@ export function zoomed({ from, to }: TimeWindow, limits: Limits, by: number, at 
   return within(limits, at - (length * (at - from)) / (to - from), length);
 }
 
+/** Returns the window shifted by the time `by`, as far as the limits allow. */
 export const panned = ({ from, to }: TimeWindow, limits: Limits, by: number) => within(limits, from + by, to - from);
 
 /** The window of a length that begins as near to `start` as the limits allow. */

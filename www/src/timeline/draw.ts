@@ -16,6 +16,7 @@ export interface Scale {
   readonly edge: number;
 }
 
+/** Converts the virtual time `at`, in microseconds, to an x position in pixels. */
 export const xOf = (scale: Scale, at: number): number =>
   scale.left + ((scale.right - scale.left) * at) / Math.max(1, scale.end);
 
@@ -72,6 +73,7 @@ export function drawTimeline(canvas: HTMLCanvasElement, picture: Picture): void 
   ink.fillRect(x - 1, 2, 2, height - AXIS - 2);
 }
 
+/** Draws a lane for each server from pixel `top` down. The thickness shows its Raft role, the colour its term, and dots a crash. */
 function drawLanes(ink: CanvasRenderingContext2D, picture: Picture, top: number, laneHeight: number): void {
   const { scale, theme } = picture;
   // In lower lanes only every second or third server is named.
@@ -131,11 +133,13 @@ const COLOURS: Partial<Record<Mark["kind"], keyof typeof PLAIN>> = {
   feat: "good",
 };
 
+/** Returns the events to mark above the lanes. Faults that have a bar in the fault track are left out. */
 const aboveLanes = ({ marks, feats, track }: Picture): Mark[] =>
   marks.filter(
     ({ kind, at }) => kind in COLOURS && (kind !== "feat" || feats) && (kind !== "fault" || !track.times.includes(at)),
   );
 
+/** Draws symbols at pixel `y`: a triangle for a fault, a square for a violation, a dot for a job, a star for an achievement. */
 function drawMarks(ink: CanvasRenderingContext2D, picture: Picture, marks: readonly Mark[], y: number): void {
   const { scale, theme } = picture;
   ink.textAlign = "left";
@@ -198,6 +202,7 @@ function drawHidden(ink: CanvasRenderingContext2D, picture: Picture, bottom: num
     ink.fillText(hidden, (from + scale.right) / 2, bottom / 2);
 }
 
+/** Draws the time labels at pixel `y`, with the time shown in bold. */
 function drawAxis(ink: CanvasRenderingContext2D, picture: Picture, y: number): void {
   const { scale, theme, now } = picture;
   ink.fillStyle = plain("soft", theme);

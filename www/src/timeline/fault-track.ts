@@ -155,6 +155,7 @@ export class FaultTrack extends LitElement {
     return this.#found.list;
   }
 
+  /** The furthest time that this branch of the run has reached. */
   get #end(): Micros {
     return Math.max(this.view.frame.end.at, this.view.now);
   }
@@ -165,6 +166,7 @@ export class FaultTrack extends LitElement {
     return html`<div role="group" aria-label="Faults">${list.map((one, i) => this.#bar(one, i, rows[i]?.name ?? null))}</div>${this.#tipOrMenu()}`;
   }
 
+  /** Draws the bar of the fault with the index `place`. `name` says where its label goes; null for no label. */
   #bar(period: Period, place: number, name: Row["name"]) {
     const draft = this.draft?.period === period ? this.draft.to : null;
     const { at, until } = draft ?? period;
@@ -181,6 +183,7 @@ export class FaultTrack extends LitElement {
       ${name ? html`<b>${period.text}</b>` : nothing}${canEnd ? html`<span class="grip"></span>` : nothing}</div>`;
   }
 
+  /** The index of the bar that Tab reaches, limited to the bars that exist. */
   get #focused(): number {
     return Math.min(this.focused, this.#found.list.length - 1);
   }
@@ -233,6 +236,7 @@ export class FaultTrack extends LitElement {
 
   // ── The mouse and fingers ──────────────────────────────────────────────────────────────────────────────────────────
 
+  /** Starts to drag the bar with the index `place`, or only its end if the pointer is near that end. */
   #grab(event: PointerEvent, period: Period, place: number) {
     if (event.button !== 0) return;
     const bar = event.currentTarget as HTMLElement;
@@ -244,6 +248,7 @@ export class FaultTrack extends LitElement {
     this.drag = { period, hold: isEnd ? "end" : "bar", x: event.clientX, by: 0 };
   }
 
+  /** Moves the preview of the dragged bar with the pointer. */
   readonly #pull = (event: PointerEvent) => {
     if (!this.drag) return;
     this.drag = { ...this.drag, by: event.clientX - this.drag.x };
@@ -253,6 +258,7 @@ export class FaultTrack extends LitElement {
     this.#draft(period, hold, (by * this.scale.end) / (this.scale.right - this.scale.left));
   };
 
+  /** Ends a drag, and changes the run if the bar was moved. */
   readonly #drop = () => {
     this.drag = null;
     if (this.draft) this.#applyDraft();
@@ -264,7 +270,7 @@ export class FaultTrack extends LitElement {
     this.draft = null;
   };
 
-  /** A click that did not end a drag opens the menu. */
+  /** Opens or closes the menu of the bar with the index `place`. The click that ends a drag is ignored. */
   #choose(place: number) {
     if (this.#dropped) return;
     this.focused = place;
@@ -273,6 +279,7 @@ export class FaultTrack extends LitElement {
 
   // ── Keys ───────────────────────────────────────────────────────────────────────────────────────────────────────
 
+  /** Handles keys on bar `place`: ← → move it (with Shift, its end), ↑ ↓ go to another bar, Enter opens its menu, Delete removes it. */
   #key(event: KeyboardEvent, period: Period, place: number) {
     const way = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
     const next = { ArrowUp: place - 1, ArrowDown: place + 1 }[event.key];
@@ -302,11 +309,13 @@ export class FaultTrack extends LitElement {
     if (!(event.currentTarget as Element).contains(event.relatedTarget as Element | null)) this.menu = false;
   };
 
+  /** Closes the menu, and returns the focus to its bar. */
   #close() {
     this.menu = false;
     this.#focus(this.#focused);
   }
 
+  /** Moves the keyboard focus to the bar with the index `place`, unless a menu is open. */
   #focus(place: number) {
     // The run may have taken a while to change. A menu that was opened meanwhile keeps the focus, without which it would close.
     if (this.menu) return;
@@ -339,7 +348,7 @@ export class FaultTrack extends LitElement {
     this.draft = { period, to: { at: to, until: until === null || isFixed ? until : until + to - at } };
   }
 
-  /** Lets the run go as the bar stands now. */
+  /** Changes the run, so that the fault happens where its bar was moved to. */
   #applyDraft() {
     clearTimeout(this.#timer);
     const { draft } = this;
@@ -351,7 +360,7 @@ export class FaultTrack extends LitElement {
     this.#apply(draft.period, draft.to);
   }
 
-  /** Starts a branch in which a fault has another place, lets it run as far as this one, and shows it where the fault now begins or ends. */
+  /** Starts a branch in which a fault has the times `to`, or is removed if `to` is null. Then goes to the moment that changed. */
   async #apply(period: Period, to: Place) {
     this.menu = false;
     const told = changeInWords(period, to);

@@ -87,8 +87,9 @@ export function periods(acts: readonly Recorded[], cluster: Cluster): Period[] {
 }
 
 /**
- * The script of the run in which a period has another place, up to the time `end`; when the two runs begin to differ; and how many acts on
- * messages were left out. Messages have other numbers in the new run, so what was done to one of them would be done to another.
+ * Rewrites the script `json`, so that a fault has the times `to` (null removes it) and the run ends at `end`. Also returns
+ * `from`, the time of the first difference, and `left`, the number of later acts on single messages. Those acts are dropped,
+ * because messages have other numbers in the new run.
  */
 export function moved(
   json: string,
@@ -120,6 +121,7 @@ export function moved(
 
 const NOTHING = () => false;
 
+/** Returns which parts of the cluster an action breaks and repairs, and the action that undoes it; null if it is not tracked. */
 function effectOf(act: Action, { config, nodes, name }: Cluster): Effect | null {
   const is =
     (...parts: string[]) =>
@@ -206,6 +208,7 @@ function effectOf(act: Action, { config, nodes, name }: Cluster): Effect | null 
 
 const MEASURES = { latency: "slow", loss: "lossy", duplication: "doubling", reordering: "out of order" } as const;
 
+/** Returns the effect of a change of link quality. A value that differs from the run's configuration counts as a fault. */
 function quality(act: Extract<Action, { do: "quality" }>, config: Config, name: Cluster["name"]): Effect {
   const { from = null, to = null } = act;
   const given = (Object.keys(MEASURES) as (keyof typeof MEASURES)[]).filter(

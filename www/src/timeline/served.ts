@@ -7,7 +7,7 @@ import { count, span } from "../text/format.js";
 export const rates = ({ answers, period }: Service, now: number): number[] =>
   answers.map((n, i) => (n * 1e6) / Math.max(1, Math.min(period, now - i * period)));
 
-/** `34 answers after 49 ms on average, at most 1.2 s`. */
+/** Summarizes the clients' response times: `34 answers after 49 ms on average, at most 1.2 s`. */
 export function inWords({ answers, average, longest }: Service): string {
   const all = answers.reduce((sum, n) => sum + n, 0);
   if (all === 0) return "no client has had an answer yet: let one put a key";

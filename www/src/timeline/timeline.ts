@@ -147,6 +147,7 @@ export class Timeline extends LitElement {
     new Resized(this, () => this.requestUpdate());
   }
 
+  /** The time at the right end of the axis, in microseconds. */
   get #end(): number {
     const view = this.view;
     if (!view) return SHORTEST;
@@ -187,6 +188,7 @@ export class Timeline extends LitElement {
     `;
   }
 
+  /** Draws the toolbar: the jump buttons, the switch for the clients' chart, and the choice of branch. */
   #bar(view: View) {
     return html`<div class="bar" role="group" aria-label="Jump">
         ${GOALS.map((goal) => this.#jump(goal))}
@@ -213,7 +215,7 @@ export class Timeline extends LitElement {
 
   #loading: Promise<unknown> | null = null;
 
-  /** The track is loaded with the first fault. */
+  /** Draws the track of draggable fault bars. Its code is imported when the run has its first fault. */
   #faults(view: View) {
     if (!this.canvas || !(this.#loading || view.marks.some(({ kind }) => kind === "fault"))) return nothing;
     this.#loading ??= import("./fault-track.js").catch(() => {});
@@ -225,6 +227,7 @@ export class Timeline extends LitElement {
     }}></sb-fault-track>`;
   }
 
+  /** Shows or hides the chart of the clients' response times, and imports its code. */
   readonly #unfold = () => {
     this.clients = !this.clients;
     void import("./clients.js").catch(() => {
@@ -232,7 +235,7 @@ export class Timeline extends LitElement {
     });
   };
 
-  /** The thumb of a range input stops half its width before either end, and so does the axis. */
+  /** Returns the axis for a canvas of `width` pixels. Its ends line up with the outermost positions of the slider's thumb. */
   #scale(width: number): Scale {
     const narrow = width < 600;
     const scale = { left: narrow ? 70 : 96, right: width - (narrow ? 12 : 20), end: this.#end, edge: width - 4 };
@@ -240,6 +243,7 @@ export class Timeline extends LitElement {
     return view && this.#untold ? { ...scale, edge: xOf(scale, Math.max(view.frame.end.at, view.now)) } : scale;
   }
 
+  /** Draws the buttons that go to the previous and the next event of the kind `goal`, such as an election. */
   #jump(goal: Goal) {
     const view = this.view;
     // Feats count only in free play.
@@ -260,6 +264,7 @@ export class Timeline extends LitElement {
     </span>`;
   }
 
+  /** Moves the run to the slider's time, but not beyond the furthest time that was simulated. */
   #drag(event: Event) {
     const view = this.view;
     if (!view) return;
@@ -268,6 +273,7 @@ export class Timeline extends LitElement {
     this.connection.goTo(this.dragging);
   }
 
+  /** Ends a drag of the slider, which then follows the run again. */
   #drop() {
     this.dragging = null;
   }

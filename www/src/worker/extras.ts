@@ -12,7 +12,10 @@ export const additions = { loadGuest, guestAbilities, runGuestTest, allowProgram
 /** The objects that the page has handles of. */
 const objects = new Map<number, WasmObject>();
 
-/** Makes a call. Handles among the values stand for their objects, and an object is returned as a handle. */
+/**
+ * Calls the function at `path` of the object `target`, or of the extras (the second WebAssembly module). Handles among the
+ * values stand for objects in this worker. A returned WebAssembly object stays here, and the page gets the handle `result`.
+ */
 export async function callExtras(
   { target, path, isConstructor, result }: Call,
   ...values: unknown[]
@@ -34,6 +37,7 @@ export async function callExtras(
   }
 }
 
+/** Returns the WebAssembly object that a handle from the page stands for. Throws if this worker does not have it. */
 function objectOf({ wasmObject }: Handle): WasmObject {
   const object = objects.get(wasmObject);
   if (!object) throw new Error("This object was freed, or belongs to another worker.");

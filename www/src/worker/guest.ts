@@ -7,11 +7,12 @@ import { loadExtras } from "./modules.js";
 
 let given: { readonly file: GuestFile; reading: Promise<Program> | null } | null = null;
 
+/** Stores the guest's compiled file, in place of an earlier one. It is parsed at its first use. */
 export function setGuest(file: GuestFile): void {
   given = { file, reading: null };
 }
 
-/** Lets the extras run the guest, if there is one. */
+/** Parses the guest, if there is one, and registers it with the extras, the WebAssembly module that can run it as servers. */
 export async function loadGuest(): Promise<void> {
   if (given) (await loadExtras()).setGuestProgram(given.file.hash, (await readProgram()) as GuestProgram);
 }

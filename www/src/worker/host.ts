@@ -30,6 +30,7 @@ export class Host {
         guarded(() => Reflect.apply(Reflect.get(this.#engine(), method), this.#engine(), values)),
   });
 
+  /** Returns the default configuration of a new run, with snapshots switched on. */
   async defaults(): Promise<Config> {
     await loadEngine();
     return { ...Playground.defaultConfig(), maxRaftState: SNAPSHOT_NEAR };
@@ -40,7 +41,7 @@ export class Host {
     return guarded(freshSeed);
   }
 
-  /** A new run, taken to the moment its first leader is elected. */
+  /** Opens a new run, and advances it until it has a leader, for at most `SETTLE_WITHIN`. Returns the data that `ask` requests. */
   async open(config: Config, ask: Ask): Promise<Answer> {
     const { Playground } = await engineFor(config);
     return guarded(() => {
@@ -53,7 +54,7 @@ export class Host {
     });
   }
 
-  /** `programs`: whether user programs in the script may run. */
+  /** Opens the saved run `json`. `texts` are the input files of its jobs, and `programs` is true if its user programs may run. */
   async openScript(json: string, texts: Text[], programs: boolean, ask: Ask): Promise<Answer> {
     const { Playground } = await engineFor(configIn(json));
     if (programs) setInterpreter(await loadInterpreter());
@@ -63,12 +64,13 @@ export class Host {
     });
   }
 
-  /** What the program of a server says of itself, if the servers run the visitor's own Raft. */
+  /** Returns the state and the goroutine stacks of a server that runs the visitor's own Raft in Go. */
   async inside(node: NodeId): Promise<Inside | null> {
     const { inside } = await loadExtras();
     return guarded(() => inside(this.#engine(), node));
   }
 
+  /** Returns the console output of a server that runs the visitor's own Raft in Go. */
   async printed(node: NodeId): Promise<Printed[]> {
     const { printed } = await loadExtras();
     return guarded(() => printed(this.#engine(), node));
@@ -79,11 +81,12 @@ export class Host {
     setInterpreter(await loadInterpreter());
   }
 
-  /** `changed`: whether the run was changed since the last answer. */
+  /** Returns the data that `ask` requests about the current moment. With `changed`, it adds the run's configuration and script. */
   look(ask: Ask, changed = false): Answer {
     return guarded(() => this.#answer(ask, changed));
   }
 
+  /** Moves the run towards a time and step, for at most `budget` real milliseconds. `done` in the answer says whether it arrived. */
   seek(at: Micros, step: number | undefined, budget: number, ask: Ask): Answer {
     return guarded(() => {
       const { done, thousandths } = this.#engine().seek(at, step, budget);
@@ -91,16 +94,19 @@ export class Host {
     });
   }
 
+  /** Returns the open run. Throws if there is none. */
   #engine(): Playground {
     if (this.#playground === undefined) throw new Error("No run is open yet.");
     return this.#playground;
   }
 
+  /** Makes `next` the open run, and frees the WebAssembly memory of the previous one. */
   #replace(next: Playground): void {
     this.#playground?.free();
     this.#playground = next;
   }
 
+  /** Collects the cluster's state and the data that `ask` requests. Steps and marks that the page has already are left out. */
   #answer(ask: Ask, changed = false): Answer {
     const engine = this.#engine();
     const frame = engine.frame();
@@ -133,7 +139,7 @@ export class Host {
   }
 }
 
-/** The module that runs a cluster. Only the extras, which are larger, can run a guest. */
+/** Loads the WebAssembly module for a configuration. Only the larger module, the extras, can run a user's own Raft. */
 async function engineFor(config: Partial<Config>): Promise<{ Playground: typeof Playground }> {
   await loadEngine();
   if (!config.program) return { Playground };

@@ -11,10 +11,12 @@ type Engine = "splitbrain" | "labs" | "script";
 /** The addresses of the WebAssembly files. The page knows them: a worker's own address says nothing about them. */
 let addresses: Partial<Record<Engine, string | undefined>> = {};
 
+/** Stores the URLs of the WebAssembly files. The page calls this before any module is loaded. */
 export function locate(all: typeof addresses): void {
   addresses = all;
 }
 
+/** Returns the options that make a module's `init` load the module from its URL. */
 const at = (engine: Engine) => ({ module_or_path: addresses[engine] });
 
 /** Resolves when the engine can be called. */
@@ -44,7 +46,7 @@ export const loadInterpreter = once(async () => {
   }
 });
 
-/** Makes a call into a module. Its error is thrown as `forPage` makes it. */
+/** Calls into a WebAssembly module. An error is thrown again, with the name `TRAP` if the module has crashed. */
 export function guarded<T>(call: () => T): T {
   try {
     return call();

@@ -7,7 +7,7 @@ use crate::base::rules::Promise;
 use crate::base::time::{Span, Time};
 use crate::check::Moment;
 use crate::protocols::mapreduce::rules::{Named, Rule};
-use crate::protocols::mapreduce::tests::ground::{COORDINATOR, Ground, STORE, Seen, Weather, worker};
+use crate::protocols::mapreduce::tests::simulator::{COORDINATOR, STORE, Seen, Simulator, Weather, worker};
 use crate::protocols::mapreduce::tests::{config, job};
 use crate::protocols::mapreduce::{Config, Input, Job, Program, Records, Rules};
 use alloc::vec;
@@ -41,7 +41,7 @@ fn storm(seed: u64, rules: Rules) -> Storm {
     let disks = if chance.key(11).below(2) == 0 { Disks::Shared } else { Disks::Local };
     let backup_after = (chance.key(12).below(2) == 0).then_some(Span::secs(1));
     let config = Config { chunk, rules, disks, backup_after, timeout: Span::secs(3), ..config() };
-    let mut ground = Ground::new(seed, workers, &config);
+    let mut simulator = Simulator::new(seed, workers, &config);
     let mut checker = Checker::new(Engine::default(), config.disks);
     let mut verdicts = Verdicts::new();
     let mut steps = 0;
@@ -59,7 +59,7 @@ fn storm(seed: u64, rules: Rules) -> Storm {
             }
         }
     };
-    ground.weather = Weather::ROUGH;
+    simulator.weather = Weather::ROUGH;
     let mut wiped = Vec::new();
     for fault in 0..6 {
         let chance = chance.key(3).key(fault);
@@ -68,43 +68,43 @@ fn storm(seed: u64, rules: Rules) -> Storm {
         let victim = worker(1 + chance.key(3).below(u32::from(workers)) as u16);
         match chance.key(4).below(6) {
             0 => {
-                ground.crash(STORE, after);
-                ground.restart(STORE, after + length);
+                simulator.crash(STORE, after);
+                simulator.restart(STORE, after + length);
             }
-            1 => ground.pause(victim, after, length),
-            2 => ground.speed(victim, 20),
+            1 => simulator.pause(victim, after, length),
+            2 => simulator.speed(victim, 20),
             3 if disks == Disks::Local => wiped.push((Time::ZERO + after, victim)),
             _ => {
-                ground.crash(victim, after);
-                ground.restart(victim, after + length);
+                simulator.crash(victim, after);
+                simulator.restart(victim, after + length);
             }
         }
     }
     let mut finished = 0;
     let mut now = Time::ZERO;
     for id in 1..=2 {
-        ground.submit(&random_job(chance.key(5).key(id)));
+        simulator.submit(&random_job(chance.key(5).key(id)));
         for _ in 0..40 {
             now += Span::secs(3);
             for (_, victim) in wiped.extract_if(.., |(at, _)| *at < now) {
-                ground.wipe(victim);
-                ground.restart(victim, Span::millis(500));
+                simulator.wipe(victim);
+                simulator.restart(victim, Span::millis(500));
             }
             if now > Time::ZERO + Span::secs(21) {
-                ground.weather = Weather::FAIR;
-                (1..=workers).for_each(|number| ground.restart(worker(number), Span::ZERO));
-                ground.restart(STORE, Span::ZERO);
+                simulator.weather = Weather::FAIR;
+                (1..=workers).for_each(|number| simulator.restart(worker(number), Span::ZERO));
+                simulator.restart(STORE, Span::ZERO);
             }
-            ground.run_until(now, &mut watch);
-            if ground.is_done(id as u32) {
+            simulator.run_until(now, &mut watch);
+            if simulator.is_done(id as u32) {
                 finished += 1;
                 break;
             }
         }
     }
     // Slow workers finish.
-    ground.run_until(now + Span::secs(20), &mut watch);
-    let reissued = ground.job().map_or(0, |job| job.reissued);
+    simulator.run_until(now + Span::secs(20), &mut watch);
+    let reissued = simulator.job().map_or(0, |job| job.reissued);
     let equal = (1..=2).map(|id| checker.output_is_equal(JobId(id))).collect();
     Storm { verdicts, finished: finished == 2, equal, reissued }
 }
@@ -126,20 +126,20 @@ fn whatever_crashes_stalls_or_is_lost_every_job_finishes_with_the_output_of_a_se
 fn a_number_that_was_lost_with_its_coordinator_is_given_to_another_job() {
     let mut checker = Checker::new(Engine::default(), Disks::Shared);
     let mut verdicts = Verdicts::new();
-    let mut see = |ground: &Ground| {
-        let (after, store) = (ground.coordinator(), ground.files());
+    let mut see = |simulator: &Simulator| {
+        let (after, store) = (simulator.coordinator(), simulator.files());
         let step =
             CoordinatorStep { heard: None, before: None, after: after.as_ref(), store: store.as_ref() };
         checker.observe_coordinator(COORDINATOR, step, &mut verdicts);
     };
-    let mut lost = Ground::new(1, 2, &config());
+    let mut lost = Simulator::new(1, 2, &config());
     lost.submit(&job(Program::WordCount, 3));
     see(&lost);
-    let mut ground = Ground::new(1, 2, &config());
-    ground.run_for(Span::millis(1));
-    ground.submit(&job(Program::InvertedIndex, 2));
-    ground.run_to(|ground| ground.is_done(1)).expect("the job finishes");
-    see(&ground);
+    let mut simulator = Simulator::new(1, 2, &config());
+    simulator.run_for(Span::millis(1));
+    simulator.submit(&job(Program::InvertedIndex, 2));
+    simulator.run_to(|simulator| simulator.is_done(1)).expect("the job finishes");
+    see(&simulator);
     assert!(verdicts.all_hold(), "{}", verdicts.violations()[0]);
     assert_eq!(checker.output_is_equal(JobId(1)), Some(true));
 }

@@ -41,7 +41,7 @@ pub(crate) fn job(app: Program, reduce_tasks: u32) -> Job {
 
 /// A configuration with small chunks, so that small texts take many messages.
 pub(crate) fn config() -> Config {
-    Config { chunk: 64, ..Config::new(simulator::COORDINATOR, sim::STORE) }
+    Config { chunk: 64, ..Config::new(simulator::COORDINATOR, simulator::STORE) }
 }
 
 /// The ending of a completed attempt that has counted nothing.

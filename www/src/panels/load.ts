@@ -136,17 +136,20 @@ export class LoadSliders extends LitElement {
 
   /** Starts or stops clients' loads, so that as many clients are under load as the slider says. */
   async #setClients(event: Event) {
-    const actions = loaded(this.clients, numberOf(event), this.mix);
+    const wanted = numberOf(event);
+    const actions = loaded(this.clients, wanted, this.mix);
     if (actions.length > 0) await this.connection.act(...actions).catch(() => {});
-    this.wanted = null;
+    if (this.wanted === wanted) this.wanted = null;
   }
 
   /** Changes the load of all clients under load. If there are none, the settings are kept for the next one. */
   async #renew() {
-    const actions = renewed(this.clients, this.mix);
+    const { mix } = this;
+    const actions = renewed(this.clients, mix);
     if (actions.length === 0) return;
     await this.connection.act(...actions).catch(() => {});
-    this.mine = null;
+    // A slider that was moved meanwhile has settings that the run does not have yet.
+    if (this.mine === mix) this.mine = null;
   }
 }
 

@@ -4,7 +4,7 @@ use crate::frame::watched;
 use crate::moment::Micros;
 use crate::run::Run;
 use serde::Serialize;
-use splitbrain::check::Property;
+use splitbrain::check::claims::NO_NODE_FAILS;
 use tsify::Tsify;
 
 /// A property and its present state.
@@ -20,6 +20,20 @@ pub struct Check {
     pub holds: bool,
     /// The first violation, if there was one.
     pub violation: Option<Violation>,
+    /// For a claim of a user's protocol, what else is known of it. Its citation is `always` or `eventually`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[tsify(optional)]
+    pub claim: Option<Claim>,
+}
+
+/// A claim of a user's protocol.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Tsify)]
+#[serde(rename_all = "camelCase")]
+pub struct Claim {
+    /// The line in which it is made.
+    pub line: u32,
+    /// For an `eventually` claim, whether it is true at this moment. It has to be only ten seconds after the last fault and request.
+    pub so_now: Option<bool>,
 }
 
 /// A violation of a property.
@@ -35,12 +49,12 @@ pub struct Violation {
     pub why: String,
 }
 
-/// Returns all properties that are checked.
+/// Returns all properties that are checked, or the claims of a user's protocol.
 pub(crate) fn checks(run: &Run) -> Vec<Check> {
     let watch = run.timeline().subject();
     let roster = watch.roster();
-    let check = |property: Property| {
-        let violation = watch.verdicts().of(property).map(|violation| {
+    let check = |name, sentence, citation, claim| {
+        let violation = watch.verdicts().named(name).map(|violation| {
             let names: Vec<String> = violation.nodes.iter().map(|&node| roster.name(node)).collect();
             Violation {
                 step: violation.moment.step,
@@ -49,13 +63,22 @@ pub(crate) fn checks(run: &Run) -> Vec<Check> {
                 why: violation.why.clone(),
             }
         });
-        Check {
-            name: property.name(),
-            sentence: property.sentence(),
-            citation: property.citation(),
-            holds: violation.is_none(),
-            violation,
-        }
+        Check { name, sentence, citation, holds: violation.is_none(), violation, claim }
     };
-    watched(watch).map(check).collect()
+    let Some(claims) = watch.claims() else {
+        return watched(watch).map(|one| check(one.name(), one.sentence(), one.citation(), None)).collect();
+    };
+    let program = claims.program();
+    let own =
+        (0..=u8::MAX).zip(&program.outline().claims).zip(program.claims()).map(|((place, claim), &name)| {
+            let so_now = (!claim.is_always).then(|| claims.is_true(place));
+            check(
+                name,
+                name,
+                if claim.is_always { "always" } else { "eventually" },
+                Some(Claim { line: claim.line, so_now }),
+            )
+        });
+    own.chain([check(NO_NODE_FAILS, "No handler throws an error or passes a limit.", "always", None)])
+        .collect()
 }

@@ -4,7 +4,7 @@ use crate::moment::Micros;
 use serde::Serialize;
 use splitbrain::cluster::member::{Member, Message};
 use splitbrain::node::{Message as _, NodeId};
-use splitbrain::protocols::kv;
+use splitbrain::protocols::{kv, scripted};
 use splitbrain::sim::World;
 use tsify::Tsify;
 
@@ -41,6 +41,10 @@ pub struct Flight {
     pub term: Option<u64>,
     /// Its contents in one line.
     pub text: String,
+    /// For a message of a user's protocol, its name with its first number or text: `accept 5`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[tsify(optional)]
+    pub label: Option<String>,
     /// The step in which it was sent.
     pub sent_in: u64,
 }
@@ -54,7 +58,10 @@ pub(crate) fn flights(world: &World<Member>) -> Vec<Flight> {
             let text = flight.body.describe();
             let (shape, term) = match &flight.body {
                 Message::Kv(kv::Message::Raft(message)) => ("box", Some(message.term().0)),
-                Message::Kv(_) => ("disc", None),
+                Message::Kv(_)
+                | Message::Scripted(scripted::Message::Request { .. } | scripted::Message::Answer { .. }) => {
+                    ("disc", None)
+                }
                 Message::MapReduce(_) => ("sheet", None),
                 _ => ("box", None),
             };
@@ -73,6 +80,11 @@ pub(crate) fn flights(world: &World<Member>) -> Vec<Flight> {
                 shape,
                 term,
                 text: if flight.corrupt { format!("{text} (damaged)") } else { text },
+                label: if let Message::Scripted(message) = &flight.body {
+                    Some(message.label())
+                } else {
+                    None
+                },
                 sent_in: flight.sent_in,
             }
         })

@@ -4,6 +4,7 @@ use crate::flight::{self, Flight};
 use crate::job::{self, Job};
 use crate::moment::{Micros, Moment};
 use crate::node::{self, Node};
+use crate::protocol::{self, ProtocolFrame};
 use crate::run::Run;
 use serde::Serialize;
 use splitbrain::base::chance::Ratio;
@@ -54,6 +55,10 @@ pub struct Frame {
     pub verdict: Verdict,
     /// The job that is running, or the last job that ran.
     pub job: Option<Job>,
+    /// What is known of the user's protocol, if the nodes run one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[tsify(optional)]
+    pub protocol: Option<ProtocolFrame>,
 }
 
 /// The members of the cluster. The other servers stand by.
@@ -117,9 +122,10 @@ pub struct Verdict {
 pub(crate) fn frame(run: &Run) -> Frame {
     let timeline = run.timeline();
     let (world, watch) = (timeline.world(), timeline.subject());
-    let roster = watch.roster();
     let told = headline(world, watch);
     let broken = watch.verdicts().violations().len() as u32;
+    let checked =
+        watch.claims().map_or(watched(watch).count(), |claims| claims.program().claims().len() + 1) as u32;
     Frame {
         moment: timeline.now().into(),
         end: timeline.end().into(),
@@ -131,12 +137,13 @@ pub(crate) fn frame(run: &Run) -> Frame {
         headline_step: told.step,
         rules_off: AllRules::of(world).off().map(|rule| rule.name()).collect(),
         mismatch: timeline.mismatch().map(|mismatch| mismatch.to_string()),
-        nodes: node::nodes(world, roster),
+        nodes: node::nodes(world, watch),
         flights: flight::flights(world),
         links: links(world),
         qualities: qualities(world, timeline.config()),
-        verdict: Verdict { holds: (watched(watch).count() as u32).saturating_sub(broken), broken },
+        verdict: Verdict { holds: checked.saturating_sub(broken), broken },
         job: job::job(world, watch),
+        protocol: protocol::frame(world, watch),
     }
 }
 

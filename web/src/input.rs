@@ -7,7 +7,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 const INPUT: &str = r#"
 /** The settings with which a run begins. Missing ones are as in `Playground.defaultConfig()`. */
 export interface Config {
-    /** Raft servers, 1 to 101. */
+    /** Raft servers, 1 to 101; 0 with a `protocol`. */
     servers: number;
     /** Spare servers, which a membership change can add. */
     spares?: number;
@@ -17,6 +17,11 @@ export interface Config {
     workers: number;
     /** Nodes of each further kind, by the kind's name: `{"participant": 3}`. */
     others?: Record<string, number>;
+    /**
+     * A protocol in JavaScript, and the number of nodes that run it, 1 to 25. The cluster then has no servers, clients and workers. With `quiet`
+     * the requests that it plans are left out. Only `splitbrain/extras` runs one: see `setProtocolInterpreter`.
+     */
+    protocol?: { nodes: number; script: { code: string }; quiet?: boolean };
     /** The seed of all random numbers, 0 to 2^53 - 1. */
     seed: number;
     /** The shortest and the longest time a message takes. */
@@ -85,6 +90,7 @@ export type Action =
     | { do: "transfer"; node: NodeId; to: NodeId }
     | { do: "members"; node: NodeId; voters: NodeId[]; single?: boolean }
     | { do: "ask"; node: NodeId; what: string }
+    | { do: "request"; node: NodeId; what: string; value: string }
     | { do: "network"; mode: "reliable" | "unreliable" | "reordering" }
     | { do: "rule"; rule: string; on: boolean };
 
@@ -110,7 +116,7 @@ mod tests {
     use splitbrain::cluster::{Act, Config};
 
     /// One example of each action, as the page writes it.
-    const ACTIONS: [&str; 46] = [
+    const ACTIONS: [&str; 47] = [
         r#"{"do":"crash","node":0}"#,
         r#"{"do":"restart","node":0}"#,
         r#"{"do":"pause","node":0}"#,
@@ -154,6 +160,7 @@ mod tests {
         r#"{"do":"members","node":0,"voters":[0,1,2]}"#,
         r#"{"do":"members","node":0,"voters":[0,1],"single":true}"#,
         r#"{"do":"ask","node":0,"what":"begin"}"#,
+        r#"{"do":"request","node":0,"what":"propose","value":"[1, 2]"}"#,
         r#"{"do":"network","mode":"reordering"}"#,
         r#"{"do":"reseed","seed":9007199254740991}"#,
         r#"{"do":"rule","rule":"current-term-commit","on":false}"#,

@@ -26,6 +26,7 @@ mod input;
 mod crossing;
 mod engine;
 mod guest;
+pub mod protocol;
 pub mod jobs;
 mod error;
 mod clock;

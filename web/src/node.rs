@@ -7,9 +7,10 @@ use crate::server::{self, Durable, Server};
 use serde::Serialize;
 use splitbrain::cluster::member::words::Names;
 use splitbrain::cluster::member::{self, Member, View, written};
-use splitbrain::cluster::{Kind, Roster};
+use splitbrain::cluster::{Kind, Watch};
 use splitbrain::node::{Batch, NodeId};
 use splitbrain::protocols::mapreduce::Seat;
+use splitbrain::protocols::scripted::interpreter::Event;
 use splitbrain::protocols::{kv, mapreduce};
 use splitbrain::sim::{Status, World};
 use tsify::Tsify;
@@ -142,9 +143,15 @@ pub struct Write {
 }
 
 /// Returns all nodes, in order.
-pub(crate) fn nodes(world: &World<Member>, roster: Roster) -> Vec<Node> {
+pub(crate) fn nodes(world: &World<Member>, watch: &Watch) -> Vec<Node> {
+    let roster = watch.roster();
     let node = |id: NodeId| {
         let (view, kind) = (world.view(id), roster.kind(id)?);
+        let claims = watch.claims().filter(|_| kind == Kind::Scripted);
+        // A node of a user's protocol that is down is shown as it would start again.
+        let kept = claims.map(|claims| View::Scripted(claims.view(id)));
+        let requests = claims.into_iter().flat_map(|claims| claims.program().handlers(Event::Request));
+        let asks = kind.asks().into_iter().map(|ask| Asked { name: ask.name, title: ask.title });
         Some(Node {
             id,
             name: roster.name(id),
@@ -168,9 +175,10 @@ pub(crate) fn nodes(world: &World<Member>, roster: Roster) -> Vec<Node> {
                 .map(|view| server::server(view, server::durable(world, id))),
             client: view.and_then(View::of::<kv::Clerk>).map(|view| client::client(view, roster)),
             shown: view
+                .or(kept.as_ref())
                 .and_then(|view| view.show(Names(&|node| roster.name(node))))
                 .map(|member::part::Shown { role, number, fields }| Shown { role, number, fields }),
-            asks: kind.asks().iter().map(|ask| Asked { name: ask.name, title: ask.title }).collect(),
+            asks: asks.chain(requests.map(|(_, name)| Asked { name: name.0, title: name.0 })).collect(),
             coordinator: view.and_then(coordinator),
             worker: view.and_then(View::of::<mapreduce::Worker>).map(job::worker),
         })

@@ -5,6 +5,7 @@ use crate::error::Mistake;
 use crate::guest::current_guest;
 use crate::job::JobInput;
 use crate::moment::{Moment, Progress};
+use crate::protocol::runtime;
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::tell::tell;
 use splitbrain::cluster::{Act, Config, Watch};
@@ -37,6 +38,7 @@ impl Run {
     pub fn open(mut config: Config) -> Result<Run, Mistake> {
         config.engine = engine();
         config.guests = current_guest();
+        config.runtime = runtime();
         Ok(Run::of(Timeline::open(config)?, BTreeSet::new()))
     }
 
@@ -49,6 +51,9 @@ impl Run {
         if programs || !script.acts.iter().any(|recorded| holds_program(&recorded.act)) {
             script.config.engine = engine();
         }
+        if programs {
+            script.config.runtime = runtime();
+        }
         script.config.guests = current_guest();
         let bundled = resolve(&mut script, texts)?;
         Ok(Run::of(Timeline::from_script(script)?, bundled))
@@ -60,6 +65,7 @@ impl Run {
         let mut script = Script::<Watch>::from_json(json).map_err(|error| Mistake(error.0))?;
         let config = self.timeline.config();
         (script.config.engine, script.config.guests) = (config.engine.clone(), config.guests.clone());
+        script.config.runtime = config.runtime.clone();
         self.bundled.extend(resolve(&mut script, texts)?);
         self.seeking = None;
         self.timeline.branch(script)?;

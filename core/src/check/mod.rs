@@ -8,7 +8,7 @@
 //! In reading order: [`raft`] checks the five properties of the Raft paper's Figure 3 and the promises on which they
 //! rest, and [`guest`] what shows of them in a user's program; [`service`] the key/value service; [`mapreduce`] jobs and
 //! their files; [`liveness`] what must happen once faults have stopped; and [`stays`] that a stable leader is then not
-//! replaced. Each reports to [`Verdicts`], which keeps the first violation of every [`Property`]. [`linearizable`] and
+//! replaced; [`claims`] what a user's protocol says of itself. Each reports to [`Verdicts`], which keeps the first violation of every [`Property`]. [`linearizable`] and
 //! [`history`] judge histories of any system.
 
 pub mod raft;
@@ -18,6 +18,7 @@ pub mod service;
 pub mod mapreduce;
 pub mod liveness;
 pub mod stays;
+pub mod claims;
 pub mod linearizable;
 pub mod history;
 
@@ -157,6 +158,8 @@ properties! {
         "Once faults have stopped, a change of the members that is in the leader's log soon ends.";
     HandOverInTime "hand-over-in-time" InSweeps "Raft dissertation §3.10"
         "A leader that hands over soon steps down or takes commands again, also while faults last.";
+    Claim "claim" Always "the protocol itself"
+        "What the author of a protocol claims of it is true.";
 }
 
 impl Property {
@@ -186,6 +189,7 @@ impl Property {
                 | Property::OutputEqualsSequential
                 | Property::CountersEqualSequential
                 | Property::NoTaskForgotten
+                | Property::Claim
         )
     }
 }
@@ -217,6 +221,9 @@ pub struct Moment {
 pub struct Violation {
     /// The property.
     pub property: Property,
+    /// The words of the claim, if the property is [`Property::Claim`].
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub claim: Option<&'static str>,
     /// The step in which the violation was detected.
     pub moment: Moment,
     /// The nodes involved; the one that acted comes first. Empty if no particular node is to blame.
@@ -225,10 +232,25 @@ pub struct Violation {
     pub why: String,
 }
 
+impl Violation {
+    /// Returns the words of the claim, or else the name of the property.
+    pub fn name(&self) -> &'static str {
+        self.claim.unwrap_or(self.property.name())
+    }
+
+    /// Returns what should have held: the words of the claim, or else the sentence of the property.
+    pub fn sentence(&self) -> &'static str {
+        self.claim.unwrap_or(self.property.sentence())
+    }
+}
+
 /// Writes `the property “election safety” broke in step 812 at 3.401 s: S1 was elected ...`.
 impl fmt::Display for Violation {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Moment { step, at } = self.moment;
+        if let Some(claim) = self.claim {
+            return write!(f, "the claim “{claim}” broke in step {step} at {at}: {}", self.why);
+        }
         let property = self.property.name().replace('-', " ");
         write!(f, "the property “{property}” broke in step {step} at {at}: {}", self.why)
     }
@@ -273,6 +295,11 @@ impl Verdicts {
         self.found.iter().map(|violation| &**violation).find(|violation| violation.property == property)
     }
 
+    /// Returns the first violation of the property or the claim with this name, if there is one.
+    pub fn named(&self, name: &str) -> Option<&Violation> {
+        self.found.iter().map(|violation| &**violation).find(|violation| violation.name() == name)
+    }
+
     /// Returns all first violations, oldest first. The list only grows, so a caller that remembers its length can tell
     /// which are new.
     pub fn violations(&self) -> &[Rc<Violation>] {
@@ -283,7 +310,15 @@ impl Verdicts {
     pub fn broken(&mut self, property: Property, nodes: &[NodeId], why: impl FnOnce() -> String) {
         if self.of(property).is_none() {
             let why = why();
-            self.record(Violation { property, moment: self.now, nodes: nodes.to_vec(), why });
+            self.record(Violation { property, claim: None, moment: self.now, nodes: nodes.to_vec(), why });
+        }
+    }
+
+    /// Records that a claim is broken, which is a property that a user has named. `why` is called only the first time.
+    pub fn claim_broken(&mut self, claim: &'static str, nodes: &[NodeId], why: impl FnOnce() -> String) {
+        if self.named(claim).is_none() {
+            let (property, claim, nodes) = (Property::Claim, Some(claim), nodes.to_vec());
+            self.record(Violation { property, claim, moment: self.now, nodes, why: why() });
         }
     }
 

@@ -5,6 +5,7 @@
 use super::config::{Config, is_default};
 use super::member::{self, Kind, Member, MemberConfig, View};
 pub use super::mit::MitNetwork;
+use super::protocol;
 use super::roster::in_charge;
 use super::rules::{AllRules, AnyRule};
 use super::tester;
@@ -88,6 +89,8 @@ tagged! {
         }
         /// A node gets a request that is specific to its kind. `what` is a name from [`Kind::asks`].
         Ask "ask" { node: NodeId, what: String }
+        /// The client of a user's protocol asks a node for `what`. `value` is written as in JavaScript: `"red"`, `{key: 1}`.
+        Request "request" { node: NodeId, what: String, value: String }
         /// All links take on a mode of the network of MIT's tests.
         Network "network" { mode: MitNetwork }
         /// A MapReduce job is submitted.
@@ -138,6 +141,9 @@ impl Act {
                     && matches!(world.view(node), Some(View::Server(view)) if matches!(view.raft.role, raft::Role::Leader { .. })) =>
             {
                 Err(format!("{} has no timer `election` running, because it leads", roster.name(node)))
+            }
+            Act::Fault(Fault::Crash { node } | Fault::Wipe { node }) if roster.kind(node) == Some(Kind::Caller) => {
+                Err("the client cannot crash, because the claims need all that it has asked: cut it off instead".into())
             }
             Act::Fault(fault) => one(fault.into()),
             Act::Get { client: node, key } => client(node, checked(Op::Get { key })?),
@@ -214,6 +220,8 @@ impl Act {
                 let request = raft::Request::Change { voters: Members::new(voters).voters, joint: !single };
                 one(Action::Call(node, member::Request::Server(request)))
             }
+            Act::Request { node, what, value } => one(protocol::request(world, node, &what, &value)?),
+            Act::Ask { node, what } if config.protocol.is_some() => one(protocol::request(world, node, &what, "null")?),
             Act::Ask { node, what } => {
                 let asks = roster.kind(node).map_or_else(Vec::new, Kind::asks);
                 let known = asks.iter().map(|ask| ask.name).collect::<Vec<_>>().join(", ");

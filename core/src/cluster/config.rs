@@ -7,6 +7,7 @@ use crate::protocols::kv::server::{Host, Reads};
 use crate::protocols::kv::store::Service;
 use crate::protocols::mapreduce::{Disks, Engine};
 use crate::protocols::raft::guest::GuestOptions;
+use crate::protocols::scripted::{Protocol, Runtime};
 use crate::sim::{Quality, Settings};
 use alloc::collections::BTreeMap;
 use alloc::format;
@@ -18,7 +19,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 pub struct Config {
-    /// The number of Raft servers, 1 to 101. It may be 0 if the cluster has `others`.
+    /// The number of Raft servers, 1 to 101. It may be 0 if the cluster has `others` or a `protocol`.
     pub servers: u16,
     /// The number of spare servers, which a membership change can add. Servers and spares together are at most 101.
     #[serde(skip_serializing_if = "is_default")]
@@ -30,6 +31,9 @@ pub struct Config {
     /// The number of nodes of each other kind, by the kind's name; at most 32 of each.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub others: BTreeMap<String, u16>,
+    /// A protocol that a user has written. A cluster with one has only the nodes that run it, and their client.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub protocol: Option<Protocol>,
     /// The seed of all random numbers; at most 2^53 - 1, which JSON can hold exactly.
     pub seed: u64,
     /// The shortest and the longest time a message takes.
@@ -86,6 +90,9 @@ pub struct Config {
     /// Runs the guest that `program` names. The caller who opens the run supplies it, because a saved run has no code.
     #[serde(skip)]
     pub guests: Option<Guests>,
+    /// Loads `protocol`. The caller who opens the run supplies it; it is not saved with the run.
+    #[serde(skip)]
+    pub runtime: Runtime,
 }
 
 /// Identifies the file of a guest, a user's own Raft program. A run with a guest can be opened only with that file.
@@ -106,6 +113,7 @@ impl Default for Config {
             clients: 2,
             workers: 4,
             others: BTreeMap::new(),
+            protocol: None,
             seed: 42,
             latency: (Span::millis(8), Span::millis(16)),
             loss: 0,
@@ -131,6 +139,7 @@ impl Default for Config {
             without: Vec::new(),
             engine: Engine::default(),
             guests: None,
+            runtime: Runtime::default(),
         }
     }
 }
@@ -166,7 +175,14 @@ impl Config {
                 Err(format!("a cluster cannot have {n} {what}: use {from} to {to}"))
             }
         };
-        in_range("servers", self.servers, u16::from(self.others.is_empty()), 101)?;
+        let has_ours = (self.servers, self.clients, self.workers) != (0, 0, 0) || !self.others.is_empty();
+        if self.protocol.is_some() && has_ours {
+            return Err(
+                "a cluster with a protocol has no other nodes: use 0 servers, clients and workers".into()
+            );
+        }
+        self.loaded().map_err(|mistake| format!("{mistake}"))?;
+        in_range("servers", self.servers, u16::from(self.others.is_empty() && self.protocol.is_none()), 101)?;
         in_range(
             "spare servers",
             self.spares,

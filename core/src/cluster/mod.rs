@@ -3,7 +3,7 @@
 //!
 //! [`config`] describes how a cluster begins, and [`member`] lists the kinds of node. [`act`] has everything that a person can do to a
 //! cluster. [`watch`] runs the checkers after every step, and [`operations`] follows the operations of clients through the cluster.
-//! [`tell`] describes steps in sentences, and [`diagram`] lists what happened at each node over time. [`scenario`] runs stories, which are also tests.
+//! [`protocol`] adds what a cluster needs whose nodes a user has written. [`tell`] describes steps in sentences, and [`diagram`] lists what happened at each node over time. [`scenario`] runs stories, which are also tests.
 
 pub mod config;
 pub mod member;
@@ -12,6 +12,7 @@ pub mod quorum;
 pub mod roster;
 pub mod attempts;
 pub mod act;
+pub mod protocol;
 mod mit;
 pub mod tester;
 pub mod watch;

@@ -10,10 +10,12 @@ use super::member::coordinator::Coordinator;
 use super::member::two_phase_commit::promises;
 use super::member::{Content, File, Judges, Member, Message, Timer, View, Wrapped};
 use super::operations::Operations;
+use super::protocol;
 use super::quorum::{durable, saved};
 use super::roster::Roster;
 use super::tell::{Feats, News, tell};
 use crate::base::time::Time;
+use crate::check::claims::Claims;
 use crate::check::mapreduce::{self as jobs, CoordinatorStep};
 use crate::check::raft::{Cause as Why, Disks, Turn};
 use crate::check::{Moment, Property, Verdicts, guest, raft, service};
@@ -42,6 +44,8 @@ pub struct Watch {
     guests: guest::Checker<kv::Command>,
     service: service::Checker,
     jobs: jobs::Checker,
+    /// The checker of a user's protocol, if the cluster runs one. It is then the only checker.
+    claims: Option<Claims>,
     operations: Operations,
     losses: Losses,
     evidence: Evidence,
@@ -120,6 +124,11 @@ impl Watch {
         (&self.raft, &self.service, &self.judges)
     }
 
+    /// The checker of a user's protocol; none if the cluster runs none.
+    pub fn claims(&self) -> Option<&Claims> {
+        self.claims.as_ref()
+    }
+
     /// The operations called last, and how far each has come.
     pub fn operations(&self) -> &Operations {
         &self.operations
@@ -158,6 +167,9 @@ impl Watch {
     /// Returns true if this property is judged in this run.
     pub fn judges(&self, property: Property) -> bool {
         match self.config.program {
+            _ if self.claims.is_some() || property == Property::Claim => {
+                self.claims.is_some() && property == Property::Claim
+            }
             Some(_) => guest::JUDGED.contains(&property),
             None => property != Property::KeepsRunning,
         }
@@ -205,11 +217,11 @@ impl Watch {
             mark(step.node(), MarkKind::Act(tell(step, self.roster).text));
         }
         for violation in &self.verdicts.violations()[known..] {
-            mark(violation.nodes.first().copied(), MarkKind::Violation(violation.property.name()));
+            mark(violation.nodes.first().copied(), MarkKind::Violation(violation.name()));
         }
         self.news.observe(world, self.roster, &marks[first..], answered);
-        // The log of a guest is not known, and what a guest does is not the visitor's feat.
-        if self.config.program.is_none() {
+        // The log of a guest is not known, and what a user's program does is not the visitor's feat.
+        if self.config.program.is_none() && self.claims.is_none() {
             self.losses.observe(world);
             self.feats.observe(world, self.roster, &self.operations, marks, first);
         }
@@ -220,6 +232,10 @@ impl Watch {
         let step = world.last_step();
         let verdicts = &mut self.verdicts;
         verdicts.begin_step(Moment { step: step.number, at: step.at });
+        if let Some(claims) = &mut self.claims {
+            self.portable &= protocol::failure(step).is_none_or(|mistake| mistake.is_portable);
+            return protocol::judge(claims, world, self.config.latency.1, verdicts);
+        }
         if let Some(change) = &step.change {
             self.judges.observe(change, verdicts);
             if let Some((before, after)) = views::<kv::Server>(change) {
@@ -407,6 +423,7 @@ impl Subject for Watch {
             guests: guest::Checker::new(config.servers, |command| op(&command.op)),
             service: service::Checker::new(config.service),
             jobs: jobs::Checker::new(config.engine.clone(), config.intermediate),
+            claims: config.loaded().ok().flatten().as_ref().map(Claims::new),
             operations: Operations::default(),
             losses: Losses::default(),
             evidence: Evidence::default(),

@@ -4,3 +4,4 @@
 pub mod raft;
 pub mod kv;
 pub mod mapreduce;
+pub mod scripted;

@@ -1,16 +1,18 @@
 //! Futures: how a run could go on from a moment, under faults and chance that a seed draws.
 
+use super::attack::Attack;
 use crate::base::time::{Span, Time};
 use crate::check::Violation;
 use crate::cluster::act::Act;
-use crate::cluster::member::View;
+use crate::cluster::member::{Message, View};
 use crate::cluster::{Config, Member, Watch};
 use crate::node::NodeId;
 use crate::protocols::kv::Service;
 use crate::protocols::kv::server::Reads;
 use crate::protocols::raft::Role;
+use crate::protocols::scripted;
 use crate::sim::timeline::{Place, Recorded, Script, Timeline};
-use crate::sim::{Fault, World};
+use crate::sim::{Deed, Fault, World};
 use crate::swarm::play::{Onlooker, Play, Turn};
 use crate::swarm::profile::{self, Profile};
 use crate::swarm::{Kind, Plan};
@@ -113,6 +115,22 @@ pub struct Future {
     pub waited: Span,
     /// The first violation that matters outside the servers, with which the future ends; else the first one.
     pub broken: Option<Violation>,
+    /// What a user's protocol has spent; none for other clusters.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub costs: Option<Costs>,
+}
+
+/// What a user's protocol has spent in a future.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+pub struct Costs {
+    /// The number of requests.
+    pub requests: u32,
+    /// The number of messages between the nodes while the future lasted, without the calm after it.
+    pub messages: u32,
+    /// The time within which half of the requests were answered.
+    pub median: Span,
+    /// The number of steps.
+    pub steps: u64,
 }
 
 /// A moment of a run, from which futures begin.
@@ -163,7 +181,7 @@ impl Here {
 
     /// Runs the future of a seed, and returns it as a script that opens where the future ended.
     pub fn script(&self, terms: &Terms, seed: u64) -> Script<Watch> {
-        self.run(terms, seed).1.script()
+        self.run(terms, seed).1
     }
 
     /// Returns a copy of the run in which faults happen only on the caller's request. Faults of MapReduce are not available.
@@ -179,7 +197,10 @@ impl Here {
 
     /// Runs the future of a seed until its time is up or a property breaks that matters outside the servers.
     /// Returns its summary and the run.
-    pub(super) fn run(&self, terms: &Terms, seed: u64) -> (Future, Play) {
+    pub(super) fn run(&self, terms: &Terms, seed: u64) -> (Future, Script<Watch>) {
+        if self.config.protocol.is_some() {
+            return self.run_protocol(terms, seed, true);
+        }
         let known = self.watch.verdicts().violations().len();
         let plan = self.plan(terms, seed);
         let (drawn, own) = (&plan.config, &self.config);
@@ -211,8 +232,45 @@ impl Here {
             answers: waits.answers,
             waited: waits.longest(play.world.now()),
             broken: worst(&play, known).map(|violation| (**violation).clone()),
+            costs: None,
         };
-        (future, play)
+        (future, play.script())
+    }
+
+    /// Runs the future of a seed for a user's protocol. With `calm`, its faults then end, and its `eventually` claims are judged.
+    pub(super) fn run_protocol(&self, terms: &Terms, seed: u64, calm: bool) -> (Future, Script<Watch>) {
+        let (mut run, end, mut messages) = (self.attack(), self.world.now() + terms.lasts, 0);
+        let mut count = |world: &World<Member>| {
+            let is_own = |deed: &&Deed<Member>| matches!(deed, Deed::Departed { from, to, body: Message::Scripted(scripted::Message::Own { .. }), .. } if from != to);
+            messages +=
+                world.last_step().deeds.iter().filter(|deed| world.now() <= end && is_own(deed)).count()
+                    as u32;
+        };
+        run.act(Fault::Reseed { seed }.into(), &mut count);
+        run.strike(seed, terms.lasts, &terms.troubles, &mut count);
+        if calm {
+            run.calm(self.config.latency, &mut count);
+        }
+        // Requests that were answered before this moment are no part of the future.
+        let asked = run.subject.claims().into_iter().flat_map(|claims| claims.client().asked.iter());
+        let waits = asked.map(|(_, asked)| (asked.at, asked.answer.as_ref().map(|answer| answer.waited)));
+        let waits: Vec<_> = waits
+            .filter(|&(at, waited)| waited.is_none_or(|waited| at + waited > self.world.now()))
+            .collect();
+        let answers = waits.iter().filter(|(_, waited)| waited.is_some()).count() as u32;
+        let mut waits: Vec<Span> =
+            waits.into_iter().map(|(at, waited)| waited.unwrap_or(run.world.now().since(at))).collect();
+        waits.sort_unstable();
+        let (median, waited) = (waits.get(waits.len() / 2).copied(), waits.last().copied());
+        let (requests, steps) = (waits.len() as u32, run.world.steps() - self.world.steps());
+        let costs = Some(Costs { requests, messages, median: median.unwrap_or(Span::ZERO), steps });
+        let (waited, broken) = (waited.unwrap_or(Span::ZERO), run.broken().cloned());
+        (Future { seed, leader: None, answers, waited, broken, costs }, run.script())
+    }
+
+    /// Returns a copy of the run for the adversary that knows no protocol.
+    pub(super) fn attack(&self) -> Attack<Watch> {
+        Attack::from(self.config.clone(), self.watch.clone(), self.world.clone(), self.acts.clone())
     }
 
     /// Draws the faults and the client load of a future, with their times scaled to this cluster's latencies.

@@ -4,11 +4,14 @@
 //! remembers how far it has come (Ecoffet et al., "First return, then explore", 2021): it keeps one run for every *situation* that it
 //! has met, the one with the fewest acts, and goes on from those that it has tried the least. Two moments are the same situation if the
 //! servers differ from each other in the same way: who leads, who is behind, whose entries conflict.
+//!
+//! The situations of a user's protocol are not known, so there the search tries one random future after another.
 
 mod acts;
 mod situation;
 
 use super::futures::{Here, Terms, Trouble, worst};
+use super::protocol;
 use crate::base::time::Span;
 use crate::check::Violation;
 use crate::cluster::{Config, Member, Watch};
@@ -48,7 +51,7 @@ pub struct Hunt {
     /// The place of the run that is kept for a situation.
     known: BTreeMap<u64, usize>,
     tried: u32,
-    found: Option<(Rc<Violation>, Play)>,
+    found: Option<(Rc<Violation>, Script<Watch>)>,
     is_over: bool,
 }
 
@@ -98,7 +101,7 @@ impl Hunt {
 
     /// Returns the run that the search has found, as a script that ends with the step that breaks the property.
     pub fn script(&self) -> Option<Script<Watch>> {
-        self.found.as_ref().map(|(_, play)| play.script())
+        self.found.as_ref().map(|(_, script)| script.clone())
     }
 
     /// Goes on from one of the runs with one more act. Returns false once a property is broken that matters outside the servers.
@@ -107,7 +110,9 @@ impl Hunt {
             return false;
         }
         self.tried += 1;
-        if self.tried.is_multiple_of(BETWEEN_FUTURES) {
+        if self.here.config().protocol.is_some() {
+            self.try_protocol();
+        } else if self.tried.is_multiple_of(BETWEEN_FUTURES) {
             self.try_future();
         } else {
             self.try_act();
@@ -139,7 +144,7 @@ impl Hunt {
         let mut actor = None;
         while play.turn(&mut NoOnlooker) != Turn::Over {
             if let Some(broken) = worst(&play, known).cloned() {
-                self.remember(broken, &play);
+                self.remember(broken, play.script());
                 if self.is_over {
                     return;
                 }
@@ -170,18 +175,33 @@ impl Hunt {
         // Slow clusters need more time for the same events.
         let lasts = Span(self.here.config().election_timeout.1.0 * 40);
         let terms = Terms { lasts, troubles: Trouble::ALL.into(), busy: true };
-        let (future, play) = self.here.run(&terms, self.seed << 24 | u64::from(self.tried / BETWEEN_FUTURES));
+        let (future, script) =
+            self.here.run(&terms, self.seed << 24 | u64::from(self.tried / BETWEEN_FUTURES));
         if let Some(broken) = future.broken {
-            self.remember(Rc::new(broken), &play);
+            self.remember(Rc::new(broken), script);
+        }
+    }
+
+    /// Runs a user's protocol under random faults. The calm takes most of a run's steps, so only every third run has one.
+    fn try_protocol(&mut self) {
+        let seed = (self.seed % (1 << 29)) << 24 | u64::from(self.tried);
+        let terms = Terms {
+            lasts: protocol::lasts(&self.here.attack(), seed),
+            troubles: Trouble::ALL.into(),
+            busy: true,
+        };
+        let (future, script) = self.here.run_protocol(&terms, seed, self.tried % 3 == 1);
+        if let Some(broken) = future.broken {
+            self.remember(Rc::new(broken), script);
         }
     }
 
     /// Remembers a run that breaks a property, if it is a better find than the last one.
-    fn remember(&mut self, broken: Rc<Violation>, play: &Play) {
+    fn remember(&mut self, broken: Rc<Violation>, script: Script<Watch>) {
         self.is_over = broken.property.is_consequence();
         let best = self.found.as_ref().map_or(usize::MAX, |(_, best)| best.acts.len());
-        if self.is_over || play.acts.len() < best {
-            self.found = Some((broken, play.clone()));
+        if self.is_over || script.acts.len() < best {
+            self.found = Some((broken, script));
         }
     }
 

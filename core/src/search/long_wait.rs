@@ -58,6 +58,9 @@ impl LongWait {
         if !(Span::millis(1)..=Span::secs(60)).contains(&limit) {
             return Err(format!("a wait of {limit} cannot be searched for: use 1 ms to 60 s"));
         }
+        if here.config().protocol.is_some() {
+            return Err("this searches the key/value service: for a protocol, claim how long `asked` may have `waited`".into());
+        }
         let mut start = here.play();
         let client = start.watch.roster().clients().find(|&client| start.world.status(client) == Status::Up);
         let client = client.ok_or("no client is running: restart one, or begin a new run with a client")?;

@@ -4,8 +4,15 @@
 //! happens in them. [`hunt`] looks for a run that breaks a property, and goes on from what led furthest. [`orders`] goes through every
 //! order of events, up to a depth. [`shrink`] turns a run that breaks a property into the smallest one that does.
 //!
+//! The adversary of [`futures`] and [`hunt`] knows Raft. [`attack`] is one for any [`searchable`] cluster: [`own`] uses it for nodes that
+//! a user has written in Rust, and [`protocol`] for those in JavaScript.
+//!
 //! This room has no threads and no clock: its callers give it cores, show how far it is, and stop it.
 
+pub mod searchable;
+pub mod attack;
+pub mod own;
+pub mod protocol;
 pub mod futures;
 pub mod hunt;
 pub mod long_wait;

@@ -7,12 +7,14 @@
 
 mod case;
 mod edits;
+mod cluster;
 mod nodes;
 mod story;
 #[cfg(test)]
 mod tests;
 
-use crate::check::Property;
+use super::searchable::Searchable;
+use crate::check::{Property, Violation};
 use crate::cluster::Watch;
 use crate::cluster::scenario::{Said, write_test};
 use crate::sim::timeline::Script;
@@ -22,13 +24,28 @@ use case::{Broken, Case};
 use edits::Edit;
 
 /// In each round every edit is tried with so many other seeds.
-const SEEDS: [u64; 4] = [0, 3, 12, 40];
+const SEEDS: &[u64] = &[0, 3, 12, 40];
+
+/// The same for a protocol in JavaScript, whose steps take about ten times as long.
+const FEWER_SEEDS: &[u64] = &[0, 2, 6];
+
+/// Returns the run of a script in another cluster: the same acts at the same times, saved at the same time. An act on a message is done
+/// to the message of the same kind on the same link. The number tells how many acts are left out, because they are not possible there.
+///
+/// # Errors
+/// If one of the two configurations is not valid.
+pub fn rerun<S: Searchable>(script: &Script<S>, config: S::Config) -> Result<(Script<S>, u32), String> {
+    Case { config, ..Case::read(script)? }.play()
+}
 
 /// The search for the smallest run. It stands between two candidates.
 #[derive(Clone, Debug)]
-pub struct Shrink {
-    property: Property,
-    best: Broken,
+pub struct Shrink<S: Searchable = Watch> {
+    /// The name of the property or the claim.
+    name: &'static str,
+    best: Broken<S>,
+    edits: Vec<Edit<S>>,
+    seeds: &'static [u64],
     /// The edit that is tried next, at which place, and with which other seed; 0 is the seed of the best run.
     edit: usize,
     place: usize,
@@ -39,52 +56,64 @@ pub struct Shrink {
     tried: u32,
 }
 
-impl Shrink {
-    /// Begins to shrink the run in `script`, which must break `property` before its end.
+impl<S: Searchable> Shrink<S> {
+    /// Begins to shrink a run of any cluster, which must break the property or the claim with this name before its end.
     ///
     /// # Errors
     /// If the property holds in that run.
-    pub fn new(script: &Script<Watch>, property: Property) -> Result<Shrink, String> {
-        let best = Case::read(script)?.attempt(property, None).ok_or_else(|| {
-            alloc::format!("`{property}` holds in this run: choose a property that is broken")
-        })?;
-        Ok(Shrink { property, best, edit: 0, place: 0, seed: 0, round: 0, improved: false, tried: 0 })
+    pub fn of(script: &Script<S>, name: &str) -> Result<Shrink<S>, String> {
+        let holds = || alloc::format!("`{name}` holds in this run: choose a property that is broken");
+        let best = Case::read(script)?.attempt(name, None).ok_or_else(holds)?;
+        let name = best.subject().verdicts().named(name).ok_or_else(holds)?.name();
+        let edits = Edit::fewer_acts().into_iter().chain([Edit::new(edits::pause)]).collect();
+        Ok(Shrink {
+            name,
+            best,
+            edits,
+            seeds: SEEDS,
+            edit: 0,
+            place: 0,
+            seed: 0,
+            round: 0,
+            improved: false,
+            tried: 0,
+        })
     }
 
     /// Tries one candidate. Returns false if there is none left.
     pub fn advance(&mut self) -> bool {
         let Some(candidate) = self.next() else { return false };
         self.tried += 1;
-        match candidate.attempt(self.property, Some(&self.best)) {
+        match candidate.attempt(self.name, Some(&self.best)) {
             Some(found) => {
                 (self.best, self.seed, self.improved) = (found, 0, true);
             }
-            None if self.seed < Edit::ALL[self.edit].seeds(SEEDS[self.round]) => self.seed += 1,
+            None if self.seed < self.edits[self.edit].more_seeds + self.seeds[self.round] => self.seed += 1,
             None => (self.seed, self.place) = (0, self.place + 1),
         }
         true
     }
 
     /// The next candidate that differs from the best run.
-    fn next(&mut self) -> Option<Case> {
+    fn next(&mut self) -> Option<Case<S>> {
         loop {
-            let Some(edit) = Edit::ALL.get(self.edit) else {
+            let Some(edit) = self.edits.get(self.edit) else {
                 // Another round may do better after an improvement, or with more seeds.
                 if !self.improved {
                     self.round += 1;
                 }
-                if self.round == SEEDS.len() {
+                if self.round == self.seeds.len() {
                     self.round -= 1;
                     return None;
                 }
                 (self.edit, self.place, self.seed, self.improved) = (0, 0, 0, false);
                 continue;
             };
-            match edit.apply(&self.best, self.place) {
+            match (edit.apply)(&self.best, self.place) {
                 None => (self.edit, self.place, self.seed) = (self.edit + 1, 0, 0),
                 Some(mut case) if case != self.best.case => {
                     if self.seed > 0 {
-                        case.config.seed = self.seed;
+                        *S::seed(&mut case.config) = self.seed;
                     }
                     return Some(case);
                 }
@@ -95,7 +124,12 @@ impl Shrink {
 
     /// The property that the run breaks.
     pub fn property(&self) -> Property {
-        self.property
+        self.violation().property
+    }
+
+    /// The violation with which the smallest run so far ends.
+    pub fn violation(&self) -> &Violation {
+        self.best.subject().verdicts().named(self.name).expect("the best run breaks the property")
     }
 
     /// The number of acts in the smallest run so far.
@@ -109,8 +143,27 @@ impl Shrink {
     }
 
     /// The smallest run so far. It ends with the step that breaks the property.
-    pub fn script(&self) -> Script<Watch> {
+    pub fn script(&self) -> Script<S> {
         self.best.script()
+    }
+}
+
+impl Shrink {
+    /// Begins to shrink a run of the playground's cluster, which must break `property` before its end.
+    ///
+    /// # Errors
+    /// If the property holds in that run.
+    pub fn new(script: &Script<Watch>, property: Property) -> Result<Shrink, String> {
+        Shrink::named(script, property.name())
+    }
+
+    /// The same as [`Shrink::new`], for the property or the claim with this name.
+    ///
+    /// # Errors
+    /// If it holds in that run.
+    pub fn named(script: &Script<Watch>, name: &str) -> Result<Shrink, String> {
+        let seeds = if script.config.protocol.is_some() { FEWER_SEEDS } else { SEEDS };
+        Ok(Shrink { edits: cluster::edits(&script.config), seeds, ..Shrink::of(script, name)? })
     }
 
     /// Describes the smallest run so far in sentences. The last sentences say why the property is broken.
@@ -118,7 +171,7 @@ impl Shrink {
     /// # Errors
     /// If the run cannot be replayed, which would be a mistake of the engine.
     pub fn story(&self) -> Result<Vec<Said>, String> {
-        story::story(&self.script(), self.property)
+        story::story(&self.script(), self.name, self.best.subject())
     }
 
     /// The smallest run so far as a scenario, which is a test that fails if the property holds.
@@ -130,7 +183,7 @@ impl Shrink {
             rules if rules.is_empty() => rules,
             rules => alloc::format!(" without {rules}"),
         };
-        let title = alloc::format!("{} is broken{without}", self.property);
-        write_test(&self.script(), &title, &self.story()?, self.property)
+        let title = alloc::format!("{} is broken{without}", self.name);
+        write_test(&self.script(), &title, &self.story()?, self.property())
     }
 }

@@ -172,13 +172,27 @@ impl Diagram {
     /// None that a caller could cause.
     #[wasm_bindgen(unchecked_return_type = "DiagramWords")]
     pub fn words() -> Result<JsValue, JsError> {
-        let kinds = Core::kinds().into_iter().map(|kind| DiagramKind {
-            name: kind.name,
-            letter: kind.letter,
-            reply: kind.is_reply,
-        });
-        give(&DiagramWords { whats: What::NAMES, kinds: kinds.collect() })
+        words(Core::kinds())
     }
+
+    /// The same with the messages of this run's protocol, if a user has written it.
+    ///
+    /// # Errors
+    /// None that a caller could cause.
+    #[wasm_bindgen(js_name = ownWords, unchecked_return_type = "DiagramWords")]
+    pub fn own_words(&self) -> Result<JsValue, JsError> {
+        words(self.diagram.own_kinds())
+    }
+}
+
+/// Returns what the numbers in the columns mean, with these kinds of message.
+fn words(kinds: Vec<&'static splitbrain::node::Kind>) -> Result<JsValue, JsError> {
+    let kinds = kinds.into_iter().map(|kind| DiagramKind {
+        name: kind.name,
+        letter: kind.letter,
+        reply: kind.is_reply,
+    });
+    give(&DiagramWords { whats: What::NAMES, kinds: kinds.collect() })
 }
 
 /// Converts events to a JavaScript object with one typed array for each field. A missing value is -1, or the largest unsigned value.

@@ -6,7 +6,7 @@
 use crate::{give, seed_of};
 use serde::Serialize;
 use splitbrain::check::Violation;
-use splitbrain::search::futures::{Here, Terms};
+use splitbrain::search::futures::{Costs, Here, Terms};
 use splitbrain::search::odds;
 use splitbrain_web::Playground;
 use tsify::Tsify;
@@ -45,6 +45,21 @@ struct Future {
     waited: u64,
     /// The property that was broken. The future ends there.
     broken: Option<FutureViolation>,
+    /// What a user's protocol has spent.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[tsify(optional)]
+    costs: Option<FutureCosts>,
+}
+
+/// What a user's protocol has spent in a future. After its faults such a future goes on until its `eventually` claims are judged.
+#[derive(Serialize, Tsify)]
+struct FutureCosts {
+    requests: u32,
+    /// The number of messages between the nodes while the future lasted, without the calm after it.
+    messages: u32,
+    /// The time within which half of the requests were answered, in microseconds.
+    median: u64,
+    steps: u64,
 }
 
 /// The violation with which a future ended.
@@ -61,8 +76,8 @@ impl FutureViolation {
     /// Converts a violation to the form that the page shows.
     fn of(violation: Violation) -> FutureViolation {
         FutureViolation {
-            property: violation.property.name(),
-            sentence: violation.property.sentence(),
+            property: violation.name(),
+            sentence: violation.sentence(),
             why: violation.why,
             at: violation.moment.at.0,
             step: violation.moment.step,
@@ -90,6 +105,12 @@ pub fn futures(
             answers: future.answers,
             waited: future.waited.0,
             broken: future.broken.map(FutureViolation::of),
+            costs: future.costs.map(|Costs { requests, messages, median, steps }| FutureCosts {
+                requests,
+                messages,
+                median: median.0,
+                steps,
+            }),
         }
     });
     give(&futures.collect::<Vec<_>>())

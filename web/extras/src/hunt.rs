@@ -4,6 +4,7 @@ use crate::{give, seed_of, work_for};
 use serde::Serialize;
 use splitbrain::search::futures::Here;
 use splitbrain::search::hunt;
+use splitbrain::search::protocol::confirm;
 use splitbrain_web::Playground;
 use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -46,16 +47,17 @@ impl Hunt {
     /// Continues the search for about `milliseconds` of real time, and returns its progress and what it has found.
     ///
     /// # Errors
-    /// If the run that was found cannot be written as a script.
+    /// If the run that was found cannot be written as a script, or its protocol hides state.
     #[wasm_bindgen(unchecked_return_type = "HuntProgress")]
     pub fn advance(&mut self, milliseconds: f64) -> Result<JsValue, JsError> {
         let done = work_for(milliseconds, || self.0.advance());
+        if let Some(script) = self.0.script().filter(|_| done) {
+            confirm(&script)?;
+        }
         let found = match (self.0.found(), self.0.script()) {
-            (Some(broken), Some(script)) => Some(HuntFind {
-                property: broken.property.name(),
-                why: broken.why.clone(),
-                script: script.to_json()?,
-            }),
+            (Some(broken), Some(script)) => {
+                Some(HuntFind { property: broken.name(), why: broken.why.clone(), script: script.to_json()? })
+            }
             _ => None,
         };
         give(&HuntProgress { tried: self.0.tried(), found, done })

@@ -1,5 +1,6 @@
 //! The extras: a second WebAssembly module, which the page loads only when it is needed. It has MIT's tests, the stories, the
-//! searches, the judge of histories and the events of the diagram, and it runs guests, which are users' own Raft programs.
+//! searches, the judge of histories and the events of the diagram, and it runs what users bring: their protocols, and guests, which are their own
+//! Raft programs.
 //!
 //! A test, a story or a search produces a script, which is the recorded run. The page opens it like any other script.
 //!
@@ -9,6 +10,7 @@
 pub mod story;
 pub mod mit;
 pub mod guest;
+pub mod protocol;
 pub mod trial;
 pub mod inside;
 pub mod futures;

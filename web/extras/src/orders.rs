@@ -7,6 +7,7 @@ use splitbrain::base::time::Span;
 use splitbrain::cluster::Watch;
 use splitbrain::search::orders::{Found, Limits, Search};
 use splitbrain::sim::timeline::{Target, Timeline};
+use splitbrain_web::protocol::runtime;
 use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
@@ -83,7 +84,8 @@ impl Orders {
     ) -> Result<Orders, JsError> {
         let limits: Limits =
             serde_wasm_bindgen::from_value(limits).map_err(|error| JsError::new(&error.to_string()))?;
-        let script = read(script, &texts, false)?;
+        let mut script = read(script, &texts, false)?;
+        script.config.runtime = runtime();
         let saved = Target { at: script.saved.at, step: Some(script.saved.step) };
         let mut run: Timeline<Watch> = Timeline::from_script(script).map_err(|why| JsError::new(&why))?;
         run.seek(saved, &mut || true);
@@ -118,11 +120,6 @@ impl OrdersFind {
     fn of(found: Found) -> Result<OrdersFind, JsError> {
         let Found { violation, events, script } = found;
         let script = script.to_json().map_err(|error| JsError::new(&error.0))?;
-        Ok(OrdersFind {
-            property: violation.property.name(),
-            why: violation.why,
-            events: events.len(),
-            script,
-        })
+        Ok(OrdersFind { property: violation.name(), why: violation.why, events: events.len(), script })
     }
 }

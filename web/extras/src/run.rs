@@ -10,6 +10,7 @@ use splitbrain::protocols::kv::Service;
 use splitbrain::protocols::mapreduce::Bytes;
 use splitbrain::sim::timeline::{Script, Timeline};
 use splitbrain_web::engine;
+use splitbrain_web::protocol::runtime;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
 
@@ -76,7 +77,7 @@ pub(crate) fn read(script: &str, texts: &[String], programs: bool) -> Result<Scr
         }
     }
     if programs {
-        script.config.engine = engine();
+        (script.config.engine, script.config.runtime) = (engine(), runtime());
     }
     Ok(script)
 }

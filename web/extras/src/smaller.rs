@@ -3,8 +3,11 @@
 use crate::{give, work_for};
 use serde::Serialize;
 use splitbrain::check::Property;
+use splitbrain::cluster::Watch;
+use splitbrain::search::protocol::confirm;
 use splitbrain::search::shrink::Shrink;
 use splitbrain::sim::timeline::Script;
+use splitbrain_web::protocol::runtime;
 use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
@@ -29,15 +32,19 @@ pub struct Smaller(Shrink);
 
 #[wasm_bindgen]
 impl Smaller {
-    /// Begins to shrink the run in `script`. It must have been saved at or after the moment at which it breaks the named property.
+    /// Begins to shrink the run in `script`. It must have been saved at or after the moment at which it breaks the named property or claim.
     ///
     /// # Errors
     /// If the script is not a run, or if the property holds in it.
     #[wasm_bindgen(constructor)]
     pub fn new(script: &str, property: &str) -> Result<Smaller, JsError> {
-        let known = Property::ALL.iter().find(|known| known.name() == property);
-        let property = *known.ok_or_else(|| JsError::new(&format!("there is no property `{property}`")))?;
-        Shrink::new(&Script::from_json(script)?, property).map(Smaller).map_err(|why| JsError::new(&why))
+        let mut script = Script::<Watch>::from_json(script)?;
+        if script.config.protocol.is_none() && Property::ALL.iter().all(|known| known.name() != property) {
+            return Err(JsError::new(&format!("there is no property `{property}`")));
+        }
+        script.config.runtime = runtime();
+        confirm(&script)?;
+        Shrink::named(&script, property).map(Smaller).map_err(|why| JsError::new(&why))
     }
 
     /// Tries one smaller run. Returns false if there is none left.

@@ -1,5 +1,5 @@
 //! Runs *map* and *reduce* functions that users write in JavaScript. The interpreter is QuickJS, natively and in WebAssembly.
-//! It also runs their models for the judge of histories; see [`Model`].
+//! It also runs their models for the judge of histories; see [`Model`]. And it runs their protocols; see [`Protocols`].
 //!
 //! A program depends only on its input: it has no clock, no random numbers and no network, and everything it uses is limited.
 //! So a call always has the same answer, and MapReduce needs that to repeat tasks (§3.3). The modules are in reading order:
@@ -27,15 +27,17 @@ mod program;
 mod calls;
 mod request;
 mod model;
+mod protocol;
 #[cfg(target_arch = "wasm32")]
 mod web;
 
 use splitbrain::protocols::mapreduce::script::{Answer, Call, Failure, Interpreter};
 
 pub use model::Model;
+pub use protocol::Protocols;
 pub use request::answer;
 #[cfg(target_arch = "wasm32")]
-pub use web::{Model as WebModel, run};
+pub use web::{Model as WebModel, run, run_protocol};
 
 /// The interpreter. It creates a new QuickJS runtime for each call.
 #[derive(Clone, Copy, Debug, Default)]

@@ -24,7 +24,7 @@ pub(crate) struct Meter {
     memory: Cell<usize>,
     output: Cell<usize>,
     /// The address of the stack when the call began.
-    bottom: usize,
+    bottom: Cell<usize>,
 }
 
 impl Meter {
@@ -34,7 +34,7 @@ impl Meter {
             steps: Cell::new(limits.steps),
             memory: Cell::new(limits.memory),
             output: Cell::new(limits.output),
-            bottom: here(),
+            bottom: Cell::new(here()),
         }
     }
 
@@ -53,6 +53,12 @@ impl Meter {
     /// Sets the steps that are left, for another call in the same engine.
     pub(crate) fn refuel(&self, steps: u64) {
         self.steps.set(steps);
+    }
+
+    /// Begins another call in the same engine, which may come from another depth of the stack.
+    pub(crate) fn begin(&self, steps: u64) {
+        self.refuel(steps);
+        self.bottom.set(here());
     }
 
     /// Charges for one tick. Returns true if the program may continue.
@@ -123,7 +129,7 @@ impl Meter {
 
     /// Returns the bytes of stack in use since the call began.
     fn depth(&self) -> usize {
-        here().abs_diff(self.bottom)
+        here().abs_diff(self.bottom.get())
     }
 
     /// Gives back memory that was charged.

@@ -1,6 +1,7 @@
 //! The exports of the WebAssembly module, and the only function that the engine needs from its host.
 #![allow(unsafe_code)] // C finds a function by its name: it must be `no_mangle`.
 
+use splitbrain::protocols::scripted::Interpreter as _;
 use wasm_bindgen::JsError;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -8,6 +9,18 @@ use wasm_bindgen::prelude::wasm_bindgen;
 #[wasm_bindgen]
 pub fn run(request: &str) -> String {
     crate::answer(request)
+}
+
+/// Does a task with a protocol, for `setProtocolInterpreter` in `splitbrain/extras`. Both modules must be of the same release.
+#[wasm_bindgen(js_name = runProtocol)]
+pub fn run_protocol(request: &[u8]) -> Result<Vec<u8>, JsError> {
+    thread_local! {
+        static PROTOCOLS: crate::Protocols = crate::Protocols::default();
+    }
+    let (code, nodes, task) =
+        postcard::from_bytes(request).map_err(|_| JsError::new("this is no task of a protocol"))?;
+    let answer = PROTOCOLS.with(|protocols| protocols.run(code, nodes, &task));
+    postcard::to_allocvec(&answer).map_err(|_| JsError::new("the answer cannot be written"))
 }
 
 /// Returns the time for the engine. Programs have no clock here, so it is always zero.

@@ -73,7 +73,7 @@ pub struct Way {
     pub sent: Time,
     /// The time at which it arrives, or would arrive if it were not lost; none if its link was cut or holds it.
     pub due: Option<Time>,
-    /// The index of its kind in [`Message::kinds`].
+    /// The index of its kind in [`Diagram::own_kinds`](super::Diagram::own_kinds).
     pub kind: u8,
     /// The sender's term, for a message between Raft servers.
     pub term: Option<u64>,
@@ -90,7 +90,8 @@ pub(super) struct Observer {
 impl Observer {
     /// Creates an observer that begins at this moment, with the messages that are in flight.
     pub(super) fn new(world: &World<Member>) -> Observer {
-        let mut observer = Observer { kinds: Message::kinds(), flying: BTreeMap::new() };
+        let mut observer =
+            Observer { kinds: crate::cluster::protocol::kinds(world), flying: BTreeMap::new() };
         for flight in world.flights() {
             let event = observer.in_flight_event(flight, flight.sent_at);
             observer.flying.insert(flight.id, (flight.sent_at, event));

@@ -190,9 +190,14 @@ impl Diagram {
         })
     }
 
-    /// Returns all kinds of message. [`Way::kind`] is an index into this list.
+    /// Returns all kinds of message of our protocols.
     pub fn kinds() -> Vec<&'static crate::node::Kind> {
         Message::kinds()
+    }
+
+    /// Returns these kinds, and then those of the run's own protocol if it has one. [`Way::kind`] is an index into this list.
+    pub fn own_kinds(&self) -> Vec<&'static crate::node::Kind> {
+        super::protocol::kinds(self.run.world())
     }
 
     /// Returns the last moment that the diagram covers.

@@ -1,4 +1,4 @@
-//! The nodes of the playground: Raft servers and their clients, and the nodes of MapReduce.
+//! The nodes of the playground: Raft servers and their clients, the nodes of MapReduce and of two-phase commit, and those that users write.
 //!
 //! A world has one type of node, [`Member`], which is generated from the list of kinds below. To add a kind, write a file with its
 //! node, implement [`part::Part`] for it, and add a line to that list. A new protocol also needs a line in the second list.
@@ -13,13 +13,14 @@ pub mod store;
 pub mod worker;
 pub mod job;
 pub mod two_phase_commit;
+mod scripted;
 mod wrap;
 
 use crate::base::time::Time;
 use crate::check::Verdicts;
 use crate::cluster::config::Config;
 use crate::node::{self, Effect, FileOp, Files, Input, Node, NodeId, Outbox};
-use crate::protocols::{kv, mapreduce};
+use crate::protocols::{self, kv, mapreduce};
 use crate::sim::{Change, Step};
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -44,6 +45,10 @@ kinds! {
     Manager "manager" (two_phase_commit::Manager);
     /// A participant of two-phase commit.
     Participant "participant" (two_phase_commit::Participant);
+    /// A node that runs a protocol which a user has written.
+    Scripted "node" (protocols::scripted::Scripted);
+    /// The client of such nodes.
+    Caller "caller" (protocols::scripted::Client);
 }
 
 protocols! {
@@ -53,6 +58,8 @@ protocols! {
     MapReduce(mapreduce::Message, mapreduce::Note);
     /// The protocol of the manager and the participants of two-phase commit.
     TwoPhaseCommit(two_phase_commit::Message, two_phase_commit::Note);
+    /// A protocol that a user has written.
+    Scripted(protocols::scripted::Message, protocols::scripted::Note);
 }
 
 /// The error for an input that is meant for another kind of node.

@@ -269,6 +269,7 @@ impl Writer<'_> {
         let nodes = |nodes: &Vec<NodeId>| nodes.iter().map(name).collect::<Vec<_>>().join(" ");
         let verb = word(act);
         Some(match act {
+            Act::Request { .. } => return None,
             Act::Get { client, key }
             | Act::Delete { client, key }
             | Act::Lock { client, key }

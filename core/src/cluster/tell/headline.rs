@@ -118,6 +118,8 @@ sentences! {
 sentences! {
     /// The hints by priority: necessary repairs, then what will happen by itself, then suggestions.
     HINTS(now) {
+        "This claim was broken: {claim}."
+            when (let Some(claim) = now.broken().and_then(|violation| violation.claim));
         "This rule was broken: {property}"
             when (let Some(violation) = now.broken())
             with (property = violation.property.sentence());

@@ -16,6 +16,7 @@ pub use news::News;
 
 use super::member::words::{Names, Sentence, one, upper};
 use super::member::{Kind, Member, changes};
+use super::protocol;
 use super::roster::Roster;
 use crate::node::NodeId;
 use crate::sim::{Cause, Deed, Missed, Step};
@@ -50,7 +51,7 @@ pub fn tell(step: &Step<Member>, roster: Roster) -> Told {
         topic: sentence.topic,
         section: sentence.section,
         changes: views.map_or_else(Vec::new, |(before, after)| changes(before, after, names)),
-        notes: step.notes().map(|note| String::from(note.why())).collect(),
+        notes: step.notes().map(|note| note.why()).chain(protocol::notes(step)).map(String::from).collect(),
     }
 }
 
@@ -63,6 +64,9 @@ fn topic(step: &Step<Member>, roster: Roster) -> Topic {
 
 /// Describes the cause of a step and what the node did about it.
 fn sentence(step: &Step<Member>, roster: Roster, names: Names<'_>) -> Sentence {
+    if let Some((node, mistake)) = step.node().zip(protocol::failure(step)) {
+        return Sentence::plain(Topic::Fault, format!("{} crashed: {mistake}.", names.of(node)));
+    }
     let told = |node| roster.kind(node).and_then(|kind| kind.tell(step, node, names));
     let told = match &step.cause {
         Cause::Action(action) => return action::sentence(action, step, roster, names),

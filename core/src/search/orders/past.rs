@@ -8,7 +8,7 @@
 use super::table::Table;
 use super::turns::Turns;
 use crate::check::Violation;
-use crate::node::Node;
+use crate::node::{Node, NodeId};
 use crate::sim::Change;
 use alloc::vec::Vec;
 
@@ -16,6 +16,10 @@ use alloc::vec::Vec;
 pub trait Judge<N: Node>: Clone {
     /// Judges a turn of one node. Returns the first property that it breaks.
     fn observe(&mut self, change: &Change<N>) -> Option<Violation>;
+    /// Judges that a node has ended its own process, with its reason.
+    fn halted(&self, _node: NodeId, _why: &str) -> Option<Violation> {
+        None
+    }
     /// Returns a hash of all that later judgements depend on.
     fn memory(&self) -> u64;
 }
@@ -71,7 +75,9 @@ impl<J> Pasts<J> {
             None => {
                 let (node, local) = of;
                 let mut judge = self.pasts[past as usize].clone();
-                if let Some(violation) = judge.observe(&turns.change(node, local, turns.of(turn))) {
+                let change = turns.change(node, local, turns.of(turn));
+                let halted = turns.halt(turn).and_then(|why| judge.halted(change.node, why));
+                if let Some(violation) = halted.or_else(|| judge.observe(&change)) {
                     return Err(violation);
                 }
                 let hash = judge.memory().max(1);

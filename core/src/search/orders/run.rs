@@ -4,9 +4,11 @@ use super::event::{Event, Limits};
 use super::past::Judge;
 use super::replay::{replay, stand_still};
 use super::{Orders, Part, Progress};
-use crate::base::fingerprint::Fingerprint;
+use crate::base::fingerprint::{Fingerprint, fingerprint};
+use crate::base::time::Time;
+use crate::check::claims::Claims;
 use crate::check::{Property, Verdicts, Violation, raft, service};
-use crate::cluster::member::Judges;
+use crate::cluster::member::{Judges, View};
 use crate::cluster::watch::views;
 use crate::cluster::{Config, Kind, Member, Watch};
 use crate::node::NodeId;
@@ -14,6 +16,7 @@ use crate::protocols::kv;
 use crate::protocols::kv::server::{Host, Reads};
 use crate::sim::timeline::{Script, Timeline};
 use crate::sim::{Change, Status};
+use alloc::boxed::Box;
 use alloc::format;
 use alloc::rc::Rc;
 use alloc::string::String;
@@ -23,7 +26,7 @@ use alloc::vec::Vec;
 pub struct Search {
     /// The run at that moment, while nothing happens by itself.
     run: Timeline<Watch>,
-    orders: Orders<Member, Safety>,
+    orders: Orders<Member, Checkers>,
 }
 
 /// A way to a violation.
@@ -39,15 +42,16 @@ pub struct Found {
 impl Search {
     /// Begins a search at the moment at which a run stands.
     ///
-    /// Servers, clients and the nodes of two-phase commit take part. Nothing happens to paused nodes and to those of MapReduce.
+    /// Servers, clients, the nodes of two-phase commit and those of a user's protocol take part.
+    /// Nothing happens to paused nodes and to those of MapReduce.
     pub fn open(mut run: Timeline<Watch>, limits: Limits) -> Result<Search, String> {
         check(run.config())?;
         stand_still(&mut run)?;
         let (world, roster) = (run.world(), run.subject().roster());
         let part = |node: NodeId| match roster.kind(node) {
             _ if world.status(node) == Status::Paused => Part::Still,
-            Some(Kind::Server | Kind::Manager | Kind::Participant) => Part::MayCrash,
-            Some(Kind::Client) => Part::Runs,
+            Some(Kind::Server | Kind::Manager | Kind::Participant | Kind::Scripted) => Part::MayCrash,
+            Some(Kind::Client | Kind::Caller) => Part::Runs,
             _ => Part::Still,
         };
         if world.ids().all(|node| part(node) == Part::Still) {
@@ -62,7 +66,7 @@ impl Search {
                 roster.name(node)
             ));
         }
-        let orders = Orders::new(world, limits, Safety::of(&run), part);
+        let orders = Orders::new(world, limits, Checkers::of(&run), part);
         Ok(Search { run, orders })
     }
 
@@ -86,9 +90,10 @@ impl Search {
         let Some((violation, events)) = self.orders.found() else { return Ok(None) };
         let mut run = self.run.clone();
         replay(&mut run, &events)?;
-        let violation = run.subject().verdicts().of(violation.property).cloned();
-        let violation =
-            violation.ok_or("the run that the search found breaks nothing when it is repeated")?;
+        let violation = run.subject().verdicts().named(violation.name()).cloned();
+        let violation = violation.ok_or(
+            "the run that the search found breaks nothing when it is repeated: it may depend on a clock",
+        )?;
         Ok(Some(Found { violation, events, script: run.script() }))
     }
 }
@@ -106,6 +111,62 @@ fn check(config: &Config) -> Result<(), String> {
         );
     }
     Ok(())
+}
+
+/// The checkers of a search.
+#[derive(Clone)]
+enum Checkers {
+    /// Those of our protocols.
+    Ours(Box<Safety>),
+    /// The `always` claims of a user's protocol, and the violations before the search.
+    Claims(Claims, Verdicts),
+}
+
+impl Checkers {
+    fn of(run: &Timeline<Watch>) -> Checkers {
+        match run.subject().claims() {
+            Some(claims) => Checkers::Claims(claims.clone(), run.subject().verdicts().clone()),
+            None => Checkers::Ours(Box::new(Safety::of(run))),
+        }
+    }
+}
+
+/// Returns the violation that `judge` adds to a copy of `known`.
+fn new_violation(known: &Verdicts, judge: impl FnOnce(&mut Verdicts)) -> Option<Violation> {
+    let mut verdicts = known.clone();
+    judge(&mut verdicts);
+    verdicts.violations().get(known.violations().len()).map(|found| (**found).clone())
+}
+
+impl Judge<Member> for Checkers {
+    fn observe(&mut self, change: &Change<Member>) -> Option<Violation> {
+        let (claims, known) = match self {
+            Checkers::Ours(safety) => return safety.observe(change),
+            Checkers::Claims(claims, known) => (claims, known),
+        };
+        match change.views() {
+            (_, Some(View::Scripted(view))) => claims.saw_node(change.node, &view.state),
+            (_, Some(View::Caller(view))) => claims.saw_client(view, Time::ZERO),
+            // In this search writes are durable at once.
+            (Some(View::Scripted(view)), None) => {
+                claims.saw_node(change.node, &view.program.after_crash(&view.state))
+            }
+            _ => {}
+        }
+        new_violation(known, |verdicts| claims.judge_always(verdicts))
+    }
+
+    fn halted(&self, node: NodeId, why: &str) -> Option<Violation> {
+        let Checkers::Claims(_, known) = self else { return None };
+        new_violation(known, |verdicts| Claims::report_failure(node, why, verdicts))
+    }
+
+    fn memory(&self) -> u64 {
+        match self {
+            Checkers::Ours(safety) => safety.memory(),
+            Checkers::Claims(claims, _) => fingerprint(&(claims.states(), claims.client())),
+        }
+    }
 }
 
 /// The checkers that need only the views of one node before and after an event: Raft's five properties (Figure 3) and what goes
@@ -129,9 +190,7 @@ impl Safety {
         let broken = violations.map(|violation| violation.property).collect();
         Safety { raft: raft.clone(), service: service.cloned(), judges: judges.clone(), broken }
     }
-}
 
-impl Judge<Member> for Safety {
     /// Shows a node's change to the checkers, and returns a violation of a property that was not broken before the search.
     fn observe(&mut self, change: &Change<Member>) -> Option<Violation> {
         let mut verdicts = Verdicts::new();

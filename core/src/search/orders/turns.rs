@@ -12,6 +12,7 @@ use crate::base::fingerprint::Fingerprint;
 use crate::base::time::Time;
 use crate::node::{Effect, Files, Input, Node, NodeId};
 use crate::sim::{Change, Gate, Status, World, carry_out};
+use alloc::collections::BTreeMap;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 
@@ -97,6 +98,8 @@ pub(super) struct Turns<N: Node> {
     turns: Vec<Turn>,
     known: Table<u32>,
     sent: Vec<u32>,
+    /// The turns in which a node ended its own process, each with the reason.
+    halts: BTreeMap<u32, Rc<str>>,
 }
 
 impl<N: Node> Turns<N> {
@@ -113,6 +116,7 @@ impl<N: Node> Turns<N> {
             turns: Vec::new(),
             known: Table::new(),
             sent: Vec::new(),
+            halts: BTreeMap::new(),
         }
     }
 
@@ -189,6 +193,11 @@ impl<N: Node> Turns<N> {
     #[inline]
     pub(super) fn of(&self, number: u32) -> Turn {
         self.turns[number as usize]
+    }
+
+    /// Returns why the node ended its own process in the turn with this number, if it did.
+    pub(super) fn halt(&self, number: u32) -> Option<&str> {
+        self.halts.get(&number).map(|why| &**why)
     }
 
     /// Returns the node's views before and after a turn that began in the state `local`, for the checkers.
@@ -270,7 +279,10 @@ impl<N: Node> Turns<N> {
                     }
                 }
                 Effect::CancelTimer(which) => local.timers.retain(|&running| running != which),
-                Effect::Halt(_) => local.node = None,
+                Effect::Halt(why) => {
+                    local.node = None;
+                    self.halts.insert(self.turns.len() as u32, why);
+                }
                 Effect::Output(_) | Effect::Note(_) => {}
             }
         }
@@ -279,7 +291,7 @@ impl<N: Node> Turns<N> {
         }
         self.sent[first as usize..].sort_unstable();
         let was = self.locals.of(before).node.as_ref().map(N::view);
-        let shows = was != local.node.as_ref().map(N::view);
+        let shows = was != local.node.as_ref().map(N::view) || self.halt(self.turns.len() as u32).is_some();
         Turn { local: self.number(local), sent: (first, self.sent.len() as u32), shows }
     }
 }

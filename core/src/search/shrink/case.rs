@@ -1,33 +1,37 @@
 //! One candidate: a cluster with the acts that are done to it, and the attempt to break the property with it.
 
-use super::nodes::renumber;
 use crate::base::time::Time;
-use crate::check::Property;
-use crate::cluster::{Act, Config, Kind, Member, Watch};
 use crate::node::{Message as _, NodeId};
-use crate::sim::timeline::{Recorded, Script, Subject};
-use crate::sim::{Cause, Fault, Flight, FlightAction, FlightId, Step, World};
+use crate::search::searchable::Searchable;
+use crate::sim::timeline::{Recorded, Script};
+use crate::sim::{Fault, Flight, FlightAction, FlightId, World};
 use alloc::rc::Rc;
 use alloc::string::String;
 use alloc::vec::Vec;
-use core::mem::Discriminant;
+use core::mem::discriminant;
 
 /// A cluster and what is done to it. Unlike a script it keeps its meaning when something is left out.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Case {
-    pub(super) config: Config,
-    pub(super) acts: Vec<Planned>,
+#[derive(Clone, Debug)]
+pub(super) struct Case<S: Searchable> {
+    pub(super) config: S::Config,
+    pub(super) acts: Vec<Planned<S::Act>>,
     /// When the property is expected to break.
     pub(super) end: Time,
 }
 
+impl<S: Searchable> PartialEq for Case<S> {
+    fn eq(&self, other: &Case<S>) -> bool {
+        (&self.config, &self.acts, self.end) == (&other.config, &other.acts, other.end)
+    }
+}
+
 /// An act and its moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Planned {
+pub(super) struct Planned<A> {
     pub(super) at: Time,
     /// How many steps that happen at the same time go first.
     pub(super) turn: u32,
-    pub(super) act: Act,
+    pub(super) act: A,
     /// The message in flight to which it is done. Its number is another one when something was left out before.
     pub(super) flight: Option<Aim>,
 }
@@ -35,48 +39,37 @@ pub(super) struct Planned {
 /// A message in flight, as a person would point at it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Aim {
-    from: NodeId,
-    to: NodeId,
+    pub(super) from: NodeId,
+    pub(super) to: NodeId,
     kind: &'static str,
-}
-
-/// What broke the property.
-///
-/// Two runs break a property at the same cause if the steps that did it are alike: at the same kind of node, and set off by the same
-/// kind of event, which is a message, a timer, a completed write, a start or an act. The rules that are off are the same in any case.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Culprit {
-    node: Option<Kind>,
-    event: Discriminant<Cause<Member>>,
 }
 
 /// A run that breaks the property.
 #[derive(Clone, Debug)]
-pub(super) struct Broken {
+pub(super) struct Broken<S: Searchable> {
     /// Its cluster and its acts, without those that were not possible.
-    pub(super) case: Case,
+    pub(super) case: Case<S>,
     /// The same acts as they were recorded.
-    recorded: Vec<Recorded<Act>>,
+    recorded: Vec<Recorded<S::Act>>,
     /// The run before its first act, and after each.
-    stages: Vec<Rc<Live>>,
-    live: Rc<Live>,
-    pub(super) culprit: Culprit,
+    stages: Vec<Rc<Live<S>>>,
+    live: Rc<Live<S>>,
 }
 
 /// A run at one moment.
 #[derive(Clone, Debug)]
-struct Live {
-    world: World<Member>,
-    watch: Watch,
+struct Live<S: Searchable> {
+    world: World<S::Node>,
+    watch: S,
     /// The time of the last step that no act was, and how many such steps have happened at that time.
     turn: (Time, u32),
 }
 
-impl Live {
+impl<S: Searchable> Live<S> {
     /// Creates the cluster and its checkers at time zero. Fails if the configuration is not valid.
-    fn open(config: &Config) -> Result<Live, String> {
-        let (watch, world) = Watch::open(config)?;
-        Ok(Live { world, watch: watch.only_checks(), turn: (Time::ZERO, 0) })
+    fn open(config: &S::Config) -> Result<Live<S>, String> {
+        let (watch, world) = S::open(config)?;
+        Ok(Live { world, watch: watch.for_search(), turn: (Time::ZERO, 0) })
     }
 
     /// Takes the next step up to this time, if there is one.
@@ -90,8 +83,30 @@ impl Live {
         true
     }
 
+    /// Takes a step that comes before the act `next`, and not after `last`. If there is none, waits for the earlier of both and returns false.
+    fn step_before(&mut self, next: Option<&Planned<S::Act>>, last: Time) -> bool {
+        let until = next.map_or(last, |next| next.at.min(last));
+        // Steps at the time of the act itself go first only if it is not their turn yet.
+        let may_step = next.is_none_or(|next| self.turn_at(next.at) < next.turn);
+        let stepped = self.step(if may_step { until } else { Time(until.0.saturating_sub(1)) });
+        if !stepped {
+            self.world.wait_until(until);
+        }
+        stepped
+    }
+
+    /// Does a planned act now, and returns it as a script records it; none if it is not possible.
+    fn perform(&mut self, planned: &Planned<S::Act>) -> Option<Recorded<S::Act>> {
+        let mut act = planned.act.clone();
+        if let (Some(aim), Some(Fault::Flight { flight, fate })) = (planned.flight, S::fault(&mut act)) {
+            *flight = self.find(aim, *flight, *fate)?;
+        }
+        let (at, after) = (self.world.now(), self.world.steps());
+        self.act(&act).then_some(Recorded { at, after, act })
+    }
+
     /// Does an act. Returns false if that is not possible.
-    fn act(&mut self, act: &Act) -> bool {
+    fn act(&mut self, act: &S::Act) -> bool {
         let Ok(actions) = self.watch.translate(act, &self.world) else { return false };
         if actions.iter().any(|action| self.world.allows(action).is_err()) {
             return false;
@@ -104,10 +119,21 @@ impl Live {
         true
     }
 
-    /// Returns true if this run has violated `property` so far.
-    fn breaks(&self, property: Property) -> bool {
+    /// Returns true if this run has violated the property or claim with this name so far.
+    fn breaks(&self, name: &str) -> bool {
         let verdicts = self.watch.verdicts();
-        !verdicts.all_hold() && verdicts.of(property).is_some()
+        !verdicts.all_hold() && verdicts.named(name).is_some()
+    }
+
+    /// Returns true if the last steps of two runs are alike: at the same kind of node, and set off by the same kind of event, which is
+    /// a message, a timer, a completed write, a start or an act. Two runs that end so break a property at the same cause.
+    fn ends_like(&self, other: &Live<S>) -> bool {
+        let (ours, theirs) = (self.world.last_step(), other.world.last_step());
+        discriminant(&ours.cause) == discriminant(&theirs.cause)
+            && match (ours.node(), theirs.node()) {
+                (Some(one), Some(its)) => self.watch.are_alike(one, &other.watch, its),
+                (one, its) => one == its,
+            }
     }
 
     /// How many steps have happened at this time.
@@ -116,16 +142,16 @@ impl Live {
     }
 
     /// Returns the sender, receiver and kind of the message in flight that `act` targets; none if it targets no such message.
-    fn aim(&self, act: &Act) -> Option<Aim> {
-        let Act::Fault(Fault::Flight { flight, .. }) = act else { return None };
-        let found = self.world.flights().find(|one| one.id == *flight)?;
+    fn aim(&self, act: &S::Act) -> Option<Aim> {
+        let &mut Fault::Flight { flight, .. } = S::fault(&mut act.clone())? else { return None };
+        let found = self.world.flights().find(|one| one.id == flight)?;
         Some(Aim { from: found.from, to: found.to, kind: found.body.kind().name })
     }
 
     /// Finds a message in flight that matches `aim`: the one with the id `number`, or else the oldest.
     /// If `fate` is a release, it must be held.
     fn find(&self, aim: Aim, number: FlightId, fate: FlightAction) -> Option<FlightId> {
-        let fits = |one: &&Flight<Member>| {
+        let fits = |one: &&Flight<S::Node>| {
             (one.from, one.to, one.body.kind().name) == (aim.from, aim.to, aim.kind)
                 && (fate != FlightAction::Release || one.arrives_at.is_none())
         };
@@ -133,10 +159,10 @@ impl Live {
     }
 }
 
-impl Case {
+impl<S: Searchable> Case<S> {
     /// Reads a script: runs it once, to know at which moments its acts are done.
-    pub(super) fn read(script: &Script<Watch>) -> Result<Case, String> {
-        let mut live = Live::open(&script.config)?;
+    pub(super) fn read(script: &Script<S>) -> Result<Case<S>, String> {
+        let mut live = Live::<S>::open(&script.config)?;
         let mut acts = Vec::new();
         for Recorded { at, after, act } in &script.acts {
             while live.world.steps() < *after && live.step(*at) {}
@@ -149,22 +175,41 @@ impl Case {
         Ok(Case { config: script.config.clone(), acts, end: script.saved.at })
     }
 
+    /// Does all acts, and returns the run as a script that is saved at `end`, with the number of acts that were not possible.
+    pub(super) fn play(&self) -> Result<(Script<S>, u32), String> {
+        let mut live = Live::<S>::open(&self.config)?;
+        let (before, after) = self.acts.split_at(self.acts.partition_point(|planned| planned.at <= self.end));
+        let perform_all = |live: &mut Live<S>, acts: &[Planned<S::Act>]| -> Vec<_> {
+            let perform = |planned| {
+                while live.step_before(Some(planned), planned.at) {}
+                live.perform(planned)
+            };
+            acts.iter().filter_map(perform).collect()
+        };
+        let done = perform_all(&mut live, before);
+        while live.step_before(None, self.end) {}
+        let mut script = Script::of(self.config.clone(), done, &live.watch, &live.world);
+        script.acts.extend(perform_all(&mut live, after));
+        let left_out = (self.acts.len() - script.acts.len()) as u32;
+        Ok((script, left_out))
+    }
+
     /// Runs until the property is broken. Returns none if it holds until somewhat later than expected, or if something else breaks it.
     ///
     /// `known` is an earlier run. The cause must be the same, and the part that both runs have in common is taken from there.
-    pub(super) fn attempt(&self, property: Property, known: Option<&Broken>) -> Option<Broken> {
-        let slack = self.config.election_timeout.1;
+    pub(super) fn attempt(&self, property: &str, known: Option<&Broken<S>>) -> Option<Broken<S>> {
+        let slack = S::patience(&self.config);
         let last = self.end + slack + slack;
         let most_steps = known.map_or(u64::MAX, |known| 2 * known.live.world.steps() + 1_000);
-        let culprit = known.map(|known| known.culprit);
+        let culprit = known.map(|known| &known.live);
         let known = known.filter(|known| known.case.config == self.config);
-        let same = |known: &Broken| {
+        let same = |known: &Broken<S>| {
             known.case.acts.iter().zip(&self.acts).take_while(|(ours, theirs)| ours == theirs).count()
         };
         let shared = known.map_or(0, same);
-        let mut acts: Vec<Planned> = self.acts[..shared].to_vec();
+        let mut acts: Vec<_> = self.acts[..shared].to_vec();
         let mut recorded: Vec<_> = known.map_or_else(Vec::new, |known| known.recorded[..shared].to_vec());
-        let mut stages: Vec<Rc<Live>> = match known {
+        let mut stages: Vec<Rc<Live<S>>> = match known {
             Some(known) => known.stages[..=shared].to_vec(),
             None => alloc::vec![Rc::new(Live::open(&self.config).ok()?)],
         };
@@ -175,68 +220,34 @@ impl Case {
             if live.world.steps() > most_steps {
                 return None;
             }
-            let until = next.map_or(last, |next| next.at.min(last));
-            // Steps at the time of the act itself go first only if it is not their turn yet.
-            let may_step = next.is_none_or(|next| live.turn_at(next.at) < next.turn);
-            let before = if may_step { until } else { Time(until.0.saturating_sub(1)) };
-            if live.step(before) {
+            if live.step_before(next, last) {
                 continue;
             }
-            live.world.wait_until(until);
             let due = next.filter(|next| next.at <= last)?;
             next = planned.next();
-            let mut act = due.act.clone();
-            if let (Some(aim), Act::Fault(Fault::Flight { flight, fate })) = (due.flight, &mut act) {
-                let Some(found) = live.find(aim, *flight, *fate) else { continue };
-                *flight = found;
-            }
-            let (at, after) = (live.world.now(), live.world.steps());
-            if live.act(&act) {
-                acts.push(Planned { act: act.clone(), ..due.clone() });
-                recorded.push(Recorded { at, after, act });
+            if let Some(done) = live.perform(due) {
+                acts.push(Planned { act: done.act.clone(), ..due.clone() });
+                recorded.push(done);
                 stages.push(Rc::new(live.clone()));
             }
         }
-        let step = live.world.last_step();
-        let found = Culprit::of(step, &self.config);
-        culprit.is_none_or(|culprit| culprit == found).then(|| Broken {
+        culprit.is_none_or(|culprit| culprit.ends_like(&live)).then(|| Broken {
             case: Case { config: self.config.clone(), acts, end: live.world.now() },
             recorded,
             stages,
             live: live.into(),
-            culprit: found,
         })
     }
-
-    /// Returns this case for the smaller cluster `config`, without the node `gone` and the acts on it. Higher node ids go down by one.
-    pub(super) fn without(&self, gone: NodeId, config: Config) -> Case {
-        let moved = |node: NodeId| match node {
-            _ if node == gone => None,
-            _ if node > gone => Some(NodeId(node.0 - 1)),
-            _ => Some(node),
-        };
-        let acts = self.acts.iter().filter_map(|planned| {
-            let mut planned = planned.clone();
-            if let Some(aim) = &mut planned.flight {
-                (aim.from, aim.to) = (moved(aim.from)?, moved(aim.to)?);
-            }
-            renumber(&mut planned.act, &moved).then_some(planned)
-        });
-        Case { acts: acts.collect(), config, end: self.end }
-    }
 }
 
-impl Culprit {
-    /// Returns the kind of node at which `step` happened, and the kind of event that caused it.
-    fn of(step: &Step<Member>, config: &Config) -> Culprit {
-        let node = step.node().and_then(|node| config.roster().kind(node));
-        Culprit { node, event: core::mem::discriminant(&step.cause) }
+impl<S: Searchable> Broken<S> {
+    /// The checkers at the end of the run.
+    pub(super) fn subject(&self) -> &S {
+        &self.live.watch
     }
-}
 
-impl Broken {
     /// The run as a script, which ends with the step that breaks the property.
-    pub(super) fn script(&self) -> Script<Watch> {
+    pub(super) fn script(&self) -> Script<S> {
         Script::of(self.case.config.clone(), self.recorded.clone(), &self.live.watch, &self.live.world)
     }
 }

@@ -1,24 +1,27 @@
 //! A short run in words: what was done, who was elected, what was committed and lost, and what broke in the end.
 
-use crate::check::Property;
 use crate::cluster::member::View;
 use crate::cluster::member::words::upper;
 use crate::cluster::scenario::Said;
 use crate::cluster::tell::tell;
 use crate::cluster::{Member, Watch};
 use crate::protocols::raft::Role;
+use crate::protocols::scripted::interpreter::ASKED;
 use crate::sim::timeline::{Script, Timeline};
 use crate::sim::{Cause, Step};
+use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// Replays a script, and describes its important steps in sentences. Of the last step's violations, only that of `property` is described.
-pub(super) fn story(script: &Script<Watch>, property: Property) -> Result<Vec<Said>, String> {
+/// Replays a script, and describes its important steps in sentences. Of the last step's violations, only the one called `name` is
+/// described. `end` has the checkers at the end of the script.
+pub(super) fn story(script: &Script<Watch>, name: &str, end: &Watch) -> Result<Vec<Said>, String> {
     let mut run = Timeline::<Watch>::from_script(script.clone())?;
     let mut said: Vec<Said> = Vec::new();
     // The last term in which a commitment was told. A load has many, and one of them shows that its leader works.
     let mut committed = 0;
     let mut known = 0;
+    let read = end.claims().map_or(0, |claims| claims.read_by(name));
     while run.now().step < script.saved.step && run.step(script.saved.at) {
         let step = run.world().last_step();
         let verdicts = run.subject().verdicts();
@@ -27,14 +30,28 @@ pub(super) fn story(script: &Script<Watch>, property: Property) -> Result<Vec<Sa
         }
         known = step.number;
         let mut say = |text: &str| said.push(Said { step: step.number, text: upper(text) });
-        if matters(step, &mut committed) {
+        if matters(step, &mut committed) || matters_to_claim(step, read) {
             say(&tell(step, run.subject().roster()).text);
         }
         let is_last = step.number == script.saved.step;
         let broken = verdicts.violations().iter().filter(|broken| broken.moment.step == step.number);
-        broken.filter(|broken| !is_last || broken.property == property).for_each(|broken| say(&broken.why));
+        broken.filter(|broken| !is_last || broken.name() == name).for_each(|broken| match broken.claim {
+            Some(claim) => say(&format!("That breaks the claim “{claim}”: {}.", broken.why)),
+            None => say(&broken.why),
+        });
     }
     Ok(said)
+}
+
+/// Returns true if a step of a user's protocol changes what a claim has read. `read` is that set of fields.
+fn matters_to_claim(step: &Step<Member>, read: u64) -> bool {
+    match step.change.as_ref().map(|change| change.views()) {
+        Some((Some(View::Scripted(before)), Some(View::Scripted(after)))) => {
+            before.state.difference(&after.state) & read != 0
+        }
+        Some((_, Some(View::Caller(_)))) => read & ASKED != 0,
+        _ => false,
+    }
 }
 
 /// Returns true if a step belongs in the story: an action, an election, a term's first commit, or a removal of log entries.

@@ -1,0 +1,231 @@
+//! Judges the claims of a protocol that a user has written: `always` after every step, and `eventually` when the faults are over.
+//!
+//! A claim is a function of the fields that it reads. So it is judged again only when one of them has changed.
+
+use super::Verdicts;
+use crate::base::time::{Span, Time};
+use crate::node::NodeId;
+use crate::protocols::scripted::interpreter::{ASKED, Verdict};
+use crate::protocols::scripted::{Data, Mistake, Program, State};
+use crate::protocols::scripted::{client, node};
+use alloc::format;
+use alloc::rc::Rc;
+use alloc::string::{String, ToString as _};
+use alloc::vec::Vec;
+
+/// An `eventually` claim is judged when there has been no fault and no new request for this long.
+pub const CALM: Span = Span::secs(10);
+
+/// The claim that every protocol makes without saying so.
+pub const NO_NODE_FAILS: &str = "no node fails";
+
+/// The most fields, and the most requests, that the sentence about a broken claim lists.
+const LISTED: usize = 4;
+
+/// The length at which that sentence cuts a value off, in bytes.
+const VALUE: usize = 60;
+
+/// The checker of a protocol's claims.
+#[derive(Clone, Debug)]
+pub struct Claims {
+    program: Program,
+    /// The state of each node. A node that is down has the state with which it would start again.
+    states: Vec<State>,
+    client: client::View,
+    /// The list `asked`, written from `client`.
+    asked: Rc<str>,
+    /// For each claim, the set of fields that it read when it was last judged.
+    reads: Vec<u64>,
+    /// The set of fields that have changed since then.
+    changed: u64,
+    /// The time of the last fault or request; none if the `eventually` claims have been judged since.
+    disturbed: Option<Time>,
+    /// The first mistake with which a node has crashed.
+    failure: Option<Rc<Mistake>>,
+}
+
+impl Claims {
+    /// Creates the checker for nodes that have not started yet.
+    pub fn new(program: &Program) -> Claims {
+        Claims {
+            program: program.clone(),
+            states: (0..program.nodes()).map(|_| program.initial().clone()).collect(),
+            client: client::View::default(),
+            asked: "[]".into(),
+            reads: program.claims().iter().map(|_| u64::MAX).collect(),
+            changed: u64::MAX,
+            disturbed: Some(Time::ZERO),
+            failure: None,
+        }
+    }
+
+    /// Returns the protocol.
+    pub fn program(&self) -> &Program {
+        &self.program
+    }
+
+    /// Returns the state of each node. A node that is down has the state with which it would start again.
+    pub fn states(&self) -> &[State] {
+        &self.states
+    }
+
+    /// Returns the same for one node, as a view.
+    pub fn view(&self, id: NodeId) -> node::View {
+        node::View { program: self.program.clone(), id, state: self.states[id.index()].clone() }
+    }
+
+    /// Returns the first mistake with which a node has crashed.
+    pub fn failure(&self) -> Option<&Mistake> {
+        self.failure.as_deref()
+    }
+
+    /// Returns all requests with their answers.
+    pub fn client(&self) -> &client::View {
+        &self.client
+    }
+
+    /// Returns the set of fields that a claim read when it was last judged.
+    pub fn read_by(&self, claim: &str) -> u64 {
+        self.program
+            .claims()
+            .iter()
+            .zip(&self.reads)
+            .find(|(name, _)| **name == claim)
+            .map_or(0, |(_, &read)| read)
+    }
+
+    /// Returns true if nothing is left to wait for: all planned requests are made, and the `eventually` claims are judged.
+    pub fn is_settled(&self) -> bool {
+        self.client.planned == 0 && (self.disturbed.is_none() || self.claims(false).next().is_none())
+    }
+
+    /// Returns true if it is time to judge the `eventually` claims, provided that the cluster is whole.
+    pub fn is_due(&self, now: Time) -> bool {
+        self.disturbed.is_some_and(|since| now.since(since) >= CALM)
+    }
+
+    /// Records a node's new state.
+    pub fn saw_node(&mut self, node: NodeId, state: &State) {
+        self.changed |= self.states[node.index()].difference(state);
+        self.states[node.index()] = state.clone();
+    }
+
+    /// Records the client's new state.
+    pub fn saw_client(&mut self, view: &client::View, now: Time) {
+        if view.requests > self.client.requests {
+            self.saw_fault(now);
+        }
+        (self.client, self.asked) = (view.clone(), view.list());
+        self.changed |= ASKED;
+    }
+
+    /// Records that something was done to the cluster.
+    pub fn saw_fault(&mut self, now: Time) {
+        self.disturbed = Some(now);
+    }
+
+    /// Records and reports that a node has crashed by a mistake of its own.
+    pub fn saw_failure(&mut self, node: NodeId, mistake: &Mistake, verdicts: &mut Verdicts) {
+        self.failure.get_or_insert_with(|| Rc::new(mistake.clone()));
+        Claims::report_failure(node, &mistake.to_string(), verdicts);
+    }
+
+    /// Reports that a node has crashed by a mistake of its own. `why` is the mistake as a text.
+    pub fn report_failure(node: NodeId, why: &str, verdicts: &mut Verdicts) {
+        verdicts.claim_broken(NO_NODE_FAILS, &[node], || format!("{} crashed: {why}", name(node.index())));
+    }
+
+    /// Judges the `always` claims that hold so far and have read a field that has changed.
+    pub fn judge_always(&mut self, verdicts: &mut Verdicts) {
+        let changed = core::mem::take(&mut self.changed);
+        if changed != 0 {
+            let due: Vec<u8> =
+                self.claims(true).filter(|&claim| self.reads[usize::from(claim)] & changed != 0).collect();
+            self.judge(due, verdicts);
+        }
+    }
+
+    /// Judges the `eventually` claims.
+    pub fn judge_eventually(&mut self, verdicts: &mut Verdicts) {
+        self.disturbed = None;
+        self.judge(self.claims(false).collect(), verdicts);
+    }
+
+    /// Returns true if a claim is true at this moment, whether it has to be or not.
+    pub fn is_true(&self, claim: u8) -> bool {
+        self.program
+            .judge(&[claim], &self.states, &self.asked)
+            .is_ok_and(|judged| judged.iter().all(|one| one.holds))
+    }
+
+    /// Returns the `always` claims, or the `eventually` claims.
+    fn claims(&self, always: bool) -> impl Iterator<Item = u8> {
+        let all = (0..=u8::MAX).zip(&self.program.outline().claims);
+        all.filter(move |(_, claim)| claim.is_always == always).map(|(place, _)| place)
+    }
+
+    /// Judges those of these claims that are not broken yet.
+    fn judge(&mut self, mut due: Vec<u8>, verdicts: &mut Verdicts) {
+        let names = self.program.claims();
+        due.retain(|&claim| verdicts.named(names[usize::from(claim)]).is_none());
+        if due.is_empty() {
+            return;
+        }
+        let failed = |mistake: Mistake| Verdict { holds: false, read: 0, said: Some(mistake.to_string()) };
+        let judged = self.program.judge(&due, &self.states, &self.asked);
+        let judged = judged.unwrap_or_else(|mistake| due.iter().map(|_| failed(mistake.clone())).collect());
+        for (claim, Verdict { holds, read, said }) in due.into_iter().map(usize::from).zip(judged) {
+            self.reads[claim] = read;
+            if !holds {
+                verdicts.claim_broken(names[claim], &[], || said.unwrap_or_else(|| self.describe(read)));
+            }
+        }
+    }
+
+    /// Says what a set of fields holds: `learner.chosen is "red" at N1 and N2, "blue" at N3`.
+    fn describe(&self, read: u64) -> String {
+        let fields =
+            self.program.outline().fields.iter().enumerate().filter(|(field, _)| read >> field & 1 == 1);
+        let fields =
+            fields.take(LISTED).map(|(field, about)| format!("{} is {}", about.name, self.values(field)));
+        let parts: Vec<String> = fields.chain(self.requests().filter(|_| read & ASKED != 0)).collect();
+        if parts.is_empty() { "the claim returned false".into() } else { parts.join("; ") }
+    }
+
+    /// Lists the values of a field, each with the nodes that have it.
+    fn values(&self, field: usize) -> String {
+        let mut values: Vec<(&Data, Vec<String>)> = Vec::new();
+        for (node, state) in self.states.iter().enumerate() {
+            match values.iter_mut().find(|(value, _)| **value == state.0[field]) {
+                Some((_, nodes)) => nodes.push(name(node)),
+                None => values.push((&state.0[field], [name(node)].into())),
+            }
+        }
+        let is_same = values.len() == 1;
+        let told = values.iter().take(LISTED + 1).map(|(value, nodes)| match is_same {
+            true => format!("{} everywhere", value.short(VALUE)),
+            false => format!("{} at {}", value.short(VALUE), nodes.join(" and ")),
+        });
+        told.collect::<Vec<_>>().join(", ")
+    }
+
+    /// Lists the last requests with their answers; none if there are no requests.
+    fn requests(&self) -> Option<String> {
+        let last = self.client.asked.iter().rev().take(LISTED).map(|(_, asked)| {
+            let request = asked.request.short(VALUE);
+            match &asked.answer {
+                Some(answer) if answer.value.is_nothing() => format!("{request} was answered"),
+                Some(answer) => format!("{request} was answered with {}", answer.value.short(VALUE)),
+                None => format!("{request} has no answer"),
+            }
+        });
+        let mut last: Vec<String> = last.collect();
+        last.reverse();
+        Some(last.join(", ")).filter(|list| !list.is_empty())
+    }
+}
+
+/// Returns the name of the node with this index.
+fn name(node: usize) -> String {
+    format!("N{}", node + 1)
+}

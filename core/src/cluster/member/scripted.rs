@@ -1,0 +1,238 @@
+//! The nodes and the client of a user's protocol as parts of a cluster: their configuration, their sentences and their drawing.
+
+use super::part::{Called, Part, Setup, Shown};
+use super::turn::Turn;
+use super::words::{Names, Phrase, Sentence, Topic, join_with_and};
+use crate::cluster::config::Config;
+use crate::node::{FileOp, Input, NodeId};
+use crate::protocols::scripted::{Client, Data, Message, Name, Program, Scripted, State, client, node};
+use alloc::format;
+use alloc::string::{String, ToString as _};
+use alloc::vec::Vec;
+
+/// The length at which a sentence cuts a value off, in bytes.
+const IN_A_SENTENCE: usize = 48;
+
+/// The length at which a table cuts a value off, in bytes.
+const IN_A_TABLE: usize = 2_000;
+
+/// The number of requests that the client's table shows.
+const REQUESTS_SHOWN: usize = 20;
+
+impl Phrase for Message {
+    fn phrase(&self) -> String {
+        match self {
+            Message::Own { kind, .. } => format!("“{}”", kind.name),
+            Message::Request { name, .. } => format!("the request “{}”", name.0),
+            Message::Answer { .. } => "an answer".into(),
+        }
+    }
+
+    fn describe(&self) -> String {
+        self.with_value(IN_A_TABLE)
+    }
+}
+
+impl Message {
+    /// Returns the message's name with its value, which is cut off after about `bytes` bytes.
+    fn with_value(&self, bytes: usize) -> String {
+        let (name, value) = self.parts();
+        if value.is_nothing() { name.into() } else { format!("{name} {}", value.short(bytes)) }
+    }
+
+    /// Returns the message's name with the first short number or text in it, for its mark on the page: `accept 5`.
+    pub fn label(&self) -> String {
+        let (name, value) = self.parts();
+        let text = value.text();
+        let first = text
+            .strip_prefix('{')
+            .and_then(|fields| fields.split_once(": "))
+            .map_or(&**text, |(_, rest)| rest);
+        let first = first.split([',', '}']).next().unwrap_or_default();
+        let is_short =
+            first.len() <= 12 && first.starts_with(|start: char| start.is_ascii_digit() || start == '"');
+        if is_short { format!("{name} {}", first.trim_matches('"')) } else { name.into() }
+    }
+
+    fn parts(&self) -> (&'static str, &Data) {
+        match self {
+            Message::Own { kind, body } => (kind.name, body),
+            Message::Request { name, value, .. } => (name.0, value),
+            Message::Answer { value, .. } => ("answer", value),
+        }
+    }
+}
+
+/// Returns the protocol of a cluster whose configuration has passed its check.
+fn program(config: &Config) -> Program {
+    config.loaded().ok().flatten().expect("a protocol is loaded before its nodes are configured")
+}
+
+impl Part for Scripted {
+    const CALLED: Called = Called::Letter('N');
+    type Judge = ();
+
+    fn count(config: &Config) -> u16 {
+        config.protocol.as_ref().map_or(0, |protocol| protocol.nodes)
+    }
+
+    fn config(id: NodeId, setup: &Setup<'_>) -> node::Config {
+        node::Config { program: program(setup.config), id, seed: setup.config.seed }
+    }
+
+    fn timer(timer: Name) -> String {
+        timer.0.into()
+    }
+
+    fn written(_: &FileOp<(), State>, _: Names<'_>) -> String {
+        "what it keeps under disk(…)".into()
+    }
+
+    fn tell(turn: &Turn<'_, Scripted>, names: Names<'_>) -> Sentence {
+        let name = names.of(turn.node);
+        let cause = match &turn.input {
+            Input::Message { from, body } => {
+                format!("{name} got {} from {}", body.with_value(IN_A_SENTENCE), names.of(*from))
+            }
+            Input::Timer(timer) => format!("{name}'s timer “{}” ran out", timer.0),
+            _ => format!("{name} started"),
+        };
+        let changed = turn.both().map_or_else(Vec::new, |(before, after)| changed(before, after).collect());
+        let set = changed
+            .iter()
+            .take(2)
+            .map(|(field, _, value)| format!("{field} to {}", value.short(IN_A_SENTENCE)));
+        let more = changed.len().checked_sub(2).filter(|&more| more > 0).map(|more| format!("{more} more"));
+        let set: Vec<String> = set.chain(more).collect();
+        let set = Some(format!("set {}", join_with_and(&set))).filter(|_| !set.is_empty());
+        let did: Vec<String> = set.into_iter().chain(sent(&turn.sent, names)).collect();
+        let answers = turn.sent.iter().any(|(_, message)| matches!(message, Message::Answer { .. }));
+        let topic = match (answers, changed.is_empty()) {
+            (true, _) => Topic::Client,
+            (false, false) => Topic::Replication,
+            (false, true) => Topic::Quiet,
+        };
+        match did.is_empty() {
+            true => Sentence::plain(topic, format!("{cause}, and did nothing.")),
+            false => Sentence::plain(topic, format!("{cause}. It {}.", did.join(", and "))),
+        }
+    }
+
+    fn changes(before: &node::View, after: &node::View, _: Names<'_>) -> Vec<String> {
+        let told = |(field, was, is): (&str, &Data, &Data)| {
+            format!("{field} {} → {}", was.short(IN_A_SENTENCE), is.short(IN_A_SENTENCE))
+        };
+        changed(before, after).map(told).collect()
+    }
+
+    fn show(node::View { program, id, state }: &node::View, _: Names<'_>) -> Option<Shown> {
+        let fields = || program.outline().fields.iter().map(|field| &field.name).zip(&*state.0);
+        let (role, number) = match program.outline().shows {
+            true => program.show(*id, state).unwrap_or_else(|mistake| (mistake.to_string(), 0)),
+            false => {
+                let short =
+                    fields().filter(|(_, value)| value.text().len() <= 12 && !value.is_nothing()).take(2);
+                let told = short.map(|(name, value)| {
+                    format!("{} {}", name.rsplit('.').next().unwrap_or(name), value.text())
+                });
+                (told.collect::<Vec<_>>().join(" · "), 0)
+            }
+        };
+        let fields = fields().map(|(name, value)| (name.clone(), value.short(IN_A_TABLE))).collect();
+        Some(Shown { role, number: number.into(), fields })
+    }
+}
+
+/// Lists the fields that differ between two views of a node: the name of each, its old value and its new one.
+fn changed<'a>(
+    before: &'a node::View,
+    after: &'a node::View,
+) -> impl Iterator<Item = (&'a str, &'a Data, &'a Data)> {
+    let fields = after.program.outline().fields.iter().zip(before.state.0.iter().zip(&*after.state.0));
+    fields.filter(|(_, (was, is))| was != is).map(|(field, (was, is))| (&*field.name, was, is))
+}
+
+/// Describes the messages of a step: `sent “accept” to N1 and N2`. Each kind of message is named once.
+fn sent(messages: &[(NodeId, Message)], names: Names<'_>) -> Vec<String> {
+    let mut kinds: Vec<(String, Vec<NodeId>)> = Vec::new();
+    for (to, message) in messages {
+        let what = match message {
+            Message::Answer { value, .. } if !value.is_nothing() => {
+                format!("the answer {}", value.short(IN_A_SENTENCE))
+            }
+            _ => message.phrase(),
+        };
+        match kinds.iter_mut().find(|(known, _)| *known == what) {
+            Some((_, all)) => all.extend(Some(*to).filter(|to| !all.contains(to))),
+            None => kinds.push((what, [*to].into())),
+        }
+    }
+    let told = kinds.into_iter().take(3).map(|(what, to)| match to.len() {
+        ..=3 => format!(
+            "sent {what} to {}",
+            join_with_and(&to.iter().map(|&to| names.of(to)).collect::<Vec<_>>())
+        ),
+        many => format!("sent {what} to {many} nodes"),
+    });
+    told.collect()
+}
+
+impl Part for Client {
+    const CALLED: Called = Called::Names(&["client"]);
+    type Judge = ();
+
+    fn count(config: &Config) -> u16 {
+        config.protocol.is_some().into()
+    }
+
+    fn config(_: NodeId, setup: &Setup<'_>) -> client::Config {
+        let quiet = setup.config.protocol.as_ref().is_some_and(|protocol| protocol.quiet);
+        client::Config { program: program(setup.config), quiet }
+    }
+
+    fn tell(turn: &Turn<'_, Client>, names: Names<'_>) -> Sentence {
+        let answered = |number| turn.after?.asked.get(number);
+        let text = match (&turn.input, turn.sent.first()) {
+            (Input::Timer(client::Timer::Retry), Some((to, request))) => {
+                format!(
+                    "The client has no answer, and asks {}: {}.",
+                    names.of(*to),
+                    request.with_value(IN_A_SENTENCE)
+                )
+            }
+            (_, Some((to, request))) => {
+                format!("The client asks {}: {}.", names.of(*to), request.with_value(IN_A_SENTENCE))
+            }
+            (Input::Message { from, body: Message::Answer { number, value } }, None)
+                if let Some(asked) = answered(number) =>
+            {
+                let with = if value.is_nothing() {
+                    String::new()
+                } else {
+                    format!(" with {}", value.short(IN_A_SENTENCE))
+                };
+                format!("{} answered {}{with}.", names.of(*from), asked.request.short(IN_A_SENTENCE))
+            }
+            (Input::Message { from, .. }, None) => {
+                return Sentence::plain(
+                    Topic::Quiet,
+                    format!("The client ignored an answer from {}.", names.of(*from)),
+                );
+            }
+            _ => return Sentence::plain(Topic::Quiet, "A second has passed.".into()),
+        };
+        Sentence::plain(Topic::Client, text)
+    }
+
+    fn show(view: &client::View, names: Names<'_>) -> Option<Shown> {
+        let fields = view.asked.iter().rev().take(REQUESTS_SHOWN).map(|(number, asked)| {
+            let answer = match &asked.answer {
+                Some(answer) => format!("{} from {}", answer.value.short(IN_A_TABLE), names.of(answer.by)),
+                None => "no answer yet".into(),
+            };
+            (format!("r{number} {}", asked.request.short(IN_A_SENTENCE)), answer)
+        });
+        let role = format!("{} of {} answered", view.answers, view.requests);
+        Some(Shown { role, number: 0, fields: fields.collect() })
+    }
+}

@@ -1,0 +1,143 @@
+//! A cluster whose nodes run a user's protocol: its configuration, its requests, and what its claims see of each step.
+
+use super::config::Config;
+use super::member::{self, Content, File, Member, View};
+use crate::base::time::Span;
+use crate::check::Verdicts;
+use crate::check::claims::Claims;
+use crate::node::{Effect, Kind, Message as _, NodeId};
+use crate::protocols::scripted::client::{self, MOST_REQUESTS};
+use crate::protocols::scripted::interpreter::Event;
+use crate::protocols::scripted::node::{self, Output};
+use crate::protocols::scripted::{Message, Mistake, Program, Protocol, Runtime, message};
+use crate::sim::{Action, Cause, Gate, Status, Step, World};
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+impl Config {
+    /// Returns the settings of a cluster that has only the nodes of a protocol and their client.
+    pub fn of_protocol(protocol: Protocol, runtime: &Runtime) -> Config {
+        let (protocol, runtime) = (Some(protocol), runtime.clone());
+        Config { servers: 0, clients: 0, workers: 0, protocol, runtime, ..Config::default() }
+    }
+
+    /// Loads the protocol of this cluster, if it has one.
+    pub fn loaded(&self) -> Result<Option<Program>, Mistake> {
+        self.protocol.as_ref().map(|protocol| self.runtime.load(protocol)).transpose()
+    }
+}
+
+/// Returns the action that makes the client ask `node` for `what`. `value` is JavaScript, as a person has typed it.
+pub(super) fn request(
+    world: &World<Member>,
+    node: NodeId,
+    what: &str,
+    value: &str,
+) -> Result<Action<Member>, String> {
+    let Some(member::MemberConfig::Scripted(config)) = world.config(node) else {
+        return Err("only a node that runs a protocol can be asked with a value".into());
+    };
+    let program = &config.program;
+    let requests = || program.handlers(Event::Request).map(|(_, name)| name);
+    let name = requests().find(|name| name.0 == what).ok_or_else(|| {
+        match requests().map(|name| name.0).collect::<Vec<_>>().join(", ").as_str() {
+            "" => "this protocol has no ask(…), so its nodes cannot be asked for anything".into(),
+            known => format!("this protocol has no ask(\"{what}\", …): it knows {known}"),
+        }
+    })?;
+    if matches!(world.view(program.client()), Some(View::Caller(view)) if view.requests >= MOST_REQUESTS) {
+        return Err(format!("the client has made {MOST_REQUESTS} requests, and no run has more"));
+    }
+    let value = program.read(value, &[]).map_err(|mistake| mistake.message)?.text().clone();
+    Ok(Action::Call(program.client(), member::Request::Caller(client::Request { node, name, value })))
+}
+
+/// Returns every kind of message that the nodes of a world can send: ours, and then those of its protocol.
+pub fn kinds(world: &World<Member>) -> Vec<&'static Kind> {
+    let mut kinds = member::Message::kinds();
+    if let Some(member::MemberConfig::Scripted(node::Config { program, .. })) = world.config(NodeId(0)) {
+        kinds.extend(program.handlers(Event::Message).map(|(handler, _)| program.kind(handler)));
+        kinds.extend([&message::REQUEST, &message::ANSWER]);
+    }
+    kinds
+}
+
+/// Returns what a node of a protocol told people in a step.
+fn outputs(step: &Step<Member>) -> impl Iterator<Item = &Output> {
+    step.effects.iter().filter_map(|effect| match effect {
+        Effect::Output(member::Output::Scripted(output)) => Some(output),
+        _ => None,
+    })
+}
+
+/// Returns the mistake with which a node of a protocol crashed in this step.
+pub fn failure(step: &Step<Member>) -> Option<&Mistake> {
+    outputs(step)
+        .find_map(|output| if let Output::Failed(mistake) = output { Some(&**mistake) } else { None })
+}
+
+/// Returns the line of the handler that a step has called; none if it has called none.
+pub fn handler_line(program: &Program, step: &Step<Member>) -> Option<u32> {
+    let (event, name) = match &step.cause {
+        Cause::Start { node, .. } if *node != program.client() => (Event::Start, ""),
+        Cause::Alarm { timer: member::Timer::Scripted(timer), .. } => (Event::Timer, timer.0),
+        Cause::Arrival { body: member::Message::Scripted(Message::Own { kind, .. }), .. } => {
+            (Event::Message, kind.name)
+        }
+        Cause::Arrival { body: member::Message::Scripted(Message::Request { name, .. }), .. } => {
+            (Event::Request, name.0)
+        }
+        _ => return None,
+    };
+    program.handler(event, name).map(|handler| program.outline().handlers[usize::from(handler)].line)
+}
+
+/// Returns the texts that a handler gave to `note` in this step.
+pub(super) fn notes(step: &Step<Member>) -> impl Iterator<Item = &str> {
+    outputs(step).filter_map(|output| if let Output::Note(text) = output { Some(&**text) } else { None })
+}
+
+/// Shows the step just taken to the claims. `latency` is the longest time that a message usually takes.
+pub(super) fn judge(claims: &mut Claims, world: &World<Member>, latency: Span, verdicts: &mut Verdicts) {
+    let step = world.last_step();
+    let is_act = matches!(step.cause, Cause::Action(_));
+    if is_act {
+        claims.saw_fault(step.at);
+    }
+    // An act can change a node that is down, by emptying its disk.
+    let is_start = matches!(step.cause, Cause::Start { .. });
+    if let Some(node) = step.node().filter(|_| is_act || is_start || step.change.is_some()) {
+        match (world.view(node), world.durable(node).and_then(|files| files.get(&File::Scripted(())))) {
+            (Some(View::Scripted(view)), _) => claims.saw_node(node, &view.state),
+            (Some(View::Caller(view)), _) => claims.saw_client(view, step.at),
+            (_, Some(Content::Scripted(state))) => claims.saw_node(node, state),
+            _ => claims.saw_node(node, &claims.program().initial().clone()),
+        }
+        if let Some(mistake) = failure(step) {
+            claims.saw_failure(node, mistake, verdicts);
+        }
+    }
+    claims.judge_always(verdicts);
+    if claims.is_due(step.at) {
+        match is_whole(world, latency) {
+            true => claims.judge_eventually(verdicts),
+            false => claims.saw_fault(step.at),
+        }
+    }
+}
+
+/// Returns true if no fault lasts: every node and disk works, and every link delivers its messages within `latency`.
+fn is_whole(world: &World<Member>, latency: Span) -> bool {
+    let works = |node| {
+        world.status(node) == Status::Up
+            && world.slowness(node) == Span::ZERO
+            && world.disk(node).is_some_and(|disk| !disk.stalled)
+    };
+    let delivers = |from, to| {
+        let quality = world.quality(from, to);
+        world.gate(from, to) == Gate::Open && quality.loss.of == 0 && quality.latency.1 <= latency
+    };
+    world.ids().all(|from| works(from) && world.ids().all(|to| delivers(from, to)))
+        && world.flights().all(|flight| flight.arrives_at.is_some())
+}

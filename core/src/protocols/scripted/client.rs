@@ -1,0 +1,278 @@
+//! The client of a protocol. It makes requests, asks the next node when no answer comes, and remembers everything for the claims.
+
+use super::data::{Data, Name};
+use super::message::{Message, Note};
+use super::program::Program;
+use crate::base::fingerprint::fingerprint;
+use crate::base::time::{Span, Time};
+use crate::base::tree::Tree;
+use crate::node::{Content, Files, Input, Node, NodeId, Outbox};
+use alloc::rc::Rc;
+use alloc::string::String;
+use alloc::vec::Vec;
+use core::fmt::Write as _;
+use serde::{Deserialize, Serialize};
+
+/// The time after which a request without an answer goes to the next node.
+pub const PATIENCE: Span = Span::secs(1);
+
+/// After this many requests a run takes no more from outside. Claims read all requests, so their number must not grow with the run.
+pub const MOST_REQUESTS: u16 = 1_000;
+
+/// The configuration of the client.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Config {
+    /// The protocol.
+    pub program: Program,
+    /// True if the planned requests are left out.
+    pub quiet: bool,
+}
+
+/// The timers of the client.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Timer {
+    /// The next planned request is due.
+    NextRequest,
+    /// The request that has waited longest goes to the next node.
+    Retry,
+    /// Runs out every second. A cluster that has fallen silent then still has steps at which `eventually` is judged.
+    Tick,
+}
+
+/// A request that the client is told to make.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Request {
+    /// The node that is asked first.
+    pub node: NodeId,
+    /// What is asked for.
+    pub name: Name,
+    /// The value, as an interpreter has written it.
+    pub value: Rc<str>,
+}
+
+impl Request {
+    /// Returns the request for a sentence, such as `propose "red"`. The value is cut off after about `bytes` bytes.
+    pub fn short(&self, bytes: usize) -> String {
+        let value = Data::new(self.value.clone());
+        if value.is_nothing() {
+            self.name.0.into()
+        } else {
+            alloc::format!("{} {}", self.name.0, value.short(bytes))
+        }
+    }
+}
+
+/// A request that the client has made.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Asked {
+    /// The request.
+    pub request: Request,
+    /// The time at which it was made.
+    pub at: Time,
+    /// Its place in the order of all requests and answers, from 1.
+    pub began: u32,
+    /// Its first answer.
+    pub answer: Option<Answered>,
+}
+
+/// The answer to a request.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Answered {
+    /// The node that answered.
+    pub by: NodeId,
+    /// The value.
+    pub value: Data,
+    /// The time from the request to the answer.
+    pub waited: Span,
+    /// Its place in the order of all requests and answers.
+    pub ended: u32,
+}
+
+/// All requests so far, with their answers.
+#[derive(Clone, Debug, Default, Eq, Serialize)]
+pub struct View {
+    /// The requests by their numbers, from 1.
+    #[serde(skip)]
+    pub asked: Tree<u16, Asked>,
+    /// The number of requests.
+    pub requests: u16,
+    /// The number of answered requests.
+    pub answers: u16,
+    /// The number of planned requests that are still to come.
+    pub planned: u16,
+    /// A hash of all requests and answers in their order.
+    history: u64,
+}
+
+impl PartialEq for View {
+    fn eq(&self, other: &View) -> bool {
+        (self.history, self.planned) == (other.history, other.planned)
+    }
+}
+
+impl View {
+    /// Writes the list that claims read as `asked`.
+    pub fn list(&self) -> Rc<str> {
+        let mut text = String::from("[");
+        for (number, Asked { request: Request { node, name, value }, began, answer, .. }) in self.asked.iter()
+        {
+            let (node, name) = (node.0 + 1, name.0);
+            let _ = write!(
+                text,
+                r#"{{request:"r{number}",node:"N{node}",name:"{name}",value:{value},began:{began},"#
+            );
+            let _ = match answer {
+                None => write!(text, "answered:false,answer:null,by:null,waited:null,ended:Infinity}},"),
+                Some(Answered { by, value, waited, ended }) => {
+                    let (value, by, waited) = (value.text(), by.0 + 1, waited.0 / 1_000);
+                    write!(
+                        text,
+                        r#"answered:true,answer:{value},by:"N{by}",waited:{waited},ended:{ended}}},"#
+                    )
+                }
+            };
+        }
+        (text + "]").into()
+    }
+
+    /// Returns the place of the next request or answer in the order of all.
+    fn next_place(&self) -> u32 {
+        u32::from(self.requests + self.answers) + 1
+    }
+}
+
+/// The contents of the client's files. It has none.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+pub struct NoContent;
+
+impl Content for NoContent {}
+
+/// The client.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Client {
+    program: Program,
+    view: View,
+    /// The requests without an answer, in the order in which they go to the next node.
+    waiting: Vec<Waiting>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct Waiting {
+    number: u16,
+    /// The node that was asked last.
+    node: NodeId,
+    /// The time at which the next node is asked.
+    until: Time,
+}
+
+impl Node for Client {
+    type Config = Config;
+    type Message = Message;
+    type Timer = Timer;
+    type Request = Request;
+    type Output = ();
+    type File = ();
+    type Content = NoContent;
+    type View = View;
+    type Note = Note;
+
+    fn boot(Config { program, quiet }: &Config, _: &Files<Client>) -> Client {
+        let planned = if *quiet { 0 } else { program.outline().plan.len() as u16 };
+        Client { program: program.clone(), view: View { planned, ..View::default() }, waiting: Vec::new() }
+    }
+
+    fn handle(&mut self, at: Time, input: Input<Client>, out: &mut impl Outbox<Client>) {
+        let every_second = (Span::secs(1), Span::secs(1));
+        match input {
+            Input::Start => {
+                out.set_timer(Timer::Tick, every_second);
+                self.await_planned(0, out);
+            }
+            Input::Timer(Timer::Tick) => out.set_timer(Timer::Tick, every_second),
+            Input::Timer(Timer::NextRequest) => self.ask_planned(at, out),
+            Input::Timer(Timer::Retry) => self.retry(at, out),
+            Input::Call { request, .. } => self.ask(at, request, out),
+            Input::Message { from, body: Message::Answer { number, value } } => {
+                self.answered(at, number, from, value, out);
+            }
+            Input::Message { .. } | Input::Configure(_) => {}
+        }
+    }
+
+    fn view(&self) -> View {
+        self.view.clone()
+    }
+}
+
+impl Client {
+    /// Sets the timer for the next planned request. `last` is the planned time of the one before, in milliseconds.
+    fn await_planned(&self, last: u32, out: &mut impl Outbox<Client>) {
+        let plan = &self.program.outline().plan;
+        if let Some(next) = plan.get(plan.len() - usize::from(self.view.planned)) {
+            let pause = Span::millis((next.at - last).into());
+            out.set_timer(Timer::NextRequest, (pause, pause));
+        }
+    }
+
+    /// Makes the next planned request.
+    fn ask_planned(&mut self, at: Time, out: &mut impl Outbox<Client>) {
+        let plan = &self.program.outline().plan;
+        let Some(next) = plan.get(plan.len() - usize::from(self.view.planned)).cloned() else { return };
+        self.view.planned -= 1;
+        let name = Name(self.program.kind(next.handler).name);
+        self.ask(at, Request { node: NodeId(next.node), name, value: next.value }, out);
+        self.await_planned(next.at, out);
+    }
+
+    /// Makes a new request.
+    fn ask(&mut self, at: Time, request: Request, out: &mut impl Outbox<Client>) {
+        let (view, node) = (&mut self.view, request.node);
+        let began = view.next_place();
+        view.requests += 1;
+        view.history = fingerprint(&(view.history, &request));
+        view.asked.insert(view.requests, Asked { request, at, began, answer: None });
+        self.send(at, self.view.requests, node, out);
+    }
+
+    /// Asks the next node for the request that has waited longest.
+    fn retry(&mut self, at: Time, out: &mut impl Outbox<Client>) {
+        if !self.waiting.is_empty() {
+            let Waiting { number, node, .. } = self.waiting.remove(0);
+            self.send(at, number, NodeId((node.0 + 1) % self.program.nodes()), out);
+        }
+    }
+
+    /// Sends the request with this number to a node, and waits for its answer.
+    fn send(&mut self, at: Time, number: u16, node: NodeId, out: &mut impl Outbox<Client>) {
+        let Some(Asked { request, .. }) = self.view.asked.get(&number) else { return };
+        out.send(
+            node,
+            Message::Request { number, name: request.name, value: Data::new(request.value.clone()) },
+        );
+        self.waiting.push(Waiting { number, node, until: at + PATIENCE });
+        self.await_retry(at, out);
+    }
+
+    /// Records the first answer to a request.
+    fn answered(&mut self, at: Time, number: u16, by: NodeId, value: Data, out: &mut impl Outbox<Client>) {
+        let view = &mut self.view;
+        let Some(mut asked) = view.asked.get(&number).filter(|asked| asked.answer.is_none()).cloned() else {
+            return out.note(Note::NotWaiting);
+        };
+        view.history = fingerprint(&(view.history, number, by, &value));
+        asked.answer = Some(Answered { by, value, waited: at.since(asked.at), ended: view.next_place() });
+        view.answers += 1;
+        view.asked.insert(number, asked);
+        self.waiting.retain(|waiting| waiting.number != number);
+        self.await_retry(at, out);
+    }
+
+    /// Sets the timer for the request that has waited longest, or stops it if no request waits.
+    fn await_retry(&self, at: Time, out: &mut impl Outbox<Client>) {
+        match self.waiting.first().map(|first| first.until.since(at)) {
+            Some(left) => out.set_timer(Timer::Retry, (left, left)),
+            None => out.cancel_timer(Timer::Retry),
+        }
+    }
+}

@@ -1,0 +1,179 @@
+//! A node that runs a protocol: it gives each input to a handler, and turns what the handler did into effects.
+
+use super::data::{Data, Name, State};
+use super::interpreter::{Call, Deed, Event, Mistake, Reaction};
+use super::message::{Message, Note};
+use super::program::{Program, texts};
+use crate::base::chance::Chance;
+use crate::base::time::{Span, Time};
+use crate::node::{Effect, FileOp, Files, Input, Node, NodeId, Outbox};
+use alloc::format;
+use alloc::rc::Rc;
+use alloc::string::ToString as _;
+use serde::{Deserialize, Serialize};
+
+/// The most messages that a node sends in a second. Without this limit, messages that each cause two more would fill the memory.
+const MOST_A_SECOND: u32 = 3_000;
+
+/// The configuration of a node.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Config {
+    /// The protocol.
+    pub program: Program,
+    /// The node's own id.
+    pub id: NodeId,
+    /// The seed of the run, from which `random` draws.
+    pub seed: u64,
+}
+
+/// What the page and the claims see of a node.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct View {
+    /// The protocol.
+    pub program: Program,
+    /// The node's own id.
+    pub id: NodeId,
+    /// Its fields.
+    pub state: State,
+}
+
+/// What a node tells people.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub enum Output {
+    /// A handler called `note`.
+    Note(Rc<str>),
+    /// A handler failed, and the node crashes.
+    Failed(Rc<Mistake>),
+}
+
+/// The requests of a node's host. There are none: requests come from the client, as messages.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum NoRequest {}
+
+/// A node that runs a protocol.
+#[derive(Clone, Debug, Eq)]
+pub struct Scripted {
+    view: View,
+    /// The key for the next random number.
+    dice: u64,
+    /// The beginning of the current second, and the number of messages since then.
+    sent: (Time, u32),
+}
+
+/// The number of messages is left out, so that the search through every order takes nodes with the same state for the same.
+impl PartialEq for Scripted {
+    fn eq(&self, other: &Scripted) -> bool {
+        (&self.view, self.dice) == (&other.view, other.dice)
+    }
+}
+
+impl Node for Scripted {
+    type Config = Config;
+    type Message = Message;
+    type Timer = Name;
+    type Request = NoRequest;
+    type Output = Output;
+    type File = ();
+    type Content = State;
+    type View = View;
+    type Note = Note;
+
+    fn boot(Config { program, id, seed }: &Config, durable: &Files<Scripted>) -> Scripted {
+        let state = durable.get(&()).unwrap_or(program.initial()).clone();
+        let dice = Chance::new(*seed).key(id.0.into()).draw();
+        Scripted { view: View { program: program.clone(), id: *id, state }, dice, sent: (Time::ZERO, 0) }
+    }
+
+    fn handle(&mut self, at: Time, input: Input<Scripted>, out: &mut impl Outbox<Scripted>) {
+        let (event, name, value, from) = match &input {
+            Input::Start => {
+                // A node that restarts must not draw the same numbers again.
+                self.dice = Chance::new(self.dice).key(at.0).draw();
+                (Event::Start, "", None, 0)
+            }
+            Input::Timer(name) => (Event::Timer, name.0, None, 0),
+            Input::Message { from, body: Message::Own { kind, body } } => {
+                (Event::Message, kind.name, Some(body), from.0)
+            }
+            Input::Message { body: Message::Request { number, name, value }, .. } => {
+                (Event::Request, name.0, Some(value), *number)
+            }
+            _ => return,
+        };
+        let View { program, id, state } = &self.view;
+        let Some(handler) = program.handler(event, name) else { return };
+        let (state, value) = (texts(state).collect(), value.map(|value| value.text().clone()));
+        let call = Call { node: id.0, state, handler, value, from, now: at.0 / 1_000, dice: self.dice };
+        match program.handle(call).and_then(|reaction| self.count_messages(at, handler, reaction)) {
+            Ok(reaction) => self.carry_out(reaction, out),
+            Err(mistake) => {
+                let why = mistake.to_string().into();
+                out.output(Output::Failed(Rc::new(mistake)));
+                out.effect(Effect::Halt(why));
+            }
+        }
+    }
+
+    fn view(&self) -> View {
+        self.view.clone()
+    }
+
+    fn timer_name(timer: Name) -> alloc::string::String {
+        timer.0.into()
+    }
+}
+
+impl Scripted {
+    /// Counts the messages of a handler's reaction. Returns the reaction, or a mistake if the node has sent too many in this second.
+    fn count_messages(&mut self, at: Time, handler: u8, reaction: Reaction) -> Result<Reaction, Mistake> {
+        if at.since(self.sent.0) >= Span::secs(1) {
+            self.sent = (at, 0);
+        }
+        for deed in &reaction.deeds {
+            self.sent.1 += match deed {
+                Deed::Send { to, .. } => to.len() as u32,
+                Deed::Answer { .. } => 1,
+                _ => 0,
+            };
+        }
+        if self.sent.1 <= MOST_A_SECOND {
+            return Ok(reaction);
+        }
+        let line = self.view.program.outline().handlers[usize::from(handler)].line;
+        let message = format!(
+            "the node sent more than {MOST_A_SECOND} messages in a second: look for messages that cause more messages without end"
+        );
+        Err(Mistake::new(Some(line), message))
+    }
+
+    /// Takes over the changed fields and does the deeds. The write comes first, so that every message waits for it.
+    fn carry_out(&mut self, Reaction { changed, deeds, dice }: Reaction, out: &mut impl Outbox<Scripted>) {
+        let View { program, state, .. } = &mut self.view;
+        self.dice = dice;
+        let mut writes = false;
+        for (field, value) in changed {
+            Rc::make_mut(&mut state.0)[usize::from(field)] = Data::new(value);
+            writes |= program.outline().fields[usize::from(field)].is_on_disk;
+        }
+        if writes {
+            out.write([FileOp::Put((), program.after_crash(state))].into());
+        }
+        let timer = |handler| Name(program.kind(handler).name);
+        for deed in deeds {
+            match deed {
+                Deed::Send { to, handler, body } => {
+                    let message = Message::Own { kind: program.kind(handler), body: Data::new(body) };
+                    to.into_iter().for_each(|to| out.send(NodeId(to), message.clone()));
+                }
+                Deed::Answer { request, value } => {
+                    out.send(program.client(), Message::Answer { number: request, value: Data::new(value) });
+                }
+                Deed::After { handler, within: (from, to) } => {
+                    out.set_timer(timer(handler), (Span::millis(from.into()), Span::millis(to.into())));
+                }
+                Deed::Stop { handler } => out.cancel_timer(timer(handler)),
+                Deed::Note(text) => out.output(Output::Note(text)),
+            }
+        }
+    }
+}

@@ -1,0 +1,322 @@
+//! A protocol as a run stores it, and the program that it becomes when an interpreter has loaded it.
+
+use super::data::{Data, Name, State};
+use super::interpreter::{Answer, Call, Event, Interpreter, Mistake, Outline, Reaction, Task, Verdict};
+use crate::base::fingerprint::fingerprint;
+use crate::node::{Kind, NodeId};
+use alloc::boxed::Box;
+use alloc::format;
+use alloc::rc::Rc;
+use alloc::string::{String, ToString as _};
+use alloc::vec::Vec;
+use core::cell::RefCell;
+use core::fmt;
+use serde::{Deserialize, Serialize, Serializer};
+
+/// The most nodes that run a protocol.
+pub const MOST_NODES: u16 = 25;
+
+/// The longest text of a protocol, in bytes.
+const LONGEST: usize = 64 << 10;
+
+/// The number of programs that a runtime keeps loaded.
+const KEPT: usize = 4;
+
+/// The classes of messages that protocols use. The two classes above them are for requests and answers.
+pub(super) const CLASSES: u8 = 30;
+
+/// A protocol, as a setting of a run.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Protocol {
+    /// The number of nodes that run it, 1 to 25.
+    pub nodes: u16,
+    /// Its text.
+    pub script: Code,
+    /// True if the client leaves out the requests that the protocol plans with `client(…)`.
+    #[serde(default, skip_serializing_if = "core::ops::Not::not")]
+    pub quiet: bool,
+}
+
+/// The text of a protocol. It is stored as MapReduce programs are, so that one search of a saved run finds all code in it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Code {
+    /// JavaScript.
+    pub code: Rc<str>,
+}
+
+impl Protocol {
+    /// Creates the setting for `nodes` nodes that run `code`, with its planned requests.
+    pub fn new(code: &str, nodes: u16) -> Protocol {
+        Protocol { nodes, script: Code { code: code.into() }, quiet: false }
+    }
+}
+
+type Load = dyn Fn(&Protocol) -> Result<Program, Mistake>;
+
+/// Loads protocols with an interpreter. The default has none. It is no part of a run's identity, so all runtimes are equal.
+#[derive(Clone, Default)]
+pub struct Runtime(Option<Rc<Load>>);
+
+impl Runtime {
+    /// Creates a runtime. It never frees the names of messages, timers and claims, and keeps each only once.
+    pub fn new(interpreter: Rc<dyn Interpreter>) -> Runtime {
+        let (loaded, kinds) = (RefCell::new(Vec::<Program>::new()), RefCell::new(Vec::new()));
+        Runtime(Some(Rc::new(move |protocol| {
+            let mut loaded = loaded.borrow_mut();
+            let is_it = |one: &&Program| one.0.nodes == protocol.nodes && one.0.code == protocol.script.code;
+            if let Some(known) = loaded.iter().find(is_it) {
+                return Ok(known.clone());
+            }
+            let program = Program::load(interpreter.clone(), protocol, &mut kinds.borrow_mut())?;
+            loaded.truncate(KEPT - 1);
+            loaded.insert(0, program.clone());
+            Ok(program)
+        })))
+    }
+
+    /// Loads a protocol, or returns its first mistake.
+    pub fn load(&self, protocol: &Protocol) -> Result<Program, Mistake> {
+        let refused =
+            || Mistake::new(None, "the nodes of this run are a program, which was not allowed to run");
+        self.0.as_ref().ok_or_else(refused)?(protocol)
+    }
+}
+
+impl PartialEq for Runtime {
+    fn eq(&self, _: &Runtime) -> bool {
+        true
+    }
+}
+
+impl Eq for Runtime {}
+
+impl fmt::Debug for Runtime {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("Runtime")
+    }
+}
+
+/// A protocol that was loaded. Clones share it.
+#[derive(Clone)]
+pub struct Program(Rc<Loaded>);
+
+struct Loaded {
+    interpreter: Rc<dyn Interpreter>,
+    code: Rc<str>,
+    nodes: u16,
+    outline: Outline,
+    initial: State,
+    /// The name of each handler, as a kind of message.
+    kinds: Vec<&'static Kind>,
+    claims: Vec<&'static str>,
+    /// The tasks and their answers while [`Program::remembers_nothing`] watches.
+    diary: RefCell<Option<Vec<(Task, Answer)>>>,
+}
+
+impl Program {
+    /// Loads a protocol. `kinds` has the names of all programs so far.
+    fn load(
+        interpreter: Rc<dyn Interpreter>,
+        &Protocol { nodes, script: Code { ref code }, .. }: &Protocol,
+        kinds: &mut Vec<&'static Kind>,
+    ) -> Result<Program, Mistake> {
+        if !(1..=MOST_NODES).contains(&nodes) {
+            return Err(Mistake::new(
+                None,
+                format!("{nodes} nodes cannot run a protocol: use 1 to {MOST_NODES}"),
+            ));
+        }
+        if code.len() > LONGEST {
+            let length = code.len();
+            return Err(Mistake::new(
+                None,
+                format!("the protocol has {length} bytes: at most {LONGEST} are run"),
+            ));
+        }
+        let Answer::Loaded(outline) = interpreter.run(code, nodes, &Task::Load)? else {
+            return Err(confused());
+        };
+        Ok(Program(Rc::new(Loaded {
+            interpreter,
+            code: code.clone(),
+            nodes,
+            initial: State(outline.fields.iter().map(|field| Data::new(field.initial.clone())).collect()),
+            kinds: outline.handlers.iter().map(|handler| keep(kinds, &handler.name)).collect(),
+            claims: outline.claims.iter().map(|claim| keep(kinds, &claim.name).name).collect(),
+            outline,
+            diary: RefCell::default(),
+        })))
+    }
+
+    /// Returns what the protocol declares.
+    pub fn outline(&self) -> &Outline {
+        &self.0.outline
+    }
+
+    /// Returns the number of nodes that run it.
+    pub fn nodes(&self) -> u16 {
+        self.0.nodes
+    }
+
+    /// Returns the client, which is the node after those that run the protocol.
+    pub fn client(&self) -> NodeId {
+        NodeId(self.0.nodes)
+    }
+
+    /// Returns the state of a node at its first start.
+    pub fn initial(&self) -> &State {
+        &self.0.initial
+    }
+
+    /// Returns what a crash leaves of a state: the fields on the disk, and the first values of the others.
+    pub fn after_crash(&self, state: &State) -> State {
+        let fields = self.0.outline.fields.iter().zip(state.0.iter().zip(&*self.0.initial.0));
+        State(
+            fields.map(|(field, (now, first))| if field.is_on_disk { now } else { first }.clone()).collect(),
+        )
+    }
+
+    /// Returns the words of each claim.
+    pub fn claims(&self) -> &[&'static str] {
+        &self.0.claims
+    }
+
+    /// Returns the kind of message that has the name of a handler.
+    pub fn kind(&self, handler: u8) -> &'static Kind {
+        self.0.kinds[usize::from(handler)]
+    }
+
+    /// Returns the handlers of one kind of event, each with its name.
+    pub fn handlers(&self, event: Event) -> impl Iterator<Item = (u8, Name)> {
+        let all =
+            (0..=u8::MAX).zip(&self.0.outline.handlers).filter(move |(_, handler)| handler.event == event);
+        all.map(|(handler, _)| (handler, Name(self.kind(handler).name)))
+    }
+
+    /// Returns the handler of an event with this name.
+    pub fn handler(&self, event: Event, name: &str) -> Option<u8> {
+        self.handlers(event).find(|(_, known)| known.0 == name).map(|(handler, _)| handler)
+    }
+
+    /// Calls a handler.
+    pub(super) fn handle(&self, call: Call) -> Result<Reaction, Mistake> {
+        if let Answer::Handled(reaction) = self.run(Task::Handle(call))? {
+            Ok(reaction)
+        } else {
+            Err(confused())
+        }
+    }
+
+    /// Judges claims by the states of all nodes and the list `asked`.
+    pub fn judge(&self, claims: &[u8], states: &[State], asked: &Rc<str>) -> Result<Vec<Verdict>, Mistake> {
+        let states = states.iter().flat_map(texts).collect();
+        let task = Task::Judge { claims: claims.into(), states, asked: asked.clone() };
+        if let Answer::Judged(verdicts) = self.run(task)? { Ok(verdicts) } else { Err(confused()) }
+    }
+
+    /// Returns the label that the protocol's `show` gives a node, and the number that colours the node.
+    pub fn show(&self, node: NodeId, state: &State) -> Result<(String, u32), Mistake> {
+        let answer = self.run(Task::Show { node: node.0, state: texts(state).collect() })?;
+        if let Answer::Shown(label, number) = answer { Ok((label, number)) } else { Err(confused()) }
+    }
+
+    /// Reads a value that a person has typed, and returns what is at `path` in it.
+    pub fn read(&self, text: &str, path: &[&str]) -> Result<Data, Mistake> {
+        let task = Task::Read { text: text.into(), path: path.iter().map(|key| key.to_string()).collect() };
+        if let Answer::Read(text) = self.run(task)? { Ok(Data::new(text)) } else { Err(confused()) }
+    }
+
+    /// Does `work`, and checks that the handlers and claims that it calls remember nothing from one call to the next.
+    ///
+    /// No interpreter can look into a closure. So all calls are repeated, the last one first, and each must give the same answer.
+    pub fn remembers_nothing<T>(&self, work: impl FnOnce() -> T) -> Result<T, Mistake> {
+        self.run(Task::Load)?;
+        self.0.diary.replace(Some(Vec::new()));
+        let result = work();
+        let diary = self.0.diary.take().unwrap_or_default();
+        let differs = |(task, answer): &&(Task, Answer)| self.run(task.clone()).as_ref() != Ok(answer);
+        match diary.iter().rev().find(differs) {
+            Some((task, _)) => Err(self.remembered(task)),
+            None => Ok(result),
+        }
+    }
+
+    /// Returns the mistake of a task that gave two different answers.
+    fn remembered(&self, task: &Task) -> Mistake {
+        let Outline { handlers, claims, .. } = &self.0.outline;
+        let (line, what) = match task {
+            Task::Handle(call) => {
+                let handler = &handlers[usize::from(call.handler)];
+                let what = match handler.event {
+                    Event::Start => "start(…)".into(),
+                    Event::Message => format!("on(\"{}\", …)", handler.name),
+                    Event::Timer => format!("timer(\"{}\", …)", handler.name),
+                    Event::Request => format!("ask(\"{}\", …)", handler.name),
+                };
+                (Some(handler.line), what)
+            }
+            Task::Judge { claims: judged, .. } => {
+                (judged.first().map(|&claim| claims[usize::from(claim)].line), "a claim".into())
+            }
+            _ => (None, "show(…)".into()),
+        };
+        let message = format!(
+            "two runs part in {what}: it did different things with the same state, so a function remembers something between calls; \
+             keep that in memory({{…}}) or disk({{…}})"
+        );
+        Mistake::new(line, message)
+    }
+
+    fn run(&self, task: Task) -> Result<Answer, Mistake> {
+        let answer = self.0.interpreter.run(&self.0.code, self.0.nodes, &task)?;
+        if let Some(diary) = &mut *self.0.diary.borrow_mut() {
+            diary.push((task, answer.clone()));
+        }
+        Ok(answer)
+    }
+}
+
+impl PartialEq for Program {
+    fn eq(&self, other: &Program) -> bool {
+        Rc::ptr_eq(&self.0, &other.0) || (self.0.nodes, &self.0.code) == (other.0.nodes, &other.0.code)
+    }
+}
+
+impl Eq for Program {}
+
+impl fmt::Debug for Program {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("Program")
+    }
+}
+
+/// Writes nothing. A fingerprint covers what nodes do, so a changed comment leaves it as it is.
+impl Serialize for Program {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.serialize_unit()
+    }
+}
+
+/// Returns the texts of a state's fields.
+pub(super) fn texts(state: &State) -> impl Iterator<Item = Rc<str>> {
+    state.0.iter().map(|value| value.text().clone())
+}
+
+/// Returns the kind of message with this name from `kinds`, and adds it if it is new.
+fn keep(kinds: &mut Vec<&'static Kind>, name: &str) -> &'static Kind {
+    kinds.iter().copied().find(|kind| kind.name == name).unwrap_or_else(|| {
+        // The class follows from the name, so that a new handler does not change what becomes of other messages.
+        let class = (fingerprint(name) % u64::from(CLASSES)) as u8;
+        let letter: String = name.chars().take(1).map(|first| first.to_ascii_uppercase()).collect();
+        let kind = Box::leak(Box::new(Kind::request(class, String::from(name).leak(), letter.leak())));
+        kinds.push(kind);
+        kind
+    })
+}
+
+/// Returns the mistake of an interpreter whose answer does not fit its task.
+fn confused() -> Mistake {
+    Mistake::new(None, "the interpreter answered another question: its version differs from the engine's")
+}

@@ -1,0 +1,329 @@
+//! An adversary for any kind of node. It knows no protocol, so it strikes right after a node has changed its state or saved it.
+//!
+//! Each seed uses only some kinds of fault, at its own rate (Groce et al., "Swarm Testing", 2012): a run with all kinds at once seldom
+//! gets far enough to show a mistake. Every fault is a recorded act, so a run that is found can be replayed and made small.
+
+use super::futures::Trouble;
+use super::searchable::Searchable;
+use crate::base::time::{Span, Time};
+use crate::check::Violation;
+use crate::node::{Node, NodeId};
+use crate::sim::timeline::{Recorded, Script};
+use crate::sim::{Cause, Deed, Fault, FlightAction, FlightId, Gate, Status, World};
+use crate::swarm::dice::{Dice, Spans};
+use alloc::string::String;
+use alloc::vec::Vec;
+
+/// A run is given up after this many steps, so that a protocol that floods its network cannot hold up a search.
+const MOST_STEPS: u64 = 100_000;
+
+/// Sees each step of a run.
+pub type See<'a, S> = &'a mut dyn FnMut(&World<<S as crate::sim::timeline::Subject>::Node>);
+
+/// A run that an adversary continues.
+#[derive(Clone, Debug)]
+pub struct Attack<S: Searchable> {
+    config: S::Config,
+    /// The checkers.
+    pub subject: S,
+    /// The cluster.
+    pub world: World<S::Node>,
+    acts: Vec<Recorded<S::Act>>,
+    /// The number of violations before the attack.
+    known: usize,
+    /// The step at which the run is given up.
+    last_step: u64,
+}
+
+/// A kind of fault.
+#[derive(Clone, Copy, Debug)]
+enum Tactic {
+    Crash,
+    CrashAll,
+    Pause,
+    Split,
+    Isolate,
+    CutOneWay,
+    Drop,
+    Delay,
+    Duplicate,
+    /// For a while, all links lose some messages.
+    Loss,
+    /// For a while, the times of messages differ widely, so that they overtake each other.
+    Jitter,
+    Fire,
+    SlowDisk,
+}
+
+/// The tactics, each with its category and its weight.
+const TACTICS: [(Tactic, Trouble, u32); 13] = [
+    (Tactic::Crash, Trouble::Crashes, 8),
+    (Tactic::CrashAll, Trouble::Crashes, 1),
+    (Tactic::Pause, Trouble::Crashes, 2),
+    (Tactic::Split, Trouble::Partitions, 3),
+    (Tactic::Isolate, Trouble::Partitions, 4),
+    (Tactic::CutOneWay, Trouble::Partitions, 2),
+    (Tactic::Drop, Trouble::Messages, 6),
+    (Tactic::Delay, Trouble::Messages, 6),
+    (Tactic::Duplicate, Trouble::Messages, 2),
+    (Tactic::Loss, Trouble::Messages, 1),
+    (Tactic::Jitter, Trouble::Messages, 1),
+    (Tactic::Fire, Trouble::Timers, 4),
+    (Tactic::SlowDisk, Trouble::Disks, 1),
+];
+
+/// The adversary of one run.
+struct Adversary {
+    dice: Dice,
+    tactics: Vec<(Tactic, u32)>,
+    /// The nodes that may fail.
+    targets: Vec<NodeId>,
+    /// The lengths of faults.
+    spans: Spans,
+    /// The number of faults that it may still cause.
+    left: u32,
+    /// The faults that end earlier ones, each with its time.
+    repairs: Vec<(Time, Fault)>,
+}
+
+impl<S: Searchable> Attack<S> {
+    /// Begins a run at time zero.
+    pub fn open(config: &S::Config) -> Result<Attack<S>, String> {
+        let (subject, world) = S::open(config)?;
+        Ok(Attack::from(config.clone(), subject.for_search(), world, Vec::new()))
+    }
+
+    /// Continues a run. `acts` is what was done to it so far.
+    pub fn from(
+        config: S::Config,
+        subject: S,
+        world: World<S::Node>,
+        acts: Vec<Recorded<S::Act>>,
+    ) -> Attack<S> {
+        let (known, last_step) = (subject.verdicts().violations().len(), world.steps() + MOST_STEPS);
+        Attack { config, subject, world, acts, known, last_step }
+    }
+
+    /// Returns the first violation since the attack began. The run ends with it.
+    pub fn broken(&self) -> Option<&Violation> {
+        self.subject.verdicts().violations().get(self.known).map(|violation| &**violation)
+    }
+
+    /// Returns the run as a script that opens at this moment.
+    pub fn script(&self) -> Script<S> {
+        Script::of(self.config.clone(), self.acts.clone(), &self.subject, &self.world)
+    }
+
+    /// Runs for `lasts` under faults of these categories, which `seed` draws.
+    pub fn strike(&mut self, seed: u64, lasts: Span, troubles: &[Trouble], see: See<'_, S>) {
+        let (end, patience) = (self.world.now() + lasts, S::patience(&self.config));
+        let targets = self.world.ids().filter(|&node| self.subject.may_fail(node)).collect();
+        let mut adversary = Adversary::new(seed, troubles, targets, patience);
+        // Strikes after a thousand steps that change something, and the longest pauses between other strikes and between requests.
+        let rate = adversary.dice.pick(&[15, 40, 100, 250]).unwrap_or(0);
+        let strike_gap = Span(patience.0 * u64::from(adversary.dice.between(1, 12)) / 4);
+        let request_gap = Span(patience.0 / u64::from(adversary.dice.between(1, 10)));
+        let mut next_strike = self.world.now() + adversary.dice.within(Span::ZERO, strike_gap);
+        let mut next_request = self.world.now() + adversary.dice.within(Span::ZERO, request_gap);
+        while !self.is_over() {
+            let repair = adversary.repairs.iter().map(|&(at, _)| at).min().unwrap_or(end);
+            let mut faults = Vec::new();
+            if self.step(repair.min(next_strike).min(next_request).min(end), see) {
+                let step = self.world.last_step();
+                let matters = step.change.is_some() || matches!(step.cause, Cause::Durable { .. });
+                if adversary.dice.happens(if matters { rate } else { rate / 10 }) {
+                    faults = adversary.strike(&self.world, step.node());
+                }
+            } else if self.world.now() >= end {
+                return;
+            } else if self.world.now() >= repair {
+                faults.extend(
+                    adversary.repairs.extract_if(.., |(at, _)| *at <= repair).map(|(_, fault)| fault),
+                );
+            } else if self.world.now() >= next_strike {
+                next_strike += adversary.dice.within(Span(1), strike_gap);
+                faults = adversary.strike(&self.world, None);
+            } else {
+                next_request += adversary.dice.within(Span(1), request_gap);
+                if let Some(request) = self.subject.request(&self.world, &mut adversary.dice) {
+                    self.act(request, see);
+                }
+            }
+            faults.into_iter().for_each(|fault| self.act(fault.into(), see));
+        }
+    }
+
+    /// Ends all faults, and runs until nothing is left to check. `latency` is how long messages usually take.
+    pub fn calm(&mut self, latency: (Span, Span), see: See<'_, S>) {
+        for repair in repairs(&self.world, latency) {
+            self.act(repair.into(), see);
+        }
+        let end = self.world.now() + Span::secs(3_600);
+        while !self.is_over() && !self.subject.is_settled() && self.step(end, see) {}
+    }
+
+    /// Does and records an act, if it is possible and the run is not over.
+    pub fn act(&mut self, act: S::Act, see: See<'_, S>) {
+        let Ok(actions) = self.subject.translate(&act, &self.world) else { return };
+        if self.is_over() || actions.iter().any(|action| self.world.allows(action).is_err()) {
+            return;
+        }
+        self.acts.push(Recorded { at: self.world.now(), after: self.world.steps(), act });
+        for action in actions {
+            if self.world.act(action).is_ok() {
+                self.look(see);
+            }
+        }
+    }
+
+    fn is_over(&self) -> bool {
+        self.broken().is_some() || self.world.steps() >= self.last_step
+    }
+
+    /// Takes the next step up to this time. Returns false if there is none.
+    fn step(&mut self, until: Time, see: See<'_, S>) -> bool {
+        let stepped = self.world.step_until(until).is_some();
+        if stepped {
+            self.look(see);
+        }
+        stepped
+    }
+
+    /// Shows the step just taken to the checkers and to `see`.
+    fn look(&mut self, see: See<'_, S>) {
+        self.subject.observe(&self.world, &mut Vec::new());
+        see(&self.world);
+    }
+}
+
+impl Adversary {
+    /// Draws an adversary. It uses about half of the tactics that `troubles` allows, and at least one.
+    fn new(seed: u64, troubles: &[Trouble], targets: Vec<NodeId>, patience: Span) -> Adversary {
+        let mut dice = Dice::new(seed, 0);
+        let allowed = TACTICS.iter().filter(|(_, trouble, _)| troubles.contains(trouble));
+        let allowed: Vec<(Tactic, u32)> = allowed.map(|&(tactic, _, weight)| (tactic, weight)).collect();
+        let sure = dice.weighted(&allowed).map(|tactic| (tactic, 4));
+        let tactics = allowed.into_iter().filter(|_| dice.happens(400)).chain(sure).collect();
+        let part = |thousandths: u64| Span(patience.0 * thousandths / 1_000);
+        let spans = Spans {
+            short: (part(1), part(40)),
+            medium: (part(40), part(1_000)),
+            long: (part(1_000), part(4_000)),
+        };
+        let left = dice.pick(&[3, 6, 12, 24, 60]).unwrap_or(0);
+        Adversary { dice, tactics, targets, spans, left, repairs: Vec::new() }
+    }
+
+    /// Draws a fault, and plans its end. `actor` is the node of the step just taken, which is the most likely target.
+    fn strike<N: Node>(&mut self, world: &World<N>, actor: Option<NodeId>) -> Vec<Fault> {
+        let (faults, repairs) = self.draw(world, actor).unwrap_or_default();
+        self.left -= u32::from(!faults.is_empty());
+        let end = world.now() + self.dice.span(&self.spans);
+        self.repairs.extend(repairs.into_iter().map(|repair| (end, repair)));
+        faults
+    }
+
+    /// Draws faults of one tactic, and the faults that end them; none if the tactic has no target now.
+    fn draw<N: Node>(&mut self, world: &World<N>, actor: Option<NodeId>) -> Option<(Vec<Fault>, Vec<Fault>)> {
+        let dice = &mut self.dice;
+        let tactic = dice.weighted(&self.tactics).filter(|_| self.left > 0)?;
+        let up: Vec<NodeId> =
+            self.targets.iter().copied().filter(|&node| world.status(node) == Status::Up).collect();
+        let node =
+            actor.filter(|actor| up.contains(actor) && dice.happens(700)).or_else(|| dice.pick(&up))?;
+        let lasting = |fault, repair| Some(([fault].into(), [repair].into()));
+        let once = |fault| Some(([fault].into(), Vec::new()));
+        match tactic {
+            Tactic::Crash => lasting(Fault::Crash { node }, Fault::Restart { node }),
+            Tactic::CrashAll => {
+                Some(up.iter().map(|&node| (Fault::Crash { node }, Fault::Restart { node })).unzip())
+            }
+            Tactic::Pause => lasting(Fault::Pause { node }, Fault::Resume { node }),
+            Tactic::Split => {
+                let with_node = |other: &NodeId| *other == node || dice.happens(400);
+                let (one, other): (Vec<_>, Vec<_>) = self.targets.iter().copied().partition(with_node);
+                lasting(Fault::Partition { groups: [one, other].into() }, Fault::Heal)
+            }
+            // The node keeps its clients, so that it can tell them something wrong.
+            Tactic::Isolate => {
+                let others = self.targets.iter().copied().filter(|&other| other != node).collect();
+                lasting(Fault::Partition { groups: [[node].into(), others].into() }, Fault::Heal)
+            }
+            Tactic::CutOneWay => {
+                let other = dice.pick(&self.targets).filter(|&other| other != node)?;
+                let (from, to) = if dice.happens(500) { (node, other) } else { (other, node) };
+                lasting(
+                    Fault::Link { from, to, state: Gate::Cut },
+                    Fault::Link { from, to, state: Gate::Open },
+                )
+            }
+            Tactic::Drop => once(Fault::Flight { flight: flight(world, dice)?, fate: FlightAction::Drop }),
+            Tactic::Duplicate => {
+                once(Fault::Flight { flight: flight(world, dice)?, fate: FlightAction::Duplicate })
+            }
+            Tactic::Delay => once(Fault::Flight {
+                flight: flight(world, dice)?,
+                fate: FlightAction::Delay(dice.span(&self.spans)),
+            }),
+            Tactic::Loss | Tactic::Jitter
+                if self.repairs.iter().any(|(_, one)| matches!(one, Fault::Quality { .. })) =>
+            {
+                None
+            }
+            Tactic::Loss => {
+                let usual = world.quality(node, node).loss;
+                let usual = usual.of * 1_000 / usual.out_of.max(1);
+                lasting(quality(None, Some(dice.between(100, 500))), quality(None, Some(usual)))
+            }
+            Tactic::Jitter => {
+                let usual = world.quality(node, node).latency;
+                let longest = usual.1 + dice.within(self.spans.medium.0, self.spans.medium.1);
+                lasting(quality(Some((usual.0, longest)), None), quality(Some(usual), None))
+            }
+            Tactic::Fire => {
+                let all =
+                    world.ids().flat_map(|node| world.timers(node).map(move |(timer, _)| (node, timer)));
+                let (node, timer) = dice.pick(&all.collect::<Vec<_>>())?;
+                once(Fault::Fire { node, timer: N::timer_name(timer) })
+            }
+            Tactic::SlowDisk => lasting(Fault::Stall { node }, Fault::Unstall { node }),
+        }
+    }
+}
+
+/// Draws a message in flight: one that the last step has sent, or else any.
+fn flight<N: Node>(world: &World<N>, dice: &mut Dice) -> Option<FlightId> {
+    let sent = world.last_step().deeds.iter().filter_map(|deed| match deed {
+        Deed::Departed { flight, .. } => Some(*flight),
+        _ => None,
+    });
+    let all = || world.flights_in_order().map(|flight| flight.id).collect::<Vec<_>>();
+    dice.pick(&sent.collect::<Vec<_>>()).or_else(|| dice.pick(&all()))
+}
+
+/// Returns the fault that gives all links this latency or this loss.
+fn quality(latency: Option<(Span, Span)>, loss: Option<u32>) -> Fault {
+    Fault::Quality { from: None, to: None, latency, loss, duplication: None, reordering: None }
+}
+
+/// Returns the faults that end all faults of a world. `latency` is how long messages usually take.
+fn repairs<N: Node>(world: &World<N>, latency: (Span, Span)) -> Vec<Fault> {
+    let links = || world.ids().flat_map(|from| world.ids().map(move |to| (from, to)));
+    let is_bad =
+        |(from, to)| world.quality(from, to).loss.of > 0 || world.quality(from, to).latency != latency;
+    let mut repairs = Vec::new();
+    repairs.extend(links().any(is_bad).then(|| quality(Some(latency), Some(0))));
+    repairs.extend(links().any(|(from, to)| world.gate(from, to) != Gate::Open).then_some(Fault::Heal));
+    let held = world.flights_in_order().filter(|flight| flight.arrives_at.is_none());
+    repairs.extend(held.map(|flight| Fault::Flight { flight: flight.id, fate: FlightAction::Release }));
+    for node in world.ids() {
+        repairs.extend(world.disk(node).filter(|disk| disk.stalled).map(|_| Fault::Unstall { node }));
+        repairs.extend((world.slowness(node) > Span::ZERO).then_some(Fault::Slow { node, by: Span::ZERO }));
+        match world.status(node) {
+            Status::Down => repairs.push(Fault::Restart { node }),
+            Status::Paused => repairs.push(Fault::Resume { node }),
+            Status::Up => {}
+        }
+    }
+    repairs
+}

@@ -1,0 +1,179 @@
+//! Searches for a run in which nodes of your own break a property of your own, and makes that run small.
+//!
+//! Implement [`System`] beside your [`Node`], and call [`find`]. `examples/own-protocol.rs` is a whole program.
+
+use super::attack::Attack;
+use super::futures::Trouble;
+use super::searchable::Searchable;
+use super::shrink::Shrink;
+use crate::base::time::Span;
+use crate::check::{Moment, Verdicts, Violation};
+use crate::node::{Message as _, Node, NodeId};
+use crate::sim::timeline::{Script, Subject, Timeline};
+use crate::sim::{Action, Cause, Fault, Found, Quality, Settings, Step, World};
+use crate::swarm::dice::Dice;
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+use core::fmt::{self, Debug};
+use core::ops::Range;
+use serde::{Deserialize, Serialize};
+
+/// The requests of a system's nodes.
+type Request<S> = <<S as System>::Node as Node>::Request;
+
+/// A cluster of your own nodes with the checker of its properties. The value is what the checker remembers.
+pub trait System: Clone + Debug + Default {
+    /// The nodes.
+    type Node: Node;
+
+    /// About how long a node waits before it gives up on another. The lengths of faults are drawn around it.
+    const PATIENCE: Span = Span::secs(1);
+
+    /// Returns the configuration of each node.
+    fn nodes() -> Vec<<Self::Node as Node>::Config>;
+
+    /// Draws a request and the node that gets it. It is called a few times in each `PATIENCE`.
+    fn request(_world: &World<Self::Node>, _dice: &mut Dice) -> Option<(NodeId, Request<Self>)> {
+        None
+    }
+
+    /// Checks the cluster after every step, also after those of faults and requests. [`World::last_step`] is that step. Report what is
+    /// wrong with [`Verdicts::claim_broken`].
+    fn check(&mut self, world: &World<Self::Node>, verdicts: &mut Verdicts);
+
+    /// Returns the network and the disks at the start.
+    fn settings(seed: u64) -> Settings {
+        let quality = Quality::perfect((Span::millis(8), Span::millis(16)));
+        Settings { seed, quality, disk_latency: (Span::millis(1), Span::millis(4)) }
+    }
+}
+
+/// A system with its verdicts, as a [`Timeline`] runs it. Its configuration is the seed.
+#[derive(Clone, Debug)]
+pub struct Checked<S> {
+    /// What the checker remembers.
+    pub system: S,
+    verdicts: Verdicts,
+}
+
+/// One thing that is done to a system.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Act<R> {
+    /// A fault is injected or repaired.
+    Fault(Fault),
+    /// A node gets a request.
+    Call(NodeId, R),
+}
+
+impl<R> From<Fault> for Act<R> {
+    fn from(fault: Fault) -> Act<R> {
+        Act::Fault(fault)
+    }
+}
+
+/// A small run that breaks a property.
+#[derive(Clone, Debug)]
+pub struct Finding<S: System> {
+    /// The violation with which the run ends.
+    pub violation: Violation,
+    /// A sentence for each act, with its time.
+    pub acts: Vec<String>,
+    /// The run. A [`Timeline`] replays and rewinds it, and [`Script::to_json`] saves it.
+    pub script: Script<Checked<S>>,
+}
+
+/// Writes the acts and the violation, one in each line.
+impl<S: System> fmt::Display for Finding<S> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.acts.iter().try_for_each(|act| writeln!(f, "{act}"))?;
+        write!(f, "{}", self.violation)
+    }
+}
+
+/// Runs a system for `lasts` under the faults of each seed. Returns the first run that breaks a property, made as small as it can be.
+///
+/// # Panics
+/// If that run does not happen again when it is replayed: a node or the checker then reads a clock, or has state outside of its value.
+pub fn find<S: System>(seeds: Range<u64>, lasts: Span) -> Option<Finding<S>> {
+    const REPEATS: &str = "a run repeats exactly if nodes and checker depend only on their inputs";
+    let (claim, script) = seeds.into_iter().find_map(|seed| {
+        let mut run = Attack::<Checked<S>>::open(&seed).ok()?;
+        run.strike(seed, lasts, &Trouble::ALL, &mut |_| {});
+        Some((run.broken()?.name(), run.script()))
+    })?;
+    let mut shrink = Shrink::of(&script, claim).expect(REPEATS);
+    while shrink.advance() {}
+    let script = shrink.script();
+    let mut run = Timeline::from_script(script.clone()).expect(REPEATS);
+    let mut acts = Vec::new();
+    while run.now().step < script.saved.step && run.step(script.saved.at) {
+        acts.extend(told(run.world().last_step()));
+    }
+    Some(Finding { violation: run.subject().verdicts.named(claim).expect(REPEATS).clone(), acts, script })
+}
+
+/// Describes the act that caused a step; none for another step.
+fn told<N: Node>(step: &Step<N>) -> Option<String> {
+    let text = match (&step.cause, &step.found) {
+        (
+            Cause::Action(Action::Fault(Fault::Flight { fate, .. })),
+            Some(Found::Message { from, to, body }),
+        ) => {
+            format!("“{}” from {from} to {to} was {}", body.kind().name, fate.done())
+        }
+        (Cause::Action(Action::Fault(fault)), _) => fault.told(&|node| format!("{node}")),
+        (Cause::Action(Action::Call(node, request)), _) => format!("{node} was asked: {request:?}"),
+        _ => return None,
+    };
+    Some(format!("{}  {text}", step.at))
+}
+
+impl<S: System> Subject for Checked<S> {
+    type Node = S::Node;
+    type Config = u64;
+    type Act = Act<Request<S>>;
+    type Mark = ();
+
+    fn open(&seed: &u64) -> Result<(Self, World<S::Node>), String> {
+        Ok((
+            Checked { system: S::default(), verdicts: Verdicts::new() },
+            World::new(S::nodes(), S::settings(seed)),
+        ))
+    }
+
+    fn observe(&mut self, world: &World<S::Node>, _: &mut Vec<()>) {
+        self.verdicts.begin_step(Moment { step: world.steps(), at: world.now() });
+        self.system.check(world, &mut self.verdicts);
+    }
+
+    fn translate(&self, act: &Self::Act, _: &World<S::Node>) -> Result<Vec<Action<S::Node>>, String> {
+        Ok(match act.clone() {
+            Act::Fault(fault) => [fault.into()].into(),
+            Act::Call(node, request) => [Action::Call(node, request)].into(),
+        })
+    }
+}
+
+impl<S: System> Searchable for Checked<S> {
+    fn verdicts(&self) -> &Verdicts {
+        &self.verdicts
+    }
+
+    fn fault(act: &mut Self::Act) -> Option<&mut Fault> {
+        if let Act::Fault(fault) = act { Some(fault) } else { None }
+    }
+
+    fn seed(seed: &mut u64) -> &mut u64 {
+        seed
+    }
+
+    fn patience(_: &u64) -> Span {
+        S::PATIENCE
+    }
+
+    fn request(&self, world: &World<S::Node>, dice: &mut Dice) -> Option<Self::Act> {
+        S::request(world, dice).map(|(node, request)| Act::Call(node, request))
+    }
+}

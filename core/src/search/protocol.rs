@@ -1,0 +1,63 @@
+//! Searches for a protocol that a user has written: its runs under faults, and the trial that finds what it hides.
+
+use super::attack::Attack;
+use super::futures::Trouble;
+use crate::base::time::Span;
+use crate::cluster::protocol::failure;
+use crate::cluster::{Config, Watch};
+use crate::protocols::scripted::Mistake;
+use crate::sim::timeline::{Script, Target, Timeline};
+use crate::swarm::dice::Dice;
+use alloc::string::String;
+
+/// The number of runs under faults that a trial takes, after one without.
+const TRIAL_RUNS: u64 = 3;
+
+/// A trial run lasts at most this long, because it is repeated at each pause in typing.
+const TRIAL_LASTS: Span = Span::secs(4);
+
+/// Faults go on for at most this long after the last planned request.
+const AFTER_THE_PLAN: Span = Span::secs(3);
+
+/// Draws how long the faults of a seed last: they end while requests are made, or somewhat later.
+pub(super) fn lasts(run: &Attack<Watch>, seed: u64) -> Span {
+    let plan = run.subject.claims().map_or(&[][..], |claims| &claims.program().outline().plan);
+    let left = plan.last().map_or(0, |last| Span::millis(last.at.into()).0.saturating_sub(run.world.now().0));
+    let longest = Span(left) + AFTER_THE_PLAN;
+    Dice::new(seed, 1).within(Span(longest.0 / 3), longest)
+}
+
+/// Runs a protocol from its beginning under the faults of a seed, and then without faults until all its claims are judged.
+pub fn run(config: &Config, seed: u64) -> Result<Attack<Watch>, String> {
+    let mut run = Attack::open(&Config { seed, ..config.clone() })?;
+    run.strike(seed, lasts(&run, seed), &Trouble::ALL, &mut |_| {});
+    run.calm(config.latency, &mut |_| {});
+    Ok(run)
+}
+
+/// Loads the protocol of a cluster and tries it in a few short runs. Returns the first mistake with which a node crashed in them.
+///
+/// # Errors
+/// If the protocol cannot run at all: it does not load, or it keeps state where the engine cannot see it.
+pub fn trial(config: &Config) -> Result<Option<Mistake>, Mistake> {
+    let Some(program) = config.loaded()? else { return Ok(None) };
+    let start = Attack::<Watch>::open(config).map_err(|why| Mistake::new(None, why))?;
+    program.remembers_nothing(|| {
+        (0..=TRIAL_RUNS).find_map(|seed| {
+            let mut run = start.clone();
+            run.strike(seed, TRIAL_LASTS, if seed == 0 { &[] } else { &Trouble::ALL }, &mut |_| {});
+            failure(run.world.last_step()).cloned()
+        })
+    })
+}
+
+/// Checks that the protocol of a run that a search has found hides no state in that run, which would not replay otherwise.
+///
+/// # Errors
+/// If it does. The mistake names the handler.
+pub fn confirm(script: &Script<Watch>) -> Result<(), Mistake> {
+    let Some(program) = script.config.loaded()? else { return Ok(()) };
+    let mut run = Timeline::from_script(script.clone()).map_err(|why| Mistake::new(None, why))?;
+    let end = Target { at: script.saved.at, step: Some(script.saved.step) };
+    program.remembers_nothing(|| run.seek(end, &mut || true)).map(drop)
+}

@@ -1,0 +1,87 @@
+//! What the adversary and the shrinker need to know of a cluster, so that they work for any kind of node.
+
+use crate::base::time::Span;
+use crate::check::Verdicts;
+use crate::check::claims::Claims;
+use crate::cluster::{Act, Config, Kind, Watch};
+use crate::node::NodeId;
+use crate::protocols::scripted::client::PATIENCE;
+use crate::sim::timeline::Subject;
+use crate::sim::{Fault, World};
+use crate::swarm::dice::Dice;
+use core::fmt::Debug;
+
+/// A cluster with its checkers, in which runs can be searched and made small. [`own`](super::own) implements it for your own nodes.
+pub trait Searchable: Subject<Config: Debug + Eq, Act: Debug + Eq + From<Fault>> + Debug {
+    /// Returns the violations found so far.
+    fn verdicts(&self) -> &Verdicts;
+
+    /// Returns the fault that an act is; none for another act, such as a request.
+    fn fault(act: &mut Self::Act) -> Option<&mut Fault>;
+
+    /// Returns the seed in a configuration.
+    fn seed(config: &mut Self::Config) -> &mut u64;
+
+    /// Returns about how long a node waits before it gives up on another. The lengths of faults are drawn around it.
+    fn patience(config: &Self::Config) -> Span;
+
+    /// Returns the same checkers without the records that only a page needs.
+    #[must_use]
+    fn for_search(self) -> Self {
+        self
+    }
+
+    /// Returns true if the adversary may crash this node and cut it off.
+    fn may_fail(&self, _node: NodeId) -> bool {
+        true
+    }
+
+    /// Returns true if two nodes are of the same kind.
+    fn are_alike(&self, _one: NodeId, _other: &Self, _its: NodeId) -> bool {
+        true
+    }
+
+    /// Draws a request to make now; none if the cluster makes its own requests.
+    fn request(&self, _world: &World<Self::Node>, _dice: &mut Dice) -> Option<Self::Act> {
+        None
+    }
+
+    /// Returns true if nothing is left to check once the faults are over.
+    fn is_settled(&self) -> bool {
+        true
+    }
+}
+
+impl Searchable for Watch {
+    fn verdicts(&self) -> &Verdicts {
+        Watch::verdicts(self)
+    }
+
+    fn fault(act: &mut Act) -> Option<&mut Fault> {
+        if let Act::Fault(fault) = act { Some(fault) } else { None }
+    }
+
+    fn seed(config: &mut Config) -> &mut u64 {
+        &mut config.seed
+    }
+
+    fn patience(config: &Config) -> Span {
+        if config.protocol.is_some() { PATIENCE } else { config.election_timeout.1 }
+    }
+
+    fn for_search(self) -> Watch {
+        self.only_checks()
+    }
+
+    fn may_fail(&self, node: NodeId) -> bool {
+        self.roster().kind(node) != Some(Kind::Caller)
+    }
+
+    fn are_alike(&self, one: NodeId, other: &Watch, its: NodeId) -> bool {
+        self.roster().kind(one) == other.roster().kind(its)
+    }
+
+    fn is_settled(&self) -> bool {
+        self.claims().is_none_or(Claims::is_settled)
+    }
+}

@@ -1,0 +1,139 @@
+//! The ways to make a run smaller that only the playground's cluster has: fewer nodes, plainer settings, fewer planned requests.
+
+use super::case::{Broken, Case, Planned};
+use super::edits::{Edit, pause};
+use super::nodes::renumber;
+use crate::base::time::Time;
+use crate::cluster::{Act, Config, Kind, Watch};
+use crate::node::NodeId;
+use crate::sim::Fault;
+use alloc::vec::Vec;
+
+/// Returns the edits for a cluster, in the order in which they are tried.
+pub(super) fn edits(config: &Config) -> Vec<Edit<Watch>> {
+    let (first, last): (&[Edit<Watch>], &[Edit<Watch>]) = match config.protocol {
+        Some(_) => (&[Edit::new(requests_as_acts), Edit::new(seed_as_setting)], &[Edit::new(pause)]),
+        // The runs of `end` are short and cheap, so it is tried with more seeds.
+        None => (
+            &[Edit::new(setting), Edit { apply: end, more_seeds: 12 }],
+            &[fewer_clients, fewer_servers, pause, pace].map(Edit::new),
+        ),
+    };
+    [first, &Edit::fewer_acts(), last].concat()
+}
+
+/// Makes one setting the usual one.
+fn setting(best: &Broken<Watch>, place: usize) -> Option<Case<Watch>> {
+    let mut case = best.case.clone();
+    SETTINGS.get(place)?(&mut case.config);
+    Some(case)
+}
+
+/// Keeps only the last few acts, which then begin soon after the first election.
+fn end(best: &Broken<Watch>, place: usize) -> Option<Case<Watch>> {
+    let kept = 2_usize << place;
+    (kept < best.case.acts.len()).then(|| best.case.only_end(kept))
+}
+
+/// Leaves out a client.
+fn fewer_clients(Broken { case, .. }: &Broken<Watch>, place: usize) -> Option<Case<Watch>> {
+    let node = case.config.roster().all(Kind::Client).nth(place)?;
+    Some(case.without(node, Config { clients: case.config.clients - 1, ..case.config.clone() }))
+}
+
+/// Leaves out a server, if three remain. A majority of two servers is both, and few people run such a cluster.
+fn fewer_servers(Broken { case, .. }: &Broken<Watch>, place: usize) -> Option<Case<Watch>> {
+    let node = case.config.roster().servers().nth(place).filter(|_| case.config.servers > 3)?;
+    Some(case.without(node, Config { servers: case.config.servers - 1, ..case.config.clone() }))
+}
+
+/// Lets messages, writes and time-outs take the usual time, and makes the acts as much later.
+fn pace(Broken { case, .. }: &Broken<Watch>, place: usize) -> Option<Case<Watch>> {
+    let Config { latency, disk_latency, heartbeat, election_timeout, .. } = Config::default();
+    let (now, before) = (election_timeout.0.0, case.config.election_timeout.0.0);
+    let later = |at: Time| Time(at.0 * now / before.max(1));
+    let config = Config { latency, disk_latency, heartbeat, election_timeout, ..case.config.clone() };
+    let is_new = config != case.config;
+    let acts = case.acts.iter().map(|planned| Planned { at: later(planned.at), ..planned.clone() });
+    (place == 0 && is_new).then(|| Case { acts: acts.collect(), config, end: later(case.end) })
+}
+
+/// Replaces the requests that a protocol plans by acts, so that they can be left out one by one.
+fn requests_as_acts(best: &Broken<Watch>, place: usize) -> Option<Case<Watch>> {
+    let mut case = best.case.clone();
+    case.config.protocol.as_mut().filter(|protocol| place == 0 && !protocol.quiet)?.quiet = true;
+    case.acts.retain(|planned| !matches!(planned.act, Act::Request { .. } | Act::Ask { .. }));
+    for (_, asked) in best.subject().claims()?.client().asked.iter() {
+        let request = &asked.request;
+        let act =
+            Act::Request { node: request.node, what: request.name.0.into(), value: (*request.value).into() };
+        let place = case.acts.partition_point(|planned| planned.at < asked.at);
+        let place = place
+            + case.acts[place..]
+                .iter()
+                .take_while(|one| one.at == asked.at && matches!(one.act, Act::Request { .. }))
+                .count();
+        case.acts.insert(place, Planned { at: asked.at, turn: 0, act, flight: None });
+    }
+    Some(case)
+}
+
+/// Replaces a new seed at the beginning of the run by the same seed in its settings.
+fn seed_as_setting(best: &Broken<Watch>, place: usize) -> Option<Case<Watch>> {
+    let mut case = best.case.clone();
+    let first = case.acts.first().filter(|first| place == 0 && first.at == Time::ZERO)?;
+    let Act::Fault(Fault::Reseed { seed }) = first.act else { return None };
+    case.config.seed = seed;
+    case.acts.remove(0);
+    Some(case)
+}
+
+/// Each makes one setting the usual one.
+const SETTINGS: &[fn(&mut Config)] = &[
+    |config| config.loss = 0,
+    |config| config.duplication = 0,
+    |config| config.reordering = 0,
+    |config| config.max_raft_state = None,
+    |config| config.snapshot_chunk = None,
+    |config| config.pre_vote = false,
+    |config| config.check_quorum = false,
+    |config| config.workers = 0,
+    |config| {
+        let Config { task_timeout, backup_after, intermediate, coordinator, .. } = Config::default();
+        (config.task_timeout, config.backup_after) = (task_timeout, backup_after);
+        (config.intermediate, config.coordinator) = (intermediate, coordinator);
+    },
+    |config| (config.reads, config.lease_drift) = (Config::default().reads, Config::default().lease_drift),
+];
+
+impl Case<Watch> {
+    /// Returns this case for the smaller cluster `config`, without the node `gone` and the acts on it. Higher node ids go down by one.
+    fn without(&self, gone: NodeId, config: Config) -> Self {
+        let moved = |node: NodeId| match node {
+            _ if node == gone => None,
+            _ if node > gone => Some(NodeId(node.0 - 1)),
+            _ => Some(node),
+        };
+        let acts = self.acts.iter().filter_map(|planned| {
+            let mut planned = planned.clone();
+            if let Some(aim) = &mut planned.flight {
+                (aim.from, aim.to) = (moved(aim.from)?, moved(aim.to)?);
+            }
+            renumber(&mut planned.act, &moved).then_some(planned)
+        });
+        Case { acts: acts.collect(), config, end: self.end }
+    }
+
+    /// Returns a copy with only the last `kept` acts and earlier client loads.
+    /// The time before those acts shrinks to what an election needs.
+    fn only_end(&self, kept: usize) -> Self {
+        let (before, end) = self.acts.split_at(self.acts.len() - kept);
+        let election = Time::ZERO + self.config.election_timeout.1 + self.config.election_timeout.0;
+        let less = end[0].at.since(election).0;
+        let mut acts: Vec<Planned<Act>> =
+            before.iter().filter(|planned| matches!(planned.act, Act::Load { .. })).cloned().collect();
+        acts.iter_mut().for_each(|planned| planned.at = planned.at.min(election));
+        acts.extend(end.iter().map(|planned| Planned { at: Time(planned.at.0 - less), ..planned.clone() }));
+        Case { config: self.config.clone(), acts, end: Time(self.end.0 - less) }
+    }
+}

@@ -1,0 +1,106 @@
+//! Protocols that users write in JavaScript. Their interpreter is another WebAssembly module, which is passed to this one as a function.
+
+use crate::give;
+use crate::run::read;
+use js_sys::Function;
+use serde::Serialize;
+use splitbrain::cluster::Config;
+use splitbrain::protocols::scripted::interpreter::{Answer, Task};
+use splitbrain::protocols::scripted::{Interpreter, Mistake, Protocol, Runtime};
+use splitbrain::search::protocol::trial;
+use splitbrain::search::shrink::rerun;
+use splitbrain_web::protocol::{ProtocolMistake, runtime, set_runtime};
+use std::rc::Rc;
+use tsify::Tsify;
+use wasm_bindgen::prelude::wasm_bindgen;
+use wasm_bindgen::{JsCast as _, JsError, JsValue};
+
+#[wasm_bindgen]
+extern "C" {
+    /// The function `runProtocol` of `splitbrain/script`. If it throws, its module has trapped, and the caller must discard both modules.
+    type RunProtocol;
+
+    #[wasm_bindgen(method)]
+    fn call(function: &RunProtocol, this: &JsValue, request: &[u8]) -> Vec<u8>;
+}
+
+impl Interpreter for RunProtocol {
+    fn run(&self, code: &str, nodes: u16, task: &Task) -> Result<Answer, Mistake> {
+        let request = postcard::to_allocvec(&(code, nodes, task));
+        let answer = request.and_then(|request| postcard::from_bytes(&self.call(&JsValue::NULL, &request)));
+        answer.unwrap_or_else(|_| {
+            Err(Mistake::new(None, "the interpreter is of another release than the engine"))
+        })
+    }
+}
+
+/// Sets the interpreter for runs whose nodes are a protocol in JavaScript: the function `runProtocol` of `splitbrain/script`.
+///
+/// # Errors
+/// If it is no function.
+#[wasm_bindgen(js_name = setProtocolInterpreter)]
+pub fn set_protocol_interpreter(
+    #[wasm_bindgen(unchecked_param_type = "(request: Uint8Array) => Uint8Array")] run: JsValue,
+) -> Result<(), JsError> {
+    let run: Function = run.dyn_into().map_err(|_| JsError::new("an interpreter must be a function"))?;
+    set_runtime(Runtime::new(Rc::new(run.unchecked_into::<RunProtocol>())));
+    Ok(())
+}
+
+/// What a few short runs have shown of a protocol.
+#[derive(Serialize, Tsify)]
+struct ProtocolTrial {
+    /// False if the protocol cannot run: it does not load, or it keeps state where the engine cannot see it.
+    runs: bool,
+    /// Why it cannot run, or else the mistake with which a node crashed in the trial.
+    mistake: Option<ProtocolMistake>,
+    /// The fields of a node, such as `acceptor.promised`.
+    fields: Vec<String>,
+    /// The time of the last request that it plans, in microseconds.
+    planned: u64,
+}
+
+/// Loads a protocol for so many nodes, and tries it in a few short runs. Do this before you open a run with it.
+///
+/// # Errors
+/// None that a caller could cause.
+#[wasm_bindgen(js_name = tryProtocol, unchecked_return_type = "ProtocolTrial")]
+pub fn try_protocol(code: &str, nodes: u16) -> Result<JsValue, JsError> {
+    let config = Config::of_protocol(Protocol::new(code, nodes), &runtime());
+    let (runs, mistake) =
+        trial(&config).map_or_else(|refusal| (false, Some(refusal)), |failure| (true, failure));
+    let outline =
+        runs.then(|| config.loaded().ok().flatten()).flatten().map(|program| program.outline().clone());
+    let outline = outline.unwrap_or_default();
+    give(&ProtocolTrial {
+        runs,
+        mistake: mistake.map(ProtocolMistake::from),
+        fields: outline.fields.into_iter().map(|field| field.name).collect(),
+        planned: outline.plan.last().map_or(0, |last| u64::from(last.at) * 1_000),
+    })
+}
+
+/// A run with another protocol.
+#[derive(Serialize, Tsify)]
+#[serde(rename_all = "camelCase")]
+struct Rerun {
+    /// The run, saved at the same time as the one before.
+    script: String,
+    /// The number of acts that are left out, because the message, the timer or the node that they need is not there.
+    left_out: u32,
+}
+
+/// Returns the run of a script with another protocol or another number of nodes: the same seed, and the same acts at the same times.
+///
+/// # Errors
+/// If the text is not the script of a protocol, or the new protocol does not load.
+#[wasm_bindgen(js_name = withProtocol, unchecked_return_type = "Rerun")]
+pub fn with_protocol(script: &str, code: &str, nodes: u16) -> Result<JsValue, JsError> {
+    let script = read(script, &[], true)?;
+    let quiet =
+        script.config.protocol.as_ref().ok_or_else(|| JsError::new("this run has no protocol"))?.quiet;
+    let config =
+        Config { protocol: Some(Protocol { quiet, ..Protocol::new(code, nodes) }), ..script.config.clone() };
+    let (script, left_out) = rerun(&script, config).map_err(|why| JsError::new(&why))?;
+    give(&Rerun { script: script.to_json()?, left_out })
+}

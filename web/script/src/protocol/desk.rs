@@ -1,0 +1,245 @@
+//! The functions in Rust behind the words of a protocol, and the desk on which they find the task and leave its result.
+//!
+//! words.js has checked their arguments. They convert values to texts at once, because a handler may change a value after it was sent.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use rquickjs::{Ctx, Function, Object, Result, Value};
+use splitbrain::base::chance::Chance;
+use splitbrain::protocols::scripted::interpreter::{
+    ASKED, Claim, Deed, Event, Field, Handler, Outline, Planned,
+};
+
+use super::read::read;
+use super::write::{LARGEST, Writer};
+use crate::failure::shortened;
+use crate::ledger::Ledger;
+use crate::limits::STEPS_A_CALL;
+use crate::world::{complain, stop};
+
+/// The most messages, answers, timers and notes of one step.
+const MOST_DEEDS: usize = 1_000;
+
+/// The most bytes that they have together.
+const MOST_BYTES: usize = 16 * LARGEST;
+
+/// The longest note, in bytes.
+const LONGEST_NOTE: usize = 300;
+
+/// What the current task has to read, and what it has done so far.
+#[derive(Default)]
+pub(super) struct Desk {
+    /// What the protocol has declared.
+    pub(super) outline: Outline,
+    /// The fields of the nodes that the task may read, one node after the other.
+    pub(super) states: Vec<Rc<str>>,
+    /// The text of the list `asked`.
+    pub(super) asked: Rc<str>,
+    /// The set of fields that were read.
+    pub(super) read: u64,
+    pub(super) deeds: Vec<Deed>,
+    /// The number of deeds, with a message to several nodes counted for each, and their bytes.
+    pub(super) spent: (usize, usize),
+    pub(super) dice: u64,
+    /// The line of a mistake that was found when the protocol had been loaded.
+    pub(super) blamed: Option<u32>,
+}
+
+/// What the functions share.
+#[derive(Clone)]
+struct Host {
+    desk: Rc<RefCell<Desk>>,
+    ledger: Rc<Ledger>,
+}
+
+/// Returns the functions that words.js calls, as an object.
+pub(super) fn functions<'js>(
+    ctx: &Ctx<'js>,
+    desk: &Rc<RefCell<Desk>>,
+    ledger: &Rc<Ledger>,
+) -> Result<Object<'js>> {
+    let (all, host) = (Object::new(ctx.clone())?, Host { desk: desk.clone(), ledger: ledger.clone() });
+    macro_rules! functions {
+        ($($name:ident($($argument:ident: $type:ty),*);)+) => {$(
+            let own = host.clone();
+            let function = move |ctx: Ctx<'js>, $($argument: $type),*| own.$name(&ctx, $($argument),*);
+            all.set(stringify!($name), Function::new(ctx.clone(), function)?)?;
+        )+};
+    }
+    functions! {
+        refuse(message: String);
+        refuse_at(line: u32, message: String);
+        text(class_of: Function<'js>, value: Value<'js>, name: String);
+        value(text: String);
+        field(name: String, is_on_disk: bool, initial: String);
+        handler(event: usize, name: String, line: u32);
+        claim(name: String, is_always: bool, line: u32);
+        plan(at: u32, node: u16, handler: u8, value: String);
+        load(place: usize, field: u8);
+        asked();
+        send(class_of: Function<'js>, to: u32, handler: u8, body: Value<'js>);
+        answer(class_of: Function<'js>, request: u16, value: Value<'js>);
+        after(handler: u8, from: u32, to: u32);
+        stop(handler: u8);
+        note(text: String);
+        random(below: u32);
+    }
+    Ok(all)
+}
+
+#[expect(clippy::unnecessary_wraps, reason = "all functions have the form that the macro above calls")]
+impl Host {
+    /// Throws an error with a sentence of ours.
+    fn refuse(&self, ctx: &Ctx<'_>, message: String) -> Result<()> {
+        Err(complain(ctx, &self.ledger, shortened(&message, 250)))
+    }
+
+    /// The same for a mistake in a line of the protocol that is not running now. Line 0 stands for none.
+    fn refuse_at(&self, ctx: &Ctx<'_>, line: u32, message: String) -> Result<()> {
+        self.desk.borrow_mut().blamed = Some(line).filter(|&line| line > 0);
+        self.refuse(ctx, message)
+    }
+
+    /// Returns the text of a value. `name` is what an error calls the value.
+    fn text<'js>(
+        &self,
+        ctx: &Ctx<'js>,
+        class_of: Function<'js>,
+        value: Value<'js>,
+        name: String,
+    ) -> Result<String> {
+        Ok(self.write(ctx, class_of, &value, || name)?.to_string())
+    }
+
+    /// Returns the value that has this text.
+    fn value<'js>(&self, ctx: &Ctx<'js>, text: String) -> Result<Value<'js>> {
+        self.pay(ctx, text.len())?;
+        read(ctx, &text)
+    }
+
+    fn field(&self, _: &Ctx<'_>, name: String, is_on_disk: bool, initial: String) -> Result<()> {
+        self.desk.borrow_mut().outline.fields.push(Field { name, is_on_disk, initial: initial.into() });
+        Ok(())
+    }
+
+    fn handler(&self, _: &Ctx<'_>, event: usize, name: String, line: u32) -> Result<()> {
+        let event = [Event::Start, Event::Message, Event::Timer, Event::Request][event];
+        self.desk.borrow_mut().outline.handlers.push(Handler { event, name, line });
+        Ok(())
+    }
+
+    fn claim(&self, _: &Ctx<'_>, name: String, is_always: bool, line: u32) -> Result<()> {
+        self.desk.borrow_mut().outline.claims.push(Claim { name, is_always, line });
+        Ok(())
+    }
+
+    fn plan(&self, _: &Ctx<'_>, at: u32, node: u16, handler: u8, value: String) -> Result<()> {
+        let plan = &mut self.desk.borrow_mut().outline.plan;
+        plan.insert(
+            plan.partition_point(|earlier| earlier.at <= at),
+            Planned { at, node, handler, value: value.into() },
+        );
+        Ok(())
+    }
+
+    /// Returns a new value of a field, for the node that has this place on the desk.
+    fn load<'js>(&self, ctx: &Ctx<'js>, place: usize, field: u8) -> Result<Value<'js>> {
+        let mut desk = self.desk.borrow_mut();
+        desk.read |= 1 << field;
+        let text = desk
+            .states
+            .get(place * desk.outline.fields.len() + usize::from(field))
+            .cloned()
+            .unwrap_or_default();
+        drop(desk);
+        self.pay(ctx, text.len())?;
+        read(ctx, &text)
+    }
+
+    /// Returns a new value of the list `asked`.
+    fn asked<'js>(&self, ctx: &Ctx<'js>) -> Result<Value<'js>> {
+        self.desk.borrow_mut().read |= ASKED;
+        let text = self.desk.borrow().asked.clone();
+        self.pay(ctx, text.len())?;
+        read(ctx, &text)
+    }
+
+    /// Sends a message to a set of nodes: bit `n` stands for node `n`.
+    fn send<'js>(
+        &self,
+        ctx: &Ctx<'js>,
+        class_of: Function<'js>,
+        to: u32,
+        handler: u8,
+        body: Value<'js>,
+    ) -> Result<()> {
+        let body = self.write(ctx, class_of, &body, || "the message".into())?;
+        let to: Vec<u16> = (0..u32::BITS as u16).filter(|node| to >> node & 1 == 1).collect();
+        self.does(ctx, (to.len(), body.len()), Deed::Send { to, handler, body })
+    }
+
+    fn answer<'js>(
+        &self,
+        ctx: &Ctx<'js>,
+        class_of: Function<'js>,
+        request: u16,
+        value: Value<'js>,
+    ) -> Result<()> {
+        let value = self.write(ctx, class_of, &value, || "the answer".into())?;
+        self.does(ctx, (1, value.len()), Deed::Answer { request, value })
+    }
+
+    fn after(&self, ctx: &Ctx<'_>, handler: u8, from: u32, to: u32) -> Result<()> {
+        self.does(ctx, (1, 0), Deed::After { handler, within: (from, to) })
+    }
+
+    fn stop(&self, ctx: &Ctx<'_>, handler: u8) -> Result<()> {
+        self.does(ctx, (1, 0), Deed::Stop { handler })
+    }
+
+    fn note(&self, ctx: &Ctx<'_>, text: String) -> Result<()> {
+        self.does(ctx, (1, 0), Deed::Note(shortened(&text, LONGEST_NOTE).into()))
+    }
+
+    fn random(&self, _: &Ctx<'_>, below: u32) -> Result<u32> {
+        let dice = &mut self.desk.borrow_mut().dice;
+        let chance = Chance::new(*dice);
+        *dice = chance.key(1).draw();
+        Ok(chance.below(below))
+    }
+
+    /// Records a deed, which counts as so many deeds and bytes.
+    fn does(&self, ctx: &Ctx<'_>, (deeds, bytes): (usize, usize), deed: Deed) -> Result<()> {
+        let mut desk = self.desk.borrow_mut();
+        desk.spent = (desk.spent.0 + deeds.max(1), desk.spent.1 + bytes);
+        if desk.spent.0 <= MOST_DEEDS && desk.spent.1 <= MOST_BYTES {
+            desk.deeds.push(deed);
+            return Ok(());
+        }
+        drop(desk);
+        let most = format!("{MOST_DEEDS} messages, timers and notes, with {} MB", MOST_BYTES >> 20);
+        self.refuse(ctx, format!("the node does too much in one step: it may have {most} together"))
+    }
+
+    /// Writes a value and charges for it. The desk must not be borrowed, because a getter of the program may run.
+    fn write<'js>(
+        &self,
+        ctx: &Ctx<'js>,
+        class_of: Function<'js>,
+        value: &Value<'js>,
+        name: impl FnOnce() -> String,
+    ) -> Result<Rc<str>> {
+        let written = Writer::new(class_of).text(value);
+        self.pay(ctx, written.as_ref().map_or(LARGEST, |text| text.len()))?;
+        written.map_err(|refusal| match refusal.sentence(&name(), |_| String::new()) {
+            Ok(sentence) => complain(ctx, &self.ledger, shortened(&sentence, 250)),
+            Err(thrown) => thrown,
+        })
+    }
+
+    /// Charges for converting a text of this length.
+    fn pay(&self, ctx: &Ctx<'_>, bytes: usize) -> Result<()> {
+        if self.ledger.meter.charge(STEPS_A_CALL / 3 + bytes as u64 / 8) { Ok(()) } else { Err(stop(ctx)) }
+    }
+}

@@ -1,0 +1,303 @@
+//! An engine with one protocol loaded, and the tasks that it does.
+
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+
+use rquickjs::{Array, Context, Ctx, Function, Object, Persistent, Value};
+use splitbrain::protocols::scripted::Mistake;
+use splitbrain::protocols::scripted::interpreter::{Answer, Call, Deed, Reaction, Task, Verdict};
+
+use super::desk::{Desk, functions};
+use super::mistake::{of_limit, of_thrown};
+use super::read::read;
+use super::write::{LARGEST, Refusal, Writer};
+use crate::failure::{PROGRAM, shortened};
+use crate::ledger::Ledger;
+use crate::limits::Limits;
+use crate::meter::{Limit, Meter};
+use crate::world::{engine, furnish, script};
+
+const WORDS: &str = include_str!("words.js");
+const SEAL: &str = include_str!("seal.js");
+
+/// The memory of an engine, in bytes.
+const MEMORY: usize = 32 << 20;
+
+/// The longest label of a node, in bytes.
+const LONGEST_LABEL: usize = 80;
+
+/// An engine with one protocol loaded.
+pub(super) struct Engine {
+    // Values of an engine must be dropped before it.
+    /// The functions that words.js returns.
+    driver: Persistent<Object<'static>>,
+    handle: Persistent<Function<'static>>,
+    class_of: Persistent<Function<'static>>,
+    tell: Persistent<Function<'static>>,
+    context: Context,
+    ledger: Rc<Ledger>,
+    desk: Rc<RefCell<Desk>>,
+    /// True if a handler has left work for later, which nothing would ever do.
+    has_waited: Cell<bool>,
+    code: String,
+    nodes: u16,
+}
+
+/// Why a task has no answer.
+enum Stopped {
+    /// The program threw, or passed a limit.
+    Threw(rquickjs::Error),
+    /// A field cannot be kept. The sentence says why.
+    Field(u8, String),
+}
+
+impl From<rquickjs::Error> for Stopped {
+    fn from(error: rquickjs::Error) -> Stopped {
+        Stopped::Threw(error)
+    }
+}
+
+impl Engine {
+    /// Runs the code outside of a protocol's handlers within so many steps, and makes constant all that it has declared.
+    pub(super) fn load(code: &str, nodes: u16, steps: u64) -> Result<Engine, Mistake> {
+        let full = |_| of_limit(Limit::Memory, None);
+        let meter = Rc::new(Meter::new(Limits { steps: u64::MAX, memory: MEMORY, output: 0 }));
+        let context = engine(&meter).map_err(full)?;
+        let (ledger, desk) = (Rc::new(Ledger::new(meter)), Rc::<RefCell<Desk>>::default());
+        let (driver, handle, class_of, tell) = context.with(|ctx| {
+            let tell = furnish(&ctx, &ledger).map_err(full)?.tell;
+            let ours = |text: &str| ctx.eval_with_options::<Function, _>(text, script("splitbrain", true));
+            let loaded = ledger.meter.within(|| {
+                let host = functions(&ctx, &desk, &ledger)?;
+                let driver: Object = ours(WORDS)?.call((host.clone(), tell.clone(), nodes))?;
+                let seal: Function = ours(SEAL)?.call((host, driver.clone()))?;
+                ledger.meter.refuel(steps);
+                ctx.eval_with_options::<Value, _>(code, script(PROGRAM, true))?;
+                ledger.meter.refuel(4 * steps);
+                let constants = ours(&constants(code))?;
+                seal.call::<_, ()>((constants, code))?;
+                let shows = driver.get::<_, Function>("finish")?.call(())?;
+                desk.borrow_mut().outline.shows = shows;
+                let save =
+                    |name| driver.get::<_, Function>(name).map(|function| Persistent::save(&ctx, function));
+                Ok((
+                    Persistent::save(&ctx, driver.clone()),
+                    save("handle")?,
+                    save("classOf")?,
+                    Persistent::save(&ctx, tell.clone()),
+                ))
+            });
+            settled(&ctx, loaded, &tell, &ledger)
+                .map_err(|mistake| Mistake { line: mistake.line.or(desk.borrow().blamed), ..mistake })
+        })?;
+        let (has_waited, code) = (Cell::new(false), code.into());
+        let engine =
+            Engine { driver, handle, class_of, tell, context, ledger, desk, has_waited, code, nodes };
+        engine.check_nothing_waits(None)?;
+        Ok(engine)
+    }
+
+    /// Returns true if this engine has loaded that protocol.
+    pub(super) fn runs(&self, code: &str, nodes: u16) -> bool {
+        self.nodes == nodes && self.code == code
+    }
+
+    /// Returns true if the engine must not be used again, because a task has passed a limit or left something behind.
+    pub(super) fn is_spent(&self) -> bool {
+        self.ledger.meter.passed().is_some() || self.has_waited.get()
+    }
+
+    /// Does a task within so many steps.
+    pub(super) fn run(&self, task: &Task, steps: u64) -> Result<Answer, Mistake> {
+        let line = if let Task::Handle(call) = task { self.line_of(call.handler) } else { None };
+        let answer = self.context.with(|ctx| {
+            self.ledger.meter.begin(steps);
+            match task {
+                Task::Load => Ok(Answer::Loaded(self.desk.borrow().outline.clone())),
+                Task::Handle(call) => self.handle(&ctx, call, steps).map(Answer::Handled),
+                Task::Judge { claims, states, asked } => {
+                    self.lay_out(states).asked = asked.clone();
+                    claims
+                        .iter()
+                        .map(|&claim| self.judge(&ctx, claim, steps))
+                        .collect::<Result<_, _>>()
+                        .map(Answer::Judged)
+                }
+                Task::Show { node, state } => {
+                    drop(self.lay_out(state));
+                    let shown = self.call::<Array>(&ctx, "show", (*node,));
+                    let shown = shown.and_then(|shown| Ok((shown.get::<String>(0)?, shown.get(1)?)));
+                    self.settled(&ctx, shown)
+                        .map(|(label, number)| Answer::Shown(shortened(&label, LONGEST_LABEL), number))
+                }
+                Task::Read { text, path } => {
+                    let text = read(&ctx, text)
+                        .and_then(|value| self.call::<String>(&ctx, "at", (value, path.clone())));
+                    let without_class =
+                        |mistake: Mistake| Mistake::new(None, mistake.message.trim_start_matches("Error: "));
+                    self.settled(&ctx, text).map(|text| Answer::Read(text.into())).map_err(without_class)
+                }
+            }
+        });
+        self.check_nothing_waits(line)?;
+        answer.map_err(|mistake| Mistake { line: mistake.line.or(line), ..mistake })
+    }
+
+    /// Calls a handler. If a field cannot be kept, the call is repeated to learn the last line that touched the field.
+    fn handle(&self, ctx: &Ctx<'_>, call: &Call, steps: u64) -> Result<Reaction, Mistake> {
+        match self.react(ctx, call, false) {
+            Ok(reaction) => self.settled(ctx, Ok(reaction)),
+            Err(Stopped::Threw(error)) => self.settled(ctx, Err(error)),
+            Err(Stopped::Field(field, sentence)) => {
+                self.settled(ctx, Ok(()))?;
+                // Each look at a line costs steps.
+                self.ledger.meter.refuel(100 * steps);
+                let line =
+                    self.react(ctx, call, true).err().and_then(|_| self.call(ctx, "lineOf", (field,)).ok());
+                Err(Mistake::new(line.filter(|&line| line > 0), sentence))
+            }
+        }
+    }
+
+    /// Calls a handler, and writes the fields that it has touched. With `traces`, the line of each touch is remembered.
+    fn react(&self, ctx: &Ctx<'_>, call: &Call, traces: bool) -> Result<Reaction, Stopped> {
+        self.lay_out(&call.state).dice = call.dice;
+        let value = call.value.as_ref().map(|text| read(ctx, text)).transpose()?;
+        let arguments = (call.node, call.handler, value, call.from, call.now as f64, traces);
+        // The list has the number of each touched field, followed by its value.
+        let touched: Array = self.handle.clone().restore(ctx)?.call(arguments)?;
+        let mut writer = Writer::new(self.class_of.clone().restore(ctx)?);
+        let name = |field: u8| self.desk.borrow().outline.fields[usize::from(field)].name.clone();
+        let refused = |field, refusal: Refusal| match refusal.sentence(&name(field), name) {
+            Ok(sentence) => Stopped::Field(field, sentence),
+            Err(error) => Stopped::Threw(error),
+        };
+        let mut changed = Vec::new();
+        let mut size: usize = call.state.iter().map(|text| text.len()).sum();
+        for place in (0..touched.len()).step_by(2) {
+            let field: u8 = touched.get(place)?;
+            let text =
+                writer.field(field, &touched.get(place + 1)?).map_err(|refusal| refused(field, refusal))?;
+            let old = &call.state[usize::from(field)];
+            if text != *old {
+                size = size + text.len() - old.len();
+                changed.push((field, text));
+            }
+        }
+        if let Some((largest, _)) =
+            changed.iter().max_by_key(|(_, text)| text.len()).filter(|_| size > LARGEST)
+        {
+            return Err(refused(*largest, Refusal::TooLarge));
+        }
+        let mut desk = self.desk.borrow_mut();
+        Ok(Reaction { changed, deeds: std::mem::take(&mut desk.deeds), dice: desk.dice })
+    }
+
+    /// Judges a claim. One that throws does not hold. One that passes a limit ends the task, because the engine is then spent.
+    fn judge(&self, ctx: &Ctx<'_>, claim: u8, steps: u64) -> Result<Verdict, Mistake> {
+        self.ledger.meter.refuel(steps);
+        let line = self.desk.borrow().outline.claims.get(usize::from(claim)).map(|claim| claim.line);
+        let holds = self.settled(ctx, self.call(ctx, "judge", (claim,)));
+        let holds = holds.map_err(|mistake| Mistake { line: mistake.line.or(line), ..mistake });
+        let mut desk = self.desk.borrow_mut();
+        let note = if let Some(Deed::Note(note)) = desk.deeds.pop() { Some(note.to_string()) } else { None };
+        let read = std::mem::take(&mut desk.read);
+        (desk.deeds, desk.spent) = Default::default();
+        match holds {
+            Ok(holds) => Ok(Verdict { holds, read, said: note.filter(|_| !holds) }),
+            Err(mistake) if self.is_spent() => Err(mistake),
+            Err(mistake) => Ok(Verdict { holds: false, read, said: Some(mistake.to_string()) }),
+        }
+    }
+
+    /// Clears the desk, and puts the fields of these nodes on it.
+    fn lay_out(&self, states: &[Rc<str>]) -> std::cell::RefMut<'_, Desk> {
+        let mut desk = self.desk.borrow_mut();
+        states.clone_into(&mut desk.states);
+        (desk.read, desk.deeds, desk.spent) = Default::default();
+        desk
+    }
+
+    /// Calls a function that words.js has returned.
+    fn call<'js, T: rquickjs::FromJs<'js>>(
+        &self,
+        ctx: &Ctx<'js>,
+        name: &str,
+        arguments: impl rquickjs::function::IntoArgs<'js>,
+    ) -> rquickjs::Result<T> {
+        self.driver.clone().restore(ctx)?.get::<_, Function>(name)?.call(arguments)
+    }
+
+    fn settled<T>(&self, ctx: &Ctx<'_>, result: rquickjs::Result<T>) -> Result<T, Mistake> {
+        match result {
+            Ok(value) if !self.is_spent() => Ok(value),
+            result => settled(
+                ctx,
+                result,
+                &self.tell.clone().restore(ctx).expect("it is a value of this engine"),
+                &self.ledger,
+            ),
+        }
+    }
+
+    /// Returns the line in which a handler is declared.
+    fn line_of(&self, handler: u8) -> Option<u32> {
+        self.desk.borrow().outline.handlers.get(usize::from(handler)).map(|handler| handler.line)
+    }
+
+    /// Returns a mistake in `line` if the program waits for a promise.
+    fn check_nothing_waits(&self, line: Option<u32>) -> Result<(), Mistake> {
+        self.has_waited.set(self.context.runtime().is_job_pending());
+        match self.has_waited.get() {
+            true => Err(Mistake::new(
+                line,
+                "nothing can wait for a promise here: return, and go on in the handler of the reply",
+            )),
+            false => Ok(()),
+        }
+    }
+}
+
+/// Converts an exception, or a limit that was passed, into a mistake.
+fn settled<'js, T>(
+    ctx: &Ctx<'js>,
+    result: rquickjs::Result<T>,
+    tell: &Function<'js>,
+    ledger: &Ledger,
+) -> Result<T, Mistake> {
+    let result = result.map_err(|error| match tell.call::<_, Vec<String>>((ctx.catch(),)).as_deref() {
+        Ok([said, stack]) if error.is_exception() => of_thrown(ledger, said, stack),
+        _ => Mistake::new(None, "it has a text that is no Unicode, or a zero byte"),
+    });
+    match ledger.meter.passed() {
+        Some(limit) => Err(of_limit(limit, result.err().and_then(|mistake| mistake.line))),
+        None => result,
+    }
+}
+
+/// Writes a function that shows every name of a protocol that stands for something outside of its handlers.
+///
+/// JavaScript cannot list what `const` and `let` have declared. So the function tries each word of the text, and passes on its value and
+/// a function that assigns to it.
+fn constants(code: &str) -> String {
+    const RESERVED: &str = "arguments await break case catch class const continue debugger default delete do else enum eval export \
+        extends false finally for function if implements import in instanceof interface let new null package private protected public \
+        return static super switch this throw true try typeof var void while with yield";
+    let is_part = |letter: char| letter.is_alphanumeric() || matches!(letter, '_' | '$');
+    let mut names: Vec<&str> = code.split(|letter| !is_part(letter)).collect();
+    names.retain(|name| {
+        name.starts_with(|first: char| !first.is_numeric())
+            && !RESERVED.split_whitespace().any(|word| word == *name)
+    });
+    // Some letters and digits of Unicode cannot be part of a name. Names with others than these are left to the trial run.
+    names.retain(|name| {
+        name.chars().all(|letter| letter.is_ascii() || letter.is_alphabetic() && ('À'..'ӿ').contains(&letter))
+    });
+    names.sort_unstable();
+    names.dedup();
+    let tries: String = names
+        .iter()
+        .map(|name| format!("try {{ $$(\"{name}\", {name}, () => {{ {name} = {name}; }}); }} catch {{}}\n"))
+        .collect();
+    format!("($$) => {{\n{tries}}}")
+}

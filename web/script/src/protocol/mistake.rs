@@ -1,0 +1,60 @@
+//! Converts what a protocol has thrown, and the limits that it has passed, into sentences for its author.
+
+use splitbrain::protocols::scripted::Mistake;
+
+use crate::absent;
+use crate::failure::{place, shortened};
+use crate::ledger::Ledger;
+use crate::limits::MESSAGE;
+use crate::meter::Limit;
+
+/// Returns the mistake of a task that passed a limit in this line.
+pub(super) fn of_limit(limit: Limit, line: Option<u32>) -> Mistake {
+    let (message, is_portable) = match limit {
+        Limit::Memory => ("it used too much memory: keep less at once", false),
+        Limit::Stack => {
+            ("it called itself too deeply: look for a recursion that never ends, or use a loop", false)
+        }
+        _ => (
+            "it ran for too long: look for a loop that never ends. To wait, return, and go on in a timer or a message",
+            true,
+        ),
+    };
+    Mistake { line, message: message.into(), is_portable }
+}
+
+/// Returns the mistake for an exception, from its text and its stack trace.
+pub(super) fn of_thrown(ledger: &Ledger, text: &str, stack: &str) -> Mistake {
+    let ours =
+        text.split_once(": ").map(|(_, message)| message).filter(|message| ledger.is_complaint(message));
+    let message = match (ours, explain(text)) {
+        (Some(ours), _) => ours.to_string(),
+        (None, Some(why)) => format!("{text}: {why}"),
+        (None, None) => text.to_string(),
+    };
+    Mistake::new(place(stack).map(|(line, _)| line), shortened(&message, MESSAGE))
+}
+
+/// Says what to do about an error of the language, if it comes from a rule of protocols.
+fn explain(text: &str) -> Option<&'static str> {
+    let is_frozen = ["is read-only", "not extensible", "not configurable", "could not delete"];
+    if text.starts_with("TypeError: ") && is_frozen.iter().any(|words| text.contains(words)) {
+        return Some(
+            "what stands outside of the handlers is constant, since all nodes would share it; keep state in memory({…}) or disk({…})",
+        );
+    }
+    let name = text.strip_prefix("ReferenceError: ")?.strip_suffix(" is not defined")?;
+    Some(match name {
+        "Date" | "performance" | "Temporal" => {
+            "there is no real clock here; now() gives the milliseconds on the node's clock"
+        }
+        "setTimeout" | "setInterval" | "setImmediate" | "queueMicrotask" => {
+            "after(100, \"name\") starts a timer, and timer(\"name\", …) handles it"
+        }
+        "crypto" => "random(6) gives one of 0 to 5",
+        "fetch" | "XMLHttpRequest" | "WebSocket" => "nodes reach only each other, with send(…)",
+        "localStorage" | "sessionStorage" | "indexedDB" => "disk({…}) keeps what must survive a crash",
+        _ => absent::reason(name)
+            .map(|_| "a protocol is one text, and has only the language and its own words")?,
+    })
+}

@@ -1,0 +1,57 @@
+//! Runs protocols that users write: the interpreter of `splitbrain::protocols::scripted`.
+//!
+//! A new engine takes two milliseconds, and a search calls handlers millions of times. So each protocol keeps one engine. No state lives
+//! in it: a field is made from its text when a handler first reads it, and is written as text again when the handler ends.
+//!
+//! `words.js` has the words that a protocol uses, and `desk` the functions in Rust behind them. `read` and `write` convert between
+//! values and texts, and `mistake` between errors and sentences.
+
+mod desk;
+mod engine;
+mod mistake;
+mod read;
+mod write;
+
+use std::cell::RefCell;
+
+use splitbrain::protocols::scripted::interpreter::{Answer, Task};
+use splitbrain::protocols::scripted::{Interpreter, Mistake};
+
+use engine::Engine;
+
+/// The number of protocols whose engines are kept.
+const KEPT: usize = 4;
+
+/// The steps that a task may take in a new engine. They take some tens of milliseconds.
+const STEPS: u64 = 1_000_000;
+
+/// The steps that a task may take in an engine that was used before. Such an engine counts in large units, and begins a task in the middle
+/// of one. With this margin, whatever passes here would also pass in a new engine.
+const STEPS_WHEN_USED: u64 = 900_000;
+
+/// The interpreter of protocols.
+#[derive(Default)]
+pub struct Protocols(RefCell<Vec<Engine>>);
+
+impl Interpreter for Protocols {
+    fn run(&self, code: &str, nodes: u16, task: &Task) -> Result<Answer, Mistake> {
+        let mut engines = self.0.borrow_mut();
+        if let Some(place) = engines.iter().position(|engine| engine.runs(code, nodes)) {
+            if *task != Task::Load {
+                let answer = engines[place].run(task, STEPS_WHEN_USED);
+                if !engines[place].is_spent() {
+                    return answer;
+                }
+            }
+            engines.remove(place);
+        }
+        // Only a new engine decides that a limit is passed, so that the verdict does not depend on what ran before.
+        let engine = Engine::load(code, nodes, STEPS)?;
+        let answer = engine.run(task, STEPS);
+        if !engine.is_spent() {
+            engines.truncate(KEPT - 1);
+            engines.insert(0, engine);
+        }
+        answer
+    }
+}

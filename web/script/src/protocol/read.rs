@@ -1,0 +1,152 @@
+//! Makes a value from its text: one that `write` has made, or one that a person has typed.
+
+use rquickjs::object::Property;
+use rquickjs::{Array, Ctx, Exception, Object, Result, Value};
+
+use super::write::DEEPEST;
+
+/// Reads a value that is written as in JavaScript. Throws if the text is anything else.
+pub(super) fn read<'js>(ctx: &Ctx<'js>, text: &str) -> Result<Value<'js>> {
+    let mut reader = Reader { ctx, rest: text };
+    // The list `asked` has values of the deepest kind two levels down.
+    let value = reader.value(DEEPEST + 2)?;
+    if reader.rest.trim_start().is_empty() { Ok(value) } else { Err(reader.unreadable()) }
+}
+
+struct Reader<'a, 'js> {
+    ctx: &'a Ctx<'js>,
+    /// The text that is not read yet.
+    rest: &'a str,
+}
+
+impl<'a, 'js> Reader<'a, 'js> {
+    /// Reads a value in which lists and objects are nested at most `depth` deep.
+    fn value(&mut self, depth: u32) -> Result<Value<'js>> {
+        let ctx = self.ctx.clone();
+        if depth > 0 && self.takes('[') {
+            return self.list(depth - 1);
+        }
+        if depth > 0 && self.takes('{') {
+            return self.object(depth - 1);
+        }
+        if let Some(text) = self.quoted()? {
+            return rquickjs::String::from_str(ctx, &text).map(rquickjs::String::into_value);
+        }
+        let before = self.rest;
+        Ok(match self.word() {
+            "null" => Value::new_null(ctx),
+            "undefined" => Value::new_undefined(ctx),
+            "true" => Value::new_bool(ctx, true),
+            "false" => Value::new_bool(ctx, false),
+            word if let Some(number) = word.parse().ok().filter(|_| word != "-0") => {
+                Value::new_int(ctx, number)
+            }
+            word if let Some(number) = word.parse().ok().filter(|_| is_number(word)) => {
+                Value::new_float(ctx, number)
+            }
+            _ => {
+                self.rest = before;
+                return Err(self.unreadable());
+            }
+        })
+    }
+
+    /// Reads a list after its opening bracket. A comma without an element before it is a hole.
+    fn list(&mut self, depth: u32) -> Result<Value<'js>> {
+        let list = Array::new(self.ctx.clone())?;
+        let (mut length, mut ends_with_hole) = (0, false);
+        while !self.takes(']') {
+            ends_with_hole = self.takes(',');
+            if !ends_with_hole {
+                list.set(length, self.value(depth)?)?;
+                self.separator(']')?;
+            }
+            length += 1;
+        }
+        if ends_with_hole {
+            list.as_object().set("length", length)?;
+        }
+        Ok(list.into_value())
+    }
+
+    /// Reads an object after its opening brace.
+    fn object(&mut self, depth: u32) -> Result<Value<'js>> {
+        let object = Object::new(self.ctx.clone())?;
+        while !self.takes('}') {
+            let key = self.quoted()?.unwrap_or_else(|| self.word().into());
+            if !self.takes(':') {
+                return Err(self.unreadable());
+            }
+            // An assignment would take a key such as `__proto__` for something else.
+            object.prop(&*key, Property::from(self.value(depth)?).writable().enumerable().configurable())?;
+            self.separator('}')?;
+        }
+        Ok(object.into_value())
+    }
+
+    /// Reads the comma after an element. It may be missing before the bracket `end`.
+    fn separator(&mut self, end: char) -> Result<()> {
+        if self.takes(',') || self.rest.starts_with(end) { Ok(()) } else { Err(self.unreadable()) }
+    }
+
+    /// Reads a text in quotes; none if something else follows.
+    fn quoted(&mut self) -> Result<Option<std::borrow::Cow<'a, str>>> {
+        let Some(quote) = ['"', '\''].into_iter().find(|&quote| self.takes(quote)) else { return Ok(None) };
+        let mut text = String::new();
+        loop {
+            let end = self.rest.find([quote, '\\']).ok_or_else(|| self.unreadable())?;
+            let (plain, is_end) = (&self.rest[..end], self.rest[end..].starts_with(quote));
+            self.rest = &self.rest[end + 1..];
+            if is_end {
+                return Ok(Some(if text.is_empty() { plain.into() } else { (text + plain).into() }));
+            }
+            text.push_str(plain);
+            text.push(self.escaped().ok_or_else(|| self.unreadable())?);
+        }
+    }
+
+    /// Reads what follows a backslash.
+    fn escaped(&mut self) -> Option<char> {
+        let (letter, length) = match self.rest.chars().next()? {
+            'n' => ('\n', 1),
+            't' => ('\t', 1),
+            'r' => ('\r', 1),
+            'u' => (char::from_u32(u32::from_str_radix(self.rest.get(1..5)?, 16).ok()?)?, 5),
+            letter @ ('"' | '\'' | '\\' | '/') => (letter, 1),
+            _ => return None,
+        };
+        self.rest = &self.rest[length..];
+        Some(letter)
+    }
+
+    /// Reads a name or a number.
+    fn word(&mut self) -> &'a str {
+        let is_end =
+            |byte: u8| !byte.is_ascii_alphanumeric() && !matches!(byte, b'_' | b'$' | b'.' | b'+' | b'-');
+        let (word, rest) = self.rest.split_at(self.rest.bytes().position(is_end).unwrap_or(self.rest.len()));
+        self.rest = rest;
+        word
+    }
+
+    /// Skips white space. Then reads this character and returns true, if it is the next one.
+    fn takes(&mut self, letter: char) -> bool {
+        self.rest = self.rest.trim_ascii_start();
+        self.rest.strip_prefix(letter).inspect(|rest| self.rest = rest).is_some()
+    }
+
+    fn unreadable(&self) -> rquickjs::Error {
+        let place = match self.rest.trim() {
+            "" => "at its end".into(),
+            rest => format!("at `{}`", crate::failure::shortened(rest, 20)),
+        };
+        let message = format!(
+            "the value cannot be read {place}: write it as in JavaScript, such as \"red\", 4, [1, 2] or {{key: 1}}"
+        );
+        Exception::throw_message(self.ctx, &message)
+    }
+}
+
+/// Returns false for words such as `inf`, which Rust reads as numbers and JavaScript does not.
+fn is_number(word: &str) -> bool {
+    matches!(word, "NaN" | "Infinity" | "-Infinity") || word.ends_with(|last: char| last.is_ascii_digit())
+}

@@ -1,0 +1,55 @@
+// Makes everything constant that a protocol could hide state in. Rust calls this function before the protocol is loaded, and the function
+// that it returns afterwards. All nodes run in one engine, so such state would be shared by them and survive crashes and rewinding.
+(host, { groups, isGroup }) => {
+  const { freeze, getOwnPropertyDescriptor, getPrototypeOf } = Object;
+  const { ownKeys } = Reflect;
+  const seen = new Set([globalThis]);
+  const CHANGING = /^\[object (Map|Set|WeakMap|WeakSet|Generator|AsyncGenerator|Promise|.* Iterator|Iterator Helper)\]$/;
+
+  // Freezes a value and all that it leads to. Returns the kind of an object in it that changes although it is frozen, such as a Map.
+  const freezeAll = (root) => {
+    let changing;
+    for (const left = [root]; left.length > 0; ) {
+      const value = left.pop();
+      if (Object(value) !== value || seen.has(value) || isGroup(value)) continue;
+      seen.add(value);
+      changing ??= CHANGING.exec(Object.prototype.toString.call(value))?.[1];
+      freeze(value);
+      left.push(getPrototypeOf(value));
+      for (const key of ownKeys(value)) left.push(getOwnPropertyDescriptor(value, key).value);
+    }
+    return changing;
+  };
+  for (const key of ownKeys(globalThis)) freezeAll(getOwnPropertyDescriptor(globalThis, key).value);
+  for (const made of [[].values(), new Map().keys(), new Set().keys(), function* () {}]) freezeAll(getPrototypeOf(made));
+  const builtIn = new Set(ownKeys(globalThis));
+
+  // `constants` calls its argument for each name outside of the handlers, with its value and a function that assigns to it.
+  return (constants, code) => {
+    const lines = code.split("\n");
+    const refuse = (name, why) => {
+      const declares = new RegExp(`\\b(const|let|var)\\b[^;]*?(?<![\\w$])${name.replaceAll("$", "\\$")}(?![\\w$])`);
+      const isFirst = (line) => !/^[\s/]/.test(line) && declares.test(line);
+      const place = lines.some(isFirst) ? lines.findIndex(isFirst) : lines.findIndex((line) => declares.test(line));
+      return [place + 1, `${name} ${why}, and all nodes would share it: keep it in memory({…}) or disk({…})`];
+    };
+    const names = [];
+    constants((name, value, assign) => names.push([name, value, assign]));
+    let mistake;
+    for (const [name, value, assign] of names) {
+      if (builtIn.has(name) && globalThis[name] === value) continue;
+      if (isGroup(value)) groups.get(value).name ??= name;
+      const changing = freezeAll(value);
+      if (changing) mistake ??= refuse(name, `holds a ${changing}, which can change`);
+      try {
+        assign();
+        if (typeof value !== "function" || new RegExp(`^(let|var) +${name}\\b`, "m").test(code)) {
+          mistake ??= refuse(name, "is a variable outside of all handlers");
+        }
+      } catch {}
+    }
+    for (const key of ownKeys(globalThis)) freezeAll(getOwnPropertyDescriptor(globalThis, key).value);
+    freeze(globalThis);
+    if (mistake) host.refuse_at(...mistake);
+  };
+};

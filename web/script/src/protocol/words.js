@@ -1,0 +1,294 @@
+// The words of a protocol: see web/pkg/protocol.d.ts. Rust calls this function with the functions of desk.rs, before the protocol is
+// loaded. It returns the functions that engine.rs calls.
+(host, tell, count) => {
+  const { defineProperty, freeze, getPrototypeOf, keys, preventExtensions } = Object;
+  const { isArray } = Array;
+  const { isInteger } = Number;
+  const { load, refuse } = host;
+  const MOST = { fields: 63, handlers: 100, claims: 32, requests: 500 };
+  const LATEST = 3_600_000;
+  const NAME = /^[\p{L}\p{N}_-]{1,40}$/u;
+
+  const nodes = freeze(Array.from({ length: count }, (_, node) => `N${node + 1}`));
+  const numbers = new Map(nodes.map((name, node) => [name, node]));
+  const othersOf = nodes.map((name) => freeze(nodes.filter((other) => other !== name)));
+
+  // What the engine is doing.
+  const [LOADING, HANDLING, JUDGING, SHOWING] = [0, 1, 2, 3];
+  let doing = LOADING;
+  // The node whose fields are seen, and the place of these fields on the desk. A claim sees none outside of `everywhere`.
+  let self = -1;
+  let place = 0;
+  let sender = -1;
+  let clock = 0;
+
+  // A program may declare the same names for itself, so that a new word never breaks it.
+  const define = (name, value) => defineProperty(globalThis, name, { value, configurable: true });
+  const know = (name, get) => defineProperty(globalThis, name, { get, configurable: true });
+  const lineOf = (error) => Number(/program:(\d+)/.exec(tell(error)[1])?.[1] ?? 0);
+  const outside = (word) => doing === LOADING || refuse(`${word}(…) belongs outside of all handlers`);
+  const inHandler = (word) => doing === HANDLING || refuse(`${word} works only in a handler: start, on, timer or ask`);
+  const atNode = (what) =>
+    refuse(
+      doing === JUDGING
+        ? `${what} differs from node to node: in a claim, write everywhere(() => ${what})`
+        : `${what} differs from node to node: use it in a handler`,
+    );
+  const text = (value, name) => host.text(classOf, value, name);
+  const shown = (value) => (typeof value === "function" ? "a function" : text(value, "the value").slice(0, 60));
+
+  // ---- The state ----
+  const groups = new Map();
+  const fields = [];
+  // A field's value is valid if its stamp is the current one. `touched` has each such field, followed by room for its value.
+  const [values, stamps, touches] = [[], [], []];
+  let stamp = 0;
+  let touched = [];
+  let traces = false;
+  const nameOf = (group) => group.name ?? (group.isOnDisk ? "disk" : "memory");
+  const fieldName = (field) => `${nameOf(fields[field].group)}.${fields[field].key}`;
+  const noField = (_, key, object) => {
+    const group = groups.get(object);
+    refuse(`${nameOf(group)} has no field ${String(key)}: it has ${keys(object).join(", ")}`);
+  };
+  // The prototype of the objects that disk and memory return. It makes a mistyped field an error.
+  const strict = new Proxy(Object.prototype, {
+    get: (plain, key, object) =>
+      typeof key === "symbol" || key === "toJSON" || key in plain ? plain[key] : noField(plain, key, object),
+    set: (plain, key, _, object) => noField(plain, key, object),
+  });
+  const classOf = (object) => {
+    const prototype = getPrototypeOf(object);
+    return prototype === strict || prototype === null ? undefined : String(prototype.constructor?.name ?? "class");
+  };
+  const touch = (field) => {
+    if (self < 0) atNode(fieldName(field));
+    stamps[field] = stamp;
+    touched[touched.length] = field;
+    touched[touched.length] = null;
+  };
+  const declareState = (word) => (initial) => {
+    outside(word);
+    if (Object(initial) !== initial || getPrototypeOf(initial) !== Object.prototype) {
+      refuse(`${word} takes an object with the first value of each field: ${word}({ count: 0 })`);
+    }
+    const [group, object] = [{ isOnDisk: word === "disk" }, Object.create(strict)];
+    for (const key of keys(initial)) {
+      const field = fields.push({ group, key, initial: text(initial[key], key) }) - 1;
+      if (field === MOST.fields) refuse(`a node has at most ${MOST.fields} fields: put several into one object`);
+      if (key.length > 40) refuse("the name of a field has at most 40 letters");
+      values[field] = stamps[field] = touches[field] = null;
+      defineProperty(object, key, {
+        enumerable: true,
+        get() {
+          if (traces) touches[field] = new Error();
+          if (stamps[field] !== stamp) {
+            touch(field);
+            values[field] = load(place, field);
+          }
+          return values[field];
+        },
+        set(value) {
+          if (doing !== HANDLING) inHandler(`changing ${fieldName(field)}`);
+          if (traces) touches[field] = new Error();
+          if (stamps[field] !== stamp) touch(field);
+          values[field] = value;
+        },
+      });
+    }
+    groups.set(object, group);
+    return preventExtensions(object);
+  };
+  define("disk", declareState("disk"));
+  define("memory", declareState("memory"));
+
+  // ---- Handlers, claims and requests ----
+  const EVENTS = ["start", "on", "timer", "ask"];
+  const handlers = [];
+  const named = { start: new Map(), on: new Map(), timer: new Map(), ask: new Map() };
+  const claims = [];
+  const planned = [];
+  let show;
+  const isFunction = (act, usage) => {
+    if (typeof act !== "function") refuse(`a function is missing: ${usage}`);
+    if (act[Symbol.toStringTag]) refuse("a handler cannot wait: return, and go on in the handler of the reply");
+  };
+  const declareHandler = (word, name, act) => {
+    outside(word);
+    if (word !== "start" && (typeof name !== "string" || !NAME.test(name))) {
+      refuse(`${word} takes a name of at most 40 letters, digits, - and _ first: ${word}("name", () => …)`);
+    }
+    isFunction(act, word === "start" ? "start(() => …)" : `${word}("${name}", () => …)`);
+    if (named[word].has(name)) refuse(`there is ${word}(${name && `"${name}", `}…) already: put both into one`);
+    if (handlers.length === MOST.handlers) refuse(`a protocol has at most ${MOST.handlers} handlers`);
+    named[word].set(name, handlers.push({ word, act }) - 1);
+    host.handler(EVENTS.indexOf(word), name, lineOf(new Error()));
+  };
+  define("start", (act) => declareHandler("start", "", act));
+  for (const word of ["on", "timer", "ask"]) define(word, (name, act) => declareHandler(word, name, act));
+  const declareClaim = (word) => (name, holds) => {
+    outside(word);
+    if (typeof name !== "string" || !/^[^"\p{C}]{1,120}$/u.test(name) || name.trim() !== name) {
+      refuse(`${word} takes a sentence of at most 120 letters, without ", first: ${word}("no two leaders", () => …)`);
+    }
+    isFunction(holds, `${word}("…", () => true)`);
+    if (name === "no node fails" || claims.some((claim) => claim.name === name)) refuse("this claim is made already");
+    if (claims.push({ name, holds }) > MOST.claims) refuse(`a protocol has at most ${MOST.claims} claims`);
+    host.claim(name, word === "always", lineOf(new Error()));
+  };
+  define("always", declareClaim("always"));
+  define("eventually", declareClaim("eventually"));
+  define("show", (label, colour = () => 0) => {
+    outside("show");
+    for (const act of [label, colour]) isFunction(act, 'show(() => "a label", () => 1)');
+    show = { label, colour };
+  });
+  const numberOf = (word, node) =>
+    numbers.get(node) ?? refuse(`${word}: there is no node ${shown(node)}; the nodes are "N1" to "N${count}"`);
+  const handlerOf = (word, event, name) =>
+    named[event].get(name) ?? refuse(`${word}: there is no ${event}(${shown(name)}, …)`);
+  define("client", (at, node, name, value = null) => {
+    outside("client");
+    if (!isInteger(at) || at < 0 || at > LATEST) {
+      refuse('client takes a time in whole milliseconds first, at most an hour: client(100, "N1", "put", 7)');
+    }
+    const request = { at, node: numberOf("client", node), name, value: text(value, "the value"), error: new Error() };
+    if (planned.push(request) > MOST.requests) refuse(`a protocol plans at most ${MOST.requests} requests`);
+  });
+
+  // ---- What a handler knows and does ----
+  define("nodes", nodes);
+  define("majority", (count >> 1) + 1);
+  know("me", () => nodes[self] ?? atNode("me"));
+  know("others", () => othersOf[self] ?? atNode("others"));
+  const send = (word, to, name, body = {}) => {
+    let set = 0;
+    if (isArray(to)) for (let i = 0; i < to.length; i++) set |= 1 << numberOf(word, to[i]);
+    else set = 1 << numberOf(word, to);
+    host.send(classOf, set, handlerOf(word, "on", name), body);
+  };
+  define("send", (to, name, body) => void (inHandler("send") && send("send", to, name, body)));
+  define("reply", (name, body) => {
+    inHandler("reply");
+    if (sender < 0) refuse("reply works only while a message is handled: use send, or answer for a request");
+    send("reply", nodes[sender], name, body);
+  });
+  define("answer", (request, value = null) => {
+    inHandler("answer");
+    const number = typeof request === "string" && request[0] === "r" ? Number(request.slice(1)) : 0;
+    if (!isInteger(number) || number < 1 || number > 65_535) {
+      refuse(`answer: ${shown(request)} is no request; ask("name", (value, request) => …) gets one`);
+    }
+    host.answer(classOf, number, value);
+  });
+  define("after", (delay, name) => {
+    inHandler("after");
+    const from = isArray(delay) ? delay[0] : delay;
+    const to = isArray(delay) ? delay[1] : delay;
+    if (!isInteger(from) || !isInteger(to) || from < 1 || to < from || to > LATEST) {
+      refuse('after takes whole milliseconds from 1 to an hour first: after(100, "name") or after([100, 200], "name")');
+    }
+    host.after(handlerOf("after", "timer", name), from, to);
+  });
+  define("stop", (name) => void (inHandler("stop") && host.stop(handlerOf("stop", "timer", name))));
+  define("random", (below) => {
+    inHandler("random");
+    if (!isInteger(below) || below < 1 || below > 2 ** 31) refuse("random takes a whole number above 0: random(6)");
+    return host.random(below);
+  });
+  define("now", () => inHandler("now") && clock);
+  const note = (...parts) => {
+    if (doing !== JUDGING) inHandler("note");
+    const words = parts.map((part) => (typeof part === "string" ? part : text(part, "the note")));
+    host.note(words.join(" ").toWellFormed());
+  };
+  define("note", note);
+  define("console", { log: note });
+  define("structuredClone", (value) => host.value(text(value, "the value")));
+  defineProperty(Math, "random", { value: () => refuse("a run must repeat exactly: random(6) gives one of 0 to 5") });
+  Reflect.deleteProperty(globalThis, "count");
+
+  // ---- What a claim knows ----
+  const see = (node, where) => {
+    self = node;
+    place = where;
+    stamp++;
+    touched = [];
+  };
+  const inClaim = (word) => doing === JUDGING || refuse(`${word} works only in a claim: a node knows only its own state`);
+  define("everywhere", (look) => {
+    inClaim("everywhere");
+    if (typeof look !== "function") refuse("everywhere takes a function: everywhere(() => state.value)");
+    const [outer, seen] = [self, []];
+    for (let node = 0; node < count; node++) {
+      see(node, node);
+      seen[node] = look();
+    }
+    see(outer, outer);
+    return seen;
+  });
+  // The list is made once for each claim that reads it, so that the claim may sort it.
+  let asked;
+  know("asked", () => {
+    inClaim("asked");
+    asked ??= host.asked();
+    return asked;
+  });
+
+  // ---- What Rust calls ----
+  return {
+    groups,
+    classOf,
+    isGroup: (value) => groups.has(value),
+    // Ends the loading, when the objects of the state have their names. Returns true if the protocol labels its nodes.
+    finish() {
+      for (const [field, { group, initial }] of fields.entries()) host.field(fieldName(field), group.isOnDisk, initial);
+      for (const { at, node, name, value, error } of planned) {
+        const handler = named.ask.get(name);
+        if (handler === undefined) host.refuse_at(lineOf(error), `client: there is no ask(${shown(name)}, …)`);
+        host.plan(at, node, handler, value);
+      }
+      return show !== undefined;
+    },
+    // Calls a handler. Returns each field that it touched, followed by its value.
+    handle(node, handler, value, from, now, isTraced) {
+      const { word, act } = handlers[handler];
+      see(node, 0);
+      doing = HANDLING;
+      sender = word === "on" ? from : -1;
+      clock = now;
+      traces = isTraced;
+      if (word === "on") act(value, nodes[from]);
+      else if (word === "ask") act(value, `r${from}`);
+      else act();
+      for (let i = 0; i < touched.length; i += 2) touched[i + 1] = values[touched[i]];
+      // A getter in a value runs when Rust writes the value. It must not act any more.
+      const result = touched;
+      see(-1, 0);
+      doing = SHOWING;
+      return result;
+    },
+    lineOf: (field) => lineOf(touches[field]),
+    judge(claim) {
+      see(-1, 0);
+      doing = JUDGING;
+      asked = undefined;
+      traces = false;
+      const holds = claims[claim].holds();
+      if (typeof holds === "boolean") return holds;
+      refuse(`a claim returns true or false, not ${shown(holds)}${isArray(holds) ? ": add .every(Boolean)" : ""}`);
+    },
+    show(node) {
+      see(node, 0);
+      doing = SHOWING;
+      traces = false;
+      const [label, colour] = [show.label(), Number(show.colour())];
+      return [(typeof label === "string" ? label : shown(label)).toWellFormed(), colour >>> 0];
+    },
+    // Returns the text of what is at a path of keys in a value.
+    at(value, path) {
+      const inner = (outer, key) => (outer != null && Object.hasOwn(outer, key) ? outer[key] : undefined);
+      return text(path.reduce(inner, value), "the value");
+    },
+  };
+};

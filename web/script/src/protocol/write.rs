@@ -1,0 +1,205 @@
+//! Writes a value as text, as a program would write it, and refuses what a text cannot hold.
+//!
+//! Unlike JSON the text keeps `undefined`, `NaN`, `Infinity`, `-0` and the holes of a list, so `read` gives the same value back.
+
+use std::collections::HashMap;
+use std::fmt::Write as _;
+use std::rc::Rc;
+
+use rquickjs::{Atom, Coerced, Function, Object, Type, Value};
+
+/// The deepest nesting of lists and objects.
+pub(super) const DEEPEST: u32 = 32;
+
+/// The most bytes of a node's state, and of a message. Every change of a state is kept for going back in time.
+pub(super) const LARGEST: usize = 64 << 10;
+
+/// Why a value has no text.
+pub(super) enum Refusal {
+    /// It is no plain data. The words follow the name of the value: `holds a Set: use a list`.
+    NotPlain(String),
+    /// Its text would be longer than [`LARGEST`].
+    TooLarge,
+    /// It holds a list or an object that this field holds too.
+    Shared(u8, &'static str),
+    /// The program threw while the value was read.
+    Thrown(rquickjs::Error),
+}
+
+impl From<rquickjs::Error> for Refusal {
+    fn from(error: rquickjs::Error) -> Refusal {
+        match error {
+            rquickjs::Error::Utf8(_) => {
+                Refusal::NotPlain("holds half of a character: cut texts between characters".into())
+            }
+            error => Refusal::Thrown(error),
+        }
+    }
+}
+
+/// Writes values.
+pub(super) struct Writer<'js> {
+    /// Returns the name of an object's class if it is no plain object: see `classOf` in words.js.
+    class_of: Function<'js>,
+    /// `Object.prototype`.
+    plain: Option<Object<'js>>,
+    text: String,
+    /// While fields are written: the current one, and the field in which each list and object was seen.
+    fields: Option<(u8, HashMap<Object<'js>, u8>)>,
+}
+
+impl<'js> Writer<'js> {
+    pub(super) fn new(class_of: Function<'js>) -> Writer<'js> {
+        let plain = class_of.get_prototype().and_then(|function| function.get_prototype());
+        Writer { class_of, plain, text: String::new(), fields: None }
+    }
+
+    /// Returns the text of a value.
+    pub(super) fn text(&mut self, value: &Value<'js>) -> Result<Rc<str>, Refusal> {
+        self.text.clear();
+        self.value(value, DEEPEST)?;
+        Ok(self.text.as_str().into())
+    }
+
+    /// Returns the text of a field. A list that stands in two places would be two lists after the step, so it is refused.
+    pub(super) fn field(&mut self, field: u8, value: &Value<'js>) -> Result<Rc<str>, Refusal> {
+        self.fields.get_or_insert_default().0 = field;
+        self.text(value)
+    }
+
+    /// Writes a value in which lists and objects are nested at most `depth` deep.
+    fn value(&mut self, value: &Value<'js>, depth: u32) -> Result<(), Refusal> {
+        let not_plain = |what: &str| Err(Refusal::NotPlain(format!("holds {what}")));
+        match (value.type_of(), value.as_object()) {
+            (Type::Int, _) => _ = write!(self.text, "{}", value.as_int().unwrap_or(0)),
+            (Type::Float, _)
+                if value.as_float().is_some_and(|zero| zero == 0.0 && zero.is_sign_negative()) =>
+            {
+                self.text += "-0"
+            }
+            (Type::Null, _) => self.text += "null",
+            (Type::Bool, _) => self.text += if value.as_bool() == Some(true) { "true" } else { "false" },
+            (Type::Float | Type::Undefined, _) => self.text += &value.get::<Coerced<String>>()?,
+            (Type::String, _) => self.quoted(&value.get::<String>()?)?,
+            (Type::Array | Type::Object, _) if depth == 0 => {
+                return not_plain(&format!(
+                    "itself, or lists and objects that are nested more than {DEEPEST} deep"
+                ));
+            }
+            (Type::Array, Some(list)) => self.list(list, depth - 1)?,
+            (Type::Object, Some(object)) => self.object(object, depth - 1)?,
+            (Type::Function | Type::Constructor, _) => return not_plain("a function: keep only data there"),
+            (other, _) => {
+                return not_plain(&format!(
+                    "a value of the type {other}: use numbers, texts, lists and objects"
+                ));
+            }
+        }
+        if self.text.len() > LARGEST { Err(Refusal::TooLarge) } else { Ok(()) }
+    }
+
+    fn list(&mut self, list: &Object<'js>, depth: u32) -> Result<(), Refusal> {
+        self.note_seen(list, "list")?;
+        let length: u32 = list.get::<_, f64>(rquickjs::atom::PredefinedAtom::Length)? as u32;
+        if length as usize > LARGEST {
+            return Err(Refusal::TooLarge);
+        }
+        let mut elements = 0;
+        self.text.push('[');
+        for index in 0..length {
+            let element: Value = list.get(index)?;
+            let is_hole = element.is_undefined() && !list.contains_key(index)?;
+            if !is_hole {
+                self.value(&element, depth)?;
+                elements += 1;
+            }
+            if is_hole || index + 1 < length {
+                self.text += ", ";
+            }
+        }
+        self.text.push(']');
+        match list.keys::<Atom>().len() == elements {
+            true => Ok(()),
+            false => Err(Refusal::NotPlain(
+                "holds a list with a key that is no index: use an object, {} in place of []".into(),
+            )),
+        }
+    }
+
+    fn object(&mut self, object: &Object<'js>, depth: u32) -> Result<(), Refusal> {
+        if object.get_prototype() != self.plain
+            && let Some(class) = self.class_of.call::<_, Option<String>>((object.clone(),))?
+        {
+            let instead = if class.ends_with("Set") { "a list" } else { "a plain object" };
+            return Err(Refusal::NotPlain(format!("holds a {class}, which is no plain data: use {instead}")));
+        }
+        self.note_seen(object, "object")?;
+        self.text.push('{');
+        for (place, property) in object.props::<String, Value>().enumerate() {
+            let (key, value) = property?;
+            if place > 0 {
+                self.text += ", ";
+            }
+            match !key.is_empty() && key.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_') {
+                true => self.text += &key,
+                false => self.quoted(&key)?,
+            }
+            self.text += ": ";
+            self.value(&value, depth)?;
+        }
+        self.text.push('}');
+        Ok(())
+    }
+
+    fn quoted(&mut self, text: &str) -> Result<(), Refusal> {
+        if text.len() > LARGEST {
+            return Err(Refusal::TooLarge);
+        }
+        self.text.push('"');
+        for letter in text.chars() {
+            match letter {
+                '"' | '\\' => self.text.extend(['\\', letter]),
+                '\n' => self.text += "\\n",
+                '\0'..' ' => _ = write!(self.text, "\\u{:04x}", u32::from(letter)),
+                _ => self.text.push(letter),
+            }
+        }
+        self.text.push('"');
+        Ok(())
+    }
+
+    /// Refuses a list or an object that a field has already. A constant is allowed, because nothing can change it.
+    fn note_seen(&mut self, object: &Object<'js>, what: &'static str) -> Result<(), Refusal> {
+        let Some((field, seen)) = &mut self.fields else { return Ok(()) };
+        let Some(first) = seen.insert(object.clone(), *field) else { return Ok(()) };
+        let is_frozen: Function = object.ctx().globals().get::<_, Object>("Object")?.get("isFrozen")?;
+        if is_frozen.call((object.clone(),))? { Ok(()) } else { Err(Refusal::Shared(first, what)) }
+    }
+}
+
+impl Refusal {
+    /// Returns the sentence about a value called `name`, or the error that the program threw. `field` gives the name of a field.
+    pub(super) fn sentence(
+        self,
+        name: &str,
+        field: impl Fn(u8) -> String,
+    ) -> Result<String, rquickjs::Error> {
+        Ok(match self {
+            Refusal::NotPlain(what) => format!("{name} {what}"),
+            Refusal::TooLarge => format!(
+                "{name} is too large: a node's state and a message may each have {} KB",
+                LARGEST >> 10
+            ),
+            Refusal::Shared(other, what) => {
+                let both = match field(other) {
+                    other if other == name => format!("{name} holds the same {what} twice"),
+                    other => format!("{other} and {name} hold the same {what}"),
+                };
+                format!(
+                    "{both}, and after this step they would be two: give one a copy, with structuredClone(…)"
+                )
+            }
+            Refusal::Thrown(error) => return Err(error),
+        })
+    }
+}

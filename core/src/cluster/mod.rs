@@ -3,7 +3,8 @@
 //!
 //! [`config`] describes how a cluster begins, and [`member`] lists the kinds of node. [`act`] has everything that a person can do to a
 //! cluster. [`watch`] runs the checkers after every step, and [`operations`] follows the operations of clients through the cluster.
-//! [`protocol`] adds what a cluster needs whose nodes a user has written. [`tell`] describes steps in sentences, and [`diagram`] lists what happened at each node over time. [`scenario`] runs stories, which are also tests.
+//! [`protocol`] adds what a cluster needs whose nodes a user has written, and [`shelf`] has such protocols of ours.
+//! [`tell`] describes steps in sentences, and [`diagram`] lists what happened at each node over time. [`scenario`] runs stories, which are also tests.
 
 pub mod config;
 pub mod member;
@@ -13,6 +14,7 @@ pub mod roster;
 pub mod attempts;
 pub mod act;
 pub mod protocol;
+pub mod shelf;
 mod mit;
 pub mod tester;
 pub mod watch;

@@ -4,8 +4,9 @@ use super::attack::Attack;
 use super::futures::Trouble;
 use crate::base::time::Span;
 use crate::cluster::protocol::failure;
+use crate::cluster::scenario::{Scenario, ScenarioError};
 use crate::cluster::{Config, Watch};
-use crate::protocols::scripted::Mistake;
+use crate::protocols::scripted::{Mistake, Protocol};
 use crate::sim::timeline::{Script, Target, Timeline};
 use crate::swarm::dice::Dice;
 use alloc::string::String;
@@ -49,6 +50,16 @@ pub fn trial(config: &Config) -> Result<Option<Mistake>, Mistake> {
             failure(run.world.last_step()).cloned()
         })
     })
+}
+
+/// Puts the protocol of a story through the [`trial`], with its planned requests. A program from the shelf needs none.
+///
+/// # Errors
+/// If the protocol keeps state where the engine cannot see it. The error has the line of the story.
+pub fn trial_of_story(story: &Scenario) -> Result<(), ScenarioError> {
+    let Some(source) = story.source.as_ref().filter(|source| !source.is_ours()) else { return Ok(()) };
+    let protocol = Some(Protocol { quiet: false, ..source.protocol.clone() });
+    trial(&Config { protocol, ..story.config.clone() }).map(drop).map_err(|mistake| source.blame(&mistake))
 }
 
 /// Checks that the protocol of a run that a search has found hides no state in that run, which would not replay otherwise.

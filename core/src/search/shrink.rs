@@ -16,7 +16,7 @@ mod tests;
 use super::searchable::Searchable;
 use crate::check::{Property, Violation};
 use crate::cluster::Watch;
-use crate::cluster::scenario::{Said, write_test};
+use crate::cluster::scenario::{Said, write_named_test};
 use crate::sim::timeline::Script;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -174,7 +174,7 @@ impl Shrink {
         story::story(&self.script(), self.name, self.best.subject())
     }
 
-    /// The smallest run so far as a scenario, which is a test that fails if the property holds.
+    /// The smallest run so far as a scenario, which is a test that fails if the property or the claim holds.
     ///
     /// # Errors
     /// If the run has no words in the language of scenarios.
@@ -183,7 +183,10 @@ impl Shrink {
             rules if rules.is_empty() => rules,
             rules => alloc::format!(" without {rules}"),
         };
-        let title = alloc::format!("{} is broken{without}", self.name);
-        write_test(&self.script(), &title, &self.story()?, self.property())
+        let title = match self.violation().claim {
+            Some(claim) => alloc::format!("The claim “{claim}” is broken"),
+            None => alloc::format!("{} is broken{without}", self.name),
+        };
+        write_named_test(&self.script(), &title, &self.story()?, self.name)
     }
 }

@@ -3,8 +3,14 @@
 
 use crate::give;
 use serde::Serialize;
-use splitbrain::cluster::scenario::{self, Answered, Goal as Asked, Judge, Played, Scenario, Standing};
+use splitbrain::cluster::Watch;
+use splitbrain::cluster::scenario::{
+    self, Answered, Goal as Asked, Judge, Played, Scenario, Source, Standing,
+};
+use splitbrain::protocols::scripted::Protocol;
+use splitbrain::search::protocol::trial_of_story;
 use splitbrain::sim::timeline::{Moment, Place, Script};
+use splitbrain_web::protocol::runtime;
 use std::cell::RefCell;
 use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -130,14 +136,72 @@ struct Judged {
     due: Option<u64>,
 }
 
+/// The protocol that the nodes of a story run.
+#[derive(Serialize, Tsify)]
+#[serde(rename_all = "camelCase")]
+struct StoryProgram {
+    /// Its text, after the story's changes.
+    code: String,
+    nodes: u16,
+    /// The name on the shelf that the story's head gives; null if it gives none.
+    shelf: Option<&'static str>,
+    /// True if the text is that of a protocol on the shelf. Any other text runs only with `programs`.
+    is_ours: bool,
+}
+
+/// Returns the protocol of a story without running any of it; null if the story has none. `code` and `nodes` are as for `story`.
+///
+/// # Errors
+/// If a line of the head that describes the protocol is wrong.
+#[wasm_bindgen(js_name = storyProgram, unchecked_return_type = "StoryProgram | null")]
+pub fn story_program(text: &str, code: Option<String>, nodes: Option<u16>) -> Result<JsValue, JsError> {
+    give(&Source::read(text, given(code, nodes).as_ref())?.map(|source| StoryProgram {
+        code: source.protocol.script.code.to_string(),
+        nodes: source.protocol.nodes,
+        shelf: source.shelved.map(|shelved| shelved.name),
+        is_ours: source.is_ours(),
+    }))
+}
+
+/// Returns the protocol that a caller gives to a story from outside.
+fn given(code: Option<String>, nodes: Option<u16>) -> Option<Protocol> {
+    code.map(|code| Protocol::new(&code, nodes.unwrap_or(Source::USUAL_NODES)))
+}
+
+/// Parses a scenario and tries its protocol. A protocol that is not ours is refused unless `programs` is true.
+fn parse(text: &str, programs: Option<bool>, given: Option<&Protocol>) -> Result<Scenario, JsError> {
+    if programs != Some(true) && Source::read(text, given)?.is_some_and(|source| !source.is_ours()) {
+        return Err(JsError::new("this story has a program of its own, which was not allowed to run"));
+    }
+    let scenario = Scenario::parse_with(text, &runtime(), given)?;
+    trial_of_story(&scenario)?;
+    Ok(scenario)
+}
+
+/// Parses the script of an open run. If it has a protocol, that was allowed to run when the run was opened.
+fn open_run(script: &str) -> Result<Script<Watch>, JsError> {
+    let mut script = Script::<Watch>::from_json(script)?;
+    script.config.runtime = runtime();
+    Ok(script)
+}
+
 /// Reads a scenario and runs it.
+///
+/// A story whose nodes run a protocol needs `setProtocolInterpreter` first. Unless that protocol is on the shelf as it is, it runs only
+/// if `programs` is true. `code` is a program from outside: for a story without one, or in the place of the story's own with its changes.
+/// `nodes` run it, unless the story says how many.
 ///
 /// # Errors
 /// If the text is not a valid scenario, or if the run differs from what the scenario expects. The error gives the line and
 /// what is wrong there.
 #[wasm_bindgen(unchecked_return_type = "Story")]
-pub fn story(text: &str) -> Result<JsValue, JsError> {
-    let scenario = Scenario::parse(text)?;
+pub fn story(
+    text: &str,
+    programs: Option<bool>,
+    code: Option<String>,
+    nodes: Option<u16>,
+) -> Result<JsValue, JsError> {
+    let scenario = parse(text, programs, given(code, nodes).as_ref())?;
     let telling = scenario.run()?;
     let Moment { at, step, .. } = telling.timeline.now();
     let beat = |(moment, text): (Moment, String)| Beat { at: moment.at.0, step: moment.step, text };
@@ -170,7 +234,7 @@ pub fn story(text: &str) -> Result<JsValue, JsError> {
 /// If the script is not a run, or if the run cannot be written as a scenario that leads to the same state.
 #[wasm_bindgen(js_name = writeStory)]
 pub fn write_story(script: &str, title: &str) -> Result<String, JsError> {
-    scenario::write(&Script::from_json(script)?, title).map_err(|why| JsError::new(&why))
+    scenario::write(&open_run(script)?, title).map_err(|why| JsError::new(&why))
 }
 
 /// Translates one line of a scenario, such as `crash leader`, to acts for the moment at which `script` was saved.
@@ -179,7 +243,7 @@ pub fn write_story(script: &str, title: &str) -> Result<String, JsError> {
 /// If the script is not a run, or the line is not a deed that can be done at that moment.
 #[wasm_bindgen(unchecked_return_type = "Action[]")]
 pub fn acts(script: &str, line: &str) -> Result<JsValue, JsError> {
-    give(&scenario::acts(Script::from_json(script)?, line).map_err(|why| JsError::new(&why))?)
+    give(&scenario::acts(open_run(script)?, line).map_err(|why| JsError::new(&why))?)
 }
 
 /// Returns every form of line that a scenario can have.
@@ -224,22 +288,33 @@ fn goal(StoryEnd { at, step }: StoryEnd, asked: Asked, played: &Played) -> Resul
     })
 }
 
+/// The arguments that decide which scenario is judged: its text, whether programs may run, and the protocol from outside.
+type Asking = (String, Option<bool>, Option<Protocol>);
+
 thread_local! {
     /// The judge of the scenario that was asked about last. A run that has only grown since then costs it only the new steps.
-    static JUDGE: RefCell<Option<(String, Judge)>> = const { RefCell::new(None) };
+    static JUDGE: RefCell<Option<(Asking, Judge)>> = const { RefCell::new(None) };
 }
 
 /// Judges how far a run has come with the goal of a scenario. `text` is the scenario, and `script` the run, which must begin as the
-/// scenario's own does.
+/// scenario's own does. The other arguments are those that `story` got.
 ///
 /// # Errors
 /// If the text is not a scenario with a goal, or the script is not a run.
 #[wasm_bindgen(unchecked_return_type = "Judged")]
-pub fn judge(text: &str, script: &str) -> Result<JsValue, JsError> {
+pub fn judge(
+    text: &str,
+    script: &str,
+    programs: Option<bool>,
+    code: Option<String>,
+    nodes: Option<u16>,
+) -> Result<JsValue, JsError> {
+    let asking: Asking = (text.into(), programs, given(code, nodes));
     let script = Script::from_json(script)?;
     JUDGE.with_borrow_mut(|known| {
-        if known.as_ref().is_none_or(|(same, _)| same != text) {
-            *known = Some((text.into(), Judge::new(&Scenario::parse(text)?)?));
+        if known.as_ref().is_none_or(|(same, _)| *same != asking) {
+            let judge = Judge::new(&parse(text, programs, asking.2.as_ref())?)?;
+            *known = Some((asking, judge));
         }
         let Some((_, judge)) = known else { return Err(JsError::new("there is no judge")) };
         let judged = judge.judge(&script);

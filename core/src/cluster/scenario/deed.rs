@@ -12,7 +12,8 @@ use alloc::vec::Vec;
 
 /// Returns the acts that a line means at the moment at which the script was saved.
 pub fn acts(script: Script<Watch>, line: &str) -> Result<Vec<Act>, String> {
-    let deed = beat(line.trim())?;
+    let program = script.config.loaded().map_err(|mistake| mistake.to_string())?;
+    let deed = beat(line.trim(), program.as_ref())?;
     if !matches!(deed, Beat::Do(_)) {
         return Err(format!("`{line}` does nothing to a cluster: write a deed, such as `crash leader`"));
     }

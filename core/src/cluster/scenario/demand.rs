@@ -15,7 +15,7 @@ pub(super) fn demand(fact: &Fact, name: &dyn Fn(&Word) -> String) -> Option<Stri
 
 /// Like [`demand`]. If `not` is true, the clause demands the opposite of the fact.
 fn clause(fact: &Fact, not: bool, name: &dyn Fn(&Word) -> String) -> Option<String> {
-    let must = |who: &str, what: &str| match who.strip_prefix("a ") {
+    let must = |who: &str, what: &str| match who.strip_prefix("a ").or(who.strip_prefix("an ")) {
         Some(who) if not => format!("no {who} may {what}"),
         _ if not => format!("{who} must not {what}"),
         _ => format!("{who} must {what}"),
@@ -66,7 +66,8 @@ fn clause(fact: &Fact, not: bool, name: &dyn Fn(&Word) -> String) -> Option<Stri
         Fact::EqualLogs => must("all logs", "be equal"),
         Fact::Flight { flights, held } => {
             let several = flights.kind == "entries";
-            let (it, way) = if several { ("", "their") } else { ("a ", "its") };
+            let article = if flights.kind.starts_with(['a', 'e', 'i', 'o']) { "an " } else { "a " };
+            let (it, way) = if several { ("", "their") } else { (article, "its") };
             let end = |word: &str, node: &Option<Word>| {
                 node.as_ref().map_or_else(String::new, |node| format!(" {word} {}", name(node)))
             };
@@ -100,5 +101,9 @@ fn clause(fact: &Fact, not: bool, name: &dyn Fn(&Word) -> String) -> Option<Stri
         Fact::JobDone => must("the job", "be done"),
         Fact::OutputEquals => must("the output", "equal that of a run without a cluster"),
         Fact::AllHold => must("all properties", "hold"),
+        Fact::Protocol(fact) => {
+            let (who, what) = fact.demand(name);
+            must(&who, &what)
+        }
     })
 }

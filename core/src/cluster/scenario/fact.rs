@@ -2,6 +2,7 @@
 
 use super::Word;
 use super::flights::Flights;
+use super::protocol::ProtocolFact;
 use crate::check::Property;
 use crate::cluster::member::words::Names;
 use crate::cluster::member::{Member, Note, View};
@@ -148,6 +149,8 @@ pub enum Fact {
     OutputEquals,
     /// No property has been broken.
     AllHold,
+    /// A fact about the protocol that the nodes run.
+    Protocol(ProtocolFact),
 }
 
 impl Fact {
@@ -281,12 +284,7 @@ impl Scene<'_> {
                 };
                 self.server(node)?.is_some_and(held)
             }
-            Fact::Shows(node, role) => {
-                let view = self.world.view((self.resolve)(node)?);
-                let names = |node| self.watch.roster().name(node);
-                let shown = view.and_then(|view| view.show(Names(&names)));
-                shown.is_some_and(|shown| shown.role == *role)
-            }
+            Fact::Shows(node, role) => self.shown(node)?.is_some_and(|shown| shown == *role),
             Fact::Waits(client) => self.client(client)?.pending.is_some(),
             Fact::Holds { client, lock } => {
                 self.client(client)?.locks.iter().any(|one| one.key.as_str() == *lock && one.is_held())
@@ -311,7 +309,15 @@ impl Scene<'_> {
                     && self.watch.verdicts().of(Property::OutputEqualsSequential).is_none()
             }
             Fact::AllHold => self.watch.verdicts().all_hold(),
+            Fact::Protocol(fact) => self.is_of_protocol(fact)?,
         })
+    }
+
+    /// Returns the role that a node with a generic drawing shows; none while it is down.
+    pub(super) fn shown(&self, node: &Word) -> Result<Option<String>, String> {
+        let view = self.world.view((self.resolve)(node)?);
+        let names = |node| self.watch.roster().name(node);
+        Ok(view.and_then(|view| view.show(Names(&names))).map(|shown| shown.role))
     }
 
     /// Returns true if this is the last answer that the client received, even if it now waits for another one.
@@ -325,6 +331,9 @@ impl Scene<'_> {
 
     /// Describes the cluster's actual state, for the error about a fact that does not hold.
     pub(super) fn describe_state(&self, instead_of: &Fact) -> String {
+        if let Some(claims) = self.watch.claims() {
+            return self.describe_protocol(claims, instead_of);
+        }
         let roster: Roster = self.watch.roster();
         let (first, with_members) = (roster.first_members(), instead_of.is_about_members());
         let names =

@@ -4,6 +4,8 @@ use super::Word;
 use crate::cluster::member::{Member, Message};
 use crate::cluster::roster::Roster;
 use crate::node::{Message as _, NodeId};
+use crate::protocols::scripted::interpreter::Event;
+use crate::protocols::scripted::{Program, message};
 use crate::sim::{Flight, FlightId, World};
 use alloc::format;
 use alloc::string::String;
@@ -15,7 +17,7 @@ use core::fmt;
 pub struct Flights {
     /// The choice among the messages that match.
     pub which: Which,
-    /// The kind of message, one of [`kinds`].
+    /// The kind of message, one of [`kinds`] or of the protocol that the nodes run.
     pub kind: &'static str,
     /// The sender; none matches every sender.
     pub from: Option<Word>,
@@ -46,6 +48,13 @@ pub fn kinds() -> Vec<&'static str> {
         }
     }
     names
+}
+
+/// Returns the names of the kinds of message in a cluster: those of its protocol if it has one, or else [`kinds`].
+pub(super) fn kinds_of(program: Option<&Program>) -> Vec<&'static str> {
+    let Some(program) = program else { return kinds() };
+    let own = program.handlers(Event::Message).map(|(_, name)| name.0);
+    [ANY].into_iter().chain(own).chain([message::REQUEST.name, message::ANSWER.name]).collect()
 }
 
 /// The ids of a sender and a receiver. None matches every node.

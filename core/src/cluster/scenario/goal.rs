@@ -53,7 +53,7 @@ pub struct Allowed {
 pub const ANYTHING: &str = "anything";
 
 /// The acts that have one name in scripts, but other words in scenarios.
-const SCRIPT_ONLY: [&str; 3] = ["link", "flight", "quality"];
+const SCRIPT_ONLY: [&str; 4] = ["link", "flight", "quality", "request"];
 
 /// The words that scenarios use for the acts in [`SCRIPT_ONLY`].
 const SCENARIO_ONLY: [&str; 11] =
@@ -142,6 +142,7 @@ pub(super) fn word(act: &Act) -> &'static str {
             FlightAction::Delay(_) => "delay",
             FlightAction::Hurry(_) => "hurry",
         },
+        Act::Request { .. } => "ask",
         act => act.name(),
     }
 }

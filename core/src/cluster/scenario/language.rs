@@ -1,9 +1,9 @@
 //! The reference of the scenario language: every form with an example, in chapters. It is built from the parser's own tables.
 
 use super::flights::kinds;
-use super::parse::{BEATS, DEEDS, FIXED, FORMS, HEAD, faults};
-use crate::check::Property;
+use super::parse::{BEATS, DEEDS, FIXED, FORMS, HEAD, PROGRAM, PROTOCOL_FACTS, faults, properties};
 use crate::cluster::rules::AnyRule;
+use crate::cluster::shelf::SHELF;
 use crate::cluster::tell::Topic;
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -76,6 +76,22 @@ const GOAL: [(&str, &str); 8] = [
     ("wait 5 s", "a fact that must stay true needs its time here too"),
 ];
 
+/// Lines of other chapters, as they look in a story whose nodes run a protocol.
+const WITH_A_PROTOCOL: [(&str, &str); 6] = [
+    (r#"breaks "only one value is chosen""#, "in the head: these claims will be broken, and no others"),
+    (
+        r#"ask N1 propose "red""#,
+        "the client asks N1, with the value up to the end of the line, written as in JavaScript; `allow` calls this `ask`",
+    ),
+    ("fire N1 retry", "a timer has the name that the program gives it"),
+    (
+        "drop the promise from N2 to N1",
+        "so has a message; those of the client are a `request` and an `answer`",
+    ),
+    ("partition N1 client | others", "the client is a node too, but it cannot crash"),
+    ("tell client fault replication", "`replication` tells each step in which a field changes"),
+];
+
 /// Returns the chapters of the reference, in the order in which a scenario uses them.
 pub fn language() -> Vec<Chapter> {
     let entry = |example: &str, means: &str| Entry { example: example.to_string(), means: means.to_string() };
@@ -125,6 +141,30 @@ pub fn language() -> Vec<Chapter> {
             fixed(&GOAL)
         ),
         chapter(
+            "A protocol",
+            Written::Lines,
+            "The nodes can run a protocol in JavaScript. They are called `N1`, `N2` and so on, and `client` makes their requests. These lines belong to the head. A story that has or changes a program runs from a link only after the reader's click.",
+            PROGRAM.iter().map(|form| entry(form.example, form.means)).collect(),
+        ),
+        chapter(
+            "Lines about a protocol",
+            Written::Lines,
+            "All faults, questions and goals work as above. The examples are about `protocol paxos`.",
+            fixed(&WITH_A_PROTOCOL)
+        ),
+        chapter(
+            "Facts about a protocol",
+            Written::Facts,
+            "With a protocol these are the facts. The client's requests are called `r1`, `r2` and so on, in the order in which it makes them.",
+            PROTOCOL_FACTS.iter().map(|form| entry(form.example, form.means)).collect(),
+        ),
+        chapter(
+            "The shelf",
+            Written::Names,
+            "For `protocol`.",
+            SHELF.iter().map(|shelved| entry(shelved.name, "")).collect(),
+        ),
+        chapter(
             "Topics",
             Written::Names,
             "For `tell`.",
@@ -140,7 +180,7 @@ pub fn language() -> Vec<Chapter> {
             "Properties",
             Written::Names,
             "What is checked after every step, for `breaks` and `is broken`.",
-            Property::ALL.iter().map(|property| entry(property.name(), property.sentence())).collect(),
+            properties().map(|property| entry(property.name(), property.sentence())).collect(),
         ),
         chapter(
             "Rules",

@@ -59,11 +59,26 @@
 //! A link that is cut in both directions at once counts once. `anything` stands for each act that the line does not name, so `rule 0,
 //! anything 5` allows five acts, but no rule may be switched.
 //!
+//! # Protocols
+//!
+//! The nodes may run a protocol in JavaScript. Its messages, timers, requests, fields and claims then have their own names.
+//!
+//! ```text
+//! protocol paxos                              from the shelf; or `program ---`, the program, and `---`
+//! change "acceptor = disk" to "acceptor = memory"
+//! ask N1 propose "red"
+//! until N2 acceptor.promised is 3
+//! expect "only one value is chosen" holds
+//! ```
+//!
 //! # The lessons
 //!
 //! `core/scenarios/course.txt` has the chapters with their lessons, and every other scenario.
 
 mod fact;
+mod protocol;
+mod source;
+mod quotes;
 mod flights;
 mod notes;
 mod question;
@@ -86,9 +101,11 @@ pub use judge::{Judge, Judged, Standing};
 pub use language::{Chapter, Entry, Written, language};
 pub use notes::name as note_name;
 pub use parse::PANELS;
+pub use protocol::{Expected, ProtocolFact};
 pub use question::{Answered, Choice, Question};
 pub use run::{Failure, Played, Telling};
-pub use write::{Said, write, write_test};
+pub use source::Source;
+pub use write::{Said, write, write_named_test, write_test};
 
 use super::act::Act;
 use super::config::Config;
@@ -96,6 +113,7 @@ use super::tell::Topic;
 use crate::base::time::Span;
 use crate::check::Property;
 use crate::protocols::kv::Op;
+use crate::protocols::scripted::{Protocol, Runtime};
 use crate::sim::{Fault, FlightAction, Gate};
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -114,6 +132,10 @@ pub struct Scenario {
     pub config: Config,
     /// The properties that it will break.
     pub breaks: Vec<Property>,
+    /// The claims of its protocol that it will break.
+    pub breaks_claims: Vec<&'static str>,
+    /// The origin of the protocol in `config`, if its nodes run one.
+    pub source: Option<Source>,
     /// The lines between the head and the goal, in order.
     pub lines: Vec<Line>,
     /// The conclusion that the student should remember.
@@ -254,6 +276,10 @@ pub enum NodeDeed {
     Please(String),
     Start(String),
     Snapshot(u64),
+    Request {
+        what: String,
+        value: String,
+    },
 }
 
 /// An error in the text of a scenario.
@@ -274,9 +300,19 @@ impl fmt::Display for ScenarioError {
 impl core::error::Error for ScenarioError {}
 
 impl Scenario {
-    /// Parses the text of a scenario.
+    /// Parses the text of a scenario. One whose nodes run a protocol is refused: see [`Scenario::parse_with`].
     pub fn parse(text: &str) -> Result<Scenario, ScenarioError> {
-        parse::scenario(text)
+        Scenario::parse_with(text, &Runtime::default(), None)
+    }
+
+    /// Parses the text of a scenario whose nodes may run a protocol. That program is loaded with `runtime`, which runs its code.
+    /// [`Source::read`] tells the program without running it, and says what becomes of `given`.
+    pub fn parse_with(
+        text: &str,
+        runtime: &Runtime,
+        given: Option<&Protocol>,
+    ) -> Result<Scenario, ScenarioError> {
+        parse::scenario(text, runtime, given)
     }
 
     /// Runs the scenario. Returns its transcript and timeline, or the line at which it failed.

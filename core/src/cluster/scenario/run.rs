@@ -6,7 +6,7 @@ use super::goal::Goal;
 use super::judge::{Judge, Judged, Standing};
 use super::question::{Answered, Open, Question};
 use super::stage::{self, Stage};
-use super::{Beat, Change, Deed, Ends, Line, NodeDeed, Scenario, Who, Word};
+use super::{Beat, Change, Deed, Ends, Line, NodeDeed, Scenario, ScenarioError, Who, Word};
 use crate::base::time::Time;
 use crate::cluster::act::Act;
 use crate::cluster::member::Note;
@@ -96,8 +96,22 @@ pub(super) struct Runner {
     answered: Vec<Answered>,
 }
 
-/// Runs a scenario and the solution of its goal. Also checks that every property in `breaks` was broken.
+/// Runs a scenario. A program that is not ours is watched for hidden state, with which the run would not replay.
 pub(super) fn run(scenario: &Scenario) -> Result<Telling, Failure> {
+    let (Some(source), Ok(Some(program))) = (&scenario.source, scenario.config.loaded()) else {
+        return play(scenario);
+    };
+    if source.is_ours() {
+        return play(scenario);
+    }
+    program.remembers_nothing(|| play(scenario)).unwrap_or_else(|mistake| {
+        let ScenarioError { line, why } = source.blame(&mistake);
+        Err(Failure { line, why })
+    })
+}
+
+/// Runs a scenario and the solution of its goal. Also checks that every property and claim in `breaks` was broken.
+fn play(scenario: &Scenario) -> Result<Telling, Failure> {
     let mut runner = Runner::open(scenario)?;
     runner.run(&scenario.lines, scenario)?;
     let begin = runner.stage.clone();
@@ -106,7 +120,7 @@ pub(super) fn run(scenario: &Scenario) -> Result<Telling, Failure> {
         None => None,
     };
     let verdicts = runner.stage.timeline.subject().verdicts();
-    if let Some(kept) = scenario.breaks.iter().find(|&&property| verdicts.of(property).is_none()) {
+    if let Some(kept) = scenario.will_break().find(|name| verdicts.named(name).is_none()) {
         let why = format!("`{kept}` should have been broken by the end, and holds");
         let last = scenario.goal.as_ref().map_or(&scenario.lines, |goal| &goal.solution).last();
         return Err(Failure { line: last.map_or(1, |line| line.number), why });
@@ -121,6 +135,13 @@ pub(super) fn up_to_the_goal(scenario: &Scenario) -> Result<Stage, Failure> {
     let mut runner = Runner::open(scenario)?;
     runner.run(&scenario.lines, scenario)?;
     Ok(runner.begin())
+}
+
+impl Scenario {
+    /// Returns the names of the properties and the claims that the scenario will break.
+    fn will_break(&self) -> impl Iterator<Item = &'static str> {
+        self.breaks.iter().map(|property| property.name()).chain(self.breaks_claims.iter().copied())
+    }
 }
 
 impl Runner {
@@ -157,8 +178,9 @@ impl Runner {
             self.beat(&line.beat).map_err(failed)?;
             self.collect_rules_off();
             let verdicts = self.stage.timeline.subject().verdicts();
-            let foreseen = |property| !self.rules_off.is_empty() || scenario.breaks.contains(&property);
-            let unforeseen = verdicts.violations().iter().find(|violation| !foreseen(violation.property));
+            let foreseen =
+                |name| !self.rules_off.is_empty() || scenario.will_break().any(|known| known == name);
+            let unforeseen = verdicts.violations().iter().find(|violation| !foreseen(violation.name()));
             if let Some(violation) = unforeseen {
                 return Err(failed(format!("{violation}")));
             }
@@ -471,6 +493,7 @@ fn node_act(node: NodeId, deed: NodeDeed) -> Act {
         NodeDeed::Unlock(key) => Act::Unlock { client: node, key: key.as_str().into() },
         NodeDeed::Quiet => Act::Quiet { client: node },
         NodeDeed::Please(what) => Act::Ask { node, what },
+        NodeDeed::Request { what, value } => Act::Request { node, what, value },
     }
 }
 

@@ -6,6 +6,7 @@ use crate::cluster::member::{Member, Note};
 use crate::cluster::roster::{Roster, leader};
 use crate::cluster::watch::Watch;
 use crate::node::NodeId;
+use crate::protocols::scripted::Program;
 use crate::sim::Step;
 use crate::sim::timeline::Timeline;
 use alloc::collections::BTreeMap;
@@ -29,6 +30,11 @@ pub(super) struct Stage {
 impl Stage {
     pub(super) fn new(timeline: Timeline<Watch>) -> Stage {
         Stage { timeline, names: BTreeMap::new(), noted: BTreeMap::new(), seen: 0 }
+    }
+
+    /// Returns the protocol that the nodes run, if they run one.
+    pub(super) fn program(&self) -> Option<&Program> {
+        self.timeline.subject().claims().map(|claims| claims.program())
     }
 
     /// Passes the steps since the last call to `told`, oldest first, and counts their notes.
@@ -87,6 +93,11 @@ impl Stage {
     pub(super) fn node(&self, word: &Word) -> Result<NodeId, String> {
         if let Some(&named) = self.names.get(&word.0) {
             return Ok(named);
+        }
+        if let Some(program) = self.program() {
+            let unknown =
+                || format!("nobody is called {}: use N1 to N{}, or client", word.0, program.nodes());
+            return self.timeline.subject().roster().named(&word.0).ok_or_else(unknown);
         }
         if word.0 == LEADER {
             return leader(self.timeline.world()).ok_or_else(|| "no server leads at this moment".into());

@@ -2,13 +2,12 @@
 //!
 //! Each line is run as soon as it is written. If the scenario does not reach the same state as the recorded run, writing fails.
 
-use super::flights::kinds;
 use super::goal::word;
 use super::parse::{beat, default_config};
 use super::run::Runner;
-use super::{Beat, Fact, Scenario};
+use super::{Beat, Fact, Scenario, source};
 use crate::base::time::Span;
-use crate::check::Property;
+use crate::check::{Property, Violation};
 use crate::cluster::act::Act;
 use crate::cluster::config::Config;
 use crate::cluster::roster::members_of;
@@ -45,11 +44,22 @@ pub fn write(script: &Script<Watch>, title: &str) -> Result<String, String> {
 }
 
 /// Writes a run that breaks a property as a scenario that fails if the property holds. `said` is its narration, sorted by step.
+/// [`Property::Claim`] stands for the claim that broke last.
 pub fn write_test(
     script: &Script<Watch>,
     title: &str,
     said: &[Said],
     broken: Property,
+) -> Result<String, String> {
+    write_named_test(script, title, said, broken.name())
+}
+
+/// The same as [`write_test`], for the property or the claim with this name.
+pub fn write_named_test(
+    script: &Script<Watch>,
+    title: &str,
+    said: &[Said],
+    broken: &str,
 ) -> Result<String, String> {
     let (head, text) = write_lines(script, title, said, Some(broken))?;
     Ok(format!("{head}\n{text}"))
@@ -60,10 +70,10 @@ fn write_lines(
     script: &Script<Watch>,
     title: &str,
     said: &[Said],
-    expected: Option<Property>,
+    expected: Option<&str>,
 ) -> Result<(String, String), String> {
     let head = head(&script.config);
-    let empty = Scenario::parse(&format!("title A\n{}", head.concat())).map_err(|error| error.to_string())?;
+    let empty = Scenario::parse("title A").map_err(|error| error.to_string())?;
     let mut writer = Writer {
         runner: Runner::open(&Scenario { config: script.config.clone(), ..empty })
             .map_err(|failure| failure.why)?,
@@ -77,7 +87,14 @@ fn write_lines(
         writer.act(&recorded.act)?;
     }
     writer.go_to(script.saved)?;
-    if let Some(broken) = expected {
+    if let Some(name) = expected {
+        let verdicts = writer.runner.stage.timeline.subject().verdicts();
+        let last = verdicts
+            .violations()
+            .iter()
+            .rfind(|broken| broken.name() == name || broken.property.name() == name);
+        let broken =
+            last.map(|broken| written(broken)).ok_or_else(|| format!("`{name}` holds in this run"))?;
         writer.line(&format!("expect {broken} is broken"))?;
     }
     let Writer { runner, text, .. } = writer;
@@ -86,13 +103,18 @@ fn write_lines(
         return Err("this run takes another way as a story, so it cannot be written as one".into());
     }
     let mut broken: Vec<_> =
-        run.subject().verdicts().violations().iter().map(|broken| broken.property.name()).collect();
+        run.subject().verdicts().violations().iter().map(|broken| written(broken)).collect();
     broken.dedup();
     let breaks = if broken.is_empty() { String::new() } else { format!("breaks {}\n", broken.join(" ")) };
     Ok((format!("title {title}\n{}{breaks}", head.concat()), text))
 }
 
-/// Returns the lines that configure a cluster: `servers`, `seed`, and each setting that differs from its default.
+/// Returns what is broken as a scenario names it: a property by its name, a claim in quotes.
+fn written(broken: &Violation) -> String {
+    broken.claim.map_or_else(|| broken.property.name().into(), |claim| format!("\"{claim}\""))
+}
+
+/// Returns the lines that configure a cluster: `servers` or its protocol, `seed`, and each setting that differs from its default.
 fn head(config: &Config) -> Vec<String> {
     let defaults = settings(&default_config());
     let is_needed =
@@ -102,9 +124,14 @@ fn head(config: &Config) -> Vec<String> {
 
 /// Returns the line for each setting that has a value.
 fn settings(config: &Config) -> Vec<String> {
-    let mut lines = alloc::vec![format!("servers {}", config.servers)];
-    lines.push(format!("spares {}", config.spares));
-    lines.push(format!("clients {}", config.clients));
+    let mut lines = match &config.protocol {
+        Some(protocol) => source::head(protocol),
+        None => {
+            let counts =
+                [("servers", config.servers), ("spares", config.spares), ("clients", config.clients)];
+            counts.map(|(word, count)| format!("{word} {count}")).into()
+        }
+    };
     lines.push(format!("workers {}", config.workers));
     lines.extend(config.others.iter().map(|(kind, count)| format!("{kind}s {count}")));
     lines.push(format!("seed {}", config.seed));
@@ -174,14 +201,20 @@ struct Ahead {
 }
 
 impl Writer<'_> {
+    /// Parses a line, with the names of the run's protocol if it has one.
+    fn parse(&self, line: &str) -> Result<Beat, String> {
+        beat(line, self.runner.stage.program())
+    }
+
     /// Writes a line, and runs it.
     fn line(&mut self, line: &str) -> Result<(), String> {
-        self.runner.beat(&beat(line)?)?;
+        self.runner.beat(&self.parse(line)?)?;
         self.text.push_str(line);
         self.text.push('\n');
         let now = self.runner.stage.timeline.now().step;
         while let Some(said) = self.said.as_slice().first().filter(|said| said.step <= now) {
-            self.text.push_str(&format!("> {}\n", said.text));
+            // A protocol's own words may have line breaks.
+            self.text.push_str(&format!("> {}\n", said.text.replace(['\n', '\r'], " ")));
             self.said.next();
         }
         Ok(())
@@ -216,7 +249,7 @@ impl Writer<'_> {
         let mut waiting: Vec<(String, Fact)> = servers
             .map(|server| format!("{} leads", self.name(server)))
             .chain(self.awaited.iter().cloned())
-            .filter_map(|text| match beat(&format!("expect {text}")) {
+            .filter_map(|text| match self.parse(&format!("expect {text}")) {
                 Ok(Beat::Expect(fact)) => Some((text, fact)),
                 _ => None,
             })
@@ -239,8 +272,14 @@ impl Writer<'_> {
         {
             return lines.iter().try_for_each(|line| self.line(line));
         }
-        let words =
-            self.format_act(act).filter(|words| beat(words).is_ok_and(|beat| self.runner.means(&beat, act)));
+        let first = self.format_act(act).filter(|words| !words.contains('\n'));
+        // Of several messages of one kind on a link, a line can name the first or the last.
+        let is_flight = matches!(act, Act::Fault(Fault::Flight { .. }));
+        let last = first.as_ref().filter(|_| is_flight).map(|words| words.replacen(" the ", " the last ", 1));
+        let words = first
+            .into_iter()
+            .chain(last)
+            .find(|words| self.parse(words).is_ok_and(|beat| self.runner.means(&beat, act)));
         let line = words.map_or_else(|| serde_json::to_string(act).map(|json| format!("act {json}")), Ok);
         self.line(&line.map_err(|error| error.to_string())?)
     }
@@ -254,6 +293,7 @@ impl Writer<'_> {
             | Act::Cas { client, .. }
             | Act::PutAt { client, .. }
             | Act::Delete { client, .. } => alloc::vec![format!("not {} waits", self.name(*client))],
+            Act::Request { .. } => alloc::vec!["not client waits".into()],
             Act::Submit { .. } => alloc::vec!["a reduce has begun".into(), "the job is done".into()],
             _ => Vec::new(),
         }
@@ -269,7 +309,8 @@ impl Writer<'_> {
         let nodes = |nodes: &Vec<NodeId>| nodes.iter().map(name).collect::<Vec<_>>().join(" ");
         let verb = word(act);
         Some(match act {
-            Act::Request { .. } => return None,
+            Act::Request { node, what, value } if value == "null" => format!("ask {} {what}", name(node)),
+            Act::Request { node, what, value } => format!("ask {} {what} {value}", name(node)),
             Act::Get { client, key }
             | Act::Delete { client, key }
             | Act::Lock { client, key }
@@ -342,7 +383,7 @@ impl Writer<'_> {
                 Fault::Flight { flight, fate } => {
                     let world = self.runner.stage.timeline.world();
                     let flight = world.flights().find(|one| one.id == *flight)?;
-                    let kind = kinds().into_iter().find(|kind| *kind == flight.body.kind().name)?;
+                    let kind = flight.body.kind().name;
                     let later = if let FlightAction::Delay(by) | FlightAction::Hurry(by) = fate {
                         format!(" by {}", format_span(*by))
                     } else {

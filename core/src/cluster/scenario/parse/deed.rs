@@ -1,8 +1,8 @@
 //! Parses deeds: the lines that act on a cluster, such as `crash S1`. In all functions, `rest` is the line after its first word.
 
-use super::Read;
 use super::form::{Form, Reader, Wrong, read};
 use super::words::{ends, flights, nodes, number, range, span, split, switch, word};
+use super::{Loaded, Read};
 use crate::base::json;
 use crate::base::tagged::Tagged as _;
 use crate::base::time::Span;
@@ -23,25 +23,29 @@ type Done = Result<Deed, Wrong>;
 
 /// The forms of deeds. Faults without arguments, or with only a node, are not listed: they are parsed by their names in [`Fault`].
 pub(in crate::cluster::scenario) const DEEDS: &[Form<Reader<Deed>>] = &[
-    Form::new("slow S1 by 20 ms", "everything that S1 does takes this much longer", |rest| {
+    Form::new("slow S1 by 20 ms", "everything that S1 does takes this much longer", |rest, _| {
         fault(rest, |more| Ok(Fault::Slow { node: PLACEHOLDER, by: after("by ", more)? }))
     }),
-    Form::new("drift S1 by 100000 ppm", "the clock of S1 is this much too quick, in millionths", |rest| {
-        fault(rest, |more| {
-            let ppm = more.strip_prefix("by ").and_then(|text| text.strip_suffix(" ppm"));
-            let ppm = ppm.and_then(|ppm| ppm.trim().parse().ok()).ok_or(Wrong::Form)?;
-            Ok(Fault::Drift { node: PLACEHOLDER, ppm })
-        })
-    }),
-    Form::new("fire S1 election", "a timer of S1 runs out now", |rest| {
+    Form::new(
+        "drift S1 by 100000 ppm",
+        "the clock of S1 is this much too quick, in millionths",
+        |rest, _| {
+            fault(rest, |more| {
+                let ppm = more.strip_prefix("by ").and_then(|text| text.strip_suffix(" ppm"));
+                let ppm = ppm.and_then(|ppm| ppm.trim().parse().ok()).ok_or(Wrong::Form)?;
+                Ok(Fault::Drift { node: PLACEHOLDER, ppm })
+            })
+        },
+    ),
+    Form::new("fire S1 election", "a timer of S1 runs out now", |rest, _| {
         timers(rest, |timer| Fault::Fire { node: PLACEHOLDER, timer })
     }),
-    Form::new("postpone S1 election by 2 s", "a timer of S1 runs out this much later", |rest| {
+    Form::new("postpone S1 election by 2 s", "a timer of S1 runs out this much later", |rest, _| {
         let (which, more) = rest.split_at(rest.rfind("by ").ok_or(Wrong::Form)?);
         let by = after("by ", more)?;
         timers(which, |timer| Fault::Postpone { node: PLACEHOLDER, timer, by })
     }),
-    Form::new("disk S1 takes 20 ms to 30 ms", "writes of S1 take this long", |rest| {
+    Form::new("disk S1 takes 20 ms to 30 ms", "writes of S1 take this long", |rest, _| {
         fault(rest, |more| {
             let latency = more.strip_prefix("takes ").ok_or(Wrong::Form)?;
             Ok(Fault::Disk { node: PLACEHOLDER, latency: range(latency)? })
@@ -50,46 +54,48 @@ pub(in crate::cluster::scenario) const DEEDS: &[Form<Reader<Deed>>] = &[
     Form::new(
         "partition S1 C1 | others",
         "the network is split: messages pass only within a group",
-        |rest| Ok(Deed::Partition(rest.split('|').map(nodes).collect::<Read<Vec<_>>>()?)),
+        |rest, _| Ok(Deed::Partition(rest.split('|').map(nodes).collect::<Read<Vec<_>>>()?)),
     ),
-    Form::new("cut S1 -> S2 S3", "what S1 sends to S2 and S3 is lost", |rest| link(rest, Gate::Cut)),
-    Form::new("cut S1 <-> others", "the same in both directions, with all other nodes", |rest| {
+    Form::new("cut S1 -> S2 S3", "what S1 sends to S2 and S3 is lost", |rest, _| link(rest, Gate::Cut)),
+    Form::new("cut S1 <-> others", "the same in both directions, with all other nodes", |rest, _| {
         link(rest, Gate::Cut)
     }),
-    Form::new("open S1 -> S2", "messages pass again", |rest| link(rest, Gate::Open)),
+    Form::new("open S1 -> S2", "messages pass again", |rest, _| link(rest, Gate::Open)),
     Form::new("hold S1 -> S2", "messages wait until they are released or the link is opened", hold),
     Form::new("hold the vote from S3 to S1", "one message in flight waits", hold),
-    Form::new("release the vote from S3 to S1", "it goes on", |rest| flight(rest, FlightAction::Release)),
-    Form::new("deliver the last heartbeat to S2", "it arrives now", |rest| {
-        flight(rest, FlightAction::Deliver)
+    Form::new("release the vote from S3 to S1", "it goes on", |rest, program| {
+        flight(rest, program, FlightAction::Release)
     }),
-    Form::new("drop every vote to S1", "all such messages in flight are lost", |rest| {
-        flight(rest, FlightAction::Drop)
+    Form::new("deliver the last heartbeat to S2", "it arrives now", |rest, program| {
+        flight(rest, program, FlightAction::Deliver)
     }),
-    Form::new("duplicate the vote to S1", "a copy of it sets off now", |rest| {
-        flight(rest, FlightAction::Duplicate)
+    Form::new("drop every vote to S1", "all such messages in flight are lost", |rest, program| {
+        flight(rest, program, FlightAction::Drop)
     }),
-    Form::new("corrupt the vote to S1", "it is damaged, which its checksum gives away", |rest| {
-        flight(rest, FlightAction::Corrupt)
+    Form::new("duplicate the vote to S1", "a copy of it sets off now", |rest, program| {
+        flight(rest, program, FlightAction::Duplicate)
     }),
-    Form::new("delay the vote from S3 to S1 by 1 s", "it arrives this much later", |rest| {
+    Form::new("corrupt the vote to S1", "it is damaged, which its checksum gives away", |rest, program| {
+        flight(rest, program, FlightAction::Corrupt)
+    }),
+    Form::new("delay the vote from S3 to S1 by 1 s", "it arrives this much later", |rest, program| {
         let (what, later) = rest.rsplit_once(" by ").ok_or(Wrong::Form)?;
-        flight(what, FlightAction::Delay(span(later)?))
+        flight(what, program, FlightAction::Delay(span(later)?))
     }),
-    Form::new("hurry the vote from S3 to S1 by 1 ms", "it arrives this much sooner", |rest| {
+    Form::new("hurry the vote from S3 to S1 by 1 ms", "it arrives this much sooner", |rest, program| {
         let (what, sooner) = rest.rsplit_once(" by ").ok_or(Wrong::Form)?;
-        flight(what, FlightAction::Hurry(span(sooner)?))
+        flight(what, program, FlightAction::Hurry(span(sooner)?))
     }),
-    Form::new("links take 5 ms to 9 ms", "how long messages take on every link", |rest| {
+    Form::new("links take 5 ms to 9 ms", "how long messages take on every link", |rest, _| {
         Ok(Deed::Quality(None, change(rest)?))
     }),
-    Form::new("links lose 100", "of a thousand messages; also `double` and `reorder`", |rest| {
+    Form::new("links lose 100", "of a thousand messages; also `double` and `reorder`", |rest, _| {
         Ok(Deed::Quality(None, change(rest)?))
     }),
     Form::new(
         "link S1 -> S2 takes 50 ms",
         "the same for one link; also `loses`, `doubles` and `reorders`",
-        |rest| {
+        |rest, _| {
             let at = ["takes", "loses", "doubles", "reorders"].into_iter().find_map(|verb| rest.find(verb));
             let (link, rest) = rest.split_at(at.unwrap_or(rest.len()));
             Ok(Deed::Quality(Some(ends(link)?), change(rest)?))
@@ -98,7 +104,7 @@ pub(in crate::cluster::scenario) const DEEDS: &[Form<Reader<Deed>>] = &[
     Form::new(
         "network unreliable",
         "the network of the course's labs; also `reliable` and `reordering`",
-        |rest| {
+        |rest, _| {
             let mode = match rest {
                 "reliable" => MitNetwork::Reliable,
                 "unreliable" => MitNetwork::Unreliable,
@@ -112,14 +118,16 @@ pub(in crate::cluster::scenario) const DEEDS: &[Form<Reader<Deed>>] = &[
             Ok(Deed::Plain(Act::Network { mode }))
         },
     ),
-    Form::new("get C1 x", "a client asks for a key", |rest| ask(rest, |key| Ok(Op::Get { key: key.into() }))),
-    Form::new("put C1 x 1", "a client sets a key", |rest| {
+    Form::new("get C1 x", "a client asks for a key", |rest, _| {
+        ask(rest, |key| Ok(Op::Get { key: key.into() }))
+    }),
+    Form::new("put C1 x 1", "a client sets a key", |rest, _| {
         ask(rest, |more| {
             let (key, value) = split(more);
             Ok(Op::Put { key: key.into(), value: value.into() })
         })
     }),
-    Form::new("append C1 x 1", "a client appends to a key's value", |rest| {
+    Form::new("append C1 x 1", "a client appends to a key's value", |rest, _| {
         ask(rest, |more| {
             let (key, value) = split(more);
             Ok(Op::Append { key: key.into(), value: value.into() })
@@ -127,13 +135,13 @@ pub(in crate::cluster::scenario) const DEEDS: &[Form<Reader<Deed>>] = &[
     }),
     Form::new("cas C1 x 1 2", "a client sets a key if it has the first value", cas),
     Form::new("cas C1 x nothing 1", "a client sets a key if it has no value", cas),
-    Form::new("delete C1 x", "a client deletes a key", |rest| {
+    Form::new("delete C1 x", "a client deletes a key", |rest, _| {
         ask(rest, |key| Ok(Op::Delete { key: key.into() }))
     }),
     Form::new(
         "put-at C1 x 0 1",
         "a client sets a key if it has this version, with `service versions`; 0 if it has no value",
-        |rest| {
+        |rest, _| {
             ask(rest, |more| {
                 let (key, more) = split(more);
                 let (version, value) = split(more);
@@ -141,43 +149,51 @@ pub(in crate::cluster::scenario) const DEEDS: &[Form<Reader<Deed>>] = &[
             })
         },
     ),
-    Form::new("lock C1 l", "a client takes a lock as soon as it is free, with `service versions`", |rest| {
-        node(rest, |key| Ok(NodeDeed::Lock(key.into())))
-    }),
-    Form::new("unlock C1 l", "it gives the lock back", |rest| {
+    Form::new(
+        "lock C1 l",
+        "a client takes a lock as soon as it is free, with `service versions`",
+        |rest, _| node(rest, |key| Ok(NodeDeed::Lock(key.into()))),
+    ),
+    Form::new("unlock C1 l", "it gives the lock back", |rest, _| {
         node(rest, |key| Ok(NodeDeed::Unlock(key.into())))
     }),
-    Form::new("load C1 every 10 ms over 5 keys", "a client sends operations without end", |rest| {
+    Form::new("load C1 every 10 ms over 5 keys", "a client sends operations without end", |rest, _| {
         node(rest, |more| {
             let (every, keys) = more.split_once(" over ").ok_or(Wrong::Form)?;
             let keys = keys.trim_end_matches("keys").trim_end_matches("key");
             Ok(NodeDeed::Load(span(every.trim_start_matches("every "))?, number(keys)?))
         })
     }),
-    Form::new("quiet C1", "the load ends", |rest| Ok(Deed::Node(nodes(rest)?, NodeDeed::Quiet))),
-    Form::new("transfer S1 to S2", "the leader S1 is asked to hand leadership to S2", |rest| {
+    Form::new("quiet C1", "the load ends", |rest, _| Ok(Deed::Node(nodes(rest)?, NodeDeed::Quiet))),
+    Form::new("transfer S1 to S2", "the leader S1 is asked to hand leadership to S2", |rest, _| {
         let (from, to) = rest.split_once(" to ").ok_or(Wrong::Form)?;
         Ok(Deed::Transfer(word(from)?, word(to)?))
     }),
     Form::new(
         "members S1 S2 S4 by S1",
         "the leader S1 is asked to make these the members, by joint consensus",
-        |rest| {
+        |rest, _| {
             let (voters, by) = rest.rsplit_once(" by ").ok_or(Wrong::Form)?;
             Ok(Deed::Members(word(by)?, nodes(voters)?))
         },
     ),
-    Form::new("add S4 by S1", "the leader S1 is asked to add one member", |rest| member(rest, true)),
-    Form::new("remove S4 by S1", "the leader S1 is asked to remove one member", |rest| member(rest, false)),
-    Form::new("start S1 a", "a command is handed to a server, with `host tester`", |rest| {
+    Form::new("add S4 by S1", "the leader S1 is asked to add one member", |rest, _| member(rest, true)),
+    Form::new("remove S4 by S1", "the leader S1 is asked to remove one member", |rest, _| {
+        member(rest, false)
+    }),
+    Form::new("start S1 a", "a command is handed to a server, with `host tester`", |rest, _| {
         node(rest, |command| Ok(NodeDeed::Start(command.into())))
     }),
-    Form::new("snapshot S1 at 5", "a server replaces its log up to this index, with `host tester`", |rest| {
-        node(rest, |more| {
-            let index = more.strip_prefix("at ").ok_or(Wrong::Form)?;
-            Ok(NodeDeed::Snapshot(number(index)?))
-        })
-    }),
+    Form::new(
+        "snapshot S1 at 5",
+        "a server replaces its log up to this index, with `host tester`",
+        |rest, _| {
+            node(rest, |more| {
+                let index = more.strip_prefix("at ").ok_or(Wrong::Form)?;
+                Ok(NodeDeed::Snapshot(number(index)?))
+            })
+        },
+    ),
     Form::new(
         "submit word-count into 3",
         "a job begins, with the texts so far and this many reduce tasks",
@@ -188,32 +204,36 @@ pub(in crate::cluster::scenario) const DEEDS: &[Form<Reader<Deed>>] = &[
         "it reads lines, combines what a map task emits, and skips records that crash its program",
         submit,
     ),
-    Form::new("speed W1 25", "a worker works this quickly, in per cent", |rest| {
+    Form::new("speed W1 25", "a worker works this quickly, in per cent", |rest, _| {
         node(rest, |more| Ok(NodeDeed::Speed(number(more)?)))
     }),
-    Form::new("ask manager begin", "a node of another kind is asked for what it can do", |rest| {
-        node(rest, |more| Ok(NodeDeed::Please(more.into())))
+    Form::new("ask manager begin", "a node of another kind is asked for what it can do", |rest, program| {
+        node(rest, |more| if program.is_some() { request(more) } else { Ok(NodeDeed::Please(more.into())) })
     }),
-    Form::new("rule current-term-commit off", "every node works without this rule from now on", |rest| {
+    Form::new("rule current-term-commit off", "every node works without this rule from now on", |rest, _| {
         let (name, state) = split(rest);
         AnyRule::named(name)?;
         let on = switch(state).map_err(|_| format!("a rule is switched `on` or `off`, not `{state}`"))?;
         Ok(Deed::Plain(Act::Rule { rule: name.into(), on }))
     }),
-    Form::new(r#"act {"do":"fire","node":0,"timer":"election"}"#, "any act, as a saved run has it", |rest| {
-        Ok(Deed::Plain(json::read(rest).map_err(|error| error.to_string())?))
-    }),
-    Form::new("reseed 8", "from here on chance has another seed", |rest| {
+    Form::new(
+        r#"act {"do":"fire","node":0,"timer":"election"}"#,
+        "any act, as a saved run has it",
+        |rest, _| Ok(Deed::Plain(json::read(rest).map_err(|error| error.to_string())?)),
+    ),
+    Form::new("reseed 8", "from here on chance has another seed", |rest, _| {
         Ok(Deed::Plain(Fault::Reseed { seed: number(rest)? }.into()))
     }),
 ];
 
 /// Parses a deed; none if no deed begins with this verb.
-pub(super) fn deed(verb: &str, rest: &str) -> Option<Read<Deed>> {
-    read(DEEDS, verb, |read| read(rest)).or_else(|| match (node_fault(verb), fault_without_arguments(verb)) {
-        (Some(fault), _) => Some(nodes(rest).map(|nodes| Deed::Node(nodes, NodeDeed::Fault(fault)))),
-        (None, Some(fault)) => Some(Ok(Deed::Plain(fault.into()))),
-        (None, None) => None,
+pub(super) fn deed(verb: &str, rest: &str, program: Loaded<'_>) -> Option<Read<Deed>> {
+    read(DEEDS, verb, |read| read(rest, program)).or_else(|| {
+        match (node_fault(verb), fault_without_arguments(verb)) {
+            (Some(fault), _) => Some(nodes(rest).map(|nodes| Deed::Node(nodes, NodeDeed::Fault(fault)))),
+            (None, Some(fault)) => Some(Ok(Deed::Plain(fault.into()))),
+            (None, None) => None,
+        }
     })
 }
 
@@ -271,8 +291,17 @@ fn ask(rest: &str, read: impl FnOnce(&str) -> Result<Op, Wrong>) -> Done {
     node(rest, |more| read(more).map(NodeDeed::Ask))
 }
 
+/// Parses a request to a protocol, which may have a value: `propose "red"`.
+fn request(text: &str) -> Result<NodeDeed, Wrong> {
+    match split(text) {
+        ("", _) => Err(Wrong::Why("a request is written like this: `ask N1 propose \"red\"`".into())),
+        (what, "") => Ok(NodeDeed::Request { what: what.into(), value: "null".into() }),
+        (what, value) => Ok(NodeDeed::Request { what: what.into(), value: value.into() }),
+    }
+}
+
 /// Parses a compare-and-set: `C1 x 1 2`, or `C1 x nothing 1`.
-fn cas(rest: &str) -> Done {
+fn cas(rest: &str, _: Loaded<'_>) -> Done {
     ask(rest, |more| {
         let (key, values) = split(more);
         let (expected, value) = split(values);
@@ -296,17 +325,17 @@ fn link(rest: &str, state: Gate) -> Done {
 }
 
 /// Parses the messages to which this action is done: `the vote to S1`.
-fn flight(rest: &str, action: FlightAction) -> Done {
-    Ok(Deed::Flight(flights(rest)?, action))
+fn flight(rest: &str, program: Loaded<'_>, action: FlightAction) -> Done {
+    Ok(Deed::Flight(flights(rest, program)?, action))
 }
 
 /// Parses the links or the messages that follow `hold`.
-fn hold(rest: &str) -> Done {
-    if rest.contains("->") { link(rest, Gate::Hold) } else { flight(rest, FlightAction::Hold) }
+fn hold(rest: &str, program: Loaded<'_>) -> Done {
+    if rest.contains("->") { link(rest, Gate::Hold) } else { flight(rest, program, FlightAction::Hold) }
 }
 
 /// Parses a job: `word-count into 3`, optionally with `by lines`, `combining` and `skipping` before `into`.
-fn submit(text: &str) -> Done {
+fn submit(text: &str, _: Loaded<'_>) -> Done {
     let (asked, reduces) = text.split_once(" into ").ok_or(Wrong::Form)?;
     let mut words = asked.split_whitespace();
     let name = words.next().unwrap_or_default();

@@ -1,25 +1,26 @@
 //! Parses facts, such as `S1 leads`.
 
-use super::Read;
 use super::words::{addressed, nodes, number, word};
+use super::{Loaded, Read, protocol};
 use crate::check::Property;
 use crate::cluster::scenario::Word;
 use crate::cluster::scenario::fact::{Fact, Many};
-use crate::cluster::scenario::flights::{Which, kinds};
+use crate::cluster::scenario::flights::{Which, kinds_of};
 use crate::cluster::scenario::notes;
+use crate::cluster::scenario::quotes::split_outside;
 use alloc::boxed::Box;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
 /// A form of fact. Its reader returns none for a text of another form.
-pub(in crate::cluster::scenario) struct FactForm {
+pub(in crate::cluster::scenario) struct FactForm<F = fn(&str) -> Option<Read<Fact>>> {
     pub(in crate::cluster::scenario) example: &'static str,
     pub(in crate::cluster::scenario) means: &'static str,
-    read: fn(&str) -> Option<Read<Fact>>,
+    pub(super) read: F,
 }
 
-const fn form(example: &'static str, means: &'static str, read: fn(&str) -> Option<Read<Fact>>) -> FactForm {
+pub(super) const fn form<F>(example: &'static str, means: &'static str, read: F) -> FactForm<F> {
     FactForm { example, means, read }
 }
 
@@ -52,9 +53,9 @@ pub(in crate::cluster::scenario) const FORMS: &[FactForm] = &[
     form(
         "a vote from S3 to S1 is on its way",
         "such a message is in flight; without `from` or `to`, any sender or receiver will do",
-        flight,
+        |text| flight(text, None),
     ),
-    form("entries to S1 are held", "such a message is in flight and waits", flight),
+    form("entries to S1 are held", "such a message is in flight and waits", |text| flight(text, None)),
     form(
         "terms of S1 are 1 1 2",
         "the terms of the entries in its log, from the first that is kept",
@@ -140,12 +141,15 @@ pub(in crate::cluster::scenario) const FORMS: &[FactForm] = &[
 ];
 
 /// Parses a fact, or several joined by `and`. Each may begin with `not`.
-pub(super) fn fact(text: &str) -> Read<Fact> {
-    if text.contains(" and ") {
-        return text.split(" and ").map(fact).collect::<Read<_>>().map(Fact::All);
+pub(super) fn fact(text: &str, program: Loaded<'_>) -> Read<Fact> {
+    if let parts @ [_, _, ..] = &joined(text, program)[..] {
+        return parts.iter().map(|part| fact(part, program)).collect::<Read<_>>().map(Fact::All);
     }
     if let Some(text) = text.strip_prefix("not ") {
-        return Ok(Fact::Not(Box::new(fact(text)?)));
+        return Ok(Fact::Not(Box::new(fact(text, program)?)));
+    }
+    if let Some(program) = program {
+        return protocol::fact(text, program);
     }
     if let Some((.., fact)) = FIXED.into_iter().find(|(words, ..)| *words == text) {
         return Ok(fact);
@@ -160,24 +164,29 @@ pub(super) fn fact(text: &str) -> Read<Fact> {
     })
 }
 
+/// Splits a text into the facts that `and` joins. Only with a protocol do quotes and brackets have a meaning.
+pub(super) fn joined<'a>(text: &'a str, program: Loaded<'_>) -> Vec<&'a str> {
+    if program.is_some() { split_outside(text, " and ") } else { text.split(" and ").collect() }
+}
+
 /// Parses a node's name followed by `said`, as in `S1 leads`; none if the text has another ending.
 fn of_a_node(text: &str, said: &str, fact: fn(Word) -> Fact) -> Option<Read<Fact>> {
     text.strip_suffix(said).map(|node| word(node).map(fact))
 }
 
 /// Parses a fact about a message: `a vote from S3 to S1 is on its way`, `entries to S1 are held`.
-fn flight(text: &str) -> Option<Read<Fact>> {
+pub(super) fn flight(text: &str, program: Loaded<'_>) -> Option<Read<Fact>> {
     let forms =
         [(" is on its way", false), (" are on their way", false), (" is held", true), (" are held", true)];
     let (rest, held) = forms.into_iter().find_map(|(end, held)| Some((text.strip_suffix(end)?, held)))?;
     let one = ["a ", "an "].into_iter().find_map(|article| rest.strip_prefix(article));
-    let rest = one.map(String::from).or_else(|| singular(rest))?;
-    Some(addressed(&rest, Which::First).map(|flights| Fact::Flight { flights, held }))
+    let rest = one.map(String::from).or_else(|| singular(rest, program))?;
+    Some(addressed(&rest, Which::First, program).map(|flights| Fact::Flight { flights, held }))
 }
 
 /// Replaces a leading plural by the name of the kind of message: `heartbeats to S1` becomes `heartbeat to S1`. `entries` stays.
-fn singular(text: &str) -> Option<String> {
-    kinds().into_iter().find_map(|kind| {
+fn singular(text: &str, program: Loaded<'_>) -> Option<String> {
+    kinds_of(program).into_iter().find_map(|kind| {
         let rest = text.strip_prefix(kind)?;
         let rest = if kind == "entries" { rest } else { rest.strip_prefix('s')? };
         (rest.is_empty() || rest.starts_with(' ')).then(|| format!("{kind}{rest}"))
@@ -202,9 +211,14 @@ fn noted(node: &str, said: &str) -> Read<Fact> {
     Ok(Fact::Noted { node: word(node)?, note, times })
 }
 
+/// Returns the properties that a story can name. A claim is named by its own words.
+pub(in crate::cluster::scenario) fn properties() -> impl Iterator<Item = Property> {
+    Property::ALL.iter().copied().filter(|&property| property != Property::Claim)
+}
+
 /// Parses the name of a property.
 pub(super) fn property(name: &str) -> Read<Property> {
-    let known = || Property::ALL.iter().map(|property| property.name()).collect::<Vec<_>>().join(", ");
-    let found = Property::ALL.iter().copied().find(|property| property.name() == name.trim());
+    let known = || properties().map(|property| property.name()).collect::<Vec<_>>().join(", ");
+    let found = properties().find(|property| property.name() == name.trim());
     found.ok_or_else(|| format!("`{name}` is no property: there are {}", known()))
 }

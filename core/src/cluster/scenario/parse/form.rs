@@ -1,13 +1,13 @@
 //! The forms that a line can have. One table of forms serves the parser, its error messages and the language reference.
 
-use super::Read;
 use super::words::split;
+use super::{Loaded, Read};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// Parses what follows the first word of a line.
-pub(in crate::cluster::scenario) type Reader<T> = fn(&str) -> Result<T, Wrong>;
+/// Parses what follows the first word of a line, with the names of the story's protocol if it has one.
+pub(in crate::cluster::scenario) type Reader<T> = fn(&str, Loaded<'_>) -> Result<T, Wrong>;
 
 /// A form of line.
 pub(in crate::cluster::scenario) struct Form<F> {

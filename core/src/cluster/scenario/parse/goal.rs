@@ -1,8 +1,8 @@
 //! Parses the lines that describe a goal.
 
-use super::Read;
 use super::fact;
 use super::words::{number, span, split};
+use super::{Loaded, Read};
 use crate::base::time::Span;
 use crate::cluster::scenario::goal::{Allowed, Goal, Wanted, words};
 use alloc::format;
@@ -27,13 +27,13 @@ pub(super) fn begin(line: u32, task: &str) -> Goal {
 }
 
 /// Parses a line between `goal` and `solution` into the goal.
-pub(super) fn line(goal: &mut Goal, word: &str, rest: &str) -> Read<()> {
+pub(super) fn line(goal: &mut Goal, word: &str, rest: &str, program: Loaded<'_>) -> Read<()> {
     match word {
         "reach" => {
             let lasting = rest.rsplit_once(" for ").and_then(|(facts, time)| Some((facts, span(time).ok()?)));
             let (facts, lasting) = lasting.unwrap_or((rest, Span(0)));
-            let wanted = |text: &str| Ok(Wanted { text: text.into(), fact: fact::fact(text)? });
-            goal.reach = facts.split(" and ").map(wanted).collect::<Read<_>>()?;
+            let wanted = |text: &str| Ok(Wanted { text: text.into(), fact: fact::fact(text, program)? });
+            goal.reach = fact::joined(facts, program).into_iter().map(wanted).collect::<Read<_>>()?;
             goal.lasting = lasting;
         }
         "allow" => goal.allowance = rest.split(',').map(allowed).collect::<Read<_>>()?,

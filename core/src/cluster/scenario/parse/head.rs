@@ -4,6 +4,8 @@ use super::Read;
 use super::deed;
 use super::fact;
 use super::form::{Form, Wrong, read};
+use super::program::PROGRAM;
+use super::protocol::claims;
 use super::words::{number, range, span, switch};
 use crate::cluster::config::Coordination;
 use crate::cluster::member::Kind;
@@ -139,7 +141,10 @@ pub(in crate::cluster::scenario) const HEAD: &[Form<Setting>] = &[
         "breaks state-machine-safety",
         "these properties will be broken, and without a rule off no others",
         |rest, scenario| {
-            scenario.breaks = rest.split_whitespace().map(fact::property).collect::<Read<_>>()?;
+            match scenario.config.loaded() {
+                Ok(Some(program)) => scenario.breaks_claims = claims(rest, &program)?,
+                _ => scenario.breaks = rest.split_whitespace().map(fact::property).collect::<Read<_>>()?,
+            }
             Ok(())
         },
     ),
@@ -163,7 +168,7 @@ pub(super) fn header(word: &str, rest: &str, scenario: &mut Scenario) -> Read<bo
 
 /// Returns the error for an unknown word in the head, with a list of the known words.
 pub(super) fn unknown(word: &str) -> String {
-    let mut head: Vec<_> = HEAD.iter().map(Form::word).collect();
+    let mut head: Vec<_> = HEAD.iter().map(Form::word).chain(PROGRAM.iter().map(Form::word)).collect();
     head.dedup();
     let (head, verbs) = (head.join(", "), deed::verbs());
     format!(

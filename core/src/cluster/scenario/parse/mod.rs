@@ -1,24 +1,31 @@
 //! The parser of scenarios. Every error names the line, the word that is wrong, and what would be right.
 
 mod form;
+mod program;
 mod head;
 mod fact;
+mod protocol;
 mod deed;
 mod goal;
 mod words;
 
-use super::{Beat, Choice, Line, Question, Scenario, ScenarioError, Who};
+use super::quotes::split_last;
+use super::{Beat, Choice, Line, Question, Scenario, ScenarioError, Source, Who};
 use crate::base::time::Span;
 use crate::cluster::config::Config;
 use crate::cluster::tell::Topic;
+use crate::protocols::scripted::{Program, Protocol, Runtime};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 pub(super) use deed::{DEEDS, faults};
-pub(super) use fact::{FIXED, FORMS};
+pub(super) use fact::{FIXED, FORMS, properties};
 use form::{Form, Reader, Wrong};
 pub(super) use head::HEAD;
 pub use head::PANELS;
+pub(super) use program::PROGRAM;
+use program::Written;
+pub(super) use protocol::PROTOCOL_FACTS;
 use words::{number, span, split};
 
 /// The default time limit of `until`.
@@ -27,39 +34,53 @@ const DEFAULT_TIME_LIMIT: Span = Span::secs(10);
 /// A parsed value, or an error message for the scenario's author.
 type Read<T> = Result<T, String>;
 
+/// The protocol that the nodes of a story run, if they run one. It has the names of messages, fields and claims.
+type Loaded<'a> = Option<&'a Program>;
+
 /// Returns the configuration of a scenario whose head sets nothing.
 pub(super) fn default_config() -> Config {
     Config { workers: 0, clients: 1, ..Config::default() }
 }
 
-/// Parses a whole scenario.
-pub(super) fn scenario(text: &str) -> Result<Scenario, ScenarioError> {
+/// Parses only the protocol of a scenario.
+pub(super) fn source(text: &str, given: Option<&Protocol>) -> Result<Option<Source>, ScenarioError> {
+    program::source(&program::lines(text)?, given)
+}
+
+/// Parses a whole scenario, and loads its protocol.
+pub(super) fn scenario(
+    text: &str,
+    runtime: &Runtime,
+    given: Option<&Protocol>,
+) -> Result<Scenario, ScenarioError> {
+    let lines = program::lines(text)?;
+    let source = program::source(&lines, given)?;
+    let load = |source: &Source| runtime.load(&source.protocol).map_err(|mistake| source.blame(&mistake));
+    let program = source.as_ref().map(load).transpose()?;
+    let of_protocol = |source: &Source| Config::of_protocol(source.protocol.clone(), runtime);
     let mut scenario = Scenario {
         title: String::new(),
         paper: String::new(),
         panel: None,
-        config: default_config(),
+        config: source.as_ref().map_or_else(default_config, of_protocol),
         breaks: Vec::new(),
+        breaks_claims: Vec::new(),
+        source,
         lines: Vec::new(),
         take: None,
         goal: None,
     };
     let mut part = Part::Story;
-    for (place, line) in text.lines().enumerate() {
-        let number = place as u32 + 1;
-        let line = line.trim();
-        if line.is_empty() || line.starts_with('#') {
-            continue;
-        }
+    for Written { number, text: line, .. } in lines {
         let failed = |why| ScenarioError { line: number, why };
         let (word, rest) = split(line);
-        if head::header(word, rest, &mut scenario).map_err(failed)? {
+        if program::describes(word) || head::header(word, rest, &mut scenario).map_err(failed)? {
             if scenario.lines.is_empty() {
                 continue;
             }
             return Err(failed(format!("`{line}` belongs to the beginning, before anything happens")));
         }
-        part = body(part, number, line, &mut scenario).map_err(failed)?;
+        part = body(part, number, line, &mut scenario, program.as_ref()).map_err(failed)?;
     }
     let failed = |why: String| ScenarioError { line: 1, why };
     if scenario.title.is_empty() {
@@ -82,7 +103,7 @@ enum Part {
 }
 
 /// Parses a line after the head into the scenario, and returns the part to which the next line belongs.
-fn body(part: Part, number: u32, line: &str, scenario: &mut Scenario) -> Read<Part> {
+fn body(part: Part, number: u32, line: &str, scenario: &mut Scenario, program: Loaded<'_>) -> Read<Part> {
     let (word, rest) = split(line);
     if word == "take" {
         scenario.take = Some(rest.into());
@@ -94,7 +115,7 @@ fn body(part: Part, number: u32, line: &str, scenario: &mut Scenario) -> Read<Pa
             return Ok(Part::Goal);
         }
         (Part::Goal, Some(_)) if word == "solution" => return Ok(Part::Solution),
-        (Part::Goal, Some(goal)) => return goal::line(goal, word, rest).map(|()| part),
+        (Part::Goal, Some(goal)) => return goal::line(goal, word, rest, program).map(|()| part),
         (Part::Solution, Some(goal)) => &mut goal.solution,
         _ => &mut scenario.lines,
     };
@@ -102,16 +123,20 @@ fn body(part: Part, number: u32, line: &str, scenario: &mut Scenario) -> Read<Pa
         let Some(Line { beat: Beat::Question(question), .. }) = lines.last_mut() else {
             return Err("an answer follows its question: begin with `question ...`".into());
         };
-        let (text, fact) =
-            rest.rsplit_once(": ").ok_or("an answer is `answer its words: the fact that makes it right`")?;
-        question.choices.push(Choice { text: text.trim().into(), fact: fact::fact(fact)?, why: None });
+        let (text, fact) = last_part(rest, ": ", program)
+            .ok_or("an answer is `answer its words: the fact that makes it right`")?;
+        question.choices.push(Choice {
+            text: text.trim().into(),
+            fact: fact::fact(fact, program)?,
+            why: None,
+        });
         return Ok(part);
     }
     if word == "because" {
         attach_reason(lines, rest)?;
         return Ok(part);
     }
-    let beat = try_beat(line).unwrap_or_else(|| {
+    let beat = try_beat(line, program).unwrap_or_else(|| {
         let at_the_beginning = part == Part::Story && lines.is_empty();
         Err(if at_the_beginning { head::unknown(word) } else { unknown(word) })
     })?;
@@ -177,19 +202,19 @@ pub(super) const BEATS: &[Form<Reader<Beat>>] = &[
     Form::new(
         "> Some server stands for election first.",
         "the reader is told this; lines in a row are a paragraph",
-        |rest| Ok(Beat::Say(rest.into())),
+        |rest, _| Ok(Beat::Say(rest.into())),
     ),
     Form::new("until a leader", "time passes until a fact is true; an error after 10 s", until),
     Form::new("until S1 leads within 5 s", "an error after this time", until),
     Form::new("wait 500 ms", "time passes", wait),
     Form::new("wait 3 steps", "so many steps happen", wait),
-    Form::new("expect S1 leads", "an error if the fact is not true now", |rest| {
-        Ok(Beat::Expect(fact::fact(rest)?))
+    Form::new("expect S1 leads", "an error if the fact is not true now", |rest, program| {
+        Ok(Beat::Expect(fact::fact(rest, program)?))
     }),
     Form::new(
         "name OLD the leader",
         "`OLD` stands for this node from now on; also `a follower` and `a busy worker`. In told texts the reader sees `S1` in its place, if the name is in capitals and has more than one",
-        |rest| {
+        |rest, _| {
             let (name, who) = split(rest);
             Ok(Beat::Name(name.into(), node_to_name(who)?))
         },
@@ -197,32 +222,32 @@ pub(super) const BEATS: &[Form<Reader<Beat>>] = &[
     Form::new(
         "tell election fault notes",
         "which steps are told from now on; `notes` are what is refused or ignored",
-        |rest| {
+        |rest, _| {
             let (notes, topics): (Vec<&str>, Vec<&str>) =
                 rest.split_whitespace().partition(|&topic| topic == "notes");
             let topics = topics.into_iter().map(topic).collect::<Read<_>>()?;
             Ok(Beat::Tell { topics, notes: !notes.is_empty() })
         },
     ),
-    Form::new("text fox: The quick brown fox", "a text becomes an input of the next job", |rest| {
+    Form::new("text fox: The quick brown fox", "a text becomes an input of the next job", |rest, _| {
         let (name, text) = rest.split_once(':').ok_or(Wrong::Form)?;
         Ok(Beat::Text { name: name.trim().into(), text: text.trim().into() })
     }),
 ];
 
 /// Parses one line of a story or a solution.
-pub(super) fn beat(line: &str) -> Read<Beat> {
-    try_beat(line).unwrap_or_else(|| Err(unknown(split(line).0)))
+pub(super) fn beat(line: &str, program: Loaded<'_>) -> Read<Beat> {
+    try_beat(line, program).unwrap_or_else(|| Err(unknown(split(line).0)))
 }
 
 /// Like [`beat`], but returns none if the first word is unknown.
-fn try_beat(line: &str) -> Option<Read<Beat>> {
+fn try_beat(line: &str, program: Loaded<'_>) -> Option<Read<Beat>> {
     let (word, rest) = split(line);
     match word {
         "question" => Some(Ok(Beat::Question(Question { text: rest.into(), choices: Vec::new() }))),
         "answered" => Some(Ok(Beat::Answered)),
-        _ => form::read(BEATS, word, |read| read(rest))
-            .or_else(|| deed::deed(word, rest).map(|deed| deed.map(Beat::Do))),
+        _ => form::read(BEATS, word, |read| read(rest, program))
+            .or_else(|| deed::deed(word, rest, program).map(|deed| deed.map(Beat::Do))),
     }
 }
 
@@ -235,7 +260,7 @@ fn unknown(word: &str) -> String {
 }
 
 /// Parses what follows `wait`: `500 ms` or `3 steps`.
-fn wait(rest: &str) -> Result<Beat, Wrong> {
+fn wait(rest: &str, _: Loaded<'_>) -> Result<Beat, Wrong> {
     Ok(match rest.strip_suffix(" steps") {
         Some(count) => Beat::Steps(number(count)?),
         None => Beat::Wait(span(rest)?),
@@ -243,12 +268,17 @@ fn wait(rest: &str) -> Result<Beat, Wrong> {
 }
 
 /// Parses what follows `until`: a fact, optionally with `within 5 s`.
-fn until(rest: &str) -> Result<Beat, Wrong> {
-    let (fact, patience) = match rest.rsplit_once(" within ") {
+fn until(rest: &str, program: Loaded<'_>) -> Result<Beat, Wrong> {
+    let (fact, patience) = match last_part(rest, " within ", program) {
         Some((fact, patience)) => (fact, span(patience)?),
         None => (rest, DEFAULT_TIME_LIMIT),
     };
-    Ok(Beat::Until(fact::fact(fact)?, patience))
+    Ok(Beat::Until(fact::fact(fact, program)?, patience))
+}
+
+/// Splits a text at its last `separator`. With a protocol, one inside a claim or a value does not count.
+fn last_part<'a>(text: &'a str, separator: &str, program: Loaded<'_>) -> Option<(&'a str, &'a str)> {
+    if program.is_some() { split_last(text, separator) } else { text.rsplit_once(separator) }
 }
 
 /// Parses the node of a `name` line, such as `the leader`.

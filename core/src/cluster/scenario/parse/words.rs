@@ -1,8 +1,8 @@
 //! Parses the smallest parts of a line: names, numbers, lengths of time and selections of messages.
 
-use super::Read;
+use super::{Loaded, Read};
 use crate::base::time::Span;
-use crate::cluster::scenario::flights::{Flights, Which, kinds};
+use crate::cluster::scenario::flights::{Flights, Which, kinds_of};
 use crate::cluster::scenario::{Ends, Word};
 use alloc::format;
 use alloc::string::ToString;
@@ -38,7 +38,7 @@ pub(super) fn ends(text: &str) -> Read<Ends> {
 }
 
 /// Parses a selection of messages: `the vote from S3 to S1`, `every heartbeat from S1`.
-pub(super) fn flights(text: &str) -> Read<Flights> {
+pub(super) fn flights(text: &str, program: Loaded<'_>) -> Read<Flights> {
     let (which, rest) = [("every ", Which::Every), ("the last ", Which::Last), ("the ", Which::First)]
         .into_iter()
         .find_map(|(prefix, which)| Some((which, text.trim().strip_prefix(prefix)?)))
@@ -47,11 +47,11 @@ pub(super) fn flights(text: &str) -> Read<Flights> {
                 "`{text}` is no message: say which, such as `the vote from S3 to S1`, `the last` or `every`"
             )
         })?;
-    addressed(rest, which)
+    addressed(rest, which, program)
 }
 
 /// Parses a kind of message with an optional sender and receiver: `vote from S3 to S1`.
-pub(super) fn addressed(text: &str, which: Which) -> Read<Flights> {
+pub(super) fn addressed(text: &str, which: Which, program: Loaded<'_>) -> Read<Flights> {
     let (rest, to) = match text.rsplit_once(" to ") {
         Some((rest, to)) => (rest, Some(word(to)?)),
         None => (text, None),
@@ -60,8 +60,9 @@ pub(super) fn addressed(text: &str, which: Which) -> Read<Flights> {
         Some((kind, from)) => (kind, Some(word(from)?)),
         None => (rest, None),
     };
-    let known = kinds().into_iter().find(|known| *known == kind.trim());
-    let kind = known.ok_or_else(|| format!("`{kind}` is no kind of message: use {}", kinds().join(", ")))?;
+    let kinds = kinds_of(program);
+    let known = kinds.iter().copied().find(|known| *known == kind.trim());
+    let kind = known.ok_or_else(|| format!("`{kind}` is no kind of message: use {}", kinds.join(", ")))?;
     Ok(Flights { which, kind, from, to })
 }
 

@@ -1,0 +1,225 @@
+//! Parses the lines of the head that say which protocol the nodes run. They are read before all others, because the other lines use the
+//! protocol's own names. Nothing here runs the program.
+
+use super::form::{Form, Wrong, read};
+use super::words::{number, split, switch};
+use crate::cluster::scenario::source::places;
+use crate::cluster::scenario::{ScenarioError, Source};
+use crate::cluster::shelf::{self, SHELF, Shelved};
+use crate::protocols::scripted::Protocol;
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+/// A line of a story that is neither empty nor a comment.
+pub(in crate::cluster::scenario) struct Written<'a> {
+    /// Its number, from 1.
+    pub(super) number: u32,
+    /// Its text, trimmed.
+    pub(super) text: &'a str,
+    /// After `program`, the text up to the closing mark, without the line break before that mark.
+    block: &'a str,
+}
+
+/// What the head has said about the protocol so far.
+#[derive(Default)]
+pub(in crate::cluster::scenario) struct Head {
+    /// The program, with the number of the line that names it.
+    program: Option<(u32, Named)>,
+    nodes: Option<u16>,
+    /// Each change: the number of its line, the old text and the new one.
+    changes: Vec<(u32, String, String)>,
+    is_planned: bool,
+}
+
+/// The ways in which a head names its program.
+enum Named {
+    Shelf(&'static Shelved),
+    Block(String),
+    Given,
+}
+
+/// Parses what follows the first word of a line, and stores the result in the head.
+type Setting = fn(&str, &Written<'_>, &mut Head) -> Result<(), Wrong>;
+
+/// The forms of the lines that describe a protocol.
+pub(in crate::cluster::scenario) const PROGRAM: &[Form<Setting>] = &[
+    Form::new("protocol paxos", "the nodes run this protocol from the shelf", protocol),
+    Form::new(
+        "protocol given",
+        "the program comes from outside: from the element that shows the story, or from `--protocol FILE`",
+        protocol,
+    ),
+    Form::new(
+        "program ---",
+        "the program follows, up to a line that has only the same mark; any word can be the mark",
+        |_, line, head| head.name(line, Named::Block(line.block.into())),
+    ),
+    Form::new(
+        "nodes 5",
+        "how many nodes run it; as many as the shelf says, or 3, if not said",
+        |rest, _, head| {
+            head.nodes = Some(number(rest)?);
+            Ok(())
+        },
+    ),
+    Form::new(
+        r#"change "acceptor = disk" to "acceptor = memory""#,
+        "the first text must stand once in the program, and is replaced; write each as in JSON, or as it is between single quotes",
+        |rest, line, head| {
+            let (from, rest) = quoted(rest).ok_or(Wrong::Form)?;
+            match rest.strip_prefix("to ").and_then(quoted) {
+                Some((to, "")) if !from.is_empty() => head.changes.push((line.number, from, to)),
+                _ => return Err(Wrong::Form),
+            }
+            Ok(())
+        },
+    ),
+    Form::new(
+        "planned-requests on",
+        "the client also makes the requests that the program plans with `client(…)`; off if not said",
+        |rest, _, head| {
+            head.is_planned = switch(rest)?;
+            Ok(())
+        },
+    ),
+];
+
+/// Returns the lines of a story that say something. The lines of a program belong to the line `program`.
+pub(super) fn lines(text: &str) -> Result<Vec<Written<'_>>, ScenarioError> {
+    let mut end = 0;
+    let mut all = (1..).zip(text.split_inclusive('\n')).map(|(number, line)| {
+        end += line.len();
+        (number, line.trim(), end - line.len()..end)
+    });
+    let mut lines = Vec::new();
+    while let Some((number, line, place)) = all.next() {
+        let failed = |why| ScenarioError { line: number, why };
+        let block = match split(line) {
+            ("program", "") => {
+                return Err(failed(
+                    "a program stands between two marks: write `program ---`, the program, and `---`".into(),
+                ));
+            }
+            ("program", mark) => {
+                let closing = all.find(|(_, line, _)| *line == mark);
+                let (.., closing) = closing.ok_or_else(|| {
+                    failed(format!("this program has no end: write `{mark}` on a line after it"))
+                })?;
+                text[place.end..closing.start].strip_suffix('\n').unwrap_or_default()
+            }
+            _ => "",
+        };
+        if !line.is_empty() && !line.starts_with('#') {
+            lines.push(Written { number, text: line, block });
+        }
+    }
+    Ok(lines)
+}
+
+/// Returns true if a line that begins with this word describes the protocol.
+pub(super) fn describes(word: &str) -> bool {
+    PROGRAM.iter().any(|form| form.word() == word)
+}
+
+/// Reads the protocol of a story. [`Source::read`] says what becomes of `given`.
+pub(super) fn source(
+    lines: &[Written<'_>],
+    given: Option<&Protocol>,
+) -> Result<Option<Source>, ScenarioError> {
+    let (mut head, mut first) = (Head::default(), None);
+    for line in lines {
+        let (word, rest) = split(line.text);
+        if let Some(result) = read(PROGRAM, word, |set| set(rest, line, &mut head)) {
+            result.map_err(|why| ScenarioError { line: line.number, why })?;
+            first.get_or_insert(line.number);
+        }
+    }
+    let line = head.program.as_ref().map(|(line, _)| *line).or(first).unwrap_or(1);
+    let failed = |why: &str| Err(ScenarioError { line, why: why.into() });
+    let named = head.program.as_ref().map(|(_, named)| named);
+    let (code, nodes) = match (named, given) {
+        (_, Some(given)) => (&*given.script.code, given.nodes),
+        (Some(Named::Shelf(shelved)), None) => (shelved.code, shelved.nodes),
+        (Some(Named::Block(code)), None) => (code.as_str(), Source::USUAL_NODES),
+        (Some(Named::Given), None) => {
+            return failed("this story needs a program from outside, and none was given");
+        }
+        (None, None) if first.is_some() => {
+            return failed("this line needs a protocol: add `protocol paxos`, or a `program`");
+        }
+        (None, None) => return Ok(None),
+    };
+    let is_block = matches!((named, given), (Some(Named::Block(_)), None));
+    let is_replaced = given.is_some() && matches!(named, Some(Named::Shelf(_) | Named::Block(_)));
+    let shelved = if let Some(Named::Shelf(shelved)) = named { Some(*shelved) } else { None };
+    let mut source = Source {
+        protocol: Protocol { quiet: !head.is_planned, ..Protocol::new(code, head.nodes.unwrap_or(nodes)) },
+        shelved,
+        line,
+        origins: (1..)
+            .zip(code.split('\n'))
+            .map(|(place, _)| if is_block { line + place } else { line })
+            .collect(),
+    };
+    for (line, from, to) in head.changes.iter().filter(|_| !is_replaced) {
+        change(&mut source, *line, from, to)?;
+    }
+    Ok(Some(source))
+}
+
+impl Head {
+    /// Stores the program that a line names.
+    fn name(&mut self, line: &Written<'_>, named: Named) -> Result<(), Wrong> {
+        match self.program.replace((line.number, named)) {
+            Some((earlier, _)) => {
+                Err(format!("all nodes run the same program, and line {earlier} has named it already").into())
+            }
+            None => Ok(()),
+        }
+    }
+}
+
+/// Parses what follows `protocol`.
+fn protocol(name: &str, line: &Written<'_>, head: &mut Head) -> Result<(), Wrong> {
+    let named = shelf::named(name).map(Named::Shelf).or((name == "given").then_some(Named::Given));
+    let known = || SHELF.iter().map(|shelved| shelved.name).collect::<Vec<_>>().join(", ");
+    head.name(
+        line,
+        named.ok_or_else(|| {
+            format!("`{name}` is not on the shelf: use {}, or `given` for a program from outside", known())
+        })?,
+    )
+}
+
+/// Parses a text in quotes at the beginning of `text`, and returns it with what follows it.
+fn quoted(text: &str) -> Option<(String, &str)> {
+    let text = text.trim_start();
+    if let Some(rest) = text.strip_prefix('\'') {
+        return rest.split_once('\'').map(|(inside, rest)| (inside.into(), rest.trim()));
+    }
+    let mut texts = serde_json::Deserializer::from_str(text).into_iter::<String>();
+    let inside = texts.next()?.ok()?;
+    Some((inside, text[texts.byte_offset()..].trim()))
+}
+
+/// Replaces `from` by `to` in the program. The lines that it touches then come from the line of the change.
+fn change(source: &mut Source, line: u32, from: &str, to: &str) -> Result<(), ScenarioError> {
+    let code = source.protocol.script.code.clone();
+    let failed = |why| Err(ScenarioError { line, why });
+    let place = match places(&code, from).collect::<Vec<_>>()[..] {
+        [place] => place,
+        [] => return failed(format!("`{from}` does not stand in the program")),
+        ref all => {
+            return failed(format!(
+                "`{from}` stands {} times in the program: quote more of its line",
+                all.len()
+            ));
+        }
+    };
+    let breaks = |text: &str| text.matches('\n').count();
+    let first = breaks(&code[..place]);
+    source.origins.splice(first..=first + breaks(from), core::iter::repeat_n(line, breaks(to) + 1));
+    source.protocol.script.code = code.replacen(from, to, 1).into();
+    Ok(())
+}

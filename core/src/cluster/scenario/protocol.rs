@@ -1,0 +1,230 @@
+//! Facts about a user's protocol: the fields of its nodes, its claims, and the answers that its client has got.
+
+use super::Word;
+use super::fact::{Fact, Scene};
+use super::flights::in_flight;
+use super::quotes::split_outside;
+use crate::check::claims::Claims;
+use crate::cluster::member::Kind;
+use crate::protocols::scripted::Data;
+use crate::protocols::scripted::client::Asked;
+use alloc::format;
+use alloc::string::{String, ToString as _};
+use alloc::vec::Vec;
+
+/// The length at which a sentence cuts a value off, in bytes.
+const IN_A_SENTENCE: usize = 200;
+
+/// The number of requests that an error lists.
+const REQUESTS_LISTED: usize = 8;
+
+/// A statement about a cluster whose nodes run a protocol.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ProtocolFact {
+    /// A field of a node, or a part of that field, has a value. A node that is down is seen as it would start again.
+    Field {
+        /// The node.
+        node: Word,
+        /// The full name of the field, such as `acceptor.promised`.
+        field: String,
+        /// The keys that lead to the part.
+        path: Vec<String>,
+        /// The value that it must have.
+        is: Expected,
+    },
+    /// This claim has been broken.
+    Broken(&'static str),
+    /// This claim is true at this moment, whether it has to be or not.
+    True(&'static str),
+    /// The request with this number has no answer yet. Without a number: some request has none.
+    Waits(Option<u16>),
+    /// A request has been answered.
+    Answered {
+        /// Its number, from 1; none for the latest request.
+        request: Option<u16>,
+        /// The answer; none for any.
+        with: Option<Data>,
+    },
+}
+
+/// The values that a fact accepts.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Expected {
+    /// This value. The order of the keys in an object does not count.
+    Exactly(Data),
+    /// This number or a larger one.
+    AtLeast(i64),
+    /// This number or a smaller one.
+    AtMost(i64),
+}
+
+impl Expected {
+    fn accepts(&self, value: &Data) -> bool {
+        let reaches = |limit: i64| Some(doubled(value.text())?.cmp(&(2 * i128::from(limit))));
+        match self {
+            Expected::Exactly(expected) => is_same(expected, value),
+            Expected::AtLeast(least) => reaches(*least).is_some_and(|order| order.is_ge()),
+            Expected::AtMost(most) => reaches(*most).is_some_and(|order| order.is_le()),
+        }
+    }
+}
+
+impl ProtocolFact {
+    /// Returns the subject and the predicate of the fact as a demand: `r2` must `be answered`.
+    pub(super) fn demand(&self, name: &dyn Fn(&Word) -> String) -> (String, String) {
+        let request = |number: &Option<u16>| {
+            number.map_or("the client".into(), |number| format!("the request r{number}"))
+        };
+        match self {
+            ProtocolFact::Field { node, field, path, is } => {
+                let value = match is {
+                    Expected::Exactly(value) => value.short(IN_A_SENTENCE),
+                    Expected::AtLeast(least) => format!("at least {least}"),
+                    Expected::AtMost(most) => format!("at most {most}"),
+                };
+                (format!("{} of {}", dotted(field, path), name(node)), format!("be {value}"))
+            }
+            ProtocolFact::Broken(claim) => (format!("the claim “{claim}”"), "break".into()),
+            ProtocolFact::True(claim) => (format!("the claim “{claim}”"), "be true".into()),
+            ProtocolFact::Waits(number) => (request(number), "wait for an answer".into()),
+            ProtocolFact::Answered { request: number, with: None } => {
+                (request(number), "get an answer".into())
+            }
+            ProtocolFact::Answered { request: number, with: Some(value) } => {
+                (request(number), format!("get the answer {}", value.short(IN_A_SENTENCE)))
+            }
+        }
+    }
+}
+
+impl Scene<'_> {
+    /// Returns true if a fact about the protocol holds.
+    pub(super) fn is_of_protocol(&self, fact: &ProtocolFact) -> Result<bool, String> {
+        let claims = self.watch.claims().ok_or("the nodes of this cluster run no protocol")?;
+        let (client, verdicts) = (claims.client(), self.watch.verdicts());
+        Ok(match fact {
+            ProtocolFact::Field { node, field, path, is } => {
+                is.accepts(&self.field(claims, node, field, path)?)
+            }
+            ProtocolFact::Broken(claim) => verdicts.named(claim).is_some(),
+            ProtocolFact::True(claim) => {
+                match (0..=u8::MAX).zip(claims.program().claims()).find(|(_, name)| *name == claim) {
+                    Some((place, _)) => claims.is_true(place),
+                    // `no node fails` has no function in the program.
+                    None => verdicts.named(claim).is_none(),
+                }
+            }
+            ProtocolFact::Waits(None) => client.answers < client.requests,
+            ProtocolFact::Waits(Some(number)) => {
+                client.asked.get(number).is_some_and(|asked| asked.answer.is_none())
+            }
+            ProtocolFact::Answered { request, with } => {
+                let asked = client.asked.get(&request.unwrap_or(client.requests));
+                let answer = asked.and_then(|asked| asked.answer.as_ref());
+                answer.is_some_and(|answer| with.as_ref().is_none_or(|with| is_same(with, &answer.value)))
+            }
+        })
+    }
+
+    /// Describes what a fact that does not hold is about, and then the nodes and the latest requests.
+    pub(super) fn describe_protocol(&self, claims: &Claims, instead_of: &Fact) -> String {
+        let roster = self.watch.roster();
+        let mut parts = Vec::new();
+        self.describe_parts(claims, instead_of, &mut parts);
+        parts.dedup();
+        let down = self.world.ids().filter(|&node| self.world.view(node).is_none());
+        parts.extend(down.map(|node| format!("{} is down", roster.name(node))));
+        let told = |(number, Asked { request, answer, .. }): (&u16, &Asked)| {
+            let answer =
+                answer.as_ref().map(|answer| format!("has the answer {}", answer.value.short(IN_A_SENTENCE)));
+            format!("r{number} ({}) {}", request.short(IN_A_SENTENCE), answer.as_deref().unwrap_or("waits"))
+        };
+        let mut latest: Vec<String> =
+            claims.client().asked.iter().rev().take(REQUESTS_LISTED).map(told).collect();
+        latest.reverse();
+        parts.extend(if latest.is_empty() { ["the client has asked nothing".into()].into() } else { latest });
+        parts.extend(self.watch.verdicts().violations().iter().map(|violation| violation.to_string()));
+        format!("At {}: {}.", self.world.now(), parts.join("; "))
+    }
+
+    /// Adds a clause for each field, claim or message that a fact names.
+    fn describe_parts(&self, claims: &Claims, fact: &Fact, parts: &mut Vec<String>) {
+        match fact {
+            Fact::Not(fact) => self.describe_parts(claims, fact, parts),
+            Fact::All(facts) => facts.iter().for_each(|fact| self.describe_parts(claims, fact, parts)),
+            Fact::Flight { .. } => {
+                parts.push(format!("in flight are: {}", in_flight(self.world, self.watch.roster())))
+            }
+            Fact::Shows(node, _) => {
+                parts.extend(self.shown(node).ok().flatten().map(|role| format!("{} is {role}", node.0)))
+            }
+            Fact::Protocol(ProtocolFact::Field { node, field, path, .. }) => {
+                let value = self.field(claims, node, field, path).map(|value| value.short(IN_A_SENTENCE));
+                parts
+                    .extend(value.ok().map(|value| format!("{} {} is {value}", node.0, dotted(field, path))));
+            }
+            Fact::Protocol(ProtocolFact::Broken(claim)) if self.watch.verdicts().named(claim).is_none() => {
+                parts.push(format!("“{claim}” holds"));
+            }
+            Fact::Protocol(fact @ ProtocolFact::True(claim)) => {
+                parts.push(format!("“{claim}” is {}", self.is_of_protocol(fact) == Ok(true)));
+            }
+            _ => {}
+        }
+    }
+
+    /// Returns what is at a path in a field of a node.
+    fn field(&self, claims: &Claims, word: &Word, field: &str, path: &[String]) -> Result<Data, String> {
+        let (node, program) = ((self.resolve)(word)?, claims.program());
+        if self.watch.roster().kind(node) == Some(Kind::Caller) {
+            return Err("the client has no fields: write `client waits` or `client has the answer 1`".into());
+        }
+        let fields = program.outline().fields.iter().zip(&*claims.states()[node.index()].0);
+        let value = fields.into_iter().find(|(known, _)| known.name == field).map(|(_, value)| value);
+        let value = value.ok_or_else(|| format!("this protocol has no field {field}"))?;
+        if path.is_empty() {
+            return Ok(value.clone());
+        }
+        let path: Vec<&str> = path.iter().map(String::as_str).collect();
+        program.read(value.text(), &path).map_err(|mistake| mistake.message)
+    }
+}
+
+/// Writes a field with a path: `proposer.promises.N2`.
+fn dotted(field: &str, path: &[String]) -> String {
+    path.iter().fold(field.into(), |text, key| format!("{text}.{key}"))
+}
+
+/// Returns twice a number, which is enough to compare it with whole numbers: every fraction counts as one half. None for other values.
+fn doubled(number: &str) -> Option<i128> {
+    let (sign, digits) = number.strip_prefix('-').map_or((1, number), |digits| (-1, digits));
+    if !digits.starts_with(|first: char| first.is_ascii_digit()) && digits != "Infinity" {
+        return None;
+    }
+    // JavaScript writes an exponent only below a millionth and from 10^21 on.
+    let size = match digits {
+        tiny if tiny.contains("e-") => 1,
+        huge if huge.contains("e+") || huge == "Infinity" => i128::MAX,
+        _ => 2 * digits.split('.').next()?.parse::<i128>().ok()? + i128::from(digits.contains('.')),
+    };
+    Some(sign * size)
+}
+
+/// Returns true if two values are equal, in whatever order their objects have got their keys.
+fn is_same(one: &Data, other: &Data) -> bool {
+    one == other || one.text().len() == other.text().len() && sorted(one.text()) == sorted(other.text())
+}
+
+/// Returns the text of a value with the keys of each object in alphabetical order.
+fn sorted(value: &str) -> String {
+    let inside =
+        |open, close| value.strip_prefix(open)?.strip_suffix(close).map(|inner| split_outside(inner, ", "));
+    if let Some(items) = inside('[', ']') {
+        return format!("[{}]", items.into_iter().map(sorted).collect::<Vec<_>>().join(", "));
+    }
+    let Some(entries) = inside('{', '}') else { return value.into() };
+    let entry = |entry| split_outside(entry, ": ").into_iter().map(sorted).collect::<Vec<_>>().join(": ");
+    let mut entries: Vec<String> = entries.into_iter().map(entry).collect();
+    entries.sort();
+    format!("{{{}}}", entries.join(", "))
+}

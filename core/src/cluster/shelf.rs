@@ -1,0 +1,35 @@
+//! The shelf: the protocols in `core/shelf` that a story can name, such as `protocol paxos`.
+
+/// A protocol on the shelf.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Shelved {
+    /// Its name, which is that of its file without `.js`.
+    pub name: &'static str,
+    /// Its text.
+    pub code: &'static str,
+    /// Its usual number of nodes.
+    pub nodes: u16,
+}
+
+/// Declares the shelf: `"name" nodes;` for each protocol.
+macro_rules! shelf {
+    ($($name:literal $nodes:literal;)+) => {
+        /// All protocols on the shelf, in the order of `core/shelf/shelf.json`.
+        pub const SHELF: &[Shelved] =
+            &[$(Shelved { name: $name, code: include_str!(concat!("../../shelf/", $name, ".js")), nodes: $nodes }),+];
+    };
+}
+
+shelf! {
+    "paxos" 3;
+}
+
+/// Returns the protocol with this name.
+pub fn named(name: &str) -> Option<&'static Shelved> {
+    SHELF.iter().find(|shelved| shelved.name == name)
+}
+
+/// Returns the protocol that has exactly this text.
+pub fn with_code(code: &str) -> Option<&'static Shelved> {
+    SHELF.iter().find(|shelved| shelved.code == code)
+}

@@ -177,7 +177,7 @@ export class FaultTrack extends LitElement {
       aria-keyshortcuts="ArrowLeft ArrowRight Delete"
       title="${period.text}, ${times({ at, until })}. Drag it to another time${canEnd ? ", or its end" : ""}; Delete removes it"
       @pointerdown=${(event: PointerEvent) => this.#grab(event, period, place)} @pointermove=${this.#pull} @pointerup=${this.#drop}
-      @pointercancel=${this.#cancelDrag} @click=${() => this.#choose(place)} @focus=${() => {
+      @pointercancel=${this.#cancelDrag} @click=${(event: MouseEvent) => this.#click(event, place)} @focus=${() => {
         this.focused = place;
       }} @keydown=${(event: KeyboardEvent) => this.#key(event, period, place)}>
       ${name ? html`<b>${period.text}</b>` : nothing}${canEnd ? html`<span class="grip"></span>` : nothing}</div>`;
@@ -238,7 +238,8 @@ export class FaultTrack extends LitElement {
 
   /** Starts to drag the bar with the index `place`, or only its end if the pointer is near that end. */
   #grab(event: PointerEvent, period: Period, place: number) {
-    if (event.button !== 0) return;
+    this.#dropped = false;
+    if (event.button !== 0 || this.#isChanging) return;
     const bar = event.currentTarget as HTMLElement;
     bar.setPointerCapture(event.pointerId);
     const { right, width } = bar.getBoundingClientRect();
@@ -260,8 +261,9 @@ export class FaultTrack extends LitElement {
 
   /** Ends a drag, and changes the run if the bar was moved. */
   readonly #drop = () => {
+    this.#dropped = this.drag !== null && this.draft !== null;
     this.drag = null;
-    if (this.draft) this.#applyDraft();
+    if (this.#dropped) this.#applyDraft();
   };
 
   readonly #cancelDrag = () => {
@@ -270,9 +272,13 @@ export class FaultTrack extends LitElement {
     this.draft = null;
   };
 
-  /** Opens or closes the menu of the bar with the index `place`. The click that ends a drag is ignored. */
+  /** Handles a click, unless it is the end of a drag. A screen reader clicks without a pointer, and `detail` is then 0. */
+  #click(event: MouseEvent, place: number) {
+    if (!this.#dropped || event.detail === 0) this.#choose(place);
+  }
+
+  /** Opens or closes the menu of the bar with the index `place`. */
   #choose(place: number) {
-    if (this.#dropped) return;
     this.focused = place;
     this.menu = !this.menu;
   }
@@ -327,8 +333,10 @@ export class FaultTrack extends LitElement {
 
   // ── Changing the run ───────────────────────────────────────────────────────────────────────────────────────────
 
-  /** Whether a drag has just ended, so that the click that follows it is ignored. */
+  /** Whether the pointer last dragged a bar. The click that follows is then ignored; that of a finger may come much later. */
   #dropped = false;
+  /** Whether the run is being changed. The bar's draft is still shown, and must not be applied again. */
+  #isChanging = false;
 
   /** Shows where a bar would go if it, or its end, were moved by some time. The run does not change yet. */
   #draft(from: Period, hold: Hold, by: Micros, period = from) {
@@ -352,17 +360,13 @@ export class FaultTrack extends LitElement {
   #applyDraft() {
     clearTimeout(this.#timer);
     const { draft } = this;
-    if (!draft) return;
-    this.#dropped = true;
-    setTimeout(() => {
-      this.#dropped = false;
-    });
-    this.#apply(draft.period, draft.to);
+    if (draft) this.#apply(draft.period, draft.to);
   }
 
   /** Starts a branch in which a fault has the times `to`, or is removed if `to` is null. Then goes to the moment that changed. */
   async #apply(period: Period, to: Place) {
     this.menu = false;
+    this.#isChanging = true;
     const told = changeInWords(period, to);
     const moment = (to?.at === period.at ? to.until : to?.at) ?? period.at;
     try {
@@ -378,6 +382,7 @@ export class FaultTrack extends LitElement {
     } catch {
       // A notice has shown the error.
     }
+    this.#isChanging = false;
     this.draft = null;
     const at = to?.at;
     this.#focus(

@@ -60,7 +60,7 @@ const part = (a: Point, b: Point, t: number): Point => ({ x: a.x + (b.x - a.x) *
 /** What the page says to screen readers. */
 const told = ({ page }: Lab) => page.getByRole("status", { name: "Announcements" });
 
-/** Steps until the leader has a message on its way to a server, and selects it there. */
+/** Steps until the leader has just sent a message to a server, and selects it there. */
 async function message(lab: Lab): Promise<{ from: string; to: string }> {
   const { page } = lab;
   await lab.pause();
@@ -70,9 +70,12 @@ async function message(lab: Lab): Promise<{ from: string; to: string }> {
   const inspector = page.getByRole("region", { name: "Inspector" });
   const sent = inspector.locator("button").filter({ hasText: `${leader.name} → ${to}` });
   await page.locator("sb-page").focus();
-  while ((await sent.count()) === 0) {
-    await page.keyboard.press("ArrowRight");
-    await lab.settled();
+  // A message that is on its way already may be at the door, where it cannot be hurried.
+  for (const isSent of [false, true]) {
+    while ((await sent.count()) > 0 !== isSent) {
+      await page.keyboard.press("ArrowRight");
+      await lab.settled();
+    }
   }
   await inspector.getByText(/^Messages in flight/).click();
   await sent.first().click();

@@ -4,7 +4,7 @@ import { css, html, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { hasEditor, loadEditor, markInvisible } from "../editor/load.js";
 import type { Connection } from "../engine/connection.js";
-import { submissions } from "../model/saved.js";
+import { protocolIn, submissions } from "../model/saved.js";
 import { count } from "../text/format.js";
 import { Dialog } from "./dialog.js";
 
@@ -48,8 +48,11 @@ export class ConsentDialog extends Dialog {
   protected override enter() {}
 
   protected body() {
-    const { programs } = this.run;
-    return html`<p>This run holds ${programs.length === 1 ? "a program" : count(programs.length, "program")} for MapReduce that its author wrote.
+    const { programs, json } = this.run;
+    // The nodes of a protocol are its code, so such a run does not exist without it.
+    const isProtocol = Boolean(protocolIn(json));
+    const held = programs.length === 1 ? "a program" : count(programs.length, "program");
+    return html`<p>This run holds ${held} for ${isProtocol ? "its nodes" : "MapReduce"} that its author wrote.
       Programs run in a sandbox, without network, clock or access to this page. Read it first: nothing has been run yet.</p>
       ${programs.map((program, i) =>
         this.#program(
@@ -57,10 +60,15 @@ export class ConsentDialog extends Dialog {
           `Program${programs.length > 1 ? ` ${i + 1} of ${programs.length}` : ""}${submissions(program)}`,
         ),
       )}
-      <p class="soft">If you do not run the code, the run opens at its beginning, and a job that needs the code fails.</p>
+      <p class="soft">${
+        isProtocol
+          ? "The code opens in the editor, and what you have written yourself is kept. If you do not open the run, nothing changes."
+          : "If you do not run the code, the run opens at its beginning, and a job that needs the code fails."
+      }</p>
       <div class="row end">
         <button title="Keep the current run (Escape)" @click=${() => this.close()}>Do not open it</button>
         <button
+          ?hidden=${isProtocol}
           ?disabled=${!this.ready}
           title="Opens the run at its beginning; no code can run"
           @click=${() => this.#open("refuse")}

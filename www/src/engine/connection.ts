@@ -15,7 +15,7 @@ import type {
 import type { Inside, Printed } from "splitbrain/extras";
 import type { OpenStory } from "../lessons/open-story.js";
 import type { Place } from "../model/narration.js";
-import { failureIn, type Program, programsIn, savedMoment } from "../model/saved.js";
+import { failureIn, type Program, programsIn, protocolIn, savedMoment } from "../model/saved.js";
 import type { View } from "../model/view.js";
 import { errorText, sentence, span } from "../text/format.js";
 import type { Answer } from "../worker/contract.js";
@@ -69,7 +69,7 @@ export class Connection extends Player {
     return this.#defaults;
   }
 
-  /** Opens a new run. Throws if the engine refuses the configuration. */
+  /** Opens a new run. A protocol in the configuration runs without a question. Throws if the engine refuses the configuration. */
   open(config: Config): Promise<void> {
     return this.exclusive("opening a new run", () => this.#begin(config));
   }
@@ -77,7 +77,9 @@ export class Connection extends Player {
   /** Opens a new run with this configuration, closes any story, and plays. */
   async #begin(config: Config): Promise<void> {
     const now = this.#now();
-    this.opened(await this.engine.call((host) => host.open(config, this.ask(true, null)), LONG_CALL_MS), null);
+    const consent = config.protocol ? "run" : null;
+    this.engine.interprets ||= consent !== null;
+    this.opened(await this.engine.call((host) => host.open(config, this.ask(true, null)), LONG_CALL_MS), consent);
     // A new run replaces the one before it. A program of the visitor's only borrows the stage.
     if (config.program) this.#leave(now);
     this.#isMine = true;
@@ -170,16 +172,38 @@ export class Connection extends Player {
     }
   }
 
-  /** Opens the run of a story at one of its moments. What comes later has not been run, so nothing on the page can give it away. */
+  /**
+   * Opens the run of a protocol that the visitor has written or has agreed to, and goes to a moment. The run goes on playing if it was. If
+   * the visitor's own run was one without a protocol, it waits meanwhile.
+   */
+  openProtocol(script: string, to: { at: Micros; step?: number }): Promise<void> {
+    return this.exclusive("opening the protocol", async () => {
+      const now = this.view?.config.protocol ? null : this.#now();
+      const answer = await this.#load(script, "run");
+      const there = this.engine.call((host) => host.seek(to.at, to.step, 100, this.ask(true, null)), LONG_CALL_MS);
+      // The beginning of the run is not shown, so that the stage does not flicker at each pause in typing.
+      this.opened({ ...answer, ...(await there) }, "run");
+      this.#leave(now);
+      this.#isMine = true;
+      this.story = null;
+      await this.seekNow(to.at, to.step, "Running the protocol");
+    });
+  }
+
+  /**
+   * Opens the run of a story at one of its moments. What comes later has not been run, so nothing on the page can give it away. A protocol
+   * in it runs without a question, because it has run already when the story was told.
+   */
   openStory(story: OpenStory, script: string, from: Place): Promise<void> {
     return this.exclusive("opening a story", async () => {
       const now = this.#now();
-      const answer = await this.#load(script, null);
+      const consent = protocolIn(script) ? "run" : null;
+      const answer = await this.#load(script, consent);
       this.pause();
       this.foreign = null;
       if (this.story === null || this.story.isQuiz) this.#leave(now);
       this.story = story;
-      this.opened(answer, null);
+      this.opened(answer, consent);
       await this.seekNow(from.at, from.step, "Opening the story");
     });
   }

@@ -1,5 +1,6 @@
 // What the page must know about a script before the engine opens it: the moment to show, the user programs, and the texts.
 
+import type { Config } from "splitbrain";
 import { count, list, seconds } from "../text/format.js";
 
 /** The fields of a script. If it is broken there are none, and the engine reports that. */
@@ -25,6 +26,9 @@ export function failureIn(json: string): { why: string; trace: string[] } | null
 
 /** The user's Raft that runs as the servers of this run, if there is one. */
 export const raftIn = (json: string) => fieldsOf(json).config?.program as { name: string; hash: string } | undefined;
+
+/** The user's protocol that the nodes of this run follow, if there is one. */
+export const protocolIn = (json: string) => fieldsOf(json).config?.protocol as Config["protocol"];
 
 /** A user program in a run, and the times at which jobs with it are submitted. */
 export interface Program {

@@ -4,7 +4,7 @@ import { transfer } from "comlink";
 import type { History, HistoryOptions } from "splitbrain/extras";
 import { type Call, type Handle, isHandle, type WasmObject } from "./contract.js";
 import { guestAbilities, loadGuest, runGuestTest } from "./guest.js";
-import { forPage, loadExtras, loadInterpreter } from "./modules.js";
+import { allowPrograms, forPage, loadExtras, loadInterpreter } from "./modules.js";
 
 /** Functions that the page calls like those of the extras. They need a second module, which cannot be sent in a message. */
 export const additions = { loadGuest, guestAbilities, runGuestTest, allowPrograms, readHistory };
@@ -49,11 +49,6 @@ function withoutCopies(value: unknown): unknown {
   if (typeof value !== "object" || value === null) return value;
   const buffers = Object.values(value).flatMap((field) => (ArrayBuffer.isView(field) ? [field.buffer] : []));
   return transfer(value, buffers);
-}
-
-/** Gives the extras the interpreter of user programs. */
-async function allowPrograms(): Promise<void> {
-  (await loadExtras()).setInterpreter(await loadInterpreter());
 }
 
 /** Reads a history from a file. `code` is the user's own model, if the history is judged by that. The model is freed with the history. */

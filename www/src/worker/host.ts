@@ -6,7 +6,7 @@ import { freshSeed, Playground, setInterpreter } from "splitbrain";
 import type { Inside, Printed } from "splitbrain/extras";
 import type { Answer, Ask, Text } from "./contract.js";
 import { loadGuest } from "./guest.js";
-import { guarded, loadEngine, loadExtras, loadInterpreter } from "./modules.js";
+import { allowPrograms, guarded, loadEngine, loadExtras, loadInterpreter } from "./modules.js";
 
 /** A new run starts when its first leader is elected. The search for that takes strides of this length, up to this limit. */
 const SETTLE_WITHIN: Micros = 3_000_000;
@@ -41,13 +41,14 @@ export class Host {
     return guarded(freshSeed);
   }
 
-  /** Opens a new run, and advances it until it has a leader, for at most `SETTLE_WITHIN`. Returns the data that `ask` requests. */
+  /** Opens a new run, and advances a Raft until it has a leader, for at most `SETTLE_WITHIN`. Returns the data that `ask` requests. */
   async open(config: Config, ask: Ask): Promise<Answer> {
-    const { Playground } = await engineFor(config);
+    const { Playground } = await engineFor(config, true);
     return guarded(() => {
       this.#replace(Playground.open(config));
       const engine = this.#engine();
-      for (let at = SETTLE_STRIDE; at <= SETTLE_WITHIN && engine.frame().leader === null; at += SETTLE_STRIDE) {
+      const within = config.protocol ? 0 : SETTLE_WITHIN;
+      for (let at = SETTLE_STRIDE; at <= within && engine.frame().leader === null; at += SETTLE_STRIDE) {
         engine.runUntil(at, 1000);
       }
       return this.#answer(ask, true);
@@ -56,8 +57,8 @@ export class Host {
 
   /** Opens the saved run `json`. `texts` are the input files of its jobs, and `programs` is true if its user programs may run. */
   async openScript(json: string, texts: Text[], programs: boolean, ask: Ask): Promise<Answer> {
-    const { Playground } = await engineFor(configIn(json));
-    if (programs) setInterpreter(await loadInterpreter());
+    const { Playground } = await engineFor(configIn(json), programs);
+    if (programs) await this.interpret();
     return guarded(() => {
       this.#replace(Playground.fromScript(json, texts, programs));
       return this.#answer(ask, true);
@@ -78,7 +79,7 @@ export class Host {
 
   /** Fetches the interpreter of user programs. */
   async interpret(): Promise<void> {
-    setInterpreter(await loadInterpreter());
+    setInterpreter((await loadInterpreter()).run);
   }
 
   /** Returns the data that `ask` requests about the current moment. With `changed`, it adds the run's configuration and script. */
@@ -139,10 +140,13 @@ export class Host {
   }
 }
 
-/** Loads the WebAssembly module for a configuration. Only the larger module, the extras, can run a user's own Raft. */
-async function engineFor(config: Partial<Config>): Promise<{ Playground: typeof Playground }> {
-  await loadEngine();
-  if (!config.program) return { Playground };
+/**
+ * Loads the WebAssembly module for a configuration. Only the larger module, the extras, can run a user's own Raft or protocol. `programs`
+ * is true if user programs may run.
+ */
+async function engineFor(config: Partial<Config>, programs: boolean): Promise<{ Playground: typeof Playground }> {
+  await Promise.all([loadEngine(), config.protocol && programs && allowPrograms()]);
+  if (!config.program && !config.protocol) return { Playground };
   await loadGuest();
   return loadExtras();
 }

@@ -33,18 +33,25 @@ export const loadExtras = once(async () => {
   }
 });
 
-/** Resolves to the interpreter of user programs, which the other modules take by `setInterpreter`. */
+/** Resolves to the interpreters of user programs: `run` for MapReduce, and `runProtocol` for protocols. */
 export const loadInterpreter = once(async () => {
   try {
-    const { default: init, run } = await import("splitbrain/script");
+    const { default: init, run, runProtocol } = await import("splitbrain/script");
     await init(at("script"));
-    return run;
+    return { run, runProtocol };
   } catch {
     throw new Error(
       "What runs programs of your own could not be fetched. Check the connection and try again, or choose an application that is built in.",
     );
   }
 });
+
+/** Gives the extras the interpreters of user programs. */
+export async function allowPrograms(): Promise<void> {
+  const [extras, { run, runProtocol }] = await Promise.all([loadExtras(), loadInterpreter()]);
+  extras.setInterpreter(run);
+  extras.setProtocolInterpreter(runProtocol);
+}
 
 /** Calls into a WebAssembly module. An error is thrown again, with the name `TRAP` if the module has crashed. */
 export function guarded<T>(call: () => T): T {

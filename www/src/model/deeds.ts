@@ -31,13 +31,14 @@ export function deedsTo(frame: Frame, node: Node): Deed[] {
   const whyNoTimer = whyNothing(frame, id, "fire");
   const fire = (timer: string, key?: string): Deed => ({
     name: `Let its ${timer} timer run out`,
-    title: timer === "election" ? "It then asks the others for their votes" : "It does what it waits for at once",
+    title: timer === "election" && node.server ? "It then asks the others for their votes" : "It does what it waits for at once",
     ...(key ? { key } : {}),
     actions: [{ do: "fire", node: id, timer }],
     why: whyNoTimer,
   });
   return [
-    ...(node.asks ?? []).map((ask) => ({
+    // The requests of a protocol have a value, and the inspector has a form for them.
+    ...((!frame.protocol && node.asks) || []).map((ask) => ({
       name: ask.title,
       title: ask.title,
       actions: [{ do: "ask" as const, node: id, what: ask.name }],
@@ -48,6 +49,7 @@ export function deedsTo(frame: Frame, node: Node): Deed[] {
       title: isDown ? "It boots from its disk" : "It loses everything that is not on its disk",
       key: "c",
       actions: can.crash,
+      why: whyNothing(frame, id, "crash"),
     },
     ...(timers.length === 0 && node.kind === "server" && !isDown ? [fire("election", "t")] : []),
     ...timers.map((timer, i) => fire(timer.name, i === 0 ? "t" : undefined)),
@@ -78,7 +80,7 @@ export function moreDeedsTo(node: Node): Deed[] {
     actions: [{ do: "postpone" as const, node: id, timer: timer.name, by: PUT_OFF }],
     why: status === "up" ? null : `${name} does not run at this moment.`,
   }));
-  if (kind === "client") return timers;
+  if (kind === "client" || kind === "caller") return timers;
   return [
     ...timers,
     stalled

@@ -99,6 +99,9 @@ export function peersOf(frame: Pick<Frame, "nodes">, node: Node): Node[] {
       return of("server", "client");
     case "client":
       return of("server");
+    case "node":
+    case "caller":
+      return of("node", "caller");
     case "worker":
       return of("coordinator", "store");
     default:

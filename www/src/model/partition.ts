@@ -18,7 +18,7 @@ export function split(from: Point, to: Point, servers: readonly Placed[]): [Node
 
 /** The groups of servers between which no message passes in either direction. */
 export function groups(frame: Pick<Frame, "nodes" | "links">): NodeId[][] {
-  const servers = frame.nodes.filter((node) => node.kind === "server").map((node) => node.id);
+  const servers = frame.nodes.filter((node) => node.kind === "server" || node.kind === "node").map((node) => node.id);
   const cut = new Set(frame.links.filter((link) => link.state === "cut").map((link) => `${link.from}>${link.to}`));
   const apart = (a: NodeId, b: NodeId) => cut.has(`${a}>${b}`) && cut.has(`${b}>${a}`);
   const left = new Set(servers);

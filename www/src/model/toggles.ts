@@ -10,7 +10,7 @@ export function toggles(frame: Frame, id: NodeId): { crash: Action[]; isolate: A
   if (!node) return { crash: [], isolate: [], fire: [] };
   const [timer] = timersOf(node);
   return {
-    crash: [{ do: node.status === "down" ? "restart" : "crash", node: id }],
+    crash: node.kind === "caller" ? [] : [{ do: node.status === "down" ? "restart" : "crash", node: id }],
     isolate: isolated(frame, id) ? openAround(frame, id) : [{ do: "isolate", node: id }],
     fire: timer && node.status === "up" ? [{ do: "fire", node: id, timer: timer.name }] : [],
   };
@@ -22,6 +22,7 @@ export function whyNothing(frame: Frame, id: NodeId, key: keyof ReturnType<typeo
   if (!node) return "This node is not in the run that is shown.";
   if (toggles(frame, id)[key].length > 0) return null;
   const { name, status, kind } = node;
+  if (key === "crash") return "The client cannot crash: the claims need all its requests and answers.";
   if (status === "down") return `${name} has crashed, so none of its timers runs. Restart it first.`;
   if (status === "paused") return `${name} is paused, so its timers stand still. Let it go on first.`;
   return kind === "server"
@@ -30,9 +31,9 @@ export function whyNothing(frame: Frame, id: NodeId, key: keyof ReturnType<typeo
 }
 
 /** The timers of a node that a user can fire, the election timer first. A guest's "wake" timer is left out: it has no meaning in Raft. */
-export const timersOf = ({ timers }: Node): Node["timers"] =>
+export const timersOf = ({ timers, kind }: Node): Node["timers"] =>
   timers
-    .filter(({ name }) => name !== "wake")
+    .filter(({ name }) => kind === "node" || name !== (kind === "caller" ? "tick" : "wake"))
     .sort((a, b) => Number(b.name === "election") - Number(a.name === "election"));
 
 /** Whether all links between a server and the other servers are cut, in both directions. */

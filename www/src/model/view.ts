@@ -81,7 +81,7 @@ export const nodeOf = (frame: Frame, id: number | null | undefined): Node | unde
   id === null || id === undefined ? undefined : frame.nodes.find((node) => node.id === id);
 
 /** The kinds of node that stand beside the ring of servers, with drawings of their own. */
-const BESIDE = ["client", "coordinator", "store", "worker"];
+const BESIDE = ["client", "caller", "coordinator", "store", "worker"];
 
 /** The nodes on the ring: the servers, then nodes of kinds for which the page has no drawing. */
 export const ringOf = (frame: Pick<Frame, "nodes">): readonly Node[] =>

@@ -21,8 +21,10 @@ function campaign() {
   send(nodes, "prepare", { ballot: proposer.ballot });
   after([300, 900], "retry");
 }
+// The pause is random, so that two proposers do not outbid each other for ever.
 timer("retry", campaign);
 
+// A promise shuts out all lower ballots, and tells the proposer what this acceptor has accepted so far.
 on("prepare", ({ ballot }) => {
   if (ballot < acceptor.promised) return;
   acceptor.promised = ballot;
@@ -36,7 +38,7 @@ on("promise", ({ ballot, accepted, value }, from) => {
   const promises = Object.values(proposer.promises);
   if (promises.length < majority) return;
   const last = promises.reduce((a, b) => (b.accepted > a.accepted ? b : a));
-  if (last.accepted > 0) proposer.value = last.value;
+  if (last.accepted > 0) proposer.value = structuredClone(last.value);
   send(nodes, "accept", { ballot, value: proposer.value });
 });
 
@@ -47,6 +49,7 @@ on("accept", ({ ballot, value }) => {
   reply("accepted", { ballot });
 });
 
+// A value is chosen once a majority has accepted it in one ballot. A copied message must not count twice.
 on("accepted", ({ ballot }, from) => {
   if (ballot !== proposer.ballot || proposer.accepts.includes(from)) return;
   proposer.accepts.push(from);
@@ -63,7 +66,12 @@ on("chosen", ({ value }) => {
 always("only one value is chosen", () => {
   const learned = everywhere(() => learner.chosen).filter((value) => value !== null);
   const told = asked.filter((one) => one.answered).map((one) => one.answer);
-  return new Set([...learned, ...told]).size <= 1;
+  return new Set([...learned, ...told].map((value) => JSON.stringify(value))).size <= 1;
+});
+
+always("the chosen value was proposed", () => {
+  const proposed = asked.map((one) => JSON.stringify(one.value));
+  return asked.every((one) => !one.answered || proposed.includes(JSON.stringify(one.answer)));
 });
 
 eventually("everyone who proposed is told what was chosen", () => asked.every((one) => one.answered));
@@ -72,7 +80,8 @@ client(100, "N1", "propose", "red");
 client(150, "N2", "propose", "blue");
 client(900, "N3", "propose", "green");
 
+const vote = () => `${acceptor.ballot}: ${JSON.stringify(acceptor.value).slice(0, 10)}`;
 show(
-  () => `promised ${acceptor.promised}${acceptor.ballot ? ` · accepted ${acceptor.ballot} ${acceptor.value}` : ""}`,
+  () => `promised ${acceptor.promised}${acceptor.ballot ? ` · ${vote()}` : ""}`,
   () => acceptor.promised,
 );

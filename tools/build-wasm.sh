@@ -12,11 +12,10 @@ rm -rf "$bound" && mkdir -p "$bound"
 
 # A single call builds all three, so that one is compiled while another is linked. Panic messages contain the paths of
 # source files. The path of cargo's folder is replaced, because the bytes must not depend on the machine.
-# The two options of LLVM buy speed with bytes: more inlining, and copies of up to 256 bytes without `memory.copy`, which
-# is a call in V8.
+# The option of LLVM buys speed with bytes: copies of up to 256 bytes go without `memory.copy`, which is a call in V8.
 cargo build --locked --package splitbrain-web --package splitbrain-extras --package splitbrain-script --lib \
     --target wasm32-unknown-unknown --profile wasm \
-    --config "target.wasm32-unknown-unknown.rustflags=['--remap-path-prefix=${CARGO_HOME:-$HOME/.cargo}=cargo', '-Cllvm-args=-inline-threshold=100', '-Cllvm-args=-max-store-memcpy=32']"
+    --config "target.wasm32-unknown-unknown.rustflags=['--remap-path-prefix=${CARGO_HOME:-$HOME/.cargo}=cargo', '-Cllvm-args=-max-store-memcpy=32']"
 
 # Creates NAME.js, NAME.d.ts and NAME_bg.wasm of each.
 cargo run --locked --manifest-path tools/bindgen/Cargo.toml --target-dir target/bindgen -- "$bound" \

@@ -324,6 +324,10 @@ fn passed<'a>(
 
 /// Appends to a list of an operation, unless the list is full.
 fn add<T>(stations: &mut Vec<T>, station: T) {
+    if stations.is_empty() {
+        // Room for the servers of a usual cluster, so that the list need not grow.
+        stations.reserve_exact(5);
+    }
     if stations.len() < STATIONS {
         stations.push(station);
     }

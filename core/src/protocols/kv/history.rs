@@ -3,8 +3,9 @@
 use super::store::{Op, Reply};
 use crate::base::fingerprint::Fingerprint;
 use crate::base::time::Time;
-use alloc::collections::VecDeque;
 use alloc::rc::Rc;
+use alloc::vec::Vec;
+use core::iter::successors;
 use serde::{Serialize, Serializer};
 
 /// An operation that has returned.
@@ -28,29 +29,36 @@ pub struct Returned {
 /// [`History::KEPT`].
 #[derive(Clone, Debug, Default)]
 pub struct History {
-    /// Views share this list, so the next operation copies it. It has at most 50 pointers, and copying them costs less
-    /// than a persistent map.
-    recent: Rc<VecDeque<Rc<Returned>>>,
+    /// The latest operations, newest first. Views share the list, and a new operation copies none of it.
+    latest: Option<Rc<Link>>,
+    /// The [`History::KEPT`] operations before those.
+    earlier: Option<Rc<Link>>,
     count: u64,
     chain: u64,
+}
+
+/// An operation in a list, with those that returned before it.
+#[derive(Debug)]
+struct Link {
+    returned: Returned,
+    before: Option<Rc<Link>>,
 }
 
 impl History {
     /// The number of operations that are kept.
     pub const KEPT: usize = 50;
 
-    /// Adds an operation, and drops the oldest one if there are too many.
+    /// Adds an operation. When the latest operations are enough to keep, the earlier ones are dropped.
     pub fn push(&mut self, returned: Returned) {
         let mut hash = Fingerprint::default();
         hash.word(self.chain);
         hash.absorb(&returned);
         self.chain = hash.value();
-        self.count += 1;
-        let recent = Rc::make_mut(&mut self.recent);
-        if recent.len() == History::KEPT {
-            recent.pop_front();
+        if self.count.is_multiple_of(History::KEPT as u64) {
+            self.earlier = self.latest.take();
         }
-        recent.push_back(Rc::new(returned));
+        self.count += 1;
+        self.latest = Some(Rc::new(Link { returned, before: self.latest.take() }));
     }
 
     /// Returns the number of operations that have returned since the client started.
@@ -60,12 +68,14 @@ impl History {
 
     /// Returns the last operation that has returned.
     pub fn last(&self) -> Option<&Returned> {
-        self.recent.back().map(|returned| &**returned)
+        self.latest.as_ref().map(|link| &link.returned)
     }
 
     /// Returns the operations that are still kept, oldest first.
     pub fn recent(&self) -> impl Iterator<Item = &Returned> {
-        self.recent.iter().map(|returned| &**returned)
+        let lists = [&self.latest, &self.earlier].into_iter();
+        let links = lists.flat_map(|first| successors(first.as_deref(), |link| link.before.as_deref()));
+        links.take(History::KEPT).map(|link| &link.returned).collect::<Vec<_>>().into_iter().rev()
     }
 }
 

@@ -77,6 +77,8 @@ impl<L: Clone> Checkpoints<L> {
 
     /// Returns the even set's checkpoint after exactly this step.
     pub(super) fn at(&self, step: u64) -> Option<&L> {
+        // This is asked after every step, and most steps are new ones.
+        self.even.last().filter(|&&(last, _)| step <= last)?;
         let place = self.even.binary_search_by_key(&step, |&(kept, _)| kept).ok()?;
         self.even.get(place).map(|(_, live)| live)
     }

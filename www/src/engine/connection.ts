@@ -162,10 +162,10 @@ export class Connection extends Player {
     });
   }
 
-  /** Opens a run that a search, a test or a judge has found. The visitor's own run waits meanwhile. A notice shows any error. */
-  async openFound(json: string): Promise<void> {
+  /** Opens a run that a search, a test or a judge has found. The visitor's own run waits meanwhile. A notice shows any error. `how` is as in `openScript`. */
+  async openFound(json: string, how: "run" | null = null): Promise<void> {
     try {
-      await this.openScript(json);
+      await this.openScript(json, how);
       this.#isMine = false;
     } catch (error) {
       this.tellError(error);

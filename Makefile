@@ -17,7 +17,7 @@ OUT := target/make
 files = $(shell find $(wildcard $(1)) \( -name node_modules -o -name target -o -name dist -o -path web/pkg \) -prune -o -print)
 
 RUST_SETUP := Cargo.toml Cargo.lock rust-toolchain.toml
-ENGINE := $(RUST_SETUP) $(call files,core/Cargo.toml core/src core/scenarios core/mit web/Cargo.toml web/allocator web/src web/extras web/script/Cargo.toml web/script/src tools/bindgen) tools/build-wasm.sh tools/clang.sh tools/versions.sh
+ENGINE := $(RUST_SETUP) $(call files,core/Cargo.toml core/src core/scenarios core/shelf core/mit web/Cargo.toml web/allocator web/src web/extras web/script/Cargo.toml web/script/src tools/bindgen) tools/build-wasm.sh tools/clang.sh tools/versions.sh
 RUST := $(RUST_SETUP) rustfmt.toml .cargo/config.toml $(call files,core web tests)
 NPM := node_modules/.package-lock.json
 BIN := node_modules/.bin

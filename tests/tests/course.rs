@@ -5,6 +5,7 @@ use splitbrain::cluster::Watch;
 use splitbrain::cluster::rules::AnyRule;
 use splitbrain::cluster::scenario::{Beat, Judge, Scenario, Standing, Telling};
 use splitbrain::sim::timeline::{Place, Timeline};
+use splitbrain_tests::stories::parse;
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -33,7 +34,7 @@ fn course() -> Vec<Listed> {
             name => {
                 let text = fs::read_to_string(folder().join(name).with_extension("txt"));
                 let text = text.unwrap_or_else(|error| panic!("{name}: {error}"));
-                let scenario = Scenario::parse(&text).unwrap_or_else(|error| panic!("{name}, {error}"));
+                let scenario = parse(&text).unwrap_or_else(|error| panic!("{name}, {error}"));
                 found.push(Listed { name: name.into(), lesson, scenario });
             }
         }

@@ -10,6 +10,7 @@ use splitbrain::sim::timeline::{Target, Timeline};
 use splitbrain::sim::{Fault, Gate};
 use splitbrain::swarm::profile::SWARM;
 use splitbrain::swarm::{Plan, Run};
+use splitbrain_tests::stories::parse;
 use std::fmt::Write as _;
 use std::fs;
 use std::path::Path;
@@ -72,8 +73,29 @@ wait 5 s
 Lines are read in order. A line that begins with `#` is a comment. Times are written `50 us`, `300 ms` or `2 s`, and servers, clients and
 workers are called `S1`, `C1` and `W1`. `leader` is the server that leads at that moment.
 
+The nodes can also run [a protocol](#a-protocol) in JavaScript. A story then uses that program's own names:
+
+```text
+title A count in memory is lost in a crash
+program ---
+const state = memory({ count: 0 });
+ask(\"add\", (amount, request) => answer(request, (state.count += amount)));
+always(\"no count is negative\", () => everywhere(() => state.count >= 0).every(Boolean));
+---
+nodes 2
+
+ask N1 add 5
+until client has the answer 5
+> N1 has counted to five.
+crash N1
+restart N1
+expect N1 state.count is 0 and \"no count is negative\" holds
+> Its count was in memory, so N1 begins again at zero.
+```
+
 `splitbrain story FILE` runs a story, prints its beats and its link, and ends with 1 if it does not hold. With `--watch` it does so at each save, and
-`--base URL` puts the address of your page before the link. [install.md](install.md) says how to get the command.
+`--base URL` puts the address of your page before the link. `--protocol FILE` gives the nodes this program, also in the place of the story's own: a story
+that shows a mistake then tells whether your program still has it. [install.md](install.md) says how to get the command.
 ";
 
 fn reference() -> String {
@@ -111,9 +133,9 @@ fn the_page_of_reference_is_what_the_parser_knows() {
 #[test]
 fn the_stories_in_the_manual_run() {
     let blocks: Vec<&str> = BEGINNING.split("```").skip(1).step_by(2).collect();
-    assert_eq!(blocks.len(), 2);
+    assert_eq!(blocks.len(), 3);
     for block in blocks {
-        let scenario = Scenario::parse(block.strip_prefix("text\n").unwrap()).unwrap();
+        let scenario = parse(block.strip_prefix("text\n").unwrap()).unwrap();
         let telling = scenario.run().unwrap_or_else(|failure| panic!("{failure}"));
         assert_eq!(telling.questions.len(), usize::from(scenario.goal.is_some()));
         // The reader is told which server it was, and not what the author calls it.
@@ -138,7 +160,7 @@ fn stories() -> String {
             None if line == "stories" => page.push_str("\n## More\n"),
             None if !line.is_empty() => {
                 let text = fs::read_to_string(folder.join(format!("{line}.txt"))).unwrap();
-                let scenario = Scenario::parse(&text).unwrap();
+                let scenario = parse(&text).unwrap();
                 write!(page, "\n### `{line}`: {}\n\n", scenario.title).unwrap();
                 let mut beats: Vec<(_, String)> = Vec::new();
                 for (moment, words) in scenario.run().unwrap().said {
@@ -178,6 +200,9 @@ fn every_example_can_be_written() {
             Written::Facts => "expect ",
             Written::Names => continue,
         };
+        if chapter.title.to_lowercase().ends_with("a protocol") {
+            continue; // protocol_stories.rs tries these.
+        }
         let lines: Vec<_> =
             chapter.entries.iter().map(|entry| format!("{prefix}{}\n", entry.example)).collect();
         // The lines of a question or a goal belong together.

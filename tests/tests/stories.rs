@@ -8,6 +8,7 @@ use splitbrain::cluster::member::Note;
 use splitbrain::cluster::scenario::{Beat, Scenario, Telling, note_name};
 use splitbrain::protocols::kv;
 use splitbrain::protocols::raft;
+use splitbrain_tests::stories::parse;
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -34,7 +35,7 @@ fn name(path: &Path) -> String {
 
 fn run(path: &Path) -> Result<Telling, String> {
     let text = fs::read_to_string(path).map_err(|error| error.to_string())?;
-    let scenario = Scenario::parse(&text).map_err(|error| error.to_string())?;
+    let scenario = parse(&text).map_err(|error| error.to_string())?;
     scenario.run().map_err(|failure| failure.to_string())
 }
 
@@ -74,7 +75,7 @@ fn every_scenario_runs_as_it_says_and_tells_the_same_story() {
 fn every_answer_of_our_questions_is_explained() {
     let mut failures = String::new();
     for path in scenarios() {
-        let scenario = Scenario::parse(&fs::read_to_string(&path).unwrap()).unwrap();
+        let scenario = parse(&fs::read_to_string(&path).unwrap()).unwrap();
         for line in &scenario.lines {
             let Beat::Question(question) = &line.beat else { continue };
             for choice in &question.choices {

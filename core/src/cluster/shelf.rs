@@ -22,6 +22,17 @@ macro_rules! shelf {
 
 shelf! {
     "paxos" 3;
+    "multi-paxos" 3;
+    "viewstamped" 3;
+    "primary-backup" 3;
+    "chain" 4;
+    "abd" 3;
+    "gossip" 5;
+    "counter" 3;
+    "set" 3;
+    "token-ring" 3;
+    "two-phase-commit" 3;
+    "raft" 3;
 }
 
 /// Returns the protocol with this name.

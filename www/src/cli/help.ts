@@ -80,6 +80,7 @@ const STORY = `Usage: splitbrain story <file> [options]
 Runs a story, and prints what its reader is told and its link. The tab Stories of the page has the language.
 
   --base <address>   the address of the page, to get a whole link; without it, the part from # is printed
+  --protocol <file>  the program that the nodes run, also in the place of the one that the story has
   --watch            run it again whenever the file is saved
 
 Exit codes: 0 the story holds, 1 it has a mistake or the run goes another way, 2 wrong use.`;

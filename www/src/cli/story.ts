@@ -1,7 +1,7 @@
 // `splitbrain story`: runs a story, and prints what its reader is told and its link.
 
 import { watchFile } from "node:fs";
-import init, { type Story, story } from "splitbrain/extras";
+import init, { type Story, setProtocolInterpreter, story, storyProgram } from "splitbrain/extras";
 import { encode, STORY } from "../model/share.js";
 import { decodeText } from "../text/decode.js";
 import { count, errorText, seconds } from "../text/format.js";
@@ -9,16 +9,18 @@ import { bytesOf, flag, interruption, Misuse, type Outcome, oneFile, parsed, tex
 
 /** Runs the story file that the command-line arguments `words` name; with `--watch`, again after each change. */
 export async function run(words: readonly string[]): Promise<Outcome> {
-  const { values, positionals } = parsed(words, { base: text, watch: flag });
+  const { values, positionals } = parsed(words, { base: text, protocol: text, watch: flag });
   const file = oneFile(positionals, "story", "story lost-leader.txt");
   const base = values.base === undefined ? "" : address(values.base);
   await init();
-  const first = await judge(file, base);
+  const first = await judge(file, base, values.protocol);
   if (!values.watch) return first;
 
-  const show = (text: string) => console.log(`${text}\n\nWaiting for ${file} to change. Ctrl+C ends it.\n`);
+  const files = values.protocol === undefined ? [file] : [file, values.protocol];
+  const show = (text: string) => console.log(`${text}\n\nWaiting for ${files.join(" or ")} to change. Ctrl+C ends it.\n`);
   // The path is watched, not the file, because many editors save by putting a new file in the place of the old one.
-  watchFile(file, { interval: 200 }, async () => show(await judge(file, base).then(({ text }) => text, errorText)));
+  const again = async () => show(await judge(file, base, values.protocol).then(({ text }) => text, errorText));
+  for (const path of files) watchFile(path, { interval: 200 }, again);
   show(first.text);
   return { text: "", exitCode: await interruption() };
 }
@@ -30,12 +32,27 @@ function address(given: string): string {
   return new URL(given).href.replace(/#.*/, "");
 }
 
-/** Runs a story file. Returns its narration and its link to the page at `base`, or its error with exit code 1. */
-async function judge(file: string, base: string): Promise<Outcome> {
+/** Loads the interpreter of protocols. Only a story that has one needs it. */
+async function loadInterpreter(): Promise<void> {
+  const script = await import("splitbrain/script");
+  await script.default();
+  setProtocolInterpreter(script.runProtocol);
+}
+
+/**
+ * Runs a story file, with the program in the file `protocol` if one is named. Returns its narration and its link to the
+ * page at `base`, or its error with exit code 1.
+ */
+async function judge(file: string, base: string, protocol: string | undefined): Promise<Outcome> {
   const bytes = bytesOf(file);
+  const program = protocol === undefined ? undefined : bytesOf(protocol);
   try {
     const text = decodeText(bytes);
-    const lines = told(story(text));
+    const code = program && decodeText(program);
+    if (storyProgram(text, code)) await loadInterpreter();
+    const lines = told(story(text, true, code));
+    // A link has only the story, so it would show another program, or none.
+    if (program) return { text: [...lines, "", `The story holds with ${protocol}.`].join("\n"), exitCode: 0 };
     const link = await encode(text).then(
       (code) => `Its link:\n${base}${STORY}${code}`,
       () => "It is too long for a link: put its file beside your page.",

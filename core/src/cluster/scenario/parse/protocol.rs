@@ -153,8 +153,8 @@ fn field(text: &str, program: &Program) -> Read<(String, Vec<String>)> {
     let all = || program.outline().fields.iter().map(|field| field.name.as_str());
     // `skipped` is 1 if the text leaves out the name of the field's object.
     let matching = |skipped: usize| -> Vec<(&str, &[&str])> {
-        let path = |name: &str| keys.strip_prefix(&name.split('.').skip(skipped).collect::<Vec<_>>()[..]);
-        all().filter_map(|name| Some((name, path(name)?))).collect()
+        let names = all().map(|name| (name, name.split('.').skip(skipped).collect::<Vec<_>>()));
+        names.filter_map(|(name, parts)| Some((name, keys.strip_prefix(&parts[..])?))).collect()
     };
     let found = Some(matching(0)).filter(|found| !found.is_empty()).unwrap_or_else(|| matching(1));
     match found[..] {

@@ -11,13 +11,13 @@ import { Resized } from "../dom/resized.js";
 import type { Connection } from "../engine/connection.js";
 import { firstDifference } from "../engine/extras.js";
 import { type Listed, listing } from "../engine/stories.js";
-import { headline, nodeOf, type View } from "../model/view.js";
+import { headline, nodeOf, ringOf, type View } from "../model/view.js";
 import type { Highlight } from "../model/way.js";
 import { controls, hues } from "../style/controls.js";
 import type { Theme } from "../style/palette.js";
 import { cut, errorText, seconds, sentence } from "../text/format.js";
 import { Companion } from "./companion.js";
-import { commonStep, differing, drawDifference, otherOf, startOf } from "./differences.js";
+import { commonStep, differing, drawDifference, otherOf, startOf, summaryOf } from "./differences.js";
 import { drawLogs, logsStyle } from "./logs.js";
 import { beatBeside, openTale, saidBeside, type Tale, TWO_PHASE_COMMIT, usualBeside } from "./story.js";
 import { besideStyle } from "./style.js";
@@ -284,11 +284,13 @@ export class Beside extends LitElement {
               ><b aria-hidden="true">≠</b> ${seconds(start.at)}</button>`
             : html`<span class="soft">${this.difference === null ? "no difference" : "comparing…"}</span>`
         }
-        ${pair && pair.highlight.nodes.length > 0 ? html`<small class="soft">ringed: another role or term</small>` : nothing}</div>
+        ${pair && pair.highlight.nodes.length > 0 ? html`<small class="soft">ringed: another ${here.frame.protocol ? "state" : "role or term"}</small>` : nothing}</div>
         ${this.#drawSide("The other branch", there, this.#companion, what("there", there))}
       </div>
       <div class="logs scroll">${
-        there ? guard([here.logs, there.logs, this.width], () => drawLogs(here, there, this.width)) : nothing
+        there && !here.frame.protocol
+          ? guard([here.logs, there.logs, this.width], () => drawLogs(here, there, this.width))
+          : nothing
       }</div>`;
   }
 
@@ -337,17 +339,14 @@ export class Beside extends LitElement {
 
   /** Draws one of the two runs: the heading `name`, the description `what`, and the cluster. `view` is null while it loads. */
   #drawSide(name: string, view: View | null, connection: Connection | null, what: unknown) {
-    const leader = view && nodeOf(view.frame, view.frame.leader);
-    const shown = connection === this.connection ? nothing : this.#refuseInput;
+    const shown = connection === this.connection ? nothing : this.#companion?.refuseInput;
     // Beside a story each side has its headline.
     const isCompared = !this.#story;
     return html`<section role="group" aria-label=${name}>
       <h2>${name}${
         view
           ? html` <time>${seconds(view.now)}</time> ${
-              isCompared
-                ? html`<span>${leader ? `${leader.name} leads in term ${leader.server?.term}` : "no leader"}</span>`
-                : nothing
+              isCompared ? html`<span>${summaryOf(view.frame)}</span>` : nothing
             }`
           : nothing
       }</h2>
@@ -370,28 +369,16 @@ export class Beside extends LitElement {
     </section>`;
   }
 
-  /** Blocks clicks and keys on the other run's cluster, because the inspector and the menus act only on this run. */
-  readonly #refuseInput = {
-    capture: true,
-    handleEvent: (event: Event) => {
-      const isPressed = event instanceof KeyboardEvent ? event.key === "Enter" || event.key === " " : true;
-      const isControl = (one: EventTarget) => one instanceof Element && one.matches("button, [role=button]");
-      if (event.type !== "sb-select" && !(isPressed && event.composedPath().some(isControl))) return;
-      event.preventDefault();
-      event.stopPropagation();
-      void this.#companion?.act();
-    },
-  };
-
   #drawEmpty() {
-    const leader = nodeOf(this.view.frame, this.view.frame.leader);
+    const { frame } = this.view;
+    const target = frame.protocol ? ringOf(frame).find(({ status }) => status === "up") : nodeOf(frame, frame.leader);
     return html`<div class="empty">
       <p>There is only one run so far. Go back in time and do something else: the old run stays as a branch, and both are shown here.</p>
       <p class="row">
         <button class="primary" @click=${this.#anotherFuture}>Another future from here</button>
         ${
-          leader
-            ? html`<button @click=${() => void this.#actOnNewBranch({ do: "crash", node: leader.id })}>What if ${leader.name} crashed now?</button>`
+          target
+            ? html`<button @click=${() => void this.#actOnNewBranch({ do: "crash", node: target.id })}>What if ${target.name} crashed now?</button>`
             : nothing
         }
       </p>

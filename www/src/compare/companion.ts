@@ -1,4 +1,5 @@
-// The second engine of the scene “Two futures”. It holds another branch of the run, or a story, and goes to the moments that the first one shows.
+// The second engine of the scene “Two futures”. It holds another branch of the run, a story, or the run of another protocol, and goes
+// to the moments that the first one shows.
 
 import type { Action } from "splitbrain";
 import { Connection } from "../engine/connection.js";
@@ -37,6 +38,19 @@ export class Companion extends Connection {
       return answer.done;
     });
   }
+
+  /** A listener for the second run's stage. It blocks clicks and keys there, because the inspector and the menus act only on the first run. */
+  readonly refuseInput = {
+    capture: true,
+    handleEvent: (event: Event) => {
+      const isPressed = event instanceof KeyboardEvent ? event.key === "Enter" || event.key === " " : true;
+      const isControl = (one: EventTarget) => one instanceof Element && one.matches("button, [role=button]");
+      if (event.type !== "sb-select" && !(isPressed && event.composedPath().some(isControl))) return;
+      event.preventDefault();
+      event.stopPropagation();
+      this.#refuse();
+    },
+  };
 
   /** Ignores the actions and calls `refuse`, because the second run is read-only. */
   override async act(..._: Action[]): Promise<void> {

@@ -3,7 +3,8 @@
 import { html, nothing } from "lit";
 import type { Branch, Entry, Frame, LogRow, Node, NodeId } from "splitbrain";
 import type { Difference, DifferentStep } from "splitbrain/extras";
-import { seconds } from "../text/format.js";
+import { nodeOf } from "../model/view.js";
+import { count, seconds } from "../text/format.js";
 
 /** The number of the last step that two branches have in common. */
 export function commonStep(branches: readonly Branch[], a: number, b: number): number {
@@ -25,12 +26,21 @@ export function otherOf(branches: readonly Branch[], chosen: number | null): Bra
   return others.find(({ id }) => id === chosen) ?? others.find(({ id }) => id === parent) ?? others.at(-1);
 }
 
-/** The nodes that have another role, term or status in the other run. */
+/** The nodes that have another role, term or status in the other run. For a user's protocol, all fields count. */
 export function differing(here: Frame, there: Frame): NodeId[] {
-  const seen = ({ status, server, durable }: Node) => [status, server?.role, server?.term ?? durable?.term].join();
+  const seen = ({ status, server, durable, shown }: Node) =>
+    [status, server?.role, server?.term ?? durable?.term, here.protocol && shown?.fields].join();
   return here.nodes
     .filter((node, i) => there.nodes[i] && seen(node) !== seen(there.nodes[i] as Node))
     .map(({ id }) => id);
+}
+
+/** Says in a few words how a run stands: who leads or, for a user's protocol, whether its claims hold. */
+export function summaryOf(frame: Frame): string {
+  const { broken } = frame.verdict;
+  if (frame.protocol) return broken > 0 ? `${count(broken, "claim")} broken` : "no claim broken";
+  const leader = nodeOf(frame, frame.leader);
+  return leader ? `${leader.name} leads in term ${leader.server?.term}` : "no leader";
 }
 
 /** An index in the log of a server. */

@@ -120,6 +120,7 @@ export class Diagram extends LitElement {
       theme: this.theme,
       lanes: this.#lanes,
       servers: view.frame.nodes.filter(({ kind }) => kind === "server").length,
+      named: !!view.frame.protocol,
       marks: view.marks,
       outages,
       events,
@@ -205,6 +206,8 @@ export class Diagram extends LitElement {
       return html`<span class="mono soft">${(told.at / 1e6).toFixed(4)} s</span> ${told.text}<span class="soft">${section}</span>`;
     }
     if (isDense) return "There are too many events here to show them one by one. Zoom in for more.";
+    if (this.view.frame.protocol)
+      return html`<span class="soft legend">◇ started or asked · ▽ timer ran out · ▫ written to disk · ✕ lost or crashed</span>`;
     return html`<span class="soft legend">V asks for a vote · A sends entries · + yes · – no · ▽ timer ran out · ▫ written to disk · ✕ lost or crashed
       · ┃ committed</span>`;
   }

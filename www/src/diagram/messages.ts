@@ -3,6 +3,7 @@
 import { FONT } from "../dom/canvas.js";
 import { GONE } from "../layout/flight.js";
 import { edge, fill, onFill, plain } from "../style/palette.js";
+import { cut } from "../text/format.js";
 import type { Event, Events } from "./events.js";
 import type { Ink } from "./ink.js";
 import { across, along, gap, type Picture, point } from "./picture.js";
@@ -13,6 +14,8 @@ const CUT = 12_000;
 const LONGEST_WAY = 3e6;
 /** Letters are drawn if there are no more messages than this in view. */
 const LETTERS = 260;
+/** The most characters of a message's name. */
+const LONGEST_NAME = 18;
 
 /** A message in view, in pixels. */
 interface Arrow {
@@ -66,6 +69,10 @@ export function drawMessages(ink: Ink, picture: Picture, events: Events, kinds: 
     [...styles.values()].flatMap(({ arrows }) => arrows),
   );
   if (letters.length > LETTERS) return;
+  if (picture.named) {
+    drawNames(ink, picture, letters);
+    return;
+  }
   // A letter that would cover another one is left out.
   const taken: Point[] = [];
   for (const { arrow, event } of letters) {
@@ -169,6 +176,36 @@ function drawLetter(ink: Ink, { theme }: Picture, arrow: Arrow, { way }: Event):
   ink.font = `11px ${FONT}`;
 }
 
+/** Draws the name of each message on its arrow, at the first of a few places where it covers no other name. */
+function drawNames(ink: Ink, { theme, scale }: Picture, all: readonly { arrow: Arrow; event: Event }[]): void {
+  const taken: { x: number; y: number; half: number }[] = [];
+  ink.textAlign = "center";
+  ink.lineWidth = 1;
+  for (const { arrow, event } of all) {
+    const { from, to } = arrow;
+    if (!event.way || Math.hypot(to[0] - from[0], to[1] - from[1]) < 24) continue;
+    const name = cut(event.way.name, LONGEST_NAME);
+    const half = ink.measureText(name).width / 2 + 1;
+    const spot = [0.5, 0.25, 0.75]
+      .map((part) => ({ x: from[0] + (to[0] - from[0]) * part, y: from[1] + (to[1] - from[1]) * part, half }))
+      .find(
+        ({ x, y }) =>
+          x + half + 8 < scale.width &&
+          taken.every((one) => Math.abs(one.y - y) > 17 || Math.abs(one.x - x) > one.half + half + 12),
+      );
+    if (!spot) continue;
+    taken.push(spot);
+    ink.fillStyle = plain("card", theme);
+    ink.strokeStyle = plain("faint", theme);
+    ink.beginPath();
+    ink.rect(spot.x - half - 3, spot.y - 8, 2 * half + 6, 16);
+    ink.fill();
+    ink.stroke();
+    ink.fillStyle = plain("ink", theme);
+    ink.fillText(name, spot.x, spot.y + 0.5);
+  }
+}
+
 /** What happened at one node: a timer that ran out is a triangle, a write that became durable a square, a request from outside a rhomb. */
 export function drawPoints(ink: Ink, picture: Picture, events: Events): void {
   const { scale, theme } = picture;
@@ -248,7 +285,8 @@ export function drawLit(
   if (related.length < 60)
     all.forEach((event, i) => {
       const arrow = arrowOf(picture, places, event);
-      if (arrow && event.way?.letter) drawLetter(ink, picture, arrow, event);
+      if (arrow && picture.named) drawNames(ink, picture, [{ arrow, event }]);
+      else if (arrow && event.way?.letter) drawLetter(ink, picture, arrow, event);
       if (i > 0) drawDot(ink, spotOf(picture, places, event), 3.5);
     });
   const [x, y] = spotOf(picture, places, events.event(place));

@@ -28,6 +28,8 @@ export interface Picture {
   readonly lanes: readonly Lane[];
   /** The number of servers. They have the lowest numbers. */
   readonly servers: number;
+  /** Whether messages have their names on them, as those of a user's protocol do. Otherwise they have letters. */
+  readonly named?: boolean;
   readonly marks: readonly Mark[];
   readonly outages: readonly DiagramOutage[];
   readonly events: Events | null;

@@ -28,7 +28,7 @@ export class DiagramWorker {
       events,
       diagram.until(),
       diagram.outages(),
-      extras.Diagram.words(),
+      diagram.ownWords(),
     ]);
     return { seen, reached, outages, words };
   }

@@ -15,9 +15,8 @@ import { cardStyle } from "./style.js";
 /** Acts up to this number are drawn one by one. */
 const DRAWN = 6;
 
-/** What to click for an act that is done to something on the stage. */
+/** What to click for an act that is done to a link or a message on the stage. */
 const ON_STAGE: Partial<Record<Place, string>> = {
-  node: "a server",
   link: "a link",
   message: "a message on its way",
 };
@@ -126,9 +125,10 @@ export class Goal extends LitElement {
           : "You only need to wait: let time go on."
       }</p>`;
     const places = new Set(goal.allowance.filter(({ most }) => most !== 0).map(({ what }) => kindOf(what).at));
-    const onStage = [...places].flatMap((place) => ON_STAGE[place] ?? []);
+    const noun = this.connection.view?.frame.protocol ? "node" : "server";
+    const onStage = [...places].flatMap((place) => (place === "node" ? `a ${noun}` : (ON_STAGE[place] ?? [])));
     const where = onStage.length > 0 ? `Click ${list(onStage, "or")} to act on it.` : "Click what you want to do.";
-    const line = places.has("partition") ? " Draw a line through the ring to separate servers." : "";
+    const line = places.has("partition") ? ` Draw a line through the ring to separate ${noun}s.` : "";
     const rest = places.has("menu") ? " The button “Break something” has more." : "";
     return html`<p class="state soft">${judged?.spent ? judged.why : `${where}${line}${rest} You have ${span(goal.within)} of the cluster's time.`}</p>`;
   }

@@ -376,7 +376,8 @@ export function nextTry(frame: Frame): Try | null {
   const down = frame.nodes.filter((node) => node.status === "down");
   const busy = frame.nodes.find((node) => node.worker && node.status === "up" && node.worker.task !== null);
   if (busy && !isOver(frame.job)) return { text: `Crash ${busy.name}, which is at work`, actions: [crash(busy.id)] };
-  if (frame.links.length > 0) return { text: "Heal the network and see who follows whom", actions: [{ do: "heal" }] };
+  const then = frame.protocol ? "what the nodes do" : "who follows whom";
+  if (frame.links.length > 0) return { text: `Heal the network and see ${then}`, actions: [{ do: "heal" }] };
   if (frame.leader !== null && down.length === 0)
     return {
       text: `Crash ${nameIn(frame, frame.leader)}, the leader, and see who leads next`,

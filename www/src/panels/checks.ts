@@ -2,6 +2,7 @@
 
 import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
+import type { Check } from "splitbrain";
 import { send } from "../dom/dom.js";
 import { inWords, seconds } from "../text/format.js";
 import "../search/hunt.js";
@@ -10,6 +11,7 @@ import "../search/orders.js";
 import "../search/long-wait.js";
 import "../search/smaller.js";
 import { searchPanels } from "../search/panel.js";
+import { wordsFor } from "../search/words.js";
 import { controls } from "../style/controls.js";
 import { Panel } from "./panel.js";
 
@@ -37,6 +39,9 @@ export class Checks extends Panel {
       .bad h3 {
         color: var(--broken);
       }
+      li > div {
+        overflow-wrap: anywhere;
+      }
       h3 {
         margin: 0;
       }
@@ -58,16 +63,17 @@ export class Checks extends Panel {
     const { checks } = this.view;
     if (checks.length === 0)
       return html`<section><div class="empty"><p>Checks start with the first step. Press Play.</p></div></section>`;
+    const { property, properties } = wordsFor(this.view);
     const choose = (searches: boolean, name: string, title: string) =>
       html`<button aria-pressed=${this.searches === searches} title=${title} @click=${() => {
         this.searches = searches;
         shown.searches = searches;
       }}>${name}</button>`;
     return html`<section class="row" role="group" aria-label="What is checked">
-        ${choose(false, "This run", "The properties of the run so far")}
-        ${choose(true, "Its futures", "Search the futures of this moment for one that breaks a property")}
+        ${choose(false, "This run", `The ${properties} of the run so far`)}
+        ${choose(true, "Its futures", `Search the futures of this moment for one that breaks a ${property}`)}
       </section>
-      ${this.searches ? searchPanels.map((draw) => draw(this)) : this.#properties()}`;
+      ${this.searches ? searchPanels.map((draw) => draw(this)) : this.view.frame.protocol ? this.#claims() : this.#properties()}`;
   }
 
   /** Draws the list of checked properties. A broken one has its reason, and a button that goes to its step. */
@@ -82,13 +88,7 @@ export class Checks extends Panel {
             <div>
               <h3>${inWords(check.name)} <span class="hidden-text">${check.holds ? "holds" : "is broken"}</span></h3>
               <p>${check.sentence}</p>
-              ${
-                check.violation
-                  ? html`<p class="where">${seconds(check.violation.at)}, ${check.violation.where}: ${check.violation.why}</p>
-                    <button @click=${() => this.connection.goTo(check.violation?.at ?? 0, check.violation?.step)}>Go to where it broke</button>
-                    <sb-smaller .connection=${this.connection} broken=${check.name}></sb-smaller>`
-                  : nothing
-              }
+              ${this.#violation(check)}
             </div></li>`,
         )}
       </ul>
@@ -99,5 +99,31 @@ export class Checks extends Panel {
           @click=${() => send(this, "sb-tab", "rules")}
         >Rules</button>, and click “Find a run that breaks it” there.</p>
     </section>`;
+  }
+
+  /** Draws the claims of a user's protocol. One that must come true eventually says whether it is true now. */
+  #claims() {
+    const row = (check: Check) => {
+      const { name, holds, citation, sentence, claim } = check;
+      const isOpen = holds && claim?.soNow === false;
+      const due = `${isOpen ? "Not true yet" : "True now"}. It must be true 10 s after the last fault and request.`;
+      return html`<li class=${holds ? "" : "bad"}>
+        <span class=${isOpen ? "soft" : "sign"} aria-hidden="true">${isOpen ? "…" : holds ? "✓" : "✕"}</span>
+        <div>
+          <h3>${name} <span class="hidden-text">${isOpen ? "is open" : holds ? "holds" : "is broken"}</span></h3>
+          <p>${claim ? html`<code>${citation}</code>, line ${claim.line}. ${holds && claim.soNow !== null ? due : nothing}` : sentence}</p>
+          ${this.#violation(check)}
+        </div></li>`;
+    };
+    return html`<section><h2>What the protocol claims</h2><ul aria-label="Claims">${this.view.checks.map(row)}</ul></section>`;
+  }
+
+  /** Draws where and why a property or a claim broke, with the buttons that go there and make the run small. */
+  #violation({ name, violation }: Check) {
+    if (!violation) return nothing;
+    const { at, step, where, why } = violation;
+    return html`<p class="where">${seconds(at)}, ${this.view.frame.protocol ? `step ${step}` : where}: ${why}</p>
+      <button title="Go to step ${step}" @click=${() => this.connection.goTo(at, step)}>Go to where it broke</button>
+      <sb-smaller .connection=${this.connection} broken=${name}></sb-smaller>`;
   }
 }

@@ -58,7 +58,9 @@ export class Facts extends Panel {
   override render() {
     const { node } = this;
     if (node.server) return this.#server(node, node.server);
-    const fields = (node.shown?.fields ?? []).map(([name, value]) => html`<dt>${name}</dt><dd>${value}</dd>`);
+    // The inspector shows the fields of a user's protocol in another place.
+    const shown = this.view.frame.protocol ? undefined : node.shown;
+    const fields = (shown?.fields ?? []).map(([name, value]) => html`<dt>${name}</dt><dd>${value}</dd>`);
     const worker = node.worker ? this.#worker(node) : nothing;
     return html`<dl aria-label="State of ${node.name}">${fields}${this.#client(node)}${worker}${this.#disk(node)}${this.#common(node)}</dl>`;
   }

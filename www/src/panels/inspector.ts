@@ -12,6 +12,7 @@ import { DISKS, DRIFTS, driftName, peersOf, rangeName, SLOWNESS } from "../model
 import { toggled, whyNoChange } from "../model/members.js";
 import { stateOf } from "../model/network.js";
 import { nameIn, nodeOf } from "../model/view.js";
+import { NOT_FETCHED } from "../shell/load-later.js";
 import type { Selection } from "../stage/context.js";
 import { fate } from "../stage/flights.js";
 import { controls } from "../style/controls.js";
@@ -26,6 +27,8 @@ const ROOM = 800;
 /** Whether one direction of a link differs from the run's configuration. */
 const isLinkChanged = (frame: Frame, from: NodeId, to: NodeId) =>
   stateOf(frame, from, to) !== "open" || frame.qualities.some((link) => link.from === from && link.to === to);
+
+const hasNoDisk = ({ kind }: Node) => kind === "client" || kind === "caller";
 
 @customElement("sb-inspector")
 export class Inspector extends Panel {
@@ -73,6 +76,8 @@ export class Inspector extends Panel {
   @property({ type: Boolean }) playing = false;
   /** The node whose link with the selected node is shown. */
   @state() private peer: NodeId | null = null;
+
+  #fetching: Promise<unknown> | null = null;
 
   override render() {
     const { frame } = this.view;
@@ -143,24 +148,35 @@ export class Inspector extends Panel {
   /** Draws the inspector of a node: its actions, links, messages and state. */
   #node(node: Node) {
     const state = node.status === "down" ? "crashed" : node.status === "paused" ? "paused" : null;
+    const { protocol } = this.view.frame;
     const title = node.server
       ? `${node.name}, ${state ?? `${node.server.role} in term ${node.server.term}`}`
-      : `${[...new Set([node.name, node.kind])].join(", ")}${state ? `, ${state}` : ""}`;
+      : [...new Set([node.name, !protocol && node.kind, state])].filter(Boolean).join(", ");
     const allowed = this.#allowed;
     const may = (...words: string[]) => !allowed || allowed.some(...words);
     const hasRoom = allowed === null && !isNarrow() && innerHeight >= ROOM;
     return this.#frame(
       title,
       html`${allowed ? this.#task(node.name, [...deedsTo(this.view.frame, node), ...moreDeedsTo(node)], allowed) : this.#freePlayButtons(node)}
-        ${this.#lostEntries(node)}
+        ${protocol ? this.#ofProtocol(node, may("request")) : this.#lostEntries(node)}
         ${allowed ? this.#pace(node, allowed) : nothing}
         ${allowed?.some("wipe") ? this.#wipe(node) : nothing}
         ${may("cut", "open", "hold") ? this.#links(node) : nothing}
         ${may("drop", "duplicate", "deliver", "release", "delay") ? this.#messages(node, allowed !== null) : nothing}
         ${this.view.config.program && node.kind === "server" ? this.#inside(node) : nothing}
-        <details ?open=${hasRoom}><summary>What ${node.name} knows</summary>
-          <sb-facts .connection=${this.connection} .view=${this.view} .node=${node} ?playing=${this.playing}></sb-facts></details>`,
+        ${protocol ? nothing : html`<details ?open=${hasRoom}><summary>What ${node.name} knows</summary>${this.#facts(node)}</details>`}`,
     );
+  }
+
+  #facts(node: Node) {
+    return html`<sb-facts .connection=${this.connection} .view=${this.view} .node=${node} ?playing=${this.playing}></sb-facts>`;
+  }
+
+  /** Draws the requests, the state and the timers of a node of a user's protocol. Their code is imported now. */
+  #ofProtocol(node: Node, asks: boolean) {
+    this.#fetching ??= import("./protocol-node.js").catch(() => this.connection.say(NOT_FETCHED, "error"));
+    return html`<sb-protocol-node .connection=${this.connection} .view=${this.view} .node=${node} ?playing=${this.playing} ?asks=${asks}></sb-protocol-node>
+      ${this.#facts(node)}`;
   }
 
   /** Draws the output and the goroutines of a server that runs the user's own Raft. */
@@ -190,7 +206,7 @@ export class Inspector extends Panel {
     return html`<div class="row small" role="group" aria-label="More to do to ${name}">
         ${moreDeedsTo(node).map((deed) => this.#deedButton(deed))}
         ${
-          kind === "client"
+          hasNoDisk(node)
             ? nothing
             : html`<button
                 ?disabled=${node.status === "down"}
@@ -225,19 +241,23 @@ export class Inspector extends Panel {
       this.#act({ do: "drift", node: id, ppm }),
     );
     return html`<div class="fields small" role="group" aria-label="Pace of ${name}">
-        ${may("disk") && node.kind !== "client" ? html`<label>Disk write${disk}</label>` : nothing}
+        ${may("disk") && !hasNoDisk(node) ? html`<label>Disk write${disk}</label>` : nothing}
         ${may("slow") ? html`<label>Thinks for${delay}</label>` : nothing}
         ${may("drift") ? html`<label>Clock${clock}</label>` : nothing}
       </div>`;
   }
 
-  /** Draws the button that erases a server's disk, with a warning. Draws nothing for other nodes. */
+  /** Draws the button that erases the disk of a server or of a protocol's node, with a warning. Draws nothing for other nodes. */
   #wipe({ kind, id, name }: Node) {
-    if (kind !== "server") return nothing;
+    if (kind !== "server" && kind !== "node") return nothing;
     return html`<details><summary>Wipe its disk…</summary>
-        <p class="note">${name} crashes and boots without its term, its vote and its log. Raft does not survive this:
+        ${
+          kind === "node"
+            ? html`<p class="note">${name} crashes and loses what it keeps under disk(…) too. Few protocols survive this.</p>`
+            : html`<p class="note">${name} crashes and boots without its term, its vote and its log. Raft does not survive this:
           it may vote twice in a term, and entries that it acknowledged may no longer be on a majority.
-          A server that lost its disk should join as a new one.</p>
+          A server that lost its disk should join as a new one.</p>`
+        }
         <button class="danger" @click=${() => this.#act({ do: "wipe", node: id })}>Wipe disk of ${name}</button></details>`;
   }
 
@@ -327,7 +347,7 @@ export class Inspector extends Panel {
       }
         <dl>
           <dt>kind</dt><dd>${flight.kind}</dd>
-          <dt>term</dt><dd>${flight.term ?? "–"}</dd>
+          ${frame.protocol ? nothing : html`<dt>term</dt><dd>${flight.term ?? "–"}</dd>`}
           <dt>says</dt><dd>${flight.text}</dd>
           <dt>fate</dt><dd>${fate(flight, now)}</dd></dl>`,
     );

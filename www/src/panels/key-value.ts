@@ -15,6 +15,7 @@ import type { Console } from "./console.js";
 import "./console.js";
 import "./load.js";
 import type { LoadSliders } from "./load.js";
+import { onlyRaft } from "./only-raft.js";
 import { Panel } from "./panel.js";
 import { drawWay, wayStyle } from "./way.js";
 
@@ -150,6 +151,7 @@ export class KeyValue extends Panel {
   }
 
   override render() {
+    if (this.view.frame.protocol) return onlyRaft("Raft's key/value service");
     const node = this.#client;
     if (!node)
       return html`<section><div class="empty"><p>This cluster has no clients. Start a new run with at least one.</p></div></section>`;

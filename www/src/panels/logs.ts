@@ -13,6 +13,7 @@ import type { Highlight, OperationRef } from "../model/way.js";
 import { controls, hues } from "../style/controls.js";
 import { hue } from "../style/palette.js";
 import { cut } from "../text/format.js";
+import { onlyRaft } from "./only-raft.js";
 import { Panel } from "./panel.js";
 import { stepRow, stepStyle } from "./step-row.js";
 
@@ -215,6 +216,7 @@ export class Logs extends Panel {
   }
 
   override render() {
+    if (this.view.frame.protocol) return onlyRaft("the logs of Raft's servers");
     const { frame, logs, now, steps } = this.view;
     const commit = this.#commit;
     const gone = tellLosses(logs.rows, now, (node) => nameIn(frame, node));

@@ -20,6 +20,7 @@ import { fractionDone, keyOf } from "../model/jobs.js";
 import { isClaiming, isInCharge, type View } from "../model/view.js";
 import { controls } from "../style/controls.js";
 import type { Theme } from "../style/palette.js";
+import { onlyRaft } from "./only-raft.js";
 import { Panel } from "./panel.js";
 import "../mapreduce/chart.js";
 import "../mapreduce/files.js";
@@ -84,6 +85,7 @@ export class MapReduce extends Panel {
   }
 
   override render() {
+    if (this.view.frame.protocol) return onlyRaft("MapReduce jobs");
     const { connection, view } = this;
     const { job, nodes } = view.frame;
     if (!nodes.some((node) => node.kind === "worker")) {

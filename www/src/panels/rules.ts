@@ -8,6 +8,7 @@ import type { HuntView } from "../search/hunt.js";
 import { count, inWords } from "../text/format.js";
 import "../search/hunt.js";
 import { controls } from "../style/controls.js";
+import { onlyRaft } from "./only-raft.js";
 import { Panel } from "./panel.js";
 
 /** The kinds of rules, by what can happen without them. */
@@ -77,6 +78,7 @@ export class Rules extends Panel {
   @state() private kind: Rule["kind"] | null = null;
 
   override render() {
+    if (this.view.frame.protocol) return onlyRaft("the rules of Raft and MapReduce");
     const { rules, frame } = this.view;
     if (rules.length === 0)
       return html`<section><div class="empty"><p>This engine has no rules to switch off.</p></div></section>`;

@@ -8,7 +8,9 @@ import { count } from "../text/format.js";
 import { Panel } from "./panel.js";
 import { stepRow, stepStyle } from "./step-row.js";
 
-const KINDS: readonly { kind: ToldStep["kind"]; name: string }[] = [
+type Kinds = readonly { kind: ToldStep["kind"]; name: string }[];
+
+const KINDS: Kinds = [
   { kind: "election", name: "Elections" },
   { kind: "replication", name: "Replication" },
   { kind: "client", name: "Clients" },
@@ -18,8 +20,20 @@ const KINDS: readonly { kind: ToldStep["kind"]; name: string }[] = [
   { kind: "quiet", name: "Routine" },
 ];
 
+/** The kinds of step of a user's protocol. */
+const PROTOCOL_KINDS: Kinds = [
+  { kind: "replication", name: "Changes of state" },
+  { kind: "client", name: "Requests" },
+  { kind: "disk", name: "Disks" },
+  { kind: "fault", name: "Faults" },
+  { kind: "quiet", name: "Routine" },
+];
+
 /** The number of steps listed. */
 const SHOWN = 120;
+
+/** Whether a routine step has a note. A protocol's author wrote the note to be read, so the step is listed. */
+const isNoted = ({ kind, notes }: ToldStep) => kind === "quiet" && notes.length > 0;
 
 @customElement("sb-steps")
 export class Steps extends Panel {
@@ -51,7 +65,7 @@ export class Steps extends Panel {
 
   override render() {
     const { steps, frame } = this.view;
-    const told = steps.filter((step) => !this.unlisted.has(step.kind));
+    const told = steps.filter((step) => !this.unlisted.has(step.kind) || (isNoted(step) && frame.protocol));
     const shown = told.slice(-SHOWN).reverse();
     const options = {
       why: (step: ToldStep) => void this.askWhy(step.number),
@@ -63,7 +77,7 @@ export class Steps extends Panel {
       <section>
         <h2>Steps, newest first</h2>
         <div class="row small" role="group" aria-label="Kinds of step">
-          ${KINDS.map(
+          ${(frame.protocol ? PROTOCOL_KINDS : KINDS).map(
             ({ kind, name }) =>
               html`<button
                 aria-pressed=${!this.unlisted.has(kind)}

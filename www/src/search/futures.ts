@@ -5,19 +5,21 @@ import { customElement, state } from "lit/decorators.js";
 import type { Future, Share, Terms } from "splitbrain/extras";
 import { isChecked, textOf } from "../dom/dom.js";
 import { ExtrasWorker, openRun, type SavedRun, type Start, seek } from "../engine/extras.js";
-import { Search } from "../engine/search.js";
 import type { Place } from "../model/narration.js";
 import { decisive, type Found, found, type Outcome, outcomes, turningPoint, WAITS } from "../model/odds.js";
 import { nameIn } from "../model/view.js";
 import { controls } from "../style/controls.js";
-import { count, inWords, seconds } from "../text/format.js";
+import { count, seconds } from "../text/format.js";
 import type { Extras } from "../worker/contract.js";
+import { type Costs, costsOf, drawCosts } from "./costs.js";
 import { SearchPanel, searchPanels, statusOf } from "./panel.js";
+import { RunSearch } from "./run-search.js";
+import { wordsFor } from "./words.js";
 
 type Trouble = Terms["troubles"][number];
 
 const TROUBLES: readonly { readonly id: Trouble; readonly name: string; readonly title: string }[] = [
-  { id: "crashes", name: "crashes", title: "Servers and clients crash, restart, pause and slow down" },
+  { id: "crashes", name: "crashes", title: "Nodes crash, restart, pause and slow down" },
   { id: "partitions", name: "split networks", title: "The network is split, and links are cut or hold what is sent" },
   { id: "messages", name: "lost and late messages", title: "Messages are lost, copied, damaged, late, or overtake" },
   { id: "timers", name: "timers and clocks", title: "Timers run out early or late, and clocks drift" },
@@ -52,12 +54,14 @@ interface Failure extends Place {
   readonly opened: number;
 }
 
-class Futures extends Search {
+class Futures extends RunSearch {
   /** The moment that was searched from, and how. */
   from: (Start & { readonly terms: Terms }) | null = null;
   odds: readonly Odds[] = [];
   /** Each property that was broken, with its share. */
   broken: readonly (Found & { readonly share: Share })[] = [];
+  /** What a user's protocol has spent. */
+  costs: Costs | null = null;
   /** The shares of failing futures at some moments before a failure, in the order of time. */
   chances: readonly Chance[] = [];
   /** The failure that these are about. */
@@ -67,7 +71,7 @@ class Futures extends Search {
 
   /** Simulates one continuation (“future”) of the run for each seed from 1 to `seeds`. `terms` sets their length and their faults. */
   async begin(start: Start, terms: Terms, seeds: number): Promise<void> {
-    Object.assign(this, { from: { ...start, terms }, odds: [], broken: [] });
+    Object.assign(this, { from: { ...start, terms }, odds: [], broken: [], costs: null });
     const futures: Future[] = [];
     let next = 1;
     const takeSeeds = async (extras: Extras) => {
@@ -80,7 +84,7 @@ class Futures extends Search {
         this.#reportDone(futures.length, seeds);
       }
     };
-    await this.work(async (crew) => {
+    await this.workIn(start.script, async (crew) => {
       await Promise.all(crew.map(takeSeeds));
       // The counts of two workers can overtake each other.
       await this.#count(crew[0], futures);
@@ -98,7 +102,7 @@ class Futures extends Search {
     const last = failure.step - 1;
     const spread = Array.from({ length: POINTS }, (_, i) => Math.round((last * i) / (POINTS - 1)));
     const moments = POINTS + Math.ceil(Math.log2(last / (POINTS - 1) + 1));
-    return this.work(async (crew) => {
+    return this.workIn(saved.script, async (crew) => {
       const start = { ...saved, place: { at: 0, step: 0 } };
       const opened = await Promise.all(crew.map(async (extras) => ({ extras, run: await openRun(extras, start) })));
       const addChance = async (step: number) => {
@@ -131,12 +135,17 @@ class Futures extends Search {
     }
   }
 
+  protected forget(): void {
+    Object.assign(this, { from: null, odds: [], broken: [], costs: null, chances: [], traced: null });
+  }
+
   #reportDone(done: number, of: number): void {
     this.report({ words: `${done} of ${count(of, "future")}`, done, of });
   }
 
-  /** Sets `odds` and `broken` from the futures so far. */
+  /** Sets `odds`, `broken` and `costs` from the futures so far. */
   async #count(extras: Extras, futures: readonly Future[]): Promise<void> {
+    this.costs = costsOf(futures);
     [this.odds, this.broken] = await Promise.all([
       withShares(extras, outcomes(futures), futures.length),
       withShares(extras, found(futures), futures.length),
@@ -217,17 +226,19 @@ export class FuturesView extends SearchPanel {
 
   override render() {
     const { isRunning } = futures;
+    const isProtocol = !!this.view.frame.protocol;
     return html`<section aria-label="Search from here">
       <h2>Search from here</h2>
       <p>The run can go on in many ways from this moment. Try some of them, with trouble at the worst moments, and see how they end.
-        What is under way, such as an election timer, stays as it is.</p>
+        What is under way, such as ${isProtocol ? "a timer or a planned request" : "an election timer"}, stays as it is.
+        ${isProtocol ? "Then the trouble ends, and each future goes on until all claims are judged." : nothing}</p>
       <fieldset aria-label="What may go wrong">
         ${TROUBLES.map(
           ({ id, name, title }) =>
             html`<label title=${title}><input type="checkbox" .checked=${this.troubles.has(id)}
               @change=${(event: Event) => this.#allow(id, isChecked(event))} />${name}</label>`,
         )}
-        <label title="Every client sends one operation after another. Otherwise clients go on as they do now"><input type="checkbox" .checked=${this.busy}
+        <label title="Every client sends one operation after another. Otherwise clients go on as they do now" ?hidden=${isProtocol}><input type="checkbox" .checked=${this.busy}
           @change=${(event: Event) => {
             this.busy = isChecked(event);
           }} />busy clients</label>
@@ -259,7 +270,7 @@ export class FuturesView extends SearchPanel {
     const { at } = failure;
     return html`<section aria-label="When did it become likely?">
       <h2>When did it become likely?</h2>
-      <p>${inWords(failure.property)} broke at ${seconds(at)}. Futures of earlier moments show after which step that was hard to avoid.</p>
+      <p>${wordsFor(this.view).named(failure.property)} broke at ${seconds(at)}. Futures of earlier moments show after which step that was hard to avoid.</p>
       <div class="row"><button ?disabled=${isRunning} title="Run some futures of moments before the failure"
         @click=${() => void this.#trace(now ?? failure)}>Find the step</button></div>
       ${isRunning || chances.length === 0 ? nothing : html`<p role="status">${this.#verdict(decisive(chances)?.step)}</p>`}
@@ -318,20 +329,21 @@ export class FuturesView extends SearchPanel {
     await futures.begin(await this.startHere(), terms, this.many);
   };
 
-  /** Draws how the futures ended: the broken properties, the final leaders, and the clients' longest waits. */
+  /** Draws how the futures ended: the broken properties, the final leaders or a protocol's costs, and the clients' longest waits. */
   #results() {
-    const { from, odds, broken, isRunning } = futures;
+    const { from, odds, broken, costs, isRunning } = futures;
+    const words = wordsFor(this.view);
     if (!from || (odds.length === 0 && broken.length === 0)) return nothing;
-    const leaders = odds.filter(({ about }) => about === "leader");
-    const waits = odds.filter(({ about }) => about === "wait");
+    const leaders = odds.filter(({ about }) => about === "leader" && !costs);
+    const waits = odds.filter(({ about }) => about === "wait" && costs?.perRequest !== null);
     const after = `${seconds(from.terms.lasts)} more`;
     return html`<h3>From ${seconds(from.place.at)}, what breaks</h3>
       ${
         broken.length === 0
-          ? html`<p role="status">${isRunning ? "Nothing so far." : "No future broke a property. That is a good sign, and no proof."}</p>`
-          : html`<ul aria-label="Broken properties">${broken.map(
+          ? html`<p role="status">${isRunning ? "Nothing so far." : `No future broke a ${words.property}. That is a good sign, and no proof.`}</p>`
+          : html`<ul aria-label="Broken ${words.properties}">${broken.map(
               ({ property, why, share, seed }) =>
-                html`<li class="bad"><strong>${inWords(property)}</strong>${this.#share(share, seed)}<span class="why">${why}</span></li>`,
+                html`<li class="bad"><strong>${words.named(property)}</strong>${this.#share(share, seed)}<span class="why">${why}</span></li>`,
             )}</ul>`
       }
       ${
@@ -340,7 +352,8 @@ export class FuturesView extends SearchPanel {
           : html`<h3>Who leads after ${after}</h3>
             ${this.#ends("Leaders", leaders, ({ which }) => (which === null ? "nobody" : nameIn(this.view.frame, which)))}`
       }
-      ${waits.length === 0 ? nothing : html`<h3>The longest wait of a client</h3>${this.#ends("Waits", waits, ({ which }) => WAITS[which ?? 0]?.name ?? "")}`}`;
+      ${costs ? drawCosts(costs) : nothing}
+      ${waits.length === 0 ? nothing : html`<h3>The longest wait ${costs ? "for an answer" : "of a client"}</h3>${this.#ends("Waits", waits, ({ which }) => WAITS[which ?? 0]?.name ?? "")}`}`;
   }
 
   /** Draws a list of outcomes, each with its share of all futures. */

@@ -4,17 +4,19 @@ import { css, html, nothing } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import type { HuntFind } from "splitbrain/extras";
 import { openRun, type Start } from "../engine/extras.js";
-import { Search, SLICE_MS } from "../engine/search.js";
+import { SLICE_MS } from "../engine/search.js";
 import { controls } from "../style/controls.js";
-import { count, inWords, seconds } from "../text/format.js";
+import { count, seconds } from "../text/format.js";
 import type { Extras } from "../worker/contract.js";
 import { findingStyle, SearchPanel, searchPanels, statusOf } from "./panel.js";
+import { RunSearch } from "./run-search.js";
 import { shrinking } from "./smaller.js";
+import { wordsFor } from "./words.js";
 
 /** The search ends after so many runs if nothing breaks. */
 const ENOUGH = 1_000_000;
 
-class Hunt extends Search {
+class Hunt extends RunSearch {
   /** Where the last search started; null before the first one. */
   start: Start | null = null;
   tried = 0;
@@ -26,7 +28,13 @@ class Hunt extends Search {
   /** Searches with another seed in each worker, until one of them is done. */
   begin(start: Start): Promise<void> {
     Object.assign(this, { start, tried: 0, found: null });
-    return this.work((crew) => Promise.race(crew.map((extras, i) => this.#search(extras, start, i + 1))));
+    return this.workIn(start.script, (crew) =>
+      Promise.race(crew.map((extras, i) => this.#search(extras, start, i + 1))),
+    );
+  }
+
+  protected forget(): void {
+    Object.assign(this, { start: null, tried: 0, found: null });
   }
 
   /** Searches in the worker `extras`, until its search is done or all workers together have tried `ENOUGH` runs. */
@@ -71,19 +79,20 @@ export class HuntView extends SearchPanel {
 
   override render() {
     const { isRunning, tried, found, problem, start } = hunt;
+    const { property } = wordsFor(this.view);
     return html`<section aria-label="Break it">
       ${
         this.brief
           ? nothing
           : html`<h2>Break it</h2>
-      <p>Looks for the crashes, splits and late messages that break a property from this moment on.
+      <p>Looks for the crashes, splits and late messages that break a ${property} from this moment on.
         It goes on from what led furthest, and makes the run that it finds small.</p>`
       }
       ${
         isRunning
           ? nothing
           : html`<div class="row"><button class="primary"
-            title="Looks in the background for the crashes, splits and late messages that break a property from this moment on. The run shown stays as it is"
+            title="Looks in the background for the crashes, splits and late messages that break a ${property} from this moment on. The run shown stays as it is"
             @click=${this.begin}>Find a run that breaks it</button></div>`
       }
       ${statusOf(hunt, { label: "Trying to break it", bar: "Runs tried", cancel: "Stop here; what was found is kept" })}
@@ -91,7 +100,7 @@ export class HuntView extends SearchPanel {
       ${
         start && !found && !isRunning && !problem
           ? html`<p role="status">Nothing broke in ${count(tried, "run")} from ${seconds(start.place.at)}.
-            That is a good sign, and no proof. Switch a rule off, and look again.</p>`
+            That is a good sign, and no proof. ${this.view.frame.protocol ? "Change a line" : "Switch a rule off"}, and look again.</p>`
           : nothing
       }
     </section>`;
@@ -101,10 +110,10 @@ export class HuntView extends SearchPanel {
   #found({ property, why, script }: HuntFind) {
     const isSmall = shrinking.property === property && shrinking.found !== null;
     return html`<div class="finding">
-      <p role="status"><strong>${inWords(property)}</strong> can break${isSmall ? ". This small run shows it from the beginning:" : `: ${why}`}</p>
+      <p role="status"><strong>${wordsFor(this.view).named(property)}</strong> can break${isSmall ? ". This small run shows it from the beginning:" : `: ${why}`}</p>
       ${
         hunt.isRunning
-          ? html`<p class="soft">This is a promise among the servers. The search goes on for a run in which it matters to others.</p>`
+          ? html`<p class="soft" ?hidden=${!!this.view.frame.protocol}>This is a promise among the servers. The search goes on for a run in which it matters to others.</p>`
           : html`<sb-smaller .connection=${this.connection} broken=${property} .script=${script}></sb-smaller>`
       }
     </div>`;

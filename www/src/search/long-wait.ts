@@ -91,5 +91,7 @@ export class LongWaitView extends SearchPanel {
 }
 
 searchPanels.push(
-  ({ connection, view }) => html`<sb-long-wait .connection=${connection} .view=${view}></sb-long-wait>`,
+  // The search knows only Raft's clients.
+  ({ connection, view }) =>
+    view.frame.protocol ? html`` : html`<sb-long-wait .connection=${connection} .view=${view}></sb-long-wait>`,
 );

@@ -4,11 +4,13 @@ import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import type { OrderLimits, OrdersProgress } from "splitbrain/extras";
 import { isChecked, textOf } from "../dom/dom.js";
-import { prepare } from "../engine/extras.js";
-import { Search, SLICE_MS } from "../engine/search.js";
+import { prepare, type SavedRun } from "../engine/extras.js";
+import { SLICE_MS } from "../engine/search.js";
 import { controls } from "../style/controls.js";
-import { count, inWords, seconds } from "../text/format.js";
+import { count, seconds } from "../text/format.js";
 import { findingStyle, SearchPanel, searchPanels, statusOf } from "./panel.js";
+import { RunSearch } from "./run-search.js";
+import { wordsFor } from "./words.js";
 
 /** A million states take about 100 MB. */
 const MOST_STATES = 4_000_000;
@@ -19,26 +21,34 @@ const KINDS = [
   {
     key: "alarms",
     label: "Time-outs",
-    title: "How many timers may run out: elections, heartbeats and clients' retries",
+    title: "How many timers may run out, those of clients too",
   },
   { key: "losses", label: "Lost messages", title: "How many messages may be lost" },
-  { key: "crashes", label: "Crashes", title: "How many servers may crash. A crashed server may restart at any time" },
+  {
+    key: "crashes",
+    label: "Crashes",
+    title: "How many crashes there may be. What has crashed may restart at any time",
+  },
 ] as const;
 
-class Orders extends Search {
+class Orders extends RunSearch {
   /** How far the last search has come, and its limits; null until its first report. */
   reached: (OrdersProgress & { readonly limits: OrderLimits }) | null = null;
 
   /** Searches from the moment at which a run was saved, or if `quiet` from the next one at which no message is in flight. */
-  begin(script: string, quiet: boolean, limits: OrderLimits): Promise<void> {
+  begin(run: SavedRun, quiet: boolean, limits: OrderLimits): Promise<void> {
     this.reached = null;
-    return this.work(async ([extras]) => {
-      const orders = await new extras.Orders(script, await prepare(extras, { script, programs: false }), quiet, limits);
+    return this.workIn(run.script, async ([extras]) => {
+      const orders = await new extras.Orders(run.script, await prepare(extras, run), quiet, limits);
       do {
         this.reached = { ...(await orders.advance(SLICE_MS)), limits };
         this.report({ words: `${count(this.reached.states, "state")}, ${count(this.reached.depth, "event")} deep` });
       } while (!this.reached.done);
     });
+  }
+
+  protected forget(): void {
+    this.reached = null;
   }
 }
 
@@ -85,7 +95,8 @@ export class OrdersView extends SearchPanel {
     const { isRunning, reached, problem } = orders;
     return html`<section aria-label="Every order">
       <h2>Every order</h2>
-      <p>Tries everything that can happen from the moment shown, in every order, and checks each state.</p>
+      <p>Tries everything that can happen from the moment shown, in every order, and checks each state.
+        ${this.view.frame.protocol ? "Only the claims made with always(…) are checked here." : nothing}</p>
       <div class="fields">
         <label title="How many things happen one after the other: a message arrives, a timer runs out">Events in a row
           <input type="number" min="1" max=${DEEPEST} step="1" .value=${String(this.limits.depth)} ?disabled=${isRunning}
@@ -121,20 +132,20 @@ export class OrdersView extends SearchPanel {
 
   /** Starts the search from the moment shown, with the limits in the form. */
   readonly #start = async () => {
-    const { script } = await this.startHere();
-    await orders.begin(script, this.quiet, this.limits);
+    await orders.begin(await this.startHere(), this.quiet, this.limits);
   };
 
   /** Draws the result of the search: a property broke, it was cancelled, it reached its limit of states, or all states are safe. */
   #answer(limits: OrderLimits, progress: OrdersProgress) {
     const { from, states, depth, done, complete, found } = progress;
     const all = count(states, "state");
+    const { property, named } = wordsFor(this.view);
     if (found)
       return html`<div class="finding" role="status">
         <p><strong>${found.why}</strong></p>
-        <p class="soft">${inWords(found.property)} breaks after ${count(found.events, "event")} from ${seconds(from)}.
+        <p class="soft">${named(found.property)} breaks after ${count(found.events, "event")} from ${seconds(from)}.
           There is no shorter way. ${all} searched.</p>
-        <button title="Open this run as a branch, where the property breaks"
+        <button title="Open this run as a branch, where the ${property} breaks"
           @click=${() => this.openBranch(found.script, "Every order")}>See how it came to that</button>
       </div>`;
     if (!done)

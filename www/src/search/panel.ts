@@ -4,16 +4,24 @@ import { css, html, nothing, type TemplateResult } from "lit";
 import type { Start } from "../engine/extras.js";
 import type { Search } from "../engine/search.js";
 import { Panel } from "../panels/panel.js";
+import { RunSearch } from "./run-search.js";
 
 /** The searches under “Its futures” in the panel Checks. Each adds itself here when its file is imported. */
 export const searchPanels: ((checks: Panel) => TemplateResult)[] = [];
 
 /** The panel of a search from the moment shown. */
 export abstract class SearchPanel extends Panel {
+  readonly #searches: readonly Search[];
+
   /** The panel is redrawn whenever one of these searches changes. */
   constructor(...searches: Search[]) {
     super();
+    this.#searches = searches;
     for (const search of searches) search.redraws(this);
+  }
+
+  protected override willUpdate() {
+    for (const search of this.#searches) if (search instanceof RunSearch) search.follow(this.connection);
   }
 
   /** Pauses the run, and returns it with the moment shown. */

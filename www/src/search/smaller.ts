@@ -4,13 +4,16 @@ import { css, html, LitElement, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { SmallRun } from "splitbrain/extras";
 import type { Connection } from "../engine/connection.js";
-import { Search, SLICE_MS } from "../engine/search.js";
+import { SLICE_MS } from "../engine/search.js";
+import { protocolIn } from "../model/saved.js";
 import { encode, PREFIX, ShareError } from "../model/share.js";
 import { controls } from "../style/controls.js";
 import { count } from "../text/format.js";
 import { statusOf } from "./panel.js";
+import { RunSearch } from "./run-search.js";
+import { wordsFor } from "./words.js";
 
-class Shrinking extends Search {
+class Shrinking extends RunSearch {
   /** The name of the broken property; null before the first search. */
   property: string | null = null;
   /** The smallest run, after the end, with the number of acts that the run had at first. */
@@ -21,8 +24,10 @@ class Shrinking extends Search {
   async begin(script: string, property: string): Promise<void> {
     if (this.isRunning) return;
     Object.assign(this, { property, found: null, isStopping: false });
-    await this.work(async ([extras]) => {
+    await this.workIn(script, async ([extras]) => {
       this.report({ words: "Replaying the run…" });
+      // A run with a protocol is open only if its code may run.
+      if (protocolIn(script)) await extras.allowPrograms();
       const smaller = await new extras.Smaller(script, property);
       const before = await smaller.acts();
       do {
@@ -31,6 +36,10 @@ class Shrinking extends Search {
       } while (!this.isStopping && (await smaller.advanceFor(SLICE_MS)));
       this.found = { ...(await smaller.result()), before };
     });
+  }
+
+  protected forget(): void {
+    Object.assign(this, { property: null, found: null });
   }
 
   /** Stops after the call that is under way, because the worker must still hand over the smallest run so far. */
@@ -87,6 +96,10 @@ export class SmallerRun extends LitElement {
     shrinking.redraws(this);
   }
 
+  protected override willUpdate() {
+    shrinking.follow(this.connection);
+  }
+
   override render() {
     const { property, found, isRunning, isStopping } = shrinking;
     const isMine = property === this.broken;
@@ -94,19 +107,22 @@ export class SmallerRun extends LitElement {
     const cancel = "Keeps the smallest run so far";
     const status = statusOf(shrinking, { label: "Making this run small", cancel, isStopping, isAnnounced: true });
     if (isMine && isRunning) return status;
-    return html`<button title="Looks for the fewest acts that break the same property" ?disabled=${isRunning} @click=${this.#begin}>Make this run small</button>
+    return html`<button title="Looks for the fewest acts that break the same ${wordsFor(this.connection.view).property}" ?disabled=${isRunning} @click=${this.#begin}>Make this run small</button>
       ${isMine ? status : nothing}`;
   }
 
   /** Draws the minimized run: its size, its events and its buttons. `before` is the number of actions in the original run. */
-  #found({ acts, servers, clients, beats }: SmallRun, before: number) {
+  #found({ acts, servers, clients, beats, script }: SmallRun, before: number) {
+    const { property } = wordsFor(this.connection.view);
+    const nodes = protocolIn(script)?.nodes;
+    const cluster = nodes ? count(nodes, "node") : `${count(servers, "server")} and ${count(clients, "client")}`;
     const size = acts < before ? `${count(acts, "act")} instead of ${before}` : count(acts, "act");
-    return html`<p><strong>${size}</strong>, with ${count(servers, "server")} and ${count(clients, "client")}:</p>
+    return html`<p><strong>${size}</strong>, with ${cluster}:</p>
       <ol tabindex="0" aria-label="What happens">${beats.map((beat) => html`<li>${beat}</li>`)}</ol>
       <div class="row">
-        <button class="primary" title="Opens the small run where the property breaks" @click=${this.#open}>Open it</button>
+        <button class="primary" title="Opens the small run where the ${property} breaks" @click=${this.#open}>Open it</button>
         <button @click=${this.#copyLink}>Copy the link</button>
-        <button title="A scenario that fails when the property holds" @click=${this.#copyTest}>Copy as a test</button>
+        <button title="A scenario that fails when the ${property} holds" @click=${this.#copyTest}>Copy as a test</button>
         <button title="Looks again, in the run that is open now" @click=${this.#begin}>Again</button>
       </div>
       <p class="soft" role="status">${this.said}</p>
@@ -124,7 +140,7 @@ export class SmallerRun extends LitElement {
   /** Opens the minimized run in the simulator. */
   #open() {
     const small = shrinking.found?.script;
-    if (small) void this.connection.openFound(small);
+    if (small) void this.connection.openFound(small, protocolIn(small) ? "run" : null);
   }
 
   async #copyLink() {

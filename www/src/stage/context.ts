@@ -5,6 +5,7 @@ import type { Flight, Frame, LogRow, Node, NodeId } from "splitbrain";
 import type { Point } from "../layout/geometry.js";
 import type { Layout, Shape } from "../layout/layout.js";
 import type { Highlight } from "../model/way.js";
+import type { MARKS } from "./flights.js";
 
 export type Selection = { readonly node: NodeId } | { readonly flight: Flight["id"] } | null;
 
@@ -13,6 +14,8 @@ export interface Look {
   layout(width: number, height: number, shape: Shape): Layout;
   server(context: Context, node: Node): SVGTemplateResult;
   client(context: Context, node: Node): SVGTemplateResult;
+  /** How messages are drawn, and found under a pointer, if not by the usual marks. */
+  readonly flights?: typeof MARKS;
 }
 
 export interface Context {

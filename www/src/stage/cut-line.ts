@@ -34,7 +34,7 @@ export function drawPartition(context: Context, moved: Point | null): SVGTemplat
   const d = `M${n(from.x)} ${n(from.y)}Q${n(via.x)} ${n(via.y)} ${n(to.x)} ${n(to.y)}`;
   const shift = moved ? `translate(${n(moved.x)} ${n(moved.y)})` : nothing;
   return svg`<g class="partition" transform=${shift}>
-    <path class="grip" d=${d}><title>Drag the line to separate other servers; drag it off the ring to heal the network</title></path><path d=${d} /></g>`;
+    <path class="grip" d=${d}><title>Drag the line to change the partition; drag it off the ring to heal the network</title></path><path d=${d} /></g>`;
 }
 
 /** The angles on the ring at which the partition in force passes between two servers. */

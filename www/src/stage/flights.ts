@@ -12,8 +12,11 @@ import type { Context } from "./context.js";
 const REACH = 14;
 export const FINGER = 24;
 
+/** The marks of Raft's messages and of MapReduce's. */
+export const MARKS = { draw: drawFlights, at: flightAt };
+
 /** Clears the canvas, and draws all messages in flight. `zoom` is the number of CSS pixels for each unit of the layout. */
-export function drawFlights(canvas: HTMLCanvasElement, context: Context, theme: Theme, zoom: number): void {
+function drawFlights(canvas: HTMLCanvasElement, context: Context, theme: Theme, zoom: number): void {
   const { width, height } = context.layout;
   const ink = blank(canvas, width, height, zoom);
   if (!ink) return;
@@ -27,7 +30,7 @@ export function drawFlights(canvas: HTMLCanvasElement, context: Context, theme: 
 }
 
 /** Returns the nearest message within `reach` pixels of a point. Of equally near ones, the last sent wins. */
-export function flightAt(context: Context, at: Point, reach = REACH): Flight | undefined {
+function flightAt(context: Context, at: Point, reach = REACH): Flight | undefined {
   let found: Flight | undefined;
   for (const flight of context.frame.flights) {
     const mark = place(context, flight);
@@ -47,7 +50,7 @@ export function fate(flight: Flight, now: number): string {
 }
 
 /** Returns where a message is drawn now, which is at the pointer while it is dragged; null if it is not visible. */
-function place(context: Context, flight: Flight): Spot | null {
+export function place(context: Context, flight: Flight): Spot | null {
   const { at, inset } = context.layout;
   const from = at.get(flight.from);
   const to = at.get(flight.to);
@@ -121,7 +124,7 @@ function shape(ink: CanvasRenderingContext2D, flight: Flight, x: number, y: numb
 }
 
 /** Draws an arrowhead `away` pixels ahead of a message, to show its direction while the run is paused. */
-function arrow(ink: CanvasRenderingContext2D, mark: Spot, away: number, colour: string): void {
+export function arrow(ink: CanvasRenderingContext2D, mark: Spot, away: number, colour: string): void {
   const dx = Math.sin(mark.heading);
   const dy = -Math.cos(mark.heading);
   const tip = { x: mark.at.x + dx * (away + 6), y: mark.at.y + dy * (away + 6) };

@@ -4,6 +4,7 @@ import { nothing, type SVGTemplateResult, svg } from "lit";
 import { consume } from "../dom/focus.js";
 import { between, distance, n, type Point } from "../layout/geometry.js";
 import { type Gate, type Pair, pairs, stateOf } from "../model/network.js";
+import { nameIn } from "../model/view.js";
 import type { Context } from "./context.js";
 
 /** Draws each link as a button. `focus` is the index of the link that Tab reaches; `open` opens its menu; `key` gets other keys. */
@@ -22,7 +23,8 @@ export function drawLinks(
     const near = Math.min(0.45, Math.max(0.32, (context.layout.timerR + 10) / Math.max(1, distance(a, b))));
     const there = stateOf(context.frame, pair.a, pair.b);
     const back = stateOf(context.frame, pair.b, pair.a);
-    const name = `Link S${pair.a + 1} – S${pair.b + 1}, ${linkInWords(there, back, pair)}`;
+    const [one, other] = [nameIn(context.frame, pair.a), nameIn(context.frame, pair.b)];
+    const name = `Link ${one} – ${other}, ${linkInWords(there, back, one, other)}`;
     return svg`
       <g class="link" role="button" aria-haspopup="dialog" tabindex=${focus === index ? 0 : -1} data-link=${index}
         @click=${() => open(pair, middle)}
@@ -47,8 +49,8 @@ function sign(state: Gate, at: Point) {
   return svg`<circle class="sign-back" cx=${n(at.x)} cy=${n(at.y)} r="6.5" /><path class=${`sign ${state}`} d=${d} />`;
 }
 
-function linkInWords(there: Gate, back: Gate, { a, b }: Pair): string {
+function linkInWords(there: Gate, back: Gate, a: string, b: string): string {
   const word = { open: "open", cut: "cut", hold: "holding messages" };
   if (there === back) return word[there];
-  return `S${a + 1} to S${b + 1} ${word[there]}, S${b + 1} to S${a + 1} ${word[back]}`;
+  return `${a} to ${b} ${word[there]}, ${b} to ${a} ${word[back]}`;
 }

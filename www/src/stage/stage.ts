@@ -21,9 +21,9 @@ import { CALM } from "./calm.js";
 import { drawCard, drawClient, drawWaiting } from "./cards.js";
 import type { Context, Look, Selection } from "./context.js";
 import { cutInWords, drawPartition } from "./cut-line.js";
-import { drawFlights, FINGER, fate, flightAt } from "./flights.js";
+import { FINGER, fate, MARKS } from "./flights.js";
 import { drawLinks } from "./links.js";
-import { drawOther } from "./other.js";
+import type * as Others from "./other.js";
 import { drawServer } from "./server.js";
 import type * as Strokes from "./strokes.js";
 import { stageStyle } from "./style.js";
@@ -72,10 +72,15 @@ export class Stage extends LitElement {
   @state() private pointer: Point | null = null;
   @state() private menu: { pair: Pair; at: Point } | null = null;
 
+  /** The drawings of nodes that are not Raft's or MapReduce's; null until they are fetched. */
+  @state() private others: typeof Others | null = null;
+
   @query("canvas") private canvas!: HTMLCanvasElement | null;
   @query("svg") private drawing!: SVGSVGElement | null;
 
   #layout: { key: string; value: Layout } | null = null;
+  /** The number of the last run for which `others` was fetched. */
+  #fetchedFor = 0;
 
   constructor() {
     super();
@@ -86,9 +91,15 @@ export class Stage extends LitElement {
     });
   }
 
-  /** The functions that place and draw the nodes: those given by the parent, or those of the simple or the detailed view. */
+  /** The functions that place and draw the nodes: a protocol's, those given by the parent, or those of the simple or the detailed view. */
   get #look(): Look {
+    if (this.others && this.view?.frame.protocol)
+      return this.look ? this.others.PRESENTED_PROTOCOL : this.others.PROTOCOL;
     return this.look ?? (this.small ? CALM : PAGE);
+  }
+
+  get #flights(): typeof MARKS {
+    return this.#look.flights ?? MARKS;
   }
 
   /** Collects what the drawing functions need; null until there is a view and a size. The layout is cached. */
@@ -102,6 +113,10 @@ export class Stage extends LitElement {
     const servers = config.servers + (config.spares ?? 0);
     const coordinators = config.coordinator === "replicated" ? 2 : 1;
     const others = ringOf(frame).length - servers;
+    if (others > 0 && !this.others) {
+      void this.#fetchOthers(view);
+      return null;
+    }
     // A small picture about a cluster has no room for workers without a job.
     const isIdle = (this.small || (this.fits && clients > 0)) && frame.job === null && !isClaiming(frame);
     const shape: Shape = {
@@ -114,7 +129,7 @@ export class Stage extends LitElement {
       working: !isOver(frame.job),
       low: this.connection.story !== null,
     };
-    const key = [this.width, height, this.small, ...Object.values(shape)].join();
+    const key = [this.width, height, this.small, !frame.protocol, ...Object.values(shape)].join();
     if (this.#layout?.key !== key) this.#layout = { key, value: this.#look.layout(this.width, height, shape) };
     return {
       frame,
@@ -130,6 +145,14 @@ export class Stage extends LitElement {
       pick: (node) => this.#select({ node }),
       key: (event, node) => this.#nodeKey(event, node),
     };
+  }
+
+  /** Imports the drawings of other nodes. After a failure, the next run that needs them tries again. */
+  async #fetchOthers({ opened }: View) {
+    if (this.#fetchedFor === opened) return;
+    this.#fetchedFor = opened;
+    this.others = await import("./other.js").catch(() => null);
+    if (!this.others) this.connection.say(NOT_FETCHED, "error");
   }
 
   /** CSS pixels for each pixel of the drawing. */
@@ -189,15 +212,17 @@ export class Stage extends LitElement {
   #node(context: Context, node: Node) {
     const { at, cards } = context.layout;
     if (!at.has(node.id)) return nothing;
-    if (node.kind === "client") return this.#look.client(context, node);
+    if (node.kind === "client" || node.kind === "caller") return this.#look.client(context, node);
     if (cards.has(node.id)) return drawCard(context, node);
-    return node.kind === "server" ? this.#look.server(context, node) : drawOther(context, node);
+    return node.kind === "server" || context.frame.protocol
+      ? this.#look.server(context, node)
+      : this.others?.drawOther(context, node);
   }
 
   protected override updated() {
     const context = this.#context;
     if (!context) return;
-    if (this.canvas) drawFlights(this.canvas, context, this.theme, this.#zoom);
+    if (this.canvas) this.#flights.draw(this.canvas, context, this.theme, this.#zoom);
     this.#placeTip();
     this.toggleAttribute("large", this.look !== null);
     this.#setHeight(context.layout.narrow && !this.fits ? context.layout.height : null);
@@ -227,7 +252,7 @@ export class Stage extends LitElement {
   #healChip() {
     const frame = this.view?.frame;
     if (!frame || frame.links.length === 0) return nothing;
-    return html`<div class="chip"><span>${cutInWords(frame)}</span>
+    return html`<div class="chip ${frame.protocol ? "right" : ""}"><span>${cutInWords(frame)}</span>
       <button title="Open all links (h)" @click=${() => void this.connection.act({ do: "heal" })}>Heal <kbd aria-hidden="true">h</kbd></button></div>`;
   }
 
@@ -295,7 +320,9 @@ export class Stage extends LitElement {
     if (this.menu && !on.some((target) => target.localName === "sb-link-menu")) this.menu = null;
     const context = this.#context;
     const at = this.#point(event);
-    const flight = context ? flightAt(context, at, event.pointerType === "mouse" ? undefined : FINGER) : undefined;
+    const flight = context
+      ? this.#flights.at(context, at, event.pointerType === "mouse" ? undefined : FINGER)
+      : undefined;
     const onNode = on.some((target) => target.hasAttribute("data-node") || target.classList.contains("start"));
     if (onNode) return;
     const line = on.some((target) => target.classList.contains("grip"));
@@ -373,7 +400,7 @@ export class Stage extends LitElement {
   /** The text of the message under the mouse. */
   #tip(context: Context) {
     const at = this.pointer;
-    const flight = at && !this.stroke ? flightAt(context, at) : undefined;
+    const flight = at && !this.stroke ? this.#flights.at(context, at) : undefined;
     if (!at || !flight) return nothing;
     const ways = `${nameIn(context.frame, flight.from)} → ${nameIn(context.frame, flight.to)}`;
     const hint = `${fate(flight, context.now)} · drag it along its way or off it, or click it`;

@@ -2,6 +2,7 @@
 // partition is put elsewhere. This code is loaded when a pointer first enters the stage.
 
 import type { Action, NodeId } from "splitbrain";
+import { spotOf } from "../layout/flight.js";
 import { distance, type Line, n, type Point, polar } from "../layout/geometry.js";
 import { type Placed, split } from "../model/partition.js";
 import { isAside, pull } from "../model/pull.js";
@@ -33,7 +34,7 @@ export interface Meaning {
 /** Interprets a drag gesture: returns the actions that move a message or change the partition, and their description. */
 export function meaning(context: Context, stroke: Stroke): Meaning {
   const servers = context.frame.nodes
-    .filter((node) => node.kind === "server" && context.layout.at.has(node.id))
+    .filter((node) => (node.kind === "server" || node.kind === "node") && context.layout.at.has(node.id))
     .map((node) => ({ id: node.id, at: context.layout.at.get(node.id) as Point }));
   if (stroke.flight !== null && !isAcross(context, stroke, servers)) return pullMessage(context, stroke, stroke.flight);
   if (stroke.line) return movePartition(context, stroke, servers);
@@ -42,9 +43,10 @@ export function meaning(context: Context, stroke: Stroke): Meaning {
   const points = lasso ? stroke.path : [stroke.from, stroke.to];
   const drawn = `M${points.map(({ x, y }) => `${n(x)} ${n(y)}`).join("L")}${lasso ? "Z" : ""}`;
   if (sides?.every((ids) => ids.length > 0)) return { ...partition(context, sides), drawn };
+  const noun = context.frame.protocol ? "node" : "server";
   const told = lasso
-    ? "Draw the loop around some of the servers to separate them from the others"
-    : "That line leaves every server on one side. Draw it between servers, or around some, to separate them";
+    ? `Draw the loop around some of the ${noun}s to separate them from the others`
+    : `That line leaves every ${noun} on one side. Draw it between ${noun}s, or around some, to separate them`;
   return { actions: [], told, drawn };
 }
 
@@ -65,8 +67,18 @@ function pullMessage(context: Context, stroke: Stroke, id: number): Meaning {
   if (!flight || !from || !to) return { actions: [], told: "That message is no longer on its way" };
   const insets = [layout.inset.get(flight.from) ?? 0, layout.inset.get(flight.to) ?? 0] as const;
   const name = (node: NodeId) => nameIn(frame, node);
-  const { actions, words } = pull(flight, now, { from, to, insets }, stroke, name(flight.to));
-  return { actions, told: `The message from ${name(flight.from)} to ${name(flight.to)} ${words}` };
+  const message = `The message from ${name(flight.from)} to ${name(flight.to)}`;
+  const isOnReceiver = distance(stroke.to, to) < insets[1];
+  // A message of a node to itself has no line along which it could be moved.
+  if (flight.from === flight.to && !isOnReceiver)
+    return { actions: [{ do: "flight", flight: id, fate: "drop" }], told: `${message} is lost` };
+  // A pill can be taken far from the line, at its end or where it has stepped aside. So only the distance of the drag counts.
+  const spot = frame.protocol && !isOnReceiver ? spotOf(flight, now, from, to, insets)?.at : undefined;
+  const by = spot
+    ? { from: spot, to: { x: spot.x + stroke.to.x - stroke.from.x, y: spot.y + stroke.to.y - stroke.from.y } }
+    : stroke;
+  const { actions, words } = pull(flight, now, { from, to, insets }, by, name(flight.to));
+  return { actions, told: `${message} ${words}` };
 }
 
 /** The line of a partition is dragged: between other servers, or off the ring. */

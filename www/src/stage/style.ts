@@ -390,8 +390,8 @@ export const stageStyle = css`
     border-radius: 8px;
     max-width: calc(100% - 48px);
   }
-  /* A client stands in the right corner. */
-  :host([small]) .chip {
+  /* A client stands in the right corner, but that of a protocol in the left one. */
+  :host([small]) .chip:not(.right) {
     right: auto;
     left: 24px;
     top: 0;

@@ -177,7 +177,7 @@ export class Timeline extends LitElement {
           : html`<div class="picture"><canvas aria-hidden="true"></canvas>${this.shows === "all" ? this.#faults(view) : nothing}</div>`
       }
       ${
-        this.clients && this.canvas
+        this.clients && this.canvas && !view.frame.protocol
           ? html`<sb-clients .connection=${this.connection} .view=${view} .scale=${this.#scale(this.canvas.clientWidth)} .theme=${this.theme}></sb-clients>`
           : nothing
       }
@@ -193,11 +193,12 @@ export class Timeline extends LitElement {
     return html`<div class="bar" role="group" aria-label="Jump">
         ${GOALS.map((goal) => this.#jump(goal))}
         <button
+          ?hidden=${!!view.frame.protocol}
           aria-expanded=${this.clients}
           title="How long clients wait for answers, over time"
           @click=${this.#unfold}
         >${this.clients ? "▾" : "▸"} clients</button>
-        ${this.clients && view.service ? html`<span>${inWords(view.service)}</span>` : nothing}
+        ${this.clients && view.service && !view.frame.protocol ? html`<span>${inWords(view.service)}</span>` : nothing}
         <span class="space"></span>
         ${
           view.branches.length > 1
@@ -251,7 +252,9 @@ export class Timeline extends LitElement {
     const step = view.frame.moment.step;
     const back = jump(view.marks, goal, step, -1);
     const on = jump(view.marks, goal, step, 1);
-    if (!back && !on && (goal === "violation" || goal === "feat")) return nothing;
+    // A user's protocol has no elections and no commits.
+    if (!back && !on && (view.frame.protocol ? goal !== "fault" : goal === "violation" || goal === "feat"))
+      return nothing;
     return html`<span class="jump">
       <button
         ?disabled=${!back}
@@ -304,7 +307,9 @@ export class Timeline extends LitElement {
       width: box.width,
       height: box.height,
       scale: this.#scale(box.width),
-      servers: view.frame.nodes.filter((node) => node.kind === "server").map((node) => node.name),
+      servers: view.frame.nodes
+        .filter((node) => node.kind === "server" || node.kind === "node")
+        .map((node) => node.name),
       marks: view.marks,
       track: this.track,
       branches: view.branches,

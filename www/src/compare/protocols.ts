@@ -1,0 +1,202 @@
+// “Same faults, two protocols”: this run, and beside it the run that another protocol has under the same acts. Both go by one clock.
+
+import { css, html, LitElement, nothing } from "lit";
+import { customElement, property, state } from "lit/decorators.js";
+import type { Check } from "splitbrain";
+import type { Connection } from "../engine/connection.js";
+import { ExtrasWorker } from "../engine/extras.js";
+import { GivenUp } from "../engine/watchdog.js";
+import type { View } from "../model/view.js";
+import { controls } from "../style/controls.js";
+import type { Theme } from "../style/palette.js";
+import { count, errorText, seconds, sentence } from "../text/format.js";
+import { Companion } from "./companion.js";
+import { besideStyle } from "./style.js";
+
+/** The protocol on the other side. It runs without a question, so its code must be ours or the visitor's own. */
+export interface OtherProtocol {
+  readonly title: string;
+  readonly code: string;
+}
+
+/** The number of requests whose answers are compared. */
+const REQUESTS = 6;
+
+const clientOf = ({ frame }: View) => frame.nodes.find(({ kind }) => kind === "caller")?.shown;
+
+@customElement("sb-two-protocols")
+export class TwoProtocols extends LitElement {
+  static override styles = [
+    controls,
+    besideStyle,
+    css`
+      .bar {
+        padding: 0;
+      }
+      .both {
+        flex: 1 0 auto;
+        grid-template: auto minmax(230px, 1fr) auto / minmax(0, 1fr) minmax(0, 1fr);
+        gap: 0 20px;
+      }
+      sb-stage {
+        height: auto;
+        min-height: 230px;
+      }
+      li,
+      .spent {
+        margin: 0;
+        font-size: 12.5px;
+        overflow-wrap: anywhere;
+      }
+      table {
+        flex: none;
+        table-layout: fixed;
+        font: 12px/1.4 var(--mono);
+      }
+      td,
+      th {
+        padding-block: 1px;
+        overflow: hidden;
+        text-overflow: ellipsis;
+        white-space: nowrap;
+      }
+      thead th {
+        border-bottom: 1px solid var(--line);
+      }
+      @container (max-width: 760px) {
+        .both section {
+          margin-bottom: 12px;
+        }
+      }
+    `,
+  ];
+
+  @property({ attribute: false }) connection!: Connection;
+  @property({ attribute: false }) view!: View;
+  @property() theme: Theme = "light";
+  /** The title of the protocol of this run. */
+  @property() name = "This protocol";
+  @property({ attribute: false }) other!: OtherProtocol;
+
+  /** What is drawn. Both sides change together, so that their clocks always agree. */
+  @state() private pair: { readonly here: View; readonly there: View } | null = null;
+  /** The number of acts that are not possible in the other run. */
+  @state() private leftOut = 0;
+  @state() private problem: string | null = null;
+
+  #engines: { readonly companion: Companion; readonly worker: ExtrasWorker } | null = null;
+  /** What the other run was made from. Every change of this run comes with a new configuration. */
+  #made: { readonly config: View["config"]; readonly code: string } | null = null;
+  #isFollowing = false;
+
+  override connectedCallback() {
+    super.connectedCallback();
+    const refuse = () =>
+      this.connection.say(`${this.other.title} is only shown. What you do to ${this.name} is done to it too.`);
+    this.#engines = { companion: new Companion(refuse), worker: new ExtrasWorker() };
+    this.#made = null;
+  }
+
+  override disconnectedCallback() {
+    super.disconnectedCallback();
+    this.#engines?.companion.end();
+    this.#engines?.worker.engine.end();
+    this.#engines = null;
+  }
+
+  protected override willUpdate() {
+    void this.#follow();
+  }
+
+  get #isMade(): boolean {
+    return this.#made?.config === this.view.config && this.#made.code === this.other.code;
+  }
+
+  /** Makes the other run anew if this one has changed, and moves it to the moment shown. Moments that pass meanwhile are skipped. */
+  async #follow() {
+    if (this.#isFollowing) return;
+    this.#isFollowing = true;
+    try {
+      while (this.#engines && !(this.#isMade && (this.problem || this.view === this.pair?.here))) {
+        const { companion, worker } = this.#engines;
+        if (!this.#isMade) await this.#make(companion, worker);
+        const here = this.view;
+        if ((await companion.follow(here, -1)) && companion.view) this.pair = { here, there: companion.view };
+      }
+    } catch (error) {
+      if (this.#engines && !(error instanceof GivenUp)) this.problem = sentence(errorText(error));
+    } finally {
+      this.#isFollowing = false;
+    }
+  }
+
+  /** Opens the run of the other protocol, with the acts of this one, in the second engine. */
+  async #make(companion: Companion, { extras }: ExtrasWorker) {
+    const { config, frame, now } = this.view;
+    const { code } = this.other;
+    if (code !== this.#made?.code) this.pair = null;
+    this.#made = { config, code };
+    this.problem = null;
+    const [script] = await Promise.all([this.connection.script(frame.moment.branch), extras.allowPrograms()]);
+    const rerun = await extras.withProtocol(script, code, config.protocol?.nodes ?? 0);
+    await companion.openProtocol(rerun.script, { at: now });
+    this.leftOut = rerun.leftOut;
+  }
+
+  override render() {
+    const { pair, leftOut, other } = this;
+    const here = (this.problem ? null : pair?.here) ?? this.view;
+    const there = this.problem ? null : (pair?.there ?? null);
+    return html`<div class="row small bar">
+        <p><b>Same faults, two protocols</b> <time>${seconds(here.now)}</time>
+          ${leftOut > 0 ? html`<span class="hold" role="status">· ${other.title} has no such message or timer for ${count(leftOut, "act")}</span>` : nothing}</p>
+        <button title="Show only ${this.name} again" @click=${() => this.dispatchEvent(new CustomEvent("sb-close"))}>Close the comparison</button>
+      </div>
+      ${this.problem ? html`<p class="problem" role="alert">${this.problem}</p>` : nothing}
+      <div class="both">${this.#side(this.name, here, null)} ${this.#side(other.title, there, this.#engines?.companion ?? null)}</div>
+      ${there ? this.#answers(here, there) : nothing}`;
+  }
+
+  /** Draws one cluster with its claims and its costs. `companion` is null for this run, and `view` is null while the other run is made. */
+  #side(name: string, view: View | null, companion: Companion | null) {
+    const refuse = companion?.refuseInput ?? nothing;
+    return html`<section role="group" aria-label=${name}>
+      <h2>${name}</h2>
+      ${
+        view
+          ? html`<sb-stage fits .connection=${companion ?? this.connection} .view=${view} .playing=${this.connection.playing} .theme=${this.theme}
+                @click=${refuse} @keydown=${refuse} @sb-select=${refuse}></sb-stage>
+              <div><ul aria-label="Claims">${view.checks.map(drawClaim)}</ul><p class="spent soft">${spent(view)}</p></div>`
+          : html`<p class="soft" role="status" ?hidden=${this.problem !== null}>Running it under the same faults…</p>`
+      }
+    </section>`;
+  }
+
+  /** Draws the latest requests of both runs, with the answer that each run gave. */
+  #answers(here: View, there: View) {
+    const answers = [here, there].map((view) => new Map(clientOf(view)?.fields));
+    const number = (request: string) => Number.parseInt(request.slice(1), 10);
+    const requests = [...new Set(answers.flatMap((all) => [...all.keys()]))].sort((a, b) => number(b) - number(a));
+    if (requests.length === 0) return nothing;
+    return html`<table aria-label="Answers">
+      <thead><tr><th scope="col">latest requests</th><th scope="col">${this.name}</th><th scope="col">${this.other.title}</th></tr></thead>
+      <tbody>${requests.slice(0, REQUESTS).map(
+        (request) => html`<tr><th scope="row" title=${request}>${request}</th>
+          ${answers.map((all) => html`<td title=${all.get(request) ?? nothing}>${all.get(request) ?? "not asked"}</td>`)}</tr>`,
+      )}</tbody></table>`;
+  }
+}
+
+/** Draws a claim with a sign: it holds, it is broken, or it has yet to come true. */
+function drawClaim({ name, violation, claim }: Check) {
+  if (violation)
+    return html`<li class="broken"><span aria-hidden="true">✕</span> ${name}: broken at ${seconds(violation.at)}</li>`;
+  if (claim?.soNow === false)
+    return html`<li><span class="soft" aria-hidden="true">…</span> ${name}<span class="soft">: not yet</span></li>`;
+  return html`<li><span class="good" aria-hidden="true">✓</span> ${name}<span class="hidden-text">: holds</span></li>`;
+}
+
+/** Says what a run has answered and spent so far. */
+function spent(view: View): string {
+  return [clientOf(view)?.role, count(view.frame.moment.step, "step")].filter(Boolean).join(" · ");
+}

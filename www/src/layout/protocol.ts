@@ -1,0 +1,132 @@
+// The places of a protocol's nodes, of their labels and of their client. They depend on the number of nodes and the size of the stage.
+
+import { angleOf } from "./ellipse.js";
+import { distance, type Point, polar } from "./geometry.js";
+import { type Box, emptyPlaces, type Layout, NARROW } from "./layout.js";
+
+const MARGIN = 12;
+/** The limits for the radius of a node. */
+const LARGEST = 42;
+const SMALLEST = 5;
+/** The height of a label. */
+export const LINE = 18;
+/** Up to this number of nodes each has its label below it. With more, the labels stand outside the ring. */
+const FEW = 8;
+/** The most that the ring is stretched. */
+const WIDEST = 1.6;
+/** The widest label. */
+const LONGEST = 300;
+const CLIENT = { width: 122, height: 44 };
+
+/** The place of a label: where its text is anchored, and the width that it may take. */
+export interface Label extends Point {
+  readonly anchor: "start" | "middle" | "end";
+  readonly width: number;
+}
+
+/** Places `count` nodes on a ring, and their client in the top left corner. A narrow stage of no given height is as high as needed. */
+export function protocolLayout(width: number, given: number, count: number, isLow = false): Layout {
+  const height = given || Math.min(width * (isLow ? 0.8 : 0.95), 440);
+  const client = { x: MARGIN + (width < NARROW ? 2 : 12), y: 4, ...CLIENT };
+  let ring = largestRing(width, height, 0, count);
+  const clear = ring.timerR + (count > FEW ? 2 * LINE : 4);
+  if (ring.places.some((place) => distance(place, nearestIn(client, place)) < clear))
+    ring = largestRing(width, height, client.y + client.height, count);
+  const { centre, r, wide, nodeR, timerR, places } = ring;
+
+  const { at, inset, cards, put } = emptyPlaces();
+  places.forEach((place, id) => {
+    at.set(id, place);
+    // A message is a wide mark, and must not cover the name of its sender.
+    inset.set(id, timerR + (count > FEW ? 0 : nodeR / 3));
+  });
+  put(count, client, { x: client.x + client.width / 2, y: client.y + client.height + 8 });
+  return {
+    width,
+    height,
+    narrow: width < NARROW,
+    ring: { centre, r, wide },
+    nodeR,
+    timerR,
+    at,
+    inset,
+    cards,
+    ground: null,
+  };
+}
+
+/** The point of a box that is nearest to another point. */
+export const nearestIn = ({ x, y, width, height }: Box, to: Point): Point => ({
+  x: Math.min(Math.max(to.x, x), x + width),
+  y: Math.min(Math.max(to.y, y), y + height),
+});
+
+/** The ring with the largest nodes that leave room for messages and labels between them. It begins `top` pixels below the edge. */
+function largestRing(width: number, height: number, top: number, count: number) {
+  const least = count > FEW ? 4 : 2.5 * LINE;
+  let ring = ringOf(
+    width,
+    height,
+    top,
+    count,
+    Math.max(SMALLEST, Math.min(LARGEST, Math.round(Math.min(width / 12, height / 9)))),
+  );
+  while (ring.gap < least && ring.nodeR > (count > FEW ? SMALLEST : 13))
+    ring = ringOf(width, height, top, count, ring.nodeR - 1);
+  return ring;
+}
+
+/** The ring for nodes of a given radius. `gap` is the distance between the timers of the nearest two. */
+function ringOf(width: number, height: number, top: number, count: number, nodeR: number) {
+  const timerR = nodeR + Math.min(7, nodeR / 4);
+  const above = top + MARGIN + timerR + (count > FEW ? LINE : 0);
+  const free = Math.max(0, height - above - timerR - LINE - MARGIN);
+  const side = MARGIN + (count > FEW ? timerR + width * 0.13 : Math.max(timerR, width * 0.15));
+  // With an odd number of nodes the ring reaches less far down than up, and with few it reaches less far to the sides.
+  const down = count % 2 === 1 ? Math.cos(Math.PI / count) : 1;
+  const across = Math.max(0.01, ...Array.from({ length: count }, (_, i) => Math.sin(angleOf(i, count))));
+  const half = (width / 2 - side) / across;
+  const r = count > 1 ? Math.min(free / (1 + down), half * 1.25) : 0;
+  const wide = r > 0 ? Math.min(count === 3 && r > 200 ? 1 : WIDEST, half / r) : 1;
+  const centre = { x: width / 2, y: above + (free - r * (1 + down)) / 2 + r };
+  const places = Array.from({ length: count }, (_, i) => {
+    const { x, y } = polar({ x: 0, y: 0 }, r, angleOf(i, count));
+    return { x: centre.x + x * wide, y: centre.y + y };
+  });
+  const next = places.map((place, i) => distance(place, places[(i + 1) % count] ?? place));
+  return {
+    centre,
+    r,
+    wide,
+    nodeR,
+    timerR,
+    places,
+    gap: count > 1 ? Math.min(...next) - 2 * timerR : Number.POSITIVE_INFINITY,
+  };
+}
+
+/** The place of the label of node `id`. It is as wide as it can be without touching the edge, a node, or another label. */
+export function labelOf({ at, cards, width, timerR, ring }: Layout, id: number): Label {
+  const nodes = [...at].filter(([node]) => !cards.has(node)).map(([, place]) => place);
+  const anchorOf = ({ x, y }: Point): Omit<Label, "width"> => {
+    const below = { x, y: y + timerR + LINE - 3, anchor: "middle" as const };
+    if (nodes.length <= FEW) return below;
+    if (Math.abs(x - ring.centre.x) < 1) return y > ring.centre.y ? below : { ...below, y: y - timerR - 6 };
+    const out = polar({ x, y }, timerR + 6, Math.atan2((x - ring.centre.x) / (ring.wide ?? 1) ** 2, ring.centre.y - y));
+    return { x: out.x, y: out.y + 4 + (out.y - y) / 6, anchor: x > ring.centre.x ? "start" : "end" };
+  };
+  const own = anchorOf(at.get(id) as Point);
+  let [left, right] = [own.x - 4, width - own.x - 4];
+  const limit = (x: number, room: number) => {
+    if (x < own.x) left = Math.min(left, room);
+    else right = Math.min(right, room);
+  };
+  nodes.forEach((place, other) => {
+    if (other === id) return;
+    if (Math.abs(place.y - (own.y - 4)) < timerR + 6) limit(place.x, Math.abs(place.x - own.x) - timerR - 4);
+    const label = anchorOf(place);
+    if (Math.abs(label.y - own.y) < LINE - 5) limit(label.x, Math.abs(label.x - own.x) / 2 - 4);
+  });
+  const room = { start: right, middle: 2 * Math.min(left, right), end: left }[own.anchor];
+  return { ...own, width: Math.max(0, Math.min(LONGEST, room)) };
+}

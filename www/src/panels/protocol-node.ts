@@ -1,0 +1,123 @@
+// The part of the inspector for a node of a user's protocol or for its client: the form for a request, and the state.
+
+import { css, html, nothing } from "lit";
+import { customElement, property } from "lit/decorators.js";
+import type { Node } from "splitbrain";
+import { ringOf } from "../model/view.js";
+import { controls } from "../style/controls.js";
+import { cut } from "../text/format.js";
+import { Panel } from "./panel.js";
+
+type Field = readonly [name: string, value: string];
+
+/** The most characters of the value that a field had before the last step. */
+const WAS = 80;
+
+@customElement("sb-protocol-node")
+export class ProtocolNode extends Panel {
+  static override styles = [
+    controls,
+    css`
+      :host {
+        display: grid;
+        grid-template-columns: minmax(0, 1fr);
+        gap: 12px;
+      }
+      form {
+        display: flex;
+        flex-wrap: wrap;
+        align-items: end;
+        gap: 8px;
+      }
+      .value {
+        flex: 1 1 110px;
+      }
+      input {
+        font-family: var(--mono);
+      }
+      h3 {
+        margin: 0 0 3px;
+        font-size: 12.5px;
+      }
+      h3 span {
+        font-weight: 400;
+      }
+      dl {
+        grid-template-columns: fit-content(55%) minmax(0, 1fr);
+      }
+      dt {
+        overflow-wrap: anywhere;
+      }
+      p {
+        margin: 0;
+        overflow-wrap: anywhere;
+      }
+      .was {
+        color: var(--accent);
+      }
+    `,
+  ];
+
+  @property({ attribute: false }) node!: Node;
+  @property({ type: Boolean }) playing = false;
+  /** Whether the user may make requests. A task can forbid it. */
+  @property({ type: Boolean }) asks = false;
+
+  override render() {
+    return html`${this.asks ? this.#form() : nothing}${this.node.kind === "caller" ? this.#requests() : this.#state()}`;
+  }
+
+  /** Draws the form for a request to this node or, at the client, to any node. A protocol that takes no requests has none. */
+  #form() {
+    const nodes = this.node.kind === "caller" ? ringOf(this.view.frame) : [this.node];
+    const asks = nodes[0]?.asks ?? [];
+    if (asks.length === 0) return nothing;
+    const whom = this.node.kind === "caller" ? "a node" : this.node.name;
+    return html`<form aria-label="Ask ${whom}" @submit=${this.#ask}>
+      <label class="field" title="The node that is asked first. Without an answer the client asks the next one" ?hidden=${nodes.length < 2}>Node
+        <select name="node">${nodes.map(({ id, name }) => html`<option value=${id}>${name}</option>`)}</select></label>
+      <label class="field" title="The name that the protocol has given to ask(…)">Request
+        <select name="what">${asks.map(({ name }) => html`<option value=${name}>${name}</option>`)}</select></label>
+      <label class="field value" title="Written as in JavaScript, with a text in quotes. It may be empty">Value
+        <input name="value" placeholder='"red", 5 or {key: "x"}' autocomplete="off" autocapitalize="off" spellcheck="false" /></label>
+      <button title="The client sends this request now (Enter)">Ask</button>
+    </form>`;
+  }
+
+  #ask(event: SubmitEvent) {
+    event.preventDefault();
+    const form = new FormData(event.target as HTMLFormElement);
+    const [node, what, value] = [Number(form.get("node")), String(form.get("what")), String(form.get("value")).trim()];
+    void this.connection.act({ do: "request", node, what, value: value || "null" });
+  }
+
+  /** Draws the label of a node, and its fields: those on its disk, then those in its memory. */
+  #state() {
+    const { name, status, shown } = this.node;
+    const onDisk = new Set(this.view.frame.protocol?.onDisk);
+    const fields = (isOnDisk: boolean) => shown?.fields.filter(([field]) => onDisk.has(field) === isOnDisk) ?? [];
+    const isDown = status === "down";
+    const memory = isDown ? [] : fields(false);
+    return html`${shown?.role ? html`<p>${shown.role}</p>` : nothing}
+      ${this.#fields("On disk", isDown ? "it starts again with this" : "a crash keeps this", fields(true), "Nothing: the protocol has no disk(…).")}
+      ${this.#fields("In memory", isDown ? "" : "a crash takes this", memory, isDown ? `Nothing: ${name} has crashed.` : "Nothing: the protocol has no memory(…).")}`;
+  }
+
+  /** Draws the client's latest requests with their answers. */
+  #requests() {
+    const { role = "", fields = [] } = this.node.shown ?? {};
+    return this.#fields("Requests", fields.length > 0 ? `${role}, newest first` : "", fields, "None so far.");
+  }
+
+  /** Draws a list of fields under a heading, or the sentence `none`. After a step, a field that has changed says what it was. */
+  #fields(heading: string, remark: string, fields: readonly Field[], none: string) {
+    const before = new Map(this.playing ? [] : this.view.before?.[this.node.id]?.shown?.fields);
+    const row = ([name, value]: Field) => {
+      const was = before.get(name) ?? value;
+      return html`<dt>${name}</dt><dd>${value}${was === value ? nothing : html` <span class="was">was ${cut(was, WAS)}</span>`}</dd>`;
+    };
+    return html`<div role="group" aria-label=${heading}>
+      <h3>${heading}${remark ? html` <span class="soft">· ${remark}</span>` : nothing}</h3>
+      ${fields.length > 0 ? html`<dl>${fields.map(row)}</dl>` : html`<p class="fine">${none}</p>`}</div>`;
+  }
+}

@@ -1,0 +1,129 @@
+// The messages of a protocol on the stage: pills with their names, in the colour of their senders. One without room is a dot.
+
+import type { Flight } from "splitbrain";
+import { blank, FONT } from "../dom/canvas.js";
+import { textWidth } from "../dom/measure.js";
+import { type Spot, travelled } from "../layout/flight.js";
+import { distance, type Point, polar } from "../layout/geometry.js";
+import { PILL_HEIGHT, spread } from "../layout/pills.js";
+import { nearestIn } from "../layout/protocol.js";
+import { edge, plain, type Theme } from "../style/palette.js";
+import { cut } from "../text/format.js";
+import type { Context } from "./context.js";
+import { arrow, place } from "./flights.js";
+
+const TEXT = `12px ${FONT}`;
+/** The most characters in a pill. */
+const LONGEST = 22;
+const DOT = 8;
+/** A mouse this near to the edge of a pill takes it, in pixels. */
+const REACH = 5;
+
+interface Pill extends Spot {
+  readonly flight: Flight;
+  /** Empty for a dot. */
+  readonly text: string;
+  readonly width: number;
+  readonly height: number;
+}
+
+/** Clears the canvas, and draws all messages in flight. `zoom` is the number of CSS pixels for each unit of the layout. */
+export function drawPills(canvas: HTMLCanvasElement, context: Context, theme: Theme, zoom: number): void {
+  const ink = blank(canvas, context.layout.width, context.layout.height, zoom);
+  if (!ink) return;
+  ink.textAlign = "center";
+  ink.textBaseline = "middle";
+  ink.font = TEXT;
+  const all = pillsOf(context);
+  // No dot covers a name.
+  for (const pill of all) if (!pill.text) draw(ink, pill, context, theme);
+  for (const pill of all) if (pill.text) draw(ink, pill, context, theme);
+  ink.globalAlpha = 1;
+}
+
+/** Returns the message whose mark is nearest to a point, if its edge is within `reach` pixels. */
+export function pillAt(context: Context, point: Point, reach = REACH): Flight | undefined {
+  let found: Flight | undefined;
+  for (const { flight, at, width, height } of pillsOf(context)) {
+    const away = distance(point, nearestIn({ x: at.x - width / 2, y: at.y - height / 2, width, height }, point));
+    if (away > reach) continue;
+    reach = away;
+    found = flight;
+  }
+  return found;
+}
+
+/** The marks of all messages that can be seen. */
+function pillsOf(context: Context): Pill[] {
+  const wanted = context.frame.flights.flatMap((flight) => {
+    const spot = flight.from === flight.to ? besideSender(context, flight) : place(context, flight);
+    if (!spot) return [];
+    const text = cut(flight.label ?? flight.kind, LONGEST);
+    const first = Math.sin(spot.heading) >= 0 ? (1 as const) : (-1 as const);
+    return {
+      ...spot,
+      flight,
+      text,
+      first,
+      width: Math.max(PILL_HEIGHT, textWidth(text, TEXT) + 16),
+      height: PILL_HEIGHT,
+    };
+  });
+  const places = spread(wanted, context.layout);
+  return wanted.map((pill, i) => {
+    const at = context.pulled?.flight === pill.flight.id ? context.pulled.to : places[i];
+    return at ? { ...pill, at } : { ...pill, text: "", width: DOT, height: DOT };
+  });
+}
+
+/** A message that a node sends to itself leaves it on its outer side, and comes back. */
+function besideSender(context: Context, flight: Flight): Spot | null {
+  const spot = place(context, flight);
+  const { at, ring, timerR } = context.layout;
+  const node = at.get(flight.from);
+  if (!spot || !node) return null;
+  const part = travelled(flight, context.now);
+  const side = node.x < ring.centre.x - 1 ? -1 : 1;
+  const angle = side * (0.9 + 0.7 * part);
+  const out = polar(node, timerR + 8 + 14 * Math.sin(Math.PI * part), angle);
+  return { at: { x: out.x + side * 24, y: out.y }, opacity: spot.opacity, heading: angle + (side * Math.PI) / 2 };
+}
+
+/** Draws one mark. That of a held message is dashed, and those to and from the client have corners. */
+function draw(ink: CanvasRenderingContext2D, pill: Pill, { frame, selected, still }: Context, theme: Theme): void {
+  const { flight, at, width, height, text, heading } = pill;
+  const outline = (gap: number) => {
+    ink.beginPath();
+    ink.roundRect(
+      at.x - width / 2 - gap,
+      at.y - height / 2 - gap,
+      width + 2 * gap,
+      height + 2 * gap,
+      (flight.shape === "disc" ? 4 : height / 2) + gap,
+    );
+  };
+  const colour = edge(frame.nodes[flight.from]?.shown?.number ?? null, theme);
+  ink.globalAlpha = pill.opacity;
+  ink.lineWidth = 1.6;
+  if (selected && "flight" in selected && selected.flight === flight.id) {
+    ink.strokeStyle = plain("accent", theme);
+    outline(4);
+    ink.stroke();
+  }
+  if (still && flight.from !== flight.to)
+    arrow(
+      ink,
+      pill,
+      1 + Math.min(width / 2 / Math.abs(Math.sin(heading)), height / 2 / Math.abs(Math.cos(heading))),
+      colour,
+    );
+  outline(0);
+  ink.fillStyle = text ? plain("card", theme) : colour;
+  ink.strokeStyle = colour;
+  ink.setLineDash(flight.arrivesAt === null ? [3, 2] : []);
+  ink.fill();
+  ink.stroke();
+  ink.setLineDash([]);
+  ink.fillStyle = plain("ink", theme);
+  ink.fillText(text, at.x, at.y + 0.5);
+}

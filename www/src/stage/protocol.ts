@@ -1,0 +1,97 @@
+// The stage of a cluster whose nodes run a user's protocol. The protocol's `show` gives each node its colour and its label.
+
+import { nothing, type SVGTemplateResult, svg } from "lit";
+import type { Node } from "splitbrain";
+import { FONT } from "../dom/canvas.js";
+import { textWidth } from "../dom/measure.js";
+import { arc, n, type Point } from "../layout/geometry.js";
+import type { Box } from "../layout/layout.js";
+import { labelOf, protocolLayout } from "../layout/protocol.js";
+import { hue } from "../style/palette.js";
+import { cut, list } from "../text/format.js";
+import { type Context, type Look, nodeButton } from "./context.js";
+import { drawPills, pillAt } from "./pills.js";
+
+/** The size of the drawing in a presentation. It is enlarged to fill its room. */
+const PRESENTED = { width: 480, height: 300 };
+/** A node with a smaller radius has room only for its name. */
+const ROOMY = 26;
+
+export const PROTOCOL: Look = {
+  layout: (width, height, { others = 0, low }) => protocolLayout(width, height, others, low),
+  server: drawNode,
+  client: drawCaller,
+  flights: { draw: drawPills, at: pillAt },
+};
+
+export const PRESENTED_PROTOCOL: Look = {
+  ...PROTOCOL,
+  layout(width, height, shape) {
+    const zoom = Math.max(1, Math.min(width / PRESENTED.width, height / PRESENTED.height));
+    return PROTOCOL.layout(width / zoom, height / zoom, shape);
+  },
+};
+
+/** Draws a node as a circle with its name, its timers as arcs around it, and its label. */
+function drawNode(context: Context, node: Node): SVGTemplateResult {
+  const { layout } = context;
+  const { nodeR: r, timerR } = layout;
+  const at = layout.at.get(node.id) as Point;
+  const { role = "", number = 0 } = node.shown ?? {};
+  const trouble = troubleOf(node);
+  const [timer] = node.timers;
+  const word = r < ROOMY ? "" : trouble || (timer?.name ?? "");
+  const size = Math.max(7, Math.min(20, r * (r < 18 ? 0.8 : 0.55)));
+  const timers = list(node.timers.map(({ name }) => `“${name}”`));
+  const title = [node.name, trouble, role, timers && `timer ${timers}`].filter(Boolean).join(", ");
+  const drawing = svg`
+    <circle class="halo" cx=${n(at.x)} cy=${n(at.y)} r=${n(timerR + 5)} />
+    ${node.timers.slice(0, 2).map((one, i) => drawTimer(context, one, at, i))}
+    <circle class="body" cx=${n(at.x)} cy=${n(at.y)} r=${n(r)} />
+    <text class="name" x=${n(at.x)} y=${n(at.y + size * (word ? 0.1 : 0.35))} font-size=${n(size)}>${node.name}</text>
+    ${word ? svg`<text class="role" x=${n(at.x)} y=${n(at.y + r * 0.45)} font-size="10.5">${fitted(word, r * 1.7, 10.5)}</text>` : nothing}`;
+
+  const label = labelOf(layout, node.id);
+  const labelSize = r < ROOMY || layout.width < 420 ? 11.5 : 13;
+  const said = fitted(r < ROOMY && trouble ? `${trouble} · ${role}` : role, label.width, labelSize);
+  return svg`${nodeButton(context, node, `server h${hue(number)}`, title, drawing)}
+    <g class=${node.status === "down" ? "beside down" : "beside"} aria-hidden="true">
+      <text x=${n(label.x)} y=${n(label.y)} font-size=${labelSize} text-anchor=${label.anchor} pointer-events="auto">${said}<title>${role}</title></text>
+    </g>`;
+}
+
+/** What keeps a node from working; empty if nothing does. */
+const troubleOf = ({ status, stalled }: Node): string =>
+  status === "down" ? "crashed" : status === "paused" ? "paused" : stalled ? "disk stalled" : "";
+
+/** Draws the time left on a node's timer number `index`. The second timer is a thin arc outside the first. */
+function drawTimer(
+  { layout: { nodeR, timerR }, now }: Context,
+  { armedAt, firesAt }: Node["timers"][number],
+  at: Point,
+  index: number,
+) {
+  const left = firesAt > armedAt ? (firesAt - now) / (firesAt - armedAt) : 0;
+  const kind = index > 0 || nodeR < 16 ? "timer heartbeat" : "timer";
+  return svg`<path class=${kind} d=${arc(at, timerR + 5 * index, left)} />`;
+}
+
+/** Draws the card of the client, with the number of its requests that are answered. */
+function drawCaller(context: Context, node: Node): SVGTemplateResult {
+  const { x, y, width, height } = context.layout.cards.get(node.id) as Box;
+  const said = troubleOf(node) || (node.shown?.role ?? "");
+  const drawing = svg`<rect class="card" x=${n(x)} y=${n(y)} width=${width} height=${height} rx="10" />
+    <text class="bold" x=${n(x + 10)} y=${n(y + 18)} font-size="12.5">${node.name}</text>
+    <text class="soft" x=${n(x + 10)} y=${n(y + 34)} font-size="11.5">${fitted(said, width - 16, 11.5)}</text>`;
+  return nodeButton(context, node, "client", `${node.name}, ${said}`, drawing);
+}
+
+/** Cuts a text to a width in pixels. Returns an empty text if fewer than three characters fit. */
+function fitted(text: string, width: number, size: number): string {
+  const font = `${size}px ${FONT}`;
+  // No letter is narrower than a quarter of its size.
+  let shown = cut(text, Math.ceil((4 * width) / size));
+  for (let wide = textWidth(shown, font); wide > width && shown.length > 1; wide = textWidth(shown, font))
+    shown = cut(shown, Math.min(shown.length - 1, Math.ceil((shown.length * width) / wide)));
+  return shown !== text && shown.length < 4 ? "" : shown;
+}

@@ -1,0 +1,64 @@
+// What all exams share. The page appends a call of this function to the visitor's code, with a level and the exam of one challenge.
+// An exam plans requests, and states rules about their answers. It never looks into a node, so it judges any solution.
+(level, exam) => {
+  // The visitor's code may have declared the same names.
+  const { client, always, eventually, nodes, console } = globalThis;
+  // The nodes have this many milliseconds to agree after the faults have ended.
+  const TO_AGREE = 5000;
+  const times = [];
+  let dice = 1;
+
+  const claim = (when) => (name, complaint) =>
+    when(name, () => {
+      const said = complaint(globalThis.asked);
+      if (said) console.log(said);
+      return !said;
+    });
+  const text = (value) => {
+    const whole = typeof value === "number" ? String(value) : (JSON.stringify(value) ?? "nothing");
+    return whole.length > 70 ? `${whole.slice(0, 70)}…` : whole;
+  };
+  const roll = (below) => {
+    dice = (dice * 48271) % 2147483647;
+    return dice % below;
+  };
+  const plan = (at, node, name, value) => {
+    times.push(at);
+    client(at, node, name, value);
+  };
+  const atEnd = claim(eventually);
+
+  const figures = exam({
+    level,
+    nodes,
+    text,
+    roll,
+    plan,
+    anyNode: () => nodes[roll(nodes.length)],
+    // Calls `each` with so many times that are spread over the faults.
+    spread: (count, each) => {
+      for (let i = 0; i < count; i++) each(50 + Math.floor((i * (level.lasts - 100)) / count), i);
+    },
+    // The time of the last reads, and the requests that were planned for then.
+    late: level.lasts + TO_AGREE,
+    lastReads: (asked) => asked.slice(times.filter((at) => at < level.lasts + TO_AGREE).length),
+    // The times of all requests, in the order of `asked`.
+    timesOf: () => times.toSorted((a, b) => a - b),
+    answers: (asked, name) => asked.filter((one) => one.answered && one.name === name),
+    // A rule is a function of `asked` that returns a complaint, or nothing. Judging it once at the end is much quicker.
+    // In a run that is watched, it is judged after each answer, so that the run stops at the step that broke it.
+    rule: claim(level.isWatched ? always : eventually),
+    atEnd,
+  });
+
+  atEnd("every request is answered", (asked) => {
+    const open = asked.filter((one) => !one.answered);
+    if (open.length === 0) return;
+    const { request, name, value, node } = open[0];
+    const first = `${request}, ${name}${value === null ? "" : ` ${text(value)}`} at ${node}`;
+    return `${open.length} of ${asked.length} requests never got an answer. The first is ${first}. Call answer(request, …) for each.`;
+  });
+
+  // A claim can speak only by breaking. So this last one always breaks: it tells the judge that all others held, and what was measured.
+  if (!level.isWatched) atEnd("the exam is over", (asked) => JSON.stringify(figures?.(asked) ?? {}));
+};

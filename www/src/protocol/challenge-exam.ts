@@ -1,0 +1,25 @@
+// Joins a visitor's code and the exam of a challenge into one protocol, and parts them again. The visitor's lines keep their numbers.
+
+/** Stands before the first line. It switches off the visitor's own requests and claims, which would disturb the exam. */
+const BEFORE = "const client = () => {}, always = client, eventually = client; ";
+
+/** Stands between the visitor's code and the exam. */
+const BETWEEN = "\n// ---- The exam ----\n;";
+
+/** Returns a protocol that runs `code` under an exam, which is one JavaScript statement. */
+export const withExam = (code: string, exam: string): string => BEFORE + code + BETWEEN + exam;
+
+/** Returns the visitor's part of a protocol; all of it if it has no exam. */
+export const withoutExam = (protocol: string): string => parted(protocol)?.code ?? protocol;
+
+/** Returns `code` under the exam that another protocol has; `code` itself if that has none. */
+export function underSameExam(code: string, protocol: string): string {
+  const parts = parted(protocol);
+  return parts ? withExam(code, parts.exam) : code;
+}
+
+function parted(protocol: string): { code: string; exam: string } | null {
+  const end = protocol.lastIndexOf(BETWEEN);
+  if (!protocol.startsWith(BEFORE) || end < 0) return null;
+  return { code: protocol.slice(BEFORE.length, end), exam: protocol.slice(end + BETWEEN.length) };
+}

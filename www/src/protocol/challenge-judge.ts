@@ -1,0 +1,115 @@
+// Judges a visitor's code by the levels of a challenge. It needs no page: it calls the extras, in a worker or directly.
+
+import type { Future, Terms } from "splitbrain/extras";
+import type { Extras } from "../worker/contract.js";
+import { type Challenge, examined, type Figure, type Level } from "./challenges.js";
+
+/** The last claim of every exam. It breaks when all others have held, and tells what the exam has measured: see proctor.js. */
+const OVER = "the exam is over";
+
+/** A rule that a run has broken. */
+export interface Breach {
+  readonly seed: number;
+  readonly rule: string;
+  readonly why: string;
+}
+
+/** The worst value of a figure in all runs, and the seed of that run. */
+export interface Reached {
+  readonly value: number;
+  readonly seed: number;
+}
+
+/** What the runs of a level have shown. They end at the first breach. */
+export interface Verdict {
+  readonly breach: Breach | null;
+  /** Empty after a breach, because the figures of a wrong solution say nothing. */
+  readonly figures: Readonly<Partial<Record<Figure, Reached>>>;
+}
+
+/** Returns the limits of a level, each with the value that was reached, and whether that is under the limit. */
+export function goalsOf(level: Level, verdict?: Verdict) {
+  return (Object.entries(level.under ?? {}) as [Figure, number][]).map(([figure, limit]) => {
+    const reached = verdict?.figures[figure];
+    return { figure, limit, reached, isMet: reached && reached.value < limit };
+  });
+}
+
+export const passes = (level: Level, verdict: Verdict): boolean =>
+  verdict.breach === null && goalsOf(level, verdict).every(({ isMet }) => isMet);
+
+/** Returns why the code cannot take the exam, as a sentence; null if it can. */
+export async function refusal(extras: Extras, challenge: Challenge, code: string): Promise<string | null> {
+  const [level] = challenge.levels;
+  // The code alone comes first, so that a bracket that is left open is not blamed on the exam.
+  for (const protocol of level ? [code, examined(code, challenge, level, false)] : []) {
+    const { runs, mistake } = await extras.tryProtocol(protocol, challenge.nodes);
+    if (runs) continue;
+    const { line, message = "it does not load" } = mistake ?? {};
+    if (line && line <= code.split("\n").length) return `Line ${line}: ${message}`;
+    return message.replace(/^client: there is no/, "The exam needs");
+  }
+  return null;
+}
+
+/** Runs the code under the exam of a level. `onRun` is called after each run. */
+export async function judgeLevel(
+  extras: Extras,
+  challenge: Challenge,
+  level: Level,
+  code: string,
+  onRun: () => void = () => {},
+): Promise<Verdict> {
+  const run = await open(extras, level, examined(code, challenge, level, false));
+  const figures: Partial<Record<Figure, Reached>> = {};
+  let breach: Breach | null = null;
+  for (let seed = 1; seed <= level.runs && !breach; seed++) {
+    const [future] = (await extras.futures(run, termsOf(level), seed, 1)) as [Future];
+    breach = breachIn(future);
+    for (const [figure, value] of breach ? [] : measured(future)) {
+      if (value > (figures[figure]?.value ?? -1)) figures[figure] = { value, seed };
+    }
+    onRun();
+  }
+  await run.free();
+  return { breach, figures: breach ? {} : figures };
+}
+
+/** Returns one run of a level as a script. It opens at the step that broke a rule, or else at its end. */
+export async function scriptOf(extras: Extras, challenge: Challenge, level: Level, code: string, seed: number) {
+  const run = await open(extras, level, examined(code, challenge, level, true));
+  const script = await extras.future(run, termsOf(level), seed);
+  await run.free();
+  return script;
+}
+
+/** Opens the cluster of a level at its beginning. */
+function open(extras: Extras, { nodes, latency, loss = 0 }: Level, code: string) {
+  const network = latency === undefined ? {} : { latency: [latency * 1000, latency * 1000] as [number, number] };
+  const protocol = { nodes, script: { code } };
+  return extras.Playground.open({ servers: 0, clients: 0, workers: 0, protocol, loss, ...network });
+}
+
+const termsOf = ({ lasts, troubles = [] }: Level): Terms => ({
+  lasts: lasts * 1000,
+  troubles: [...troubles],
+  busy: false,
+});
+
+/** Returns the rule that a run has broken. The engine gives up a run that takes too many steps, and then no claim is judged. */
+function breachIn({ seed, broken, costs }: Future): Breach | null {
+  if (broken) return broken.property === OVER ? null : { seed, rule: broken.property, why: broken.why };
+  const why = `The run was given up after ${costs?.steps.toLocaleString("en")} steps. Send fewer messages, or set longer timers.`;
+  return { seed, rule: "the run comes to an end", why };
+}
+
+/** Returns the figures of a run in which all rules held: those of the engine, and those of the exam. */
+function measured({ broken, costs, waited }: Future): [Figure, number][] {
+  if (!broken || !costs) return [];
+  const ours = {
+    messages: costs.messages / costs.requests,
+    medianWait: costs.median / 1000,
+    longestWait: waited / 1000,
+  };
+  return Object.entries({ ...JSON.parse(broken.why), ...ours }) as [Figure, number][];
+}

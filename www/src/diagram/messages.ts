@@ -6,7 +6,7 @@ import { edge, fill, onFill, plain } from "../style/palette.js";
 import { cut } from "../text/format.js";
 import type { Event, Events } from "./events.js";
 import type { Ink } from "./ink.js";
-import { across, along, gap, type Picture, point } from "./picture.js";
+import { across, along, gap, laneAt, type Picture, point } from "./picture.js";
 
 /** How long the way of a message seems to be whose link is cut, in microseconds. */
 const CUT = 12_000;
@@ -16,6 +16,8 @@ const LONGEST_WAY = 3e6;
 const LETTERS = 260;
 /** The most characters of a message's name. */
 const LONGEST_NAME = 18;
+/** The places that a name tries, as parts of its arrow. */
+const NAME_PARTS = [0.5, 0.3, 0.7, 0.18, 0.82, 0.4, 0.6];
 
 /** A message in view, in pixels. */
 interface Arrow {
@@ -179,6 +181,9 @@ function drawLetter(ink: Ink, { theme }: Picture, arrow: Arrow, { way }: Event):
 /** Draws the name of each message on its arrow, at the first of a few places where it covers no other name. */
 function drawNames(ink: Ink, { theme, scale }: Picture, all: readonly { arrow: Arrow; event: Event }[]): void {
   const taken: { x: number; y: number; half: number }[] = [];
+  // The lanes have signs of their own. Where they are close together or run down, a name cannot avoid them.
+  const isOnLane = (y: number) =>
+    !scale.down && gap(scale) > 30 && Math.abs(y - across(scale, laneAt(scale, y) ?? 0)) < 14;
   ink.textAlign = "center";
   ink.lineWidth = 1;
   for (const { arrow, event } of all) {
@@ -186,13 +191,16 @@ function drawNames(ink: Ink, { theme, scale }: Picture, all: readonly { arrow: A
     if (!event.way || Math.hypot(to[0] - from[0], to[1] - from[1]) < 24) continue;
     const name = cut(event.way.name, LONGEST_NAME);
     const half = ink.measureText(name).width / 2 + 1;
-    const spot = [0.5, 0.25, 0.75]
-      .map((part) => ({ x: from[0] + (to[0] - from[0]) * part, y: from[1] + (to[1] - from[1]) * part, half }))
-      .find(
-        ({ x, y }) =>
-          x + half + 8 < scale.width &&
-          taken.every((one) => Math.abs(one.y - y) > 17 || Math.abs(one.x - x) > one.half + half + 12),
-      );
+    // The name of a message on its way stays before the present, behind which all is pale.
+    const right = arrow.arrives || scale.down ? scale.width : to[0];
+    const spot = NAME_PARTS.map((part) => ({
+      x: Math.min(from[0] + (to[0] - from[0]) * part, right - half - 6),
+      y: from[1] + (to[1] - from[1]) * part,
+      half,
+    })).find(
+      ({ x, y }) =>
+        !isOnLane(y) && taken.every((one) => Math.abs(one.y - y) > 17 || Math.abs(one.x - x) > one.half + half + 8),
+    );
     if (!spot) continue;
     taken.push(spot);
     ink.fillStyle = plain("card", theme);

@@ -8,32 +8,35 @@ const MOST = 40;
 /** The rows in which a pill looks for room, counted from its own place. */
 const ROWS = [0, 1, -1, 2, -2];
 
-export interface Wanted {
-  readonly at: Point;
+interface Size {
   readonly width: number;
+  readonly height: number;
+}
+
+/** A rectangle, given by its centre. */
+export interface Area extends Size {
+  readonly at: Point;
+}
+
+export interface Wanted extends Area {
   /** The direction in which the pill steps aside first: 1 is down. */
   readonly first: 1 | -1;
 }
 
-/** Returns the centre of each pill, within `room`; null for one that finds no place. Earlier pills keep their places. */
-export function spread(
-  pills: readonly Wanted[],
-  room: { readonly width: number; readonly height: number },
-): (Point | null)[] {
-  const taken: { at: Point; width: number }[] = [];
-  return pills.map(({ at, width, first }) => {
-    if (taken.length >= MOST) return null;
+/** Returns the centre of each pill, within `room` and outside the areas `kept`; null if it finds no place. Earlier pills choose first. */
+export function spread(pills: readonly Wanted[], room: Size, kept: readonly Area[]): (Point | null)[] {
+  const taken = [...kept];
+  return pills.map(({ at, width, height, first }) => {
+    if (taken.length >= kept.length + MOST) return null;
     const x = Math.min(Math.max(at.x, width / 2 + 2), room.width - width / 2 - 2);
+    const isClear = (y: number, other: Area) =>
+      Math.abs(other.at.y - y) >= (other.height + height) / 2 + 1 ||
+      Math.abs(other.at.x - x) >= (other.width + width) / 2 + 2;
     const isFree = (y: number) =>
-      y > PILL_HEIGHT / 2 &&
-      y < room.height - PILL_HEIGHT / 2 &&
-      taken.every(
-        (other) =>
-          Math.abs(other.at.y - y) >= PILL_HEIGHT + 1 || Math.abs(other.at.x - x) >= (other.width + width) / 2 + 2,
-      );
-    const y = ROWS.map((row) => at.y + row * first * (PILL_HEIGHT + 2)).find(isFree);
+      y > height / 2 && y < room.height - height / 2 && taken.every((other) => isClear(y, other));
+    const y = ROWS.map((row) => at.y + row * first * (height + 2)).find(isFree);
     if (y === undefined) return null;
-    taken.push({ at: { x, y }, width });
+    taken.push({ at: { x, y }, width, height });
     return { x, y };
   });
 }

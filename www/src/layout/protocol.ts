@@ -16,6 +16,8 @@ const FEW = 8;
 const WIDEST = 1.6;
 /** The widest label. */
 const LONGEST = 300;
+/** A higher stage leaves room for a message between the client and the nearest node. */
+const ROOMY = 300;
 const CLIENT = { width: 122, height: 44 };
 
 /** The place of a label: where its text is anchored, and the width that it may take. */
@@ -26,10 +28,10 @@ export interface Label extends Point {
 
 /** Places `count` nodes on a ring, and their client in the top left corner. A narrow stage of no given height is as high as needed. */
 export function protocolLayout(width: number, given: number, count: number, isLow = false): Layout {
-  const height = given || Math.min(width * (isLow ? 0.8 : 0.95), 440);
+  const height = given || Math.min(width * (isLow ? 0.85 : 1.05), 460);
   const client = { x: MARGIN + (width < NARROW ? 2 : 12), y: 4, ...CLIENT };
   let ring = largestRing(width, height, 0, count);
-  const clear = ring.timerR + (count > FEW ? 2 * LINE : 4);
+  const clear = ring.timerR + (count > FEW ? 2 * LINE : height > ROOMY ? 60 : 4);
   if (ring.places.some((place) => distance(place, nearestIn(client, place)) < clear))
     ring = largestRing(width, height, client.y + client.height, count);
   const { centre, r, wide, nodeR, timerR, places } = ring;
@@ -109,7 +111,7 @@ function ringOf(width: number, height: number, top: number, count: number, nodeR
 export function labelOf({ at, cards, width, timerR, ring }: Layout, id: number): Label {
   const nodes = [...at].filter(([node]) => !cards.has(node)).map(([, place]) => place);
   const anchorOf = ({ x, y }: Point): Omit<Label, "width"> => {
-    const below = { x, y: y + timerR + LINE - 3, anchor: "middle" as const };
+    const below = { x, y: y + timerR + LINE, anchor: "middle" as const };
     if (nodes.length <= FEW) return below;
     if (Math.abs(x - ring.centre.x) < 1) return y > ring.centre.y ? below : { ...below, y: y - timerR - 6 };
     const out = polar({ x, y }, timerR + 6, Math.atan2((x - ring.centre.x) / (ring.wide ?? 1) ** 2, ring.centre.y - y));

@@ -20,6 +20,8 @@ import { fractionDone, keyOf } from "../model/jobs.js";
 import { isClaiming, isInCharge, type View } from "../model/view.js";
 import { controls } from "../style/controls.js";
 import type { Theme } from "../style/palette.js";
+// The stage draws a job with this file, which is then there without a network too.
+import "../stage/tiles.js";
 import { onlyRaft } from "./only-raft.js";
 import { Panel } from "./panel.js";
 import "../mapreduce/chart.js";

@@ -30,7 +30,7 @@ export class ProtocolNode extends Panel {
         gap: 8px;
       }
       .value {
-        flex: 1 1 110px;
+        flex: 1 1 180px;
       }
       input {
         font-family: var(--mono);

@@ -86,7 +86,7 @@ export class HuntView extends SearchPanel {
           ? nothing
           : html`<h2>Break it</h2>
       <p>Looks for the crashes, splits and late messages that break a ${property} from this moment on.
-        It goes on from what led furthest, and makes the run that it finds small.</p>`
+        It ${this.view.frame.protocol ? "tries one run after another" : "goes on from what led furthest"}, and makes the run that it finds small.</p>`
       }
       ${
         isRunning

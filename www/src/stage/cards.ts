@@ -2,9 +2,10 @@
 
 import { nothing, type SVGTemplateResult, svg } from "lit";
 import type { Node } from "splitbrain";
+import { consume } from "../dom/focus.js";
 import { between, distance, n } from "../layout/geometry.js";
 import type { Box } from "../layout/layout.js";
-import { nth, seatOf, shortName } from "../model/view.js";
+import { isClaiming, nth, seatOf, shortName } from "../model/view.js";
 import { cut } from "../text/format.js";
 import { type Context, nodeButton } from "./context.js";
 import { serverInWords } from "./server.js";
@@ -106,3 +107,29 @@ function task(node: Node): string {
 }
 
 const stateWord = (node: Node) => (node.status === "down" ? "crashed" : node.status === "paused" ? "paused" : "");
+
+/** While there is no job: a button that leads to the form for one. */
+export function drawStart(context: Context, start: () => void): SVGTemplateResult | typeof nothing {
+  const { ground } = context.layout;
+  if (!ground) return nothing;
+  return svg`<text
+    class="soft"
+    x=${n(ground.title.x)}
+    y=${n(ground.title.y)}
+    font-size="12"
+  >MapReduce · ${isClaiming(context.frame) ? "submitted" : "no job yet"}</text>
+    <g class="start" role="button" tabindex="0" @click=${start}
+      @keydown=${(event: KeyboardEvent) => {
+        if (event.key === "Enter" || event.key === " ") consume(event, start);
+      }}>
+      <rect
+        class="card"
+        x=${n(ground.tiles.x)}
+        y=${n(ground.tiles.y)}
+        width=${n(Math.min(260, ground.tiles.width))}
+        height=${context.layout.narrow ? 48 : 40}
+        rx="9"
+      />
+      <text x=${n(ground.tiles.x + 14)} y=${n(ground.tiles.y + (context.layout.narrow ? 29 : 25))} font-size="12.5">Count the words of Moby Dick…</text>
+    </g>`;
+}

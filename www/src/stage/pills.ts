@@ -5,7 +5,8 @@ import { blank, FONT } from "../dom/canvas.js";
 import { textWidth } from "../dom/measure.js";
 import { type Spot, travelled } from "../layout/flight.js";
 import { distance, type Point, polar } from "../layout/geometry.js";
-import { PILL_HEIGHT, spread } from "../layout/pills.js";
+import type { Layout } from "../layout/layout.js";
+import { type Area, PILL_HEIGHT, spread } from "../layout/pills.js";
 import { nearestIn } from "../layout/protocol.js";
 import { edge, plain, type Theme } from "../style/palette.js";
 import { cut } from "../text/format.js";
@@ -69,10 +70,23 @@ function pillsOf(context: Context): Pill[] {
       height: PILL_HEIGHT,
     };
   });
-  const places = spread(wanted, context.layout);
+  const places = spread(wanted, context.layout, namesOf(context.layout));
   return wanted.map((pill, i) => {
     const at = context.pulled?.flight === pill.flight.id ? context.pulled.to : places[i];
     return at ? { ...pill, at } : { ...pill, text: "", width: DOT, height: DOT };
+  });
+}
+
+/** The areas that no pill covers: the name of each node, and the text of the client's card. */
+function namesOf({ at, cards, nodeR }: Layout): Area[] {
+  return [...at].map(([id, place]) => {
+    const card = cards.get(id);
+    if (!card) return { at: place, width: nodeR * 1.2, height: nodeR * 0.8 };
+    return {
+      at: { x: card.x + card.width / 2, y: card.y + card.height / 2 },
+      width: card.width - 20,
+      height: card.height - 12,
+    };
   });
 }
 

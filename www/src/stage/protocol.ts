@@ -79,7 +79,7 @@ function drawTimer(
 /** Draws the card of the client, with the number of its requests that are answered. */
 function drawCaller(context: Context, node: Node): SVGTemplateResult {
   const { x, y, width, height } = context.layout.cards.get(node.id) as Box;
-  const said = troubleOf(node) || (node.shown?.role ?? "");
+  const said = troubleOf(node) || (node.shown?.fields.length ? node.shown.role : "no request yet");
   const drawing = svg`<rect class="card" x=${n(x)} y=${n(y)} width=${width} height=${height} rx="10" />
     <text class="bold" x=${n(x + 10)} y=${n(y + 18)} font-size="12.5">${node.name}</text>
     <text class="soft" x=${n(x + 10)} y=${n(y + 34)} font-size="11.5">${fitted(said, width - 16, 11.5)}</text>`;

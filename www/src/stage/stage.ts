@@ -18,7 +18,7 @@ import { NOT_FETCHED } from "../shell/load-later.js";
 import { controls, hues } from "../style/controls.js";
 import type { Theme } from "../style/palette.js";
 import { CALM } from "./calm.js";
-import { drawCard, drawClient, drawWaiting } from "./cards.js";
+import { drawCard, drawClient, drawStart, drawWaiting } from "./cards.js";
 import type { Context, Look, Selection } from "./context.js";
 import { cutInWords, drawPartition } from "./cut-line.js";
 import { FINGER, fate, MARKS } from "./flights.js";
@@ -27,7 +27,7 @@ import type * as Others from "./other.js";
 import { drawServer } from "./server.js";
 import type * as Strokes from "./strokes.js";
 import { stageStyle } from "./style.js";
-import { drawStart, drawTiles } from "./tiles.js";
+import type * as Tiles from "./tiles.js";
 
 /** A shorter stroke counts as a click, in pixels. One that drags something may be shorter. */
 const SHORTEST_STROKE = 40;
@@ -74,13 +74,15 @@ export class Stage extends LitElement {
 
   /** The drawings of nodes that are not Raft's or MapReduce's; null until they are fetched. */
   @state() private others: typeof Others | null = null;
+  /** The same for the tasks of a job. */
+  @state() private tiles: typeof Tiles | null = null;
 
   @query("canvas") private canvas!: HTMLCanvasElement | null;
   @query("svg") private drawing!: SVGSVGElement | null;
 
   #layout: { key: string; value: Layout } | null = null;
-  /** The number of the last run for which `others` was fetched. */
-  #fetchedFor = 0;
+  /** The drawings that were asked for, each with the number of the run that needed it. */
+  readonly #fetched = new Set<string>();
 
   constructor() {
     super();
@@ -113,8 +115,9 @@ export class Stage extends LitElement {
     const servers = config.servers + (config.spares ?? 0);
     const coordinators = config.coordinator === "replicated" ? 2 : 1;
     const others = ringOf(frame).length - servers;
+    if (frame.job && !this.tiles) void this.#fetch("tiles", () => import("./tiles.js"));
     if (others > 0 && !this.others) {
-      void this.#fetchOthers(view);
+      void this.#fetch("others", () => import("./other.js"));
       return null;
     }
     // A small picture about a cluster has no room for workers without a job.
@@ -147,12 +150,13 @@ export class Stage extends LitElement {
     };
   }
 
-  /** Imports the drawings of other nodes. After a failure, the next run that needs them tries again. */
-  async #fetchOthers({ opened }: View) {
-    if (this.#fetchedFor === opened) return;
-    this.#fetchedFor = opened;
-    this.others = await import("./other.js").catch(() => null);
-    if (!this.others) this.connection.say(NOT_FETCHED, "error");
+  /** Imports drawings that the first picture does not need. After a failure, the next run that needs them tries again. */
+  async #fetch(name: "others" | "tiles", load: () => Promise<object>) {
+    const key = `${name} ${this.view?.opened}`;
+    if (this.#fetched.has(key)) return;
+    this.#fetched.add(key);
+    const drawings = await load().catch(() => this.connection.say(NOT_FETCHED, "error"));
+    if (drawings) Object.assign(this, { [name]: drawings });
   }
 
   /** CSS pixels for each pixel of the drawing. */
@@ -198,7 +202,7 @@ export class Stage extends LitElement {
           </g>
           ${frame.nodes.map((node) => drawWaiting(context, node))} ${drawPartition(context, moved)}
           <g role="group" aria-label="Nodes">${frame.nodes.map((node) => this.#node(context, node))}</g>
-          ${frame.job ? drawTiles(context, frame.job) : drawStart(context, () => send(this, "sb-tab", "mapreduce"))}
+          ${frame.job ? this.tiles?.drawTiles(context, frame.job) : drawStart(context, () => send(this, "sb-tab", "mapreduce"))}
           ${meaning?.drawn ? svg`<path class="drawing" d=${meaning.drawn} />` : nothing}
         </svg>
         <canvas aria-hidden="true"></canvas>

@@ -1,11 +1,10 @@
-// The MapReduce part of the stage: a tile for each task of the job, or a button that leads to one.
+// The MapReduce part of the stage: a tile for each task of the job. The stage loads this file when a run has a job.
 
 import { nothing, type SVGTemplateResult, svg } from "lit";
 import type { Job, Task } from "splitbrain";
-import { consume } from "../dom/focus.js";
 import { n } from "../layout/geometry.js";
 import { application, countDone, repetitions, taskInWords, tileClasses } from "../model/jobs.js";
-import { isClaiming, nameIn } from "../model/view.js";
+import { nameIn } from "../model/view.js";
 import type { Context } from "./context.js";
 
 export function drawTiles(context: Context, job: Job): SVGTemplateResult | typeof nothing {
@@ -72,29 +71,3 @@ const tasksDone = ({ maps, reduces }: Job, of: string) =>
 
 const summary = (job: Job) =>
   `MapReduce · ${application(job.app).label} · ${tasksDone(job, " of ")}${troubleSuffix(job)}`;
-
-/** While there is no job: a button that leads to the form for one. */
-export function drawStart(context: Context, start: () => void): SVGTemplateResult | typeof nothing {
-  const { ground } = context.layout;
-  if (!ground) return nothing;
-  return svg`<text
-    class="soft"
-    x=${n(ground.title.x)}
-    y=${n(ground.title.y)}
-    font-size="12"
-  >MapReduce · ${isClaiming(context.frame) ? "submitted" : "no job yet"}</text>
-    <g class="start" role="button" tabindex="0" @click=${start}
-      @keydown=${(event: KeyboardEvent) => {
-        if (event.key === "Enter" || event.key === " ") consume(event, start);
-      }}>
-      <rect
-        class="card"
-        x=${n(ground.tiles.x)}
-        y=${n(ground.tiles.y)}
-        width=${n(Math.min(260, ground.tiles.width))}
-        height=${context.layout.narrow ? 48 : 40}
-        rx="9"
-      />
-      <text x=${n(ground.tiles.x + 14)} y=${n(ground.tiles.y + (context.layout.narrow ? 29 : 25))} font-size="12.5">Count the words of Moby Dick…</text>
-    </g>`;
-}

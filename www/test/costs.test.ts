@@ -1,0 +1,31 @@
+import type { Future } from "splitbrain/extras";
+import { expect, test } from "vitest";
+import { costsOf } from "../src/search/costs.js";
+
+const future = (messages: number, requests: number, median: number, more: Partial<Future> = {}) =>
+  ({
+    seed: 1,
+    leader: null,
+    answers: requests,
+    waited: 0,
+    broken: null,
+    costs: { requests, messages, median },
+    ...more,
+  }) as Future;
+
+test("the costs of a protocol are the medians of the futures that broke no claim", () => {
+  const broken = { property: "p", sentence: "p", why: "", at: 1, step: 1 };
+  const all = [
+    future(90, 3, 500),
+    future(10, 2, 100),
+    future(40, 2, 300),
+    future(1, 1, 1, { broken }),
+    future(2, 1, 1, { broken }),
+  ];
+  expect(costsOf(all)).toEqual({ messages: 40, perRequest: 20, waited: 300 });
+  expect(costsOf(all.slice(3))).toBeNull();
+});
+
+test("without requests there is no figure for a request", () => {
+  expect(costsOf([future(7, 0, 0)])).toEqual({ messages: 7, perRequest: null, waited: null });
+});

@@ -3,9 +3,10 @@
 import { FONT } from "../dom/canvas.js";
 import { GONE } from "../layout/flight.js";
 import { edge, fill, onFill, plain } from "../style/palette.js";
+import { cut } from "../text/format.js";
 import type { Event, Events } from "./events.js";
 import type { Ink } from "./ink.js";
-import { across, along, gap, type Picture, point } from "./picture.js";
+import { across, along, gap, laneAt, type Picture, point } from "./picture.js";
 
 /** How long the way of a message seems to be whose link is cut, in microseconds. */
 const CUT = 12_000;
@@ -13,6 +14,10 @@ const CUT = 12_000;
 const LONGEST_WAY = 3e6;
 /** Letters are drawn if there are no more messages than this in view. */
 const LETTERS = 260;
+/** The most characters of a message's name. */
+const LONGEST_NAME = 18;
+/** The places that a name tries, as parts of its arrow. */
+const NAME_PARTS = [0.5, 0.3, 0.7, 0.18, 0.82, 0.4, 0.6];
 
 /** A message in view, in pixels. */
 interface Arrow {
@@ -66,6 +71,10 @@ export function drawMessages(ink: Ink, picture: Picture, events: Events, kinds: 
     [...styles.values()].flatMap(({ arrows }) => arrows),
   );
   if (letters.length > LETTERS) return;
+  if (picture.named) {
+    drawNames(ink, picture, letters);
+    return;
+  }
   // A letter that would cover another one is left out.
   const taken: Point[] = [];
   for (const { arrow, event } of letters) {
@@ -169,6 +178,42 @@ function drawLetter(ink: Ink, { theme }: Picture, arrow: Arrow, { way }: Event):
   ink.font = `11px ${FONT}`;
 }
 
+/** Draws the name of each message on its arrow, at the first of a few places where it covers no other name. */
+function drawNames(ink: Ink, { theme, scale }: Picture, all: readonly { arrow: Arrow; event: Event }[]): void {
+  const taken: { x: number; y: number; half: number }[] = [];
+  // The lanes have signs of their own. Where they are close together or run down, a name cannot avoid them.
+  const isOnLane = (y: number) =>
+    !scale.down && gap(scale) > 30 && Math.abs(y - across(scale, laneAt(scale, y) ?? 0)) < 14;
+  ink.textAlign = "center";
+  ink.lineWidth = 1;
+  for (const { arrow, event } of all) {
+    const { from, to } = arrow;
+    if (!event.way || Math.hypot(to[0] - from[0], to[1] - from[1]) < 24) continue;
+    const name = cut(event.way.name, LONGEST_NAME);
+    const half = ink.measureText(name).width / 2 + 1;
+    // The name of a message on its way stays before the present, behind which all is pale.
+    const right = arrow.arrives || scale.down ? scale.width : to[0];
+    const spot = NAME_PARTS.map((part) => ({
+      x: Math.min(from[0] + (to[0] - from[0]) * part, right - half - 6),
+      y: from[1] + (to[1] - from[1]) * part,
+      half,
+    })).find(
+      ({ x, y }) =>
+        !isOnLane(y) && taken.every((one) => Math.abs(one.y - y) > 17 || Math.abs(one.x - x) > one.half + half + 8),
+    );
+    if (!spot) continue;
+    taken.push(spot);
+    ink.fillStyle = plain("card", theme);
+    ink.strokeStyle = plain("faint", theme);
+    ink.beginPath();
+    ink.rect(spot.x - half - 3, spot.y - 8, 2 * half + 6, 16);
+    ink.fill();
+    ink.stroke();
+    ink.fillStyle = plain("ink", theme);
+    ink.fillText(name, spot.x, spot.y + 0.5);
+  }
+}
+
 /** What happened at one node: a timer that ran out is a triangle, a write that became durable a square, a request from outside a rhomb. */
 export function drawPoints(ink: Ink, picture: Picture, events: Events): void {
   const { scale, theme } = picture;
@@ -248,7 +293,8 @@ export function drawLit(
   if (related.length < 60)
     all.forEach((event, i) => {
       const arrow = arrowOf(picture, places, event);
-      if (arrow && event.way?.letter) drawLetter(ink, picture, arrow, event);
+      if (arrow && picture.named) drawNames(ink, picture, [{ arrow, event }]);
+      else if (arrow && event.way?.letter) drawLetter(ink, picture, arrow, event);
       if (i > 0) drawDot(ink, spotOf(picture, places, event), 3.5);
     });
   const [x, y] = spotOf(picture, places, events.event(place));

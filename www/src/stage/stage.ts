@@ -18,16 +18,16 @@ import { NOT_FETCHED } from "../shell/load-later.js";
 import { controls, hues } from "../style/controls.js";
 import type { Theme } from "../style/palette.js";
 import { CALM } from "./calm.js";
-import { drawCard, drawClient, drawWaiting } from "./cards.js";
+import { drawCard, drawClient, drawStart, drawWaiting } from "./cards.js";
 import type { Context, Look, Selection } from "./context.js";
 import { cutInWords, drawPartition } from "./cut-line.js";
-import { drawFlights, FINGER, fate, flightAt } from "./flights.js";
+import { FINGER, fate, MARKS } from "./flights.js";
 import { drawLinks } from "./links.js";
-import { drawOther } from "./other.js";
+import type * as Others from "./other.js";
 import { drawServer } from "./server.js";
 import type * as Strokes from "./strokes.js";
 import { stageStyle } from "./style.js";
-import { drawStart, drawTiles } from "./tiles.js";
+import type * as Tiles from "./tiles.js";
 
 /** A shorter stroke counts as a click, in pixels. One that drags something may be shorter. */
 const SHORTEST_STROKE = 40;
@@ -72,10 +72,17 @@ export class Stage extends LitElement {
   @state() private pointer: Point | null = null;
   @state() private menu: { pair: Pair; at: Point } | null = null;
 
+  /** The drawings of nodes that are not Raft's or MapReduce's; null until they are fetched. */
+  @state() private others: typeof Others | null = null;
+  /** The same for the tasks of a job. */
+  @state() private tiles: typeof Tiles | null = null;
+
   @query("canvas") private canvas!: HTMLCanvasElement | null;
   @query("svg") private drawing!: SVGSVGElement | null;
 
   #layout: { key: string; value: Layout } | null = null;
+  /** The drawings that were asked for, each with the number of the run that needed it. */
+  readonly #fetched = new Set<string>();
 
   constructor() {
     super();
@@ -86,9 +93,15 @@ export class Stage extends LitElement {
     });
   }
 
-  /** The functions that place and draw the nodes: those given by the parent, or those of the simple or the detailed view. */
+  /** The functions that place and draw the nodes: a protocol's, those given by the parent, or those of the simple or the detailed view. */
   get #look(): Look {
+    if (this.others && this.view?.frame.protocol)
+      return this.look ? this.others.PRESENTED_PROTOCOL : this.others.PROTOCOL;
     return this.look ?? (this.small ? CALM : PAGE);
+  }
+
+  get #flights(): typeof MARKS {
+    return this.#look.flights ?? MARKS;
   }
 
   /** Collects what the drawing functions need; null until there is a view and a size. The layout is cached. */
@@ -102,6 +115,11 @@ export class Stage extends LitElement {
     const servers = config.servers + (config.spares ?? 0);
     const coordinators = config.coordinator === "replicated" ? 2 : 1;
     const others = ringOf(frame).length - servers;
+    if (frame.job && !this.tiles) void this.#fetch("tiles", () => import("./tiles.js"));
+    if (others > 0 && !this.others) {
+      void this.#fetch("others", () => import("./other.js"));
+      return null;
+    }
     // A small picture about a cluster has no room for workers without a job.
     const isIdle = (this.small || (this.fits && clients > 0)) && frame.job === null && !isClaiming(frame);
     const shape: Shape = {
@@ -114,7 +132,7 @@ export class Stage extends LitElement {
       working: !isOver(frame.job),
       low: this.connection.story !== null,
     };
-    const key = [this.width, height, this.small, ...Object.values(shape)].join();
+    const key = [this.width, height, this.small, !frame.protocol, ...Object.values(shape)].join();
     if (this.#layout?.key !== key) this.#layout = { key, value: this.#look.layout(this.width, height, shape) };
     return {
       frame,
@@ -130,6 +148,15 @@ export class Stage extends LitElement {
       pick: (node) => this.#select({ node }),
       key: (event, node) => this.#nodeKey(event, node),
     };
+  }
+
+  /** Imports drawings that the first picture does not need. After a failure, the next run that needs them tries again. */
+  async #fetch(name: "others" | "tiles", load: () => Promise<object>) {
+    const key = `${name} ${this.view?.opened}`;
+    if (this.#fetched.has(key)) return;
+    this.#fetched.add(key);
+    const drawings = await load().catch(() => this.connection.say(NOT_FETCHED, "error"));
+    if (drawings) Object.assign(this, { [name]: drawings });
   }
 
   /** CSS pixels for each pixel of the drawing. */
@@ -175,7 +202,7 @@ export class Stage extends LitElement {
           </g>
           ${frame.nodes.map((node) => drawWaiting(context, node))} ${drawPartition(context, moved)}
           <g role="group" aria-label="Nodes">${frame.nodes.map((node) => this.#node(context, node))}</g>
-          ${frame.job ? drawTiles(context, frame.job) : drawStart(context, () => send(this, "sb-tab", "mapreduce"))}
+          ${frame.job ? this.tiles?.drawTiles(context, frame.job) : drawStart(context, () => send(this, "sb-tab", "mapreduce"))}
           ${meaning?.drawn ? svg`<path class="drawing" d=${meaning.drawn} />` : nothing}
         </svg>
         <canvas aria-hidden="true"></canvas>
@@ -189,15 +216,17 @@ export class Stage extends LitElement {
   #node(context: Context, node: Node) {
     const { at, cards } = context.layout;
     if (!at.has(node.id)) return nothing;
-    if (node.kind === "client") return this.#look.client(context, node);
+    if (node.kind === "client" || node.kind === "caller") return this.#look.client(context, node);
     if (cards.has(node.id)) return drawCard(context, node);
-    return node.kind === "server" ? this.#look.server(context, node) : drawOther(context, node);
+    return node.kind === "server" || context.frame.protocol
+      ? this.#look.server(context, node)
+      : this.others?.drawOther(context, node);
   }
 
   protected override updated() {
     const context = this.#context;
     if (!context) return;
-    if (this.canvas) drawFlights(this.canvas, context, this.theme, this.#zoom);
+    if (this.canvas) this.#flights.draw(this.canvas, context, this.theme, this.#zoom);
     this.#placeTip();
     this.toggleAttribute("large", this.look !== null);
     this.#setHeight(context.layout.narrow && !this.fits ? context.layout.height : null);
@@ -227,7 +256,7 @@ export class Stage extends LitElement {
   #healChip() {
     const frame = this.view?.frame;
     if (!frame || frame.links.length === 0) return nothing;
-    return html`<div class="chip"><span>${cutInWords(frame)}</span>
+    return html`<div class="chip ${frame.protocol ? "right" : ""}"><span>${cutInWords(frame)}</span>
       <button title="Open all links (h)" @click=${() => void this.connection.act({ do: "heal" })}>Heal <kbd aria-hidden="true">h</kbd></button></div>`;
   }
 
@@ -295,7 +324,9 @@ export class Stage extends LitElement {
     if (this.menu && !on.some((target) => target.localName === "sb-link-menu")) this.menu = null;
     const context = this.#context;
     const at = this.#point(event);
-    const flight = context ? flightAt(context, at, event.pointerType === "mouse" ? undefined : FINGER) : undefined;
+    const flight = context
+      ? this.#flights.at(context, at, event.pointerType === "mouse" ? undefined : FINGER)
+      : undefined;
     const onNode = on.some((target) => target.hasAttribute("data-node") || target.classList.contains("start"));
     if (onNode) return;
     const line = on.some((target) => target.classList.contains("grip"));
@@ -373,7 +404,7 @@ export class Stage extends LitElement {
   /** The text of the message under the mouse. */
   #tip(context: Context) {
     const at = this.pointer;
-    const flight = at && !this.stroke ? flightAt(context, at) : undefined;
+    const flight = at && !this.stroke ? this.#flights.at(context, at) : undefined;
     if (!at || !flight) return nothing;
     const ways = `${nameIn(context.frame, flight.from)} → ${nameIn(context.frame, flight.to)}`;
     const hint = `${fate(flight, context.now)} · drag it along its way or off it, or click it`;

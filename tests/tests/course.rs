@@ -4,6 +4,7 @@
 use splitbrain::cluster::Watch;
 use splitbrain::cluster::rules::AnyRule;
 use splitbrain::cluster::scenario::{Beat, Judge, Scenario, Standing, Telling};
+use splitbrain::cluster::shelf::SHELF;
 use splitbrain::sim::timeline::{Place, Timeline};
 use splitbrain_tests::stories::parse;
 use std::collections::BTreeSet;
@@ -117,12 +118,24 @@ fn a_lesson_asks_and_leaves_a_sentence_and_a_challenge_has_hints() {
     let mut lessons = 0;
     for Listed { name, scenario, .. } in course().into_iter().filter(|listed| listed.lesson) {
         let asks = asks_something(&scenario);
-        lessons += usize::from(asks);
+        // The shelf has its own measure: one lesson for each protocol.
+        lessons += usize::from(asks && scenario.source.is_none());
         assert!(asks || scenario.goal.is_some(), "{name} neither asks nor has a goal");
         assert!(!asks || scenario.take.is_some(), "{name} has no sentence to take along");
         assert!(scenario.goal.is_none_or(|goal| !goal.hints.is_empty()), "the goal of {name} has no hint");
     }
     assert!(lessons <= 30, "{lessons} lessons are too many");
+}
+
+#[test]
+fn each_protocol_on_the_shelf_has_one_lesson_with_a_challenge() {
+    let lessons = course().into_iter().filter_map(|Listed { name, lesson, scenario }| {
+        let shelved = scenario.source?.shelved?;
+        assert!(lesson && scenario.goal.is_some(), "{name} is no lesson with a challenge");
+        assert_eq!(name, format!("protocols/{}", shelved.name));
+        Some(shelved.name)
+    });
+    assert_eq!(lessons.collect::<Vec<_>>(), SHELF.iter().map(|shelved| shelved.name).collect::<Vec<_>>());
 }
 
 fn asks_something(scenario: &Scenario) -> bool {

@@ -10,8 +10,9 @@ use splitbrain::cluster::shelf::{self, SHELF};
 use splitbrain::cluster::{Act, Config, Watch};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::scripted::Protocol;
-use splitbrain::search::protocol::{run as attack, trial_of_story};
+use splitbrain::search::protocol::run as attack;
 use splitbrain::search::shrink::Shrink;
+use splitbrain::search::story::trial_of_story;
 use splitbrain::sim::timeline::{Target, Timeline};
 use splitbrain_tests::stories::{parse, runtime};
 
@@ -147,7 +148,7 @@ fn an_error_names_its_line_and_what_exists() {
         ("ask N1 get", "it knows put"),
         ("ask N1", "a request is written like this"),
         ("ask N9 put 1", "nobody is called N9: use N1 to N3, or client"),
-        ("ask N1 put red", "red"),
+        ("ask N1 put red", "cannot be read at `red`"),
         ("crash client", "the client cannot crash"),
         ("expect N1 kept.valeu is 1", "it has kept.value, seen.value, seen.count"),
         ("expect N1 value is 1", "write kept.value or seen.value"),
@@ -262,7 +263,7 @@ fn a_written_story_keeps_every_program_byte_for_byte() {
     let programs = [
         (paxos.to_string(), "protocol paxos\nnodes 4"),
         (paxos.replace("\"red\"", "\"röd\""), "\nchange 'client(100"),
-        (paxos.replace("timer(\"retry\"", "// it's\ntimer(\"retry\""), "\nchange \""),
+        (paxos.replace("timer(\"retry\"", "// it's\ntimer(\"retry\""), "' to \"// it's"),
         (format!("\n{paxos}"), "\nchange "),
         (format!("{paxos}\n"), "\nchange "),
         (paxos.replace('\n', "\r\n"), "program ---"),
@@ -295,6 +296,16 @@ fn requests_are_written_as_lines_whatever_their_values() {
         parse(&story).unwrap().run().unwrap().timeline.world().fingerprint(),
         run.world().fingerprint()
     );
+}
+
+#[test]
+fn an_act_that_goes_before_a_step_of_the_same_time_stays_before_it_in_the_story() {
+    // The planned request is due at exactly 100 ms, and the client's first tick at 1 s.
+    let lines = "planned-requests on\nwait up to 100 ms\nexpect not client waits\nisolate N1\nwait 0 s\nexpect client waits\n\
+        wait up to 900 ms\nact {\"do\":\"fire\",\"node\":3,\"timer\":\"retry\"}\nwait 1 s";
+    let run = parse(&with_box(lines)).unwrap().run().unwrap().timeline;
+    let story = write(&run.script(), "A").unwrap();
+    assert_eq!(parse(&story).unwrap().run().unwrap().timeline.script().acts, run.script().acts);
 }
 
 #[test]

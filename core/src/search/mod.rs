@@ -5,7 +5,7 @@
 //! order of events, up to a depth. [`shrink`] turns a run that breaks a property into the smallest one that does.
 //!
 //! The adversary of [`futures`] and [`hunt`] knows Raft. [`attack`] is one for any [`searchable`] cluster: [`own`] uses it for nodes that
-//! a user has written in Rust, and [`protocol`] for those in JavaScript.
+//! a user has written in Rust, and [`protocol`] for those in JavaScript. [`story`] tries the protocol of a story.
 //!
 //! This room has no threads and no clock: its callers give it cores, show how far it is, and stop it.
 
@@ -13,6 +13,7 @@ pub mod searchable;
 pub mod attack;
 pub mod own;
 pub mod protocol;
+pub mod story;
 pub mod futures;
 pub mod hunt;
 pub mod long_wait;

@@ -8,7 +8,7 @@ use splitbrain::cluster::scenario::{
     self, Answered, Goal as Asked, Judge, Played, Scenario, Source, Standing,
 };
 use splitbrain::protocols::scripted::Protocol;
-use splitbrain::search::protocol::trial_of_story;
+use splitbrain::search::story::trial_of_story;
 use splitbrain::sim::timeline::{Moment, Place, Script};
 use splitbrain_web::protocol::runtime;
 use std::cell::RefCell;

@@ -188,6 +188,8 @@ pub enum Beat {
     Answered,
     /// The line acts on the cluster.
     Do(Deed),
+    /// Time passes, but the steps that are due at the very end of this time do not happen yet.
+    WaitUpTo(Span),
 }
 
 /// The node to which a `name` line gives a name.

@@ -7,7 +7,7 @@ use super::judge::{Judge, Judged, Standing};
 use super::question::{Answered, Open, Question};
 use super::stage::{self, Stage};
 use super::{Beat, Change, Deed, Ends, Line, NodeDeed, Scenario, ScenarioError, Who, Word};
-use crate::base::time::Time;
+use crate::base::time::{Span, Time};
 use crate::cluster::act::Act;
 use crate::cluster::member::Note;
 use crate::cluster::member::words::upper;
@@ -144,6 +144,12 @@ impl Scenario {
     }
 }
 
+impl Deed {
+    fn is_about_a_timer(&self) -> bool {
+        matches!(self, Deed::Node(_, NodeDeed::Fault(Fault::Fire { .. } | Fault::Postpone { .. })))
+    }
+}
+
 impl Runner {
     /// Creates the scenario's cluster. No line is run yet.
     pub(super) fn open(scenario: &Scenario) -> Result<Runner, Failure> {
@@ -218,6 +224,12 @@ impl Runner {
                 let found = between.map(|between| flights.find(between, self.stage.timeline.world()));
                 matches!(found.as_deref(), Ok([flight]) if *act == Fault::Flight { flight: *flight, fate: *fate }.into())
             }
+            // A line about a timer lets the steps of this moment go first.
+            Beat::Do(deed)
+                if deed.is_about_a_timer() && self.stage.is_step_due(self.stage.timeline.now().at) =>
+            {
+                false
+            }
             Beat::Do(deed) => self.acts(deed).is_ok_and(|acts| acts == [act.clone()]),
             _ => false,
         }
@@ -255,6 +267,14 @@ impl Runner {
                 while self.stage.timeline.step(until) {
                     self.tell_new_steps();
                 }
+                Ok(())
+            }
+            Beat::WaitUpTo(Span::ZERO) => Ok(()),
+            Beat::WaitUpTo(span) => {
+                let at = self.stage.timeline.now().at + *span;
+                self.beat(&Beat::Wait(Span(span.0 - 1)))?;
+                let step = Some(self.stage.timeline.now().step);
+                self.stage.timeline.seek(Target { at, step }, &mut || true);
                 Ok(())
             }
             Beat::Steps(count) => {
@@ -310,7 +330,7 @@ impl Runner {
             }
             Beat::Do(Deed::Flight(flights, action)) => self.handle_flights(flights, *action),
             Beat::Do(deed) => {
-                if let Deed::Node(_, NodeDeed::Fault(Fault::Fire { .. } | Fault::Postpone { .. })) = deed {
+                if deed.is_about_a_timer() {
                     // A server that boots at this very moment has yet to set its timers.
                     while self.stage.timeline.step(self.stage.timeline.now().at) {
                         self.tell_new_steps();

@@ -2,6 +2,7 @@
 
 use super::Word;
 use super::fact::{Fact, Scene};
+use crate::base::time::Time;
 use crate::cluster::member::{Member, Note};
 use crate::cluster::roster::{Roster, leader};
 use crate::cluster::watch::Watch;
@@ -35,6 +36,11 @@ impl Stage {
     /// Returns the protocol that the nodes run, if they run one.
     pub(super) fn program(&self) -> Option<&Program> {
         self.timeline.subject().claims().map(|claims| claims.program())
+    }
+
+    /// Returns true if the cluster takes another step by this time.
+    pub(super) fn is_step_due(&self, by: Time) -> bool {
+        self.timeline.world().clone().step_until(by).is_some()
     }
 
     /// Passes the steps since the last call to `told`, oldest first, and counts their notes.

@@ -196,7 +196,7 @@ struct Writer<'a> {
 struct Ahead {
     /// The last fact that becomes true before that moment, and the time from now until it does.
     fact: Option<(String, Span)>,
-    /// True if more steps follow at the same virtual time. Then only a number of steps can identify the moment.
+    /// True if more steps follow at the same virtual time. Then a plain `wait` would go past the moment.
     crowded: bool,
 }
 
@@ -229,13 +229,15 @@ impl Writer<'_> {
             self.line(&format!("until {fact}{within}"))?;
         }
         let now = self.runner.stage.timeline.now();
-        let (steps, mut left) = (place.step.saturating_sub(now.step), place.at.since(now.at).0);
-        if steps > 0 && (left == 0 || crowded) {
-            return self.line(&format!("wait {steps} steps"));
+        let steps = place.step.saturating_sub(now.step);
+        if steps > 0 && (place.at <= now.at || crowded) {
+            self.line(&format!("wait {steps} steps"))?;
         }
+        let mut left = place.at.since(self.runner.stage.timeline.now().at).0;
         while left > 0 {
             let part = left.min(LONGEST_WAIT);
-            self.line(&format!("wait {}", format_span(Span(part))))?;
+            let up_to = if crowded && part == left { "up to " } else { "" };
+            self.line(&format!("wait {up_to}{}", format_span(Span(part))))?;
             left -= part;
         }
         Ok(())
@@ -261,7 +263,7 @@ impl Writer<'_> {
                 last = Some((waiting.remove(found).0, stage.timeline.now().at.since(begin)));
             }
         }
-        Ahead { fact: last, crowded: stage.timeline.world().clone().step_until(place.at).is_some() }
+        Ahead { fact: last, crowded: stage.is_step_due(place.at) }
     }
 
     /// Writes an act in the scenario language, or as `act` with JSON if no line would mean exactly the same.

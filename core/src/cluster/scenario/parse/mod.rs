@@ -207,6 +207,11 @@ pub(super) const BEATS: &[Form<Reader<Beat>>] = &[
     Form::new("until a leader", "time passes until a fact is true; an error after 10 s", until),
     Form::new("until S1 leads within 5 s", "an error after this time", until),
     Form::new("wait 500 ms", "time passes", wait),
+    Form::new(
+        "wait up to 500 ms",
+        "the same, but what is due at the very end of this time happens after the next deed",
+        wait,
+    ),
     Form::new("wait 3 steps", "so many steps happen", wait),
     Form::new("expect S1 leads", "an error if the fact is not true now", |rest, program| {
         Ok(Beat::Expect(fact::fact(rest, program)?))
@@ -259,11 +264,12 @@ fn unknown(word: &str) -> String {
     )
 }
 
-/// Parses what follows `wait`: `500 ms` or `3 steps`.
+/// Parses what follows `wait`: `500 ms`, `up to 500 ms` or `3 steps`.
 fn wait(rest: &str, _: Loaded<'_>) -> Result<Beat, Wrong> {
-    Ok(match rest.strip_suffix(" steps") {
-        Some(count) => Beat::Steps(number(count)?),
-        None => Beat::Wait(span(rest)?),
+    Ok(match (rest.strip_suffix(" steps"), rest.strip_prefix("up to ")) {
+        (Some(count), _) => Beat::Steps(number(count)?),
+        (None, Some(time)) => Beat::WaitUpTo(span(time)?),
+        (None, None) => Beat::Wait(span(rest)?),
     })
 }
 

@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { deflateRawSync } from "node:zlib";
 import type { Plugin } from "vite";
 import { course } from "./course.js";
+import { shelf } from "./shelf.js";
 import { addresses, chapters } from "./texts.js";
 
 export type Target = "site" | "package" | "widget";
@@ -20,6 +21,7 @@ const copy = (path: string) => () => readFileSync(join(import.meta.dirname, path
 /** Files that are made while building. What only the laboratory needs is left out of the package. */
 const MADE: Record<string, { file: string; make: () => string | Uint8Array; isLarge: boolean }> = {
   stories: { file: "stories.json", make: json(course), isLarge: false },
+  shelf: { file: "shelf.json", make: json(shelf), isLarge: false },
   "moby-dick": { file: "texts/moby-dick.json", make: json(chapters), isLarge: true },
   addresses: { file: "texts/addresses.json", make: json(addresses), isLarge: true },
   shim: { file: "go/splitbrain_test.go", make: copy("../go/splitbrain_test.go"), isLarge: true },

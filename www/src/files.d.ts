@@ -1,5 +1,15 @@
 declare module "virtual:files" {
-  type Name = "worker" | "splitbrain" | "labs" | "script" | "stories" | "moby-dick" | "addresses" | "shim" | "example";
+  type Name =
+    | "worker"
+    | "splitbrain"
+    | "labs"
+    | "script"
+    | "stories"
+    | "shelf"
+    | "moby-dick"
+    | "addresses"
+    | "shim"
+    | "example";
   /** Returns the address of a file that is fetched when it is first needed, if this page has it. */
   export function address(name: Name): Promise<string | undefined>;
 }

@@ -7,8 +7,10 @@ import { isLink } from "./shell/address.js";
 import { takeDrops } from "./shell/drops.js";
 
 const cluster = document.querySelector("split-brain") as SplitBrain;
-/** Opens the run or the story in the URL fragment, if there is one. */
+/** Opens the run, the story or the protocol in the URL fragment, if there is one. */
 const open = () => {
+  // The page changes the address too, so this one may be the same as the last that was opened.
+  cluster.removeAttribute("story");
   if (isLink(location.hash)) cluster.setAttribute("story", location.hash);
 };
 open();

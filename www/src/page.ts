@@ -15,12 +15,13 @@ import type { View } from "./model/view.js";
 import type { Highlight, OperationRef } from "./model/way.js";
 import type { KeyValue } from "./panels/key-value.js";
 import type { Steps } from "./panels/steps.js";
-import { isLink, linkIn, linkOf, OWN_RAFT, openLink } from "./shell/address.js";
+import type { Bench } from "./protocol/bench.js";
+import { isLink, linkIn, linkOf, OWN_RAFT, openLink, PROTOCOL } from "./shell/address.js";
 import { Announcer } from "./shell/announcer.js";
 import { card } from "./shell/card.js";
-import { type DialogName, header } from "./shell/header.js";
+import { type Bar, type DialogName, header } from "./shell/header.js";
 import { drawFirstScreen, drawHeadline } from "./shell/headline.js";
-import { loadLater, logsLoader, NOT_FETCHED } from "./shell/load-later.js";
+import { loadBench, loadLater, logsLoader, NOT_FETCHED } from "./shell/load-later.js";
 import { busy, dialogs, notice } from "./shell/overlays.js";
 import { laboratoryKeys } from "./shell/page-keys.js";
 import { bringBack, keepRun } from "./shell/reload.js";
@@ -52,6 +53,8 @@ export class Page extends LitElement {
   @property({ attribute: false }) parts: Parts = ALL;
   /** The fragment of an address that names or holds what is opened first. Without one it is a new run. */
   @property({ attribute: false }) link = "";
+  /** Opens the first run in place of `link`. */
+  first: ((connection: Connection) => Promise<void>) | null = null;
 
   /** The panel that is shown. */
   @state() private tab: Tab | null = null;
@@ -63,7 +66,7 @@ export class Page extends LitElement {
   /** The theme of the page around. */
   @state() private around: Theme = "light";
   @state() private panelView: View | null = null;
-  /** Whether the first screen is shown, with its three ways in. */
+  /** Whether the first screen is shown, with its ways in. */
   @state() private doors = false;
   /** The title of the lesson that a returning visitor is offered. */
   @state() private offered: string | null = null;
@@ -71,7 +74,12 @@ export class Page extends LitElement {
   @state() private presenting = false;
   /** How the cluster is pictured. */
   @state() private scene: Scene = "ring";
+  /** What is shown around a protocol, while the run has one. */
+  @state() private bench: Bench | null = null;
 
+  /** The bench, from the first protocol on. */
+  #benchLoaded: Promise<Bench> | null = null;
+  #hadProtocol = false;
   readonly #connection = new Connection(() => this.#changed());
   readonly #announcer = new Announcer(() => this.requestUpdate());
   #panelsAt = 0;
@@ -137,6 +145,12 @@ export class Page extends LitElement {
     this.#hash = location.hash;
   }
 
+  /** Shows another fragment in the address, and opens nothing. */
+  setAddress(hash: string): void {
+    history.replaceState(null, "", hash || location.pathname + location.search);
+    this.#hash = hash;
+  }
+
   /** Creates an observer by calling `begin`, and calls its `changed` after every change of the run. There is only one observer. */
   join<T extends { changed(): void }>(begin: (connection: Connection, started: Promise<void>) => T): T {
     const follower = begin(this.#connection, this.started);
@@ -179,7 +193,8 @@ export class Page extends LitElement {
     // A visitor who opens a link came for that run.
     this.doors = all && !isBack && !isLink(this.link) && !isOwnRaft && isFirstVisit();
     try {
-      if (!isBack && isLink(this.link)) await openLink(this.#connection, this.link);
+      if (this.first) await this.first(this.#connection);
+      else if (!isBack && isLink(this.link)) await openLink(this.#connection, this.link);
     } catch (error) {
       this.#connection.tellError(error);
     }
@@ -209,7 +224,8 @@ export class Page extends LitElement {
     if (view && (!playing || now - this.#panelsAt >= PANELS_EVERY_MS || this.panelView === null)) {
       this.#panelsAt = now;
       if (view.opened !== this.panelView?.opened) {
-        this.selected = null;
+        // A protocol is opened anew at each pause in typing, and its node stays selected.
+        if (!(this.bench && view.config.protocol && this.selected && "node" in this.selected)) this.selected = null;
         this.followed = null;
         this.highlight = null;
       }
@@ -218,9 +234,24 @@ export class Page extends LitElement {
       this.#announcer.look(view);
     }
     if (this.#connection.story !== this.#story) this.#storyChanged(this.#connection.story);
+    if (view && Boolean(view.config.protocol) !== this.#hadProtocol) void this.#switchBench();
     if (view) this.#loadLogs(view, this.parts.all);
     this.#follower?.changed();
     this.requestUpdate();
+  }
+
+  /** Shows the editor and the claims for a run with a protocol, or takes them away. The laboratory begins without details there. */
+  async #switchBench() {
+    this.#hadProtocol = !this.#hadProtocol;
+    try {
+      this.#benchLoaded ??= loadBench().then(({ Bench }) => new Bench(this, this.#connection));
+      const bench = await this.#benchLoaded;
+      this.bench = this.#hadProtocol ? bench : null;
+      if (this.parts.all) this.#setSmall(this.#hadProtocol || !wantsDetails(), false);
+    } catch (error) {
+      this.#benchLoaded = null;
+      this.#connection.tellError(error);
+    }
   }
 
   /** Switches to the panel of a newly opened story. For a story that is not a lesson, an open Stories panel stays. */
@@ -259,6 +290,20 @@ export class Page extends LitElement {
     const { view, playing } = this.#connection;
     // In the page of an author nothing here is a landmark.
     const { all, small } = this.parts;
+    const { bench } = this;
+    const bar: Bar = {
+      connection: this.#connection,
+      view,
+      parts: this.parts,
+      theme: this.theme,
+      open: (dialog) => void this.#openDialog(dialog),
+      doors: this.doors,
+      showTab: (tab) => void this.#openTab(tab),
+      present: () => this.#present(true),
+      write: this.#write,
+      setSmall: (small) => this.#setSmall(small),
+      setTheme: (theme) => this.#setTheme(theme),
+    };
     return html`${
       view && this.presenting
         ? html`<sb-present .connection=${this.#connection} .view=${view} .selected=${this.selected} .theme=${this.#shownTheme}
@@ -281,24 +326,14 @@ export class Page extends LitElement {
         @sb-share=${() => this.#openDialog("sb-share")}
         @sb-told=${(event: CustomEvent<string>) => this.#announcer.say(event.detail)}
       >
-        ${header({
-          connection: this.#connection,
-          view,
-          parts: this.parts,
-          theme: this.theme,
-          open: (dialog) => void this.#openDialog(dialog),
-          doors: this.doors,
-          showTab: (tab) => void this.#openTab(tab),
-          present: () => this.#present(true),
-          setSmall: (small) => this.#setSmall(small),
-          setTheme: (theme) => this.#setTheme(theme),
-        })}
+        ${bench && all ? bench.header(bar) : header(bar)} ${bench?.desk(this.panelView)}
         <div class="main" part="stage" role=${all ? "main" : "group"} aria-label=${all ? nothing : "Cluster"}>
           ${
             this.doors
               ? drawFirstScreen(view, {
                   learn: this.#learn,
                   test: this.#testOwnRaft,
+                  write: this.#write,
                   play: () => this.#leaveFirstScreen(),
                 })
               : drawHeadline(view, {
@@ -308,7 +343,7 @@ export class Page extends LitElement {
                   why: (step) => void this.#showCauses(step),
                 })
           }
-          ${all && !small && view ? sceneButtons(this.scene, (scene) => void this.#setScene(scene)) : nothing}
+          ${all && (!small || bench) && view ? sceneButtons(this.scene, (scene) => void this.#setScene(scene)) : nothing}
           ${
             this.scene !== "ring"
               ? drawScene(this.scene, this.#connection, this.panelView, this.#shownTheme)
@@ -320,13 +355,14 @@ export class Page extends LitElement {
                     .highlight=${this.highlight}
                     .playing=${playing}
                     .theme=${this.#shownTheme}
-                    ?fits=${!all}
+                    ?fits=${!all || bench !== null}
                     ?small=${small}
                   ></sb-stage>`
                 : html`<div class="starting" role="status">Starting the engine…</div>`
           }
+          ${bench?.claims(this.panelView, this.#shownTheme)}
         </div>
-        ${view ? card(this.#connection, view, this.parts, this.offered, this.#learn, this.#declineLesson) : nothing}
+        ${view ? card(this.#connection, view, this.parts, bench ? null : this.offered, this.#learn, this.#declineLesson) : nothing}
         ${this.#side()}
         ${
           this.parts.controls.has("timeline")
@@ -343,7 +379,7 @@ export class Page extends LitElement {
         }
       </div>
       ${notice(this.#connection)} ${busy(this.#connection)}
-      ${dialogs(this.#connection, this.panelView, (tab) => void this.#openTab(tab))}
+      ${dialogs(this.#connection, this.panelView, (tab) => void this.#openTab(tab), this.#write)}
       <div class="hidden-text" role="status" aria-live="polite" aria-label="Announcements">${this.#announcer.text}</div>
     `;
   }
@@ -451,6 +487,9 @@ export class Page extends LitElement {
     this.#leaveFirstScreen("labs");
   };
 
+  /** Opens Paxos in the editor. */
+  readonly #write = () => void this.open(`${PROTOCOL}paxos`);
+
   /** Opens the first lesson that is not done. */
   readonly #learn = async () => {
     try {
@@ -465,12 +504,12 @@ export class Page extends LitElement {
     this.offered = null;
   };
 
-  /** Shows only the cluster, or all details. */
-  #setSmall(small: boolean) {
+  /** Shows only the cluster, or all details. A choice of the visitor is kept for the next visit. */
+  #setSmall(small: boolean, isChoice = true) {
     this.#leaveFirstScreen();
-    keepDetails(!small);
-    this.parts = small ? SMALL : ALL;
-    this.tab = small ? null : (this.tab ?? "logs");
+    if (isChoice) keepDetails(!small);
+    this.parts = small ? SMALL : (this.bench?.details ?? ALL);
+    this.tab = small ? null : (this.tab ?? this.parts.panels[0] ?? null);
     if (small) this.scene = "ring";
   }
 
@@ -514,7 +553,10 @@ export class Page extends LitElement {
   /** Handles the keyboard shortcuts. An embedded cluster has only Space and Escape, and leaves other keys to its host page. */
   readonly #keys = (event: KeyboardEvent) => {
     this.#ownKeys(event);
-    if (this.parts.all) this.#laboratoryKeys(event);
+    if (this.parts.all) {
+      this.bench?.keys(event);
+      this.#laboratoryKeys(event);
+    }
     // What is typed into a field of the cluster is no shortcut of the page around.
     else if (isForControl(event)) event.stopPropagation();
   };
@@ -530,6 +572,7 @@ export class Page extends LitElement {
     show: (tab) => this.#showTab(tab),
     why: (step) => void this.#showCauses(step),
     present: () => this.#present(true),
+    write: this.#write,
     nextScene: () => void this.#setScene(sceneAfter(this.scene)),
     switchDetails: () => this.#setSmall(!this.parts.small),
     toSelected: (deed) => this.#actOnSelected(deed),

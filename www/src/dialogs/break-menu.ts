@@ -20,7 +20,8 @@ interface Item {
   readonly actions: (frame: Frame) => Doing | null;
 }
 
-const isServer = (node: Node) => node.kind === "server";
+/** Whether a node is a Raft server, or runs a user's protocol. */
+const isServer = ({ kind }: Node) => kind === "server" || kind === "node";
 
 /** One action on the leader. */
 const onLeader = (action: (node: NodeId) => Action) => (frame: Frame) =>
@@ -53,7 +54,42 @@ function bridge(frame: Frame): Action[] | null {
   return [{ do: "heal" }, { do: "partition", groups: [ids.slice(0, half), ids.slice(half + 1)] }];
 }
 
-const GROUPS: readonly { readonly name: string; readonly items: readonly Item[] }[] = [
+interface Group {
+  readonly name: string;
+  readonly items: readonly Item[];
+}
+
+const PARTITION: Item = {
+  label: "Partition…",
+  hint: "Choose the sides, or drag a line on the stage",
+  actions: () => "partition",
+};
+
+const UNRELIABLE: readonly Item[] = [
+  {
+    label: "Lose one message in five",
+    hint: "On every link",
+    actions: onEveryLink({ loss: 200 }),
+  },
+  {
+    label: "Deliver one message in five twice",
+    hint: "On every link",
+    actions: onEveryLink({ duplication: 200 }),
+  },
+  {
+    label: "Overtake one message in five",
+    hint: "It comes up to 2 s late, after newer ones",
+    actions: onEveryLink({ reordering: 200 }),
+  },
+  {
+    label: "Slow network",
+    hint: "Every message takes 40 to 120 ms",
+    actions: onEveryLink({ latency: [40_000, 120_000] }),
+  },
+];
+
+/** The faults of a Raft cluster. */
+const GROUPS: readonly Group[] = [
   {
     name: "Crash",
     items: [
@@ -103,7 +139,7 @@ const GROUPS: readonly { readonly name: string; readonly items: readonly Item[] 
         hint: "Cuts its links to all other servers",
         actions: onLeader((node) => ({ do: "isolate", node })),
       },
-      { label: "Partition…", hint: "Choose the sides, or drag a line on the stage", actions: () => "partition" },
+      PARTITION,
       {
         label: "Build a bridge",
         hint: "Only one server reaches both sides",
@@ -129,26 +165,7 @@ const GROUPS: readonly { readonly name: string; readonly items: readonly Item[] 
   {
     name: "Make it slow or unreliable",
     items: [
-      {
-        label: "Lose one message in five",
-        hint: "On every link",
-        actions: onEveryLink({ loss: 200 }),
-      },
-      {
-        label: "Deliver one message in five twice",
-        hint: "On every link",
-        actions: onEveryLink({ duplication: 200 }),
-      },
-      {
-        label: "Overtake one message in five",
-        hint: "It comes up to 2 s late, after newer ones",
-        actions: onEveryLink({ reordering: 200 }),
-      },
-      {
-        label: "Slow network",
-        hint: "Every message takes 40 to 120 ms",
-        actions: onEveryLink({ latency: [40_000, 120_000] }),
-      },
+      ...UNRELIABLE,
       {
         label: "Stall the leader's disk",
         hint: "Its writes do not complete",
@@ -172,6 +189,44 @@ const GROUPS: readonly { readonly name: string; readonly items: readonly Item[] 
     ],
   },
 ];
+
+/** The menu names so many nodes of a protocol. The others are broken in the inspector. */
+const NAMED = 3;
+
+/** Returns the faults for the nodes of a user's protocol, which have no leader that the page knows of. */
+function protocolGroups({ nodes }: Frame): Group[] {
+  const all = nodes.filter(isServer);
+  const each = (verb: string, hint: string, deed: "crash" | "isolate" | "pause") =>
+    all.slice(0, NAMED).map(({ id, name, status }) => ({
+      label: `${verb} ${name}`,
+      hint,
+      actions: () => (status === "up" ? [{ do: deed, node: id }] : null),
+    }));
+  const up = all.filter(({ status }) => status !== "down");
+  return [
+    {
+      name: "Crash",
+      items: [
+        ...each("Crash", "Its memory is lost, and its disk stays", "crash"),
+        { label: "Crash in mid-write", hint: "Waits for the next write of a node", actions: () => "mid-write" },
+        {
+          label: "Crash every node",
+          hint: "All of them at the same moment",
+          actions: () => (up.length > 0 ? up.map(({ id }) => ({ do: "crash", node: id })) : null),
+        },
+      ],
+    },
+    {
+      name: "Cut off",
+      items: [
+        ...each("Isolate", "Cuts its links to all other nodes", "isolate"),
+        PARTITION,
+        { label: "Build a bridge", hint: "Only one node reaches both sides", actions: bridge },
+      ],
+    },
+    { name: "Make it slow or unreliable", items: UNRELIABLE },
+  ];
+}
 
 /** Undoes all faults: opens the links, starts the nodes, and resets disks, clocks and the network to the configuration. */
 function mendEverything(view: View): Action[] {
@@ -214,8 +269,8 @@ export async function crashInWrite(connection: Connection, isWanted: (node: Node
     },
     MOST_STEPS,
   );
-  if (!crashed)
-    connection.say(`Nothing was written in the next ${MOST_STEPS} steps. Put a key or run a job, and try again.`);
+  const advice = connection.view?.frame.protocol ? "Make a request" : "Put a key or run a job";
+  if (!crashed) connection.say(`Nothing was written in the next ${MOST_STEPS} steps. ${advice}, and try again.`);
 }
 
 @customElement("sb-break-menu")
@@ -332,7 +387,7 @@ export class BreakMenu extends LitElement {
     const offered = ({ label, hint, actions }: Item) => {
       const found = actions(view.frame);
       const only = Array.isArray(found) && found.length === 1 ? found[0] : undefined;
-      const whom = only && "node" in only ? `${nameIn(view.frame, only.node)}. ` : "";
+      const whom = only && "node" in only && !view.frame.protocol ? `${nameIn(view.frame, only.node)}. ` : "";
       return item(
         label,
         found === null ? "Not possible right now" : `${whom}${hint}`,
@@ -340,16 +395,18 @@ export class BreakMenu extends LitElement {
       );
     };
     return html`<div class="list" role="menu" aria-label="Break something" @keydown=${this.#keys} @focusout=${this.#closeOnFocusOut}>
-      ${GROUPS.map(({ name, items }) => group(name, items.map(offered)))}
+      ${(view.frame.protocol ? protocolGroups(view.frame) : GROUPS).map(({ name, items }) => group(name, items.map(offered)))}
       ${group("Repair", [
         item("Heal all links", "Open every link (h)", () => this.#do([{ do: "heal" }])),
         item("Mend everything", "Opens all links, starts all nodes, resets disks and the network", () =>
           this.#do(mendEverything(view)),
         ),
-        item("Change the members…", "Add, remove or replace servers (m)", () => {
-          this.#close();
-          send(this, "sb-members", null);
-        }),
+        view.frame.protocol
+          ? nothing
+          : item("Change the members…", "Add, remove or replace servers (m)", () => {
+              this.#close();
+              send(this, "sb-members", null);
+            }),
         item("Another future", "New random numbers from this moment on", async () =>
           this.#do([{ do: "reseed", seed: await this.connection.freshSeed() }]),
         ),

@@ -92,10 +92,20 @@ export class ConsentDialog extends Dialog {
   }
 
   /** Closes the dialog and opens the run. `how` says whether the run's programs may be executed. */
-  #open(how: "run" | "refuse") {
+  async #open(how: "run" | "refuse") {
+    const { connection } = this;
     const { json } = this.run;
     this.close();
-    void this.connection.openScript(json, how).catch(() => {});
+    try {
+      const protocol = how === "run" && protocolIn(json);
+      if (protocol) {
+        connection.say("Trying the protocol…");
+        await (await import("../protocol/trial.js")).admit(protocol);
+      }
+      await connection.openScript(json, how);
+    } catch (error) {
+      connection.tellError(error);
+    }
   }
 
   protected override updated(changed: PropertyValues) {

@@ -25,10 +25,24 @@ const KEYS: readonly (readonly [string, string])[] = [
   ["e", "Present on the whole screen; Escape leaves"],
   ["w", "Why? The causes of what just happened"],
   ["n", "New run…"],
+  ["l", "Write a protocol; there, choose another one"],
   ["s", "Share, save or open a run"],
   ["Tab, then arrows", "Among servers, clients and workers; Enter selects"],
   ["Escape", "Close what is open, or deselect"],
   ["?", "This list"],
+];
+
+/** The keys beside a protocol. What they do is in protocol/bench.ts. */
+const PROTOCOL_KEYS: typeof KEYS = [
+  ["g", "Into the editor. Escape, then Tab, leaves it"],
+  ["k", "All words of a protocol"],
+  ["o", "Change one thing…"],
+  ["b", "Find a run that breaks it"],
+  ["q", "Make a request…"],
+  ["r", "From the start, with the same faults"],
+  ["z", "The planned requests, from the start"],
+  ["Ctrl Space", "In the editor: complete a word, and explain it"],
+  ["Ctrl Enter", "In the editor: find a run that breaks it, or judge a challenge"],
 ];
 
 /** What stands on messages, nodes and controls. */
@@ -62,7 +76,8 @@ export class Keys extends Dialog {
   protected body() {
     const table = (label: string, rows: typeof KEYS) =>
       html`<table aria-label=${label}>${rows.map(([key, what]) => html`<tr><th scope="row" class="mono">${key}</th><td>${what}</td></tr>`)}</table>`;
-    return html`${table("Keys", KEYS)}
+    return html`${this.connection.view?.config.protocol ? table("Keys for a protocol", PROTOCOL_KEYS) : ""}
+      ${table("Keys", KEYS)}
       <p class="soft">With a mouse or a finger: drag a line between servers or a loop around some to separate them;
         drag a message along its way, to its receiver or off its line; drag a fault above the timeline to another time.
         Click a link to cut it or to change its quality, and a message for all that can be done to it. Keys work while Splitbrain has the focus.</p>

@@ -3,7 +3,7 @@
 import { html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import type { Config } from "splitbrain";
-import { textOf } from "../dom/dom.js";
+import { send, textOf } from "../dom/dom.js";
 import { SEATING } from "../engine/guest.js";
 import { Dialog } from "./dialog.js";
 
@@ -118,7 +118,7 @@ const GROUPS: readonly [Group, ...Group[]] = [
 function settings(usual: Config, last: Config | null): Config {
   // The engine leaves these out if they are as usual.
   const first: Config = { spares: 0, service: "sessions", ...structuredClone(usual) };
-  if (!last || last.host === "tester") return first;
+  if (!last || last.protocol || last.host === "tester") return first;
   const kept = GROUPS.flatMap((settings) => Object.entries(settings)).filter(([name, { max }]) => {
     const value = last[name as keyof Config];
     return value !== undefined && !(typeof value === "number" && max !== undefined && value > max);
@@ -149,7 +149,8 @@ export class NewRun extends Dialog {
       <form @submit=${this.#submit}>
         ${this.#group(GROUPS[0], config)}
         <details><summary>Network, disks, protocol and jobs</summary>${GROUPS.slice(1).map((group) => this.#group(group, config))}</details>
-        <p class="soft">The same settings, seed and actions always give the same run. Share or save the current run if you want to keep it.</p>
+        <p class="soft">The same settings, seed and actions always give the same run. Share or save the current run if you want to keep it.
+          For nodes that run a program of yours, <button type="button" class="link" title="Opens the editor (l)" @click=${this.#write}>write a protocol</button>.</p>
         <div class="row end"><button
           type="button"
           title="Take the settings of the run on the stage"
@@ -202,6 +203,11 @@ export class NewRun extends Dialog {
 
   #set(change: Partial<Config>) {
     if (this.config) this.config = { ...this.config, ...change };
+  }
+
+  #write() {
+    this.close();
+    send(this, "sb-write", null);
   }
 
   /** Puts a new random seed into the form. */

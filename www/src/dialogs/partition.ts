@@ -38,10 +38,13 @@ export class PartitionDialog extends Dialog {
       }
     `,
   ];
-  protected readonly heading = "Partition the servers";
   /** The side of each node; nodes on no side are missing. */
   @state() private sides = new Map<NodeId, number>();
   @state() private count = 2;
+
+  protected get heading(): string {
+    return this.view?.frame.protocol ? "Partition the nodes" : "Partition the servers";
+  }
 
   override show() {
     const frame = this.view?.frame;
@@ -53,12 +56,12 @@ export class PartitionDialog extends Dialog {
   }
 
   get #servers(): readonly Node[] {
-    return this.view?.frame.nodes.filter((node) => node.kind === "server") ?? [];
+    return this.view?.frame.nodes.filter(({ kind }) => kind === "server" || kind === "node") ?? [];
   }
 
   /** The nodes that can be put on a side: servers and clients. */
   get #nodes(): readonly Node[] {
-    return this.view?.frame.nodes.filter((node) => node.kind === "server" || node.kind === "client") ?? [];
+    return this.view?.frame.nodes.filter(({ kind }) => ["server", "client", "node", "caller"].includes(kind)) ?? [];
   }
 
   #setSides(groups: readonly (readonly NodeId[])[]) {
@@ -103,11 +106,12 @@ export class PartitionDialog extends Dialog {
         else sides.delete(node.id);
         this.sides = sides;
       }} /></label></td>`;
+    const first = this.view?.frame.protocol ? "First node" : "Leader";
     const groups = this.#groups;
     const alone = nodes.filter((node) => !this.sides.has(node.id));
     return html`
       <div class="row" role="group" aria-label="Begin with">
-        <button title="The leader with fewer than half" @click=${() => this.#suggestMinority()}>Leader in a minority</button>
+        <button title="The ${first.toLowerCase()} with fewer than half" @click=${() => this.#suggestMinority()}>${first} in a minority</button>
         <button
           ?disabled=${this.#servers.length < 3}
           title="One server reaches both sides, which cannot reach each other"

@@ -23,6 +23,8 @@ interface PageEvents {
   "sb-members": null;
   /** Opens the partition dialog. */
   "sb-partition": null;
+  /** Opens the editor for protocols. */
+  "sb-write": null;
   /** Announces a sentence to screen readers. */
   "sb-told": string;
 }

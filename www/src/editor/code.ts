@@ -1,12 +1,12 @@
-// An editor for MapReduce programs and for stories, made of CodeMirror.
+// An editor for programs and for stories, made of CodeMirror.
 
 import { defaultKeymap, history, historyKeymap, indentWithTab } from "@codemirror/commands";
 import { javascriptLanguage } from "@codemirror/lang-javascript";
 import { bracketMatching, indentOnInput, indentUnit } from "@codemirror/language";
 import { type Diagnostic, lintGutter, setDiagnostics } from "@codemirror/lint";
-import { Compartment, EditorState } from "@codemirror/state";
+import { Compartment, EditorState, type Extension } from "@codemirror/state";
 import { EditorView, highlightActiveLine, highlightSpecialChars, keymap, lineNumbers } from "@codemirror/view";
-import { css, LitElement, type PropertyValues } from "lit";
+import { type CSSResultGroup, css, LitElement, type PropertyValues } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import type { ScriptProblem } from "splitbrain";
 import type { Forms } from "splitbrain/extras";
@@ -16,7 +16,7 @@ import { colours, look } from "./style.js";
 
 @customElement("sb-code")
 export class Code extends LitElement {
-  static override styles = css`
+  static override styles: CSSResultGroup = css`
     :host {
       display: block;
       min-width: 0;
@@ -32,8 +32,25 @@ export class Code extends LitElement {
   /** An error, shown at its line. */
   @property({ attribute: false }) problem: ScriptProblem | null = null;
 
+  /** Whether the editor scrolls to each new error. */
+  protected readonly scrollsToProblem: boolean = true;
   readonly #naming = new Compartment();
   #view: EditorView | null = null;
+
+  /** CodeMirror's editor; null while the element is not in the page. */
+  protected get view(): EditorView | null {
+    return this.#view;
+  }
+
+  /** Returns what a subclass adds to the configuration. */
+  protected more(): Extension {
+    return [];
+  }
+
+  override connectedCallback() {
+    super.connectedCallback();
+    if (this.hasUpdated) this.firstUpdated();
+  }
 
   protected override firstUpdated() {
     this.#view = new EditorView({
@@ -63,6 +80,7 @@ export class Code extends LitElement {
       colours,
       look,
       lintGutter(),
+      this.more(),
       keymap.of([
         { key: "Mod-Enter", run: () => this.#dispatch("run") },
         ...defaultKeymap,
@@ -100,7 +118,7 @@ export class Code extends LitElement {
     if (!view) return;
     if (changed.has("label")) view.dispatch({ effects: this.#naming.reconfigure(this.#attributes()) });
     if (changed.has("code") && view.state.doc.toString() !== this.code)
-      view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: this.code } });
+      view.dispatch({ changes: replacement(view.state.doc.toString(), this.code) });
     if (changed.has("problem")) this.#showProblem();
   }
 
@@ -112,7 +130,7 @@ export class Code extends LitElement {
     const found: Diagnostic[] =
       problem && at ? [{ from: at.from, to: at.to, severity: "error", message: problem.message }] : [];
     view.dispatch(setDiagnostics(view.state, found));
-    if (at) view.dispatch({ effects: EditorView.scrollIntoView(at.from, { y: "center" }) });
+    if (at && this.scrollsToProblem) view.dispatch({ effects: EditorView.scrollIntoView(at.from, { y: "center" }) });
   }
 
   /** The range of a problem: the word at its column, or its whole line. */
@@ -138,6 +156,16 @@ export class Code extends LitElement {
     this.#view?.destroy();
     this.#view = null;
   }
+}
+
+/** Returns the one change that turns a text into another. It leaves out their common ends, so that the editor does not scroll. */
+function replacement(old: string, next: string) {
+  const most = Math.min(old.length, next.length);
+  let from = 0;
+  while (from < most && old[from] === next[from]) from++;
+  let rest = 0;
+  while (from + rest < most && old.at(-1 - rest) === next.at(-1 - rest)) rest++;
+  return { from, to: old.length - rest, insert: next.slice(from, next.length - rest) };
 }
 
 /**

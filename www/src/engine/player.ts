@@ -2,7 +2,7 @@
 
 import type { Remote } from "comlink";
 import type { Micros } from "splitbrain";
-import { calmPace, nearby, paced, slowStretches } from "../model/pace.js";
+import { calmPace, nearby, paced, type SlowStretch, slowStretches } from "../model/pace.js";
 import { DEFAULT_NOTCH, LONGEST_FRAME_MS, nearestNotch, virtualFor } from "../model/speed.js";
 import type { View } from "../model/view.js";
 import type { Answer, Ask, WorkerHost } from "../worker/contract.js";
@@ -33,6 +33,8 @@ export const LONG_CALL_MS = 60_000;
 export abstract class Player extends Turns {
   /** The speed, as its number in the list of speeds in `model/speed.ts`. */
   notch = DEFAULT_NOTCH;
+  /** Returns what automatic speed shows slowly besides the marks. The workshop of protocols sets it. */
+  followed: (view: View) => SlowStretch[] = () => [];
   /** Whether the user has given up what is under way. */
   protected cancelled = false;
   /** The time of the newest request to seek. */
@@ -104,7 +106,7 @@ export abstract class Player extends Turns {
     if (!this.auto) return virtualFor(realMs, this.notch);
     const { now, ahead } = view;
     const marks = [...nearby(view.marks, now), ...(ahead?.marks.filter(({ at }) => at > now) ?? [])];
-    const stretches = slowStretches(marks);
+    const stretches = [...slowStretches(marks), ...this.followed(view)];
     const target = this.#target;
     if (target) stretches.push({ from: target.at, to: target.at });
     const frameMs = Math.min(realMs, LONGEST_FRAME_MS);

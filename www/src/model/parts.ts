@@ -22,6 +22,8 @@ export const CONTROLS = {
   break: "the menu of all that can go wrong",
   checks: "how many properties hold",
   timeline: "the run over time, to go back in",
+  editor: "the code of a protocol",
+  claims: "what a protocol claims",
 } as const;
 export type Control = keyof typeof CONTROLS;
 

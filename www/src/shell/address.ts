@@ -1,14 +1,17 @@
-// The run or the story that an address names or holds in its fragment.
+// The run, the story or the protocol that an address names or holds in its fragment.
 
 import type { Connection } from "../engine/connection.js";
 import { decode, PREFIX, STORY } from "../model/share.js";
-import { loadLater, NOT_FETCHED } from "./load-later.js";
+import { loadBench, loadLater, NOT_FETCHED } from "./load-later.js";
 
 /** The fragment that shows where a visitor can bring their own Raft. */
 export const OWN_RAFT = "#your-raft";
 
-/** Whether a fragment names or holds a run or a story. */
-export const isLink = (hash: string) => hash.startsWith(PREFIX) || hash.startsWith(STORY);
+/** The beginning of a fragment that names a protocol: `#protocol=paxos`. */
+export const PROTOCOL = "#protocol=";
+
+/** Whether a fragment names or holds a run, a story or a protocol. */
+export const isLink = (hash: string) => [PREFIX, STORY, PROTOCOL].some((kind) => hash.startsWith(kind));
 
 /**
  * Converts the attribute `story` to a URL fragment. The attribute is a name (`raft/election`), a file (`lost-leader.txt`), a
@@ -29,6 +32,7 @@ export function linkIn(element: Element): string {
 /** Opens what a fragment names or holds. */
 export async function openLink(connection: Connection, hash: string): Promise<void> {
   if (hash.startsWith(PREFIX)) return connection.openScript(await decode(hash.slice(PREFIX.length)));
+  if (hash.startsWith(PROTOCOL)) return (await loadBench()).openNamed(connection, hash.slice(PROTOCOL.length));
   const later = await loadLater();
   if (!later) throw new Error(NOT_FETCHED);
   await later.openLinked(connection, hash);

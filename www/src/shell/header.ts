@@ -12,16 +12,17 @@ import { timeControls } from "./time-controls.js";
 export type DialogName = "sb-new-run" | "sb-members" | "sb-partition" | "sb-share" | "sb-keys" | "sb-break-menu";
 
 /** What the page does for its bar. */
-interface Bar {
+export interface Bar {
   readonly connection: Connection;
   readonly view: View | null;
   readonly parts: Parts;
   readonly theme: ThemeChoice;
-  /** Whether the first screen is shown, with its three ways in. */
+  /** Whether the first screen is shown, with its ways in. */
   readonly doors: boolean;
   open(dialog: DialogName): void;
   showTab(tab: Tab): void;
   present(): void;
+  write(): void;
   setSmall(small: boolean): void;
   setTheme(theme: ThemeChoice): void;
 }
@@ -58,7 +59,7 @@ export function header(bar: Bar) {
 const PRESENT_ICON = html`<svg viewBox="0 0 14 14" width="14" aria-hidden="true">
   <path d="M1 5V1h4M9 1h4v4M13 9v4H9M5 13H1V9" fill="none" stroke="currentColor" stroke-width="1.6" />
 </svg>`;
-const LOGO = html`<span class="logo">split<b>/</b>brain</span>`;
+export const LOGO = html`<span class="logo">split<b>/</b>brain</span>`;
 
 /** Draws the top bar of the simple view. It has fewer buttons on the welcome screen and while a story is open. */
 function smallHeader(bar: Bar) {
@@ -80,6 +81,7 @@ function smallHeader(bar: Bar) {
         ? nothing
         : html`<button title="Short lessons that ask before they show (8)" @click=${() => bar.showTab("stories")}>Learn</button>
             <button class="own" title="Run and judge the Raft that you wrote for the MIT labs (9)" @click=${() => bar.showTab("labs")}>Your Raft</button>
+            <button class="job" title="Write a protocol in JavaScript, or change Paxos (l)" @click=${bar.write}>Protocols</button>
             ${newRunButton(bar)}`
     }
     <button class="present" title="Fill the screen, for a projector (e)" ?disabled=${!view} @click=${() => bar.present()}>Present</button>
@@ -106,7 +108,7 @@ function crashButtons(connection: Connection, { frame }: View) {
 }
 
 /** Draws the button “Break something” with its menu of faults. */
-const breakSomething = ({ connection, view, parts, open }: Bar) =>
+export const breakSomething = ({ connection, view, parts, open }: Bar) =>
   html`<span class="break"><button
     aria-haspopup="menu"
     aria-expanded="false"
@@ -121,7 +123,7 @@ const breakSomething = ({ connection, view, parts, open }: Bar) =>
     ></sb-break-menu></span>`;
 
 /** Draws the button that returns to the visitor's own run, if a story or another run has replaced that run. */
-function wayBack(connection: Connection) {
+export function wayBack(connection: Connection) {
   const run = connection.left.at(-1);
   return run
     ? html`<button
@@ -152,13 +154,13 @@ const newRunButton = ({ view, open }: Bar) =>
     @click=${() => open("sb-new-run")}
   ><span>New<span class="rest"> run</span></span> <kbd aria-hidden="true">n</kbd></button>`;
 
-const shareButton = ({ view, open }: Bar) =>
+export const shareButton = ({ view, open }: Bar) =>
   html`<button title="Share, save or open a run (s)" ?disabled=${!view} @click=${() => open("sb-share")}>Share <kbd aria-hidden="true">s</kbd></button>`;
 
-const keysButton = ({ open }: Bar) =>
+export const keysButton = ({ open }: Bar) =>
   html`<button class="icon" aria-label="Keys" title="All keys (?)" @click=${() => open("sb-keys")}>?</button>`;
 
-const detailsButton = ({ parts: { small }, setSmall }: Bar) =>
+export const detailsButton = ({ parts: { small }, setSmall }: Bar) =>
   html`<button
     title=${small ? "Show the logs, the checks, the rules, the workers and every control (x)" : "Show only the cluster (x)"}
     @click=${() => setSmall(!small)}

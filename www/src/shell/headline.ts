@@ -1,4 +1,4 @@
-// The words above the stage: what matters at the moment and what to try, or on the first screen three ways in.
+// The words above the stage: what matters at the moment and what to try, or on the first screen the ways in.
 
 import { html, nothing } from "lit";
 import { headline, type View } from "../model/view.js";
@@ -40,11 +40,12 @@ export function drawHeadline(view: View | null, { all, told, showChecks, why }: 
 interface Ways {
   learn(): void;
   test(): void;
+  write(): void;
   play(): void;
 }
 
-/** Draws the welcome screen with its three choices: learn Raft, test your own Raft, or play. */
-export function drawFirstScreen(view: View | null, { learn, test, play }: Ways) {
+/** Draws the welcome screen with its choices: learn Raft, test your own Raft, write a protocol, or play. */
+export function drawFirstScreen(view: View | null, { learn, test, write, play }: Ways) {
   const door = (name: string, what: string, open: () => void) =>
     html`<button class="door" @click=${open}><b>${name}</b><span>${what}</span><i aria-hidden="true">→</i></button>`;
   return html`<div class="doors">
@@ -56,6 +57,7 @@ export function drawFirstScreen(view: View | null, { learn, test, play }: Ways) 
     }</p>
     ${door("Learn Raft", "short lessons: see, predict, do", learn)}
     ${door("Test my own Raft", "the one from your MIT 6.5840 lab, in Go", test)}
+    ${door("Write a protocol", "Paxos, gossip or your own, in JavaScript", write)}
     ${door("Just play", "crash a server, or cut the network", play)}
   </div>`;
 }

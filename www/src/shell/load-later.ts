@@ -5,6 +5,9 @@ import type { View } from "../model/view.js";
 /** Imports the panels, dialogs and menus. Resolves to null if they cannot be fetched. */
 export const loadLater = () => import("./later.js").catch(() => null);
 
+/** Imports what the page shows around a protocol. */
+export const loadBench = () => import("../protocol/bench.js").catch(() => Promise.reject(new Error(NOT_FETCHED)));
+
 /**
  * Returns a function to call with each view, which imports the logs panel once. In the full application (`all`) it waits for
  * the first log entry, or until a second after the first leader, so that the cluster is drawn first.

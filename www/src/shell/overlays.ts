@@ -26,9 +26,9 @@ export function busy(connection: Connection) {
 }
 
 /** The elements of all dialogs. Their code is loaded after the first picture. */
-export function dialogs(connection: Connection, view: View | null, openTab: (tab: Tab) => void) {
+export function dialogs(connection: Connection, view: View | null, openTab: (tab: Tab) => void, write: () => void) {
   const { foreign } = connection;
-  return html`<sb-new-run .connection=${connection} .view=${view}></sb-new-run>
+  return html`<sb-new-run .connection=${connection} .view=${view} @sb-write=${write}></sb-new-run>
     <sb-members .connection=${connection} .view=${view}></sb-members>
     <sb-partition .connection=${connection} .view=${view}></sb-partition>
     <sb-share .connection=${connection} .view=${view} @sb-tab=${(event: CustomEvent<Tab>) => openTab(event.detail)}></sb-share>

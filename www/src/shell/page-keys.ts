@@ -15,6 +15,7 @@ interface Deeds {
   show(tab: Tab): void;
   why(step: number): void;
   present(): void;
+  write(): void;
   nextScene(): void;
   switchDetails(): void;
   /** Does it to the selected node, or says why that is not possible. */
@@ -45,6 +46,7 @@ export function laboratoryKeys(deeds: Deeds) {
     s: opens("sb-share"),
     "?": opens("sb-keys"),
     e: () => deeds.present(),
+    l: () => deeds.write(),
     d: () => deeds.nextScene(),
     x: () => deeds.switchDetails(),
     h: () => void connection.act({ do: "heal" }),

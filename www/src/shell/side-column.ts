@@ -4,7 +4,7 @@ import { html, nothing, type TemplateResult } from "lit";
 import { keyed } from "lit/directives/keyed.js";
 import { consume, indexAfterKey } from "../dom/focus.js";
 import type { Connection } from "../engine/connection.js";
-import { type Parts, TABS, type Tab } from "../model/parts.js";
+import { ALL, type Parts, TABS, type Tab } from "../model/parts.js";
 import type { View } from "../model/view.js";
 import type { Highlight, OperationRef } from "../model/way.js";
 import type { Theme } from "../style/palette.js";
@@ -43,13 +43,13 @@ export function drawSide({ parts, tab, panel, inspector, one, show }: Side) {
     all,
     html`<div class="tabs" ?hidden=${tabs.length < 2 && !all} role="tablist" aria-label="Panels" @keydown=${move}>
         ${tabs.map(
-          ({ id, name }, i) => html`<button
+          ({ id, name }) => html`<button
             role="tab"
             id="tab-${id}"
             aria-controls="panel"
             aria-selected=${tab === id}
             tabindex=${tab === id ? 0 : -1}
-            title=${all && !small ? `${name} (${i + 1})` : name}
+            title=${all && !small ? `${name} (${ALL.panels.indexOf(id) + 1})` : name}
             @click=${(event: PointerEvent) => show(id, event.pointerType === "mouse")}
           >${(small && SMALL_NAMES[id]) || name}</button>`,
         )}

@@ -1,0 +1,15 @@
+// The shelf of protocols as the page fetches it: each with its code, and the text of types from which the editor completes and explains.
+
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+
+const read = (path: string) => readFileSync(join(import.meta.dirname, "../..", path), "utf8");
+
+/** All protocols in the order of `shelf.json`, and the text of `protocol.d.ts`. */
+export function shelf() {
+  const listed = JSON.parse(read("core/shelf/shelf.json")) as { name: string }[];
+  return {
+    protocols: listed.map((one) => ({ ...one, code: read(`core/shelf/${one.name}.js`) })),
+    types: read("web/pkg/protocol.d.ts"),
+  };
+}

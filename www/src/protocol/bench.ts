@@ -1,0 +1,238 @@
+// What the page shows around the stage while its nodes run a protocol: the bar, the editor, the claims, a challenge, their dialogs and keys.
+// The page loads this file with the first such run.
+
+import { html, type LitElement, nothing } from "lit";
+import type { Dialog } from "../dialogs/dialog.js";
+import { textOf } from "../dom/dom.js";
+import { consume, keys } from "../dom/focus.js";
+import type { Connection } from "../engine/connection.js";
+import { ALL, type Parts } from "../model/parts.js";
+import { protocolIn } from "../model/saved.js";
+import type { View } from "../model/view.js";
+import { PROTOCOL } from "../shell/address.js";
+import { type Bar, breakSomething, detailsButton, keysButton, LOGO, shareButton, wayBack } from "../shell/header.js";
+import { NOT_FETCHED } from "../shell/load-later.js";
+import { timeControls } from "../shell/time-controls.js";
+import type { Theme } from "../style/palette.js";
+import { count } from "../text/format.js";
+import type { ChallengeView } from "./challenge-view.js";
+import "./changes.js";
+import "./claims.js";
+import "./desk.js";
+import type { Desk } from "./desk.js";
+import "./menu.js";
+import "./request.js";
+import { type Shelved, shelf } from "./shelf.js";
+import { OWN } from "./sources.js";
+import { benchStyle } from "./style.js";
+import { type Workshop, workshopOf } from "./workshop.js";
+
+export { openNamed } from "./workshop.js";
+
+/** The numbers of nodes to choose from. */
+const SIZES = [1, 2, 3, 4, 5, 6, 7, 9, 12, 16, 25];
+
+/** What the bench needs of the page. */
+interface Host extends LitElement {
+  readonly parts: Parts;
+  setAddress(hash: string): void;
+}
+
+export class Bench {
+  readonly workshop: Workshop;
+  /** The parts of the laboratory with all details. The other panels are about Raft. */
+  readonly details: Parts = { ...ALL, panels: ["steps", "checks"] };
+  readonly #page: Host;
+  /** The key of the source that was shown last. */
+  #key: string | null = null;
+  #shelved: readonly Shelved[] = [];
+  /** The protocol that is shown beside this one. */
+  #rival: Shelved | null = null;
+
+  constructor(page: Host, connection: Connection) {
+    this.#page = page;
+    this.workshop = workshopOf(connection);
+    this.workshop.redraws(page);
+    const root = page.renderRoot as ShadowRoot;
+    if (benchStyle.styleSheet) root.adoptedStyleSheets = [...root.adoptedStyleSheets, benchStyle.styleSheet];
+    page.addController({ hostUpdate: () => this.#follow() });
+    // Without the shelf there is nothing to compare with.
+    shelf().then(
+      ({ protocols }) => {
+        this.#shelved = protocols;
+      },
+      () => {},
+    );
+  }
+
+  get isLaboratory(): boolean {
+    return this.#page.parts.all;
+  }
+
+  /** Keeps the workshop and the address in line with the run on the stage. */
+  #follow(): void {
+    const { workshop } = this;
+    workshop.follow();
+    const source = workshop.connection.view?.config.protocol ? workshop.source : null;
+    const key = source?.key ?? null;
+    if (key === this.#key) return;
+    this.#key = key;
+    this.#rival = null;
+    if (source?.challenge) import("./challenge-view.js").catch(() => workshop.connection.say(NOT_FETCHED, "error"));
+    // The address of a link or a story stays, because it holds more than the name of a protocol.
+    const isOurs = location.hash === "" || location.hash.startsWith(PROTOCOL);
+    const isNamed = key !== null && !key.startsWith(OWN);
+    if (this.isLaboratory && (isOurs || workshop.isChosen)) this.#page.setAddress(isNamed ? PROTOCOL + key : "");
+  }
+
+  // ── Drawing ────────────────────────────────────────────────────────────────────────────────────────────────────
+
+  /** Draws the top bar of the laboratory. */
+  header(bar: Bar) {
+    const { source, nodes, connection } = this.workshop;
+    const sizes = [...new Set([...SIZES, nodes])].sort((a, b) => a - b);
+    return html`<header class="bench">
+      <button class="home" aria-label="Back to the Raft cluster" title="Back to the Raft cluster. Your text is kept" @click=${this.leave}>${LOGO}</button>
+      <button class="chosen" aria-haspopup="dialog" title="Choose a protocol or a challenge; open or save a file (l)" @click=${this.#choose}
+        ><span>${source?.title ?? "Protocol"}</span><span aria-hidden="true">▾</span></button>
+      <select aria-label="Number of nodes" title="How many nodes run the program"
+        @change=${(event: Event) => this.workshop.set({ nodes: Number(textOf(event)) })}
+      >${sizes.map((size) => html`<option value=${size} .selected=${size === nodes}>${count(size, "node")}</option>`)}</select>
+      ${bar.parts.small ? nothing : timeControls(connection, bar.parts)}
+      ${this.requestButton()} ${breakSomething(bar)}
+      <span class="space"></span>
+      ${wayBack(connection)} ${source?.changes.length ? this.changeButton() : nothing} ${this.findButton()}
+      ${shareButton(bar)} ${detailsButton(bar)} ${keysButton(bar)}</header>`;
+  }
+
+  changeButton() {
+    return html`<button aria-haspopup="dialog" title=${this.withKey("Edits that break this protocol", "o")} @click=${this.#change}>Change one thing…</button>`;
+  }
+
+  requestButton() {
+    const title = this.withKey("Let the client ask a node for something", "q");
+    return html`<button class="request" aria-haspopup="dialog" title=${title} @click=${this.#request}>Request…</button>`;
+  }
+
+  findButton() {
+    const { search, find, source } = this.workshop;
+    return html`<button
+      class=${source?.challenge ? "" : "primary"}
+      title=${this.withKey("Tries many runs under faults, and shows a short one in which a claim breaks", "b")}
+      ?disabled=${search.isRunning}
+      @click=${find}
+    >Find a run that breaks it</button>`;
+  }
+
+  /** Adds its key to a tooltip. Only the laboratory has keys. */
+  withKey(title: string, key: string): string {
+    return this.isLaboratory ? `${title} (${key})` : title;
+  }
+
+  /** Draws the editor, the challenge if one is open, and the dialogs. */
+  desk(view: View | null) {
+    const { connection, source, text } = this.workshop;
+    const { all, controls } = this.#page.parts;
+    const role = all ? "region" : "group";
+    return html`${
+      all || controls.has("editor")
+        ? html`<sb-desk part="editor" role=${role} aria-label="Program" .bench=${this} .view=${view} .playing=${connection.playing}></sb-desk>`
+        : nothing
+    }
+      ${
+        source?.challenge
+          ? html`<div class="challenge" role=${role} aria-label="The challenge"><sb-challenge
+              .challenge=${source.challenge}
+              .code=${text}
+              @sb-challenge-run=${(event: CustomEvent<{ script: string }>) => this.workshop.examine(event.detail.script)}
+              @sb-challenge-code=${(event: CustomEvent<{ code: string }>) => this.workshop.set({ text: event.detail.code })}
+            ></sb-challenge></div>`
+          : nothing
+      }
+      <div class="dialogs"><sb-protocol-menu .connection=${connection} .bench=${this}></sb-protocol-menu>
+        <sb-protocol-changes .connection=${connection} .bench=${this}></sb-protocol-changes>
+        <sb-protocol-request .connection=${connection} .bench=${this}></sb-protocol-request></div>`;
+  }
+
+  /** Draws the choice among the other protocols of the shelf that take the same requests, if there are any. */
+  rivals() {
+    const { source } = this.workshop;
+    const rivals = this.#shelved.filter(({ task, code }) => task === source?.task && code !== source.code);
+    if (rivals.length === 0) return nothing;
+    const choose = (event: Event) => void this.#compare(rivals.find(({ name }) => name === textOf(event)) ?? null);
+    return html`<select aria-label="Same faults, another protocol" title="Shows another protocol beside this one, on one clock" @change=${choose}>
+      <option value="">Same faults, beside…</option>${rivals.map(({ name, title }) => html`<option value=${name}>${title}</option>`)}</select>`;
+  }
+
+  /** Draws the card below the stage, or two protocols in place of both. */
+  claims(view: View | null, theme: Theme) {
+    const { all, controls } = this.#page.parts;
+    const { connection, source } = this.workshop;
+    if (this.#rival && connection.view?.config.protocol)
+      return html`<sb-two-protocols .connection=${connection} .view=${connection.view} .theme=${theme} .name=${source?.title ?? ""}
+        .other=${this.#rival} @sb-close=${() => void this.#compare(null)}></sb-two-protocols>`;
+    return all || controls.has("claims")
+      ? html`<sb-claims part="claims" .bench=${this} .view=${view}></sb-claims>`
+      : nothing;
+  }
+
+  // ── Doing ──────────────────────────────────────────────────────────────────────────────────────────────────────
+
+  #element<T extends Element>(name: string): T | null {
+    return this.#page.renderRoot.querySelector<T>(name);
+  }
+
+  readonly #choose = () => this.#element<Dialog>("sb-protocol-menu")?.show();
+  readonly #request = () => this.#element<Dialog>("sb-protocol-request")?.show();
+  readonly #change = () => {
+    if (this.workshop.source?.changes.length) this.#element<Dialog>("sb-protocol-changes")?.show();
+  };
+
+  /** Scrolls the editor to a line. */
+  reveal(line: number): void {
+    this.#element<Desk>("sb-desk")?.editor?.reveal(line);
+  }
+
+  /** Has a challenge judged, or searches for a run that breaks any other protocol. */
+  readonly test = () => {
+    const challenge = this.#element<ChallengeView>("sb-challenge");
+    if (challenge) void challenge.judge();
+    else this.workshop.find();
+  };
+
+  /** Shows a protocol of the shelf beside this one, under the same faults; null ends that. */
+  async #compare(rival: Shelved | null): Promise<void> {
+    try {
+      if (rival) await import("../compare/protocols.js");
+      this.#rival = rival;
+      this.#page.requestUpdate();
+    } catch {
+      this.workshop.connection.say(NOT_FETCHED, "error");
+    }
+  }
+
+  /** Goes back to the visitor's Raft cluster, or to a new one. */
+  readonly leave = () => {
+    const { connection } = this.workshop;
+    const last = connection.left.at(-1);
+    const opening =
+      last && !protocolIn(last.script)
+        ? connection.takeBack()
+        : connection.defaults().then((config) => connection.open(config));
+    opening.catch((error: unknown) => connection.tellError(error));
+  };
+
+  /** The keys that the laboratory has besides its own. dialogs/help.ts lists them. */
+  readonly keys = keys({
+    l: (event) => consume(event, this.#choose),
+    o: (event) => consume(event, this.#change),
+    q: (event) => consume(event, this.#request),
+    b: () => this.workshop.find(),
+    r: () => this.workshop.replay(),
+    z: () => this.workshop.plan(),
+    k: () => this.#element<Desk>("sb-desk")?.toggleWords(),
+    g: (event) => consume(event, () => this.#element<Desk>("sb-desk")?.editor?.focus()),
+    // Only Raft has members, logs, keys, a history of those, jobs and rules.
+    ...Object.fromEntries([..."m12347"].map((key) => [key, consume])),
+  });
+}

@@ -1,0 +1,66 @@
+// The dialog “Change one thing”: the edits that break the open example, each to make and to take back.
+
+import { type CSSResultGroup, css, html, nothing } from "lit";
+import { customElement, property } from "lit/decorators.js";
+import { Dialog } from "../dialogs/dialog.js";
+import type { Bench } from "./bench.js";
+import { toggled } from "./edits.js";
+import type { Change } from "./shelf.js";
+
+@customElement("sb-protocol-changes")
+export class Changes extends Dialog {
+  static override styles: CSSResultGroup = [
+    Dialog.styles,
+    css`
+      dialog {
+        width: min(720px, 100vw - 24px);
+      }
+      li {
+        display: grid;
+        gap: 8px;
+        padding: 12px 0;
+        border-top: 1px solid var(--line);
+      }
+      pre {
+        white-space: pre-wrap;
+        overflow-wrap: anywhere;
+      }
+      del,
+      ins {
+        display: block;
+        text-decoration: none;
+      }
+      del {
+        color: var(--soft);
+      }
+    `,
+  ];
+
+  protected readonly heading = "Change one thing";
+  @property({ attribute: false }) bench!: Bench;
+
+  /** No change is the usual one. */
+  protected override enter() {}
+
+  protected body() {
+    const changes = this.bench.workshop.source?.changes ?? [];
+    return html`<p>Each of these edits looks harmless, and breaks a claim. Make one, guess what goes wrong, and then press “Find a run that breaks it”.</p>
+      <ul>${changes.map((change) => this.#change(change))}</ul>`;
+  }
+
+  #change(change: Change) {
+    const { workshop } = this.bench;
+    const next = toggled(workshop.source?.code ?? "", workshop.text, change);
+    const make = () => {
+      if (!next) return;
+      this.close();
+      workshop.set({ text: next.text });
+      this.bench.reveal(next.line);
+    };
+    const title = next?.isMade ? "Put back what stood there" : "Edit the program, and run it again";
+    return html`<li><p>${change.why}</p>
+      <pre><del>− ${change.from.trim()}</del>${change.to.trim() ? html`<ins>+ ${change.to.trim()}</ins>` : nothing}</pre>
+      <div class="row"><p class="fine">${next ? `Line ${next.line}. It breaks “${change.claim}”.` : "You have rewritten this place. “Restore” brings it back."}</p>
+        <button ?disabled=${!next} title=${title} @click=${make}>${next?.isMade ? "Undo this change" : "Make this change"}</button></div></li>`;
+  }
+}

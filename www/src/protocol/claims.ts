@@ -1,0 +1,196 @@
+// The card below the stage: what the protocol claims and whether it holds, and what the search for a breaking run has found.
+
+import { css, html, LitElement, nothing, type TemplateResult } from "lit";
+import { customElement, property, state } from "lit/decorators.js";
+import type { Check } from "splitbrain";
+import { copyOrShow } from "../dom/copy.js";
+import { send } from "../dom/dom.js";
+import { savedMoment } from "../model/saved.js";
+import { encode, PREFIX } from "../model/share.js";
+import type { View } from "../model/view.js";
+import { statusOf } from "../search/panel.js";
+import { controls } from "../style/controls.js";
+import { count, errorText, span } from "../text/format.js";
+import type { Bench } from "./bench.js";
+import type { Outcome } from "./breaking.js";
+import { difference } from "./edits.js";
+
+/** The claim that every protocol has. It is listed once it is broken, or if there is no other. */
+const NO_FAILURE = "no node fails";
+/** A longer difference from the example is not quoted. */
+const LONGEST_QUOTE = 70;
+
+@customElement("sb-claims")
+export class Claims extends LitElement {
+  static override styles = [
+    controls,
+    css`
+      :host {
+        display: flex;
+        flex-direction: column;
+        gap: 8px;
+        padding: 12px 16px;
+        border: 1px solid var(--line);
+        border-radius: 12px;
+        background: var(--card);
+        overflow-wrap: anywhere;
+      }
+      .scroll {
+        min-height: 0;
+        position: relative;
+      }
+      ul > li {
+        display: grid;
+        grid-template-columns: 18px minmax(0, 1fr) auto;
+        gap: 0 6px;
+        align-items: start;
+        padding: 2px 0;
+      }
+      ul i {
+        font-style: normal;
+      }
+      p {
+        margin: 0;
+      }
+      .why {
+        font-size: 13px;
+      }
+      .outcome {
+        margin-top: 8px;
+        padding-top: 8px;
+        border-top: 1px solid var(--line);
+        font-size: 13px;
+      }
+      ol {
+        margin: 4px 0 0;
+        padding-left: 24px;
+        list-style: decimal;
+      }
+      code {
+        font: 12px var(--mono);
+        color: var(--ink);
+      }
+      .row {
+        flex: none;
+        gap: 6px;
+      }
+    `,
+  ];
+
+  @property({ attribute: false }) bench!: Bench;
+  @property({ attribute: false }) view: View | null = null;
+  /** What has become of the last copying. */
+  @state() private said: string | TemplateResult = "";
+
+  #isDrawn = false;
+
+  override connectedCallback() {
+    if (!this.#isDrawn) this.bench.workshop.redraws(this);
+    this.#isDrawn = true;
+    super.connectedCallback();
+  }
+
+  override render() {
+    const { bench } = this;
+    const { search, working, isVisiting, plan, replay } = bench.workshop;
+    const all = this.view?.checks ?? [];
+    const checks = all.filter(({ name, holds }) => name !== NO_FAILURE || !holds || all.length === 1);
+    const outcome = search.outcome?.code === working.whole ? search.outcome : null;
+    const hasFaults = this.view?.marks.some(({ kind }) => kind === "fault");
+    const cancel = "Stop the search. If a run is found already, the smallest one so far is shown";
+    if (!outcome) this.said = "";
+    return html`<div class="scroll" tabindex="0" role="group" aria-label="Claims">
+        <ul>${checks.map((check) => this.#claim(check))}</ul>
+        <div role="status">${outcome ? this.#outcome(outcome, all.length === 1) : this.#afterFix()}</div>
+      </div>
+      <div class="small" ?hidden=${!search.progress && !search.problem}>${statusOf(search, { label: "Search", cancel, isStopping: search.isStopping })}</div>
+      <div class="row small" ?hidden=${search.isRunning}>
+        ${bench.isLaboratory ? nothing : bench.findButton()}
+        <button title=${bench.withKey("Play this run again, with the same faults", "r")} @click=${replay}>From the start</button>
+        ${outcome?.found ? this.#keepsakes(outcome.found) : nothing}
+        ${
+          isVisiting || hasFaults
+            ? html`<button title=${bench.withKey("Play the requests that the program plans, from the start", "z")} @click=${plan}
+                >${isVisiting ? "Back to the planned requests" : "Without my faults"}</button>`
+            : nothing
+        }
+        ${bench.isLaboratory ? bench.rivals() : bench.requestButton()}
+        <span class="fine" role="status">${this.said}</span>
+      </div>`;
+  }
+
+  #claim({ name, holds, violation, claim }: Check) {
+    const { connection } = this.bench.workshop;
+    if (violation)
+      return html`<li><i class="broken" role="img" aria-label="broken">✗</i>
+        <div><strong>${name}</strong>
+          <p class="why soft">${violation.why} At ${span(violation.at)}.
+            <button class="link" title="Walk up the causes of that step" @click=${() => send(this, "sb-why", violation.step)}>Why?</button></p></div>
+        <button title="Go to the step that broke it" @click=${() => connection.goTo(violation.at, violation.step)}>Go there</button></li>`;
+    const soNow = claim?.soNow ?? null;
+    const mark =
+      holds && soNow !== false
+        ? html`<i class="good" role="img" aria-label="holds">✓</i>`
+        : html`<i class="soft" role="img" aria-label="open">○</i>`;
+    const when = "It is judged ten seconds after the last fault and the last request";
+    return html`<li>${mark}<p>${name}
+      ${soNow === null ? nothing : html`<span class="fine" title=${when}>· eventually; ${soNow ? "so now" : "not so now"}</span>`}</p></li>`;
+  }
+
+  #outcome({ tried, seconds, found }: Outcome, hasNoClaims: boolean) {
+    const time = `${Math.max(1, Math.round(seconds))} s`;
+    if (!found)
+      return html`<p class="outcome">Nothing broke in ${count(tried, "run")} with crashes, partitions and lost messages, in ${time}.
+        ${
+          hasNoClaims
+            ? "But this program claims nothing yet: say with always(…) or eventually(…) what must hold."
+            : "That is a good sign, and no proof."
+        }</p>`;
+    return html`<div class="outcome">
+      <p class="soft">Found in ${time}, among ${count(tried, "run")}. Made small: ${count(found.acts, "act")}. ${this.#changeMade()}</p>
+      <ol aria-label="What happens">${found.beats.map((beat) => html`<li>${beat}</li>`)}</ol></div>`;
+  }
+
+  /** Says what the visitor has changed in the example, if that is one short stretch. */
+  #changeMade() {
+    const { source, working } = this.bench.workshop;
+    const change = source && difference(source.code, working.code);
+    if (!change || change.is.length + change.was.length > LONGEST_QUOTE) return nothing;
+    const { line, is, was } = change;
+    if (is === "") return was === "" ? nothing : html`Line ${line} lacks <code>${was}</code>.`;
+    return html`Line ${line} says <code>${is}</code>${was === "" ? "" : html` where <code>${was}</code> stood`}.`;
+  }
+
+  #afterFix() {
+    const { isFound, search } = this.bench.workshop;
+    return isFound && !search.isRunning
+      ? html`<p class="outcome soft">Your new code runs under the acts that broke the old one. Other acts may still break it: search again.</p>`
+      : nothing;
+  }
+
+  /** Draws the buttons for the run that was found. */
+  #keepsakes({ script, test }: NonNullable<Outcome["found"]>) {
+    const { connection } = this.bench.workshop;
+    const end = this.view?.checks.every(({ holds }) => holds) ? savedMoment(script) : null;
+    const copyLink = async () => {
+      try {
+        this.said = await copyOrShow(
+          `${location.origin}${location.pathname}${PREFIX}${await encode(script)}`,
+          "Link to copy",
+        );
+      } catch (error) {
+        this.said = errorText(error);
+      }
+    };
+    const copyTest = async () => {
+      this.said = await copyOrShow(test, "Test to copy");
+    };
+    return html`${
+      end
+        ? html`<button title="Go to the step that breaks the claim" @click=${() => connection.goTo(end.at, end.step)}>Go there</button>`
+        : nothing
+    }
+      ${this.bench.isLaboratory ? html`<button title="The link holds the code and the small run" @click=${copyLink}>Copy the link</button>` : nothing}
+      <button title="A scenario that fails when the claim holds" @click=${copyTest}>Copy as a test</button>`;
+  }
+}

@@ -1,0 +1,210 @@
+// The left half of the workshop: the editor, a line that says what has become of the text, and the reference of all words.
+
+import { css, html, LitElement, nothing } from "lit";
+import { customElement, property, query, state } from "lit/decorators.js";
+import { keyed } from "lit/directives/keyed.js";
+import type { ScriptProblem } from "splitbrain";
+import type { View } from "../model/view.js";
+import { NOT_FETCHED } from "../shell/load-later.js";
+import { controls } from "../style/controls.js";
+import { count, cut, sentence } from "../text/format.js";
+import type { Bench } from "./bench.js";
+import type { Knowledge } from "./completion.js";
+import type { ProtocolCode } from "./editor.js";
+import { drawReference } from "./reference.js";
+import { shelf } from "./shelf.js";
+import { STARTER } from "./sources.js";
+import { type Vocabulary, vocabulary } from "./words.js";
+
+/** What follows a mistake, by where it has shown. */
+const CONSEQUENCES = {
+  loading: "The last version that worked goes on.",
+  stage: "A node has crashed with this.",
+  trial: "A node crashed with this in a trial run.",
+};
+
+@customElement("sb-desk")
+export class Desk extends LitElement {
+  static override styles = [
+    controls,
+    css`
+      :host {
+        display: flex;
+        flex-direction: column;
+        min-width: 0;
+        min-height: 0;
+        background: var(--card);
+      }
+      sb-protocol-code,
+      .waiting {
+        flex: 1 1 0;
+        min-height: 96px;
+      }
+      .waiting {
+        margin: 0;
+        padding: 16px;
+      }
+      .bar {
+        flex: none;
+        padding: 6px 12px;
+        border-top: 1px solid var(--line);
+        font-size: 12.5px;
+      }
+      .bar > p {
+        flex: 1 1 180px;
+        overflow-wrap: anywhere;
+      }
+      .reference {
+        flex: 0 1 44%;
+        min-height: 0;
+        overflow: auto;
+        padding: 12px 16px;
+        border-top: 1px solid var(--line);
+        background: var(--ground);
+        font-size: 12.5px;
+        outline-offset: -2px;
+      }
+      .reference h3 {
+        margin: 12px 0 4px;
+      }
+      .reference dl {
+        grid-template-columns: minmax(0, 2fr) minmax(0, 3fr);
+        gap: 4px 12px;
+        font: inherit;
+      }
+      .reference dt {
+        color: var(--accent);
+      }
+      .reference dt,
+      code {
+        font: 12px/1.5 var(--mono);
+      }
+    `,
+  ];
+
+  @property({ attribute: false }) bench!: Bench;
+  @property({ attribute: false }) view: View | null = null;
+  @property({ type: Boolean }) playing = false;
+  /** The words; null until they and the editor are there. */
+  @state() private words: Vocabulary | null = null;
+  @state() private hasFailed = false;
+  /** Whether the reference is open; null until the visitor has chosen. */
+  @state() private wantsWords: boolean | null = null;
+  @query("sb-protocol-code") editor!: ProtocolCode | null;
+
+  #problem: ScriptProblem | null = null;
+  #isDrawn = false;
+
+  override connectedCallback() {
+    if (!this.#isDrawn) this.bench.workshop.redraws(this);
+    this.#isDrawn = true;
+    super.connectedCallback();
+    void this.#load();
+  }
+
+  readonly #load = async () => {
+    try {
+      const [listed] = await Promise.all([shelf().catch(() => null), import("./editor.js")]);
+      this.words = vocabulary(listed?.types ?? "");
+    } catch {
+      this.hasFailed = true;
+    }
+  };
+
+  /** Opens or closes the reference. */
+  readonly toggleWords = () => {
+    this.wantsWords = !this.#showsWords;
+  };
+
+  /** The reference is open at first where the visitor begins with almost nothing. */
+  get #showsWords(): boolean {
+    const { source } = this.bench.workshop;
+    return this.wantsWords ?? (source === STARTER || source?.challenge !== undefined);
+  }
+
+  override render() {
+    const { workshop, isLaboratory } = this.bench;
+    const { source, text } = workshop;
+    if (!source || !this.words)
+      return html`<p class="waiting soft" role="status">${this.hasFailed ? NOT_FETCHED : "Fetching the editor…"}</p>`;
+    const isExample = source.changes.length > 0;
+    const editor = html`<sb-protocol-code
+      .label=${`Program: ${source.title}`}
+      .code=${text}
+      .known=${this.#known(this.words)}
+      .original=${isExample ? source.code : null}
+      .running=${!this.playing && workshop.isCurrent ? (this.view?.frame.protocol?.line ?? null) : null}
+      .problem=${this.#currentProblem()}
+      @edit=${(event: CustomEvent<string>) => workshop.type(event.detail)}
+      @run=${this.bench.test}
+    ></sb-protocol-code>`;
+    // Each source has an editor of its own, so that undo never brings the text of another.
+    return html`${keyed(source.key, editor)}
+      <div class="bar row small">
+        <p role="status">${this.#status()}</p>
+        ${!isLaboratory && isExample ? this.bench.changeButton() : nothing}
+        ${
+          text === source.code
+            ? nothing
+            : html`<button title="Put back the code that this began as. Ctrl Z in the editor brings yours back"
+                @click=${() => workshop.set({ text: source.code })}>Restore</button>`
+        }
+        <button aria-expanded=${this.#showsWords} title=${this.bench.withKey("Every word that a protocol can use", "k")} @click=${this.toggleWords}
+          >All words <span aria-hidden="true">${this.#showsWords ? "▾" : "▴"}</span></button>
+      </div>
+      ${
+        this.#showsWords
+          ? html`<div class="reference" role="group" aria-label="All words" tabindex="0">${drawReference(this.words)}</div>`
+          : nothing
+      }`;
+  }
+
+  /** Says what has become of the text. */
+  #status() {
+    const { workshop } = this.bench;
+    const { mistake, leftOut } = workshop;
+    if (mistake) {
+      const { line, message, where } = mistake;
+      const hasLine = line !== null && line <= workshop.text.split("\n").length;
+      const place = hasLine
+        ? html`<button class="link" title="Put the caret there" @click=${() => this.editor?.goTo(line)}>Line ${line}</button> is wrong.`
+        : nothing;
+      // With a line, the editor shows the sentence.
+      return html`<span class="hold" aria-hidden="true">⚠</span> ${place}
+        <span class=${hasLine ? "hidden-text" : ""}>${sentence(message)}</span> ${CONSEQUENCES[where]}`;
+    }
+    if (!workshop.isKept)
+      return html`<span class="hold">This browser does not store your text. Save it as a file before you leave.</span>`;
+    if (leftOut > 0)
+      return html`<span class="hold">${count(leftOut, "act")} of the run before ${leftOut === 1 ? "is" : "are"} left out: this version
+        lacks the message, timer or node.</span>`;
+    if (!workshop.isCurrent && !workshop.isPending)
+      return html`The stage shows another version. <button class="link" title="Run the text in the editor" @click=${() => workshop.set({})}>Run mine</button>`;
+    return html`<span class="soft">Runs again at each pause in typing, with the same faults.</span>`;
+  }
+
+  /** The mistake for the editor. It is the same object while it stays the same, so that the editor does not draw it again and again. */
+  #currentProblem(): ScriptProblem | null {
+    const { mistake, text } = this.bench.workshop;
+    const line = mistake?.line ?? null;
+    if (!mistake || line === null || line > text.split("\n").length) return null;
+    const message = /[.!?]$/.test(mistake.message) ? mistake.message : `${mistake.message}.`;
+    if (this.#problem?.line !== line || this.#problem.message !== message)
+      this.#problem = { line, column: null, message };
+    return this.#problem;
+  }
+
+  #known(words: Vocabulary): Knowledge {
+    const { fields, connection } = this.bench.workshop;
+    const aboutField = (name: string) => {
+      const frame = connection.view?.frame;
+      const values = (frame?.nodes ?? []).flatMap((node) => {
+        const value = node.shown?.fields.find(([field]) => field === name)?.[1];
+        return value === undefined ? [] : `${node.name}: ${cut(value, 40)}`;
+      });
+      const place = frame?.protocol?.onDisk.includes(name) ? "On the disk." : "In memory.";
+      return `${place} ${values.slice(0, 7).join(" · ")}`;
+    };
+    return { vocabulary: words, fields, aboutField };
+  }
+}

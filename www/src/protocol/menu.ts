@@ -1,0 +1,171 @@
+// The dialog that chooses what is in the editor: a protocol of the shelf, the starter, a challenge, a file, or an earlier text of the visitor.
+
+import { type CSSResultGroup, css, html, nothing } from "lit";
+import { customElement, property, state } from "lit/decorators.js";
+import { Dialog } from "../dialogs/dialog.js";
+import { download, fileOf } from "../dom/dom.js";
+import { bytes, errorText } from "../text/format.js";
+import type { Bench } from "./bench.js";
+import { draftOf, draftsUnder, forgetDraft } from "./drafts.js";
+import { shelf } from "./shelf.js";
+import { CHALLENGE, OWN, ownSource, STARTER, sourceNamed } from "./sources.js";
+
+/** The largest file that is put into the editor, in bytes. */
+const LARGEST_FILE = 1_000_000;
+
+interface Entry {
+  readonly key: string;
+  readonly title: string;
+  readonly about: string;
+  /** A few words beside the title. */
+  readonly note?: string;
+}
+
+@customElement("sb-protocol-menu")
+export class ProtocolMenu extends Dialog {
+  static override styles: CSSResultGroup = [
+    Dialog.styles,
+    css`
+      dialog {
+        width: min(1040px, 100vw - 24px);
+      }
+      ul {
+        display: grid;
+        grid-template-columns: repeat(auto-fill, minmax(min(230px, 100%), 1fr));
+        gap: 6px;
+      }
+      li {
+        display: flex;
+        gap: 4px;
+      }
+      .entry {
+        flex: 1;
+        min-width: 0;
+        display: grid;
+        place-content: start stretch;
+        gap: 1px;
+        padding: 7px 11px;
+        white-space: normal;
+        text-align: left;
+        overflow-wrap: anywhere;
+      }
+      .entry[aria-current="true"] {
+        border-color: var(--accent);
+        box-shadow: inset 0 0 0 1px var(--accent);
+      }
+    `,
+  ];
+
+  protected readonly heading = "Choose a protocol";
+  @property({ attribute: false }) bench!: Bench;
+  @state() private shelved: readonly Entry[] = [];
+  @state() private challenges: readonly Entry[] = [];
+  @state() private credit = "";
+  @state() private problem = "";
+  /** The key of the draft whose button “Delete” was pressed once. */
+  @state() private doomed: string | null = null;
+
+  override show() {
+    this.problem = "";
+    this.doomed = null;
+    super.show();
+    this.#list().catch((error: unknown) => {
+      this.problem = errorText(error);
+    });
+  }
+
+  /** No entry is the usual one. */
+  protected override enter() {}
+
+  async #list() {
+    const { protocols } = await shelf();
+    this.shelved = protocols.map(({ name, title, about }) => ({ key: name, title, about }));
+    const [{ CHALLENGES, credit }, { levelsPassed }] = await Promise.all([
+      import("./challenges.js"),
+      import("./challenge-progress.js"),
+    ]);
+    this.credit = credit;
+    this.challenges = CHALLENGES.map((challenge) => {
+      const [passed, all] = [levelsPassed(challenge), challenge.levels.length];
+      const note = passed === 0 ? "" : passed === all ? "✓ passed" : `${passed} of ${all} passed`;
+      return { key: CHALLENGE + challenge.name, title: challenge.title, about: challenge.about, note };
+    });
+  }
+
+  protected body() {
+    const starter = { ...STARTER, about: "Begin with a dozen lines that show the form." };
+    const own = draftsUnder(OWN).map(({ key, title, at }) => ({
+      key,
+      title,
+      about: `Changed on ${new Date(at).toLocaleString("en", { dateStyle: "medium", timeStyle: "short" })}`,
+    }));
+    return html`${this.problem ? html`<p class="hold" role="alert">${this.problem}</p>` : nothing}
+      ${this.#group("Your own", [starter, ...own])} ${this.#group("The shelf: read, run and break", this.shelved)}
+      ${this.#group("Challenges: write it, and have it judged", this.challenges)}
+      <p class="fine">${this.credit} What you write in each of these is kept in this browser.</p>
+      <div class="row">
+        <button title="Put a JavaScript file into the editor" @click=${() => this.renderRoot.querySelector("input")?.click()}>Open a file…</button>
+        <input type="file" accept=".js,text/javascript" hidden aria-label="Protocol file" @change=${this.#openFile} />
+        <button title="Download the text in the editor" @click=${this.#save}>Save as a file</button>
+        <button title="Leave the editor. Your text is kept" @click=${this.#leave}>Back to the Raft cluster</button>
+      </div>`;
+  }
+
+  #group(heading: string, entries: readonly Entry[]) {
+    if (entries.length === 0) return nothing;
+    return html`<div><h3>${heading}</h3><ul>${entries.map((entry) => this.#entry(entry))}</ul></div>`;
+  }
+
+  #entry({ key, title, about, note }: Entry) {
+    const isOwn = key.startsWith(OWN);
+    const isOpen = key === this.bench.workshop.source?.key;
+    const draft = isOwn ? null : draftOf(key);
+    const notes = [note, draft && draft.text !== draft.original && "edited"].filter(Boolean).join(", ");
+    const forget = () => {
+      if (this.doomed === key) forgetDraft(key);
+      this.doomed = this.doomed === key ? null : key;
+    };
+    return html`<li><button class="entry" aria-current=${isOpen} @click=${() => this.#choose(key)}>
+        <span><b>${title}</b> ${notes ? html`<span class="fine">· ${notes}</span>` : nothing}</span> <span class="fine">${about}</span></button>
+      ${
+        isOwn && !isOpen
+          ? html`<button class="danger" title="Remove “${title}” from this browser" @click=${forget}>${this.doomed === key ? "Really?" : "Delete"}</button>`
+          : nothing
+      }</li>`;
+  }
+
+  async #choose(key: string) {
+    this.close();
+    try {
+      await this.bench.workshop.open(await sourceNamed(key), STARTER);
+    } catch (error) {
+      this.connection.tellError(error);
+    }
+  }
+
+  async #openFile(event: Event) {
+    const file = fileOf(event);
+    if (!file) return;
+    try {
+      if (file.size > LARGEST_FILE)
+        throw new Error(`${file.name} is ${bytes(file.size)}, which is too much for a protocol.`);
+      const code = (await file.text()).replace(/\r\n?/g, "\n");
+      const { workshop } = this.bench;
+      await workshop.open(await ownSource(code, workshop.nodes, file.name), STARTER);
+      this.close();
+    } catch (error) {
+      this.problem = errorText(error);
+    }
+  }
+
+  #save() {
+    const { source, text } = this.bench.workshop;
+    const name = (source?.title ?? "").replace(/\.js$/, "").replace(/[^\p{L}\p{N}]+/gu, "-");
+    download(`${name.toLowerCase() || "protocol"}.js`, [text], "text/javascript");
+  }
+
+  #leave() {
+    this.close();
+    this.bench.leave();
+  }
+}

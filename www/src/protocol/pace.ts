@@ -1,0 +1,26 @@
+// Where the run of a protocol is shown slowly: while messages leave and arrive. The time between them passes quickly.
+
+import type { Frame } from "splitbrain";
+import type { SlowStretch } from "../model/pace.js";
+
+/** A late message is followed for this many microseconds at each end of its way. */
+const FOLLOWED = 15_000;
+
+/** Returns the time spans to play slowly. A timer or a write is a span without length, because messages may leave when it ends. */
+export function busyStretches({ flights, nodes }: Pick<Frame, "flights" | "nodes">): SlowStretch[] {
+  const ways = flights.flatMap(({ sentAt, arrivesAt }) =>
+    arrivesAt === null
+      ? []
+      : [
+          { from: sentAt, to: Math.min(arrivesAt, sentAt + FOLLOWED) },
+          { from: Math.max(sentAt, arrivesAt - FOLLOWED), to: arrivesAt },
+        ],
+  );
+  const ends = nodes
+    .filter(({ status }) => status === "up")
+    .flatMap(({ timers, writes }) => [
+      ...timers.map(({ firesAt }) => firesAt),
+      ...writes.flatMap(({ doneAt }) => doneAt ?? []),
+    ]);
+  return [...ways, ...ends.map((at) => ({ from: at, to: at }))];
+}

@@ -1,0 +1,167 @@
+// The layout of the page while its nodes run a protocol: the editor, the stage with the claims below it, and a third column when something
+// is asked for. On a narrow page they stand below each other.
+
+import { css } from "lit";
+
+export const benchStyle = css`
+  .dialogs {
+    position: absolute;
+  }
+  .home {
+    border-color: transparent;
+    background: none;
+    margin-left: -9px;
+  }
+  .home .logo {
+    margin: 0;
+  }
+  .chosen {
+    font-weight: 600;
+  }
+  .chosen > :first-child {
+    max-width: 22ch;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  header.bench kbd {
+    display: none;
+  }
+  sb-claims {
+    flex: none;
+    max-height: 46%;
+    margin: 0 24px 16px;
+  }
+  sb-two-protocols {
+    flex: 1;
+    min-height: 0;
+  }
+  .main:has(> sb-two-protocols) > :not(sb-two-protocols) {
+    display: none !important;
+  }
+  .challenge {
+    position: relative;
+    overflow: auto;
+    background: var(--card);
+  }
+  .layout:has(sb-claims) sb-stage {
+    min-height: 0;
+  }
+  :host(:not([embedded])) .layout:has(sb-desk) .scenes {
+    position: static;
+    order: -1;
+    align-self: end;
+    margin: 10px 24px -12px;
+  }
+  :host(:not([embedded])) .layout:has(sb-desk) .say p {
+    margin-right: 0;
+  }
+  @container (min-width: 1001px) {
+    :host(:not([embedded])) .layout.layout:has(> sb-desk) {
+      grid-template-columns: minmax(0, 44fr) minmax(0, 56fr) 0;
+    }
+    :host(:not([embedded])) .layout.layout:has(> sb-desk):has(> :is(.side, sb-narrator, .challenge)) {
+      grid-template-columns: minmax(0, 1fr) minmax(0, 1.1fr) clamp(320px, 27vw, 460px);
+    }
+    :host(:not([embedded])) .layout:has(> sb-desk) > :is(header, footer) {
+      grid-column: 1 / 4;
+    }
+    :host(:not([embedded])) sb-desk {
+      grid-area: 2 / 1 / 4 / 2;
+      border-right: 1px solid var(--line);
+    }
+    :host(:not([embedded])) sb-desk ~ .main {
+      grid-column: 2;
+    }
+    :host(:not([embedded])) sb-desk ~ :is(.side, sb-narrator) {
+      grid-column: 3;
+    }
+    .challenge {
+      grid-area: 2 / 3 / 4 / 4;
+      border-left: 1px solid var(--line);
+    }
+    /* What the visitor has asked for takes the place of the challenge for a while. */
+    .layout:has(> .side) > .challenge {
+      visibility: hidden;
+    }
+  }
+  @container (max-width: 1000px) {
+    :host(:not([embedded])) sb-desk {
+      order: 2;
+      flex: none;
+      height: 75dvh;
+      border-top: 1px solid var(--line);
+    }
+    :host(:not([embedded])) sb-claims {
+      max-height: none;
+      margin: 0 12px 12px;
+    }
+    .challenge {
+      order: 1;
+      border-top: 1px solid var(--line);
+    }
+    :host(:not([embedded])) .layout:has(sb-desk) sb-stage {
+      height: clamp(300px, 80cqw, 440px);
+    }
+    /* The bar has several rows, which would cover the editor. */
+    header.bench {
+      position: static;
+    }
+  }
+  @container (max-width: 760px) {
+    .home {
+      display: none;
+    }
+    :host(:not([embedded])) .layout:has(sb-desk) .scenes {
+      order: 0;
+      align-self: start;
+      margin: 0 14px 8px;
+    }
+  }
+
+  /* In the page of an author the editor stands left of all else, and above the controls in one column. */
+  :host([embedded]) sb-claims {
+    margin: 0 10px 10px;
+    padding: 8px 12px;
+  }
+  @container (min-width: 621px) {
+    :host([embedded]) .layout.layout:has(> sb-desk) {
+      grid-template-columns: minmax(0, 1fr) minmax(0, 1fr);
+    }
+    :host([embedded]) sb-desk {
+      grid-area: 1 / 1 / 3 / 2;
+      border-right: 1px solid var(--line);
+    }
+    :host([embedded]) sb-desk ~ .main {
+      grid-column: 2;
+    }
+    :host([embedded]) .layout:has(> sb-desk):has(> :is(.side, sb-narrator)) > sb-desk {
+      grid-row: 1;
+    }
+    :host([embedded]) .layout.layout > sb-desk ~ :is(.side, sb-narrator) {
+      grid-area: 2 / 1 / 3 / 2;
+      width: auto;
+      border-width: 1px 1px 0 0;
+      border-style: solid;
+      border-color: var(--line);
+      z-index: 1;
+    }
+  }
+  @container (max-width: 620px) {
+    :host([embedded]) sb-desk {
+      order: 2;
+      flex: none;
+      height: 320px;
+      border-top: 1px solid var(--line);
+    }
+    :host([embedded]) .layout.layout:has(sb-desk, sb-claims) .main {
+      position: static;
+      height: auto;
+    }
+    :host([embedded]) .layout:has(sb-desk, sb-claims) sb-stage {
+      min-height: 220px;
+    }
+    :host([embedded]) sb-claims {
+      max-height: none;
+    }
+  }
+`;

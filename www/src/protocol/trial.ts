@@ -1,0 +1,62 @@
+// Tries a protocol before it runs on the stage, in a worker of its own, so that the run there goes on meanwhile.
+
+import type { Config } from "splitbrain";
+import type { ProtocolMistake, ProtocolTrial } from "splitbrain/extras";
+import { ExtrasWorker } from "../engine/extras.js";
+import { EngineLost } from "../engine/watchdog.js";
+import { sentence } from "../text/format.js";
+import type { Extras } from "../worker/contract.js";
+
+/** The time-out of a trial in milliseconds. The fuel of the interpreter ends a program's endless loop long before. */
+const PATIENCE_MS = 60_000;
+
+const worker = new ExtrasWorker(PATIENCE_MS);
+
+/** Returns the extras of the worker for trials, ready to run protocols. */
+export async function interpreter(): Promise<Extras> {
+  await worker.extras.allowPrograms();
+  return worker.extras;
+}
+
+/** Loads a protocol and tries it in a few short runs. One that brings the engine down is refused too. */
+export async function tryProtocol(code: string, nodes: number): Promise<ProtocolTrial> {
+  const extras = await interpreter();
+  try {
+    return await extras.tryProtocol(code, nodes);
+  } catch (error) {
+    if (!(error instanceof EngineLost)) throw error;
+    const message = `the engine stopped while it tried this program (${error.message}): let it do less in each step`;
+    return { runs: false, mistake: { line: null, message }, fields: [], planned: 0 };
+  }
+}
+
+/** Throws an error with the line and the mistake if a protocol cannot run. */
+export async function admit({ script, nodes }: NonNullable<Config["protocol"]>): Promise<void> {
+  const { runs, mistake } = await tryProtocol(script.code, nodes);
+  if (!runs) throw refusal(mistake);
+}
+
+/** The error for a protocol that cannot run. */
+export const refusal = (mistake: ProtocolMistake | null): Error =>
+  new Error(`This protocol cannot run. ${mistake ? told(mistake) : ""}`.trim());
+
+/** A mistake as a sentence, with its line. */
+export const told = ({ line, message }: ProtocolMistake): string =>
+  sentence(line === null ? message : `line ${line}: ${message}`);
+
+/** The configuration of a run of a protocol with the requests that it plans. */
+export const configOf = (code: string, nodes: number): Partial<Config> => ({
+  servers: 0,
+  clients: 0,
+  workers: 0,
+  seed: 1,
+  protocol: { nodes, script: { code } },
+});
+
+/** Returns the script of a new run of a protocol. */
+export async function freshRun(code: string, nodes: number): Promise<string> {
+  const run = await (await interpreter()).Playground.open(configOf(code, nodes));
+  const script = await run.script();
+  await run.free();
+  return script;
+}

@@ -1,0 +1,62 @@
+// The words of a protocol as `protocol.d.ts` declares them, and the names that a program makes itself. The editor completes and explains
+// from these, and the reference lists them.
+
+/** A function, a constant or a field, with its explanation. */
+export interface Word {
+  readonly name: string;
+  /** How it is written: `send(to, name, body?)`. */
+  readonly usage: string;
+  readonly about: string;
+  readonly isFunction: boolean;
+}
+
+export interface Vocabulary {
+  /** The words, in the groups that empty lines make in the text of types. */
+  readonly groups: readonly (readonly Word[])[];
+  /** The fields of a request in `asked`. */
+  readonly asked: readonly Word[];
+}
+
+/** Reads the text of types. Each declaration there is one line, after a comment of one line. */
+export function vocabulary(types: string): Vocabulary {
+  const words = (text: string, pattern: RegExp) =>
+    [...text.matchAll(pattern)].map(([, about = "", name = "", parameters]) => ({
+      name,
+      usage: parameters === undefined ? name : `${name}(${withoutTypes(parameters)})`,
+      about,
+      isFunction: parameters !== undefined,
+    }));
+  const declared = /^\/\*\* (.*) \*\/\ndeclare (?:function|const) (\w+)(?:<.*?>)?(?:\((.*)\))?:/gm;
+  const groups = types.split("\n\n").map((group) => words(group, declared));
+  return {
+    groups: groups.filter((group) => group.length > 0),
+    asked: words(types, /^ +\/\*\* (.*) \*\/\n +(\w+):/gm),
+  };
+}
+
+/** Turns `name: string, act: (body: any) => void` into `name, (body) => …`. */
+function withoutTypes(parameters: string): string {
+  return parameters.replace(/(\w+\??): (?:\((.*?)\) => )?[^,]+/g, (_, name: string, inner?: string) =>
+    inner === undefined ? name : `(${withoutTypes(inner)}) => …`,
+  );
+}
+
+/** The word that declares the names which each word takes. */
+const NAMES = { send: "on", reply: "on", after: "timer", stop: "timer", client: "ask" } as const;
+
+/** Returns the names that fit into the quotes which are open at the end of `before`: those of the program's messages, timers or requests. */
+export function namesAfter(before: string, program: string): string[] {
+  const open = /\b(?:(reply|stop)\(|(send|after)\((?:\[[^\]]*\]|[^,]+), *|(client)\([^,]+,[^,]+, *)["'][\w-]*$/.exec(
+    before,
+  );
+  const word = open?.slice(1).find(Boolean) as keyof typeof NAMES | undefined;
+  if (!word) return [];
+  const declared = program.matchAll(new RegExp(`\\b${NAMES[word]}\\(\\s*["']([^"'\\s]+)["']`, "g"));
+  return [...new Set([...declared].map(([, name = ""]) => name))];
+}
+
+/** Returns the value of the first request with this name that a program plans, as it is written there; empty if there is none. */
+export function plannedValue(program: string, name: string): string {
+  const planned = program.matchAll(/^client\(\d+, "\w+", "([^"]+)", (.+?)\);/gm);
+  return [...planned].find(([, asked]) => asked === name)?.[2] ?? "";
+}

@@ -1,0 +1,343 @@
+// The protocol that the visitor writes: its text, the last version that worked, and the run of that version on the stage. It draws nothing.
+
+import type { ReactiveControllerHost } from "lit";
+import type { ProtocolMistake, ProtocolTrial } from "splitbrain/extras";
+import type { Connection } from "../engine/connection.js";
+import { protocolIn, savedMoment } from "../model/saved.js";
+import { Breaking } from "./breaking.js";
+import { underSameExam, withoutExam } from "./challenge-exam.js";
+import { draftOf, forgetDraft, keepDraft, keepLastKey, lastKey, type Version } from "./drafts.js";
+import { busyStretches } from "./pace.js";
+import { OWN, ownSource, type Source, sourceNamed } from "./sources.js";
+import { freshRun, interpreter, refusal, tryProtocol } from "./trial.js";
+
+/** After so many milliseconds without a key the text is run. */
+const PAUSE_MS = 450;
+
+const workshops = new WeakMap<Connection, Workshop>();
+
+/** Returns the workshop of a cluster. */
+export function workshopOf(connection: Connection): Workshop {
+  const workshop = workshops.get(connection) ?? new Workshop(connection);
+  workshops.set(connection, workshop);
+  return workshop;
+}
+
+/** Opens the protocol that an address names after `#protocol=`. Throws if there is none. */
+export async function openNamed(connection: Connection, name: string): Promise<void> {
+  connection.say("Fetching what runs protocols…");
+  await workshopOf(connection).open(await sourceNamed(name));
+}
+
+export class Workshop {
+  /** What the text began as; null until a protocol is open. */
+  source: Source | null = null;
+  /** Whether the source was opened by its name or from a file, and did not come with a run. */
+  isChosen = false;
+  /** The text in the editor, and the number of nodes that the visitor wants. */
+  text = "";
+  nodes = 3;
+  /** The version on the stage. */
+  working: Version = { code: "", whole: "", nodes: 0 };
+  /** The last trial, with the text that was tried. */
+  trial: (ProtocolTrial & { readonly text: string }) | null = null;
+  /** The names of a node's fields in the last version that loaded, such as `acceptor.promised`. */
+  fields: readonly string[] = [];
+  /** The number of acts that the version on the stage has no place for. */
+  leftOut = 0;
+  /** Whether the text will be tried soon, or is being tried. */
+  isPending = false;
+  /** False if the browser has refused to store the text. */
+  isKept = true;
+  /** Whether the acts on the stage are those that a search has found. */
+  isFound = false;
+  readonly search = new Breaking();
+
+  readonly #elements = new Set<ReactiveControllerHost>();
+  /** Ends when all earlier work on the run is done. */
+  #turns: Promise<unknown> = Promise.resolve();
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  /** The number of the run that `follow` saw last. */
+  #seen = 0;
+  /** The run whose acts each new version gets while the visitor adds none. An act that one version leaves out can so come back in the next. */
+  #base: { readonly script: string; readonly recorded: string | null } | null = null;
+  /** The visitor's own run, while that of a search or of a challenge is on the stage. */
+  #own: string | null = null;
+
+  constructor(readonly connection: Connection) {
+    connection.followed = ({ frame }) => (frame.protocol ? busyStretches(frame) : []);
+  }
+
+  /** Redraws an element after each change of the workshop or its search, while the element is in the page. */
+  redraws(element: ReactiveControllerHost): void {
+    this.search.redraws(element);
+    element.addController({
+      hostConnected: () => this.#elements.add(element),
+      hostDisconnected: () => this.#elements.delete(element),
+    });
+  }
+
+  /** Whether the stage runs the text in the editor. */
+  get isCurrent(): boolean {
+    return this.text === this.working.code && this.nodes === this.working.nodes;
+  }
+
+  /** The mistake in the text: why it cannot run, or with what a node has crashed on the stage or in the trial. */
+  get mistake(): (ProtocolMistake & { readonly where: "loading" | "stage" | "trial" }) | null {
+    const trial = this.trial?.text === this.text ? this.trial : null;
+    if (trial?.mistake && !trial.runs) return { ...trial.mistake, where: "loading" };
+    const failure = this.isCurrent ? this.connection.view?.frame.protocol?.failure : null;
+    if (failure) return { ...failure, where: "stage" };
+    return trial?.mistake ? { ...trial.mistake, where: "trial" } : null;
+  }
+
+  // ── Opening ────────────────────────────────────────────────────────────────────────────────────────────────────
+
+  /**
+   * Puts a source into the editor, with the visitor's changes, and plays it from the start. If that text cannot run, the stage shows its
+   * last working version, or else `otherwise`. Throws if nothing can run.
+   */
+  open(source: Source, otherwise?: Source): Promise<void> {
+    return this.#inTurn(async () => {
+      const draft = draftOf(source.key);
+      const { text, nodes } = draft ?? { text: source.code, nodes: source.nodes };
+      const trial = await tryProtocol(text, nodes);
+      const others = [draft?.working, draft ? source : undefined, otherwise];
+      const version = trial.runs ? { code: text, nodes } : await firstThatRuns(others);
+      if (!version) throw refusal(trial.mistake);
+      const script = await freshRun(version.code, version.nodes);
+      this.isChosen = true;
+      this.#take(source, text, nodes);
+      this.#tried(trial, text);
+      await this.#show(script, { at: 0 });
+      this.#play();
+    });
+  }
+
+  /** Takes over the protocol of a run that something else has opened: a link, a story or a reload. Call it after each change of the view. */
+  follow(): void {
+    const { view } = this.connection;
+    const protocol = view?.config.protocol;
+    if (!view || view.opened === this.#seen) return;
+    this.#seen = view.opened;
+    const { whole, nodes } = this.working;
+    if (!protocol) this.search.forget();
+    else if (protocol.script.code !== whole || protocol.nodes !== nodes)
+      this.#told(this.#inTurn(() => this.#adopt(view.opened, protocol.script.code, protocol.nodes)));
+  }
+
+  async #adopt(opened: number, whole: string, nodes: number): Promise<void> {
+    const code = withoutExam(whole);
+    const key = this.source?.key ?? lastKey();
+    const last = this.source ?? (key === null ? null : await sourceNamed(key).catch(() => null));
+    const draft = last && draftOf(last.key);
+    const isDraft = draft?.working.code === code;
+    // A story of the open protocol runs the original, and the visitor's changes stay in the editor.
+    const isLast = isDraft || (last?.code === code && (!draft || this.connection.story !== null));
+    const source = last && isLast ? last : await ownSource(code, nodes);
+    if (this.connection.view?.opened !== opened) return;
+    const kept = isLast ? draft : null;
+    this.working = { code, whole, nodes };
+    const text = kept?.text ?? code;
+    this.isChosen = false;
+    this.#take(source, text, kept && text !== this.working.code ? kept.nodes : nodes);
+    this.#tried(await tryProtocol(underSameExam(text, whole), this.nodes), text);
+  }
+
+  /** Puts another source into the editor. */
+  #take(source: Source, text: string, nodes: number): void {
+    clearTimeout(this.#timer);
+    this.search.forget();
+    Object.assign(this, { source, text, nodes, trial: null, leftOut: 0, isPending: false, isFound: false });
+    this.#own = this.#base = null;
+    keepLastKey(source.key);
+    this.#changed();
+  }
+
+  // ── Writing ────────────────────────────────────────────────────────────────────────────────────────────────────
+
+  /** Takes what the visitor has typed, and runs it after a pause. */
+  type(text: string): void {
+    if (text === this.text) return;
+    this.text = text;
+    this.#edited(PAUSE_MS);
+  }
+
+  /** Replaces the text or the number of nodes, and runs that at once. */
+  set({ text = this.text, nodes = this.nodes }: { text?: string; nodes?: number }): void {
+    Object.assign(this, { text, nodes });
+    this.#edited(0);
+  }
+
+  #edited(pause: number): void {
+    if (this.search.isRunning) this.search.forget();
+    this.isPending = true;
+    this.#keep();
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => this.#told(this.#inTurn(() => this.#rerun())), pause);
+    this.#changed();
+  }
+
+  /** Tries the text and, if it runs, shows it at the same moment and with the same acts as the version before. */
+  async #rerun(): Promise<void> {
+    if (!this.isPending) return;
+    const { text, nodes, connection } = this;
+    const isLatest = () => text === this.text && nodes === this.nodes;
+    try {
+      const code = underSameExam(text, this.working.whole);
+      const trial = await tryProtocol(code, nodes);
+      if (!isLatest()) return;
+      this.#tried(trial, text);
+      if (!trial.runs || this.isCurrent || !connection.view?.config.protocol) return;
+      const { opened } = connection.view;
+      const base = await this.#acts();
+      const { script, leftOut } = await (await interpreter()).withProtocol(base, code, nodes);
+      // Another run may have been opened meanwhile.
+      if (connection.view?.opened !== opened) return;
+      await this.#show(script, { at: connection.view.now });
+      this.#base = { script: base, recorded: connection.recorded };
+      this.leftOut = leftOut;
+    } finally {
+      if (isLatest()) this.isPending = false;
+      this.#changed();
+    }
+  }
+
+  /** Returns the run on the stage with all its acts, also those after the moment shown. */
+  async #acts(): Promise<string> {
+    const { recorded, view } = this.connection;
+    return this.#base?.recorded === recorded ? this.#base.script : this.connection.script(view?.frame.moment.branch);
+  }
+
+  #tried(trial: ProtocolTrial, text: string): void {
+    this.trial = { ...trial, text };
+    if (trial.fields.length > 0) this.fields = trial.fields;
+    this.#changed();
+  }
+
+  /** Stores the text. An example without changes needs no draft. */
+  #keep(): void {
+    const { source, text, nodes, working } = this;
+    if (!source) return;
+    const isPlain = text === source.code && nodes === source.nodes;
+    if (isPlain && !source.key.startsWith(OWN)) forgetDraft(source.key);
+    else if (!isPlain || draftOf(source.key)) {
+      const { key, title, code: original } = source;
+      this.isKept = keepDraft(key, { title, original, text, nodes, working, at: Date.now() });
+    }
+  }
+
+  // ── The run on the stage ───────────────────────────────────────────────────────────────────────────────────────
+
+  /** Searches for a run that breaks a claim of the text, and shows the small run where the claim breaks. */
+  readonly find = (): void => this.#told(this.#find());
+
+  async #find(): Promise<void> {
+    const { connection } = this;
+    this.isPending ||= !this.isCurrent;
+    await this.#inTurn(() => this.#rerun());
+    if (this.mistake?.where === "loading") {
+      connection.say("The search needs a program that runs. Correct the mistake that the editor shows first.");
+      return;
+    }
+    connection.pause();
+    const found = (await this.search.begin(this.working.whole, this.working.nodes))?.found;
+    if (found) await this.#inTurn(() => this.#visit(found.script, true));
+  }
+
+  /** Shows a run that the judge of a challenge has made. */
+  examine(script: string): void {
+    this.search.forget();
+    this.#told(this.#inTurn(() => this.#visit(script, false)));
+  }
+
+  /** Shows the run of a search or a challenge where it was saved. The visitor's own run waits meanwhile. */
+  async #visit(script: string, isFound: boolean): Promise<void> {
+    if (!this.isVisiting) this.#own = await this.#acts();
+    this.connection.pause();
+    if (this.nodes === this.working.nodes) this.nodes = protocolIn(script)?.nodes ?? this.nodes;
+    this.isFound = isFound;
+    await this.#show(script, savedMoment(script) ?? { at: 0 });
+  }
+
+  /** Whether the requests on the stage are not those that the protocol plans. */
+  get isVisiting(): boolean {
+    return (
+      this.isFound || this.working.whole !== this.working.code || Boolean(this.connection.view?.config.protocol?.quiet)
+    );
+  }
+
+  /** Plays the planned requests from the start: with the visitor's faults after a search or a challenge, and else without any. */
+  readonly plan = (): void =>
+    this.#told(
+      this.#inTurn(async () => {
+        const { code, whole } = this.working;
+        const own = this.isVisiting ? this.#own : null;
+        const usual = whole === code ? this.working.nodes : (this.source?.nodes ?? this.working.nodes);
+        const nodes = (own ? protocolIn(own)?.nodes : null) ?? usual;
+        const script = own
+          ? (await (await interpreter()).withProtocol(own, code, nodes)).script
+          : await freshRun(code, nodes);
+        this.search.forget();
+        if (this.nodes === this.working.nodes) this.nodes = nodes;
+        this.isFound = false;
+        this.#own = null;
+        await this.#show(script, { at: 0 });
+        this.connection.play();
+      }),
+    );
+
+  /** Plays the run on the stage again, with all its acts. A run that a search has found stops where its claim breaks. */
+  readonly replay = (): void => {
+    const { connection } = this;
+    const broken = this.isFound ? connection.view?.checks.find(({ violation }) => violation)?.violation : null;
+    connection.pause();
+    this.#told(
+      connection.seek(0, 0).then(() => (broken ? connection.playTo(broken.at, broken.step) : connection.play())),
+    );
+  };
+
+  /** Opens a script on the stage. */
+  async #show(script: string, to: { at: number; step?: number }): Promise<void> {
+    const before = this.working;
+    const protocol = protocolIn(script);
+    const whole = protocol?.script.code ?? "";
+    this.working = { code: withoutExam(whole), whole, nodes: protocol?.nodes ?? 0 };
+    this.#base = null;
+    this.leftOut = 0;
+    try {
+      await this.connection.openProtocol(script, to);
+    } catch (error) {
+      if (this.connection.view?.config.protocol?.script.code !== whole) this.working = before;
+      throw error;
+    }
+    this.#keep();
+    this.#changed();
+  }
+
+  #play(): void {
+    if (matchMedia("(prefers-reduced-motion: reduce)").matches) this.connection.pause();
+    else this.connection.play();
+  }
+
+  #inTurn(work: () => Promise<void>): Promise<void> {
+    const turn = this.#turns.then(work);
+    this.#turns = turn.catch(() => {});
+    return turn;
+  }
+
+  /** Shows the error of some work in a notice. */
+  #told(work: Promise<void>): void {
+    work.catch((error: unknown) => this.connection.tellError(error));
+  }
+
+  #changed(): void {
+    for (const element of this.#elements) element.requestUpdate();
+  }
+}
+
+/** Returns the first of some versions that can run. */
+async function firstThatRuns(versions: readonly ({ code: string; nodes: number } | undefined)[]) {
+  for (const version of versions) if (version && (await tryProtocol(version.code, version.nodes)).runs) return version;
+  return null;
+}

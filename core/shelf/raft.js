@@ -103,6 +103,11 @@ always("a term has at most one leader", () => {
   const terms = everywhere(() => state.role === "leader" && saved.currentTerm).filter(Boolean);
   return new Set(terms).size === terms.length;
 });
+always("a leader has every entry that was committed up to its term", () => {
+  const all = everywhere(() => ({ ...saved, role: state.role, commit: state.commitIndex }));
+  const has = (leader, node) => leader.log[node.commit]?.term === node.log[node.commit]?.term;
+  return all.every((a) => a.role !== "leader" || all.every((b) => b.currentTerm > a.currentTerm || has(a, b)));
+});
 always("no two nodes commit different entries at one index", () => {
   const logs = everywhere(() => saved.log.slice(0, state.commitIndex + 1));
   const longest = logs.reduce((a, b) => (b.length > a.length ? b : a));

@@ -63,11 +63,13 @@ eventually("every node has exactly the adds that no remove has seen", () => {
 eventually("every request is answered", () => asked.every((one) => one.answered));
 
 client(100, "N1", "add", "milk");
-client(1000, "N2", "remove", "milk");
-client(1020, "N3", "add", "milk");
-client(1800, "N1", "add", "eggs");
-client(2600, "N3", "remove", "eggs");
-client(3200, "N2", "read");
+client(300, "N2", "add", "eggs");
+// This remove and this add do not know of each other, so the eggs stay.
+client(1200, "N3", "remove", "eggs");
+client(1200, "N1", "add", "eggs");
+client(2200, "N1", "add", "tea");
+client(3200, "N3", "remove", "milk");
+client(3800, "N2", "read");
 
 show(
   () => JSON.stringify(values()).replaceAll('"', "").slice(0, 25),

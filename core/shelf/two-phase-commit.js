@@ -72,7 +72,8 @@ always("no transaction both commits and aborts", () => {
 });
 always("a transaction commits only if every node has prepared it", () => {
   const committed = everywhere(() => inState("commit")).flat();
-  return everywhere(() => committed.every((id) => id in participant.seats)).every(Boolean);
+  const votedYes = (id) => participant.states[id] === "prepared" || participant.states[id] === "commit";
+  return everywhere(() => committed.every(votedYes)).every(Boolean);
 });
 always("no seat is booked twice", () => {
   const seats = asked.filter((one) => one.answer === "commit").map((one) => JSON.stringify(one.value));

@@ -99,6 +99,9 @@
 //! # Ok::<(), ActionError>(())
 //! ```
 //!
+//! To check such nodes after every step, under faults, implement [`search::own::System`]. [`search::own::find`] then looks for a run that
+//! breaks one of your properties and makes it small, and a [`Timeline`](sim::timeline::Timeline) rewinds it.
+//!
 //! The modules are in reading order. [`base`] has the foundations, and [`node`] the interface between a protocol and the world that
 //! runs it. [`protocols`] has the protocols, [`sim`] the simulated world and its timeline, and [`check`] the checkers. [`cluster`]
 //! combines them into the playground's cluster, [`swarm`] looks for trouble in it, and [`search`] looks through its futures and

@@ -17,13 +17,13 @@ OUT := target/make
 files = $(shell find $(wildcard $(1)) \( -name node_modules -o -name target -o -name dist -o -path web/pkg \) -prune -o -print)
 
 RUST_SETUP := Cargo.toml Cargo.lock rust-toolchain.toml
-ENGINE := $(RUST_SETUP) $(call files,core/Cargo.toml core/src core/scenarios core/mit web/Cargo.toml web/allocator web/src web/extras web/script/Cargo.toml web/script/src tools/bindgen) tools/build-wasm.sh tools/clang.sh tools/versions.sh
+ENGINE := $(RUST_SETUP) $(call files,core/Cargo.toml core/src core/scenarios core/shelf core/mit web/Cargo.toml web/allocator web/src web/extras web/script/Cargo.toml web/script/src tools/bindgen) tools/build-wasm.sh tools/clang.sh tools/versions.sh
 RUST := $(RUST_SETUP) rustfmt.toml .cargo/config.toml $(call files,core web tests)
 NPM := node_modules/.package-lock.json
 BIN := node_modules/.bin
 WASM := web/pkg/splitbrain_bg.wasm
 PAGE_SETUP := package.json package-lock.json $(NPM)
-PAGE_SOURCES := $(call files,www)
+PAGE_SOURCES := $(call files,www core/shelf) web/pkg/protocol.d.ts
 DIST := www/dist/index.html
 ELEMENT := web/pkg/element/element.js
 CLI := web/pkg/cli/splitbrain.js
@@ -104,7 +104,7 @@ clean: ## forget all that was built; tools and npm packages stay
 # ---- make test -----------------------------------------------------------------------------------------------------------------
 # One stage, one mark. A stage whose files have not changed since it passed is not run again; `make clean` forgets that.
 
-STAGES := fmt clippy clippy-wasm native processes browser lint types unit tools script go packages promises sweep prove page first-load
+STAGES := fmt clippy clippy-wasm native processes browser lint types unit tools script protocols go packages promises sweep prove page first-load
 
 test: ## install what is missing (a browser included) and run everything
 	@tools/setup.sh rust wasm-target clang wasm-bindgen wasm-pack semver-checks node browser firefox
@@ -164,6 +164,11 @@ $(OUT)/script.ok: $(WASM) $(call files,web/script)
 	@# With less of a stack than a browser has, so that a program that uses up its own does not use up that one.
 	@$(stage) "user code as WebAssembly answers as it does natively" node --stack-size=700 --test-reporter=spec web/script/tests/wasm.test.mjs
 
+$(OUT)/protocols.ok: $(WASM) $(RUST)
+	@$(stage) "the protocols of the shelf take the same steps natively and in Chrome" sh -ec '\
+		cargo build --locked --quiet --workspace --bin protocol; \
+		PROTOCOL=$${CARGO_TARGET_DIR:-target}/debug/protocol SEEDS=3 CHROME="$$(tools/browser.sh --headless)" node --test --test-reporter=spec tests/protocols'
+
 $(OUT)/go.ok: $(GO) $(WASM) $(CLI)
 	@$(stage) "a Raft in Go runs as the servers, and its mistakes are found" sh -ec '\
 		cd tests/go/src && GOTOOLCHAIN=local "$$(../../../tools/go.sh)" test ./... && cd ../../..; \
@@ -205,9 +210,11 @@ test-hosts: $(ELEMENT) $(HOSTS) ## the element in a notebook of JupyterLab and i
 
 # ---- make proofs ---------------------------------------------------------------------------------------------------------------
 
-proofs: $(GO) $(WASM) $(DIST) ## what takes longer than a test may: hundreds of seeds of our Raft in Go, every hostile program in the page, installing from git
+proofs: $(GO) $(WASM) $(DIST) ## what takes longer than a test may: hundreds of seeds of the protocols and of our Raft in Go, every hostile program in the page, installing from git
 	@tools/setup.sh browser
 	@cargo sweep --profile endings --from 1 --count 5000 --seconds 20
+	@cargo build --locked --quiet --release --package splitbrain-tests --bin protocol
+	@env PROTOCOL=$${CARGO_TARGET_DIR:-target}/release/protocol SEEDS=1000 CHROME="$$(tools/browser.sh)" node --test --test-reporter=spec tests/protocols
 	@env CHROME="$$(tools/browser.sh)" node tests/go/proofs.mjs
 	@env CHROME="$$(tools/browser.sh)" PROOFS=1 $(BIN)/vitest run --root tests/page --disable-console-intercept
 	@env CHROME="$$(tools/browser.sh)" PROOFS=1 $(BIN)/vitest run --root tests/installed

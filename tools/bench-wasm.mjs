@@ -168,7 +168,49 @@ async function words() {
   tell({ name: "word count over 20 MB, built in, with its texts crossing as JSON", value: spent, unit: "s" });
 }
 
+/** Steps a second of Paxos in JavaScript with its claims, under faults; and the cost of a step that calls a handler at 2 KB of state. */
+async function protocols() {
+  const page = await open();
+  await page.run(async () => {
+    const [extras, script] = [await import("/labs.js"), await import("/script.js")];
+    await Promise.all([extras.default(), script.default()]);
+    extras.setProtocolInterpreter(script.runProtocol);
+    const open = (code) =>
+      extras.Playground.open({ servers: 0, clients: 0, workers: 0, protocol: { nodes: 3, script: { code } } });
+    globalThis.lab = { extras, open };
+  });
+  const best = async (work, argument) => {
+    const rates = [];
+    for (let round = 0; round < ROUNDS; round++) {
+      const [spent, steps] = await page.measure(work, argument);
+      rates.push(steps / spent);
+    }
+    return Math.max(...rates);
+  };
+  const futures = (code) => {
+    const terms = { lasts: 3e6, troubles: ["crashes", "partitions", "messages", "timers", "disks"], busy: true };
+    return lab.extras.futures(lab.open(code), terms, 1, 1000).reduce((steps, { costs }) => steps + costs.steps, 0);
+  };
+  const value = await best(futures, readFileSync("core/shelf/paxos.js", "utf8"));
+  tell({ name: "steps a second: Paxos in JavaScript with its claims", value, unit: "steps/s", aim: "50,000" });
+  // Nearly every step is a message that changes two fields and is answered.
+  const pingPong = (more) => `
+    const entries = Array.from({ length: 60 }, (_, index) => ({ term: 1, command: "put x " + (1000 + index) }));
+    const state = memory({ log: entries, count: 0, last: null });
+    start(() => send(others, "ping", { count: 0 }));
+    on("ping", ({ count }, from) => { state.count = count; state.last = from; ${more} reply("ping", { count: count + 1 }); });`;
+  for (const [name, more] of [
+    ["a step that calls a handler, at 2 KB of state", ""],
+    ["the same if the handler changes the list that has these 2 KB", "state.log[0].term = count;"],
+  ]) {
+    const rate = await best((code) => lab.open(code).runUntil(60e6, 120_000).moment.step, pingPong(more));
+    tell({ name, value: 1e6 / rate, unit: "µs" });
+  }
+  await page.close();
+}
+
 try {
+  await protocols();
   await words();
   await steps(read("busy"));
   await sizes(read("sizes"));

@@ -80,7 +80,9 @@ pub(crate) fn flights(world: &World<Member>) -> Vec<Flight> {
                 shape,
                 term,
                 text: if flight.corrupt { format!("{text} (damaged)") } else { text },
-                label: if let Message::Scripted(message) = &flight.body {
+                label: if let Message::Scripted(message) = &flight.body
+                    && scripted::is_used()
+                {
                     Some(message.label())
                 } else {
                     None

@@ -4,6 +4,7 @@ use crate::moment::Micros;
 use crate::run::Run;
 use serde::Serialize;
 use splitbrain::base::time::Time;
+use splitbrain::cluster::Kind;
 use splitbrain::cluster::watch::Lane;
 use splitbrain::cluster::{Mark as Seen, MarkKind, Roster};
 use splitbrain::node::NodeId;
@@ -69,7 +70,12 @@ fn mark(seen: &Seen, roster: Roster) -> Mark {
         role: None,
         text,
     };
+    let is_protocol = roster.all(Kind::Scripted).next().is_some();
     match &seen.kind {
+        MarkKind::Role(Lane::Follower, _) if is_protocol => {
+            Mark { role: Some(Lane::Follower), ..plain("role", format!("{name} is up")) }
+        }
+        MarkKind::Violation(claim) if is_protocol => plain("violation", format!("“{claim}” is broken")),
         MarkKind::Role(lane, term) => {
             let (kind, text) = match lane {
                 Lane::Candidate => ("election", format!("{name} stands for election in term {term}")),

@@ -1,6 +1,7 @@
 //! Holds the runtime of protocols that users write, and converts what only such a run has for the page. This crate cannot reach an
 //! interpreter for them. The extras module can: it includes this crate, and sets the runtime here.
 
+use crate::moment::Micros;
 use serde::Serialize;
 use splitbrain::cluster::protocol::handler_line;
 use splitbrain::cluster::{Member, Watch};
@@ -34,6 +35,10 @@ pub struct ProtocolFrame {
     pub failure: Option<ProtocolMistake>,
     /// The names of the fields that a node keeps on its disk. The other fields of `Shown` are in its memory.
     pub on_disk: Vec<String>,
+    /// The number of messages that nodes have sent to other nodes so far.
+    pub messages: u64,
+    /// The time within which half of the answered requests were answered; null if none was.
+    pub median: Option<Micros>,
 }
 
 /// A mistake in a user's protocol.
@@ -55,7 +60,12 @@ impl From<scripted::Mistake> for ProtocolMistake {
 pub(crate) fn frame(world: &World<Member>, watch: &Watch) -> Option<ProtocolFrame> {
     let claims = watch.claims()?;
     let on_disk = claims.program().outline().fields.iter().filter(|field| field.is_on_disk);
+    let answers = claims.client().asked.iter().filter_map(|(_, asked)| asked.answer.as_ref());
+    let mut waits: Vec<Micros> = answers.map(|answer| answer.waited.0).collect();
+    waits.sort_unstable();
     Some(ProtocolFrame {
+        messages: claims.messages(),
+        median: waits.get(waits.len() / 2).copied(),
         line: handler_line(claims.program(), world.last_step()),
         failure: claims.failure().cloned().map(ProtocolMistake::from),
         on_disk: on_disk.map(|field| field.name.clone()).collect(),

@@ -134,6 +134,8 @@ impl<'de, A: MapAccess<'de>> MapAccess<'de> for Fields<A> {
     type Error = A::Error;
 
     /// Reads the next field's name: first those that were buffered before the tag, then the rest of the object.
+    #[cold]
+    #[inline(never)]
     fn next_key_seed<K: DeserializeSeed<'de>>(&mut self, seed: K) -> Result<Option<K::Value>, A::Error> {
         self.value = self.earlier.next();
         match &self.value {
@@ -143,6 +145,8 @@ impl<'de, A: MapAccess<'de>> MapAccess<'de> for Fields<A> {
     }
 
     /// Reads the current field's value, from the buffer if the field came before the tag.
+    #[cold]
+    #[inline(never)]
     fn next_value_seed<V: DeserializeSeed<'de>>(&mut self, seed: V) -> Result<V::Value, A::Error> {
         match self.value.take() {
             Some((field, value)) => seed

@@ -35,6 +35,12 @@ fn size<K, V>(link: &Link<K, V>) -> usize {
     link.as_ref().map_or(0, |node| node.size)
 }
 
+/// Returns a node to be changed: a copy, if another map shares it. Rotations and removals are rare, so they share this code.
+#[inline(never)]
+fn unshared<K, V>(node: &mut Rc<Node<K, V>>) -> &mut Node<K, V> {
+    Rc::make_mut(node)
+}
+
 impl<K, V> Node<K, V> {
     /// Restores the node's balance and size after one of its subtrees has gained or lost one entry.
     fn settle(&mut self) {
@@ -57,7 +63,7 @@ impl<K, V> Node<K, V> {
     /// The right subtree is too large: its root takes the place of this node.
     fn lift_right(&mut self) {
         let Some(mut child) = self.right.take() else { return };
-        let node = Rc::make_mut(&mut child);
+        let node = unshared(&mut child);
         if size(&node.left) >= 2 * size(&node.right) {
             node.lift_left();
         }
@@ -71,7 +77,7 @@ impl<K, V> Node<K, V> {
     /// The left subtree is too large: its root takes the place of this node.
     fn lift_left(&mut self) {
         let Some(mut child) = self.left.take() else { return };
-        let node = Rc::make_mut(&mut child);
+        let node = unshared(&mut child);
         if size(&node.right) >= 2 * size(&node.left) {
             node.lift_right();
         }
@@ -104,7 +110,7 @@ fn insert<K: Ord, V>(link: &mut Link<K, V>, entry: Rc<(K, V)>) -> Option<Rc<(K, 
 
 /// Removes and returns the entry at index `place` of this subtree, counted from the smallest key.
 fn remove<K, V>(link: &mut Link<K, V>, place: usize) -> Option<Rc<(K, V)>> {
-    let node = Rc::make_mut(link.as_mut()?);
+    let node = unshared(link.as_mut()?);
     let before = size(&node.left);
     let removed = match place.cmp(&before) {
         Ordering::Less => remove(&mut node.left, place),

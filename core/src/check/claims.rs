@@ -42,6 +42,8 @@ pub struct Claims {
     disturbed: Option<Time>,
     /// The first mistake with which a node has crashed.
     failure: Option<Rc<Mistake>>,
+    /// The number of messages that nodes have sent to other nodes.
+    messages: u64,
 }
 
 impl Claims {
@@ -56,6 +58,7 @@ impl Claims {
             changed: u64::MAX,
             disturbed: Some(Time::ZERO),
             failure: None,
+            messages: 0,
         }
     }
 
@@ -77,6 +80,11 @@ impl Claims {
     /// Returns the first mistake with which a node has crashed.
     pub fn failure(&self) -> Option<&Mistake> {
         self.failure.as_deref()
+    }
+
+    /// Returns the number of messages that nodes have sent to other nodes.
+    pub fn messages(&self) -> u64 {
+        self.messages
     }
 
     /// Returns all requests with their answers.
@@ -117,6 +125,11 @@ impl Claims {
         }
         (self.client, self.asked) = (view.clone(), view.list());
         self.changed |= ASKED;
+    }
+
+    /// Records that a node has sent so many messages to other nodes.
+    pub fn saw_messages(&mut self, count: u64) {
+        self.messages += count;
     }
 
     /// Records that something was done to the cluster.
@@ -171,9 +184,12 @@ impl Claims {
         if due.is_empty() {
             return;
         }
-        let failed = |mistake: Mistake| Verdict { holds: false, read: 0, said: Some(mistake.to_string()) };
-        let judged = self.program.judge(&due, &self.states, &self.asked);
-        let judged = judged.unwrap_or_else(|mistake| due.iter().map(|_| failed(mistake.clone())).collect());
+        let judge = |claims: &[u8]| self.program.judge(claims, &self.states, &self.asked);
+        let failed =
+            |mistake: Mistake| [Verdict { holds: false, read: 0, said: Some(mistake.to_string()) }].into();
+        // A claim that passes a limit ends the whole task. Then each is judged alone, so that the others are not blamed.
+        let one_by_one = |_| due.iter().flat_map(|&claim| judge(&[claim]).unwrap_or_else(failed)).collect();
+        let judged: Vec<Verdict> = judge(&due).unwrap_or_else(one_by_one);
         for (claim, Verdict { holds, read, said }) in due.into_iter().map(usize::from).zip(judged) {
             self.reads[claim] = read;
             if !holds {

@@ -9,8 +9,8 @@ use crate::node::{Effect, Kind, Message as _, NodeId};
 use crate::protocols::scripted::client::{self, MOST_REQUESTS};
 use crate::protocols::scripted::interpreter::Event;
 use crate::protocols::scripted::node::{self, Output};
-use crate::protocols::scripted::{Message, Mistake, Program, Protocol, Runtime, message};
-use crate::sim::{Action, Cause, Gate, Status, Step, World};
+use crate::protocols::scripted::{Message, Mistake, Program, Protocol, Runtime, is_used, message};
+use crate::sim::{Action, Cause, Deed, Fate, Gate, Status, Step, World};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -35,7 +35,7 @@ pub(super) fn request(
     what: &str,
     value: &str,
 ) -> Result<Action<Member>, String> {
-    let Some(member::MemberConfig::Scripted(config)) = world.config(node) else {
+    let Some(member::MemberConfig::Scripted(config)) = world.config(node).filter(|_| is_used()) else {
         return Err("only a node that runs a protocol can be asked with a value".into());
     };
     let program = &config.program;
@@ -101,6 +101,11 @@ pub(super) fn notes(step: &Step<Member>) -> impl Iterator<Item = &str> {
 /// Shows the step just taken to the claims. `latency` is the longest time that a message usually takes.
 pub(super) fn judge(claims: &mut Claims, world: &World<Member>, latency: Span, verdicts: &mut Verdicts) {
     let step = world.last_step();
+    let is_between_nodes = |deed: &&Deed<Member>| {
+        matches!(deed, Deed::Departed { from, to, body: member::Message::Scripted(Message::Own { .. }), fate, .. }
+            if from != to && !matches!(fate, Fate::Copy(_)))
+    };
+    claims.saw_messages(step.deeds.iter().filter(is_between_nodes).count() as u64);
     let is_act = matches!(step.cause, Cause::Action(_));
     if is_act {
         claims.saw_fault(step.at);

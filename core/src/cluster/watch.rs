@@ -29,6 +29,7 @@ use crate::protocols::raft::log::{Log, Term};
 use crate::protocols::raft::members::Members;
 use crate::protocols::raft::message::Message::VoteReply;
 use crate::protocols::raft::view::Role as RaftRole;
+use crate::protocols::scripted;
 use crate::sim::timeline::Subject;
 use crate::sim::{Action, Cause, Change, Deed, Step, World};
 use alloc::string::String;
@@ -77,7 +78,7 @@ pub struct Mark {
 /// The event that a mark stands for.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum MarkKind {
-    /// A server has another role or another term.
+    /// A server has another role or another term. A node of a user's protocol is down, or a follower in term 0 while it is up.
     Role(Lane, Term),
     /// A leader committed up to this index.
     Commit(u64),
@@ -126,7 +127,7 @@ impl Watch {
 
     /// The checker of a user's protocol; none if the cluster runs none.
     pub fn claims(&self) -> Option<&Claims> {
-        self.claims.as_ref()
+        self.claims.as_ref().filter(|_| scripted::is_used())
     }
 
     /// The operations called last, and how far each has come.
@@ -213,6 +214,13 @@ impl Watch {
         {
             mark(Some(change.node), MarkKind::Job(stage));
         }
+        if let Some(change) = &step.change
+            && let Some((before, after)) = views::<scripted::Scripted>(change)
+            && before.is_some() != after.is_some()
+        {
+            let lane = if after.is_some() { Lane::Follower } else { Lane::Down };
+            mark(Some(change.node), MarkKind::Role(lane, Term(0)));
+        }
         if is_fault(step) {
             mark(step.node(), MarkKind::Act(tell(step, self.roster).text));
         }
@@ -232,7 +240,7 @@ impl Watch {
         let step = world.last_step();
         let verdicts = &mut self.verdicts;
         verdicts.begin_step(Moment { step: step.number, at: step.at });
-        if let Some(claims) = &mut self.claims {
+        if let Some(claims) = self.claims.as_mut().filter(|_| scripted::is_used()) {
             self.portable &= protocol::failure(step).is_none_or(|mistake| mistake.is_portable);
             return protocol::judge(claims, world, self.config.latency.1, verdicts);
         }

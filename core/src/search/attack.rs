@@ -17,9 +17,6 @@ use alloc::vec::Vec;
 /// A run is given up after this many steps, so that a protocol that floods its network cannot hold up a search.
 const MOST_STEPS: u64 = 100_000;
 
-/// Sees each step of a run.
-pub type See<'a, S> = &'a mut dyn FnMut(&World<<S as crate::sim::timeline::Subject>::Node>);
-
 /// A run that an adversary continues.
 #[derive(Clone, Debug)]
 pub struct Attack<S: Searchable> {
@@ -109,13 +106,18 @@ impl<S: Searchable> Attack<S> {
         self.subject.verdicts().violations().get(self.known).map(|violation| &**violation)
     }
 
+    /// Returns true if the run was given up, because it has taken 100,000 steps. What would have followed is not judged.
+    pub fn is_given_up(&self) -> bool {
+        self.world.steps() >= self.last_step
+    }
+
     /// Returns the run as a script that opens at this moment.
     pub fn script(&self) -> Script<S> {
         Script::of(self.config.clone(), self.acts.clone(), &self.subject, &self.world)
     }
 
     /// Runs for `lasts` under faults of these categories, which `seed` draws.
-    pub fn strike(&mut self, seed: u64, lasts: Span, troubles: &[Trouble], see: See<'_, S>) {
+    pub fn strike(&mut self, seed: u64, lasts: Span, troubles: &[Trouble]) {
         let (end, patience) = (self.world.now() + lasts, S::patience(&self.config));
         let targets = self.world.ids().filter(|&node| self.subject.may_fail(node)).collect();
         let mut adversary = Adversary::new(seed, troubles, targets, patience);
@@ -128,7 +130,7 @@ impl<S: Searchable> Attack<S> {
         while !self.is_over() {
             let repair = adversary.repairs.iter().map(|&(at, _)| at).min().unwrap_or(end);
             let mut faults = Vec::new();
-            if self.step(repair.min(next_strike).min(next_request).min(end), see) {
+            if self.step(repair.min(next_strike).min(next_request).min(end)) {
                 let step = self.world.last_step();
                 let matters = step.change.is_some() || matches!(step.cause, Cause::Durable { .. });
                 if adversary.dice.happens(if matters { rate } else { rate / 10 }) {
@@ -146,24 +148,24 @@ impl<S: Searchable> Attack<S> {
             } else {
                 next_request += adversary.dice.within(Span(1), request_gap);
                 if let Some(request) = self.subject.request(&self.world, &mut adversary.dice) {
-                    self.act(request, see);
+                    self.act(request);
                 }
             }
-            faults.into_iter().for_each(|fault| self.act(fault.into(), see));
+            faults.into_iter().for_each(|fault| self.act(fault.into()));
         }
     }
 
     /// Ends all faults, and runs until nothing is left to check. `latency` is how long messages usually take.
-    pub fn calm(&mut self, latency: (Span, Span), see: See<'_, S>) {
+    pub fn calm(&mut self, latency: (Span, Span)) {
         for repair in repairs(&self.world, latency) {
-            self.act(repair.into(), see);
+            self.act(repair.into());
         }
         let end = self.world.now() + Span::secs(3_600);
-        while !self.is_over() && !self.subject.is_settled() && self.step(end, see) {}
+        while !self.is_over() && !self.subject.is_settled() && self.step(end) {}
     }
 
     /// Does and records an act, if it is possible and the run is not over.
-    pub fn act(&mut self, act: S::Act, see: See<'_, S>) {
+    pub fn act(&mut self, act: S::Act) {
         let Ok(actions) = self.subject.translate(&act, &self.world) else { return };
         if self.is_over() || actions.iter().any(|action| self.world.allows(action).is_err()) {
             return;
@@ -171,28 +173,27 @@ impl<S: Searchable> Attack<S> {
         self.acts.push(Recorded { at: self.world.now(), after: self.world.steps(), act });
         for action in actions {
             if self.world.act(action).is_ok() {
-                self.look(see);
+                self.look();
             }
         }
     }
 
     fn is_over(&self) -> bool {
-        self.broken().is_some() || self.world.steps() >= self.last_step
+        self.broken().is_some() || self.is_given_up()
     }
 
     /// Takes the next step up to this time. Returns false if there is none.
-    fn step(&mut self, until: Time, see: See<'_, S>) -> bool {
+    fn step(&mut self, until: Time) -> bool {
         let stepped = self.world.step_until(until).is_some();
         if stepped {
-            self.look(see);
+            self.look();
         }
         stepped
     }
 
-    /// Shows the step just taken to the checkers and to `see`.
-    fn look(&mut self, see: See<'_, S>) {
+    /// Shows the step just taken to the checkers.
+    fn look(&mut self) {
         self.subject.observe(&self.world, &mut Vec::new());
-        see(&self.world);
     }
 }
 

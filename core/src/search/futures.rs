@@ -3,16 +3,16 @@
 use super::attack::Attack;
 use crate::base::time::{Span, Time};
 use crate::check::Violation;
+use crate::check::claims::Claims;
 use crate::cluster::act::Act;
-use crate::cluster::member::{Message, View};
+use crate::cluster::member::View;
 use crate::cluster::{Config, Member, Watch};
 use crate::node::NodeId;
 use crate::protocols::kv::Service;
 use crate::protocols::kv::server::Reads;
 use crate::protocols::raft::Role;
-use crate::protocols::scripted;
 use crate::sim::timeline::{Place, Recorded, Script, Timeline};
-use crate::sim::{Deed, Fault, World};
+use crate::sim::{Fault, World};
 use crate::swarm::play::{Onlooker, Play, Turn};
 use crate::swarm::profile::{self, Profile};
 use crate::swarm::{Kind, Plan};
@@ -126,11 +126,13 @@ pub struct Costs {
     /// The number of requests.
     pub requests: u32,
     /// The number of messages between the nodes while the future lasted, without the calm after it.
-    pub messages: u32,
+    pub messages: u64,
     /// The time within which half of the requests were answered.
     pub median: Span,
     /// The number of steps.
     pub steps: u64,
+    /// True if the future had too many steps and was given up, so that not all its claims were judged.
+    pub given_up: bool,
 }
 
 /// A moment of a run, from which futures begin.
@@ -239,17 +241,13 @@ impl Here {
 
     /// Runs the future of a seed for a user's protocol. With `calm`, its faults then end, and its `eventually` claims are judged.
     pub(super) fn run_protocol(&self, terms: &Terms, seed: u64, calm: bool) -> (Future, Script<Watch>) {
-        let (mut run, end, mut messages) = (self.attack(), self.world.now() + terms.lasts, 0);
-        let mut count = |world: &World<Member>| {
-            let is_own = |deed: &&Deed<Member>| matches!(deed, Deed::Departed { from, to, body: Message::Scripted(scripted::Message::Own { .. }), .. } if from != to);
-            messages +=
-                world.last_step().deeds.iter().filter(|deed| world.now() <= end && is_own(deed)).count()
-                    as u32;
-        };
-        run.act(Fault::Reseed { seed }.into(), &mut count);
-        run.strike(seed, terms.lasts, &terms.troubles, &mut count);
+        let mut run = self.attack();
+        run.act(Fault::Reseed { seed }.into());
+        run.strike(seed, terms.lasts, &terms.troubles);
+        let sent = |watch: &Watch| watch.claims().map_or(0, Claims::messages);
+        let messages = sent(&run.subject) - sent(&self.watch);
         if calm {
-            run.calm(self.config.latency, &mut count);
+            run.calm(self.config.latency);
         }
         // Requests that were answered before this moment are no part of the future.
         let asked = run.subject.claims().into_iter().flat_map(|claims| claims.client().asked.iter());
@@ -263,7 +261,13 @@ impl Here {
         waits.sort_unstable();
         let (median, waited) = (waits.get(waits.len() / 2).copied(), waits.last().copied());
         let (requests, steps) = (waits.len() as u32, run.world.steps() - self.world.steps());
-        let costs = Some(Costs { requests, messages, median: median.unwrap_or(Span::ZERO), steps });
+        let costs = Some(Costs {
+            requests,
+            messages,
+            median: median.unwrap_or(Span::ZERO),
+            steps,
+            given_up: run.is_given_up(),
+        });
         let (waited, broken) = (waited.unwrap_or(Span::ZERO), run.broken().cloned());
         (Future { seed, leader: None, answers, waited, broken, costs }, run.script())
     }

@@ -51,6 +51,7 @@ pub struct Hunt {
     /// The place of the run that is kept for a situation.
     known: BTreeMap<u64, usize>,
     tried: u32,
+    given_up: u32,
     found: Option<(Rc<Violation>, Script<Watch>)>,
     is_over: bool,
 }
@@ -79,6 +80,7 @@ impl Hunt {
             suspects: Vec::new(),
             known: BTreeMap::new(),
             tried: 0,
+            given_up: 0,
             found: None,
             is_over: false,
         }
@@ -87,6 +89,11 @@ impl Hunt {
     /// Returns the number of runs that the search has tried.
     pub fn tried(&self) -> u32 {
         self.tried
+    }
+
+    /// Returns how many of these runs had too many steps and were given up. Only runs of a user's protocol are.
+    pub fn given_up(&self) -> u32 {
+        self.given_up
     }
 
     /// Returns the number of different situations for which the search keeps a run.
@@ -191,6 +198,7 @@ impl Hunt {
             busy: true,
         };
         let (future, script) = self.here.run_protocol(&terms, seed, self.tried % 3 == 1);
+        self.given_up += u32::from(future.costs.is_some_and(|costs| costs.given_up));
         if let Some(broken) = future.broken {
             self.remember(Rc::new(broken), script);
         }

@@ -100,7 +100,7 @@ pub fn find<S: System>(seeds: Range<u64>, lasts: Span) -> Option<Finding<S>> {
     const REPEATS: &str = "a run repeats exactly if nodes and checker depend only on their inputs";
     let (claim, script) = seeds.into_iter().find_map(|seed| {
         let mut run = Attack::<Checked<S>>::open(&seed).ok()?;
-        run.strike(seed, lasts, &Trouble::ALL, &mut |_| {});
+        run.strike(seed, lasts, &Trouble::ALL);
         Some((run.broken()?.name(), run.script()))
     })?;
     let mut shrink = Shrink::of(&script, claim).expect(REPEATS);

@@ -30,8 +30,8 @@ pub(super) fn lasts(run: &Attack<Watch>, seed: u64) -> Span {
 /// Runs a protocol from its beginning under the faults of a seed, and then without faults until all its claims are judged.
 pub fn run(config: &Config, seed: u64) -> Result<Attack<Watch>, String> {
     let mut run = Attack::open(&Config { seed, ..config.clone() })?;
-    run.strike(seed, lasts(&run, seed), &Trouble::ALL, &mut |_| {});
-    run.calm(config.latency, &mut |_| {});
+    run.strike(seed, lasts(&run, seed), &Trouble::ALL);
+    run.calm(config.latency);
     Ok(run)
 }
 
@@ -45,7 +45,7 @@ pub fn trial(config: &Config) -> Result<Option<Mistake>, Mistake> {
     program.remembers_nothing(|| {
         (0..=TRIAL_RUNS).find_map(|seed| {
             let mut run = start.clone();
-            run.strike(seed, TRIAL_LASTS, if seed == 0 { &[] } else { &Trouble::ALL }, &mut |_| {});
+            run.strike(seed, TRIAL_LASTS, if seed == 0 { &[] } else { &Trouble::ALL });
             failure(run.world.last_step()).cloned()
         })
     })

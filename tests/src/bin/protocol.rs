@@ -15,9 +15,10 @@ use std::rc::Rc;
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
-const USAGE: &str = "cargo protocol FILE [--nodes 3] [--from 1] [--count 1000] [--change OLD NEW]
+const USAGE: &str = "cargo protocol FILE [--nodes 3] [--from 1] [--count 1000] [--change OLD NEW] [--scripts]
 
 Runs the protocol in FILE under the faults of each seed. --change replaces a text in it first.
+--scripts prints each run as a line of JSON, which the page opens.
 Ends with 1 if a claim breaks, and with 2 if the protocol cannot run.";
 
 fn main() -> ExitCode {
@@ -29,7 +30,7 @@ fn main() -> ExitCode {
 
 fn search() -> Result<ExitCode, Box<dyn Error>> {
     let (mut code, mut nodes, mut from, mut count) = (None, 3, 1, 1_000);
-    let mut changes = Vec::new();
+    let (mut changes, mut prints_scripts) = (Vec::new(), false);
     let mut arguments = lexopt::Parser::from_env();
     while let Some(argument) = arguments.next()? {
         match argument {
@@ -38,6 +39,7 @@ fn search() -> Result<ExitCode, Box<dyn Error>> {
             Long("from") => from = arguments.value()?.parse()?,
             Long("count") => count = arguments.value()?.parse::<u64>()?,
             Long("change") => changes.push((arguments.value()?.string()?, arguments.value()?.string()?)),
+            Long("scripts") => prints_scripts = true,
             _ => return Err(USAGE.into()),
         }
     }
@@ -54,6 +56,12 @@ fn search() -> Result<ExitCode, Box<dyn Error>> {
     let (began, mut steps, mut broken) = (ProcessTime::now(), 0, Vec::new());
     for seed in from..from + count {
         let run = protocol::run(&config, seed)?;
+        if prints_scripts {
+            println!("{}", run.script().to_json()?);
+        }
+        if run.is_given_up() {
+            return Err(format!("seed {seed} was given up after {} steps", run.world.steps()).into());
+        }
         steps += run.world.steps();
         broken.extend(run.broken().map(|violation| (seed, violation.name(), run.script())));
     }

@@ -53,13 +53,16 @@ struct Future {
 
 /// What a user's protocol has spent in a future. After its faults such a future goes on until its `eventually` claims are judged.
 #[derive(Serialize, Tsify)]
+#[serde(rename_all = "camelCase")]
 struct FutureCosts {
     requests: u32,
     /// The number of messages between the nodes while the future lasted, without the calm after it.
-    messages: u32,
+    messages: u64,
     /// The time within which half of the requests were answered, in microseconds.
     median: u64,
     steps: u64,
+    /// True if the future had too many steps and was given up, so that not all its claims were judged.
+    given_up: bool,
 }
 
 /// The violation with which a future ended.
@@ -97,22 +100,20 @@ pub fn futures(
     count: u32,
 ) -> Result<JsValue, JsError> {
     let (terms, from, here) = (read(terms)?, seed_of(from)?, Here::at(run.run().timeline()));
-    let futures = (from..from + u64::from(count)).map(|seed| {
-        let future = here.future(&terms, seed);
-        Future {
-            seed,
-            leader: future.leader.map(|leader| leader.0),
-            answers: future.answers,
-            waited: future.waited.0,
-            broken: future.broken.map(FutureViolation::of),
-            costs: future.costs.map(|Costs { requests, messages, median, steps }| FutureCosts {
-                requests,
-                messages,
-                median: median.0,
-                steps,
-            }),
-        }
-    });
+    let futures =
+        (from..from + u64::from(count)).map(|seed| {
+            let future = here.future(&terms, seed);
+            Future {
+                seed,
+                leader: future.leader.map(|leader| leader.0),
+                answers: future.answers,
+                waited: future.waited.0,
+                broken: future.broken.map(FutureViolation::of),
+                costs: future.costs.map(|Costs { requests, messages, median, steps, given_up }| {
+                    FutureCosts { requests, messages, median: median.0, steps, given_up }
+                }),
+            }
+        });
     give(&futures.collect::<Vec<_>>())
 }
 

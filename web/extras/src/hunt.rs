@@ -12,9 +12,12 @@ use wasm_bindgen::{JsError, JsValue};
 
 /// How far the search for a run that breaks a property has come.
 #[derive(Serialize, Tsify)]
+#[serde(rename_all = "camelCase")]
 struct HuntProgress {
     /// The number of runs that were tried.
     tried: u32,
+    /// How many of them had too many steps and were given up, so that not all their claims were judged.
+    given_up: u32,
     /// What breaks in the run that was found, and that run.
     found: Option<HuntFind>,
     /// Whether the property matters outside the servers, which ends the search.
@@ -60,6 +63,6 @@ impl Hunt {
             }
             _ => None,
         };
-        give(&HuntProgress { tried: self.0.tried(), found, done })
+        give(&HuntProgress { tried: self.0.tried(), given_up: self.0.given_up(), found, done })
     }
 }

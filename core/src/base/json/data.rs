@@ -1,7 +1,8 @@
 //! Reads a type from plain data. An error names the place of the mistake, such as `acts[3].act.node`.
 //!
 //! Libraries that add the place wrap every reader of every type, and this took a tenth of the engine's code. Here each list and each
-//! object adds its own step to an error that comes out of it.
+//! object adds its own step to an error that comes out of it. Functions are cold and never inlined, because each type that is read gets
+//! its own copy of them.
 
 use alloc::borrow::ToOwned;
 use alloc::format;
@@ -31,6 +32,8 @@ impl Error {
     }
 
     /// Puts `step`, a field's name or an index such as `[3]`, at the front of the error's path.
+    #[cold]
+    #[inline(never)]
     fn within(self, step: &str) -> Error {
         let joint = if self.place.is_empty() || self.place.starts_with('[') { "" } else { "." };
         Error { place: [step, joint, &self.place].concat(), ..self }
@@ -83,6 +86,8 @@ pub(in crate::base) struct Data(pub(in crate::base) Value);
 
 impl Data {
     /// The error for data of another kind than the reader expects.
+    #[cold]
+    #[inline(never)]
     fn wrong(&self, expected: &dyn Expected) -> Error {
         let found = match &self.0 {
             Value::Null => Unexpected::Unit,
@@ -184,6 +189,8 @@ impl<'de> Deserializer<'de> for Data {
 
 impl Data {
     /// Passes a number to `visitor` as the first of `u64`, `i64` and `f64` that fits. Other data is an error.
+    #[cold]
+    #[inline(never)]
     fn number<'de, V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
         match (self.0.as_u64(), self.0.as_i64(), self.0.as_f64()) {
             (Some(number), ..) => visitor.visit_u64(number),
@@ -194,11 +201,15 @@ impl Data {
     }
 
     /// Passes a string to `visitor`. Other data is an error.
+    #[cold]
+    #[inline(never)]
     fn text<'de, V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
         if let Value::String(text) = self.0 { visitor.visit_string(text) } else { Err(self.wrong(&visitor)) }
     }
 
     /// Passes an array's items to `visitor`. Other data is an error, and so are items that the visitor leaves unread.
+    #[cold]
+    #[inline(never)]
     fn list<'de, V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
         let Value::Array(items) = self.0 else { return Err(self.wrong(&visitor)) };
         let mut items = Items { items: items.into_iter(), read: 0 };
@@ -210,6 +221,8 @@ impl Data {
     }
 
     /// Passes an object's fields to `visitor`. Other data is an error.
+    #[cold]
+    #[inline(never)]
     fn object<'de, V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
         let Value::Object(fields) = self.0 else { return Err(self.wrong(&visitor)) };
         visitor.visit_map(Fields { fields: fields.into_iter(), value: None })
@@ -225,6 +238,8 @@ impl<'de> SeqAccess<'de> for &mut Items {
     type Error = Error;
 
     /// Reads the next item of the array, and adds its index to the path of an error.
+    #[cold]
+    #[inline(never)]
     fn next_element_seed<T: DeserializeSeed<'de>>(&mut self, seed: T) -> Result<Option<T::Value>, Error> {
         let Some(item) = self.items.next() else { return Ok(None) };
         let place = self.read;
@@ -243,16 +258,27 @@ struct Fields {
     value: Option<(String, Value)>,
 }
 
+impl Fields {
+    /// Goes to the next field, and returns its name; none after the last field.
+    #[inline(never)]
+    fn next_name(&mut self) -> Option<String> {
+        self.value = self.fields.next();
+        self.value.as_ref().map(|(name, _)| name.clone())
+    }
+}
+
 impl<'de> MapAccess<'de> for Fields {
     type Error = Error;
 
+    #[cold]
+    #[inline(never)]
     fn next_key_seed<K: DeserializeSeed<'de>>(&mut self, seed: K) -> Result<Option<K::Value>, Error> {
-        self.value = self.fields.next();
-        let Some((name, _)) = &self.value else { return Ok(None) };
-        seed.deserialize(name_of(name.clone())).map(Some)
+        self.next_name().map(|name| seed.deserialize(name_of(name))).transpose()
     }
 
     /// Reads the value of the current field, and adds the field's name to the path of an error.
+    #[cold]
+    #[inline(never)]
     fn next_value_seed<T: DeserializeSeed<'de>>(&mut self, seed: T) -> Result<T::Value, Error> {
         let (name, value) = self.value.take().unwrap_or_default();
         seed.deserialize(Data(value)).map_err(|error| error.within(&name))

@@ -21,6 +21,11 @@ pub trait Part: Node {
     /// The state of the checker in [`Part::judge`]; `()` if this kind has none.
     type Judge: Clone + Debug + Default;
 
+    /// Returns false if no cluster of this process can have such a node, so that the optimiser may leave its code out.
+    fn can_exist() -> bool {
+        true
+    }
+
     /// Returns the number of nodes of this kind in a cluster.
     fn count(config: &Config) -> u16;
 

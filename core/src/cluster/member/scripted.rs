@@ -5,7 +5,9 @@ use super::turn::Turn;
 use super::words::{Names, Phrase, Sentence, Topic, join_with_and};
 use crate::cluster::config::Config;
 use crate::node::{FileOp, Input, NodeId};
-use crate::protocols::scripted::{Client, Data, Message, Name, Program, Scripted, State, client, node};
+use crate::protocols::scripted::{
+    Client, Data, Message, Name, Program, Scripted, State, client, is_used, node,
+};
 use alloc::format;
 use alloc::string::{String, ToString as _};
 use alloc::vec::Vec;
@@ -29,7 +31,7 @@ impl Phrase for Message {
     }
 
     fn describe(&self) -> String {
-        self.with_value(IN_A_TABLE)
+        if is_used() { self.with_value(IN_A_TABLE) } else { String::new() }
     }
 }
 
@@ -71,6 +73,10 @@ fn program(config: &Config) -> Program {
 impl Part for Scripted {
     const CALLED: Called = Called::Letter('N');
     type Judge = ();
+
+    fn can_exist() -> bool {
+        is_used()
+    }
 
     fn count(config: &Config) -> u16 {
         config.protocol.as_ref().map_or(0, |protocol| protocol.nodes)
@@ -180,6 +186,10 @@ fn sent(messages: &[(NodeId, Message)], names: Names<'_>) -> Vec<String> {
 impl Part for Client {
     const CALLED: Called = Called::Names(&["client"]);
     type Judge = ();
+
+    fn can_exist() -> bool {
+        is_used()
+    }
 
     fn count(config: &Config) -> u16 {
         config.protocol.is_some().into()

@@ -25,6 +25,7 @@ pub trait Wrapped: Part<Note: TryFrom<Note>, Message: TryFrom<super::Message>> {
 
 /// Boots a node from its files.
 pub(super) fn boot<P: Wrapped>(config: &P::Config, durable: &Files<Member>) -> P {
+    assert!(P::can_exist(), "its configuration exists");
     let mut own = Files::<P>::new();
     for (file, content) in durable.iter() {
         if let Some(FileOp::Put(file, content)) = P::operation(&FileOp::Put(file.clone(), content.clone())) {
@@ -41,7 +42,7 @@ pub(super) fn handle<P: Wrapped>(
     input: Input<Member>,
     out: &mut impl Outbox<Member>,
 ) {
-    match P::input(input) {
+    match P::input(input).filter(|_| P::can_exist()) {
         Some(input) => part.handle(at, input, &mut Through(|effect| out.effect(P::effect(effect)))),
         None => out.note(Note::Stray(Misdirected)),
     }
@@ -49,6 +50,7 @@ pub(super) fn handle<P: Wrapped>(
 
 /// Describes in one sentence what a node did in this step; none if the step gave it no input.
 pub(super) fn tell<P: Wrapped>(step: &Step<Member>, node: NodeId, names: Names<'_>) -> Option<Sentence> {
+    P::can_exist().then_some(())?;
     let input = match &step.cause {
         Cause::Arrival { from, body, .. } => Input::Message { from: *from, body: body.clone() },
         Cause::Alarm { timer, .. } => Input::Timer(*timer),
@@ -234,7 +236,7 @@ macro_rules! kinds {
 
             /// Returns the state for the page's generic drawing; none if the page has a special drawing for this kind.
             pub fn show(&self, names: Names<'_>) -> Option<Shown> {
-                match self { $(View::$kind(view) => <$node>::show(view, names),)+ }
+                match self { $(View::$kind(view) => <$node>::can_exist().then(|| <$node>::show(view, names))?,)+ }
             }
         }
 
@@ -256,7 +258,7 @@ macro_rules! kinds {
         /// Lists the fields of a node's state that changed, with the paper's names for them.
         pub fn changes(before: &View, after: &View, names: Names<'_>) -> Vec<String> {
             match (before, after) {
-                $((View::$kind(before), View::$kind(after)) => <$node>::changes(before, after, names),)+
+                $((View::$kind(before), View::$kind(after)) if <$node>::can_exist() => <$node>::changes(before, after, names),)+
                 _ => Vec::new(),
             }
         }

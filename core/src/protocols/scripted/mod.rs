@@ -21,4 +21,4 @@ pub use data::{Data, Name, State};
 pub use interpreter::{Interpreter, Mistake};
 pub use message::{Message, Note};
 pub use node::Scripted;
-pub use program::{Code, Program, Protocol, Runtime};
+pub use program::{Code, Program, Protocol, Runtime, is_used};

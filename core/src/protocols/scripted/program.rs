@@ -11,6 +11,7 @@ use alloc::string::{String, ToString as _};
 use alloc::vec::Vec;
 use core::cell::RefCell;
 use core::fmt;
+use core::sync::atomic::{AtomicBool, Ordering};
 use serde::{Deserialize, Serialize, Serializer};
 
 /// The most nodes that run a protocol.
@@ -53,6 +54,18 @@ impl Protocol {
     }
 }
 
+/// Whether a [`Runtime`] with an interpreter was ever created.
+static IS_USED: AtomicBool = AtomicBool::new(false);
+
+/// Returns false if this process has never had an interpreter of protocols, and so cannot have a node that runs one.
+///
+/// The module that the page loads first never creates one. There the optimiser knows that this is false, and leaves out all code that
+/// asks for it first. That saves a twentieth of the module.
+#[inline]
+pub fn is_used() -> bool {
+    IS_USED.load(Ordering::Relaxed)
+}
+
 type Load = dyn Fn(&Protocol) -> Result<Program, Mistake>;
 
 /// Loads protocols with an interpreter. The default has none. It is no part of a run's identity, so all runtimes are equal.
@@ -62,6 +75,7 @@ pub struct Runtime(Option<Rc<Load>>);
 impl Runtime {
     /// Creates a runtime. It never frees the names of messages, timers and claims, and keeps each only once.
     pub fn new(interpreter: Rc<dyn Interpreter>) -> Runtime {
+        IS_USED.store(true, Ordering::Relaxed);
         let (loaded, kinds) = (RefCell::new(Vec::<Program>::new()), RefCell::new(Vec::new()));
         Runtime(Some(Rc::new(move |protocol| {
             let mut loaded = loaded.borrow_mut();
@@ -80,7 +94,7 @@ impl Runtime {
     pub fn load(&self, protocol: &Protocol) -> Result<Program, Mistake> {
         let refused =
             || Mistake::new(None, "the nodes of this run are a program, which was not allowed to run");
-        self.0.as_ref().ok_or_else(refused)?(protocol)
+        self.0.as_ref().filter(|_| is_used()).ok_or_else(refused)?(protocol)
     }
 }
 

@@ -88,7 +88,8 @@ impl<S: Searchable> Live<S> {
         let until = next.map_or(last, |next| next.at.min(last));
         // Steps at the time of the act itself go first only if it is not their turn yet.
         let may_step = next.is_none_or(|next| self.turn_at(next.at) < next.turn);
-        let stepped = self.step(if may_step { until } else { Time(until.0.saturating_sub(1)) });
+        let limit = if may_step { Some(until) } else { until.0.checked_sub(1).map(Time) };
+        let stepped = limit.is_some_and(|limit| self.step(limit));
         if !stepped {
             self.world.wait_until(until);
         }

@@ -8,7 +8,7 @@ use splitbrain::protocols::scripted::Mistake;
 use splitbrain::protocols::scripted::interpreter::{Answer, Call, Deed, Reaction, Task, Verdict};
 
 use super::desk::{Desk, functions};
-use super::mistake::{of_limit, of_thrown};
+use super::mistake::{empty_loop, of_limit, of_thrown};
 use super::read::read;
 use super::write::{LARGEST, Refusal, Writer};
 use crate::failure::{PROGRAM, shortened};
@@ -87,7 +87,7 @@ impl Engine {
                     Persistent::save(&ctx, tell.clone()),
                 ))
             });
-            settled(&ctx, loaded, &tell, &ledger)
+            settled(&ctx, loaded, &tell, (&ledger, code))
                 .map_err(|mistake| Mistake { line: mistake.line.or(desk.borrow().blamed), ..mistake })
         })?;
         let (has_waited, code) = (Cell::new(false), code.into());
@@ -133,8 +133,9 @@ impl Engine {
                 Task::Read { text, path } => {
                     let text = read(&ctx, text)
                         .and_then(|value| self.call::<String>(&ctx, "at", (value, path.clone())));
-                    let without_class =
-                        |mistake: Mistake| Mistake::new(None, mistake.message.trim_start_matches("Error: "));
+                    let without_class = |mistake: Mistake| {
+                        Mistake::new(None, mistake.message.trim_start_matches("SyntaxError: "))
+                    };
                     self.settled(&ctx, text).map(|text| Answer::Read(text.into())).map_err(without_class)
                 }
             }
@@ -235,7 +236,7 @@ impl Engine {
                 ctx,
                 result,
                 &self.tell.clone().restore(ctx).expect("it is a value of this engine"),
-                &self.ledger,
+                (&self.ledger, &self.code),
             ),
         }
     }
@@ -263,14 +264,17 @@ fn settled<'js, T>(
     ctx: &Ctx<'js>,
     result: rquickjs::Result<T>,
     tell: &Function<'js>,
-    ledger: &Ledger,
+    (ledger, code): (&Ledger, &str),
 ) -> Result<T, Mistake> {
     let result = result.map_err(|error| match tell.call::<_, Vec<String>>((ctx.catch(),)).as_deref() {
         Ok([said, stack]) if error.is_exception() => of_thrown(ledger, said, stack),
         _ => Mistake::new(None, "it has a text that is no Unicode, or a zero byte"),
     });
     match ledger.meter.passed() {
-        Some(limit) => Err(of_limit(limit, result.err().and_then(|mistake| mistake.line))),
+        Some(limit) => {
+            let line = result.err().and_then(|mistake| mistake.line);
+            Err(of_limit(limit, empty_loop(code, line).filter(|_| limit == Limit::Steps).or(line)))
+        }
         None => result,
     }
 }
@@ -280,7 +284,7 @@ fn settled<'js, T>(
 /// JavaScript cannot list what `const` and `let` have declared. So the function tries each word of the text, and passes on its value and
 /// a function that assigns to it.
 fn constants(code: &str) -> String {
-    const RESERVED: &str = "arguments await break case catch class const continue debugger default delete do else enum eval export \
+    const RESERVED: &str = "__proto__ arguments await break case catch class const continue debugger default delete do else enum eval export \
         extends false finally for function if implements import in instanceof interface let new null package private protected public \
         return static super switch this throw true try typeof var void while with yield";
     let is_part = |letter: char| letter.is_alphanumeric() || matches!(letter, '_' | '$');

@@ -23,6 +23,21 @@ pub(super) fn of_limit(limit: Limit, line: Option<u32>) -> Mistake {
     Mistake { line, message: message.into(), is_portable }
 }
 
+/// Returns the line of the first loop such as `while (true) {}` or `for (;;);`, from the line `from` on.
+///
+/// The engine knows lines only for calls and operators. It blames a loop without any on the statement before.
+pub(super) fn empty_loop(code: &str, from: Option<u32>) -> Option<u32> {
+    let is_empty_loop = |rest: &str| {
+        let (head, body) = rest.trim_start().strip_prefix('(')?.split_once(')')?;
+        let is_plain = head.chars().all(|letter| letter.is_alphanumeric() || " ;!".contains(letter));
+        let body = body.trim_start();
+        Some(is_plain && (body.starts_with(';') || body.strip_prefix('{')?.trim_start().starts_with('}')))
+    };
+    let words = ["while", "for"].into_iter().flat_map(|word| code.match_indices(word));
+    let loops = words.filter(|(at, word)| is_empty_loop(&code[at + word.len()..]) == Some(true));
+    loops.map(|(at, _)| code[..at].matches('\n').count() as u32 + 1).filter(|&line| Some(line) >= from).min()
+}
+
 /// Returns the mistake for an exception, from its text and its stack trace.
 pub(super) fn of_thrown(ledger: &Ledger, text: &str, stack: &str) -> Mistake {
     let ours =

@@ -142,7 +142,7 @@ impl<'a, 'js> Reader<'a, 'js> {
         let message = format!(
             "the value cannot be read {place}: write it as in JavaScript, such as \"red\", 4, [1, 2] or {{key: 1}}"
         );
-        Exception::throw_message(self.ctx, &message)
+        Exception::throw_syntax(self.ctx, &message)
     }
 }
 

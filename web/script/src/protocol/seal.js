@@ -4,7 +4,9 @@
   const { freeze, getOwnPropertyDescriptor, getPrototypeOf } = Object;
   const { ownKeys } = Reflect;
   const seen = new Set([globalThis]);
-  const CHANGING = /^\[object (Map|Set|WeakMap|WeakSet|Generator|AsyncGenerator|Promise|.* Iterator|Iterator Helper)\]$/;
+  const prototypes = new Set();
+  const CHANGING =
+    /^\[object (Map|Set|WeakMap|WeakSet|Generator|AsyncGenerator|Promise|.* Iterator|Iterator Helper)\]$/;
 
   // Freezes a value and all that it leads to. Returns the kind of an object in it that changes although it is frozen, such as a Map.
   const freezeAll = (root) => {
@@ -13,7 +15,9 @@
       const value = left.pop();
       if (Object(value) !== value || seen.has(value) || isGroup(value)) continue;
       seen.add(value);
-      changing ??= CHANGING.exec(Object.prototype.toString.call(value))?.[1];
+      // The prototype of a generator function calls itself a generator, and is none.
+      if (typeof value === "function") prototypes.add(value.prototype);
+      if (!prototypes.has(value)) changing ??= CHANGING.exec(Object.prototype.toString.call(value))?.[1];
       freeze(value);
       left.push(getPrototypeOf(value));
       for (const key of ownKeys(value)) left.push(getOwnPropertyDescriptor(value, key).value);
@@ -21,7 +25,8 @@
     return changing;
   };
   for (const key of ownKeys(globalThis)) freezeAll(getOwnPropertyDescriptor(globalThis, key).value);
-  for (const made of [[].values(), new Map().keys(), new Set().keys(), function* () {}]) freezeAll(getPrototypeOf(made));
+  for (const made of [[].values(), new Map().keys(), new Set().keys(), function* () {}])
+    freezeAll(getPrototypeOf(made));
   const builtIn = new Set(ownKeys(globalThis));
 
   // `constants` calls its argument for each name outside of the handlers, with its value and a function that assigns to it.
@@ -37,7 +42,7 @@
     constants((name, value, assign) => names.push([name, value, assign]));
     let mistake;
     for (const [name, value, assign] of names) {
-      if (builtIn.has(name) && globalThis[name] === value) continue;
+      if (builtIn.has(name) && getOwnPropertyDescriptor(globalThis, name).value === value) continue;
       if (isGroup(value)) groups.get(value).name ??= name;
       const changing = freezeAll(value);
       if (changing) mistake ??= refuse(name, `holds a ${changing}, which can change`);

@@ -215,7 +215,8 @@
     stamp++;
     touched = [];
   };
-  const inClaim = (word) => doing === JUDGING || refuse(`${word} works only in a claim: a node knows only its own state`);
+  const inClaim = (word) =>
+    doing === JUDGING || refuse(`${word} works only in a claim: a node knows only its own state`);
   define("everywhere", (look) => {
     inClaim("everywhere");
     if (typeof look !== "function") refuse("everywhere takes a function: everywhere(() => state.value)");

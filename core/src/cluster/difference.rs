@@ -44,7 +44,8 @@ pub struct Event {
     pub text: String,
 }
 
-/// Returns the first difference between two runs that began with the same configuration; none if they are equal.
+/// Returns the first difference between two runs that began with the same configuration; none if they are equal. Fails if a script cannot
+/// be opened, or `theirs` cannot be opened as a branch of `ours`.
 ///
 /// Routine steps are skipped: with another seed, heartbeats arrive at other times long before another server wins an election.
 pub fn difference(ours: Script<Watch>, theirs: Script<Watch>) -> Result<Option<Difference>, String> {
@@ -109,6 +110,7 @@ struct Walk {
 }
 
 impl Walk {
+    /// Starts to follow a run until the time `limit`, and takes the first step.
     fn new(run: Timeline<Watch>, limit: Time) -> Walk {
         let mut walk = Walk { run, limit, next: None, act: None };
         walk.advance();
@@ -128,7 +130,7 @@ impl Walk {
         self.next.as_ref().map_or(self.limit, |step| step.at)
     }
 
-    /// Skips the step `next` if it is an act at or before `now`, and returns true if so. The first skipped act is kept.
+    /// If the step `next` is an act at or before `now`, skips it and returns true. The first act that is skipped is stored in `act`.
     fn skip_act(&mut self, now: Time) -> bool {
         let is_act = self.at() <= now && self.next.as_deref().is_some_and(is_act);
         if is_act {
@@ -138,7 +140,7 @@ impl Walk {
         is_act
     }
 
-    /// Skips acts and routine steps, and returns the first other step.
+    /// Advances past acts and routine steps, and returns the first other step; none if the limit is reached first.
     fn next_notable(&mut self) -> Option<Event> {
         while let Some(step) = &self.next {
             let Told { text, topic, .. } = tell(step, self.run.subject().roster());
@@ -150,7 +152,7 @@ impl Walk {
         None
     }
 
-    /// Describes the step `next`.
+    /// Describes the step `next`; none if the limit is reached.
     fn event(&self) -> Option<Event> {
         let step = self.next.as_ref()?;
         Some(Event { at: step.at, step: step.number, text: tell(step, self.run.subject().roster()).text })
@@ -161,7 +163,7 @@ fn is_act(step: &Step<Member>) -> bool {
     matches!(step.cause, Cause::Action(_))
 }
 
-/// Returns the step without the numbers of steps and messages.
+/// Returns a copy of the step in which all numbers of steps and messages are 0.
 fn unnumbered(step: &Step<Member>) -> Step<Member> {
     let mut step = step.clone();
     step.number = 0;

@@ -125,7 +125,7 @@ impl Evidence {
         self.requests.iter().any(|(&(from, _), last)| last.refused >= LIVELOCK && leader(world) == Some(from))
     }
 
-    /// Returns `why`, a sentence about a lack of progress, followed by a sentence about the server that is stuck or behind.
+    /// Returns `why`, a sentence about a lack of progress. If a server is stuck or behind, a sentence about that server is appended.
     pub fn explain(&self, why: &str, world: &World<Member>, roster: Roster) -> String {
         let stuck = roster.servers().find_map(|node| {
             let [_, stacks] = guest(world, node)?.tell(world.now());
@@ -137,7 +137,8 @@ impl Evidence {
         }
     }
 
-    /// Describes the reachable follower that is furthest behind, with the leader's last request to it.
+    /// Describes the reachable follower that is furthest behind, with the leader's last request to it. A follower that keeps refusing a
+    /// request is preferred. Returns none if there is no leader or no such follower.
     fn describe_lagging_follower(&self, world: &World<Member>, roster: Roster) -> Option<String> {
         let leader = leader(world)?;
         let end = server(world, leader)?.raft.log.last_index();

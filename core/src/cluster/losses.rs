@@ -29,7 +29,7 @@ pub struct Loss {
 }
 
 impl Losses {
-    /// The last loss of a server.
+    /// Returns the last step in which this server's log lost entries; none if it has never lost any.
     pub fn of(&self, server: NodeId) -> Option<&Loss> {
         self.0.get(&server)
     }

@@ -125,8 +125,8 @@ impl Operations {
         &self.periods
     }
 
-    /// Looks at the step just taken. Returns true if an operation that a client was asked for was committed in it, or returned more
-    /// than that it is done.
+    /// Updates the operations from the world's last step. Returns true if the step has news about an operation that an act asked for: the
+    /// operation was committed, or its client got a reply other than `Done`.
     pub fn observe(&mut self, world: &World<Member>) -> bool {
         let step = world.last_step();
         let mut news = false;
@@ -153,7 +153,8 @@ impl Operations {
         news
     }
 
-    /// Records that a client began or finished an operation. Returns true if the reply is news, as for [`Self::observe`].
+    /// Records that a client began or finished an operation. `asked` is true if an act asked for the operation that begins. Returns true if
+    /// an operation that an act asked for has finished with a reply other than `Done`.
     fn handed(&mut self, now: Moment, output: &clerk::Output, asked: bool) -> bool {
         match output {
             clerk::Output::Called { session, number, op } => {
@@ -244,8 +245,8 @@ impl Operations {
         self.find(command.session, command.number)
     }
 
-    /// The operation that was sent under a number: the last one with that number, or else the one before it. A client that
-    /// does not keep to one number (the rule `retry-keeps-number` is off) uses those between two operations for the first.
+    /// Returns the session's latest operation with this number, or else the one with the next lower number; none if there is neither. With
+    /// the rule `retry-keeps-number` off, a client retries under new numbers, and those belong to the operation before them.
     fn find(&mut self, session: Session, number: u64) -> Option<&mut Operation> {
         let mut found: Option<&mut Rc<Operation>> = None;
         for operation in self.recent.iter_mut().rev().filter(|operation| operation.session == session) {
@@ -262,8 +263,8 @@ impl Operations {
 }
 
 impl Operation {
-    /// Converts it for the judge of histories; none if the store refused it, so that it did nothing. Its times
-    /// are places among the steps, so that what happened in one step, first the answer and then the next call, has an order.
+    /// Converts the operation for the linearizability checker; none if the store refused it as too long. The times are twice the step's
+    /// number, plus 1 for a call, so that an answer comes before the next call in the same step.
     pub fn seen(&self) -> Option<linearizable::Operation> {
         let returned = self.returned.as_ref().map(|(reply, moment)| (reply, moment.step * 2));
         // A client that comes back begins anew, and never ends what it had begun: it is another process.
@@ -303,7 +304,8 @@ pub fn seen(
     Some(linearizable::Operation { process, key: Some(op.key().clone()), call, called, returned })
 }
 
-/// Returns true if an act asked for the operation that a client has just begun: the client's load has then not advanced.
+/// Returns true if an act, not the client's load, asked for the operation that the client began in this change. The sign is that the load
+/// has not advanced.
 fn was_asked(change: &Change<Member>) -> bool {
     let work = |view: Option<&View>| match view {
         Some(View::Client(view)) => view.load.map(|load| (load.key, load.begun)),
@@ -313,7 +315,8 @@ fn was_asked(change: &Change<Member>) -> bool {
     work(before) == work(after)
 }
 
-/// The entries that an index passed when it rose. What a snapshot of this very step has replaced is still in the log before it.
+/// Returns the log entries after index `from`, up to and including `upto`. The pair is the log before and after a step: an entry that a
+/// snapshot replaced in that step is taken from the earlier log.
 fn passed<'a>(
     (before, after): (&'a Log<Command>, &'a Log<Command>),
     from: Index,

@@ -45,7 +45,7 @@ impl Periods {
         self.periods.iter()
     }
 
-    /// Adds an answer to an operation that was called `waited` earlier.
+    /// Counts an answer that arrived at the time `at`, for an operation that was called `waited` earlier.
     pub fn add(&mut self, at: Time, waited: Span) {
         while at.0 / self.length >= MAX_PERIODS as u64 {
             self.length *= 2;

@@ -116,7 +116,8 @@ impl<'a> Quorum<'a> {
         self.roster.servers().find(can_win)
     }
 
-    /// Returns the latest term and its saved votes, as pairs of voter and candidate, if no candidate can win that term any more.
+    /// If the latest term has a split vote, returns that term and its saved votes, as pairs of voter and candidate. Returns none if no
+    /// majority has voted yet, or a candidate has won or can still win.
     pub fn split_vote(&self) -> Option<(Term, Vec<(NodeId, NodeId)>)> {
         let all = self.members.all();
         let term = all.iter().map(|&node| durable(self.world, node).current_term).max()?;
@@ -136,7 +137,7 @@ impl<'a> Quorum<'a> {
             .then_some((term, votes))
     }
 
-    /// Returns true if this server reaches a majority.
+    /// Returns true if this server can exchange messages with a majority of the members.
     pub fn reaches(&self, node: NodeId) -> bool {
         self.members.decide(&mut self.reached(node).into_iter())
     }

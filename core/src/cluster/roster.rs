@@ -163,13 +163,13 @@ pub fn server(world: &World<Member>, node: NodeId) -> Option<&ServerView> {
     if let View::Server(view) = world.view(node)? { Some(view) } else { None }
 }
 
-/// Returns the voting members according to this server's log.
+/// Returns the voting members according to this server's log; the first members if the log names none or the server is down.
 pub fn members_of(world: &World<Member>, roster: Roster, node: NodeId) -> Vec<NodeId> {
     let changed = server(world, node).and_then(|view| view.raft.log.members());
     changed.map_or_else(|| roster.first_members(), |members| (**members).clone()).voters.to_vec()
 }
 
-/// Returns the running leader with the highest term.
+/// Returns the running leader with the highest term; none if no running server leads.
 pub fn leader(world: &World<Member>) -> Option<NodeId> {
     let leads = |node| {
         let raft = &server(world, node)?.raft;

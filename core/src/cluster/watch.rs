@@ -115,7 +115,7 @@ impl Watch {
         &self.verdicts
     }
 
-    /// The checkers that need only the views of one node, before and after a step.
+    /// Returns the checkers of Raft, of the key/value service, and of each kind of node. They need only one node's views around a step.
     pub fn checkers(&self) -> (&raft::Checker<kv::Command>, &service::Checker, &Judges) {
         (&self.raft, &self.service, &self.judges)
     }
@@ -155,7 +155,7 @@ impl Watch {
         self.roster
     }
 
-    /// Returns true if this property is judged in this run.
+    /// Returns true if this property is checked in this run. A guest (a user's own Raft) is checked for other properties than our Raft.
     pub fn judges(&self, property: Property) -> bool {
         match self.config.program {
             Some(_) => guest::JUDGED.contains(&property),
@@ -163,7 +163,7 @@ impl Watch {
         }
     }
 
-    /// Returns whether the output of this job is that of a sequential run; none before the job is done and looked at.
+    /// Returns whether the output of this job equals that of a sequential run; none until the job is done and its output was compared.
     pub fn output_is_equal(&self, job: JobId) -> Option<bool> {
         self.jobs.output_is_equal(job)
     }
@@ -173,7 +173,8 @@ impl Watch {
         if self.config.program.is_some() { self.guests.delivered() } else { self.raft.applied_log() }
     }
 
-    /// Records what the page shows of the step just taken. `known` is the number of violations before that step.
+    /// Updates the records for the page from the world's last step, and appends the step's marks to `marks`. `known` is the number of
+    /// violations before that step.
     fn record(&mut self, world: &World<Member>, known: usize, marks: &mut Vec<Mark>) {
         let first = marks.len();
         let answered = self.operations.observe(world);
@@ -215,7 +216,7 @@ impl Watch {
         }
     }
 
-    /// Gives the step just taken to the checkers.
+    /// Runs all checkers on the world's last step. They add the violations that they find to `verdicts`.
     fn judge(&mut self, world: &World<Member>) {
         let step = world.last_step();
         let verdicts = &mut self.verdicts;
@@ -361,7 +362,7 @@ fn ends_alike_everywhere(message: &mapreduce::Message) -> bool {
     }
 }
 
-/// The files of the store that a step's writes name.
+/// Returns the store's files that a step writes, removes or renames. A rename gives both names, and a name can occur more than once.
 pub fn touched(step: &Step<Member>) -> impl Iterator<Item = mapreduce::FileName> {
     let batches = step.effects.iter().filter_map(|effect| match effect {
         Effect::Write(batch) => Some(batch),
@@ -374,7 +375,7 @@ pub fn touched(step: &Step<Member>) -> impl Iterator<Item = mapreduce::FileName>
     names.flatten().filter_map(|name| if let File::Store(chunk) = name { Some(chunk.file) } else { None })
 }
 
-/// Returns the coordinator's job and the stage that it has reached.
+/// Returns the id and the stage of the coordinator's job; none if the coordinator is down or has no job.
 fn stage(view: Option<&mapreduce::CoordinatorView>) -> Option<(mapreduce::JobId, mapreduce::Stage)> {
     view?.job.as_ref().map(|job| (job.id, job.stage))
 }

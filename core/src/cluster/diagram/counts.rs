@@ -23,6 +23,7 @@ pub struct Counts {
 }
 
 impl Counts {
+    /// Creates the counts for a cluster with this number of nodes. All counts are 0.
     pub(super) fn new(nodes: u16) -> Counts {
         Counts { length: Span(FIRST_LENGTH), nodes, counts: Vec::new() }
     }

@@ -173,7 +173,7 @@ impl Observer {
         }
     }
 
-    /// Returns the path of a message to or from the node `other`.
+    /// Returns the path of a message to or from the node `other`. `due` is its time of arrival; none if its link is cut or holds it.
     fn way(&self, other: NodeId, body: &Message, sent: Time, due: Option<Time>) -> Way {
         let kind = body.kind();
         let place = self.kinds.iter().position(|one| one.class == kind.class && *one == kind);

@@ -80,8 +80,8 @@ impl Diagram {
         &self.run
     }
 
-    /// Follows a run that was changed. `changed` is the new run at its beginning, made from a script. If it differs from this one only
-    /// after the moment up to which the diagram goes, the events stay. Otherwise the diagram begins again.
+    /// Switches the diagram to a changed version of its run. `changed` is the new run at its beginning, made from a script. The events stay
+    /// if the runs differ only after the last moment that the diagram covers. Otherwise the diagram begins again.
     pub fn follow(&mut self, changed: Timeline<Watch>) {
         let mut script = changed.script();
         if let Some(saved) = changed.saved() {
@@ -128,7 +128,8 @@ impl Diagram {
         false
     }
 
-    /// Returns the events between two times, with all messages that were on their way then.
+    /// Returns the events between two times, with all messages that were on their way then. If there are more than `MOST` events, returns
+    /// the counts of the whole run instead.
     pub fn between(&self, from: Time, to: Time) -> Stretch {
         if self.counts.between(from, to) > MOST as u64 {
             return Stretch::Counts(self.counts.clone());
@@ -165,7 +166,8 @@ impl Diagram {
         &self.outages
     }
 
-    /// Describes a step. With `to`, describes the message that the step sent to that node and that did not arrive.
+    /// Describes a step. With `to`, describes instead the message that the step sent to that node and that did not arrive. Returns none if
+    /// the run has no such step, or the step sent nothing to `to`.
     pub fn tell(&self, step: u64, to: Option<NodeId>) -> Option<Told> {
         let step = self.run.step_at(step)?;
         let roster = self.run.subject().roster();

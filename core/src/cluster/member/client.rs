@@ -141,7 +141,7 @@ impl Part for Clerk {
     }
 }
 
-/// Explains why a put with a version did nothing, or may have done nothing, with the name of the error in MIT's labs.
+/// Explains why a put with a version did nothing, or may have done nothing. The text has the name that MIT's labs give to the error.
 fn explain_refusal(answer: &Reply) -> String {
     match answer {
         Reply::NotEqual => "did nothing: the key has another version (ErrVersion)".into(),

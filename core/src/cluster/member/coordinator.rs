@@ -193,7 +193,7 @@ either!(
 /// Both parts keep one small value each, which a crash cannot tear.
 impl node::Content for Content {}
 
-/// Returns the files that belong to the part `P`.
+/// Returns a copy of the files that belong to `P`, which is the type of the coordinator or of its client.
 fn files_of<P>(durable: &Files<Coordinator>) -> Files<P>
 where
     P: Node<File: TryFrom<File>, Content: TryFrom<Content>>,

@@ -10,7 +10,7 @@ use crate::protocols::mapreduce::{Config, Store};
 use alloc::format;
 use alloc::string::String;
 
-/// Returns the configuration of a MapReduce node.
+/// Returns the configuration of the MapReduce node `id`, from the settings of the cluster.
 pub(super) fn config(id: NodeId, setup: &Setup<'_>) -> Config {
     let coordinators = setup.all::<Coordinator>();
     let store = setup.all::<Store>();

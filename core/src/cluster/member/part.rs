@@ -60,7 +60,8 @@ pub trait Part: Node {
         None
     }
 
-    /// Checks a node's new state, and reports broken properties to the verdicts.
+    /// Checks the state of `node` after a step, and reports broken properties to the verdicts. `seen` is the checker's own memory, which
+    /// all nodes of this kind share.
     fn judge(_seen: &mut Self::Judge, _node: NodeId, _after: &Self::View, _verdicts: &mut Verdicts) {}
 }
 

@@ -186,6 +186,8 @@ impl Manager {
         self.send_to_silent(Message::Decision(transaction, commit), out);
     }
 
+    /// Handles a participant's message. A no vote aborts the transaction, the last yes vote commits it, and the last receipt removes it
+    /// from the ledger. An inquiry is answered if there is a decision.
     fn receive(&mut self, from: NodeId, message: Message, out: &mut impl Outbox<Manager>) {
         let transaction = message.transaction();
         let decision = self.ledger.open.get(&transaction).copied();
@@ -210,7 +212,8 @@ impl Manager {
         }
     }
 
-    /// Aborts transactions with overdue votes, and sends decisions again to participants that have not acknowledged them.
+    /// Aborts transactions with overdue votes, and sends decisions again to participants that have not acknowledged them. Sets the timer
+    /// again while a transaction is open.
     fn retry(&mut self, out: &mut impl Outbox<Manager>) {
         for (transaction, decision) in self.ledger.open.clone() {
             match decision {
@@ -237,7 +240,7 @@ impl Node for Manager {
     type View = Manager;
     type Note = Note;
 
-    /// A crash loses the votes, so every transaction without a decision is overdue.
+    /// Boots from the saved ledger. A crash loses the votes, so every transaction without a decision is overdue.
     fn boot(config: &Config, durable: &Files<Manager>) -> Manager {
         let ledger = durable.get(&File).cloned().unwrap_or_default();
         Manager { config: config.clone(), overdue: ledger.begun, ledger, answered: BTreeMap::new() }
@@ -280,6 +283,7 @@ impl Participant {
         }
     }
 
+    /// Handles a message of the manager: votes on a new transaction, or saves a decision and acknowledges it. Ignores other messages.
     fn receive(&mut self, message: Message, out: &mut impl Outbox<Participant>) {
         let (manager, transaction) = (self.config.manager, message.transaction());
         let forgotten =
@@ -462,6 +466,8 @@ impl Part for Participant {
         Sentence::new(Topic::Client, "two-phase commit §7.4", text)
     }
 
+    /// Reports a violation if a transaction committed at one participant and aborted at another, or committed before all had voted. `seen`
+    /// has each participant's state for the latest transactions, and is updated here.
     fn judge(seen: &mut Self::Judge, node: NodeId, after: &Participant, verdicts: &mut Verdicts) {
         let oldest =
             seen.first_key_value().filter(|_| seen.len() >= REMEMBERED).map_or(0, |(&oldest, _)| oldest);

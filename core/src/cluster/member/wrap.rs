@@ -23,7 +23,7 @@ pub trait Wrapped: Part<Note: TryFrom<Note>, Message: TryFrom<super::Message>> {
     fn seen(view: &View) -> Option<&Self::View>;
 }
 
-/// Boots a node from its files.
+/// Boots a node of the kind `P` from those files that belong to that kind.
 pub(super) fn boot<P: Wrapped>(config: &P::Config, durable: &Files<Member>) -> P {
     let mut own = Files::<P>::new();
     for (file, content) in durable.iter() {
@@ -34,7 +34,7 @@ pub(super) fn boot<P: Wrapped>(config: &P::Config, durable: &Files<Member>) -> P
     P::boot(config, &own)
 }
 
-/// Gives a node its input. An input that is meant for another kind of node leaves a note.
+/// Passes an input to a node of the kind `P`, and wraps its effects for the world. An input for another kind only leaves a note.
 pub(super) fn handle<P: Wrapped>(
     part: &mut P,
     at: Time,

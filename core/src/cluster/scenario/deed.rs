@@ -10,7 +10,8 @@ use alloc::format;
 use alloc::string::{String, ToString as _};
 use alloc::vec::Vec;
 
-/// Returns the acts that a line means at the moment at which the script was saved.
+/// Returns the acts that a line means at the moment at which the script was saved. Fails if the line does not act on the cluster, if it is
+/// not possible at that moment, or if the script cannot be replayed that far.
 pub fn acts(script: Script<Watch>, line: &str) -> Result<Vec<Act>, String> {
     let deed = beat(line.trim())?;
     if !matches!(deed, Beat::Do(_)) {

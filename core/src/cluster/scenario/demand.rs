@@ -7,8 +7,8 @@ use alloc::format;
 use alloc::string::{String, ToString as _};
 use alloc::vec::Vec;
 
-/// Returns a clause that says what must become true. None for facts about notes and properties: they have only technical names, so the
-/// goal's task must explain them.
+/// Returns a clause that says what must become true; `name` gives the text for a node. Returns none for facts about notes and properties:
+/// they have only technical names, so the goal's task must explain them.
 pub(super) fn demand(fact: &Fact, name: &dyn Fn(&Word) -> String) -> Option<String> {
     clause(fact, false, name)
 }

@@ -151,6 +151,7 @@ pub enum Fact {
 }
 
 impl Fact {
+    /// Returns true if this fact, or a fact inside it, is about the voting members.
     fn is_about_members(&self) -> bool {
         match self {
             Fact::Not(fact) => fact.is_about_members(),
@@ -323,7 +324,8 @@ impl Scene<'_> {
             .is_some_and(|last| crate::cluster::member::client::reply(&last.reply) == answer)
     }
 
-    /// Describes the cluster's actual state, for the error about a fact that does not hold.
+    /// Describes the cluster's actual state, for the error about the fact `instead_of`, which does not hold. The members are listed only if
+    /// that fact is about them.
     pub(super) fn describe_state(&self, instead_of: &Fact) -> String {
         let roster: Roster = self.watch.roster();
         let (first, with_members) = (roster.first_members(), instead_of.is_about_members());
@@ -405,7 +407,7 @@ impl Scene<'_> {
         Ok((from, flights.to.as_ref().map(self.resolve).transpose()?))
     }
 
-    /// Returns the view of the named server; none while it is down.
+    /// Returns the view of the named server; none while it is down. Fails if the name is unknown, or means a running node of another kind.
     fn server(&self, word: &Word) -> Result<Option<&ServerView>, String> {
         match self.world.view((self.resolve)(word)?) {
             Some(View::Server(view)) => Ok(Some(view)),
@@ -414,7 +416,7 @@ impl Scene<'_> {
         }
     }
 
-    /// Returns the view of the named client. Fails while it is down.
+    /// Returns the view of the named client. Fails if the name is unknown, or the node is down or is not a client.
     fn client(&self, word: &Word) -> Result<&ClerkView, String> {
         let view = self.world.view((self.resolve)(word)?).and_then(View::of::<Clerk>);
         view.ok_or_else(|| format!("{} is not a running client", word.0))

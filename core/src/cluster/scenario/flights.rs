@@ -52,7 +52,8 @@ pub fn kinds() -> Vec<&'static str> {
 pub(super) type Between = (Option<NodeId>, Option<NodeId>);
 
 impl Flights {
-    /// Returns the selected messages, oldest first. Messages that will be lost are left out.
+    /// Returns the selected messages, oldest first. `between` holds `self.from` and `self.to`, resolved to ids. Messages that will be lost
+    /// are left out.
     pub(super) fn find(&self, between: Between, world: &World<Member>) -> Vec<FlightId> {
         let fits = |flight: &&Flight<Member>| self.fits(between, flight);
         let mut found: Vec<FlightId> =

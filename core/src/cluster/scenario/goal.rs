@@ -163,7 +163,8 @@ pub(super) struct Refused {
 }
 
 impl Goal {
-    /// Counts the acts before the step `end` for each item of the allowance. Stops at the first forbidden act, and returns it too.
+    /// Counts the acts before the step `end`, and returns one count for each item of the allowance; an item without a limit stays 0. Stops
+    /// at the first act that is forbidden or exceeds its limit, and returns that refusal too.
     pub(super) fn count(&self, acts: &[Recorded<Act>], end: u64) -> (Vec<u32>, Option<Refused>) {
         let mut spent: Vec<u32> = self.allowance.iter().map(|_| 0).collect();
         let mut before = None;

@@ -59,7 +59,7 @@ struct Progress {
 }
 
 impl Judge {
-    /// Creates the judge of a scenario's goal, by running the scenario up to that goal.
+    /// Creates the judge of a scenario's goal, by running the scenario up to that goal. Fails if it has no goal, or if a line fails.
     pub fn new(scenario: &Scenario) -> Result<Judge, Failure> {
         let why = || Failure { line: 1, why: "this scenario has no goal".into() };
         let goal = scenario.goal.clone().ok_or_else(why)?;
@@ -79,7 +79,7 @@ impl Judge {
         Place { at: begin.at, step: begin.step }
     }
 
-    /// Judges a run up to the moment at which its script was saved.
+    /// Replays the script up to the moment at which it was saved, and returns whether the goal is solved, failed or still open.
     pub fn judge(&mut self, script: &Script<Watch>) -> Judged {
         let (begin, saved) = (self.begin(), script.saved);
         let judged = |standing, at, spent, why| Judged { standing, at, spent, why, due: None };

@@ -59,7 +59,7 @@ impl Open {
         }
     }
 
-    /// Asks the question, and replaces names such as `OLD` in its texts by the nodes that they mean now.
+    /// Marks the question as asked now, and evaluates its answers. Replaces names such as `OLD` in its texts by the nodes that they mean.
     pub(super) fn ask(&mut self, stage: &Stage) {
         self.asked = Some(stage.timeline.now());
         self.question.text = stage.told(&self.question.text);
@@ -69,7 +69,7 @@ impl Open {
         self.look(stage);
     }
 
-    /// Evaluates the answers after a step. An answer that uses a name that is not bound yet counts as false.
+    /// Evaluates the answers after a step, and updates `since`. An answer that uses a name that is not bound yet counts as false.
     pub(super) fn look(&mut self, stage: &Stage) {
         let now = stage.timeline.now().step;
         for (choice, since) in self.question.choices.iter().zip(&mut self.since) {

@@ -166,13 +166,14 @@ impl Runner {
         Ok(())
     }
 
-    /// Returns a copy of the stage for the beginning of the goal. Earlier notes are cleared, because they do not count for the goal.
+    /// Clears the counts of notes, because earlier notes do not count for the goal. Returns a copy of the stage, from which the goal
+    /// begins.
     fn begin(&mut self) -> Stage {
         self.stage.noted.clear();
         self.stage.clone()
     }
 
-    /// Runs the solution of a goal, and judges it like a user's run.
+    /// Runs the solution of a goal, and judges it like a user's run. Fails if a line fails, or the solution does not reach the goal.
     fn solve(&mut self, goal: &Goal, scenario: &Scenario) -> Result<Played, Failure> {
         self.text.push_str(&format!("\nTask: {}\n", self.stage.told(&goal.task)));
         self.saying = false;
@@ -188,7 +189,7 @@ impl Runner {
         Ok(Played { timeline, judged })
     }
 
-    /// Returns true if a line would do exactly this act at this moment.
+    /// Returns true if a line would do exactly this act at this moment. The line is not run, but a `submit` line empties `texts`.
     pub(super) fn means(&mut self, beat: &Beat, act: &Act) -> bool {
         match beat {
             Beat::Do(Deed::Flight(flights, fate)) => {
@@ -201,7 +202,8 @@ impl Runner {
         }
     }
 
-    /// Executes one line.
+    /// Executes one line, and adds its narration and its steps to the transcript. Fails if an act is not possible, or a fact does not come
+    /// true.
     pub(super) fn beat(&mut self, beat: &Beat) -> Result<(), String> {
         if let Beat::Say(words) = beat {
             let words = self.stage.told(words);
@@ -303,7 +305,7 @@ impl Runner {
         }
     }
 
-    /// Binds a name to the node that `who` selects at this moment.
+    /// Binds a name to the node that `who` selects at this moment. Fails if there is no such node.
     fn name(&mut self, name: &str, who: &Who) -> Result<(), String> {
         let world = self.stage.timeline.world();
         let (node, what) = match who {
@@ -316,7 +318,7 @@ impl Runner {
         Ok(())
     }
 
-    /// Resolves the names in a deed, and returns its acts in order.
+    /// Resolves the names in a deed, and returns its acts in order; no acts for a deed on messages. A job takes its inputs out of `texts`.
     fn acts(&mut self, deed: &Deed) -> Result<Vec<Act>, String> {
         let nodes = |words: &Vec<Word>| {
             let named = words.iter().filter(|word| word.0 != OTHERS);
@@ -387,7 +389,7 @@ impl Runner {
         Ok(links)
     }
 
-    /// Applies `fate` to the selected messages. The transcript names them as the scenario does, not by their numbers.
+    /// Applies `fate` to the selected messages, and fails if there are none. The transcript names them as the scenario does, not by number.
     fn handle_flights(&mut self, flights: &Flights, fate: FlightAction) -> Result<(), String> {
         let between = self.stage.scene(|scene| scene.between(flights))?;
         let found = flights.find(between, self.stage.timeline.world());

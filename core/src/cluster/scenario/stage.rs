@@ -31,7 +31,7 @@ impl Stage {
         Stage { timeline, names: BTreeMap::new(), noted: BTreeMap::new(), seen: 0 }
     }
 
-    /// Passes the steps since the last call to `told`, oldest first, and counts their notes.
+    /// Passes each step since the last call to the callback `told`, oldest first, and adds the step's notes to the counts in `noted`.
     pub(super) fn look(&mut self, mut told: impl FnMut(&Step<Member>)) {
         let new = self.timeline.trace().rev().take_while(|step| step.number > self.seen).count();
         let known = self.timeline.trace().len() - new;

@@ -35,8 +35,8 @@ pub struct Said {
     pub text: String,
 }
 
-/// Writes a run as a scenario, up to the moment at which it was saved. Where a fact names the moment of an act, the scenario waits for it:
-/// `until S1 leads`.
+/// Writes a run as a scenario, up to the moment at which it was saved. If a fact becomes true between two acts, the scenario waits for that
+/// fact: `until S1 leads`. Fails if the scenario would not reproduce the run.
 pub fn write(script: &Script<Watch>, title: &str) -> Result<String, String> {
     let (head, text) = write_lines(script, title, &[], None)?;
     // The placeholder for narration follows the first line, so that there is already something to see.
@@ -174,7 +174,7 @@ struct Ahead {
 }
 
 impl Writer<'_> {
-    /// Writes a line, and runs it.
+    /// Runs a line and writes it, followed by the narration for the steps up to now. Fails if the line cannot be parsed or run.
     fn line(&mut self, line: &str) -> Result<(), String> {
         self.runner.beat(&beat(line)?)?;
         self.text.push_str(line);
@@ -187,7 +187,7 @@ impl Writer<'_> {
         Ok(())
     }
 
-    /// Writes the `until` and `wait` lines that lead to this moment.
+    /// Writes and runs the `until` and `wait` lines that lead to this moment.
     fn go_to(&mut self, place: Place) -> Result<(), String> {
         let Ahead { fact, crowded } = self.look_ahead(place);
         if let Some((fact, since)) = fact {
@@ -231,7 +231,7 @@ impl Writer<'_> {
         Ahead { fact: last, crowded: stage.timeline.world().clone().step_until(place.at).is_some() }
     }
 
-    /// Writes an act in the scenario language, or as `act` with JSON if no line would mean exactly the same.
+    /// Writes and runs an act: in the scenario language, or as `act` with JSON if no line would mean exactly the same.
     fn act(&mut self, act: &Act) -> Result<(), String> {
         self.awaited = self.likely_awaited(act);
         if let Act::Submit { job } = act
@@ -263,7 +263,8 @@ impl Writer<'_> {
         self.runner.stage.timeline.subject().roster().name(node)
     }
 
-    /// Formats an act in the scenario language. The line may lose details, so the caller checks that it means the same.
+    /// Formats an act as one line of the scenario language; none for a job, or an act that has no such line. The line may lose details, so
+    /// the caller checks that it means the same.
     fn format_act(&self, act: &Act) -> Option<String> {
         let name = |node: &NodeId| self.name(*node);
         let nodes = |nodes: &Vec<NodeId>| nodes.iter().map(name).collect::<Vec<_>>().join(" ");

@@ -36,7 +36,8 @@ pub struct Feat {
     pub sentence: &'static str,
     /// Instructions for causing the feat.
     pub hint: &'static str,
-    /// Returns a description of the feat if it happened in this step.
+    /// Returns a description of the feat if it happened in this step, and none otherwise. The functions that recognise feats have this
+    /// type.
     happened: fn(&Scene<'_>) -> Option<String>,
 }
 
@@ -130,7 +131,8 @@ impl Feats {
         FEATS.iter().zip(self.told.iter().map(Option::as_deref))
     }
 
-    /// Adds a mark for each feat that happened in the world's last step. The step's other marks are `marks[first..]`.
+    /// Records each feat that first happened in the world's last step, and appends a mark for it. The step's other marks are
+    /// `marks[first..]`.
     pub fn observe(
         &mut self,
         world: &World<Member>,

@@ -122,6 +122,7 @@ fn durable(step: &Step<Member>, roster: Roster, names: Names<'_>, node: NodeId) 
     }
 }
 
+/// Formats the ordinal of a number from 2 on: `second`, `third`, `4th`.
 fn ordinal(n: u64) -> String {
     match n {
         2 => "second".into(),

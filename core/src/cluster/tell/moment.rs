@@ -50,6 +50,7 @@ pub(super) enum Remedy {
 }
 
 impl<'a> Moment<'a> {
+    /// Collects the facts about the world's present state, and chooses the step for the headline.
     pub(super) fn of(world: &'a World<Member>, watch: &'a Watch) -> Moment<'a> {
         let (roster, leader) = (watch.roster(), leader(world));
         let quorum = Quorum::of(world, roster);
@@ -130,7 +131,7 @@ impl<'a> Moment<'a> {
         !self.all.iter().any(|&node| self.quorum.reaches(node))
     }
 
-    /// Returns the leader if it does not reach a majority.
+    /// Returns the leader if it does not reach a majority; none if it does, or if there is no leader.
     pub(super) fn leader_without_majority(&self) -> Option<NodeId> {
         self.leader.filter(|&leader| !self.quorum.reaches(leader))
     }
@@ -176,7 +177,8 @@ impl<'a> Moment<'a> {
         self.all.iter().copied().filter(|&node| self.is_up(node) && !reached.contains(&node)).collect()
     }
 
-    /// Returns the latest term and its votes, as in `S1 has 2, S2 has 2`, if no candidate can win that term any more.
+    /// If the latest term has a split vote, returns that term and its votes as text: `S1 has 2, S2 has 2`. Returns none if there is a
+    /// leader, or a candidate can still win.
     pub(super) fn split_vote(&self) -> Option<(Term, String)> {
         let (term, votes) = if self.leader.is_some() { return None } else { self.quorum.split_vote()? };
         let count = |candidate| votes.iter().filter(|&&(_, voted)| voted == candidate).count();
@@ -195,7 +197,8 @@ impl<'a> Moment<'a> {
     }
 
     /// Names the entries that are committed although the new leader cannot know it, as in `Entry 3 is`. The leader learns it only by
-    /// committing an entry of its own term (§5.4.2). None without clients, because then no answer needs to be explained.
+    /// committing an entry of its own term (§5.4.2). Returns none if there are no such entries, if no leader can commit, or if the cluster
+    /// has no clients, because then no answer needs to be explained.
     pub(super) fn commits_unknown_to_leader(&self) -> Option<String> {
         self.roster.clients().next()?;
         let view = server(self.world, self.leader.filter(|_| self.commits)?)?;
@@ -220,7 +223,7 @@ impl<'a> Moment<'a> {
         coordinator(self.world, in_charge(self.world, self.roster)?)?.job.as_ref()
     }
 
-    /// Describes the old and the new majority during a joint membership change, each like `2 of S1 S2 S3`.
+    /// Describes the old and the new majority, each like `2 of S1 S2 S3`; none unless a joint membership change is under way.
     pub(super) fn joint_majorities(&self) -> Option<(String, String)> {
         let half = |voters: &[NodeId]| {
             let names: Vec<String> = voters.iter().map(|&voter| self.name(voter)).collect();
@@ -253,6 +256,7 @@ pub(super) fn can_commit(world: &World<Member>, roster: Roster) -> bool {
         || leader(world).is_some_and(|leader| Quorum::of(world, roster).reaches(leader))
 }
 
+/// Returns a server's current term; none while it is down.
 fn term(world: &World<Member>, node: NodeId) -> Option<Term> {
     server(world, node).map(|view| view.raft.current_term)
 }

@@ -51,8 +51,9 @@ pub struct News {
 }
 
 impl News {
-    /// Looks at the step just taken. `marks` are those that it left on the timeline. `answered` is true if, in this step, an
-    /// operation that a person asked for was committed, or returned more than that it is done.
+    /// Ranks the world's last step, and stores it as the latest of its rank unless it is routine. Also records since when the cluster
+    /// cannot commit. `marks` are the step's marks on the timeline. `answered` is true if an operation that a user asked for was committed
+    /// in this step, or got a reply other than `Done`.
     pub fn observe(&mut self, world: &World<Member>, roster: Roster, marks: &[Mark], answered: bool) {
         let step = world.last_step();
         let acted = matches!(step.cause, Cause::Action(_));
@@ -91,7 +92,8 @@ impl News {
         deed.is_some_and(|deed| matches!(&deed.cause, Cause::Action(Action::Fault(Fault::Fire { node: fired, .. })) if *fired == node))
     }
 
-    /// Returns true if the votes of a term are split since this step. Votes count when they are on a disk.
+    /// Records a new split vote: if the last step completed a write and the saved votes of a term after `self.split` are now split, stores
+    /// that term there and returns true. Otherwise returns false.
     fn splits(&mut self, world: &World<Member>, roster: Roster) -> bool {
         if self.stopped.is_none()
             || !matches!(world.last_step().cause, Cause::Durable { .. })
@@ -112,7 +114,8 @@ impl News {
             && !matches!(topic(step, roster), Topic::Quiet | Topic::Disk)
     }
 
-    /// The event to tell at this time: the most important of the newest events, or else the latest event.
+    /// Returns the event for the headline: the most important one within `EVENT_AT_LEAST` before `now`, or else the latest one within
+    /// `EVENT_AT_MOST`. Returns none if all events are older.
     pub fn event(&self, now: Time) -> Option<&Step<Member>> {
         let [events @ .., _] = &self.latest;
         let within = |span| events.iter().flatten().filter(move |step| now.since(step.at) < span);
@@ -122,7 +125,7 @@ impl News {
             .map(|step| &**step)
     }
 
-    /// Another step to tell at this time, if there is no event.
+    /// Returns the last step of the rank `Other`, for a headline without an event; none if it is `OTHER_LASTS` old or older.
     pub fn other(&self, now: Time) -> Option<&Step<Member>> {
         let [.., other] = &self.latest;
         other.as_deref().filter(|step| now.since(step.at) < OTHER_LASTS)

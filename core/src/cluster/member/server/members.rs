@@ -21,7 +21,7 @@ pub fn short(members: &Members, names: Names<'_>) -> String {
     format!("members {}{next}", list(&members.voters, names))
 }
 
-/// Describes the membership entry that a leader appended to its log in this step, if any.
+/// Describes the membership entry that a leader appended to its log in this step; none if the log has no new last entry of that kind.
 pub(super) fn tell_new_members(turn: &Turn<'_, Server>, names: Names<'_>) -> Option<Sentence> {
     let (before, after) = turn.both()?;
     let (old, new) = (&before.raft.log, &after.raft.log);
@@ -68,7 +68,8 @@ pub(super) fn majority(view: &ServerView, all: usize) -> String {
     }
 }
 
-/// Says how many members hold the entry `index` after the reply of `from`: `with S2, 3 of 5 servers hold`. None unless the node leads.
+/// Says how many members hold the entry `index` after the reply of `from`: `with S2, 3 of 5 servers hold`. Returns none if the node does
+/// not lead, or the step did not change its view.
 pub(super) fn holders(
     turn: &Turn<'_, Server>,
     before: &ServerView,

@@ -201,7 +201,7 @@ fn with_snapshot(turn: &Turn<'_, Server>, name: &str, told: Sentence) -> Sentenc
     }
 }
 
-/// Describes how a server answered a RequestVote.
+/// Describes how a server answered a RequestVote for `term`.
 fn vote_requested(turn: &Turn<'_, Server>, from: &str, to: &str, term: u64) -> Sentence {
     let granted = turn
         .sent
@@ -340,7 +340,7 @@ fn snapshot_received(turn: &Turn<'_, Server>, from: &str, to: &str, index: u64) 
     Sentence::new(Topic::Replication, section, text)
 }
 
-/// Describes what a leader learned from the reply to its InstallSnapshot.
+/// Describes what a leader learned from the reply to its InstallSnapshot, which covers the log up to `index`.
 fn snapshot_answered(
     turn: &Turn<'_, Server>,
     from: &str,
@@ -400,7 +400,7 @@ fn append_answered(turn: &Turn<'_, Server>, from: &str, to: &str, outcome: &Appe
     Sentence::new(kind, "§5.3", text)
 }
 
-/// Describes the entries that a leader committed in this step, if any.
+/// Describes the entries that a leader committed in this step, after a message of `from`; none if it committed nothing or does not lead.
 fn committed(turn: &Turn<'_, Server>, names: Names, from: &str) -> Option<Sentence> {
     let (before, after) = turn.both()?;
     let (first, last) = (before.raft.commit_index + 1, after.raft.commit_index);
@@ -422,7 +422,7 @@ fn committed(turn: &Turn<'_, Server>, names: Names, from: &str) -> Option<Senten
     Some(Sentence::new(Topic::Replication, "§5.3", format!("{what} committed: {holders} {them}.")))
 }
 
-/// Describes why a leader or candidate became a follower in this step, if it did.
+/// Describes why a leader or candidate became a follower in this step; none if the server did not step down.
 fn stepped_down(turn: &Turn<'_, Server>, from: &str, to: &str) -> Option<Sentence> {
     let (before, after) = turn.both()?;
     let fell = !matches!(before.raft.role, Role::Follower) && matches!(after.raft.role, Role::Follower);

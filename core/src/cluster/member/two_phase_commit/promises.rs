@@ -9,7 +9,7 @@ use crate::node::NodeId;
 use crate::sim::World;
 use alloc::format;
 
-/// Reports a violation if the sender's disk does not hold what this departing message says.
+/// Checks a message that `from` has just sent. Reports a violation if the sender's disk does not hold what the message says.
 pub(crate) fn departed(
     from: NodeId,
     message: Message,

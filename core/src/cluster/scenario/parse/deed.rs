@@ -208,7 +208,7 @@ pub(in crate::cluster::scenario) const DEEDS: &[Form<Reader<Deed>>] = &[
     }),
 ];
 
-/// Parses a deed; none if no deed begins with this verb.
+/// Parses a deed; none if no deed begins with this verb, and an error if `rest` does not fit the verb.
 pub(super) fn deed(verb: &str, rest: &str) -> Option<Read<Deed>> {
     read(DEEDS, verb, |read| read(rest)).or_else(|| match (node_fault(verb), fault_without_arguments(verb)) {
         (Some(fault), _) => Some(nodes(rest).map(|nodes| Deed::Node(nodes, NodeDeed::Fault(fault)))),
@@ -284,7 +284,7 @@ fn cas(rest: &str) -> Done {
     })
 }
 
-/// Parses the addition or removal of one member: `S4 by S1`.
+/// Parses the addition (`added` is true) or the removal of one member: `S4 by S1`.
 fn member(rest: &str, added: bool) -> Done {
     let (who, by) = rest.rsplit_once(" by ").ok_or(Wrong::Form)?;
     Ok(Deed::Member { by: word(by)?, who: word(who)?, added })

@@ -165,7 +165,7 @@ fn of_a_node(text: &str, said: &str, fact: fn(Word) -> Fact) -> Option<Read<Fact
     text.strip_suffix(said).map(|node| word(node).map(fact))
 }
 
-/// Parses a fact about a message: `a vote from S3 to S1 is on its way`, `entries to S1 are held`.
+/// Parses a fact about a message: `a vote from S3 to S1 is on its way`, `entries to S1 are held`. None for a text of another form.
 fn flight(text: &str) -> Option<Read<Fact>> {
     let forms =
         [(" is on its way", false), (" are on their way", false), (" is held", true), (" are held", true)];
@@ -175,7 +175,8 @@ fn flight(text: &str) -> Option<Read<Fact>> {
     Some(addressed(&rest, Which::First).map(|flights| Fact::Flight { flights, held }))
 }
 
-/// Replaces a leading plural by the name of the kind of message: `heartbeats to S1` becomes `heartbeat to S1`. `entries` stays.
+/// Replaces a leading plural by the name of the kind of message: `heartbeats to S1` becomes `heartbeat to S1`. `entries` stays. Returns
+/// none if the text does not begin with such a plural.
 fn singular(text: &str) -> Option<String> {
     kinds().into_iter().find_map(|kind| {
         let rest = text.strip_prefix(kind)?;

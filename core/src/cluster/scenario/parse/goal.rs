@@ -26,7 +26,7 @@ pub(super) fn begin(line: u32, task: &str) -> Goal {
     }
 }
 
-/// Parses a line between `goal` and `solution` into the goal.
+/// Parses a line between `goal` and `solution`, and stores its setting in `goal`. `word` is the line's first word, `rest` the others.
 pub(super) fn line(goal: &mut Goal, word: &str, rest: &str) -> Read<()> {
     match word {
         "reach" => {
@@ -61,7 +61,7 @@ fn allowed(text: &str) -> Read<Allowed> {
     Ok(Allowed { what: String::from(what), most })
 }
 
-/// Returns an error message if the goal is incomplete. `solved` is true if it has a line `solution`.
+/// Returns an error message if the goal is incomplete; none if it is complete. `solved` is true if it has a line `solution`.
 pub(super) fn missing_part(goal: &Goal, solved: bool) -> Option<&'static str> {
     if goal.reach.is_empty() {
         Some("a goal needs a fact: `reach no leader for 5 s`")

@@ -145,7 +145,8 @@ pub(in crate::cluster::scenario) const HEAD: &[Form<Setting>] = &[
     ),
 ];
 
-/// Parses a line of the head into the scenario. Returns false if the line does not belong to the head.
+/// Parses a line of the head, stores its setting in `scenario`, and returns true. Returns false if the line does not belong to the head.
+/// `word` is the line's first word, `rest` the others.
 pub(super) fn header(word: &str, rest: &str, scenario: &mut Scenario) -> Read<bool> {
     // `disk S1 takes …` is a deed, not a setting.
     if word == "disk" && rest.contains(" takes ") {

@@ -81,7 +81,8 @@ enum Part {
     Solution,
 }
 
-/// Parses a line after the head into the scenario, and returns the part to which the next line belongs.
+/// Parses the line with this number, which comes after the head and is in `part`, and adds it to `scenario`. Returns the part to which the
+/// next line belongs.
 fn body(part: Part, number: u32, line: &str, scenario: &mut Scenario) -> Read<Part> {
     let (word, rest) = split(line);
     if word == "take" {
@@ -122,7 +123,7 @@ fn body(part: Part, number: u32, line: &str, scenario: &mut Scenario) -> Read<Pa
     Ok(part)
 }
 
-/// Attaches the text of a `because` line to the last answer.
+/// Attaches the text of a `because` line to the last answer. Fails if the last line is no answer, or that answer has a reason already.
 fn attach_reason(lines: &mut [Line], why: &str) -> Read<()> {
     let answer = match lines.last_mut() {
         Some(Line { beat: Beat::Question(question), .. }) => question.choices.last_mut(),

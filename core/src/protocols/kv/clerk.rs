@@ -271,7 +271,8 @@ impl Clerk {
         }
     }
 
-    /// Draws the next work of the load: an operation, or a change of its lock.
+    /// Draws the next work of the load: a change of its lock, or else a random operation, which is queued. Queues nothing while a lock
+    /// needs an operation.
     fn draw_work(&mut self) {
         self.lock_or_unlock();
         if self.next_of_lock().is_some() {
@@ -283,7 +284,7 @@ impl Clerk {
         self.enqueue(Wish::Do(op));
     }
 
-    /// Takes or gives back a lock, if that is the load's next work.
+    /// If the load's next work is about its lock, marks the lock as wanted, or as to be given back if it is held. Sends nothing.
     fn lock_or_unlock(&mut self) {
         let Some(load) = self.load.as_mut().filter(|load| load.changes_lock()) else { return };
         load.begun = load.begun.saturating_add(1);
@@ -309,7 +310,7 @@ impl Clerk {
         self.locks.iter_mut().find(|lock| lock.key == *key)
     }
 
-    /// Returns the next operation on a lock, and the place of the lock.
+    /// Finds the first lock that needs an operation, and returns its index in `locks` and that operation; none if no lock needs one.
     fn next_of_lock(&self) -> Option<(usize, Op)> {
         let next = |(place, lock): (usize, &Lock)| Some((place, lock.next(&self.me())?));
         self.locks.iter().enumerate().find_map(next)
@@ -348,8 +349,8 @@ impl Clerk {
         self.ask(out);
     }
 
-    /// Returns the next operation to send: one that a lock needs, or else the first in the queue.
-    /// Queued lock requests are applied on the way.
+    /// Takes the next operation to send: one that a lock needs, which is then marked as `asked`, or else the first in the queue. Lock
+    /// requests before it in the queue are applied to `locks`. Returns none if there is nothing to send.
     fn next_operation(&mut self, out: &mut impl Outbox<Self>) -> Option<Op> {
         loop {
             if let Some((place, op)) = self.next_of_lock() {
@@ -371,7 +372,7 @@ impl Clerk {
         }
     }
 
-    /// Sends a request for the pending operation. A retry keeps the first number.
+    /// Sends a request for the pending operation to `pending.to`, and sets the retry timer. A retry keeps the first number.
     fn ask(&mut self, out: &mut impl Outbox<Self>) {
         let Some(pending) = &mut self.pending else { return };
         if pending.attempt > 0 && !self.config.rules.has(Rule::RetryKeepsNumber) {
@@ -400,7 +401,7 @@ impl Clerk {
         }
     }
 
-    /// Asks the server that the last one named as the leader, or else the next server in order.
+    /// Asks `named`, the server that the last one named as the leader, or else the next server in order.
     ///
     /// Two cases need care. Servers that have just lost their leader may name each other in circles, so a client pauses
     /// once it has sent as many requests as there are servers. And a leader that is cut off with a minority cannot
@@ -501,8 +502,8 @@ impl Clerk {
     }
 }
 
-/// Returns the server after this one in the order of the configuration. The first server follows the last one, and also
-/// a server that is not in the list.
+/// Returns the server after `this` in the list; the first server if `this` is the last one or is not in the list. Returns none if the list
+/// is empty.
 fn next_after(servers: &[NodeId], this: NodeId) -> Option<NodeId> {
     let after = servers.iter().position(|server| *server == this).map_or(0, |place| place + 1);
     servers.get(after).or(servers.first()).copied()

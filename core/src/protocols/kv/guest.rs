@@ -41,7 +41,7 @@ pub trait Guest: Debug {
 pub trait Program {
     /// Returns the hash of its file.
     fn hash(&self) -> &str;
-    /// Boots an instance for one server. All its random numbers come from the seed.
+    /// Boots an instance for one server, from its saved state `durable`, if any. All its random numbers come from the seed.
     fn boot(&self, config: &raft::Config, seed: u64, durable: Option<&HardState<Command>>) -> Box<dyn Guest>;
 }
 
@@ -116,7 +116,7 @@ pub(super) enum AnyRaft {
 }
 
 impl AnyRaft {
-    /// Creates the Raft at its first start and at every restart, like [`Node::boot`](crate::node::Node::boot).
+    /// Creates the Raft from its files, at its first start and at every restart: a guest if `guests` is given, and otherwise our Raft.
     pub(super) fn boot(
         config: &raft::Config,
         guests: Option<&Guests>,

@@ -88,7 +88,8 @@ impl Load {
     }
 }
 
-/// Returns a key's version according to the client's latest operation on it; none if the client must read the version first.
+/// Returns a key's version according to the client's latest operation on it, or 0 if the history has no such operation. Returns none if
+/// that operation does not tell the version, so that the client must read it first.
 fn last_version(history: &History, key: &Text) -> Option<u64> {
     let Some(last) = history.recent().filter(|one| one.op.key() == key).last() else { return Some(0) };
     match (&last.op, &last.reply) {
@@ -99,7 +100,8 @@ fn last_version(history: &History, key: &Text) -> Option<u64> {
     }
 }
 
-/// Returns the value that the client last knew under a key, because it read it or wrote it completely.
+/// Returns the value that the client last read under a key, or wrote with a put or a compare-and-set. Returns none if the key was missing
+/// or deleted then, or if the history has no such operation.
 fn last_found(history: &History, key: &Text) -> Option<Text> {
     let found =
         history.recent().filter(|one| one.op.key() == key).filter_map(|one| match (&one.op, &one.reply) {

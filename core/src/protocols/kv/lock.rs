@@ -64,7 +64,7 @@ impl Lock {
         }
     }
 
-    /// Updates who holds the lock, given the reply to `op`. `me` is the name under which this client holds locks.
+    /// Updates `known` from the reply to `op`, and clears `asked`. `me` is the name under which this client holds locks.
     pub(super) fn learn(&mut self, op: &Op, reply: &Reply, me: &Text, rules: Rules) {
         self.asked = false;
         let holds = |holder: &Text, version| match holder {

@@ -100,14 +100,16 @@ impl Rsm {
         }
     }
 
-    /// Puts a command into the log, if this server leads. Its client gets the answer when the command is executed.
+    /// Puts a command into the log; its client gets the answer when the command is executed. A server that does not lead redirects the
+    /// client.
     pub(super) fn submit(&mut self, at: Time, command: Command, out: &mut impl Outbox<Server>) {
         self.executor.proposing = Some(command.clone());
         self.drive(at, Input::Call { request: raft::Request::Propose(command), key: 0 }, out);
         self.executor.proposing = None;
     }
 
-    /// Answers a read from the state here, as soon as Raft says that the state is fresh enough.
+    /// Asks Raft to confirm a read without a log entry. The client is answered from this server's store when Raft confirms, and is
+    /// redirected if Raft refuses.
     pub(super) fn read(&mut self, at: Time, command: Command, out: &mut impl Outbox<Server>) {
         let request = self.executor.begin_read(&command);
         self.executor.proposing = Some(command);
@@ -205,9 +207,9 @@ impl Executor {
         out.send(session.client, Message::Reply { session, number, outcome });
     }
 
-    /// Returns a snapshot request if Raft's state is near its size limit. The snapshot holds the state machine after
-    /// exactly the last applied command. It must also save at least half of the limit. While nothing is committed, the
-    /// log can grow beyond any limit, and a snapshot would not shorten it.
+    /// Returns a snapshot request for the state after the last applied command, if Raft's state is near its size limit; otherwise none. The
+    /// snapshot must also free at least half of the limit: while nothing is committed, the log can grow beyond any limit, and a snapshot
+    /// would not shorten it.
     fn snapshot_due(&self, raft: &AnyRaft) -> Option<raft::Request<Command>> {
         let takes = self.host == Host::Service && self.rules.has(Rule::SnapshotNearLimit);
         let limit = self.max_raft_state.filter(|_| takes)?;
@@ -235,8 +237,8 @@ impl Executor {
         }
     }
 
-    /// Records that the client's command has a place in the log. The client must still wait, because another command
-    /// may replace it there.
+    /// Records that the command in `proposing` is now in the log at `index`, and makes its client wait for that entry. The client cannot be
+    /// answered yet, because another command may replace the entry.
     fn accepted(&mut self, index: Index, term: Term, out: &mut impl Outbox<Server>) {
         let Some(command) = self.proposing.take() else { return };
         if !self.rules.has(Rule::AnswerAfterApply) {
@@ -255,7 +257,7 @@ impl Executor {
         waiting.insert(place, Waiter { index, term, session, number });
     }
 
-    /// Goes past an index at which the members of the cluster changed. A client that waits for it must ask again.
+    /// Marks the entry at `index`, a membership change, as applied. A client that waits for this index is redirected.
     fn pass(&mut self, index: Index, out: &mut impl Outbox<Server>) {
         self.last_applied = index;
         if let Ok(place) = self.waiting.binary_search_by_key(&index, |waiter| waiter.index) {
@@ -292,9 +294,9 @@ impl Executor {
         }
     }
 
-    /// Redirects the clients that wait for a command of a term that this server no longer leads. Another leader may
-    /// replace these commands, and this server would notice that only when the next command is applied. The clients
-    /// could wait for ever.
+    /// Redirects the clients that wait for a command of a term that this server no longer leads. `leads` is the term that it leads now, if
+    /// any, and `leader` is the server to name to the clients. Another leader may replace these commands, and this server would notice that
+    /// only when the next command is applied. The clients could wait for ever.
     fn turn_away_from_other_terms(
         &mut self,
         leads: Option<Term>,
@@ -318,7 +320,7 @@ fn reply_to(waiter: &Waiter, outcome: Outcome, out: &mut impl Outbox<Server>) {
     out.send(session.client, Message::Reply { session, number, outcome });
 }
 
-/// Tells a waiting client to ask another server, and notes the reason.
+/// Tells a waiting client to ask another server, `leader` if known, and notes the reason. Does nothing if `release-waiters` is off.
 fn turn_away(
     waiter: &Waiter,
     why: Note,

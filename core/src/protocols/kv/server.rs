@@ -122,8 +122,8 @@ impl Server {
         if let AnyRaft::Guest(guest) = self.rsm.raft() { Some(&**guest) } else { None }
     }
 
-    /// Handles a client's request. If the command has been executed already, this server answers at once, even if it
-    /// does not lead, because the reply will not change.
+    /// Handles a client's request: puts it into the log, or treats it as a read that needs no log entry. If the command has been executed
+    /// already, this server answers at once, even if it does not lead, because the reply will not change.
     fn requested(&mut self, at: Time, command: Command, out: &mut impl Outbox<Self>) {
         let (rules, machine) = (self.rsm.rules(), self.rsm.machine());
         if rules.has(Rule::DuplicateDetection) {

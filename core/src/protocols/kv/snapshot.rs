@@ -101,7 +101,7 @@ pub fn decode(bytes: &Bytes) -> Option<StateMachine> {
     rest.0.is_empty().then_some(StateMachine { store, sessions })
 }
 
-/// Converts a length to 32 bits. A store with more entries than that would not fit into memory.
+/// Converts a length to 32 bits; a larger one becomes `u32::MAX`. A store with that many entries would not fit into memory.
 fn count(len: u64) -> u32 {
     u32::try_from(len).unwrap_or(u32::MAX)
 }
@@ -128,6 +128,7 @@ impl<'a> Rest<'a> {
         self.take(N)?.try_into().ok()
     }
 
+    /// Consumes one byte; none if no byte is left.
     fn byte(&mut self) -> Option<u8> {
         self.array().map(u8::from_le_bytes)
     }

@@ -187,7 +187,7 @@ impl Store {
         }
     }
 
-    /// Reads the value of a key.
+    /// Returns the reply to a get of this key: its value, with its version if it has one.
     pub fn read(&self, key: &Text) -> Reply {
         match self.0.get(key) {
             Some(Held { value, version: 1.. }) => Reply::Versioned(value.clone(), self.version(key)),
@@ -200,7 +200,7 @@ impl Store {
         self.0.insert(key, held);
     }
 
-    /// Writes `beginning`, if any, followed by `value` under a key.
+    /// Stores `beginning`, if any, followed by `value` under a key. Replies `TooLong` and changes nothing if the result exceeds the limit.
     fn write(&mut self, key: &Text, beginning: Option<Text>, value: &Text) -> Reply {
         // The length is checked before the value is copied, so that a refusal does not cost more than a success.
         if beginning.as_ref().map_or(0, Text::len).saturating_add(value.len()) > VALUE_LIMIT {

@@ -82,8 +82,9 @@ impl Calls {
         self.coordinator = (self.coordinator + 1) % config.coordinators.len().max(1);
     }
 
-    /// Handles the retry timer: sends every request again that has been open for a whole period. Returns a request that is
-    /// given up, which is the reading of a file that another worker has not answered for too long.
+    /// Handles the retry timer: sends every request again that has been open for a whole period, to the next coordinator if the present one
+    /// has not answered. Returns a read of another worker's file that has had no answer for too long, if there is one, so that the caller
+    /// can give up. That request stays open.
     pub(super) fn retry<N>(&mut self, config: &Config, out: &mut impl Outbox<N>) -> Option<FileRequest>
     where
         N: Node<Message = Message, Timer = Timer>,

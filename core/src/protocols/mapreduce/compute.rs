@@ -156,8 +156,8 @@ impl Compute<'_> {
         Ok(Computed { files, counters: dealer.counters, records, sleep, whole: true })
     }
 
-    /// Creates the collector of a map's pairs. For a user's program, `answer` has the pairs that its map emitted, and the
-    /// program's own `partition`, if there is one, is called for their keys.
+    /// Creates the collector of a map's pairs, for `reduces` reduce tasks. For a user's program, `answer` has the pairs that its map
+    /// emitted, and the program's own `partition`, if there is one, is called for their keys. Fails if the user's program fails.
     fn dealer<'b>(&'b self, answer: Option<&'b Answer>, reduces: u32) -> Result<Dealer<'b>, Failure> {
         let (program, reduces) = (&self.recipe.program, reduces.max(1));
         let mut combines = self.recipe.combine && program.combine(&[]).is_some();

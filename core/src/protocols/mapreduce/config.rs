@@ -98,7 +98,7 @@ impl Config {
         }
     }
 
-    /// Returns the coordinator at this index of the list.
+    /// Returns the coordinator at this index of the list; the store's id if the index is out of range.
     pub(super) fn coordinator(&self, place: usize) -> NodeId {
         self.coordinators.get(place).copied().unwrap_or(self.store)
     }

@@ -48,7 +48,8 @@ impl Engine {
         Engine { interpreter: Some(interpreter), answered: Rc::default() }
     }
 
-    /// Makes one call to the user's code, or returns the cached answer.
+    /// Makes one call to the user's code and caches the result, or returns the cached result. Fails if the code fails or is too long, or if
+    /// there is no interpreter.
     pub fn ask(&self, code: &Bytes, call: &Call<'_>) -> Result<Rc<Answer>, Failure> {
         if code.as_slice().len() > LONGEST_PROGRAM {
             let sentence =

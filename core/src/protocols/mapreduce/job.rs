@@ -421,7 +421,7 @@ impl File {
         }
     }
 
-    /// Returns the task whose committed output this file is.
+    /// Returns the task whose committed output this file is; none for an input or a temporary file.
     pub const fn task(self) -> Option<TaskId> {
         match self {
             File::Intermediate { map, .. } => Some(TaskId::map(map)),

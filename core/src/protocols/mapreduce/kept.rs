@@ -190,7 +190,7 @@ impl Shared {
         serde_json::to_string(self).unwrap_or_default().into()
     }
 
-    /// Reads the stored text. Any client of the store can write another text there; that counts as no state.
+    /// Parses the stored text. Any client of the store can overwrite it, so a text that cannot be parsed gives the initial state.
     pub(super) fn read(text: &str) -> Shared {
         json::read(text).unwrap_or_default()
     }

@@ -123,7 +123,8 @@ impl Program {
         if let Program::Script { code } = self { Some(code) } else { None }
     }
 
-    /// Runs the map function on a record and emits pairs of a key and a value.
+    /// Runs a built-in map function on a record, and emits its pairs to `out`; a user's script emits nothing here. Fails if the record has
+    /// a replacement character, the sign of invalid UTF-8.
     pub(crate) fn map(&self, key: &str, value: &str, out: &mut dyn Sink) -> Result<(), Complaint> {
         if value.contains(char::REPLACEMENT_CHARACTER) {
             return Err(NOT_TEXT);
@@ -166,7 +167,8 @@ impl Program {
         Ok(())
     }
 
-    /// Runs the reduce function: returns the text that the output line shows after the key.
+    /// Runs a built-in reduce function, and returns the text that the output line shows after the key. A program that adds up its values
+    /// fails if one is not a number, or if the sum overflows.
     pub(crate) fn reduce(&self, _: &str, values: &[&str]) -> Result<String, Complaint> {
         Ok(match self {
             Program::WordCount | Program::UrlFrequency | Program::Sort => sum(values)?.to_string(),

@@ -115,8 +115,8 @@ impl Running {
         self.is_in_progress(id, worker, attempt) || overdue && !completed
     }
 
-    /// Returns the idle task to hand out next. A reduce task reads the output of every map, so it waits until all maps are
-    /// completed.
+    /// Returns the idle task to hand out next; none if no task is idle, or if the job has not reached that task's stage. A reduce task
+    /// reads the output of every map, so it waits until all maps are completed.
     pub(super) fn next_idle(&self, rules: Rules) -> Option<TaskId> {
         let task = *self.idle.iter().next()?.0;
         self.may_run(task, rules).then_some(task)
@@ -143,7 +143,8 @@ impl Running {
         alone.filter(may_run).min().map(|(_, id)| id)
     }
 
-    /// Gives a task to a worker. The task may already be in progress with another worker.
+    /// Starts a new attempt at a task on this worker, records its time-out, and returns the assignment; none if the job has no such task.
+    /// If the task is in progress already, the new attempt is its backup.
     pub(super) fn hand_out(
         &mut self,
         id: TaskId,
@@ -184,7 +185,8 @@ impl Running {
         self.sources.get_or_insert_with(|| maps.iter().map(|(_, task)| source(task)).collect()).clone()
     }
 
-    /// Ends an attempt, or stops waiting for it. Returns true if its task is idle because of that.
+    /// Removes an attempt from those in progress. Returns true if its task is idle because of that; false if another attempt still runs, or
+    /// if this one was not in progress.
     pub(super) fn end_run(&mut self, id: TaskId, attempt: u32) -> bool {
         let Some(task) = self.view.task(id) else { return false };
         if !task.runs().any(|run| run.attempt == attempt) {
@@ -196,9 +198,8 @@ impl Running {
         left.is_none()
     }
 
-    /// Handles the time-out of the attempt for which the timer was armed, and returns true if the attempt was still in
-    /// progress. Its task then becomes idle, unless a backup attempt is in progress. Otherwise the next attempt keeps its
-    /// own time-out.
+    /// Handles the time-out of the oldest attempt. If it was still in progress, returns true, and its task becomes idle unless another
+    /// attempt runs. Otherwise only drops the time-outs of ended attempts from the front of `deadlines`, and returns false.
     pub(super) fn expire(&mut self) -> bool {
         let Some((_, id, attempt)) = self.deadlines.pop_front() else { return false };
         let run = self.view.task(id).and_then(|task| task.runs().find(|run| run.attempt == attempt));
@@ -231,7 +232,7 @@ impl Running {
         core::mem::take(&mut self.armed)
     }
 
-    /// Marks a task as completed.
+    /// Marks a task as completed by this attempt, and adds its counters to the job's. After the last map, the reduce stage begins.
     pub(super) fn complete(
         &mut self,
         id: TaskId,
@@ -278,8 +279,8 @@ impl Running {
         self.view.stage = Stage::Map;
     }
 
-    /// Records a failure of the program. Returns whether the task is tried again, and whether a record is left out from then
-    /// on (§4.6).
+    /// Ends an attempt in which the program failed, and counts the failure. Returns two flags: the first is true if the task is tried
+    /// again, the second if the failed record is left out from now on (§4.6).
     pub(super) fn fail(
         &mut self,
         id: TaskId,

@@ -137,7 +137,7 @@ impl Store {
         FileOutcome::Done
     }
 
-    /// Writes chunk number `index` of a file. The file and all chunks before this one must exist.
+    /// Writes chunk number `index` of a file. Answers `Missing` if the file, or a chunk before this one, does not exist.
     fn append(
         &mut self,
         file: FileName,

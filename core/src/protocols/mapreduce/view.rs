@@ -269,7 +269,7 @@ impl Task {
 }
 
 impl StoreView {
-    /// Returns the contents of a file as text.
+    /// Returns the contents of a file as text; none if there is no such file.
     pub fn text(&self, file: FileName) -> Option<String> {
         self.files.get(&file).map(StoredFile::text)
     }

@@ -21,7 +21,8 @@ use alloc::rc::Rc;
 use alloc::vec::Vec;
 
 impl<C: Command> Raft<C> {
-    /// Handles the host's request to replace the voters.
+    /// Handles the host's request to replace the voters, by joint consensus if `joint` is true. A leader records the change and begins to
+    /// send its log to the new servers; the entry is appended at a later heartbeat. A refused request leaves a note with the reason.
     pub(super) fn change(&mut self, voters: &[NodeId], joint: bool, out: &mut impl Outbox<Self>) {
         let Role::Leader { .. } = self.role else {
             out.note(Note::ChangeWithoutLeading);
@@ -70,7 +71,7 @@ impl<C: Command> Raft<C> {
         committed != Some(self.hard.current_term) && self.keeps(Rule::ChangeAfterOwnCommit)
     }
 
-    /// Takes the next step of a change if everything is ready for it. A leader does this before each heartbeat.
+    /// Appends and saves the next membership entry of a change, if everything is ready for it. A leader does this before each heartbeat.
     pub(super) fn go_on_with_change(&mut self, out: &mut impl Outbox<Self>) {
         let log = &self.hard.log;
         let is_committed = log.members_at(self.commit_index) == log.members();
@@ -97,8 +98,8 @@ impl<C: Command> Raft<C> {
         self.persist_entries(out);
     }
 
-    /// Ends a change that is committed. A leader does this after each heartbeat, so the removed servers have just been told, unless the
-    /// network lost it.
+    /// If a change is committed, stops sending the log to the removed servers, and steps down if this server is one of them. A leader does
+    /// this after each heartbeat, so the removed servers have just been told, unless the network lost the message.
     pub(super) fn end_change(&mut self, out: &mut impl Outbox<Self>) {
         if self.hard.log.members().is_none() || !self.has_settled() {
             return;
@@ -125,8 +126,8 @@ impl<C: Command> Raft<C> {
             .all(holds)
     }
 
-    /// On a leader: decides to whom it sends its log: to every member, to the servers that a change is about to add, and to removed
-    /// servers until their removal is committed.
+    /// On a leader, rebuilds `progress`, the list of servers that get its log: every member, the servers that a change is about to add, and
+    /// removed servers until their removal is committed. Does nothing on other servers.
     pub(super) fn follow_members(&mut self) {
         let mut servers = self.followers();
         let itself = self.config.id;

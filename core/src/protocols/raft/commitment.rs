@@ -45,7 +45,8 @@ impl<C: Command> Raft<C> {
         self.commit(request.leader_commit.min(verified), out);
     }
 
-    /// "If commitIndex > lastApplied: increment lastApplied, apply log[lastApplied] to state machine" (Figure 2).
+    /// Raises `commit_index` to at least `index`, and hands the newly committed entries to the host. "If commitIndex > lastApplied:
+    /// increment lastApplied, apply log[lastApplied] to state machine" (Figure 2).
     fn commit(&mut self, index: Index, out: &mut impl Outbox<Self>) {
         self.commit_index = self.commit_index.max(index);
         let ready = if self.keeps(Rule::ApplyOnlyCommitted) { self.commit_index } else { Index::MAX };

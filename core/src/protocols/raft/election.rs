@@ -185,7 +185,7 @@ impl<C: Command> Raft<C> {
     }
 }
 
-/// Returns the progress of the followers from an earlier term as if it were still valid, with `next_index` limited to
+/// Returns the progress of the followers from an earlier term as if it were still valid. No `next_index` exceeds `next`, the index after
 /// the end of the log. Used only while the rule `progress-reset-at-election` is off.
 fn within(next: Index, mut past: Rc<Vec<(NodeId, Progress)>>) -> Rc<Vec<(NodeId, Progress)>> {
     for (_, progress) in Rc::make_mut(&mut past) {

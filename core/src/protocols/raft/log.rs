@@ -179,7 +179,8 @@ impl<C> Log<C> {
         self.last.as_ref().map_or(&self.base.members, |last| &last.members).as_ref()
     }
 
-    /// Returns the members up to an index, including the base; none if the cluster still has its first ones.
+    /// Returns the cluster's members as of the entry at `index`; those of the base if the log has no entry there. Returns none if the
+    /// cluster still had its first members.
     pub fn members_at(&self, index: Index) -> Option<&Rc<Members>> {
         self.link(index).map_or(&self.base.members, |link| &link.members).as_ref()
     }
@@ -235,7 +236,8 @@ impl<C> Log<C> {
         self.link(index).map(|link| &link.entry)
     }
 
-    /// Returns the term of the entry at an index, including the base; term 0 at index 0 of a log without a snapshot.
+    /// Returns the term of the entry at an index, including the base; none before the base or beyond the end. Index 0 of a log without a
+    /// snapshot has term 0.
     pub fn term_at(&self, index: Index) -> Option<Term> {
         if index == self.base.index {
             Some(self.base.term)
@@ -244,7 +246,8 @@ impl<C> Log<C> {
         }
     }
 
-    /// Returns the hash of all entries up to an index, including the base; 0 at index 0 of a log without a snapshot.
+    /// Returns the hash of all entries up to an index, which may be the base; none before the base or beyond the end. Index 0 of a log
+    /// without a snapshot has the hash 0.
     pub fn chain_at(&self, index: Index) -> Option<u64> {
         if index == self.base.index { Some(self.base.chain) } else { self.link(index).map(|link| link.chain) }
     }
@@ -255,7 +258,7 @@ impl<C> Log<C> {
         self.last_with(upto, |entry| entry < term)
     }
 
-    /// Returns the last index up to `upto` whose entry has the term `term`. The base counts, earlier entries do not.
+    /// Returns the last index up to `upto` whose entry has the term `term`; none if there is none. The base counts, earlier entries do not.
     pub fn last_of_term(&self, term: Term, upto: Index) -> Option<Index> {
         let index = self.last_with(upto, |entry| entry <= term);
         (self.term_at(index) == Some(term)).then_some(index)
@@ -315,7 +318,8 @@ impl<C> Log<C> {
         same
     }
 
-    /// Returns the last index up to `upto` whose term satisfies `early_enough`; the base's index if there is none.
+    /// Returns the last index up to `upto` whose term satisfies `early_enough`; the base's index if there is none. If `early_enough`
+    /// accepts a term, it must accept all earlier ones.
     fn last_with(&self, upto: Index, early_enough: impl Fn(Term) -> bool) -> Index {
         let mut link = self.find(upto.min(self.last_index()));
         while let Some(this) = link.filter(|this| !early_enough(this.entry.term)) {
@@ -406,8 +410,8 @@ impl<C: Command> Log<C> {
     }
 }
 
-/// Returns the target of the `jump` pointer for a new link after `before`. If the last two jumps are equally long, the
-/// new one covers both. Otherwise it goes only to `before` itself.
+/// Returns the target of the `jump` pointer for a new link after `before`. If the last two jumps are equally long, the new one covers both.
+/// Otherwise it goes only to `before` itself. None stands for `root`, the index before the first link.
 fn far_ancestor<C>(before: &Rc<Link<C>>, root: Index) -> Option<Rc<Link<C>>> {
     let over = before.jump.as_ref();
     let over_twice = over.and_then(|over| over.jump.as_ref());
@@ -465,8 +469,7 @@ impl<C: Serialize> Serialize for Log<C> {
     }
 }
 
-/// Reads a log that was written for people, perhaps by a stranger. Terms must not decrease along it, and its indexes must leave room to
-/// add 1.
+/// Reads the human-readable form of a log, which may be untrusted. Fails if its terms decrease, or if its base index exceeds `LONGEST`.
 impl<'de, C: Command> Deserialize<'de> for Log<C> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         type Parts<C> = (Index, Term, u64, Option<Rc<Members>>, Vec<Entry<C>>);

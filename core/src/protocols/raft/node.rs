@@ -66,8 +66,8 @@ impl<C: Command> Node for Raft<C> {
     type View = View<C>;
     type Note = Note;
 
-    /// Every server boots as a follower and knows only the state that it saved. The entries that its snapshot replaces
-    /// are committed and applied. Which later entries are committed, the server learns again.
+    /// Creates a follower from the saved state. The entries that its snapshot replaces count as committed and applied. The server has to
+    /// learn again which later entries are committed.
     fn boot(config: &Config, durable: &Files<Self>) -> Self {
         let mut hard = durable.get(&File::State).cloned().unwrap_or_default();
         hard.snapshot = snapshot_of(&hard, durable.get(&File::Snapshot));
@@ -142,9 +142,9 @@ impl<C: Command> Node for Raft<C> {
     }
 }
 
-/// Returns the snapshot that belongs to a saved log. Normally the log and the snapshot are in one file. While the rule
-/// `snapshot-with-state` is off, they are written separately. A crash between the two writes then leaves the log with
-/// an older snapshot or with none, and the server cannot detect this from the bytes.
+/// Returns the snapshot that belongs to a saved log; none if it has none. Normally both are in one file, `hard`. While the rule
+/// `snapshot-with-state` is off, the snapshot is written separately, to `apart`. A crash between the two writes then leaves the log with an
+/// older snapshot or with none, and the server cannot detect this from the bytes.
 fn snapshot_of<C: Command>(hard: &HardState<C>, apart: Option<&HardState<C>>) -> Option<Rc<Snapshot>> {
     let (index, term, chain) = (hard.log.base_index(), hard.log.base_term(), hard.log.base_chain());
     let fits = hard.snapshot.as_ref().is_some_and(|snapshot| snapshot.index == index);
@@ -365,7 +365,7 @@ impl<C: Command> Raft<C> {
         others
     }
 
-    /// Takes the latest members from the log, after entries were added to it or removed.
+    /// Updates `members` from the log, after entries were added or removed. A leader also updates the list of servers that get its log.
     pub(super) fn learn_members(&mut self) {
         let latest = self.hard.log.members().unwrap_or(&self.first);
         if !Rc::ptr_eq(latest, &self.members) {

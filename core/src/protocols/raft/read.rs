@@ -68,8 +68,8 @@ impl<C: Command> Raft<C> {
                 || !self.keeps(Rule::ReadAfterOwnCommit))
     }
 
-    /// Handles the host's request to read its state machine.
-    /// `read` is the host's number for the request, which the answer repeats.
+    /// Handles the host's request to read its state machine. A leader queues the read until a heartbeat round or its lease confirms it;
+    /// other servers answer `NotLeader`. `read` is the host's number for the request, which the answer repeats.
     pub(super) fn read(&mut self, read: u64, out: &mut impl Outbox<Self>) {
         let Role::Leader { .. } = self.role else {
             out.note(Note::ReadWithoutLeading);
@@ -90,7 +90,7 @@ impl<C: Command> Raft<C> {
         self.round_answered(out);
     }
 
-    /// Starts a new round. Each heartbeat to all followers is a round.
+    /// Advances the number of the heartbeat round and, with leases, records when the round began. The caller sends the heartbeats.
     pub(super) fn begin_round(&mut self) {
         self.round = self.round.saturating_add(1);
         if self.config.lease_drift.is_some() {
@@ -101,8 +101,8 @@ impl<C: Command> Raft<C> {
         }
     }
 
-    /// Records that a follower has answered a message of this round in the current term. The follower had adopted no
-    /// higher term by then.
+    /// Records that a follower has answered a message of this round in the current term, so it had adopted no higher term by then. If that
+    /// completes a majority, renews the lease and answers the reads that waited for the round.
     pub(super) fn heard_from_follower(&mut self, follower: NodeId, round: u64, out: &mut impl Outbox<Self>) {
         let answered = &mut self.standing.answered;
         match answered.iter_mut().find(|(peer, ..)| *peer == follower) {
@@ -140,10 +140,12 @@ impl<C: Command> Raft<C> {
         }
     }
 
-    /// "The leader's lease would extend from the start of the round, by the election time-out over the bound on clock
-    /// drift" (dissertation §6.4.1). Each follower refuses to elect another leader for an election time-out after it
-    /// heard this leader, measured on its own clock. It heard the leader after the round was sent, so a lease that
-    /// starts at the send time ends early enough.
+    /// Extends the lease, given the time `sent_at` of a round that a majority has answered. Does nothing without that time, or without
+    /// leases.
+    ///
+    /// "The leader's lease would extend from the start of the round, by the election time-out over the bound on clock drift" (dissertation
+    /// §6.4.1). Each follower refuses to elect another leader for an election time-out after it heard this leader, measured on its own
+    /// clock. It heard the leader after the round was sent, so a lease that starts at the send time ends early enough.
     fn renew_lease(&mut self, sent_at: Option<Time>) {
         let (Some(drift), Some(sent_at)) = (self.config.lease_drift, sent_at) else { return };
         let from = if self.keeps(Rule::LeaseFromSendTime) { sent_at } else { self.now };
@@ -198,16 +200,16 @@ impl<C: Command> Raft<C> {
         }
     }
 
-    /// Returns true if this server must not help a candidate now, because a leader's lease depends on that. The lease can be this
-    /// server's own (dissertation §6.4.1).
+    /// Returns true if this server must not support an election of `candidate` now. Either a leader's lease, possibly its own, depends on
+    /// that (dissertation §6.4.1), or the candidate may not be a member and there is a working leader (`is_guarded`).
     pub(super) fn owes_a_leader(&self, candidate: NodeId) -> bool {
         let lends = self.config.lease_drift.is_some() && self.keeps(Rule::LeaseRefusesVotes);
         lends && self.hears_a_leader() || self.is_guarded(candidate)
     }
 
-    /// Returns true if this server must not listen to a candidate, because it may not be a member. A removed server may not know that it
-    /// is one, and a new one may not know that its change was never committed. They go on standing for election, which must not
-    /// depose a leader that a majority hears (§6).
+    /// Returns true if this server must ignore a candidate that may not be a member, because a leader was active recently. A removed server
+    /// may not know of its removal, and a new one may not know that its change was never committed. Both keep starting elections, which
+    /// must not depose a leader that a majority hears (§6).
     fn is_guarded(&self, candidate: NodeId) -> bool {
         let recently = |at: Time| self.now.since(at) < self.config.election_timeout.0;
         let is_led = || match self.role {

@@ -167,7 +167,8 @@ impl<C: Command> Raft<C> {
         self.heard_from_follower(follower, round, out);
     }
 
-    /// "If successful: update nextIndex and matchIndex for follower" (Figure 2). The new `match_index` is the one in
+    /// Records that a follower's log matches up to `index`, ends its probing or snapshot transfer if that is finished, and commits what a
+    /// majority now holds. "If successful: update nextIndex and matchIndex for follower" (Figure 2). The new `match_index` is the one in
     /// the reply, even if the leader has sent more entries since. It never decreases.
     pub(super) fn matched(&mut self, place: usize, index: Index, out: &mut impl Outbox<Self>) {
         let Role::Leader { progress } = &mut self.role else { return };
@@ -205,9 +206,9 @@ impl<C: Command> Raft<C> {
         self.hand_over_if_ready(place, out);
     }
 
-    /// "If AppendEntries fails because of log inconsistency: decrement nextIndex and retry" (Figure 2). Here the leader
-    /// steps back by terms, not by single entries. While it probes, only the answer to the last probe counts: refusals
-    /// of requests that were sent before the probe say nothing new.
+    /// Handles a follower's refusal of the request whose `prev_log_index` was `prev`: lowers `next_index` and sends a probe. "If
+    /// AppendEntries fails because of log inconsistency: decrement nextIndex and retry" (Figure 2). Here the leader steps back by terms,
+    /// not by single entries. While it probes, only the answer to the last probe counts: refusals of earlier requests say nothing new.
     fn refused(&mut self, place: usize, prev: Index, outcome: &Appended, out: &mut impl Outbox<Self>) {
         let Role::Leader { progress } = &mut self.role else { return };
         let Progress { next_index, match_index, sending } = progress[place].1;
@@ -232,8 +233,8 @@ impl<C: Command> Raft<C> {
     }
 }
 
-/// Sends a server without peers a message to itself. The message waits for the server's writes, so its arrival proves
-/// that the log up to `last_index` is durable.
+/// Sends the server `id`, which has no peers, an acknowledgement from itself, unless `match_index` has reached `last_index`. The message
+/// waits for the server's writes, so its arrival proves that the log up to `last_index` is durable.
 fn acknowledge_self<C: Command>(
     id: NodeId,
     term: Term,
@@ -382,7 +383,7 @@ impl<C: Command> Raft<C> {
     }
 }
 
-/// Returns the first index after `prev` at which the two logs hold different terms.
+/// Returns the first index after `prev` at which the two logs hold different terms; none if they agree as far as both go.
 fn first_conflict<C: Command>(log: &Log<C>, new: &Log<C>, prev: Index) -> Option<Index> {
     let both = log.last_index().min(new.last_index());
     if both <= prev || log.chain_at(both) == new.chain_at(both) {

@@ -69,8 +69,8 @@ impl<C: Command> Raft<C> {
         self.replace_snapshot(Snapshot { index: upto, term, chain, members, data }, out);
     }
 
-    /// Answers whether the host may still install a snapshot that waits in its queue. The 2020 and 2021 editions of the
-    /// course have this call (`CondInstallSnapshot`). This server hands out snapshots in order, so the answer is yes,
+    /// Sends the host `Output::CondInstall`, which says whether it may still install a snapshot that waits in its queue. The 2020 and 2021
+    /// editions of MIT's course have this call (`CondInstallSnapshot`). This server hands out snapshots in order, so the answer is yes,
     /// unless the host has since taken a snapshot at that index or a later one.
     pub(super) fn may_install(&self, term: Term, index: Index, out: &mut impl Outbox<Self>) {
         let log = &self.hard.log;

@@ -208,7 +208,8 @@ impl Coordinator {
         }
     }
 
-    /// Loads the next piece of a split. The store already has everything before `chunk`.
+    /// Sends the piece number `chunk` of a split to the store, which already has the pieces before it. If there is no such piece, counts
+    /// the split as loaded, and after the last split proposes `Event::Loaded`.
     fn load(&mut self, at: Time, file: FileName, chunk: u32, out: &mut impl Outbox<Coordinator>) {
         let Some(job) = self.job.as_mut().filter(|job| job.view.id == file.job) else { return };
         let File::Split(split) = file.file else { return };
@@ -308,7 +309,7 @@ impl Coordinator {
         arm(job, at, self.config.rules, out);
     }
 
-    /// Takes over a new configuration. A rule that is switched on now also applies to tasks in progress.
+    /// Switches to a new configuration. If it turns time-outs on, the timer is also set for the tasks that are in progress already.
     fn configure(&mut self, at: Time, config: Config, out: &mut impl Outbox<Coordinator>) {
         self.config = config;
         if let Some(job) = self.job.as_mut().filter(|job| job.view.is_running()) {
@@ -317,7 +318,8 @@ impl Coordinator {
     }
 }
 
-/// Sets the timer for the time-out of the oldest attempt, unless it is already set.
+/// Sets the timer for the time-out of the oldest attempt. Does nothing if the timer is set already, if no attempt is in progress, or if the
+/// rule `reissue-after-timeout` is off.
 fn arm(job: &mut Running, at: Time, rules: Rules, out: &mut impl Outbox<Coordinator>) {
     if rules.has(Rule::ReissueAfterTimeout)
         && let Some(left) = job.arm(at)

@@ -96,7 +96,8 @@ impl Replica {
         self.on_their_way().any(|event| matches!(event, Event::Completed { task, .. } if *task == id))
     }
 
-    /// Returns the number of a job that is being recorded in the store. No other job may be submitted until that is finished.
+    /// Returns the number that a submitted job will get, while the store has not yet confirmed that job; otherwise none. No other job may
+    /// be submitted until then.
     pub(super) fn claiming(&self) -> Option<JobId> {
         let is_claimed = self.on_their_way().any(|event| matches!(event, Event::Claimed(_)));
         is_claimed.then(|| JobId(self.shared.jobs.saturating_add(1)))
@@ -148,8 +149,8 @@ impl Coordinator {
         if bytes > Job::MAX_RECIPE { Err(JobError::Recipe(bytes)) } else { Ok(()) }
     }
 
-    /// Handles an event. A coordinator that works alone applies it at once; a replicated coordinator records it in the store
-    /// first.
+    /// Makes an event count. A coordinator that works alone applies it at once. The coordinator in charge records it in the store first. A
+    /// coordinator that is not in charge drops it.
     pub(super) fn propose(&mut self, at: Time, event: Event, out: &mut impl Outbox<Coordinator>) {
         let hurried = match event {
             Event::Completed { .. } => !self.config.rules.has(Rule::KeptBeforeCounted),
@@ -168,7 +169,8 @@ impl Coordinator {
         }
     }
 
-    /// Sends all waiting events to the store in one change, unless another change is still open.
+    /// Sends all waiting events to the store in one compare-and-set, unless another one is still open. If the new state would be too long,
+    /// the failure of the job is sent instead.
     fn keep(&mut self, at: Time, out: &mut impl Outbox<Coordinator>) {
         let replica = &mut self.replica;
         let is_changing = replica.asked.iter().any(|asked| matches!(asked, Asked::Change { .. }));
@@ -199,7 +201,8 @@ impl Coordinator {
         self.replica.asked.push_back(asked);
     }
 
-    /// Applies an event that the store has recorded.
+    /// Applies an event that the store has recorded. Also stores the description of a new job, or acknowledges the report of a completed
+    /// task.
     fn count(&mut self, at: Time, event: Event, out: &mut impl Outbox<Coordinator>) {
         let mut receipt = None;
         match &event {
@@ -223,8 +226,8 @@ impl Coordinator {
         }
     }
 
-    /// Holds a submitted job while this coordinator is not in charge. The job starts if this coordinator takes charge, and is
-    /// refused if another one says that it is in charge.
+    /// Holds a submitted job while this coordinator is not in charge; refuses it if another job is held already. The job starts if this
+    /// coordinator takes charge, and is refused if another one says that it is in charge.
     pub(super) fn hold(&mut self, job: Job, out: &mut impl Outbox<Coordinator>) {
         if self.replica.held.is_some() {
             refuse(out);
@@ -233,7 +236,8 @@ impl Coordinator {
         }
     }
 
-    /// Handles an answer of the replicated store.
+    /// Handles the replicated store's answer to the oldest open request: continues a take-over, or applies the events that were recorded.
+    /// If the store refused a change, this coordinator goes on standby.
     pub(super) fn kept(&mut self, at: Time, kept: &Kept, out: &mut impl Outbox<Coordinator>) {
         let Some(asked) = self.replica.asked.pop_front() else { return };
         self.replica.silent_since = (!self.replica.asked.is_empty()).then_some(at);
@@ -373,7 +377,8 @@ impl Coordinator {
         }
     }
 
-    /// Steps back and waits, because another coordinator is in charge or should take over.
+    /// Goes on standby, because another coordinator is in charge or should take over. Drops the job, the unrecorded events and the open
+    /// file requests, and sets the timer for taking over.
     pub(super) fn stand_by(&mut self, out: &mut impl Outbox<Coordinator>) {
         if self.replica.seat == Seat::InCharge {
             out.note(Note::Deposed);
@@ -404,7 +409,8 @@ impl Coordinator {
         out.set_timer(Timer::Alive, (self.config.alive.0, self.config.alive.0));
     }
 
-    /// Handles the `Alive` message of another coordinator.
+    /// Handles the `Alive` message of another coordinator: this one steps back or delays its take-over, and refuses a job that it holds. A
+    /// message of an earlier epoch is ignored.
     pub(super) fn heard_alive(&mut self, from: NodeId, epoch: u32, out: &mut impl Outbox<Coordinator>) {
         let (seat, knows) = (self.replica.seat, self.replica.shared.epoch);
         if seat == Seat::Alone {
@@ -425,7 +431,8 @@ impl Coordinator {
         }
     }
 
-    /// Returns the number of the newly accepted job, and when it was submitted.
+    /// Returns the number of the newly accepted job, and when it was submitted: from the shared state if there is one, and otherwise the
+    /// next number and `at`. Changes nothing.
     pub(super) fn claim(&self, at: Time) -> (JobId, Time) {
         match &self.replica.shared.job {
             Some(kept) => (kept.id, kept.submitted_at),

@@ -142,8 +142,8 @@ impl Worker {
         }
     }
 
-    /// Called when a file has been read completely. After the last file the worker computes. That takes time for every byte
-    /// and every record, and longer on a slower worker.
+    /// Counts one input file as completely read. After the last file, runs the map or reduce function and sets the timer `Work`. The
+    /// simulated computing time grows with the bytes and the records, and is longer on a slower worker.
     fn read_to_end(&mut self, out: &mut impl Outbox<Worker>) {
         let Some(Stage::Reading(reading)) = self.stage() else { return };
         reading.unfinished = reading.unfinished.saturating_sub(1);
@@ -196,7 +196,8 @@ impl Worker {
         self.ask_for_writing(request, out);
     }
 
-    /// Writes the next chunk of a file. Everything before `chunk` has been written.
+    /// Sends the piece number `chunk` of an output file; the pieces before it are written already. If there is no such piece, the file is
+    /// complete. After the last file, asks for the renaming, or reports at once if the files were written under their final names.
     fn append(&mut self, file: FileName, chunk: u32, out: &mut impl Outbox<Worker>) {
         let size = self.config.chunk;
         let Some(Stage::Writing(writing)) = self.stage() else { return };
@@ -245,8 +246,8 @@ impl Worker {
         self.calls.ask(Question::Report { job, task, attempt, ending }, &self.config, out);
     }
 
-    /// Ends the attempt, because another worker does not provide a map's output (§3.3). The coordinator is told which output
-    /// is missing.
+    /// Ends the attempt, because the read `request` for a map's output on another worker has failed or timed out (§3.3). Drops all open
+    /// requests, and tells the coordinator which output is missing.
     pub(super) fn silent(&mut self, request: &FileRequest, out: &mut impl Outbox<Worker>) {
         let State::Attempting(Attempt { assignment, stage: Stage::Reading(_), .. }) = &self.state else {
             return;

@@ -187,8 +187,8 @@ impl Worker {
         }
     }
 
-    /// Waits before asking again. That there is no task now does not mean that the work is finished: a task may come back from
-    /// another worker, and another job may follow.
+    /// Enters `state`, and sets the timer after which the worker asks for a task again: a task may come back from another worker, and
+    /// another job may follow. With the rule `ask-again` off, the worker stops asking instead.
     fn wait(&mut self, state: State, out: &mut impl Outbox<Worker>) {
         if self.config.rules.has(Rule::AskAgain) {
             self.state = state;
@@ -198,8 +198,7 @@ impl Worker {
         }
     }
 
-    /// Takes over a new configuration. A worker that had stopped asking for tasks resumes if the rule `ask-again` is now
-    /// on.
+    /// Switches to a new configuration. A worker that had stopped asking for tasks resumes if the rule `ask-again` is now on.
     fn configure(&mut self, config: Config, out: &mut impl Outbox<Worker>) {
         self.config = config;
         if self.state == State::Gone && self.config.rules.has(Rule::AskAgain) {

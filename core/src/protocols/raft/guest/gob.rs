@@ -36,7 +36,7 @@ pub(super) fn fields(bytes: &[u8]) -> Option<Vec<Field>> {
     }
 }
 
-/// A reader over the bytes that have not been read yet.
+/// A reader over the bytes that have not been read yet. Each method returns none if the bytes end too early or are not valid gob.
 struct Reader<'a>(&'a [u8]);
 
 impl<'a> Reader<'a> {
@@ -104,7 +104,7 @@ impl<'a> Reader<'a> {
         })
     }
 
-    /// Reads a struct of a name and a type's number.
+    /// Reads a struct of a name and a type id, which describes a type or a field, and returns both.
     fn named(&mut self) -> Option<(String, i64)> {
         let (mut field, mut name, mut id) = (0, String::new(), 0);
         while self.next(&mut field)? {
@@ -117,7 +117,8 @@ impl<'a> Reader<'a> {
         Some((name, id))
     }
 
-    /// Reads the fields of a struct. `known` has the name and the type's number of each field.
+    /// Reads the fields of a struct, each as its name and its formatted value. `known` has the name and the type id of each field, `types`
+    /// the types described so far, and `depth` is the level of nesting.
     fn fields(
         &mut self,
         known: &[(String, i64)],
@@ -132,7 +133,8 @@ impl<'a> Reader<'a> {
         Some(fields)
     }
 
-    /// Reads a value of the type `id` and formats it. Of lists, maps and bytes only the length is given.
+    /// Reads a value of the type `id` and formats it. Of lists, maps and bytes only the length is given. Returns none for an unknown type,
+    /// or if `depth`, the level of nesting, has reached `DEEPEST`.
     fn value(&mut self, id: i64, types: &BTreeMap<i64, Type>, depth: u32) -> Option<String> {
         if depth == DEEPEST {
             return None;

@@ -89,7 +89,7 @@ impl Program {
         fingerprint(&(&*self.hash, seed))
     }
 
-    /// Returns the answer of a process to an event, from the cache or by running the program.
+    /// Returns the answer of a process to its next event: from the cache, or by running the program and updating the caches.
     pub(super) fn run(&self, process: &Process, event: &Event) -> Rc<Vec<Record>> {
         if let Some(answer) = self.known.borrow().answers.get(&event.chain) {
             return answer.clone();
@@ -111,7 +111,7 @@ impl Program {
         answer
     }
 
-    /// Delivers a question to a copy of a process, so that the process itself does not change.
+    /// Delivers a question to a copy of a process, and returns the records of its answer. The process itself does not change.
     pub(super) fn tell(&self, process: &Process, at: Time, question: &Bytes) -> Vec<Record> {
         let mut instance = self.instance(process);
         let told = decode(&instance.save().restore().feed(at, question.as_slice()));
@@ -119,7 +119,8 @@ impl Program {
         told
     }
 
-    /// Returns an instance in the state of this process: a running one, or one that catches up from the last known state.
+    /// Returns an instance in the state of this process. It is taken out of the cache of running ones, or else is restored from the latest
+    /// copy (or booted) and given the events since.
     fn instance(&self, process: &Process) -> Box<dyn Instance> {
         let found = self.known.borrow_mut().take(process.chain());
         if let Some(instance) = found {

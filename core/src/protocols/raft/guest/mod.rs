@@ -267,7 +267,8 @@ impl<C: Command> WasmGuest<C> {
         encode(event::BOOT, numbers, &[state.as_slice(), snapshot.as_slice()])
     }
 
-    /// Returns the event for an incoming call or reply; none for the reply to a call from before a crash.
+    /// Updates the view from an incoming call or reply, and returns the event for the program. A call is remembered in `open` until the
+    /// guest answers it. Returns none for the reply to a call from before a crash.
     fn event_of_call(&mut self, from: NodeId, call: &Rc<Call>) -> Option<Bytes> {
         self.see_received(from, call);
         if call.sort.is_reply() {
@@ -282,7 +283,8 @@ impl<C: Command> WasmGuest<C> {
         Some(event)
     }
 
-    /// Converts a record of the guest into an effect; none if the record asks for no message, write or output.
+    /// Converts a record of the guest into an effect, and updates the open calls, the started commands and the saved state to match.
+    /// Returns none if the record asks for no message, write or output, or if it is malformed.
     fn effect(&mut self, record: &Record) -> Option<Effect<Raft<C>>> {
         let index = record.a.unsigned_abs();
         Some(match record.op {

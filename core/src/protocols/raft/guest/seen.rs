@@ -64,7 +64,7 @@ impl<C: Command> WasmGuest<C> {
         }
     }
 
-    /// Updates the view with what a record tells.
+    /// Updates the view from a record about the guest's state, its log, or a delivered command or snapshot. Ignores other records.
     pub(super) fn see(&mut self, record: &Record) {
         match record.op {
             deed::STATE => self.see_state(record),

@@ -59,7 +59,7 @@ pub enum Trouble {
 }
 
 impl Trouble {
-    /// All of it.
+    /// All kinds of trouble.
     pub const ALL: [Trouble; 5] =
         [Trouble::Crashes, Trouble::Partitions, Trouble::Messages, Trouble::Timers, Trouble::Disks];
 }
@@ -230,7 +230,8 @@ impl Here {
     }
 }
 
-/// Returns the worst violation, skipping the first `known`: one that matters outside the servers, or else the earliest.
+/// Returns the worst violation after the first `known` ones: the first that matters outside the servers, or else the earliest. Returns none
+/// if there is no new violation.
 pub(super) fn worst(play: &Play, known: usize) -> Option<&Rc<Violation>> {
     let new = &play.watch.verdicts().violations()[known..];
     new.iter().find(|violation| violation.property.is_consequence()).or(new.first())

@@ -91,17 +91,19 @@ impl Hunt {
         self.known.len()
     }
 
-    /// Returns the best violation so far. One that matters outside the servers replaces one of an internal promise.
+    /// Returns the best violation so far; none if no run has broken a property. A violation that matters outside the servers is better than
+    /// one of an internal promise. Otherwise the one with fewer acts is better.
     pub fn found(&self) -> Option<&Violation> {
         self.found.as_ref().map(|(violation, _)| &**violation)
     }
 
-    /// Returns the run that the search has found, as a script that ends with the step that breaks the property.
+    /// Returns the run of the best violation, as a script that ends with the step that breaks the property; none if nothing was found.
     pub fn script(&self) -> Option<Script<Watch>> {
         self.found.as_ref().map(|(_, play)| play.script())
     }
 
-    /// Goes on from one of the runs with one more act. Returns false once a property is broken that matters outside the servers.
+    /// Tries one more run: a kept run with one more act or, now and then, a random future. Returns false when the search is over, because a
+    /// property that matters outside the servers is broken.
     pub fn advance(&mut self) -> bool {
         if self.is_over {
             return false;
@@ -165,7 +167,7 @@ impl Hunt {
         }
     }
 
-    /// Runs the cluster from the search's starting moment under random faults, for 40 election time-outs.
+    /// Runs the cluster from the search's starting moment under random faults, for 40 election time-outs, and records a violation if any.
     fn try_future(&mut self) {
         // Slow clusters need more time for the same events.
         let lasts = Span(self.here.config().election_timeout.1.0 * 40);
@@ -176,7 +178,8 @@ impl Hunt {
         }
     }
 
-    /// Remembers a run that breaks a property, if it is a better find than the last one.
+    /// Stores a run that breaks a property in `found`, if it has fewer acts than the best so far. A violation that matters outside the
+    /// servers is always stored, and ends the search.
     fn remember(&mut self, broken: Rc<Violation>, play: &Play) {
         self.is_over = broken.property.is_consequence();
         let best = self.found.as_ref().map_or(usize::MAX, |(_, best)| best.acts.len());

@@ -70,7 +70,8 @@ impl LongWait {
         Ok(LongWait { start, wait, deadline, dice: Dice::new(0, 0), shortest: None })
     }
 
-    /// Tries one more run. Returns false if no run can be shorter, because the client waits that long without any fault.
+    /// Tries one more run, and keeps it if it is the shortest with a long wait. Returns false if no run can be shorter, because the client
+    /// waits that long without any fault.
     pub fn advance(&mut self) -> bool {
         let (mut play, mut wait) = (self.start.clone(), self.wait);
         let mut servers: Vec<NodeId> = play.watch.roster().servers().collect();
@@ -119,7 +120,7 @@ impl LongWait {
     }
 }
 
-/// Runs up to a time. Returns false as soon as the client has its answer.
+/// Advances `play` to the time `until`, and returns true if the client still waits then. Stops and returns false when it has its answer.
 fn still_waits(until: Time, play: &mut Play, wait: &mut Wait) -> bool {
     play.plan.end = until;
     while !wait.is_over && play.turn(wait) != Turn::Over {}

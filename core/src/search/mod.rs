@@ -4,7 +4,7 @@
 //! happens in them. [`hunt`] looks for a run that breaks a property, and goes on from what led furthest. [`orders`] goes through every
 //! order of events, up to a depth. [`shrink`] turns a run that breaks a property into the smallest one that does.
 //!
-//! This room has no threads and no clock: its callers give it cores, show how far it is, and stop it.
+//! This module has no threads and no clock: its callers run it on their cores, show its progress, and stop it.
 
 pub mod futures;
 pub mod hunt;

@@ -13,8 +13,8 @@ use crate::swarm::play::Play;
 use alloc::string::ToString as _;
 use alloc::vec::Vec;
 
-/// Draws an act. Returns none in place of a fault that the adversary is to choose, or if there is nothing to which the act could be
-/// done. `actor` is the node of the last event, and `number` makes a written value unique.
+/// Draws a random act. Returns none if the caller should let the adversary (`Play::strike`) choose a fault instead: by chance, or because
+/// the drawn act has no target. `actor` is the node of the last event, and `number` makes a written value unique.
 pub(super) fn draw(play: &Play, dice: &mut Dice, actor: Option<NodeId>, number: u32) -> Option<Act> {
     let (config, world) = (&play.plan.config, &play.world);
     let roster = config.roster();
@@ -79,7 +79,7 @@ fn versioned(client: NodeId, every: Span, dice: &mut Dice, number: u32) -> Act {
     }
 }
 
-/// Draws a request to a leader to change the members, by one server or to any other set; none if there is no leader.
+/// Draws a request to a leader to change the members, by one server or to a random set; none if there is no leader or the set is empty.
 fn members(play: &Play, dice: &mut Dice) -> Option<Act> {
     let (world, roster) = (&play.world, play.plan.config.roster());
     let leads = |&node: &NodeId| {
@@ -99,7 +99,8 @@ fn members(play: &Play, dice: &mut Dice) -> Option<Act> {
     (!voters.is_empty()).then_some(Act::Members { node, voters, single })
 }
 
-/// Draws a fault for a message in flight. Each kind of message is equally likely. `election` is the election time-out.
+/// Draws a fault for a message in flight; none if no message is in flight. Each kind of message is equally likely. `election` is the
+/// election time-out, which sets the length of a delay.
 fn message(world: &World<Member>, dice: &mut Dice, election: Span) -> Option<Act> {
     let mut kinds: Vec<&'static str> = world.flights().map(|flight| flight.body.kind().name).collect();
     kinds.sort_unstable();

@@ -97,7 +97,7 @@ pub struct Progress {
 }
 
 impl<N: Node, J: Judge<N>> Orders<N, J> {
-    /// Begins a search at a moment at which all writes are durable. `part` says what can happen to a node.
+    /// Begins a search from the world's present moment, at which all writes must be durable. `part` says what can happen to each node.
     pub fn new(world: &World<N>, limits: Limits, judge: J, part: impl Fn(NodeId) -> Part) -> Orders<N, J> {
         let mut turns = Turns::new(world);
         let locals: Vec<u32> = world.ids().map(|id| turns.local_in(world, id)).collect();
@@ -158,7 +158,7 @@ impl<N: Node, J: Judge<N>> Orders<N, J> {
         Progress { states: self.origins.len() as u32, depth: self.depth, done, complete }
     }
 
-    /// Returns the violation that was found, with the events that lead to it.
+    /// Returns the violation that was found, with the events that lead to it; none if no violation was found so far.
     pub fn found(&self) -> Option<(&Violation, Vec<Event<N>>)> {
         let violation = self.found.as_ref()?;
         let mut events = Vec::new();
@@ -231,7 +231,8 @@ impl<N: Node, J: Judge<N>> Orders<N, J> {
         self.reach(state, Successor { code, taken: None, turn, spent });
     }
 
-    /// Visits the state after an event, if it is new.
+    /// Computes the state that `successor` makes of `state` (laid out as `HEAD` says), and queues it for the next depth if it is new. If
+    /// the event breaks a property, stores the violation in `found` instead.
     fn reach(&mut self, state: &[u32], successor: Successor) {
         if self.found.is_some() || self.full {
             return;
@@ -285,7 +286,7 @@ impl<N: Node, J: Judge<N>> Orders<N, J> {
     }
 }
 
-/// Puts two ascending lists into one.
+/// Merges two ascending lists, and appends the result to `into`.
 fn merge(one: impl Iterator<Item = u32>, other: &[u32], into: &mut Vec<u32>) {
     let mut other = other.iter().copied().peekable();
     for letter in one {

@@ -14,7 +14,7 @@ use alloc::vec::Vec;
 
 /// The checkers of a search. A clone must be cheap.
 pub trait Judge<N: Node>: Clone {
-    /// Judges a turn of one node. Returns the first property that it breaks.
+    /// Updates the checkers with one node's change. Returns the first violation that the change causes; none if it breaks nothing.
     fn observe(&mut self, change: &Change<N>) -> Option<Violation>;
     /// Returns a hash of all that later judgements depend on.
     fn memory(&self) -> u64;

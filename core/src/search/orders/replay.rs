@@ -40,7 +40,7 @@ pub(super) fn stand_still(run: &mut Timeline<Watch>) -> Result<(), String> {
     settle(run)
 }
 
-/// Lets these events happen, and nothing else.
+/// Makes these events happen in a run that `stand_still` has frozen, one after the other. Fails if an event is not possible there.
 pub(super) fn replay(run: &mut Timeline<Watch>, events: &[Event<Member>]) -> Result<(), String> {
     for event in events {
         let pause = run.now().at + PAUSE;
@@ -73,7 +73,7 @@ fn act(run: &Timeline<Watch>, event: &Event<Member>) -> Option<Act> {
     Some(fault.into())
 }
 
-/// Waits until everything that happens now has happened, and all writes are durable.
+/// Runs all steps that are due now, and lets time pass until all writes are durable.
 fn settle(run: &mut Timeline<Watch>) -> Result<(), String> {
     loop {
         while run.step(run.now().at) {}
@@ -84,7 +84,7 @@ fn settle(run: &mut Timeline<Watch>) -> Result<(), String> {
     }
 }
 
-/// Lets time pass. Timers that would run out meanwhile are put off.
+/// Runs up to the time `until`. Timers that would run out meanwhile are postponed first.
 fn wait(run: &mut Timeline<Watch>, until: Time) -> Result<(), String> {
     let world = run.world();
     let timers =

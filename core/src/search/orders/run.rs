@@ -37,7 +37,8 @@ pub struct Found {
 }
 
 impl Search {
-    /// Begins a search at the moment at which a run stands.
+    /// Begins a search at the run's present moment. Fails if the cluster uses pre-votes, leases or a user's own Raft, if no node takes
+    /// part, or if crashes are allowed and a disk lies about its writes.
     ///
     /// Servers, clients and the nodes of two-phase commit take part. Nothing happens to paused nodes and to those of MapReduce.
     pub fn open(mut run: Timeline<Watch>, limits: Limits) -> Result<Search, String> {
@@ -81,7 +82,8 @@ impl Search {
         self.orders.bytes()
     }
 
-    /// Returns the violation that was found, with a run that leads to it.
+    /// Returns the violation that was found, with a run that leads to it; none if nothing was found so far. Fails if a replay of the events
+    /// does not break the property.
     pub fn found(&self) -> Result<Option<Found>, String> {
         let Some((violation, events)) = self.orders.found() else { return Ok(None) };
         let mut run = self.run.clone();

@@ -21,7 +21,7 @@ impl<V: Copy + Default> Table<V> {
         Table { keys: vec![EMPTY; 64], values: vec![V::default(); 64], len: 0 }
     }
 
-    /// Returns the value under a key.
+    /// Returns the value under a key; none if it has none. In this and all other methods, the key must not be 0.
     #[inline]
     pub(super) fn get(&self, key: u64) -> Option<V> {
         let place = self.place(key);
@@ -99,7 +99,7 @@ impl<T: PartialEq> Numbered<T> {
         Numbered { values: Vec::new(), last: Table::new(), earlier: Vec::new() }
     }
 
-    /// Returns the value with a number.
+    /// Returns the stored value that has this number. Panics if no value has it.
     pub(super) fn of(&self, number: u32) -> &T {
         &self.values[number as usize]
     }

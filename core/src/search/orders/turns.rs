@@ -125,7 +125,7 @@ impl<N: Node> Turns<N> {
         self.number(Local { node: node.and_then(|id| world.node(id)).cloned(), timers, files })
     }
 
-    /// Returns the number of a message; none if its link is cut.
+    /// Returns the number of a message, and stores the message if it is new; none if its link is cut or its addressee does not exist.
     pub(super) fn letter(&mut self, from: NodeId, to: NodeId, body: N::Message) -> Option<u32> {
         let nodes = self.configs.len();
         if to.index() >= nodes || self.cut[from.index() * nodes + to.index()] {
@@ -136,19 +136,19 @@ impl<N: Node> Turns<N> {
         Some(self.letters.number(hash.value(), Letter { from, to, body }))
     }
 
-    /// Returns the addressee of a message.
+    /// Returns the index of the node to which the message numbered `letter` is addressed.
     #[inline]
     pub(super) fn to(&self, letter: u32) -> usize {
         self.letters.of(letter).to.index()
     }
 
-    /// Returns true if a node is running.
+    /// Returns true if a node in the state `local` is running.
     #[inline]
     pub(super) fn is_up(&self, local: u32) -> bool {
         self.locals.of(local).node.is_some()
     }
 
-    /// Returns the number of timers that a node has running.
+    /// Returns the number of timers that run in the node state `local`.
     pub(super) fn armed(&self, local: u32) -> usize {
         self.locals.of(local).timers.len()
     }
@@ -163,7 +163,7 @@ impl<N: Node> Turns<N> {
         Code::alarm(node, known as u32)
     }
 
-    /// Returns the messages that a node sent in a turn.
+    /// Returns the numbers of the messages that a node sent in a turn, in ascending order.
     #[inline]
     pub(super) fn sent(&self, turn: Turn) -> &[u32] {
         &self.sent[turn.sent.0 as usize..turn.sent.1 as usize]

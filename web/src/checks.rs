@@ -35,7 +35,7 @@ pub struct Violation {
     pub why: String,
 }
 
-/// Returns all properties that are checked.
+/// Returns each property that is checked in this run, with its first violation, if any.
 pub(crate) fn checks(run: &Run) -> Vec<Check> {
     let watch = run.timeline().subject();
     let roster = watch.roster();

@@ -30,7 +30,8 @@ extern "C" {
     fn structured_clone(value: &JsValue) -> Result<JsValue, JsValue>;
 }
 
-/// Reads a value from JavaScript. `what` says what it should be, for example "an action".
+/// Converts a JavaScript value to a `T`. Fails if it is not plain data of that type, or is too large or too deeply nested. `what` names the
+/// value in the error, for example "an action".
 pub(crate) fn take<T: DeserializeOwned>(what: &str, value: &JsValue) -> Result<T, Mistake> {
     let wrong = |why: String| Mistake(format!("this is not {what}: {why}"));
     let copy = structured_clone(value).map_err(|_| wrong("it cannot be copied as plain data".into()))?;
@@ -48,7 +49,7 @@ pub(crate) fn give<T: Serialize + ?Sized>(value: &T) -> Result<JsValue, Mistake>
     value.serialize(&serializer).map_err(|error| Mistake(format!("this cannot be shown: {error}")))
 }
 
-/// Reads a text from JavaScript.
+/// Reads a string from JavaScript. Fails for another type, or if it is longer than `LONGEST`. `what` names the value in the error.
 pub(crate) fn text(what: &str, value: &JsValue) -> Result<String, Mistake> {
     let text: &JsString =
         value.dyn_ref().ok_or_else(|| Mistake(format!("{what} must be a string, and is {}", kind(value))))?;
@@ -61,7 +62,7 @@ pub(crate) fn text(what: &str, value: &JsValue) -> Result<String, Mistake> {
     Ok(String::from(text))
 }
 
-/// Reads a whole number that is not negative, such as a time or a step number.
+/// Reads a whole number from 0 to 2^53 - 1, such as a time or a step number. Fails for any other value, which the error calls `what`.
 pub(crate) fn whole(what: &str, value: &JsValue) -> Result<u64, Mistake> {
     match value.as_f64() {
         Some(number) if (0.0..=SAFE).contains(&number) && number.trunc() == number => Ok(number as u64),
@@ -71,7 +72,7 @@ pub(crate) fn whole(what: &str, value: &JsValue) -> Result<u64, Mistake> {
     }
 }
 
-/// Reads a whole number that may be missing.
+/// Like `whole`, but returns none for `undefined` and `null`.
 pub(crate) fn whole_if_any(what: &str, value: &JsValue) -> Result<Option<u64>, Mistake> {
     if value.is_undefined() || value.is_null() { Ok(None) } else { whole(what, value).map(Some) }
 }

@@ -22,7 +22,7 @@ pub fn engine() -> Engine {
     Engine::new(Rc::new(JsInterpreter))
 }
 
-/// Sets the interpreter that runs use for user code: a function that takes a request as JSON and returns the answer as JSON.
+/// Sets the interpreter for user code in all runs: a function that takes a request as JSON and returns the answer as JSON.
 #[wasm_bindgen(js_name = setInterpreter)]
 pub fn set_interpreter(
     #[wasm_bindgen(unchecked_param_type = "(request: string) => string")] run: JsValue,
@@ -49,6 +49,8 @@ enum Response {
 }
 
 impl Interpreter for JsInterpreter {
+    /// Sends the call to the page's interpreter as JSON, and parses its answer. Fails as `Unavailable` if no interpreter is set or it gives
+    /// no valid answer. A trap of the interpreter is thrown on to JavaScript.
     fn run(&self, code: &str, call: &Call<'_>) -> Result<Answer, Failure> {
         let request = serde_json::to_string(&Request { code, call })
             .map_err(|error| unavailable(&error.to_string()))?;

@@ -28,7 +28,7 @@ pub struct Managed {
     pub text: String,
 }
 
-/// Returns all feats.
+/// Returns all feats, each with its occurrence in this run, if any.
 pub(crate) fn feats(run: &Run) -> Vec<Feat> {
     let all = run.timeline().subject().feats().iter();
     all.map(|(feat, told)| Feat {

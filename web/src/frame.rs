@@ -140,6 +140,7 @@ pub(crate) fn frame(run: &Run) -> Frame {
     }
 }
 
+/// Returns the cluster's current voters and, during a joint change, the next ones.
 fn members(world: &World<Member>, watch: &Watch) -> Members {
     let quorum = Quorum::of(world, watch.roster());
     let members = quorum.members();

@@ -190,7 +190,7 @@ impl JobInput {
     }
 }
 
-/// Returns the job that is running, or the last job that ran.
+/// Returns the job that is running, or the last job that ran; none if the coordinator has no job or is down.
 pub(crate) fn job(world: &World<Member>, watch: &Watch) -> Option<Job> {
     let view = latest_job(world, watch.roster())?;
     let input = |map: u32| view.job.input(map).map_or_else(String::new, |input| input.name.to_string());
@@ -244,7 +244,7 @@ pub(crate) fn worker(view: &WorkerView) -> Worker {
     }
 }
 
-/// Returns the latest job of the coordinator in charge.
+/// Returns the latest job of the coordinator in charge; none if it has no job, if it is down, or if the cluster has no MapReduce.
 pub(crate) fn latest_job(world: &World<Member>, roster: Roster) -> Option<&JobView> {
     coordinator(world, in_charge(world, roster)?)?.job.as_ref()
 }

@@ -219,7 +219,7 @@ fn disk(world: &World<Member>, at: NodeId) -> Option<&StoreView> {
     }
 }
 
-/// Returns the output of the last job, or `None` if the job is not done.
+/// Returns the output of the last job; none until the job is done and compared with a sequential run, and while the store is down.
 fn output(run: &Run) -> Option<JobOutput> {
     let (world, watch) = (run.timeline().world(), run.timeline().subject());
     let view = latest_job(world, watch.roster())?;

@@ -43,7 +43,7 @@ pub struct Ahead {
     pub marks: Vec<Mark>,
 }
 
-/// Looks ahead up to a time, for as long as `keep_going` returns true.
+/// Returns the marks that the run would get up to the time `at`, without moving the run. Stops earlier if `keep_going` returns false.
 pub(crate) fn ahead(run: &Run, at: Time, mut keep_going: impl FnMut() -> bool) -> Ahead {
     let (until, marks) = run.timeline().ahead(at.min(LATEST), &mut keep_going);
     let roster = run.timeline().subject().roster();

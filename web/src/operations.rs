@@ -109,7 +109,7 @@ pub struct Service {
     pub longest: Vec<Micros>,
 }
 
-/// Returns how clients were served from the beginning of the run to the present moment.
+/// Returns the number of answers to clients and their waiting times, for each period from the beginning of the run to its last answer.
 pub(crate) fn service(run: &Run) -> Service {
     let periods = run.timeline().subject().operations().periods();
     Service {

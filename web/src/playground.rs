@@ -110,8 +110,8 @@ impl Playground {
         Ok(give(&self.run.run_until(at, || deadline.is_ahead())?)?)
     }
 
-    /// Goes to any moment of this branch, or until the budget is used up: call it again until it is done. If `step` is given,
-    /// goes to the moment directly after that step.
+    /// Goes to any moment of this branch. Stops early when the budget in real milliseconds is used up: then call it again until the result
+    /// says `done`. If `step` is given, goes to the moment directly after that step.
     #[wasm_bindgen(unchecked_return_type = "Progress")]
     pub fn seek(
         &mut self,
@@ -283,12 +283,13 @@ pub fn fresh_seed() -> Result<f64, JsError> {
     }
 }
 
+/// Returns 64 random bits from the browser; none if it provides none.
 #[cfg(target_arch = "wasm32")]
 fn random() -> Option<u64> {
     getrandom::u64().ok()
 }
 
-/// Outside of a browser this is never needed.
+/// Returns none: outside a browser, no random seed is ever needed.
 #[cfg(not(target_arch = "wasm32"))]
 fn random() -> Option<u64> {
     None

@@ -40,9 +40,9 @@ impl Run {
         Ok(Run::of(Timeline::open(config)?, BTreeSet::new()))
     }
 
-    /// Opens a recorded run at its beginning. If the script contains only the hash of a text, the text is taken from `texts`.
-    /// If the script contains programs that users have written, `programs` must be true for user programs to run. Otherwise
-    /// none runs in this run, not even one that is submitted later.
+    /// Opens a recorded run at its beginning. If the script contains only the hash of a text, the text is taken from `texts`. If the script
+    /// contains a user's MapReduce program and `programs` is false, no user's MapReduce program runs in this run, not even one that is
+    /// submitted later.
     pub fn from_script(json: &str, texts: Vec<String>, programs: bool) -> Result<Run, Mistake> {
         let mut script = Script::<Watch>::from_json(json).map_err(|error| Mistake(error.0))?;
         let holds_program = |act: &Act| matches!(act, Act::Submit { job } if job.spec().app.code().is_some());
@@ -109,7 +109,8 @@ impl Run {
         self.seek(Target { at, step: None }, keep_going)
     }
 
-    /// Goes to any moment of this branch, for as long as `keep_going` returns true.
+    /// Moves towards any moment of this branch for as long as `keep_going` returns true, and returns how far it came. Fails if the time is
+    /// after `LATEST`, the limit of all runs.
     pub fn seek(&mut self, to: Target, mut keep_going: impl FnMut() -> bool) -> Result<Progress, Mistake> {
         if to.at > LATEST {
             return Err(Mistake(format!(
@@ -130,8 +131,8 @@ impl Run {
         Ok(Progress { done, moment: self.now(), thousandths })
     }
 
-    /// Returns the completed part of the way in thousandths. It is measured in steps if the target names a step, otherwise in
-    /// time.
+    /// Returns how much of the way from `from` (a time and a step number) to `to` is done, in thousandths. It is measured in steps if the
+    /// target names a later step, otherwise in time.
     fn thousandths(&self, from: (Time, u64), to: Target) -> u32 {
         let now = self.timeline.now();
         let (gone, all) = match to.step {
@@ -163,7 +164,7 @@ impl Run {
         Ok(moment)
     }
 
-    /// Returns the action with which a branch began.
+    /// Returns a branch's label, which says how the branch began; an empty text if there is no such branch.
     pub fn label(&self, branch: u32) -> &str {
         match (branch as usize).checked_sub(1) {
             None => "The run as it began",
@@ -205,7 +206,7 @@ impl Run {
     }
 }
 
-/// Gives the jobs of a script the texts that it names only by their hashes. Returns these hashes.
+/// Adds to the jobs of a script those of `texts` that it names only by their hashes, and returns these hashes. Fails if a text is missing.
 fn resolve(script: &mut Script<Watch>, texts: Vec<String>) -> Result<BTreeSet<Hash>, Mistake> {
     let texts: Vec<Bytes> = texts.iter().map(|text| Bytes::from(text.as_str())).collect();
     let mut bundled = BTreeSet::new();

@@ -224,8 +224,8 @@ fn follower_progress(progress: &[(NodeId, raft::Progress)]) -> Vec<FollowerProgr
     progress.iter().map(known).collect()
 }
 
-/// Returns the latest session of each client. A client that crashed begins a new session, and sessions are sorted by client
-/// and then by age.
+/// Returns the latest session of each client. A client that crashed begins a new session. This relies on `view.sessions` being sorted by
+/// client, and then oldest first.
 fn sessions(view: &ServerView) -> Vec<Session> {
     let mut latest: Vec<Session> = Vec::new();
     for (session, last) in view.sessions.iter() {
@@ -239,7 +239,8 @@ fn sessions(view: &ServerView) -> Vec<Session> {
     latest
 }
 
-/// Converts the reply to an operation for the page: the value that was read, or the result of a write.
+/// Formats a reply for the page: the value that was read, or the result of a write. If `op` is known to be a put with a version, a refusal
+/// gets its name from MIT's labs.
 pub(crate) fn reply(reply: &Reply, op: Option<&Op>) -> String {
     match reply {
         Reply::NotEqual if matches!(op, Some(Op::PutAt { .. })) => "another version (ErrVersion)".to_owned(),

@@ -114,7 +114,7 @@ impl Diagram {
         Ok(())
     }
 
-    /// Extends the diagram towards the time `at` (microseconds) and the step numbered `step`, by a few thousand steps at most.
+    /// Extends the diagram towards the time `at` (microseconds) and the step numbered `step`, by about 16,000 steps at most.
     /// Returns true when it has reached them.
     #[wasm_bindgen(js_name = goOn)]
     pub fn go_on(&mut self, at: f64, step: f64) -> bool {
@@ -166,7 +166,7 @@ impl Diagram {
         give(&self.diagram.tell(step as u64, to.map(NodeId)))
     }
 
-    /// Returns what the numbers in the columns mean.
+    /// Returns the names for the numbers in the columns `what` and `kind` of `DiagramEvents`.
     ///
     /// # Errors
     /// None that a caller could cause.

@@ -209,7 +209,7 @@ impl History {
         give(&self.file.history.operations.iter().enumerate().map(drawn).collect::<Vec<_>>())
     }
 
-    /// Returns what the record of a test tells besides its operations; null for any other history.
+    /// Returns what a test's record has besides its operations: the test's name, its clients and its notes. Null for any other history.
     ///
     /// # Errors
     /// None that a caller could cause.
@@ -308,8 +308,9 @@ impl History {
         Ok(History { file, origins: None, own: own.map(Scripted::new), memory: memory.unwrap_or(MEMORY) })
     }
 
-    /// Checks the history in slices and reports progress after each. To stop the check early, the page terminates the worker
-    /// that runs it.
+    /// Checks the history for linearizability in at most `steps` steps, and returns the judge, which holds the verdict. Calls `progress`
+    /// after each slice of steps. Fails if the file cannot be judged, or if `progress` or the user's model throws. To stop the check early,
+    /// the page terminates the worker that runs it.
     fn judged(&self, steps: f64, progress: &Function) -> Result<Judge<'_>, JsValue> {
         if let Some(why) = self.file.obstacle().filter(|_| self.origins.is_none()) {
             return Err(JsError::new(&why).into());
@@ -378,7 +379,8 @@ fn verdict(judge: &Judge<'_>) -> &'static str {
     }
 }
 
-/// Converts the verdict on one key for the page: its orders of operations and, after a failure, the operation to blame.
+/// Converts the verdict on one key for the page: its linearization or, if there is none, the longest partial ones and the operation to
+/// blame.
 fn key(judge: &Judge<'_>, part: &splitbrain::check::linearizable::Part) -> JudgedKey {
     let mut key = JudgedKey {
         key: part.key.as_ref().map(|key| cut(key.as_str())),
@@ -409,7 +411,7 @@ fn key(judge: &Judge<'_>, part: &splitbrain::check::linearizable::Part) -> Judge
     key
 }
 
-/// Returns the contents of an object as a text.
+/// Formats the values that the checked object (a register, a queue and so on) holds, separated by spaces and shortened for display.
 fn told(held: &[Value]) -> String {
     let one = |value: &Value| match value {
         None => "nil".to_owned(),

@@ -27,7 +27,7 @@ use js_sys::Date;
 use serde::Serialize;
 use wasm_bindgen::{JsError, JsValue};
 
-/// Converts a value into a JavaScript value. What may be absent is `null`, and a map is a `Map`.
+/// Converts a value into a JavaScript value. `None` becomes `null`, and a map becomes a `Map`.
 fn give<T: Serialize + ?Sized>(value: &T) -> Result<JsValue, JsError> {
     let serializer = serde_wasm_bindgen::Serializer::new().serialize_missing_as_null(true);
     value.serialize(&serializer).map_err(|error| JsError::new(&error.to_string()))

@@ -107,7 +107,7 @@ pub fn run(
     give(&LabOutcome { report: outcome.report, script })
 }
 
-/// Writes the run of a test. If a user's program failed, the script also says why.
+/// Returns the run of a test as a JSON script. If a user's program failed the test, the script also has the reason and the trace.
 pub(crate) fn script_of(Outcome { report, script, trace, .. }: &Outcome) -> Result<String, JsError> {
     Ok(match &report.verdict {
         Verdict::Failed(failure) if script.config.program.is_some() => {

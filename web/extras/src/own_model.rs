@@ -58,13 +58,13 @@ impl Scripted {
         Scripted { model, error: RefCell::default(), cache: RefCell::default() }
     }
 
-    /// Returns the exception that the user's model has thrown, if there was one.
+    /// Fails with the exception that the user's model has thrown; succeeds if it has thrown none.
     pub(crate) fn check(&self) -> Result<(), JsValue> {
         self.error.borrow().clone().map_or(Ok(()), Err)
     }
 
-    /// Calls `ask` with the operation as JSON, unless an answer for this state and operation is cached.
-    /// An exception is stored for `check`; this call and all later ones then return none.
+    /// Calls `ask` with the operation as JSON and caches its answer, or returns the cached answer for this state and operation. An
+    /// exception is stored for `check`; this call and all later ones then return none. A call of a built-in model also gives none.
     fn ask(
         &self,
         state: &str,

@@ -65,7 +65,8 @@ pub(crate) fn drawn_record(record: &Record, model: Model) -> TestRecord<'_> {
     }
 }
 
-/// Converts a record's operations for the page. `understood` has their parsed forms; without one, the test's own description is shown.
+/// Converts a record's operations for the page. `understood` has their parsed forms, in the same order. An operation without a parsed form
+/// shows the test's own description.
 pub(crate) fn operations(record: &Record, understood: &[Operation]) -> Vec<HistoryOperation> {
     let unit = unit(record);
     let drawn = |(place, bar): (usize, &splitbrain::check::history::record::Bar)| {

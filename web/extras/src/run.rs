@@ -18,9 +18,9 @@ const SLICE: u64 = 20_000;
 
 #[wasm_bindgen]
 impl History {
-    /// Returns all operations that clients called in a run, up to the moment at which its script was saved. If the script
-    /// contains only the hash of a text, the text is taken from `texts`. Programs that users have written run only if
-    /// `programs` is true. `progress` gets the number of steps taken, and twice the number of all steps.
+    /// Returns all operations that clients called in a run, up to the moment at which its script was saved. If the script contains only the
+    /// hash of a text, the text is taken from `texts`. Programs that users have written run only if `programs` is true. `progress` gets the
+    /// number of steps taken as its first argument, and the number of all steps as both others.
     ///
     /// # Errors
     /// If the text is not a script, or any exception that `progress` throws.

@@ -40,12 +40,12 @@ impl Smaller {
         Shrink::new(&Script::from_json(script)?, property).map(Smaller).map_err(|why| JsError::new(&why))
     }
 
-    /// Tries one smaller run. Returns false if there is none left.
+    /// Tries one smaller run. Returns false if no smaller run is left to try.
     pub fn advance(&mut self) -> bool {
         self.0.advance()
     }
 
-    /// Tries smaller runs for about this many milliseconds. Returns false if there is none left.
+    /// Tries smaller runs for about this many milliseconds of real time. Returns false if no smaller run is left to try.
     #[wasm_bindgen(js_name = advanceFor)]
     pub fn advance_for(&mut self, milliseconds: f64) -> bool {
         !work_for(milliseconds, || self.0.advance())

@@ -1,4 +1,4 @@
-//! The operation to blame, for checks that only tell whether the answers up to some time have an order.
+//! Finds the operation to blame, for checks that only tell whether the history up to some time is linearizable.
 //!
 //! An order for the answers up to one time also serves for each earlier time. So bisection finds the first time without one.
 //!
@@ -9,7 +9,7 @@ use super::operation::Operation;
 use super::search::Failure;
 use alloc::vec::Vec;
 
-/// Returns the times of the answers, in order and without repetitions.
+/// Returns the times at which the operations in `places` were answered, sorted and without repetitions.
 pub(super) fn times(history: &[Operation], places: &[u32]) -> Vec<u64> {
     let mut times: Vec<u64> =
         places.iter().filter_map(|&place| Some(history[place as usize].returned.as_ref()?.0)).collect();
@@ -18,7 +18,8 @@ pub(super) fn times(history: &[Operation], places: &[u32]) -> Vec<u64> {
     times
 }
 
-/// Builds the failure that blames an operation which was answered at `time`. `order` explains the earlier answers.
+/// Builds the failure that blames an operation which was answered at `time`; panics if there is no such operation.
+/// `order` has the places of a linearization that explains all earlier answers.
 pub(super) fn failure(history: &[Operation], places: &[u32], time: u64, mut order: Vec<u32>) -> Failure {
     let at = |place: u32| history[place as usize].returned_at();
     // What follows the last earlier answer explains nothing.

@@ -107,7 +107,8 @@ pub(super) fn first_of(mut values: impl Iterator<Item = Value>) -> Vec<Value> {
     first
 }
 
-/// Compares two values: a priority queue gives out the lesser first. Only the same text has the same priority.
+/// Compares two values by the order in which a priority queue of this `model` gives them out: `Less` comes out first.
+/// Only identical values compare as equal.
 pub(super) fn priority(model: Model, one: &Value, other: &Value) -> Ordering {
     let by_number = match (number(one), number(other)) {
         (Some((true, one)), Some((true, other))) => one.cmp(&other),
@@ -119,7 +120,7 @@ pub(super) fn priority(model: Model, one: &Value, other: &Value) -> Ordering {
     if model == Model::MaxPriorityQueue { rising.reverse() } else { rising }
 }
 
-/// Returns whether a decimal number is positive, and a key that sorts by its magnitude.
+/// Parses a decimal number into true if it has no minus sign, and a key that sorts by its magnitude. None if it is not a number.
 fn number(value: &Value) -> Option<(bool, (usize, &str))> {
     let text = value.as_ref()?.as_str();
     let digits = text.strip_prefix('-').unwrap_or(text);

@@ -1,6 +1,7 @@
 //! The judge of a whole history: it searches all keys in turn.
 //!
 //! A *place* is an index into `history`. `places` selects the operations that are judged together.
+//! An *order* is a sequence of places: the operations as they are executed, one at a time.
 
 use super::collection::Collection;
 use super::model::{Cell, Lock, Model, Object};
@@ -75,7 +76,7 @@ impl Advance for Found {
     }
 }
 
-/// Judges a history with a limited number of steps. Each step tries one operation in one place.
+/// Creates a judge and runs it for at most `budget` steps, so its verdict may still be undecided. A step tries one operation as the next.
 pub fn judge(history: &[Operation], model: Model, budget: u64) -> Judge<'_> {
     let mut judge = Judge::new(history, model);
     judge.advance(budget);
@@ -83,7 +84,7 @@ pub fn judge(history: &[Operation], model: Model, budget: u64) -> Judge<'_> {
 }
 
 impl<'a> Judge<'a> {
-    /// Creates a judge that has not started.
+    /// Creates a judge of `history` by a built-in model; `advance` runs it. With `Model::Own` it never advances: use `with` for that.
     pub fn new(history: &'a [Operation], model: Model) -> Judge<'a> {
         let direct = |places: &[u32]| direct::check(history, places, model);
         match model {
@@ -110,7 +111,8 @@ impl<'a> Judge<'a> {
         Judge::of(history, Own::new(specification), |_| None)
     }
 
-    /// Creates a judge that searches each key for which `special` has no better check.
+    /// Creates a judge with one check for each key. `special` gets the places of a key's operations, sorted by call, and may return a
+    /// faster check. If it returns none, the key is searched, starting from the state `initial`.
     fn of<S: Object + 'a>(
         history: &'a [Operation],
         initial: S,
@@ -180,7 +182,7 @@ impl<'a> Judge<'a> {
         self.is_over()
     }
 
-    /// Frees what all searches remember having tried. If that frees too little, the judge is stuck.
+    /// Frees every search's cache of tried states. Marks the judge as stuck if 7/8 of the memory limit or more is still in use.
     fn forget(&mut self) {
         self.checks.iter_mut().for_each(|(_, check)| check.forget());
         let kept = self.checks.iter().map(|(_, check)| check.bytes()).sum();
@@ -190,7 +192,7 @@ impl<'a> Judge<'a> {
         self.is_stuck = kept >= self.memory / 8 * 7;
     }
 
-    /// Returns what the search lacked, if it has reached its limit of memory.
+    /// Returns how much memory the searches needed, and whether they are stuck; none if the memory limit never made them drop a cache.
     pub fn shortage(&self) -> Option<Shortage> {
         (self.forgotten > 0)
             .then_some(Shortage { needed: self.forgotten + self.held as u64, is_stuck: self.is_stuck })
@@ -201,7 +203,7 @@ impl<'a> Judge<'a> {
         if self.failed.is_some() { Some(false) } else { self.checks.is_empty().then_some(true) }
     }
 
-    /// Returns the key that is not linearizable, and why.
+    /// Returns the key that is not linearizable, and why; none if no such key has been found.
     pub fn failed(&self) -> Option<(&Part, &Failure)> {
         let part = &self.parts[self.failed?];
         let Verdict::No(failure) = &part.verdict else { return None };
@@ -220,8 +222,8 @@ impl<'a> Judge<'a> {
         all
     }
 
-    /// Calls `look` with what a key holds after `from` operations of an order, and after each further one. Of a large
-    /// collection it gives only the first values and `…`.
+    /// Executes `order`, and calls `look` with the key's contents after the first `from` operations and after each further one.
+    /// Of a large collection, `look` gets only the first values and `…`.
     pub fn glimpses(&self, order: &[u32], from: u32, mut look: impl FnMut(Vec<Value>)) {
         self.initial.replay(self.history, order, from, false, &mut look);
     }
@@ -237,8 +239,8 @@ impl<'a> Judge<'a> {
     }
 }
 
-/// Returns the operations of a key in the order of their calls. Reads without an answer are left out, because they fit
-/// everywhere.
+/// Returns the places in `of_key`, sorted by the time of the call. Leaves out reads without an answer, because they fit everywhere.
+/// `reads` returns true for an operation that changes nothing.
 fn in_order_of_calls(history: &[Operation], of_key: &[u32], reads: &dyn Fn(&Operation) -> bool) -> Vec<u32> {
     let says = |&place: &u32| {
         let operation = &history[place as usize];

@@ -34,8 +34,9 @@ impl<S: Eq> Memo<S> {
         Memo { slots: vec![0; FEWEST], pairs: Vec::new(), words: Vec::new() }
     }
 
-    /// Adds a pair. Returns false if it was already there. The set consists of all operations below `low` and of those in
-    /// `words` from there on.
+    /// Adds a pair of a set of executed operations and the `state` that they led to. Returns false if the pair was already there.
+    /// The set has all operations below `low`, and those in the bitmap `words`, which starts at the word that has bit `low`.
+    /// `hash` is the caller's hash of the whole pair.
     pub(super) fn insert(&mut self, hash: u64, low: u32, words: &[u64], state: S) -> bool {
         let mut slot = self.first_slot(hash);
         while let Some(place) = self.slots[slot].checked_sub(1) {

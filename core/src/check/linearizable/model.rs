@@ -1,4 +1,6 @@
 //! The models by which histories are judged: what an object does with a call if it handles one at a time.
+//!
+//! A search puts the operations into a sequence, one by one. The *remaining* operations are those that are not in it yet.
 
 use super::operation::{Call, Operation, Reply, Value};
 use super::questions::Questions;
@@ -46,12 +48,12 @@ pub(super) trait Object: Clone + Eq {
         self.step(operation)
     }
 
-    /// Returns true if an operation with this answer changes no state at all.
+    /// Returns true if this operation, with its answer, leaves every state unchanged, as a read does.
     fn only_looked(&self, operation: &Operation) -> bool {
         operation.only_looked()
     }
 
-    /// Returns true if an operation fits neither this state nor any later one.
+    /// Returns true if the operation's answer is impossible in this state and in every state that can follow it.
     fn is_past(&self, _: &Operation) -> bool {
         false
     }
@@ -59,8 +61,8 @@ pub(super) trait Object: Clone + Eq {
     /// Returns about how many bytes the state has allocated.
     fn bytes(&self) -> usize;
 
-    /// Returns this state, or a common state for all values that no remaining operation can tell apart, neither now nor
-    /// after more calls.
+    /// Returns this state, or one shared state if no remaining operation can observe its value, now or after more calls.
+    /// The argument has the texts that the remaining operations read or compare with.
     fn seen_by(self, _: &Questions) -> Self {
         self
     }
@@ -73,7 +75,7 @@ pub(super) trait Object: Clone + Eq {
     /// Returns a hash of the contents.
     fn hash(&self) -> u64;
 
-    /// Returns the contents: one value of a register, any number of a queue, first in first.
+    /// Returns the contents: the one value of a register, or the values of a collection in the order in which it gives them out.
     fn held(&self) -> Vec<Value>;
 
     /// Returns the contents for display: of a large state, only the first values.
@@ -83,7 +85,7 @@ pub(super) trait Object: Clone + Eq {
 }
 
 impl Model {
-    /// Returns true if the object has this call.
+    /// Returns true if this kind of object supports the call. For example, a queue supports `Enqueue` but not `Write`.
     pub fn has(self, call: &Call) -> bool {
         match call {
             Call::Read => matches!(self, Model::Register | Model::KeyValue | Model::Versions | Model::Set),
@@ -197,7 +199,8 @@ impl Cell {
 pub(super) struct Lock(pub(super) bool);
 
 impl Object for Lock {
-    /// Returns the lock after an acquire or a release; none if the answer is wrong. Exactly the calls that change nothing are refused.
+    /// Returns the lock after an acquire or a release; none if the answer is wrong, or for any other call.
+    /// The answer must be `Refused` exactly if the call changes nothing.
     fn step(&self, operation: &Operation) -> Option<Self> {
         let wanted = operation.call == Call::Acquire;
         let is_refused = operation.reply() == Some(&Reply::Refused);

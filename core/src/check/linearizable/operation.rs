@@ -13,7 +13,7 @@ pub type Value = Option<Text>;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Operation {
-    /// The client.
+    /// The number of the client that made the call.
     pub process: u64,
     /// The key; none if the object has no keys.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -134,7 +134,7 @@ impl Operation {
         self.returned.is_some() && self.returned_at() <= time
     }
 
-    /// Returns the time of the answer, or the latest possible time if there was none.
+    /// Returns the time of the answer, or `u64::MAX` if there was no answer.
     pub fn returned_at(&self) -> u64 {
         self.returned.as_ref().map_or(u64::MAX, |&(at, _)| at)
     }

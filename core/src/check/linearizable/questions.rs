@@ -2,6 +2,8 @@
 //!
 //! If no remaining operation asks for a text that begins with the current value, then no operation will see that value,
 //! not even after appends. The search need not tell such values apart.
+//!
+//! An operation *asks for* the text that it reads or compares with. It *remains* until the search executes it.
 
 use super::operation::{Call, Operation, Reply};
 use crate::protocols::kv::text::Text;
@@ -66,17 +68,17 @@ impl Questions {
         self.sum(to) > self.sum(from)
     }
 
-    /// Returns true if no read shows what this operation appends.
+    /// Returns true if the operation with this index is an append whose text occurs in no text that any operation asks for.
     pub(super) fn never_show(&self, operation: u32) -> bool {
         self.in_vain[operation as usize]
     }
 
-    /// Returns true if only reads ask for a text.
+    /// Returns true if the history has no compare-and-set, so that only reads depend on the value.
     pub(super) fn only_read(&self) -> bool {
         self.only_reads
     }
 
-    /// Counts one operation more, or one fewer, as asking for the text at this place.
+    /// Changes the count of remaining operations that ask for `texts[place]`: by +1 if `more` is true, otherwise by -1.
     fn add(&mut self, place: u32, more: bool) {
         let mut place = place as usize + 1;
         while place < self.left.len() {
@@ -97,7 +99,7 @@ impl Questions {
     }
 }
 
-/// Returns the text that an operation reads or compares with.
+/// Returns the text that an operation's answer returned, or that a compare-and-set expects; none if there is no such text.
 fn asked(operation: &Operation) -> Option<Text> {
     match (&operation.call, operation.reply()) {
         (Call::CompareAndSet(Some(old), _), _) => Some(old.clone()),

@@ -1,6 +1,8 @@
 //! The search for an order of the operations on one key that explains all answers.
 //!
 //! A *place* is an index into `history`. `places` selects the operations that are judged together.
+//! An `op` is an index into the search's own list `ops`. To *place* or *execute* an operation is to append it to the order that
+//! is being built; the others *remain*. An operation *fits* a state if its answer is possible in that state.
 
 use super::memo::Memo;
 use super::model::Object;
@@ -14,8 +16,8 @@ use core::ops::Range;
 /// The explanation why there is no order.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Failure {
-    /// The operation whose answer cannot be explained. All answers before it can be, unless they are in `unplaced`: of those
-    /// it was too hard to tell.
+    /// The place of the operation whose answer cannot be explained. All earlier answers can be explained, except perhaps those
+    /// in `unplaced`, which were too hard to decide.
     pub blamed: u32,
     /// A few of the longest orders that explain all answers before it.
     pub partial: Vec<Vec<u32>>,
@@ -82,9 +84,11 @@ struct Furthest {
 
 /// The result of a search so far.
 pub(super) enum Found {
-    /// There is an order: this one.
+    /// The operations are linearizable, in this order of places.
     Order(Vec<u32>),
+    /// The operations are not linearizable.
     None(Failure),
+    /// The search is not finished.
     NotYet,
 }
 
@@ -130,7 +134,7 @@ impl<'a, S: Object> Search<'a, S> {
         }
     }
 
-    /// Makes a search that has not begun explain only the answers up to this time.
+    /// Limits the search to explaining the answers up to the time `until`. Call it before the first `advance`.
     pub(super) fn until(self, until: u64) -> Self {
         Search { until, left: self.ops.iter().filter(|op| op.is_answered_by(until)).count(), ..self }
     }
@@ -193,8 +197,8 @@ impl<S: Object> Advance for Search<'_, S> {
 }
 
 impl<S: Object> Search<'_, S> {
-    /// Enters a new state: places the operations that can be placed at once, and adds a frame unless this state was tried
-    /// before. Returns true if no answered operation remains.
+    /// Moves the search to `state`: executes the operations that can be placed at once, and pushes a frame with the candidates for the next
+    /// one, unless this state was tried before. Returns true if the search has succeeded: no answer is left to explain.
     fn enter(&mut self, mut state: S) -> bool {
         let first = self.candidates.len();
         let mut deadline = loop {
@@ -234,9 +238,10 @@ impl<S: Object> Search<'_, S> {
         false
     }
 
-    /// Returns true if an operation can be placed at once, whatever else remains: one that only looked, if it fits and
-    /// tells nothing new about the state; or, while no operation can see the value, an operation whose own result is not seen either. The second case needs a history in
-    /// which only reads look at the value, because a compare-and-set may be refused for a value that no operation reads.
+    /// Returns true if `op` can be executed next without trying the alternatives. There are two cases:
+    /// 1. It is a read, or like one, that fits `state` and leaves it unchanged.
+    /// 2. No remaining operation can observe the current value, nor what `op` writes or appends. This case needs a history without a
+    ///    compare-and-set, because that may be refused for a value that no operation reads.
     fn can_place_at_once(&self, op: u32, state: &S) -> bool {
         let operation = self.ops[op as usize];
         let after = || state.step(operation);
@@ -251,8 +256,9 @@ impl<S: Object> Search<'_, S> {
         nobody_minds && (self.questions.never_show(op) || replaces())
     }
 
-    /// For a value that no operation can see: returns the operation that does not fit this value and was answered first.
-    /// Returns none if an operation that replaces the value was called before that answer.
+    /// Detects a dead end at the state `unseen`, whose value no remaining operation can observe. Returns the remaining `op` with the
+    /// earliest answer that does not fit this state. Returns none if there is no such operation, or if a write or a delete that could
+    /// replace the value was called by the time of that answer.
     fn stuck_at(&self, unseen: &S) -> Option<u32> {
         let ring = self.ops.len() as u32;
         let (mut stuck, mut until) = (None, u64::MAX);
@@ -270,8 +276,8 @@ impl<S: Object> Search<'_, S> {
         stuck
     }
 
-    /// Lists the operations that may come next: those that were called before any remaining operation was answered.
-    /// Returns the operation that was answered first.
+    /// Appends to `candidates`, whose length must be `first`, the remaining operations that may come next: those that were called no later
+    /// than the earliest remaining answer. Returns the `op` with that earliest answer.
     fn gather(&mut self, first: usize) -> u32 {
         let ring = self.ops.len() as u32;
         let (mut deadline, mut until) = (ring, u64::MAX);
@@ -311,7 +317,7 @@ impl<S: Object> Search<'_, S> {
         self.left -= usize::from(self.ops[op as usize].is_answered_by(self.until));
     }
 
-    /// Undoes operations until the trail has this length again.
+    /// Takes back the most recently executed operations until only `trail` of them are left.
     fn undo(&mut self, trail: usize) {
         while self.trail.len() > trail {
             let Some((op, high)) = self.trail.pop() else { return };
@@ -326,7 +332,8 @@ impl<S: Object> Search<'_, S> {
         }
     }
 
-    /// Leaves a frame that has nothing left to try.
+    /// Backtracks: pops the top frame, which has nothing left to try, and undoes the operations since the frame before it.
+    /// Records the dead end in `furthest` if no earlier one got further, so that a failure can be explained.
     fn leave(&mut self) {
         let Some(frame) = self.frames.pop() else { return };
         self.framed = self.framed.saturating_sub(frame.state.bytes());
@@ -346,7 +353,8 @@ impl<S: Object> Search<'_, S> {
         self.undo(trail);
     }
 
-    /// Returns the executed operations, followed by the other operations that were answered before this time.
+    /// Returns a partial order as a list of `op`s: the executed operations, then the remaining ones that were answered before the time
+    /// `until`, sorted by the time of the answer.
     fn explained(&self, until: u64) -> Vec<u32> {
         let mut order: Vec<u32> = self.trail.iter().map(|&(op, _)| op).collect();
         let executed = order.len();
@@ -364,7 +372,7 @@ impl<S: Object> Search<'_, S> {
         Found::Order(self.trail.iter().map(|&(op, _)| self.places[op as usize]).collect())
     }
 
-    /// Explains why there is no order, by the furthest point that the finished search has reached.
+    /// Explains why the operations are not linearizable, by the furthest dead end. Call it only when the search has tried everything.
     fn failure(&self) -> Failure {
         let furthest = self.furthest.as_ref();
         let Furthest { blamed, partial, .. } = furthest.expect("a search that ends has left its first frame");
@@ -382,8 +390,8 @@ impl<S: Object> Search<'_, S> {
     }
 }
 
-/// Returns the pass in which an operation is tried: first those whose result a remaining operation will see, then those
-/// that replace the value, and last those whose result is never seen.
+/// Returns the pass in which the search tries an operation that leads to the state `after`. It is 2 if no remaining operation can observe
+/// that state, otherwise 1 for a write or a delete, and 0 for any other operation.
 fn pass<S: Object>(operation: &Operation, after: &S) -> usize {
     match (after.is_unseen(), operation.call.replaces()) {
         (false, false) => 0,
@@ -399,7 +407,8 @@ fn scattered(op: u32) -> u64 {
     number.value()
 }
 
-/// Returns the range of words that describe a set in which all operations below `low` are executed and none above `high`.
+/// Returns the range of 64-bit words of a bitmap that covers the bits `low` to `high`. For the set of executed operations, `low` is the
+/// first that is not executed and `high` the last that is, so the other words need not be stored.
 pub(super) fn words_between(low: u32, high: u32) -> Range<usize> {
     let first = low as usize / 64;
     first..(high as usize / 64 + 1).max(first)

@@ -15,13 +15,15 @@
 //! - The answer to blame is the first one for which there is no order. The answers before it still have one.
 //!
 //! A *place* is an index into `history`. `places` selects the operations that are judged together.
+//! An `op` is an index into `Traceable::ops`. Answers are numbered from 0 in the order of their times. An *order* is a linearization.
 
 use super::operation::{Call, Operation, Reply, Value};
 use super::search::{Failure, Found};
 use alloc::vec;
 use alloc::vec::Vec;
 
-/// Judges the operations in these places, of an object that holds `initial` at first. Returns none if they are not traceable.
+/// Returns the verdict on the operations in `places`, which are sorted by call, for an object that holds `initial` at first.
+/// Returns none if they are not traceable, so that they must be searched.
 pub(super) fn judge(history: &[Operation], places: &[u32], initial: &Value) -> Option<Found> {
     if initial.is_none() {
         return Some(Traceable::new(history, places.to_vec())?.judge());
@@ -90,7 +92,8 @@ impl<'a> Traceable<'a> {
         Some(traceable)
     }
 
-    /// Traces each read, in the order of the answers, up to the first one that contradicts an earlier one.
+    /// Finds for each read the write or append whose result it saw, and stores that in `reads`. Goes through the answers in order; at the
+    /// first impossible one it sets `agree` and stops. Returns none if the history turns out not to be traceable.
     fn trace(&mut self, texts: &Texts<'_>) -> Option<()> {
         for (at, op) in (0..).zip(self.answered.clone()) {
             let text = match (&self.ops[op as usize].call, self.ops[op as usize].reply()) {
@@ -110,8 +113,9 @@ impl<'a> Traceable<'a> {
         Some(())
     }
 
-    /// Finds the last write or append that produced a text. The inner value is none if the text contradicts earlier
-    /// reads; the outer value is none if the text may have been built in several ways.
+    /// Splits `text`, which the answer number `at` returned, into a write and appends, and records them in `next` and `seen`.
+    /// Returns the last of them, or `ops.len()` for the empty text. Returns `Some(None)` if the operations cannot have built the text or it
+    /// contradicts earlier reads, and `None` if it may have been built in several ways.
     fn follow(&mut self, text: &str, at: u32, texts: &Texts<'_>) -> Option<Option<u32>> {
         let nothing = self.ops.len() as u32;
         let (mut last, mut rest) = (nothing, text);
@@ -138,8 +142,7 @@ impl<'a> Traceable<'a> {
         Some(Some(last))
     }
 
-    /// Returns an order of the operations that explains this number of answers, from the first; none if there is no such
-    /// order.
+    /// Returns the `op`s in an order that explains the first `answers` answers; none if no order does.
     fn order(&self, answers: u32) -> Option<Vec<u32>> {
         if answers > self.agree {
             return None;
@@ -173,7 +176,8 @@ impl<'a> Traceable<'a> {
         order.iter().all(in_time).then_some(order)
     }
 
-    /// Returns the era that begins with this write, or the first era, as far as this number of answers shows it.
+    /// Returns the `op`s of the era that begins with the write `first`, in order, as far as the first `answers` answers show them.
+    /// For the era before any write, `first` is `ops.len()`.
     fn era(&self, first: u32, answers: u32) -> Vec<u32> {
         let mut era = Vec::new();
         let mut op = Some(first);
@@ -209,7 +213,7 @@ impl<'a> Traceable<'a> {
     }
 }
 
-/// Returns the text that an operation writes or appends.
+/// Returns the text that an operation writes or appends; the empty text for any other operation.
 fn text_of(operation: &Operation) -> &str {
     match &operation.call {
         Call::Write(Some(text)) | Call::Append(text) => text.as_str(),
@@ -255,8 +259,8 @@ impl<'a> Texts<'a> {
         Some(Texts(texts))
     }
 
-    /// Finds the operation whose text is the beginning of this text, and returns it with the rest. The inner value is
-    /// none if there is no such operation; the outer value is none if the operation is ambiguous.
+    /// Finds the write or append whose text is a prefix of `text`, and returns its `op` and the rest of `text`.
+    /// Returns `Some(None)` if there is no such operation, and `None` if several operations could be meant.
     fn first_in<'t>(&self, text: &'t str) -> Option<Option<(u32, &'t str)>> {
         // This is the last written text that does not sort after `text`. If `text` begins with another written text, then
         // this one begins with that text too, and is ambiguous.

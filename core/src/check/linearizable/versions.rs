@@ -60,7 +60,7 @@ impl Held {
         [can_be_done.then(|| self.replaced(value)), can_be_left.then_some(left)]
     }
 
-    /// Returns what the key holds after this put. A late put for an earlier version can never be done any more.
+    /// Returns the state after a successful put of `value`: the version is one higher, and late puts that name an older one are dropped.
     fn replaced(&self, value: &Value) -> Held {
         let version = self.version.saturating_add(1);
         let late = self.late.iter().filter(|(named, _)| *named >= version).cloned().collect();

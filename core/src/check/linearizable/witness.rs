@@ -10,7 +10,7 @@ use super::operation::{Operation, Value};
 use super::versions::Versions;
 use alloc::collections::{BTreeMap, BTreeSet};
 
-/// The reason why an order does not explain a history.
+/// The reason why an order does not explain a history. Each number is the index of an operation in the history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Flaw {
     /// This operation would have had another answer at its place.
@@ -23,7 +23,8 @@ pub enum Flaw {
     Missing(u32),
 }
 
-/// Checks a history in the given order. Operations that are not in the order must have no answer.
+/// Checks that executing the operations in `order`, which has indexes into `history`, respects their times and gives their answers.
+/// Only operations without an answer may be missing from `order`.
 ///
 /// # Errors
 /// The first flaw.

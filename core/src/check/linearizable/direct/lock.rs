@@ -11,7 +11,8 @@ use crate::check::linearizable::{Call, Operation, Reply};
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 
-/// Returns an order of the lock's operations in `places` that explains all answers up to the time `until`.
+/// Returns the places of a lock's operations in an order that explains all answers up to the time `until`, or `Impossible` if no order
+/// does. `places` must be sorted by the time of the call.
 pub(super) fn order(history: &[Operation], places: &[u32], until: u64) -> Result<Vec<u32>, NoOrder> {
     let at = |place: u32| &history[place as usize];
     let mut answers: Vec<u32> =

@@ -5,6 +5,8 @@
 //! choice is only a good guess: if it fails although all deadlines are kept, the history may have to be searched.
 //!
 //! An *item* is a value with the operations that add and take it. A *point* is the rank of a time; `end` is the point after all others.
+//! A `Span` has the `first` and the `last` point at which an operation can take effect. An *order* is a linearization.
+//! A lost item's *deadline* is the last point at which it can be taken. The items of a priority queue must be sorted by priority.
 
 use super::values::{Free, Item, Span, sorted};
 use crate::check::linearizable::Model;
@@ -12,8 +14,9 @@ use alloc::collections::BTreeMap;
 use alloc::vec;
 use alloc::vec::Vec;
 
-/// Returns the deadline and the index of each lost item, most urgent first; none if the other items have no order. `empty`
-/// has the operations that found the collection empty, and `end` is the point after all others.
+/// Returns the deadline and the index of each lost item, most urgent first. For a queue, the last point of the addition stands in for the
+/// deadline. Returns none if it finds that the other operations cannot be linearized, whatever takes the lost items.
+/// `empty` has the operations that found the collection empty.
 pub(super) fn by_deadline(
     model: Model,
     items: &[Item],
@@ -34,8 +37,9 @@ pub(super) fn by_deadline(
     Some(lost)
 }
 
-/// Returns for each item the point by which it must be taken if it is lost; none if the other items have no order. A value
-/// must be gone when the collection is empty, and when a priority queue gives out a value that comes after it.
+/// Computes each item's deadline, in case it is lost. A value must be gone before an operation in `empty` finds the collection empty, and
+/// before a priority queue gives out a value that comes after it.
+/// Returns none if such an operation is impossible at each of its points, because of items that are not lost.
 fn before_takes(model: Model, items: &[Item], empty: &[Span], end: u32) -> Option<Vec<u32>> {
     let mut free = Free::new(end);
     let mut earliest = vec![0; items.len()];
@@ -57,17 +61,17 @@ fn before_takes(model: Model, items: &[Item], empty: &[Span], end: u32) -> Optio
     Some(deadlines)
 }
 
-/// The first and last points of operations, without those that enclose another.
+/// The spans of operations that take from the collection, as a map from first point to last point. No span encloses another.
 #[derive(Default)]
 struct Takes(BTreeMap<u32, u32>);
 
 impl Takes {
-    /// Returns the first end of an operation that begins at this point or later.
+    /// Returns the smallest last point among the spans that begin at the point `from` or later; none if there is no such span.
     fn first_end(&self, from: u32) -> Option<u32> {
         self.0.range(from..).next().map(|(_, &last)| last)
     }
 
-    /// Adds an operation unless it encloses another, and removes those that enclose it.
+    /// Adds the span from the point `first` to the point `last`, unless it encloses a stored span. Removes the spans that enclose it.
     fn add(&mut self, first: u32, last: u32) {
         if self.first_end(first).is_some_and(|other| other <= last) {
             return;
@@ -79,8 +83,9 @@ impl Takes {
     }
 }
 
-/// Tightens the deadlines of the lost values on a stack: a value must be popped before each value that is surely inside at
-/// its push. The push is assumed at the point that gives the latest deadline.
+/// Lowers the `deadlines` of the lost values on a stack: a value must be popped before each value that is surely on the stack when it is
+/// pushed. The push is assumed at the point that gives the latest deadline.
+/// `lost` has the last point of the push and the index of each lost item, sorted by that point.
 fn before_those_below(items: &[Item], lost: &[(u32, usize)], end: u32, deadlines: &mut [u32]) {
     let (mut free, mut if_pushed_at) = (Free::new(end), vec![end; end as usize]);
     for (last, item) in sorted(items, |item| item.take.last) {

@@ -5,7 +5,7 @@
 //! monitoring", arXiv 2509.17795).
 //!
 //! Each check explains the answers up to a given time, and may use or leave out the operations that are under way then. To name
-//! the first answer that has no order, it runs log n times.
+//! the first answer that no order explains, it runs log n times.
 //!
 //! A *place* is an index into `history`. `places` selects the operations that are judged together.
 //! An *order* is a linearization: a sequence of the operations that respects their times and explains their answers.
@@ -25,16 +25,17 @@ use super::search::{Advance, Found, Search};
 use alloc::boxed::Box;
 use alloc::vec::Vec;
 
-/// Why a check has no order.
+/// Why a check returns no linearization.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum NoOrder {
-    /// There is none.
+    /// The operations are not linearizable.
     Impossible,
     /// Only a search can tell.
     Unknown,
 }
 
-/// Returns the check for the operations in these places, which are in the order of their calls; none if they must be searched.
+/// Returns a fast check of the operations in `places`, which must be sorted by the time of the call. Most checks have their verdict
+/// already. Returns none if the operations need the general search.
 pub(super) fn check<'a>(
     history: &'a [Operation],
     places: &[u32],
@@ -59,8 +60,8 @@ pub(super) fn check<'a>(
     }))
 }
 
-/// Returns the verdict, given a function that orders the answers up to a time. If not all answers have an order, the one to
-/// blame is found by bisection. Returns none if only a search can decide.
+/// Returns a linearization, or the first answer that cannot be explained, which it finds by bisection. None if only a search can decide.
+/// `order` takes a time and tries to linearize the operations so that all answers up to that time are explained.
 fn judge(
     history: &[Operation],
     places: &[u32],

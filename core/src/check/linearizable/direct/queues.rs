@@ -2,13 +2,15 @@
 //!
 //! An *order* is a linearization: a sequence of the operations that respects their times and explains their answers.
 //! An *item* is a value with the operations that add and take it. A *point* is the rank of a time; `end` is the point after all others.
+//! A `Step` says at which point an item is added or taken.
 
 use super::values::{Free, Item, Step, sorted};
 use alloc::collections::VecDeque;
 use alloc::vec;
 use alloc::vec::Vec;
 
-/// Orders the values of a queue. A value can be the next if no remaining value must be added before it or taken before it.
+/// Returns the enqueues and dequeues of `items` in an order that fits a queue; none if no order does.
+/// A value can be the next if no remaining value must be added before it or taken before it.
 pub(super) fn first_in_first_out(items: &[Item]) -> Option<Vec<Step>> {
     let by = |point| sorted(items, point).into_iter().peekable();
     let mut sides = [
@@ -36,8 +38,9 @@ pub(super) fn first_in_first_out(items: &[Item]) -> Option<Vec<Step>> {
     Some(steps)
 }
 
-/// Orders the values of a priority queue, which are sorted by priority. Each is taken at the first point at which no value
-/// before it is inside, and is added as late as possible. So it hinders the later values no more than it must.
+/// Returns the inserts and polls of `items` in an order that fits a priority queue; none if no order does. `items` must be sorted by
+/// priority. Each value is taken at the first point at which no more urgent value is in the queue, and is added as late as possible. So it
+/// hinders the less urgent values no more than it must.
 pub(super) fn by_priority(items: &[Item], end: u32) -> Option<Vec<Step>> {
     let mut free = Free::new(end);
     let (mut steps, mut staying) = (Vec::new(), Vec::new());

@@ -21,7 +21,7 @@ pub(super) struct ByValue<'a> {
     search: Option<Search<'a, Collection>>,
     /// The operations of the values that are done, each with the time at which it takes effect.
     placed: Vec<(u64, u32)>,
-    /// The time of the first answer that has no order.
+    /// The time of the earliest answer found so far that no order explains.
     failed: Option<u64>,
 }
 
@@ -133,7 +133,7 @@ impl<'a> Growing<'a> {
         })
     }
 
-    /// Returns an order that explains all answers up to the time `until`.
+    /// Returns the places of the operations in an order that explains all answers up to the time `until`, or `Impossible` if no order does.
     pub(super) fn order(&self, until: u64) -> Result<Vec<u32>, NoOrder> {
         let at = |place: u32| &self.history[place as usize];
         let (mut is_added, mut size, mut order) = (vec![false; self.adds.len()], 0, Vec::new());

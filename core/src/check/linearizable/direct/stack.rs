@@ -6,6 +6,7 @@
 //!
 //! An *order* is a linearization: a sequence of the operations that respects their times and explains their answers.
 //! An *item* is a value with the operations that add and take it. A *point* is the rank of a time; `end` is the point after all others.
+//! A value is *surely inside* after the answer to its push and before the call of its pop. An *edge* is either end of that time.
 
 use super::values::{Item, Step, sorted};
 use alloc::vec;
@@ -100,7 +101,8 @@ impl Tree {
         }
     }
 
-    /// Returns the first edge after which no value is inside, and the best bottom before it.
+    /// Finds the end of the first stretch in which the stack is never empty. Returns the index of that edge, and the best value for the
+    /// stretch's bottom: the last point at which the value can be popped, and the index of its item.
     fn first_stretch(&self) -> (usize, (u32, u32)) {
         let (width, mut at, mut before) = (self.0.len() / 2, 1, GONE);
         while at < width {

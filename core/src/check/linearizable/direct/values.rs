@@ -7,6 +7,7 @@
 //! before it or wholly after it, and a part of the values has an order if all of them have one.
 //!
 //! A *place* is an index into `history`. `places` selects the operations that are judged together.
+//! An *order* is a linearization: a sequence of the operations that respects their times and explains their answers.
 
 use super::{NoOrder, lost, queues, stack};
 use crate::check::linearizable::collection::priority;
@@ -46,7 +47,7 @@ impl Item {
     }
 }
 
-/// An operation in an order.
+/// An operation in an order: at `point`, the item with the index `item` is added, or taken if `takes` is true.
 #[derive(Clone, Copy)]
 pub(super) struct Step {
     pub(super) point: u32,
@@ -68,8 +69,8 @@ pub(super) struct Values {
 }
 
 impl Values {
-    /// Groups the operations in these places by their values. Returns none if a value is added twice, if nil is added, or
-    /// if there is a peek.
+    /// Groups the operations in `places`, which must be sorted by the time of the call, by their values. Returns none if this check does
+    /// not apply: a value is added twice, nil is added, there is a peek, or an answer is of the wrong kind or precedes its call.
     pub(super) fn new(history: &[Operation], places: &[u32], model: Model) -> Option<Values> {
         let operations = || places.iter().map(|&place| (place, &history[place as usize]));
         let mut times: Vec<u64> = operations().flat_map(|(_, one)| [one.called, one.returned_at()]).collect();
@@ -108,7 +109,8 @@ impl Values {
         Some(Values { model, times, values, empty, unanswered })
     }
 
-    /// Returns an order that explains the answers up to a time.
+    /// Returns the places of the operations in an order that explains all answers up to the time `until`.
+    /// Fails with `Impossible` if no order does, and with `Unknown` if that depends on which unanswered operation took which value.
     pub(super) fn order(&self, until: u64) -> Result<Vec<u32>, NoOrder> {
         let end = self.times.partition_point(|&time| time <= until) as u32;
         let items = self.items(end).ok_or(NoOrder::Impossible)?;
@@ -137,8 +139,9 @@ impl Values {
         })
     }
 
-    /// Returns the values that an answer before `end` tells of; none if one is taken twice, or before it is added. A value
-    /// is kept for an operation under way that will return it.
+    /// Returns an item for each value whose addition or removal was answered before the point `end`. If the operation that will return the
+    /// value is still under way at `end`, the item names it as the taker.
+    /// Returns none if a value is taken twice, or is taken without having been added by then.
     fn items(&self, end: u32) -> Option<Vec<Item>> {
         let mut items = Vec::new();
         for (add, takes) in &self.values {
@@ -153,7 +156,8 @@ impl Values {
         Some(items)
     }
 
-    /// Returns an order in which each value is taken by the operation that its item names.
+    /// Linearizes the operations of `items` and those in `empty`, which found the collection empty, and returns their places in order.
+    /// Each value is taken by the operation that its item names. Returns none if no such order exists.
     fn complete(&self, items: &[Item], empty: &[Span], end: u32) -> Option<Vec<u32>> {
         let mut free = Free::new(end);
         items.iter().for_each(|item| free.block(item.add.last, item.take.first, |_| {}));
@@ -193,7 +197,7 @@ impl Free {
         Free((0..=end + 1).collect())
     }
 
-    /// Returns the first free point of an operation.
+    /// Returns the first point of `span` that is not blocked; none if all its points are blocked.
     pub(super) fn first_in(&mut self, span: &Span) -> Option<u32> {
         Some(self.next(span.first)).filter(|&point| point <= span.last)
     }
@@ -219,7 +223,7 @@ impl Free {
     }
 }
 
-/// Returns a point of each item with the item's number, earliest first.
+/// Returns a pair for each item, sorted: the point that the function `point` selects from the item, and the item's index.
 pub(super) fn sorted(items: &[Item], point: fn(&Item) -> u32) -> Vec<(u32, usize)> {
     let mut sorted: Vec<(u32, usize)> = items.iter().map(point).zip(0..).collect();
     sorted.sort_unstable();

@@ -29,7 +29,8 @@ struct Revision {
 }
 
 impl Facts {
-    /// Gathers the facts of the answers up to a time.
+    /// Collects what the answers up to the time `until` show about each revision. Also counts the puts of each key and value in all
+    /// requests.
     pub(super) fn of<'a>(operations: impl Iterator<Item = &'a Operation>, until: u64) -> Facts {
         let mut facts = Facts::default();
         for operation in operations {
@@ -72,8 +73,8 @@ impl Facts {
         }
     }
 
-    /// Records for each key in a result read at revision `at` when it was written, with which value, and that it was
-    /// unchanged since.
+    /// Records what a read at the revision `at` shows of each key in `result`: which revision wrote the key, with which value, and that the
+    /// key was still unchanged at `at`. Records nothing if `range` asked for keys only.
     fn saw(&mut self, range: &Range, result: &Outcome, at: i64) {
         for pair in list(&result.pairs).iter().filter(|pair| pair.mod_revision <= at && !range.keys_only) {
             if self.lasted(&pair.key, pair.mod_revision, at).replace(pair.value.clone()).is_none() {
@@ -83,14 +84,15 @@ impl Facts {
         }
     }
 
-    /// Records that a key was written at one revision and unchanged at another. Returns the place for its value.
+    /// Records that `key` was written at the revision `from` and was still unchanged at the revision `to`.
+    /// Returns the slot for the value that was written, which is none until a read has shown it.
     fn lasted(&mut self, key: &Text, from: i64, to: i64) -> &mut Option<Content> {
         let (value, last) = self.revisions.entry(from).or_default().wrote.entry(key.clone()).or_default();
         *last = to.max(*last);
         value
     }
 
-    /// Returns true if no fact contradicts a new revision that changed these keys.
+    /// Returns true if no fact contradicts the new revision that turns the store `before` into `after` by changing the keys in `changed`.
     /// `is_answered` is true if the request that made the revision got an answer.
     pub(super) fn allow(&self, before: &Store, after: &Store, changed: &[Text], is_answered: bool) -> bool {
         let may_change = |key: &Text| {

@@ -87,14 +87,14 @@ impl Txn {
         list(if failure { &self.operations_on_failure } else { &self.operations_on_success })
     }
 
-    /// Returns true if this branch only reads.
+    /// Returns true if a branch has only range reads: the failure branch if `failure` is true, otherwise the success branch.
     fn reads(&self, failure: bool) -> bool {
         self.branch(failure).iter().all(|action| action.r#type == Kind::Range)
     }
 }
 
 impl Request {
-    /// Returns true if the request has the part that its type names, and no other.
+    /// Returns true if the request is well-formed: the field that its `type` names is set, and no other.
     pub(crate) fn is_whole(&self) -> bool {
         let parts = [
             ("range", self.range.is_some()),

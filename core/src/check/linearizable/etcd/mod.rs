@@ -28,16 +28,16 @@ pub(super) struct Check<'a> {
     history: &'a [Operation],
     places: Vec<u32>,
     times: Vec<u64>,
-    /// The number of times whose answers are explained, and their order.
+    /// The length of the longest prefix of `times` whose answers are explained, and the order that explains them.
     explained: (usize, Vec<u32>),
-    /// The smallest and the largest number of times whose search was given up.
+    /// The lengths of the shortest and of the longest prefix of `times` whose search was given up.
     unclear: usize,
     given_up: usize,
     /// The steps that are left for the current search.
     patience: u64,
-    /// The smallest number of times that is known to have no order.
+    /// The length of the shortest prefix of `times` whose answers are known not to be linearizable.
     failed: Option<usize>,
-    /// The number of times that the current search is about.
+    /// The length of the prefix of `times` that the current search is about.
     tried: usize,
     search: Search<'a, Store>,
 }
@@ -70,7 +70,8 @@ fn patience(places: &[u32]) -> u64 {
     PATIENCE + 10 * places.len() as u64
 }
 
-/// Returns the time of the first answer whose revision is lower than a revision that was answered before its operation was called.
+/// Finds the first answer at which the revision goes backwards, and returns its time; none if there is no such answer.
+/// The revision goes backwards if it is lower than one that a client had received before this operation was called.
 fn turns_back(history: &[Operation], places: &[u32]) -> Option<u64> {
     let operations = places.iter().map(|&place| &history[place as usize]);
     let mut answers: Vec<(u64, u64, i64)> = operations
@@ -87,7 +88,8 @@ fn turns_back(history: &[Operation], places: &[u32]) -> Option<u64> {
     None
 }
 
-/// Creates a search that explains the answers up to `until`, with the operations that were called by then.
+/// Creates a search that explains the answers up to the time `until`, with the operations that were called by then.
+/// `places` must be sorted by the time of the call.
 fn search<'a>(history: &'a [Operation], places: &[u32], until: u64) -> Search<'a, Store> {
     let called = &places[..places.partition_point(|&place| history[place as usize].called <= until)];
     let store = Store::new(called.iter().map(|&place| &history[place as usize]), until);

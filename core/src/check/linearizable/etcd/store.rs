@@ -43,7 +43,7 @@ impl Store {
         self.keys.get(key).map(|(pair, _)| pair)
     }
 
-    /// Returns true if a read of the current contents has this result.
+    /// Returns true if reading `range` from the current contents gives `result`. Ignores the revision that `range` asks for.
     pub(super) fn shows(&self, range: &Range, result: &Outcome) -> bool {
         let is_inside = |pair: &&Pair| match range.end.as_str() {
             "" => pair.key == range.start,
@@ -73,8 +73,8 @@ impl Store {
         if revision < oldest { Some("compacted") } else { (revision > self.revision).then_some("future") }
     }
 
-    /// Returns true if a read can have this result. Reads of a named revision after the first pass here: `Facts` checks
-    /// them.
+    /// Returns false if a read of `range` cannot give `result`. Checks only reads of the current revision and of revision 1, the empty
+    /// store. A read that asks for revision 2 or later gives true, because `Facts` checked it when that revision was made.
     fn read(&self, range: &Range, result: &Outcome) -> bool {
         match range.revision {
             ..=0 => self.shows(range, result),
@@ -84,7 +84,8 @@ impl Store {
         }
     }
 
-    /// Returns true if the key has the version, or else the revision, that a transaction's condition expects.
+    /// Returns true if a transaction's condition is met. Compares the key's version if the condition expects one, otherwise the revision
+    /// that last wrote the key. Both are 0 for a missing key.
     fn holds(&self, condition: &Condition) -> bool {
         let (revision, version) =
             self.pair(&condition.key).map_or((0, 0), |pair| (pair.mod_revision, pair.version));
@@ -95,7 +96,8 @@ impl Store {
         }
     }
 
-    /// Executes a transaction. Returns the keys that it changed, or none if the response does not fit.
+    /// Executes a transaction, without advancing the revision. Returns the keys that it changed, or none if `response` differs from the
+    /// outcome; the store may then be half changed. `response` is none if the client got no answer, and then any outcome fits.
     fn transact(&mut self, txn: &Txn, response: Option<&Response>) -> Option<Vec<Text>> {
         let failure = !list(&txn.conditions).iter().all(|condition| self.holds(condition));
         let actions = txn.branch(failure);
@@ -153,7 +155,8 @@ impl Store {
     }
 }
 
-/// Returns the revision that an operation's answer names. Those of compaction and defragmentation are not ordered.
+/// Returns the revision in an operation's answer. Returns none if there is no answer from etcd, if the answer is an error, or if the
+/// request is a compaction or a defragmentation, whose revisions say nothing about the order.
 pub(super) fn revision_of(operation: &Operation) -> Option<i64> {
     let (Call::Etcd(request), Some(Reply::Etcd(response))) = (&operation.call, operation.reply()) else {
         return None;

@@ -1,4 +1,7 @@
 //! The times of a record: those of its operations, and estimates for notes, of which a page may keep only the rank.
+//!
+//! A *record* is what a *page*, the HTML file that Porcupine writes, tells about a test. A *note* is an annotation on that page.
+//! Each operation and note has a `Start` and an `End`. On newer pages these are *ranks*: 0 for the earliest moment, 100 for the next.
 
 use super::record::Times;
 use alloc::vec::Vec;
@@ -91,12 +94,13 @@ impl Clock {
         self.times
     }
 
-    /// Returns the time between the earliest moment and this one.
+    /// Converts the time `at` to the time since the earliest moment: in nanoseconds, or in ranks counted by ones if the page has only
+    /// ranks.
     pub(super) fn since_first(&self, at: i64) -> u64 {
         (at.saturating_sub(self.first) / self.unit).max(0) as u64
     }
 
-    /// Returns the time of a `Start` or `End`, as exactly as the page tells it.
+    /// Converts a `Start` or `End` to the time since the earliest moment. A rank without a known time is interpolated from its neighbours.
     pub(super) fn of_rank(&self, rank: i64) -> u64 {
         let after = self.known.partition_point(|&(known, _)| known < rank);
         let at = match (after.checked_sub(1).map(|place| self.known[place]), self.known.get(after)) {

@@ -24,7 +24,7 @@ pub(super) enum Datum<'a> {
 }
 
 impl<'a> Datum<'a> {
-    /// Returns a word or a string without the colon of a keyword.
+    /// Returns the text of a word or a string, without a keyword's leading colon; none for any other datum.
     pub(super) fn name(&self) -> Option<&str> {
         let text: &str = match self {
             Datum::Word(word) => word,
@@ -44,12 +44,12 @@ impl<'a> Datum<'a> {
         self.fields().iter().find(|(key, _)| key.name() == Some(name)).map(|(_, value)| value)
     }
 
-    /// Returns the items of a list of exactly two.
+    /// Returns the two items of a list; none if the datum is not a list of exactly two.
     pub(super) fn pair(&self) -> Option<&[Datum<'a>; 2]> {
         if let Datum::List(items) = self { items[..].try_into().ok() } else { None }
     }
 
-    /// Returns a whole number that is not negative, also if it is written as `1.0` or in quotes.
+    /// Parses the datum as a `u64`, also if it is written as `1.0` or in quotes; none if it is not such a number.
     pub(super) fn whole(&self) -> Option<u64> {
         number::plain(self.name()?)?.parse().ok()
     }
@@ -59,7 +59,8 @@ impl<'a> Datum<'a> {
         self.name()?.to_ascii_lowercase().parse().ok()
     }
 
-    /// Returns a single value as text. All spellings of a number give the same text.
+    /// Converts a word or a string to its text, and nil to none. All unquoted spellings of a number give the same text.
+    /// Fails for a list, a set or a map.
     pub(super) fn scalar(&self) -> Result<Value, Wrong> {
         match self {
             Datum::Nil => Ok(None),
@@ -69,7 +70,7 @@ impl<'a> Datum<'a> {
         }
     }
 
-    /// Returns the values of a list or a set, each as text. Nil counts as an empty list.
+    /// Converts each item of a list or a set with `scalar`. Nil counts as an empty list. Fails for any other datum, and for nested ones.
     pub(super) fn scalars(&self) -> Result<Vec<Value>, Wrong> {
         match self {
             Datum::List(items) | Datum::Set(items) => items.iter().map(Datum::scalar).collect(),
@@ -135,7 +136,7 @@ impl Display for Datum<'_> {
     }
 }
 
-/// Returns a string as both JSON and EDN write it.
+/// Returns `text` as a string literal, with quotes and escapes, that is valid in both JSON and EDN.
 pub(super) fn quoted(text: &str) -> String {
     serde_json::to_string(text).unwrap_or_default()
 }

@@ -14,6 +14,7 @@ const BINARY: [(&[u8], &str); 4] = [
 ];
 
 /// Decodes a file as UTF-8, as UTF-16 if it has a byte order mark, or else as Latin-1, which adds a warning to `notes`.
+/// If all lines end in a bare `\r`, these become `\n`. Fails with a message for the user if the file is binary or damaged UTF-16.
 pub(super) fn text_of<'a>(bytes: &'a [u8], notes: &mut Vec<String>) -> Result<Cow<'a, str>, String> {
     if let Some((_, what)) = BINARY.iter().find(|(mark, _)| bytes.starts_with(mark)) {
         return Err(format!("this is {what}"));

@@ -14,7 +14,7 @@ use alloc::string::ToString;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
-/// Returns true if a text begins with an operation as etcd writes it.
+/// Returns true if `text` looks like etcd's `operations.json`: its first record has the fields `Input` and `Call`.
 pub(super) fn is_one(text: &str) -> bool {
     let first = Reader::of_records(text).and_then(|mut reader| reader.record("").ok()?);
     first.is_some_and(|first| first.datum.field("Input").is_some() && first.datum.field("Call").is_some())
@@ -66,6 +66,7 @@ pub(super) fn call(input: &Datum<'_>) -> Result<Call, Wrong> {
 }
 
 /// Parses the `Output` of an operation. Returns none if the client did not learn the outcome.
+/// Fails if it is no response of etcd, or one that etcd's checker made up from the servers' logs.
 pub(super) fn reply(output: &Datum<'_>) -> Result<Option<Reply>, Wrong> {
     let response: Response = typed(output, "a response of etcd")?;
     if response.is_patched() {

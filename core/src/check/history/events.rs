@@ -65,7 +65,8 @@ impl Events {
         }
     }
 
-    /// Handles an `:invoke`: keeps the call as the open operation of its process.
+    /// Handles an `:invoke`: stores the call as the open operation of its process.
+    /// Fails if the process already has an open operation, or if the call is not valid for the model.
     fn invoked(&mut self, reading: &mut Reading<'_>, event: &Event<'_>, offset: usize) -> Result<(), Wrong> {
         let Event { process, f, .. } = *event;
         if self.open.contains_key(&process) {
@@ -86,7 +87,8 @@ impl Events {
         Ok(())
     }
 
-    /// Ends the open operation of a process: `:ok` adds it with its answer, `:info` adds it without one, `:fail` drops it.
+    /// Ends the open operation of a process: `:ok` adds it to `reading` with its answer, `:info` adds it without one, `:fail` drops it.
+    /// A `:drain` is added as one dequeue for each value. Fails if the event does not match an open call.
     fn completed(
         &mut self,
         reading: &mut Reading<'_>,
@@ -133,8 +135,8 @@ impl Events {
         }
     }
 
-    /// Returns an event's key (nil if it has none) and its value. With `splits`, a pair is read as `[key value]`. It is an
-    /// error if earlier events had their keys in another place.
+    /// Returns an event's key (nil if it has none) and its value. If `splits` is true, a pair is read as `[key value]`.
+    /// Remembers where the first event has its key, and fails if a later event has it elsewhere.
     fn key_and_value<'a>(
         &mut self,
         event: &Event<'a>,
@@ -190,7 +192,8 @@ impl Events {
         })
     }
 
-    /// Returns the value of an `:ok` without its key.
+    /// Returns the value of an `:ok`. If values are `[key value]` in this history, strips the key, and fails unless it is that of
+    /// `operation`.
     fn answer<'a>(&self, operation: &Operation, value: &'a Datum<'a>) -> Result<&'a Datum<'a>, Wrong> {
         match (self.keys, value.pair()) {
             (Some(Keys::InValues), Some([key, answer])) if key.scalar()? == operation.key => Ok(answer),
@@ -200,7 +203,8 @@ impl Events {
         }
     }
 
-    /// Adds the calls that never ended.
+    /// Adds the calls that never ended to `reading`, as operations without an answer; fails for an open `:drain`.
+    /// If the history uses `:get` or `:put`, also replaces empty strings by nil in all operations, and drops appends of the empty string.
     pub(super) fn finish(self, reading: &mut Reading<'_>) -> Result<(), Malformed> {
         for Open { operation, f, offset } in self.open.into_values() {
             if is_drain(reading, &f) {

@@ -55,7 +55,7 @@ impl File {
         }
     }
 
-    /// Reads a history that can be judged.
+    /// Parses the bytes of a file like `open`, but fails also if the history is empty or not understood, so that it cannot be judged.
     ///
     /// # Errors
     /// Why there is no history to judge.
@@ -64,7 +64,7 @@ impl File {
         file.obstacle().map_or(Ok(file), Err)
     }
 
-    /// Reads a file, also if it can only be looked at; see [`File::obstacle`].
+    /// Parses the bytes of a file in any known format. The result may be good only for display; see [`File::obstacle`].
     ///
     /// # Errors
     /// Why the file cannot be read.
@@ -103,7 +103,7 @@ impl File {
         Ok(file)
     }
 
-    /// Returns why there can be no verdict: the file is empty, or has operations that are not understood.
+    /// Returns why there can be no verdict: the file is empty, or has operations that are not understood. None if it can be judged.
     pub fn obstacle(&self) -> Option<String> {
         match &self.record {
             Some(Record { history: Err(unclear), .. }) => Some(unclear.to_string()),
@@ -132,7 +132,7 @@ impl File {
         matches!(self.model, Model::Register | Model::KeyValue)
     }
 
-    /// Reads a page of Porcupine.
+    /// Parses an HTML page of Porcupine, or its JSON data. If any operation is not understood, the history is left empty.
     fn of_record(text: &str, options: &Options) -> Result<File, Malformed> {
         let mut record = record::read(text)?;
         let (model, operations) = match &mut record.history {

@@ -100,7 +100,8 @@ fn in_order(map: &Datum<'_>, last_index: &mut Option<u64>) -> Result<(), Wrong> 
     }
 }
 
-/// Parses a map as a client's event; none if the event belongs to the nemesis, the process with which Jepsen injects faults.
+/// Parses a map as a client's event. Returns none for an event of the nemesis, the process with which Jepsen injects faults.
+/// Also returns none, and adds a note to `reading`, if the process is another keyword.
 fn event_of<'a>(reading: &mut Reading<'_>, map: &'a Datum<'a>) -> Result<Option<Event<'a>>, Wrong> {
     if !matches!(map, Datum::Map(_)) {
         return Err(map.is_not("an event as a map"));
@@ -155,7 +156,7 @@ fn read_log(reading: &mut Reading<'_>, events: &mut Events) -> Result<(), Malfor
     Ok(())
 }
 
-/// Process, type, call and value of a line of the log, if it tells an event: `… 0 :invoke :write 1`, with tabs or spaces between.
+/// Splits a log line such as `… 0 :invoke :write 1` into process, type, call and value; none if the line has no event.
 fn columns_of(line: &str) -> Option<(u64, &str, &str, &str)> {
     let (mut before, mut rest) = word(line);
     while !rest.is_empty() {
@@ -170,14 +171,14 @@ fn columns_of(line: &str) -> Option<(u64, &str, &str, &str)> {
     None
 }
 
-/// The first word of a text, and the rest.
+/// Splits a text into its first word and the rest.
 fn word(text: &str) -> (&str, &str) {
     let text = text.trim_start();
     text.split_at(text.find(char::is_whitespace).unwrap_or(text.len()))
 }
 
-/// Writes a history: one event a line, in the order in which they happened. Puts with versions, and calls of etcd or of a
-/// user's model, can be read again only from [`lines`](super::lines).
+/// Formats a history as Jepsen's EDN: one event a line, in the order in which they happened. Puts with versions, and calls of etcd or of a
+/// user's model, cannot be parsed again from this format; use [`lines`](super::lines) for them.
 pub fn write(operations: &[Operation]) -> String {
     let keyed = operations.iter().any(|operation| operation.key.is_some());
     let mut events: Vec<(u64, bool, usize)> = Vec::new();

@@ -68,6 +68,7 @@ pub(super) fn read_into(reading: &mut Reading<'_>) -> Result<(), Malformed> {
 }
 
 /// Parses one line. Returns the operation, and the times of its call and its answer with their fractions.
+/// If `returned` is missing or null, both times are that of the call.
 fn operation(reading: &mut Reading<'_>, record: &Datum<'_>) -> Result<(Operation, [Time; 2]), Wrong> {
     let field =
         |name: &str| record.field(name).ok_or_else(|| record.is_not(format!("an operation with `{name}`")));
@@ -103,7 +104,7 @@ fn time(reading: &mut Reading<'_>, datum: &Datum<'_>) -> Result<Time, Wrong> {
     ))
 }
 
-/// Splits `{"name": content}` into the name and the content. The content of a plain `"name"` is nil.
+/// Splits `{"name": content}` into the name and the content. The content of a plain `"name"` is nil. None for any other shape.
 fn named<'a>(datum: &'a Datum<'a>) -> Option<(&'a str, &'a Datum<'a>)> {
     match datum.fields() {
         [(name, content)] => Some((name.name()?, content)),
@@ -157,7 +158,7 @@ pub fn write(operations: &[Operation]) -> String {
     text
 }
 
-/// Returns an error with what is expected if an operation is not valid for the model.
+/// Checks that the operation's answer, if it has one, is of a kind that its call can get. The error describes the expected kind.
 fn fits(operation: &Operation, model: Model) -> Result<(), String> {
     let Some(reply) = operation.reply() else { return Ok(()) };
     let (fits, expected) = match &operation.call {

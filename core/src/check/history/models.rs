@@ -51,7 +51,8 @@ pub(super) fn foreign(model: Model, name: &str) -> Wrong {
     (format!("a call of {what}: {calls}"), format!(":{name} ({advice})"))
 }
 
-/// Returns the call with this name and argument. A priority queue also takes the names that queues and stacks use.
+/// Builds the call with this name, in upper or lower case, and this argument. A priority queue also accepts the names that queues and
+/// stacks use. Fails if `model` has no such call, or if the argument has the wrong shape.
 pub(super) fn call(model: Model, name: &str, argument: &Datum<'_>) -> Result<Call, Wrong> {
     let pair = |expected: &str| argument.pair().ok_or_else(|| argument.is_not(expected));
     let call = match (&*lower(name), model) {

@@ -64,7 +64,7 @@ pub(super) fn short(mut text: String) -> String {
     text
 }
 
-/// Returns the line and the character of a byte, both from 1.
+/// Returns the line and the column of the byte at `offset`, both from 1. The column counts characters.
 pub(super) fn line_and_column(text: &str, offset: usize) -> (u32, u32) {
     let mut offset = offset.min(text.len());
     while !text.is_char_boundary(offset) {

@@ -121,7 +121,8 @@ impl<'a> Reading<'a> {
         }
     }
 
-    /// Adds the operation found at the byte `offset`. Returns false if it is a read of nil that `nil_is_unknown` leaves out.
+    /// Adds the operation found at the byte `offset` and returns true. If it is a read of nil and `nil_is_unknown` is set, adds a note
+    /// instead and returns false. Fails if the history already has `MOST` operations.
     pub(super) fn add(&mut self, operation: Operation, offset: usize) -> Result<bool, Wrong> {
         if self.nil_is_unknown && reads_nil(&operation) {
             self.note("Reads of nil are taken as unknown, as Jepsen takes them, and are left out.");
@@ -176,7 +177,8 @@ impl<'a> Reading<'a> {
         Ok(self.finish().0)
     }
 
-    /// Returns the history, and the warnings for the user, including those about ignored fields.
+    /// Returns the history, sorted by call and with a line number for each operation, and the warnings, including those about ignored
+    /// fields.
     pub(super) fn finish(mut self) -> (History, Vec<String>) {
         for (differs, why) in [
             (false, "What is the same in all calls, or only in answers, cannot be a key."),

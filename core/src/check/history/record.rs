@@ -166,7 +166,7 @@ pub fn is_one(text: &str) -> bool {
         })
 }
 
-/// Reads a page.
+/// Parses a page of Porcupine, or only its JSON data, into a record.
 ///
 /// # Errors
 /// The place where the data is not what Porcupine writes, and what is expected there.
@@ -216,7 +216,7 @@ pub fn read(text: &str) -> Result<Record, Malformed> {
     })
 }
 
-/// Returns the data of a page, and where it begins.
+/// Finds and parses the JSON data of a page. Returns it with the byte offset at which it begins.
 fn data_of(text: &str) -> Result<(Data, usize), Malformed> {
     let after = |(place, name): (usize, &str)| {
         let rest = text[place + name.len()..].trim_start().strip_prefix('=')?.trim_start();
@@ -303,6 +303,7 @@ fn test_of(annotation: &Annotation) -> Option<String> {
 }
 
 /// Converts annotations to notes, sorted by their beginnings, and adds a note “healed” wherever all faults have ended.
+/// `last_call` is the `Start` of the last operation.
 fn notes(annotations: Vec<Annotation>, last_call: i64, clock: &Clock) -> Vec<Note> {
     let mut notes: Vec<(i64, Note)> = healed_at(&annotations, last_call)
         .into_iter()
@@ -334,9 +335,9 @@ fn notes(annotations: Vec<Annotation>, last_call: i64, clock: &Clock) -> Vec<Not
     notes.into_iter().map(|(_, note)| note).collect()
 }
 
-/// Returns the `End` of each fault that no other fault follows at once: the page has no annotation for such a healing. A
-/// fault that lasts until the end of the test is left out. It is recognised by ending after `last_call`, the `Start` of the
-/// last operation, with at most one annotation after it.
+/// Returns the moments at which the cluster was healed, since the page has no annotation for them: the `End` of each fault at which no
+/// other fault starts. Leaves out a fault that lasts until the end of the test. Such a fault ends after `last_call`, the `Start` of the
+/// last operation, and after the `Start` of all annotations but at most one.
 fn healed_at(annotations: &[Annotation], last_call: i64) -> Vec<i64> {
     let faults = || annotations.iter().filter(|one| one.tag == FAULT);
     let mut starts: Vec<i64> = annotations.iter().map(|one| one.start).collect();

@@ -22,7 +22,7 @@ pub enum Doubt {
 }
 
 impl Doubt {
-    /// Returns the value of [`Options::initial`](super::Options::initial) that would remove the doubt.
+    /// Returns the value of [`Options::initial`](super::Options::initial) that would remove the doubt; none if the doubt is about nil.
     pub fn initial(&self) -> Option<String> {
         let Doubt::Initial(value) = self else { return None };
         Some(super::jepsen::written(&Some(value.clone())))
@@ -76,7 +76,8 @@ impl File {
         self.notes.iter().fold(text, |text, note| text + "note: " + note + "\n")
     }
 
-    /// Returns the assumption that the user should check before believing a failure.
+    /// Returns the assumption that the user should check before believing the verdict “not linearizable”.
+    /// Returns none for any other verdict, and if the failure is not of a kind that `Doubt` lists.
     pub fn doubt(&self, judge: &Judge<'_>) -> Option<Doubt> {
         let (part, failure) =
             judge.failed().filter(|_| self.is_of_values() && !self.history.lines.is_empty())?;
@@ -93,7 +94,8 @@ impl File {
         }
     }
 
-    /// Names the operation that no order can explain, and the end of the longest order that was found before it.
+    /// Describes a failure in lines of text: the blamed operation, others that could not be placed, and the last five operations of the
+    /// longest partial linearization.
     fn explain(&self, part: &Part, failure: &Failure) -> String {
         let mut text = format!("nothing explains {}\n", self.operation(failure.blamed));
         let at = |place: u32| self.history.operations[place as usize].returned_at();

@@ -35,7 +35,8 @@ impl<'a> Reader<'a> {
         Reader { text, at: 0, is_json: false, closing: None }
     }
 
-    /// Creates a reader of records, in the notation of the first one. Returns none if the text begins with something else.
+    /// Creates a reader for a sequence or a list of maps, and detects from the first map whether they are JSON or EDN.
+    /// Returns none if the text begins with something else, such as a table or a log.
     pub(super) fn of_records(text: &'a str) -> Option<Reader<'a>> {
         let mut look = Reader::new(text);
         if matches!(look.peek_at_top(), Some('[' | '(')) {
@@ -82,7 +83,7 @@ impl<'a> Reader<'a> {
         Ok(datum.map(|datum| Record { datum, offset }))
     }
 
-    /// Reads a text that is one value of EDN and nothing else.
+    /// Parses a text that is exactly one value of EDN; none if it is invalid or more follows.
     pub(super) fn only(text: &'a str) -> Option<Datum<'a>> {
         let mut reader = Reader::new(text);
         reader.datum(0).ok().filter(|_| reader.peek().is_none())
@@ -113,7 +114,7 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// Reads what follows a `#`: a set, a regular expression, a variable, or a value whose tag is left out.
+    /// Reads a value that begins with `#`: a set, a regular expression, a variable, or a tagged value, whose tag is dropped.
     fn tagged(&mut self, depth: u32) -> Result<Datum<'a>, String> {
         self.at += 1;
         match self.rest().chars().next() {
@@ -126,7 +127,8 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// Reads the values from the opening bracket, at which the reader stands, up to `closing`.
+    /// Reads the values from the opening bracket, at which the reader stands, up to and including `closing`.
+    /// Skips values marked with `#_`. The keys and values of a map are returned alternately.
     fn items(&mut self, closing: char, depth: u32) -> Result<Vec<Datum<'a>>, String> {
         self.at += 1;
         let mut items = Vec::with_capacity(if depth == 0 { 16 } else { 0 });
@@ -197,7 +199,7 @@ impl<'a> Reader<'a> {
         &self.text[self.at..]
     }
 
-    /// Skips white space and comments, and returns the next character.
+    /// Moves past white space, commas and comments, and returns the next character without consuming it; none at the end of the text.
     fn peek(&mut self) -> Option<char> {
         loop {
             match self.rest().chars().next()? {
@@ -211,7 +213,8 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// Like [`Reader::peek`], but also skips what may stand between records.
+    /// Like [`Reader::peek`], but also skips what may stand between records: values marked with `#_`, Markdown fences, and lines that begin
+    /// with `# ` or `//`.
     fn peek_at_top(&mut self) -> Option<char> {
         loop {
             let next = self.peek()?;
@@ -231,7 +234,7 @@ impl<'a> Reader<'a> {
     }
 }
 
-/// Returns the character that the escape at the beginning of a text stands for, and the length of the escape.
+/// Decodes the backslash escape at the beginning of `text` into its character and its length in bytes; none if it is no known escape.
 fn escaped(text: &str) -> Option<(char, usize)> {
     let character = match text.as_bytes().get(1)? {
         b'n' => '\n',

@@ -16,7 +16,8 @@ pub(super) struct Table<'a> {
 }
 
 impl<'a> Table<'a> {
-    /// Looks for the column names in the first lines, since a title may stand above them.
+    /// Finds the header row in the first ten lines, since a title may stand above it, and detects the separator.
+    /// Returns none if no line has the columns `process`, `type` and `f`.
     pub(super) fn of(text: &'a str) -> Option<Table<'a>> {
         let mut rows = text.trim_start_matches('\u{feff}');
         for line in rows.split_inclusive('\n').take(10) {
@@ -39,7 +40,7 @@ impl<'a> Table<'a> {
         reading: &mut Reading<'_>,
         mut take: impl FnMut(&mut Reading<'_>, &Datum<'_>, usize) -> Result<(), Wrong>,
     ) -> Result<(), Malformed> {
-        // Column names count in any case, also that of the keys.
+        // The column names were converted to lower case, so the key's column gets back the spelling that `reading.key` has.
         for name in self.names.iter_mut().filter(|name| name.eq_ignore_ascii_case(reading.key)) {
             *name = reading.key.into();
         }
@@ -89,7 +90,7 @@ fn is_ambiguous(cell: &str) -> bool {
     !is_plain && groups.iter().all(|group| group.parse::<u64>().is_ok())
 }
 
-/// Takes a row from the beginning of a text (RFC 4180); none if a quotation does not end.
+/// Removes the first CSV row (RFC 4180) from `text` and returns its cells; none if a quotation mark is not closed.
 fn cells(text: &mut &str, separator: char) -> Option<Vec<String>> {
     let (mut row, mut cell, mut is_quoted) = (Vec::new(), String::new(), false);
     let mut characters = text.chars();

@@ -35,7 +35,7 @@ impl Told {
     }
 }
 
-/// Reads a description; none if it is not understood.
+/// Parses the description of an operation, such as `get('x') -> 'ab'`; none if it is not understood.
 pub(super) fn read(text: &str) -> Option<Told> {
     let (name, rest) = text.trim().split_once('(')?;
     match name {
@@ -52,7 +52,7 @@ pub(super) fn read(text: &str) -> Option<Told> {
     }
 }
 
-/// Reads `'x') -> ('a', '1', 'OK')`, `'x') -> 'a'`, or `) -> 'a'` of an object without keys.
+/// Parses what follows `get(`: `'x') -> ('a', '1', 'OK')`, `'x') -> 'a'`, or `) -> 'a'` for an object without keys.
 fn get(text: &str) -> Option<Told> {
     let (key, answer) = divided(text, ") -> ")?;
     let key = if key.is_empty() { None } else { Some(unquoted(key).into()) };
@@ -71,7 +71,7 @@ fn get(text: &str) -> Option<Told> {
     Some(Told { key, call: Call::Read, reply })
 }
 
-/// Reads `'x', 'a', '0') -> ('OK')`.
+/// Parses what follows `put(` in a put with a version: `'x', 'a', '0') -> ('OK')`. Returns none for any other form.
 fn put_at_version(text: &str) -> Option<Told> {
     let (arguments, error) = text.rsplit_once(") -> ")?;
     let reply = match unquoted(error.trim_matches(['(', ')'])) {
@@ -86,7 +86,7 @@ fn put_at_version(text: &str) -> Option<Told> {
     Some(Told { key, call: Call::Put(Some(value.into()), unquoted(version).parse().ok()?), reply })
 }
 
-/// Reads `'x', 'a'`, or `'a'` of an object without keys.
+/// Parses `'x', 'a'` into the key and the value, or `'a'` into no key and the value. None if the text is ambiguous or not quoted.
 fn key_and_value(text: &str) -> Option<(Value, &str)> {
     let inside = text.strip_prefix('\'')?.strip_suffix('\'')?;
     if !inside.contains("', '") {
@@ -95,7 +95,7 @@ fn key_and_value(text: &str) -> Option<(Value, &str)> {
     divided(inside, "', '").map(|(key, value)| (Some(key.into()), value))
 }
 
-/// Divides a text at a separator that occurs once.
+/// Splits a text at `separator`; none unless the separator occurs exactly once.
 fn divided<'a>(text: &'a str, separator: &str) -> Option<(&'a str, &'a str)> {
     text.split_once(separator).filter(|(_, after)| !after.contains(separator))
 }

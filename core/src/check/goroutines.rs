@@ -68,7 +68,7 @@ impl Goroutine<'_> {
     }
 }
 
-/// Says why and where a program ended. `text` is all that it printed in its last step.
+/// Describes why a Go program ended, and where in the user's code. `text` is all that it printed in its last step.
 pub fn ending(text: &str) -> String {
     let is_crash = |line: &&str| line.starts_with("panic: ") || line.starts_with("fatal error: ");
     let crash = text.lines().find(is_crash);
@@ -86,7 +86,8 @@ pub fn ending(text: &str) -> String {
     format!("{}{place}.", reason.unwrap_or_default().trim_end_matches('.'))
 }
 
-/// Says who waits for a lock in a program that does nothing, and who may hold it; none if no goroutine waits for one.
+/// Describes where a stuck program waits for a lock, and where it waits to send on a channel, perhaps while holding that lock.
+/// `text` has the stack traces of its goroutines. Returns none if no goroutine waits for a lock.
 pub fn blocked(text: &str) -> Option<String> {
     let all = read(text);
     // Go does not record who holds a lock. A call from outside that waits deep in the code tells most: it may hold the lock itself.

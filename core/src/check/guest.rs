@@ -65,7 +65,8 @@ impl<C: Command> Checker<C> {
         }
     }
 
-    /// Judges a change of a server's state: its view before and after, none while it is down.
+    /// Checks a change of a server's state: its term does not fall, a term has one leader, and commands are delivered in order and agree
+    /// with those of other servers. Records new leaders and commands. `before` and `after` are none while the server is down.
     pub fn observe(
         &mut self,
         server: NodeId,
@@ -129,7 +130,8 @@ impl<C: Command> Checker<C> {
         }
     }
 
-    /// Judges a new leader: a majority must have voted for it in its term (§5.2). A vote counts from the moment at which it leaves.
+    /// Checks that a majority has voted for a new leader in its term (§5.2). A vote counts once its message is sent.
+    /// Reports nothing until some vote has been recognised, because a program may use unknown names for its messages.
     fn won(&self, server: NodeId, term: Term, verdicts: &mut Verdicts) {
         let of = |&voter: &NodeId| voter == server || self.votes.get(&(term, voter)) == Some(&server);
         let votes = (0..self.voters).map(NodeId).filter(of).count();
@@ -173,7 +175,7 @@ impl<C: Command> Checker<C> {
         &self.delivered
     }
 
-    /// Judges a message that leaves a server.
+    /// Records the term and any vote in a message that leaves the server `from`, and checks that the server votes only once in a term.
     pub fn departed(&mut self, from: NodeId, to: NodeId, call: &Call, verdicts: &mut Verdicts) {
         if self.spoken.len() <= from.index() {
             self.spoken.resize(from.index() + 1, Term(0));

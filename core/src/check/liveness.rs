@@ -96,7 +96,7 @@ impl Liveness {
         }
     }
 
-    /// Stops waiting for the servers for which `servers` returns false: they need not catch up.
+    /// Stops waiting for a server to catch up if `servers` returns false for it.
     pub fn keep(&mut self, servers: impl Fn(NodeId) -> bool) {
         self.followers.retain(|&server, _| servers(server));
     }
@@ -127,7 +127,8 @@ impl Liveness {
         }
     }
 
-    /// Reports a violation for each time limit that has passed. Before the earliest limit, this only compares two times.
+    /// Reports a violation for each time limit that has passed, and records when the highest term first has a leader.
+    /// Until the earliest limit is due, this only compares two times.
     pub fn judge(&mut self, verdicts: &mut Verdicts) {
         let now = verdicts.now().at;
         if self.led_at.is_none() && self.led_term == Some(self.highest_term) {

@@ -253,7 +253,7 @@ impl Verdicts {
         Verdicts { found: Vec::new(), now: Moment { step: 0, at: Time::ZERO } }
     }
 
-    /// Begins to judge a step. Violations that are found from now on are found in this step.
+    /// Sets the step that is being judged. Violations that are recorded from now on get its number and time.
     pub fn begin_step(&mut self, step: Moment) {
         self.now = step;
     }

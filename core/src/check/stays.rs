@@ -45,7 +45,7 @@ impl Stays {
         Stays { silence, margin, majority: since.len() / 2 + 1, leads: None, heard: BTreeMap::new(), since }
     }
 
-    /// Reports that a server was elected.
+    /// Records a new leader, from which no server has heard yet. Does nothing if a leader of this term or a later one is recorded.
     pub fn elected(&mut self, leader: NodeId, term: Term) {
         if self.leads.is_none_or(|(_, led)| led < term) {
             self.leads = Some((leader, term));
@@ -54,7 +54,7 @@ impl Stays {
         }
     }
 
-    /// Reports that a server heard from the leader of this term.
+    /// Records that a server heard from the leader of `term`. Does nothing unless that is the term of the recorded leader.
     pub fn heard(&mut self, now: Time, server: NodeId, term: Term) {
         if self.leads.is_some_and(|(_, led)| led == term) {
             self.look(now);
@@ -63,8 +63,7 @@ impl Stays {
         }
     }
 
-    /// Reports that a server crashed or no longer follows the leader. If it was the leader itself, there is no leader to
-    /// hear from.
+    /// Records that a server crashed or no longer follows the leader. If it is the leader itself, the checker then has no leader.
     pub fn left(&mut self, now: Time, server: NodeId) {
         if self.leads.is_some_and(|(leader, _)| leader == server) {
             self.leads = None;
@@ -75,8 +74,8 @@ impl Stays {
         self.look(now);
     }
 
-    /// Judges a server that stands for election in this term on its own initiative. Call this only after faults have
-    /// stopped.
+    /// Reports a violation if `candidate` stands for election in a later `term` although a majority without it has heard the leader for
+    /// longer than `margin`. Call this only after faults have stopped, and not for a server that was told to take over.
     pub fn stands(&mut self, candidate: NodeId, term: Term, verdicts: &mut Verdicts) {
         let now = verdicts.now().at;
         self.look(now);
@@ -95,7 +94,7 @@ impl Stays {
         }
     }
 
-    /// Updates since when a majority hears from the leader.
+    /// Updates `since` for each server: clears it if no majority without that server hears the leader now, or else sets it if it is unset.
     fn look(&mut self, now: Time) {
         let (heard, silence, leads) = (&self.heard, self.silence, self.leads);
         let hears = |server: NodeId| heard.get(&server).is_some_and(|&at| now.since(at) < silence);
@@ -143,8 +142,8 @@ impl Together {
         self.servers.contains_key(&server)
     }
 
-    /// Reports a server's term and the leader that it follows, which is the server itself if it leads. `told` is true if
-    /// a leader has just ordered this server to take over.
+    /// Records a server's term and the leader that it follows, which is the server itself if it leads. Reports a violation if the server
+    /// enters a later term after all have followed one leader, unless `told` says that a leader has just ordered it to take over.
     ///
     /// `is_quiet` says whether nothing is left from before the end of faults: a message of a later term, a postponed
     /// timer or a transfer of leadership. It is called only if all servers have just come to follow the same leader.

@@ -80,7 +80,8 @@ impl Checker {
         self.equal.get(&job).copied()
     }
 
-    /// Judges one step of the coordinator.
+    /// Records the coordinator's job after one step, and checks what changed: a takeover forgets no completed task, newly completed tasks
+    /// have their files, and a job that has just finished or failed does the same in a sequential run.
     pub fn observe_coordinator(
         &mut self,
         coordinator: NodeId,
@@ -117,8 +118,8 @@ impl Checker {
         }
     }
 
-    /// Judges one step of the store: the files that the step's writes name, and its view before and after, none while it
-    /// is down. After a restart of the store all files are compared.
+    /// Checks that a step of the store changed no file of a completed task, and runs the checks that waited for the store to be up.
+    /// `touched` has the files that the step wrote; after a restart all files are compared. A view is none while the store is down.
     pub fn observe_store(
         &mut self,
         store: NodeId,
@@ -147,7 +148,8 @@ impl Checker {
         }
     }
 
-    /// Checks that a coordinator that takes over knows of every completed task, unless the task's output was lost.
+    /// Checks that a coordinator that takes over knows of every completed task. `was` is the job before the takeover, and `is` after it.
+    /// Checks nothing if they differ in how much output was lost.
     fn check_takeover(coordinator: NodeId, was: &JobView, is: &JobView, verdicts: &mut Verdicts) {
         if was.lost != is.lost {
             return;
@@ -244,7 +246,8 @@ impl Checker {
         expected
     }
 
-    /// Checks that the lines of the output, in all files together, are those of a sequential run.
+    /// Checks that a finished job's output lines, in all files together, and its counters are those of a sequential run.
+    /// Records the result for `output_is_equal`, unless the sequential run fails.
     fn check_output(&mut self, node: NodeId, id: JobId, store: &StoreView, verdicts: &mut Verdicts) {
         let Some(job) = self.jobs.get(&id) else { return };
         let texts: Vec<String> = store.outputs(id).map(|(_, file)| file.text()).collect();

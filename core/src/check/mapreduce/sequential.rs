@@ -105,8 +105,8 @@ impl Run<'_> {
         Ok(())
     }
 
-    /// Calls the user's program exactly as tasks do, so that their stored answers are reused. If a record is bad and may
-    /// be skipped, calls it again in a mode that skips bad records.
+    /// Runs the user's `code` exactly as tasks do, so that their cached answers are reused. `call` builds the request; its argument says
+    /// whether to skip bad records. That is false at first, and true in a second attempt if a record fails and the job allows skipping.
     fn ask<'a>(&self, code: &Bytes, call: impl Fn(bool) -> Call<'a>) -> Result<Rc<Answer>, Failure> {
         match self.engine.ask(code, &call(false)) {
             Err(failure) if self.spec.skip_bad_records && failure.kind.is_of_a_record() => {
@@ -116,7 +116,7 @@ impl Run<'_> {
         }
     }
 
-    /// Returns true if tasks would use a combiner.
+    /// Returns true if the job asks for a combiner and its program has one. Fails if the user's program fails when it is asked about that.
     fn combines(&self) -> Result<bool, Failure> {
         Ok(self.spec.combine
             && match &self.spec.app {

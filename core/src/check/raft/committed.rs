@@ -38,12 +38,12 @@ impl<C: Command> Committed<C> {
         }
     }
 
-    /// Returns all logs, each with its term.
+    /// Returns the stored committed logs, each with its term, oldest term first.
     pub(super) fn all(&self) -> impl Iterator<Item = (Term, &Log<C>)> {
         self.earlier.iter().map(|(&term, log)| (term, log)).chain([(self.term, &self.log)])
     }
 
-    /// Returns the longest log committed in any term before `term`, with the term in which it was committed.
+    /// Returns the longest log committed in any term before `term`, with the term in which it was committed; none if nothing was.
     pub(super) fn before(&self, term: Term) -> Option<(Term, &Log<C>)> {
         let found = if term > self.term {
             Some((self.term, &self.log))
@@ -53,7 +53,8 @@ impl<C: Command> Committed<C> {
         found.filter(|(_, log)| log.last_index() > 0)
     }
 
-    /// Records a commit in a term before the latest.
+    /// Records that `entries` were committed in a term before the latest, and drops the logs of later terms that are not longer.
+    /// Does nothing if at least as much was already committed by that term.
     fn late(&mut self, term: Term, entries: Log<C>) {
         let last = entries.last_index();
         let up_to = (Bound::Unbounded, Bound::Included(term));

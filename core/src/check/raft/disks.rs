@@ -107,7 +107,8 @@ impl Written {
         !core::mem::replace(&mut self.of(server).started, true)
     }
 
-    /// Judges a restart: what the server found on its disk, and the view that it shows.
+    /// Checks a restart: the state `found` on the disk must be that of the last completed write or of the next one, and the server's `view`
+    /// must equal it. Then resets the record of this disk to `found`, without pending writes.
     pub(super) fn booted<C: Command>(
         &mut self,
         server: NodeId,
@@ -134,7 +135,8 @@ impl Written {
         }
     }
 
-    /// Judges a commit index that is higher than any before: a majority must have the entries on disk (§5.3).
+    /// Checks that a majority of `members` has the entries up to the server's commit index on disk (§5.3).
+    /// Remembers the highest index checked, and skips any that is not higher.
     pub(super) fn committed<C: Command>(
         &mut self,
         server: NodeId,

@@ -14,11 +14,11 @@ use crate::protocols::raft::view::View;
 use alloc::format;
 use alloc::vec::Vec;
 
-/// Checks Log Matching (§5.3) for the new entries of a server's log.
-///
-/// Only the leader of a term creates entries of that term, in the order of their indexes. So each entry is either on the
-/// log in `terms`, or is the next one to extend it. The hashes of new entries are computed again, so that later the hashes
-/// in a node's view can be compared in place of its entries.
+/// Checks Log Matching (§5.3) for the new entries of a server's log, and that their terms never fall. Extends the logs in `terms` with
+/// them. `before` is the server's log before the step; none if the server was down.
+/// Only the leader of a term creates entries of that term, in the order of their indexes. So each entry is either on the log in `terms`, or
+/// is the next one to extend it. The hashes of new entries are computed again, so that later the hashes in a node's view can be compared in
+/// place of its entries.
 pub(super) fn judge<C: Command>(
     terms: &mut Terms<C>,
     past: &Log<C>,
@@ -59,8 +59,8 @@ pub(super) fn judge<C: Command>(
     }
 }
 
-/// Returns the links of a log that have not been judged yet, in order. Logs that share a link share one object, so
-/// everything up to a known link has been judged with it.
+/// Returns the links at the end of `after` that have not been checked yet, in order. A link is an entry with its index and hash.
+/// Logs share links by pointer, so a link that is also in `before` or in `terms` has been checked, with all before it.
 fn new_links<'a, C: Command>(
     terms: &Terms<C>,
     before: Option<&Log<C>>,
@@ -174,7 +174,7 @@ pub(super) fn chain_at<C: Command>(past: &Log<C>, log: &Log<C>, index: Index) ->
     log.chain_at(index).or_else(|| if index < log.base_index() { past.chain_at(index) } else { None })
 }
 
-/// Returns true if a log contains another one, including entries that a snapshot has replaced.
+/// Returns true if `other` is a prefix of `log`, counting entries that a snapshot has replaced.
 pub(super) fn holds<C: Command>(past: &Log<C>, log: &Log<C>, other: &Log<C>) -> bool {
     chain_at(past, log, other.last_index()) == Some(other.chain())
 }

@@ -55,7 +55,8 @@ pub struct Durable<'a, C> {
     pub log: &'a Log<C>,
 }
 
-/// Returns true if these servers, each named once, are a majority of the members: while they change, of the old ones and of the new ones.
+/// Returns true if `servers` are a majority of the voting members. During a change of members, they must be a majority of both the old and
+/// the new voters.
 fn decide(members: &Members, servers: &[NodeId]) -> bool {
     let groups = [Some(&members.voters), members.next.as_ref()];
     groups.into_iter().flatten().all(|voters| {
@@ -100,8 +101,8 @@ impl<C: Command> Checker<C> {
         Checker { leases, ..self }
     }
 
-    /// Judges one step of one server: its view before and after, none while it is down.
-    ///
+    /// Checks the five safety properties, and that terms and indexes are in order, for one step of one server. Records its leadership and
+    /// what it has appended, committed and applied. `before` and `after` are its views, none while it is down.
     /// Call it for every step that changes the server's view, crashes and restarts included.
     pub fn observe(
         &mut self,
@@ -151,8 +152,8 @@ impl<C: Command> Checker<C> {
         }
     }
 
-    /// Judges what a server did in one step, given the cause of the step. Call it after [`Checker::observe`] for every
-    /// step in which a server handled an input, even if its view did not change. A server that is down handles no input.
+    /// Checks that a server's reaction to one input was allowed, and that what it loaded or committed is on disk. Call it after
+    /// [`Checker::observe`] for every step in which a server handled an input, even if its view did not change.
     pub fn turned(&mut self, turn: &Turn<'_, C>, disks: &Disks<'_, C>, verdicts: &mut Verdicts) {
         if turn.before.is_none() {
             self.written.booted(turn.server, &disks.of(turn.server), turn.after, verdicts);
@@ -166,18 +167,18 @@ impl<C: Command> Checker<C> {
         self.written.committed(turn.server, turn.after, members, disks, &self.applied, verdicts);
     }
 
-    /// Reports that a server writes its state to disk. Call it for each such write, in order.
+    /// Records that a server has begun to write this state to its disk. Call it for each such write, in order.
     pub fn wrote(&mut self, server: NodeId, state: &Durable<'_, C>) {
         self.written.wrote(server, state);
     }
 
-    /// Reports that a server's oldest pending write is durable.
+    /// Records that a server's oldest pending write is durable.
     pub fn completed(&mut self, server: NodeId) {
         self.written.completed(server);
     }
 
-    /// Judges a message at the moment when it leaves its sender, after the writes it had to wait for. `durable` is what
-    /// the sender then has on its disk.
+    /// Records the term and the vote in a message, and checks that what it promises is true and is in `durable`, the sender's disk.
+    /// Call it when the message leaves its sender, after the writes that it had to wait for.
     pub fn departed(
         &mut self,
         from: NodeId,
@@ -235,7 +236,7 @@ impl<C: Command> Checker<C> {
         }
     }
 
-    /// Judges a new leader: its term has had no other leader, and its log has all that was committed in earlier terms.
+    /// Records a new leader, and checks that its term has had no other leader and that its log has all that was committed in earlier terms.
     fn elected(&mut self, server: NodeId, after: &View<C>, verdicts: &mut Verdicts) {
         let term = after.current_term;
         match self.leader_of(term) {
@@ -257,9 +258,8 @@ impl<C: Command> Checker<C> {
         }
     }
 
-    /// Checks later leaders against a commit. A leader may learn late that an entry of its term is committed, when there
-    /// is already a leader of a later term. That leader too must have been elected with the entry. Replies from a
-    /// majority were already in flight by then, so there are few such terms.
+    /// Records what a leader has committed, and checks that the leaders of later terms have it too. A leader may learn that an entry is
+    /// committed when a later leader is already elected. Replies from a majority were in flight by then, so there are few such terms.
     fn leader_committed(&mut self, server: NodeId, after: &View<C>, verdicts: &mut Verdicts) {
         let term = after.current_term;
         let entries = after.log.prefix(after.commit_index);
@@ -279,9 +279,9 @@ impl<C: Command> Checker<C> {
         self.committed.by_leader(term, entries);
     }
 
-    /// Checks what a server has applied: it must be a beginning of what others have applied, or continue it. An entry
-    /// that was just applied may already be in a snapshot; then it is still in the log that the server had before the
-    /// step, or in its leader's log.
+    /// Checks that what a server has applied is a prefix of what others have applied, or continues it; then it becomes the longest applied
+    /// log. An entry that was just applied may already be in a snapshot. Then it is taken from the log that the server had before the step,
+    /// or from its leader's log.
     fn applied(
         &mut self,
         server: NodeId,
@@ -328,7 +328,7 @@ impl<C: Command> Checker<C> {
     }
 }
 
-/// Returns a log, extended up to an index with entries from other logs.
+/// Returns a copy of `log`, extended up to the index `upto` with entries from `sources`. Stops early at an index that no source has.
 fn grown<'a, C: Command + 'a>(
     log: &Log<C>,
     upto: Index,
@@ -406,7 +406,7 @@ fn incomplete<C: Command>(
     });
 }
 
-/// Describes what two logs hold at an index. Commands are left out, because they can be of any length.
+/// Describes the entries of two logs at an index, as two phrases for a violation's message. Commands are left out, as they can be long.
 fn told<C: Command>(one: &Log<C>, other: &Log<C>, index: Index) -> (String, String) {
     let name = |log: &Log<C>| match log.entry(index) {
         Some(entry) => format!("an entry of term {}", entry.term),

@@ -36,14 +36,14 @@ impl Promises {
         self.spoken.get(server.index()).copied().unwrap_or_default()
     }
 
-    /// Returns true if enough of these members have voted for this candidate in this term.
+    /// Returns true if a majority of `members` has sent votes for `candidate` in `term`.
     pub(super) fn elect(&self, candidate: NodeId, term: Term, members: &Members) -> bool {
         let mut voters = members.all();
         voters.retain(|&voter| self.votes.get(&(term, voter)) == Some(&candidate));
         decide(members, &voters)
     }
 
-    /// Says whom each member has voted for first in this term.
+    /// Lists each member's first vote in `term` in words, for the message that `candidate` leads without a majority.
     pub(super) fn ballot(&self, candidate: NodeId, term: Term, members: &Members) -> String {
         let vote = |voter: NodeId| match self.votes.get(&(term, voter)) {
             Some(&chosen) if chosen == voter => format!("{} voted for itself", Server(voter)),
@@ -55,7 +55,8 @@ impl Promises {
         outside.into_iter().chain(members.all().into_iter().map(vote)).collect::<Vec<_>>().join(", ")
     }
 
-    /// Checks that the term, vote or entries that a departing message promises are in `durable`, the state on the sender's disk.
+    /// Records the term and the vote in a message that leaves `from`. Checks that the term, vote or entries that it promises are in
+    /// `durable`, the state on the sender's disk, and that it is no second vote and no false acknowledgement.
     #[expect(clippy::too_many_arguments, reason = "they are what there is to know of one departure")]
     pub(super) fn departed<C: Command>(
         &mut self,
@@ -124,7 +125,7 @@ impl Promises {
         }
     }
 
-    /// Records a vote that leaves the voter. It must be the voter's only one in this term, and must be on its disk.
+    /// Records a vote whose message leaves the voter. Reports a violation if it is for a second candidate in this term, or is not on disk.
     fn voted<C: Command>(
         &mut self,
         voter: NodeId,

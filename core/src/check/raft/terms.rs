@@ -42,7 +42,7 @@ impl<C: Command> Terms<C> {
         Terms { latest: Record::new(Term(0)), earlier: Tree::new() }
     }
 
-    /// Returns the record of a term.
+    /// Returns the record of a term; none if no leader and no entry of that term has been seen. Term 0 always has a record.
     pub(super) fn of(&self, term: Term) -> Option<&Record<C>> {
         if term == self.latest.term { Some(&self.latest) } else { self.earlier.get(&term) }
     }

@@ -65,7 +65,7 @@ pub(super) struct Court<'a, 'b, C: Command> {
 }
 
 impl<C: Command> Court<'_, '_, C> {
-    /// Runs all checks that need no other server's disk.
+    /// Runs all checks of this turn that need no other server's disk, and records their violations in `verdicts`.
     pub(super) fn judge(&mut self, promises: &Promises, members: &Members) {
         self.role(promises, members);
         self.later_term(members);
@@ -100,8 +100,8 @@ impl<C: Command> Court<'_, '_, C> {
         }
     }
 
-    /// Checks the change of role and term against Figure 4. A server's term rises to the term in a message, or by one if
-    /// the server stands for election.
+    /// Checks the change of role and term against Figure 4, and that the server does not change its vote within a term.
+    /// A server's term rises to the term in a message, or by one if the server stands for election.
     fn role(&mut self, promises: &Promises, members: &Members) {
         let Turn { before, after, server, .. } = *self.turn;
         let Some(before) = before else {
@@ -155,8 +155,8 @@ impl<C: Command> Court<'_, '_, C> {
         }
     }
 
-    /// Checks that the server adopts the later term in a message (§5.1). Pre-vote requests are exempt, because they must not
-    /// change the term of the server that they ask (dissertation §9.6).
+    /// Checks that the server adopts the later term in a message (§5.1). Pre-vote requests are exempt (dissertation §9.6). So are vote
+    /// requests outside a transfer of leadership, if leaders hold leases, the log has a change of members, or the sender is no member.
     fn later_term(&mut self, members: &Members) {
         let Cause::Heard(from, message) = self.turn.cause else { return };
         let passed_over = match message {
@@ -173,8 +173,8 @@ impl<C: Command> Court<'_, '_, C> {
         }
     }
 
-    /// Checks when the election timer is started: on a message from the leader, on standing for election, on giving a
-    /// vote (§5.2), or when a leader steps down.
+    /// Checks that the election timer restarts on a message from the leader and on giving a vote (§5.2). Otherwise it may start only at
+    /// boot, when it runs out, on standing for election, or on a server that was the leader before the turn.
     fn timer(&mut self) {
         if !self.turn.timer_reset {
             if self.hears_leader() || self.turn.granted {
@@ -299,8 +299,8 @@ impl<C: Command> Court<'_, '_, C> {
         }
     }
 
-    /// Checks what a leader records about the follower that sent the message against that follower's disk. If the disk is
-    /// in a later term, it may have lost entries since, and nothing can be judged.
+    /// Checks a leader's match index for the follower that sent the message: it starts at 0, never falls, and covers only entries on that
+    /// follower's disk. A disk that is in a later term is not compared, because it may have lost entries since.
     pub(super) fn progress(&mut self, disks: &Disks<'_, C>) {
         let after = self.turn.after;
         let (Cause::Heard(follower, _), Role::Leader { progress }) = (self.turn.cause, &after.role) else {
@@ -347,7 +347,7 @@ impl<C: Command> Court<'_, '_, C> {
     }
 }
 
-/// Returns true if this server knows that it is no member any more (§6).
+/// Returns true if the latest list of members in the server's log is committed and does not include the server (§6).
 fn is_removed<C: Command>(server: NodeId, view: &View<C>) -> bool {
     let latest = view.log.members();
     latest == view.log.members_at(view.commit_index) && latest.is_some_and(|members| !members.contain(server))

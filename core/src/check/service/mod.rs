@@ -72,8 +72,9 @@ impl Checker {
         Checker { model, seen, reads: Reads::new(), locks: Tree::new() }
     }
 
-    /// Judges one step of one server: its view before and after, none while it is down. `applied` is the longest log
-    /// that any server has applied, this step included: [`super::raft::Checker::applied_log`].
+    /// Brings the model up to `applied`, and checks a server's new state and new snapshot against it and against the other replicas.
+    /// `before` and `after` are the server's views, none while it is down. `applied` is the longest log that any server has applied, this
+    /// step included: [`super::raft::Checker::applied_log`].
     pub fn observe_server(
         &mut self,
         server: NodeId,
@@ -97,7 +98,7 @@ impl Checker {
         self.judge_snapshot(server, before, after, verdicts);
     }
 
-    /// Judges a replica's new state.
+    /// Checks that a replica's state equals that of other replicas at the same index, and that its store equals the model's there.
     fn judge_state(
         &mut self,
         server: NodeId,
@@ -119,7 +120,8 @@ impl Checker {
         }
     }
 
-    /// Judges one step of one client, called `Clerk` in the code: its view before and after, none while it is down.
+    /// Checks the locks of a client (a `Clerk` in the code) and any answer that it got in this step. Records a read that it began, and a
+    /// retry under a new number. `before` and `after` are its views, none while it is down.
     pub fn observe_clerk(
         &mut self,
         clerk: NodeId,
@@ -165,7 +167,8 @@ impl Checker {
         memory.value()
     }
 
-    /// Judges the locks of a client. A client that is down holds none, although others still find its locks taken.
+    /// Records the locks that a client holds, and checks that no other client holds one of them.
+    /// A client that is down (`after` is none) holds no locks, although others still find them taken.
     fn judge_locks(&mut self, clerk: NodeId, after: Option<&ClerkView>, verdicts: &mut Verdicts) {
         let locks = after.map_or(&[][..], |view| &view.locks[..]);
         if locks.is_empty() && self.locks.get(&clerk).is_none() {
@@ -271,7 +274,8 @@ impl Checker {
         }
     }
 
-    /// Judges the answer to the operation that was pending before this step. It is the last one in the client's history.
+    /// Checks the answer that a client got to `pending` in this step. A write's answer must agree with the model's, and a read must return
+    /// a value that the key had during the read. Does nothing if the client's history has no new answer.
     fn judge_answer(
         &self,
         clerk: NodeId,
@@ -325,7 +329,8 @@ impl Checker {
         }
     }
 
-    /// Returns true if this may be the answer to a client's last read. `TooLong` is about the key, not about its value.
+    /// Returns true if the key had the value in `reply` at some moment since the client's last read began.
+    /// `TooLong` always passes, because it is about the key and not about its value.
     fn may_read(&self, clerk: NodeId, reply: &Reply) -> bool {
         match reply {
             Reply::Value(value) => self.reads.is_fresh(clerk, value.as_ref().map(|value| (value, 0))),
@@ -335,7 +340,7 @@ impl Checker {
         }
     }
 
-    /// Says that a replica's store is wrong, and names a retry as the probable cause if there was one.
+    /// Builds the message that a replica's store is wrong at `index`. It names a retry as the probable cause if there was one.
     fn why_not_once(&self, server: NodeId, index: Index) -> String {
         let cause = match self.model.last_repeat() {
             Some(repeat) if repeat <= index => {
@@ -358,7 +363,7 @@ fn agree(executed: &Reply, told: &Reply) -> bool {
     *told == Reply::Maybe || executed == told || refused(executed) && refused(told)
 }
 
-/// Converts an index to a place in a vector.
+/// Converts a log index to an index into `seen`; none if it does not fit a `usize`.
 fn place(index: Index) -> Option<usize> {
     usize::try_from(index).ok()
 }
@@ -378,7 +383,7 @@ fn quoted(value: Option<&Text>) -> String {
     value.map_or("nothing".into(), |value| format!("{:?}", cut(value.as_str())))
 }
 
-/// Returns the beginning of a text, with an ellipsis if the text is longer.
+/// Returns the first 60 characters of a text, with an ellipsis if the text is longer.
 fn cut(text: &str) -> String {
     match text.char_indices().nth(60) {
         Some((end, _)) => format!("{}…", &text[..end]),

@@ -42,7 +42,7 @@ impl Model {
         }
     }
 
-    /// Applies the next entry. Its command is executed unless it is a repetition.
+    /// Applies the command of the next log entry, and records its answer. A repeated command is skipped, except where keys have versions.
     pub(super) fn apply(&mut self, command: &Command) {
         self.applied += 1;
         let number = match self.renamed.get(&command.session) {
@@ -88,7 +88,7 @@ impl Model {
         self.executed.get(&session).is_some_and(|executed| number <= executed.number)
     }
 
-    /// Returns the last command of a session if it has this number.
+    /// Returns the last executed command of a session, with its answer; none if there is none or its number is not `number`.
     pub(super) fn last(&self, session: Session, number: u64) -> Option<&Executed> {
         self.executed.get(&session).filter(|executed| executed.number == number)
     }

@@ -32,7 +32,7 @@ impl Reads {
         self.0.insert(clerk, Read { key: key.clone(), held: vec![value_of(store, key)] });
     }
 
-    /// Records that an operation was executed, with the store after it.
+    /// Adds the key's new value to the values that pending reads of that key may return. `store` is the state after the operation `op`.
     pub(super) fn applied(&mut self, op: &Op, store: &Store) {
         if op.is_read() {
             return;
@@ -45,7 +45,8 @@ impl Reads {
         });
     }
 
-    /// Returns true if the client's last read may return this value, or if no read of this client is known.
+    /// Returns true if the key had `value` at some moment since the client's last read began, or if no read of this client is known.
+    /// `value` is a text with its version, or none for a missing key.
     pub(super) fn is_fresh(&self, clerk: NodeId, value: Option<(&Text, u64)>) -> bool {
         self.0.get(&clerk).is_none_or(|read| read.held.contains(&mark(value)))
     }
@@ -67,12 +68,12 @@ impl Reads {
     }
 }
 
-/// Returns the mark of a key's current value.
+/// Returns the length, the hash and the version of a key's current value; none if the key is missing.
 fn value_of(store: &Store, key: &Text) -> Mark {
     mark(store.get(key).map(|value| (value, store.version(key))))
 }
 
-/// Reduces a value with its version to what reads are compared by.
+/// Reduces a value with its version to its length, hash and version, by which reads are compared.
 fn mark(value: Option<(&Text, u64)>) -> Mark {
     value.map(|(value, version)| (value.len(), value.hash(), version))
 }

@@ -62,7 +62,7 @@ impl Agenda {
         ticket
     }
 
-    /// Adds an event whose ticket was drawn before.
+    /// Adds an event that already has its ticket.
     pub(super) fn put(&mut self, event: Event) {
         self.heap.push(Reverse(event));
     }

@@ -70,7 +70,7 @@ impl<N: Node> Disk<N> {
         done_at
     }
 
-    /// Returns when a write will be durable: its latency starts when the write before it is done.
+    /// Draws the time at which the write numbered `number` will be durable. Its latency starts when the write before it is done.
     fn done_at(&self, number: u64, now: Time, chance: Chance) -> Time {
         let free_at =
             self.pending.iter().rev().find(|write| write.number < number).and_then(|write| write.done_at);
@@ -99,7 +99,8 @@ impl<N: Node> Disk<N> {
         self.pending.front().is_some_and(|write| write.number == number && write.done_at == Some(due))
     }
 
-    /// Completes the oldest write if it has this number and is due at this time.
+    /// Makes the oldest write durable and returns it, if it has this number and is due at this time. Otherwise does nothing and returns
+    /// none.
     pub(super) fn complete(&mut self, number: u64, due: Time) -> Option<Pending<N>> {
         if !self.completes(number, due) {
             return None;
@@ -148,7 +149,7 @@ impl<N: Node> Disk<N> {
     }
 
     /// Carries out a batch up to a random point: before or after any of its puts, or after its renames and removes.
-    /// Returns two flags: whether the whole batch was done, and whether the next put was torn.
+    /// Returns two flags: whether the whole batch was done, and whether the interrupted put left a half-written file.
     fn break_off(&mut self, batch: &Batch<N>, chance: Chance) -> (bool, bool) {
         let puts = batch.iter().filter(is_put);
         let whole = puts.clone().count();

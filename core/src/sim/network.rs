@@ -170,7 +170,7 @@ fn lot_key(chance: Chance, from: NodeId, to: NodeId, lot: u64) -> Chance {
     chance.key(u64::from(from.0) << 16 | u64::from(to.0)).key(lot)
 }
 
-/// Returns the lot for a copy of the message with this lot.
+/// Returns the lot for copy number `copy` of the message with this lot.
 pub(super) fn copy_of(lot: u64, copy: u32) -> u64 {
     Chance::new(lot).key(u64::from(copy)).draw()
 }
@@ -228,7 +228,7 @@ impl<N: Node> Network<N> {
         own.unwrap_or(self.quality)
     }
 
-    /// Sets the quality of one link, or of every link.
+    /// Sets the quality of the link `(from, to)`. If `link` is none, sets that of every link and drops their own settings.
     pub(super) fn set_quality(&mut self, link: Option<(NodeId, NodeId)>, quality: Quality) {
         match link {
             Some((from, to)) => {
@@ -275,7 +275,8 @@ impl<N: Node> Network<N> {
         }
     }
 
-    /// Draws a new latency for a message that is released or copied, and a lot for the copy.
+    /// Draws a new latency for the message in `slot`, which is being released or copied. Returns it with a lot for the copy; none if the
+    /// slot is free. Each call counts as a draw, so the next one gives other values.
     pub(super) fn draw_again(&mut self, chance: Chance, slot: u32) -> Option<(Span, u64)> {
         let flight = self.flights.get_mut(slot as usize)?.as_mut()?;
         flight.draws += 1;

@@ -239,7 +239,7 @@ impl<N: Node> Step<N> {
         }
     }
 
-    /// Returns the reasons that the node recorded.
+    /// Returns the notes among this step's effects: the reasons that the node gave for its decisions.
     pub fn notes(&self) -> impl Iterator<Item = &N::Note> {
         self.effects
             .iter()

@@ -208,7 +208,7 @@ impl<N: Node> World<N> {
         self.network.quality(from, to)
     }
 
-    /// Takes the next step if there is one up to `limit`. Otherwise time moves to `limit`, and there is no step.
+    /// Takes and returns the next step if one is due by `limit`. Otherwise moves time to `limit` and returns none.
     pub fn step_until(&mut self, limit: Time) -> Option<&Step<N>> {
         while let Some(event) = self.agenda.next(limit) {
             self.now = self.now.max(event.at);
@@ -221,13 +221,14 @@ impl<N: Node> World<N> {
         None
     }
 
-    /// Moves time to `at` without taking a step. Events that were due before `at` then happen late, in order.
+    /// Moves time to `at` without taking a step. Due events that make no step are handled up to the first one that does.
+    /// That event and those after it happen late, in order, when steps are taken again.
     pub fn wait_until(&mut self, at: Time) {
         self.settle(at);
         self.now = self.now.max(at);
     }
 
-    /// Does an action at this moment. Each action is a step.
+    /// Does an action at this moment and returns the step that records it. Fails, without a step, if the action is not possible now.
     pub fn act(&mut self, action: Action<N>) -> Result<&Step<N>, ActionError> {
         self.settle(self.now);
         self.allows(&action)?;
@@ -271,8 +272,8 @@ impl<N: Node> World<N> {
         }
     }
 
-    /// Handles an event. Returns false if the event is silent, which means that it makes no step: it has become void, or only the
-    /// world's own state changes. If `only_silent` is true, an event that would make a step is left as it is.
+    /// Handles an event and returns true if it makes a step. Returns false if the event is silent: it has become void, or changes only the
+    /// world's own state. If `only_silent` is true, an event that would make a step is not handled, but still gives true.
     fn enter(&mut self, event: Event, only_silent: bool) -> bool {
         match event.what {
             What::Arrival(slot) => self.arrive(slot, event, only_silent),

@@ -62,7 +62,7 @@ impl<S: Subject> Timeline<S> {
         self.current = branch as usize;
     }
 
-    /// Switches to the beginning of another branch. Seek from there.
+    /// Makes `branch` the current branch and goes to time zero; the caller can seek from there. Fails if there is no such branch.
     pub fn switch(&mut self, branch: u32) -> Result<(), String> {
         let known = self.branches.len();
         let place = branch as usize;
@@ -100,8 +100,8 @@ impl<S: Subject> Timeline<S> {
         Ok(())
     }
 
-    /// Replaces the acts that are still to come by those of a script. Returns false, and changes nothing, if the run of the
-    /// script differs from this run up to this moment, or ends before it.
+    /// Replaces the acts that are still to come by those of `script`, and returns true. Returns false, and changes nothing, if the script's
+    /// run differs from this run up to this moment, or ends before it.
     pub fn go_on_as(&mut self, script: &Script<S>) -> bool
     where
         S::Config: PartialEq,

@@ -30,7 +30,8 @@ impl<L: Clone> Checkpoints<L> {
         Checkpoints { first, even: Vec::new(), spacing: FIRST_SPACING, recent: Vec::new() }
     }
 
-    /// Adds a checkpoint after `step` to the even set if it is far enough from the last one.
+    /// Adds the checkpoint that `make` builds for `step` to the even set, if it is far enough from the last one.
+    /// When the set is full, drops every other checkpoint and doubles the distance.
     pub(super) fn keep(&mut self, step: u64, make: impl FnOnce() -> L) {
         if step < self.even.last().map_or(0, |&(last, _)| last) + self.spacing {
             return;
@@ -46,7 +47,8 @@ impl<L: Clone> Checkpoints<L> {
         }
     }
 
-    /// Adds a checkpoint after `step` to the recent ones, unless the last one is near.
+    /// Adds the checkpoint that `make` builds for `step` to the recent ones, unless the last one is shortly before it.
+    /// Drops the oldest if the set is full. If the run has gone back in time, first drops those from `step` on.
     pub(super) fn remember(&mut self, step: u64, make: impl FnOnce() -> L) {
         let last = self.recent.last().map_or(0, |&(last, _)| last);
         if step >= last && step < last + RECENT_SPACING {

@@ -55,7 +55,7 @@ impl<S: Subject> Live<S> {
         true
     }
 
-    /// Returns the number of the last step that the next act or step would take, as far as that is known beforehand.
+    /// Predicts the world's step count after the next `advance`: one more for an ordinary step, or one more for each action of a due act.
     pub(super) fn next_step_end(&self, acts: &[Recorded<S::Act>]) -> u64 {
         let steps = self.world.steps();
         let act = acts.get(self.done).filter(|next| next.after <= steps);

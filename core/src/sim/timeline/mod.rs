@@ -4,6 +4,9 @@
 //! timeline keeps checkpoints of the world and its checkers. To go to another moment it replays from the nearest
 //! checkpoint, and checks that the replay gives the same steps again. An act in the past starts a new branch; the old
 //! branch is kept.
+//!
+//! An *act* is something that a user does to the cluster. A *mark* is a note about a notable step, such as an election.
+//! The *trace* is the list of the most recent steps. A *script* is a run in the form in which it is saved.
 
 mod checkpoint;
 mod branch;
@@ -50,7 +53,7 @@ pub trait Subject: Clone {
 
     /// Creates the cluster at time zero, and checkers that have seen no step yet.
     fn open(config: &Self::Config) -> Result<(Self, World<Self::Node>), String>;
-    /// Observes the step just taken. It may add a mark for it.
+    /// Runs the checkers on the step that `world` has just taken, and appends to `marks` if the step is notable.
     fn observe(&mut self, world: &World<Self::Node>, marks: &mut Vec<Self::Mark>);
     /// Translates an act to actions on the world, or returns why the act is not possible.
     fn translate(
@@ -58,11 +61,11 @@ pub trait Subject: Clone {
         act: &Self::Act,
         world: &World<Self::Node>,
     ) -> Result<Vec<Action<Self::Node>>, String>;
-    /// Returns the name of a node, for an act that is not possible.
+    /// Returns a node's name, for the message that says why an act is not possible.
     fn name(&self, node: NodeId) -> String {
         alloc::format!("node {}", node.0)
     }
-    /// Returns true if the steps so far are the same on every target. Otherwise a script of the run has no fingerprint.
+    /// Returns true if the steps so far are the same on every platform. Otherwise a script of the run has no fingerprint.
     fn is_portable(&self) -> bool {
         true
     }
@@ -134,7 +137,7 @@ pub struct Target {
 }
 
 impl<S: Subject> Timeline<S> {
-    /// Creates a new run that stands at its beginning.
+    /// Creates a new run at time zero. Fails if the subject cannot build a cluster from `config`.
     pub fn open(config: S::Config) -> Result<Self, String> {
         Self::with_acts(config, Vec::new(), None)
     }
@@ -187,7 +190,7 @@ impl<S: Subject> Timeline<S> {
         &self.live.subject
     }
 
-    /// Returns this moment.
+    /// Returns the current position: its time, its step and its branch.
     pub fn now(&self) -> Moment {
         Moment { at: self.live.world.now(), step: self.live.world.steps(), branch: self.current as u32 }
     }
@@ -231,7 +234,7 @@ impl<S: Subject> Timeline<S> {
         self.saved
     }
 
-    /// Returns the first place at which a replay differed.
+    /// Returns the first step at which a replay differed from the recorded run; none if all replays have agreed.
     pub fn mismatch(&self) -> Option<Mismatch> {
         self.mismatch
     }
@@ -252,7 +255,8 @@ impl<S: Subject> Timeline<S> {
         self.step_seen(limit, &mut |_| {})
     }
 
-    /// The same as [`Timeline::step`]. An act can be several steps: `seen` is called with the world after each.
+    /// Like [`Timeline::step`], but calls `seen` with the world after each step, since an act can be several steps.
+    /// Both also check a replay against the recorded run, and record the trace, marks and checkpoints.
     pub fn step_seen(&mut self, limit: Time, seen: Seen<'_, S>) -> bool {
         let (before, done) = (self.live.world.steps(), self.live.done);
         let mut new_marks = Vec::new();
@@ -287,8 +291,8 @@ impl<S: Subject> Timeline<S> {
         stepped
     }
 
-    /// Goes towards a moment of this branch as long as `keep_going` returns true. Returns true when it is reached; until
-    /// then, call it again.
+    /// Moves the run towards `target` in this branch, forwards or backwards. Returns true when it is reached, and false if `keep_going`,
+    /// which is asked every few steps, returned false first. Then call it again to continue.
     pub fn seek(&mut self, target: Target, keep_going: &mut dyn FnMut() -> bool) -> bool {
         self.approach(target);
         let mut taken = 0;
@@ -332,7 +336,8 @@ impl<S: Subject> Timeline<S> {
         self.seek(Target { at, step: Some(step) }, &mut || true);
     }
 
-    /// Does an act at this moment. If this moment is in the past, the act starts a branch, which becomes the current one.
+    /// Does an act at this moment and records it. If this moment is in the past, the act starts a branch, which becomes the current one.
+    /// Fails, and changes nothing, if the act is not possible now, or if the run has too many acts in all or at this moment.
     pub fn act(&mut self, act: impl Into<S::Act>) -> Result<(), String> {
         let act = act.into();
         for action in self.live.subject.translate(&act, &self.live.world)? {
@@ -393,7 +398,8 @@ impl<S: Subject> Timeline<S> {
         self.expected = self.trace.take().iter().flatten().map(fingerprints).collect();
     }
 
-    /// Compares the replayed step with the recorded fingerprints.
+    /// Compares the step just taken with what is known of it: the fingerprints of an earlier trace, of a checkpoint and of the saved
+    /// script. Records the first difference in `mismatch`.
     fn verify(&mut self) {
         let (at, number) = (self.live.world.now(), self.live.world.steps());
         while self.expected.front().is_some_and(|&(step, _)| step < number) {

@@ -8,8 +8,8 @@ use alloc::rc::Rc;
 use alloc::vec::Vec;
 
 impl<S: Subject> Timeline<S> {
-    /// Returns the step with this number in this branch, up to the branch's furthest moment. If the step is not in the
-    /// trace, it is replayed.
+    /// Returns the step with this number in this branch; none for 0 and beyond the branch's furthest moment.
+    /// A step that is not among the stored recent steps is found by a replay.
     pub fn step_at(&self, number: u64) -> Option<Rc<Step<S::Node>>> {
         if let Some(trace) = self.trace.get()
             && let Some(place) = number.checked_sub(trace.front().map_or(0, |first| first.number))

@@ -38,7 +38,7 @@ impl<N: Node> World<N> {
         }
     }
 
-    /// Refuses a node that does not exist.
+    /// Returns an error if the node does not exist.
     pub(super) fn known(&self, node: NodeId) -> Result<(), ActionError> {
         if node.index() < self.nodes.len() {
             Ok(())

@@ -15,6 +15,7 @@ use alloc::rc::Rc;
 
 impl<N: Node> World<N> {
     /// Gives `input` to a running node, carries out its effects, and records them and its new view in the current step.
+    /// A node that has not started yet gets `Start` first. A node that asks to halt is crashed.
     pub(super) fn handle(&mut self, id: NodeId, input: Input<N>) {
         let mut effects = core::mem::take(&mut open(&mut self.step).effects);
         let slot = &mut self.nodes[id.index()];
@@ -65,7 +66,7 @@ impl<N: Node> World<N> {
         }
     }
 
-    /// Sends a message or an output, or keeps it until the writes before it are durable.
+    /// Sends a message or an output at once if the node has no pending write. Otherwise queues it until those writes are durable.
     pub(super) fn leave(&mut self, id: NodeId, what: Leaving<N>) {
         let slot = &mut self.nodes[id.index()];
         if slot.disk.pending.is_empty() {

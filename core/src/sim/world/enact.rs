@@ -148,7 +148,8 @@ impl<N: Node> World<N> {
         !self.ids().any(|from| self.ids().any(|to| differs(from, to)))
     }
 
-    /// Changes how well links work: all of them, those from or to a node, or one.
+    /// Replaces the quality of each link from `from` to `to` by what `change` makes of it; none stands for any node.
+    /// If both are none, all links get one quality, computed from that of node 0's link to itself, which is normally the default.
     pub(super) fn change_links(
         &mut self,
         (from, to): (Option<NodeId>, Option<NodeId>),
@@ -180,7 +181,7 @@ impl<N: Node> World<N> {
         }
     }
 
-    /// Releases a held message: it needs a newly drawn latency from now on.
+    /// Releases the held message in `slot`: it arrives after a newly drawn latency, counted from now.
     pub(super) fn release_flight(&mut self, slot: u32) {
         if let Some((latency, _)) = self.network.draw_again(self.chance.key(purpose::FATE), slot) {
             self.reschedule(slot, self.now + latency);

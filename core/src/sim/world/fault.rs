@@ -66,7 +66,7 @@ macro_rules! faults {
                 ";\n",
             );
 
-            /// The node to which it is done, if it is done to one.
+            /// Returns the node that the fault is done to; none if the fault has no field `node`.
             #[allow(unused_variables, reason = "most fields are not the node")]
             pub fn node(&self) -> Option<NodeId> {
                 match self {
@@ -75,7 +75,7 @@ macro_rules! faults {
                 None
             }
 
-            /// The same, done to this node.
+            /// Returns this fault with its node replaced by `target`. A fault without a field `node` is returned unchanged.
             #[must_use]
             #[allow(unused_variables, reason = "most fields are not the node")]
             pub fn at(mut self, target: NodeId) -> Fault {
@@ -85,7 +85,7 @@ macro_rules! faults {
                 self
             }
 
-            /// What was done, as a sentence without its full stop.
+            /// Describes the fault as a sentence without its full stop. `name` returns a node's name for display.
             #[allow(unused_variables, reason = "not every fault tells all of its fields")]
             pub fn told(&self, name: &dyn Fn(NodeId) -> String) -> String {
                 match self {
@@ -95,7 +95,7 @@ macro_rules! faults {
         }
 
         impl<N: Node> World<N> {
-            /// Whether a fault is possible at this moment, and if not, why.
+            /// Returns an error with the reason if the fault is not possible at this moment.
             #[allow(unused_variables, reason = "not every fault needs something of all its fields")]
             pub(super) fn allows_fault(&self, fault: &Fault) -> Allowed {
                 match fault {
@@ -103,7 +103,8 @@ macro_rules! faults {
                 }
             }
 
-            /// Returns true if a fault changes nothing, because the world is already as it would have it.
+            /// Returns true if the fault would change nothing, such as cutting a link that is already cut. Only faults with an `is` in the
+            /// table are tested; all others give false.
             #[allow(unused_variables, reason = "most faults always change something")]
             pub(super) fn is_already(&self, fault: &Fault) -> bool {
                 match fault {
@@ -113,7 +114,7 @@ macro_rules! faults {
                 false
             }
 
-            /// Does what has been checked.
+            /// Applies a fault to the world. The fault must have passed `allows_fault`.
             pub(super) fn enact_fault(&mut self, fault: &Fault) {
                 match fault {
                     $(Fault::$fault $({ $($field),+ })? => { let $after = self; $does })+
@@ -373,7 +374,7 @@ fn range((from, to): Range) -> String {
     if from == to { format!("{from}") } else { format!("{from} to {to}") }
 }
 
-/// Refuses a range that ends before it begins, or is longer than an hour.
+/// Returns an error if a range of durations ends before it begins, or ends above one hour.
 pub(super) fn in_range((from, to): Range) -> Allowed {
     if from <= to && to <= Span::secs(3_600) { Ok(()) } else { Err(ActionError::BadRange) }
 }

@@ -187,7 +187,7 @@ pub trait Message: Clone + Debug + Eq + Serialize {
         true
     }
 
-    /// Returns every kind of message of this type, so that a story can name one.
+    /// Returns every kind of message of this type, so that a written test scenario can refer to one by name.
     fn kinds() -> Vec<&'static Kind> {
         Vec::new()
     }
@@ -208,12 +208,12 @@ pub struct Kind {
 }
 
 impl Kind {
-    /// A kind of message that answers no other.
+    /// Creates a kind of message that is no reply. The arguments are the fields of `Kind`.
     pub const fn request(class: u8, name: &'static str, letter: &'static str) -> Kind {
         Kind { class, name, letter, is_reply: false }
     }
 
-    /// A kind of message that answers another.
+    /// Creates a kind of message that answers another. The arguments are the fields of `Kind`.
     pub const fn reply(class: u8, name: &'static str, letter: &'static str) -> Kind {
         Kind { class, name, letter, is_reply: true }
     }
@@ -258,7 +258,7 @@ pub trait Outbox<N: Node> {
     /// Adds an effect.
     fn effect(&mut self, effect: Effect<N>);
 
-    /// Changes files.
+    /// Asks for a batch of file operations. Later messages and outputs wait until it is durable.
     fn write(&mut self, batch: Batch<N>) {
         self.effect(Effect::Write(batch));
     }
@@ -270,7 +270,7 @@ pub trait Outbox<N: Node> {
     fn output(&mut self, output: N::Output) {
         self.effect(Effect::Output(output));
     }
-    /// Starts a timer, or starts it again.
+    /// Starts or restarts a timer. The world draws its delay from `within`, the shortest and the longest delay.
     fn set_timer(&mut self, which: N::Timer, within: (Span, Span)) {
         self.effect(Effect::SetTimer { which, within });
     }

@@ -16,7 +16,7 @@ use data::Data;
 use serde::de::{DeserializeOwned, DeserializeSeed, Deserializer, Error as _, MapAccess, SeqAccess, Visitor};
 use serde_json::{Map, Number, Value};
 
-/// Reads a value from a text that contains nothing else. Values nested deeper than 128 levels are refused.
+/// Parses a JSON text into a `T`. Fails if anything follows the value, or if it is nested deeper than 128 levels.
 pub fn read<T: DeserializeOwned>(text: &str) -> Result<T, Error> {
     let mut reader = serde_json::Deserializer::from_str(text);
     let limits = Limits { levels: u32::MAX, values: u32::MAX, nulls: true };

@@ -40,7 +40,7 @@ pub trait Rule: Copy + Debug + Eq + Ord + 'static {
     const ALL: &'static [Self];
     /// Returns the rule's description: its name, what it promises, its citation and its meaning.
     fn about(self) -> &'static About;
-    /// Returns its place in [`Rule::ALL`].
+    /// Returns the rule's index in [`Rule::ALL`].
     fn place(self) -> u32;
 
     /// Returns the name by which a user switches this rule off.
@@ -102,13 +102,13 @@ impl<R: Rule> Rules<R> {
         self.off & bit(rule) == 0
     }
 
-    /// Returns these rules with one more off.
+    /// Returns these rules with `rule` switched off.
     #[must_use]
     pub fn without(self, rule: R) -> Rules<R> {
         Rules { off: self.off | bit(rule), of: PhantomData }
     }
 
-    /// Returns these rules with this one on.
+    /// Returns these rules with `rule` switched on.
     #[must_use]
     pub fn with(self, rule: R) -> Rules<R> {
         Rules { off: self.off & !bit(rule), of: PhantomData }

@@ -20,11 +20,11 @@ pub trait Tagged: Sized {
     const TAG: &'static str;
     /// The names of all variants.
     const NAMES: &'static [&'static str];
-    /// The name of this variant.
+    /// Returns the name of this variant, as it is written in the tag field.
     fn name(&self) -> &'static str;
     /// Returns the fields of this variant, so that a caller can change all those of one type.
     fn fields(&mut self) -> Vec<&mut dyn Any>;
-    /// Reads the fields of the variant with this name.
+    /// Deserialises the variant called `name` from `fields`, the object's fields without the tag. Fails for an unknown name or field.
     fn read<'de, A: MapAccess<'de>>(name: &str, fields: A) -> Result<Self, A::Error>;
 }
 

@@ -49,12 +49,12 @@ impl<K, V> Node<K, V> {
         self.count();
     }
 
-    /// Computes the size from those of the subtrees.
+    /// Updates the node's `size` from the sizes of its subtrees.
     fn count(&mut self) {
         self.size = size(&self.left) + size(&self.right) + 1;
     }
 
-    /// The right subtree is too large: its root takes the place of this node.
+    /// Rotates left, so that the right child takes the place of this node. If the child's inner subtree is heavy, rotates the child first.
     fn lift_right(&mut self) {
         let Some(mut child) = self.right.take() else { return };
         let node = Rc::make_mut(&mut child);
@@ -68,7 +68,7 @@ impl<K, V> Node<K, V> {
         self.count();
     }
 
-    /// The left subtree is too large: its root takes the place of this node.
+    /// Rotates right, so that the left child takes the place of this node. If the child's inner subtree is heavy, rotates the child first.
     fn lift_left(&mut self) {
         let Some(mut child) = self.left.take() else { return };
         let node = Rc::make_mut(&mut child);
@@ -144,7 +144,7 @@ impl<K, V> Tree<K, V> {
         *self = Tree::new();
     }
 
-    /// Returns the entry at a place, counted from the smallest key.
+    /// Returns the entry at the index `place` in the order of the keys; none if there are not that many.
     fn at(&self, mut place: usize) -> Option<(&K, &V)> {
         let mut link = &self.0;
         while let Some(node) = link {

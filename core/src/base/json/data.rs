@@ -82,7 +82,7 @@ fn told(found: Unexpected<'_>) -> String {
 pub(in crate::base) struct Data(pub(in crate::base) Value);
 
 impl Data {
-    /// The error for data of another kind than the reader expects.
+    /// Returns the error that this data is not of the `expected` kind.
     fn wrong(&self, expected: &dyn Expected) -> Error {
         let found = match &self.0 {
             Value::Null => Unexpected::Unit,

@@ -1,4 +1,7 @@
 //! The adversary: it causes faults and ends them. It also gives the cluster its load and its jobs.
+//!
+//! An *act* is something done to the cluster. A client's *load* is the stream of operations that it sends.
+//! The *agenda* is the adversary's list of what it will do, by time.
 
 use super::dice::Dice;
 use super::kind::Kind;
@@ -74,7 +77,7 @@ impl Adversary {
         self.calm
     }
 
-    /// Returns the time at which the adversary acts next.
+    /// Returns the time at which `next` must be called again; `Time(u64::MAX)` if nothing is planned.
     pub fn due(&self) -> Time {
         let planned = self.agenda.first_key_value().map_or(Time(u64::MAX), |(&(at, _), _)| at);
         self.waits.map_or(planned, |(_, until)| planned.min(until))
@@ -111,7 +114,8 @@ impl Adversary {
         }
     }
 
-    /// Returns the next act at this moment, with the kind of fault that it belongs to; none if there is no act now.
+    /// Takes the next act that is due off the agenda, and returns it with its kind of fault, if it belongs to a fault.
+    /// On the way it plans the faults that are due, and ends all faults if it is time. Returns none if no act is due now.
     pub fn next(&mut self, plan: &Plan, world: &World<Member>) -> Option<(Act, Option<Kind>)> {
         let now = world.now();
         if self.waits.is_some_and(|(_, until)| until <= now) {
@@ -140,7 +144,7 @@ impl Adversary {
         self.agenda.insert((at, self.tickets), planned);
     }
 
-    /// Begins a transaction, which a participant refuses now and then, and plans the next one.
+    /// Plans the acts that begin a transaction now and make each participant refuse in 1 of 20 cases. Also plans the next transaction.
     fn transact(&mut self, plan: &Plan, now: Time) {
         for (kind, what, per_mille) in
             [(NodeKind::Participant, "refuse", 50), (NodeKind::Manager, "begin", 1_000)]
@@ -155,7 +159,7 @@ impl Adversary {
         self.at(now + pause, Planned::Transaction);
     }
 
-    /// Plans the next fault after a pause.
+    /// Schedules the choice of the next fault after a random pause. Does nothing once faults have stopped.
     fn reload(&mut self, plan: &Plan, now: Time) {
         if !self.calm {
             let pause = self.dice.within(Span(plan.gap.0 / 5), Span(plan.gap.0 * 9 / 5));
@@ -163,7 +167,7 @@ impl Adversary {
         }
     }
 
-    /// Starts a fault now, or lets it wait for an interesting moment.
+    /// Decides at random whether the next fault comes soon, or first waits for an interesting moment, such as an election.
     fn aim(&mut self, plan: &Plan, now: Time) {
         if self.dice.happens(plan.keen)
             && let Some(moment) = self.dice.weighted(plan.moments)
@@ -176,8 +180,8 @@ impl Adversary {
         }
     }
 
-    /// Plans a fault of a random kind within a short time, while the last event still matters.
-    /// `actor` is the node of the last interesting event, which is the preferred target.
+    /// Plans a fault of a random kind within a short time, while the last event still matters, and schedules the pause after it.
+    /// Ends any wait for a moment. `actor` is the node of the last interesting event, which is the preferred target.
     fn strike_soon(&mut self, plan: &Plan, now: Time, actor: Option<NodeId>) {
         self.waits = None;
         let Some(kind) = self.dice.weighted(&plan.kinds) else { return };
@@ -193,7 +197,7 @@ impl Adversary {
         self.reload(plan, now + delay);
     }
 
-    /// Causes a fault now, drawn from this seed.
+    /// Plans a fault that begins now. Restarts the adversary's random numbers from `seed`, which so decides this fault and all later draws.
     /// `actor` is the node of the last interesting event, which is the preferred target.
     pub(super) fn strike_once(
         &mut self,
@@ -231,8 +235,8 @@ impl Adversary {
         }
     }
 
-    /// Ends all faults: restarts nodes that are down and restores links, disks and clocks. Only the servers that the plan
-    /// keeps away stay down or cut off.
+    /// Ends all faults: drops those that are planned, and plans acts that restart nodes and restore links, disks and clocks. Only the
+    /// servers that the plan keeps away stay down or cut off. Also plans one put by a random client.
     fn calm_down(&mut self, plan: &Plan, world: &World<Member>) {
         self.calm = true;
         self.waits = None;

@@ -94,8 +94,8 @@ impl Calm {
         calm
     }
 
-    /// Returns the time until there was a leader, in hundredths of the longest election time-out; none if there is none
-    /// yet, or if servers stay away. Then almost every vote is needed, so split votes are no exception.
+    /// Returns how long it took after the faults until there was a leader, in hundredths of the longest election time-out.
+    /// Returns none if there is no leader yet. Also none if the plan keeps servers away, because split votes are then common.
     pub fn led_after(&self, plan: &Plan) -> Option<u64> {
         if !plan.absent.is_empty() {
             return None;
@@ -122,8 +122,8 @@ impl Calm {
         self.changes.judge(verdicts);
     }
 
-    /// Takes over a leader's members, and stops expecting progress of removed servers. A change that began before the calm
-    /// can end in it.
+    /// Records the members in a leader's log, and stops expecting progress of removed servers. `members` is none if they never changed.
+    /// A change that began before the calm can end in it.
     fn follow(&mut self, members: Option<&Rc<Members>>) {
         if self.members.as_ref() != members {
             self.members = members.cloned();
@@ -192,7 +192,8 @@ impl Standing {
         Some(Standing { stays: Stays::new(config.roster().servers(), Span(shortest.0 * 3 / 4), margin) })
     }
 
-    /// Observes the step just taken. `calm` gets the violations once faults have stopped.
+    /// Records who leads and who hears the leader after the last step, and checks a server that has just become a candidate.
+    /// `calm` gets the violations; while faults last it is none, and candidates are not checked.
     pub fn see(&mut self, world: &World<Member>, calm: Option<&mut Verdicts>) {
         let (step, now) = (world.last_step(), world.now());
         let Some(change) = &step.change else { return self.hears(world) };

@@ -42,12 +42,12 @@ impl Dice {
         self.next().happens(Ratio::per_mille(per_mille))
     }
 
-    /// Returns one of these with equal probability; none if there are none.
+    /// Returns an item of `from`, each with equal probability; none if `from` is empty.
     pub fn pick<T: Copy>(&mut self, from: &[T]) -> Option<T> {
         from.get(self.below(from.len() as u32) as usize).copied()
     }
 
-    /// Returns one of these by weight; none if all weights are zero.
+    /// Returns an item of `from`, with a probability in proportion to the weight beside it; none if all weights are zero.
     pub fn weighted<T: Copy>(&mut self, from: &[(T, u32)]) -> Option<T> {
         let mut left = self.below(from.iter().map(|&(_, weight)| weight).sum());
         from.iter().find_map(|&(one, weight)| {

@@ -103,7 +103,7 @@ impl Effects {
         from.index() * self.nodes + to.index()
     }
 
-    /// Looks at a fault's act before it is done: counts the fault if its effect is certain, or remembers what to watch for.
+    /// Counts a fault if its effect is already certain, or records what to watch for in later steps. Call it just before `act` is done.
     pub fn before(&mut self, act: &Act, kind: Kind, world: &World<Member>) {
         let Act::Fault(fault) = act else { return };
         match fault {

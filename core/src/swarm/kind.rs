@@ -47,7 +47,8 @@ macro_rules! kinds {
                 match self { $(Kind::$kind => $counts),+ }
             }
 
-            /// The acts of a fault of this kind; none if there is nothing now to which it could be done.
+            /// Plans one fault of this kind, and returns its acts with their delays; no acts if there is nothing now to which it could be
+            /// done.
             pub(super) fn acts(self, strike: &mut Strike<'_>) -> Acts {
                 match self { $(Kind::$kind => { let $strike = strike; $acts })+ }
             }

@@ -15,7 +15,8 @@ pub(super) struct Pace {
 }
 
 impl Pace {
-    /// Reports a violation if the current simulated second has taken too many steps.
+    /// Reports a violation if the current simulated second has taken more than `MOST` steps, and restarts the count in each new second.
+    /// Call it after every step; it takes the step's number and time from `verdicts`.
     pub(super) fn see(&mut self, verdicts: &mut Verdicts) {
         let now = verdicts.now();
         if now.at.0 / 1_000_000 > self.first.at.0 / 1_000_000 {

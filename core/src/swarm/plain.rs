@@ -26,7 +26,8 @@ pub(super) struct Plain {
 }
 
 impl Plain {
-    /// Judges the server that took the last step. `applied` is the longest log that any server has applied.
+    /// Reports a violation if the server that took the last step differs from this store, after executing the new commands here.
+    /// `applied` is the longest log that any server has applied.
     pub(super) fn see(&mut self, world: &World<Member>, applied: &Log<Command>, verdicts: &mut Verdicts) {
         let Some(change) = &world.last_step().change else { return };
         let Some(View::Server(server)) = change.after.as_deref() else { return };
@@ -35,8 +36,8 @@ impl Plain {
         }
     }
 
-    /// Executes the commands that this replica is the first to have applied. Says how it differs from this store; none if it
-    /// does not.
+    /// Executes the commands of `applied` that are new to this store, and compares `server` with the result. Returns a sentence about the
+    /// first difference. Returns none if there is none, or if the server is not at the same index as this store.
     fn follow(&mut self, server: &ServerView, applied: &Log<Command>) -> Option<String> {
         let mut executed = Vec::new();
         while let Some(link) = applied.link(self.applied + 1) {
@@ -56,7 +57,8 @@ impl Plain {
         executed.into_iter().find_map(|(command, reply)| self.differs(server, command, &reply))
     }
 
-    /// Says how a replica differs from this store after a command; none if it does not.
+    /// Compares a replica with this store after `command`: the key's value and version, and the replica's stored answer with `reply`.
+    /// Returns a sentence about the first difference; none if they agree.
     fn differs(&self, server: &ServerView, command: &Command, reply: &Reply) -> Option<String> {
         let key = command.op.key();
         let (own, plain) = (server.store.get(key).map(|text| text.as_str()), self.texts.get(key.as_str()));

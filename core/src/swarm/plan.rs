@@ -1,4 +1,6 @@
 //! The plan of a run, drawn from a seed: the cluster, its load, and the kinds and the rate of faults.
+//!
+//! The *calm* is the last part of a run, after all faults have stopped.
 
 use super::dice::{Dice, Spans};
 use super::kind::Kind;
@@ -192,10 +194,9 @@ impl Plan {
         }
     }
 
-    /// Adapts the plan to servers that run a user's Raft program.
-    ///
-    /// Its election time-outs are in its code, and much longer than the ones that are drawn here. What a plan finds depends on
-    /// how its times compare, so all of them are as much longer.
+    /// Adapts the plan to servers that run a user's Raft program, and switches off the features that such a program lacks.
+    /// The program's election time-outs are in its code, and much longer than the ones that are drawn here. So latencies and pauses are
+    /// stretched by the same factor, because what a plan finds depends on the ratios of its times.
     #[must_use]
     pub fn with_program(mut self, program: Program, guests: Guests) -> Plan {
         const TIMEOUT: (Span, Span) = (Span::millis(300), Span::millis(600));
@@ -228,8 +229,8 @@ impl Plan {
         self
     }
 
-    /// Adapts the faults and the load of this plan to another cluster: their times are scaled by how much slower its
-    /// messages and writes are. No jobs are submitted, and the faults never stop.
+    /// Adapts the faults and the load of this plan to the cluster `config`: their times are scaled by how much slower its messages and
+    /// writes are. No jobs are submitted, and the faults never stop. The plan's own `config` is not replaced.
     #[must_use]
     pub fn onto(mut self, config: &Config) -> Plan {
         let round = |config: &Config| 2 * config.latency.1.0 + config.disk_latency.1.0;
@@ -253,9 +254,8 @@ impl Plan {
     }
 }
 
-/// Draws the servers that stay away in the calm, and whether they are cut off rather than down.
-///
-/// All servers stay if the election time-outs differ little. Without a minority, a candidate needs the votes of all the others,
+/// Draws the servers that stay away in the calm. The flag is true if they are cut off, and false if they are down.
+/// No server stays away if the election time-outs differ little. With a minority missing, a candidate needs the votes of all the others,
 /// and split votes could then prevent an election during the whole calm.
 fn absent(seed: u64, profile: &Profile, config: &Config) -> (Vec<NodeId>, bool) {
     let dice = &mut Dice::new(seed, purpose::ABSENT);
@@ -279,20 +279,20 @@ fn micros(range: Option<(u64, u64)>) -> (Span, Span) {
     range.map_or((Span::millis(1), Span::millis(2)), |(from, to)| (Span(from), Span(to)))
 }
 
-/// Draws a span from a range in milliseconds. Each doubling is equally likely.
+/// Draws a span from a range in milliseconds, about log-uniformly: 10 to 20 ms is as likely as 20 to 40 ms.
 fn log_within(dice: &mut Dice, (from, to): (u64, u64)) -> Span {
     let doublings = (to / from.max(1)).max(1).ilog2();
     let from = from << dice.between(0, doublings);
     dice.within(Span::millis(from), Span::millis((2 * from).min(to.max(from))))
 }
 
-/// Draws a number from a range. Each doubling is equally likely.
+/// Draws a number from `from` to `to`, log-uniformly: 32 to 64 is as likely as 64 to 128. `to` must be at least twice `from`.
 fn doubling(dice: &mut Dice, from: u32, to: u32) -> u32 {
     let from = from << dice.below((to / from).ilog2());
     dice.between(from, 2 * from)
 }
 
-/// Returns what counts as short, medium and long for this cluster.
+/// Returns the ranges for the durations of short, medium and long faults, from this cluster's latency and election time-outs.
 fn spans(config: &Config) -> Spans {
     let (latency, (shortest, longest)) = (config.latency.1.0, config.election_timeout);
     let (shortest, longest) = (shortest.0, longest.0);

@@ -1,4 +1,6 @@
 //! A cluster and its adversary, who take turns.
+//!
+//! The *adversary* causes faults. An *act* is something that it does to the cluster.
 
 use super::adversary::Adversary;
 use super::kind::Kind;
@@ -12,9 +14,9 @@ use alloc::vec::Vec;
 
 /// Sees every step of a run, to count or to judge. It cannot change the run.
 pub trait Onlooker {
-    /// Sees an act of a fault before it is done.
+    /// Is called with each act that belongs to a fault, and the kind of that fault, just before the act is done.
     fn before(&mut self, _act: &Act, _kind: Kind, _world: &World<Member>) {}
-    /// Sees the step just taken, after the checkers have.
+    /// Is called after each step, when the checkers in `watch` have seen it.
     fn see(&mut self, world: &World<Member>, watch: &Watch);
 }
 
@@ -51,12 +53,12 @@ impl Play {
         Play { adversary: Adversary::new(&plan, world.now()), plan, world, watch, acts }
     }
 
-    /// Lets the adversary cause a fault now, drawn from this seed, in most cases at this node.
+    /// Makes the adversary plan a fault for now, drawn from `seed` and preferably aimed at the node `at`. The next turns carry it out.
     pub fn strike(&mut self, seed: u64, at: Option<NodeId>) {
         self.adversary.strike_once(&self.plan, &self.world, seed, at);
     }
 
-    /// Lets every client begin its load, as it does after a start.
+    /// Makes the adversary plan the start of every client's stream of operations, as it does when a client boots.
     pub fn begin_loads(&mut self) {
         for client in self.plan.config.roster().clients() {
             self.adversary.begin_load(&self.plan, &self.world, client);
@@ -97,7 +99,7 @@ impl Play {
         }
     }
 
-    /// Everything that was done to the cluster, as a script that opens at this moment.
+    /// Returns everything that was done to the cluster, as a script that opens at this moment.
     pub fn script(&self) -> Script<Watch> {
         Script::of(self.plan.config.clone(), self.acts.clone(), &self.watch, &self.world)
     }

@@ -62,7 +62,7 @@ impl Budget {
         })
     }
 
-    /// Returns what was spent if it exceeds the budget.
+    /// Returns what the run spent, in this budget's unit, if that exceeds the limit; none if the run kept the budget.
     fn overspent(&self, outcome: &Outcome) -> Option<u64> {
         Some((self.spent)(outcome)).filter(|&spent| spent > self.most)
     }
@@ -91,7 +91,7 @@ pub enum Notice {
 }
 
 impl Proof {
-    /// Returns the proof for a rule.
+    /// Returns how to show that `rule` is needed: the profile and the length of the runs, and the properties that do not count as evidence.
     pub fn of(rule: AnyRule) -> Proof {
         let profile = match rule {
             AnyRule::Raft(raft::Rule::VotePersisted | raft::Rule::StaleRepliesIgnored) => &profile::VOTES,
@@ -159,7 +159,8 @@ impl Proof {
         Run::new(plan)
     }
 
-    /// Runs a seed with the rule off.
+    /// Runs a seed with the rule off, until a violation counts as evidence or the run ends. Returns the outcome and the evidence: that
+    /// violation or an exceeded budget; none if this seed shows neither.
     pub fn without(&self, seed: u64) -> (Outcome, Option<Notice>) {
         let outcome = self.run(seed).until(|property| self.counts(property));
         let broken = outcome.violations.iter().find(|violation| self.counts(violation.property));
@@ -170,7 +171,7 @@ impl Proof {
         (outcome, notice)
     }
 
-    /// Runs a seed with the rule on. The error says what failed.
+    /// Runs a seed with the rule on. Fails with a description of the first violation, or of the exceeded budget.
     pub fn with(&self, seed: u64) -> Result<Outcome, String> {
         let outcome = Run::new(Plan::draw(seed, self.profile, self.seconds)).until(|_| true);
         match outcome.violations.first() {
@@ -187,7 +188,7 @@ impl Proof {
         Budget::of(self.rule)?.overspent(outcome)
     }
 
-    /// Describes what was spent, and the limit.
+    /// Describes an exceeded budget, such as `30 steps back, not 12`. Returns an empty text if the rule has no budget.
     pub fn told(&self, spent: u64) -> String {
         Budget::of(self.rule)
             .map_or(String::new(), |budget| format!("{spent} {}, not {}", budget.what, budget.most))

@@ -160,7 +160,8 @@ impl Run {
         }
     }
 
-    /// Lets the world or the adversary have its turn. Returns false at the end, or if the run would never come to its end.
+    /// Takes one step of the world or does one act of the adversary, and starts the checks of progress once all faults are over.
+    /// Returns false at the end of the run, or if it takes so many steps per second that it might never end.
     fn advance(&mut self) -> bool {
         let Run { play, seen } = self;
         if seen.overdue.of(Property::PacedRetries).is_some() {

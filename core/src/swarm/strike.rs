@@ -1,4 +1,7 @@
 //! One fault of one kind: the acts that cause it, and those that end it.
+//!
+//! An *act* is something done to the cluster, such as a crash. A function that returns `Acts` only plans the fault that it
+//! describes: the caller does the acts. It returns no acts if there is nothing now to which the fault could be done.
 
 use super::dice::Dice;
 use super::kind::Kind;
@@ -38,7 +41,8 @@ impl Strike<'_> {
         self.world.ids().filter(|&node| role.is_none_or(|role| roster.kind(node) == Some(role))).collect()
     }
 
-    /// Returns a running node of this kind, in most cases the node of the last interesting event.
+    /// Picks a node of this kind, or of any kind if `role` is none, that is up and not paused; none if there is no such node.
+    /// Prefers the node of the last interesting event.
     pub(super) fn target(&mut self, role: Option<NodeKind>) -> Option<NodeId> {
         let running: Vec<NodeId> =
             self.nodes_of(role).into_iter().filter(|&node| self.world.status(node) == Status::Up).collect();
@@ -132,7 +136,7 @@ impl Strike<'_> {
         (Span(shortest.0 * times / 2), Span(longest.0 * times))
     }
 
-    /// Fires a random timer of a running node now if `kind` is `FireTimer`, or else postpones it.
+    /// Picks a running node and one of its timers. The act fires the timer now if `kind` is `FireTimer`, or else postpones it by up to 1 s.
     pub(super) fn timer(&mut self, kind: Kind) -> Acts {
         let Some(node) = self.target(None) else { return Acts::new() };
         let armed: Vec<_> = self.world.timers(node).map(|(timer, _)| timer).collect();
@@ -144,8 +148,8 @@ impl Strike<'_> {
         vec![(Span::ZERO, act)]
     }
 
-    /// Splits the nodes into two groups, or sometimes three. In half of the cases the node of the last interesting event
-    /// is in the smallest group.
+    /// Splits the nodes into two groups, or sometimes three, and heals the network after a while. In half of the cases the node of the last
+    /// interesting event is put into the smallest group.
     pub(super) fn partition(&mut self) -> Acts {
         let sides = if self.dice.happens(150) { 3 } else { 2 };
         let mut groups: Vec<Vec<NodeId>> = vec![Vec::new(); sides];
@@ -171,7 +175,7 @@ impl Strike<'_> {
         self.nodes_of(Some(NodeKind::Server)).into_iter().filter(leads).collect()
     }
 
-    /// Cuts a leader off with too few followers to commit anything. Clients and other nodes are on either side.
+    /// Cuts a leader off for a while, with too few followers to commit anything. Clients and other nodes are on either side.
     pub(super) fn minority(&mut self) -> Acts {
         let leaders = self.leaders();
         let acted = self.actor.filter(|actor| leaders.contains(actor));
@@ -259,7 +263,7 @@ impl Strike<'_> {
         acts
     }
 
-    /// Makes two groups that do not hear each other, and one server that hears both.
+    /// Splits the nodes for a while into two groups that do not hear each other, and one server that hears both.
     pub(super) fn bridge(&mut self) -> Acts {
         let Some(between) = self.target(Some(NodeKind::Server)) else { return Acts::new() };
         let mut groups = vec![Vec::new(); 2];
@@ -269,7 +273,8 @@ impl Strike<'_> {
         vec![(Span::ZERO, Fault::Partition { groups }.into()), (self.span(), Fault::Heal.into())]
     }
 
-    /// Returns a random clock drift in parts per million, up to a fifth of the true speed.
+    /// Draws a clock drift in parts per million, positive or negative: up to 20%, or with leases up to 45% of the drift that they allow
+    /// for.
     pub(super) fn drift(&mut self) -> i32 {
         let most = match self.plan.config.reads {
             // A lease is safe as long as two clocks do not differ by more than it allows for. One clock may be fast and
@@ -281,7 +286,7 @@ impl Strike<'_> {
         if self.dice.happens(500) { ppm } else { -ppm }
     }
 
-    /// Picks the sender and the receiver of a link, preferring nodes that talk to each other.
+    /// Picks the sender and the receiver of a link, preferring nodes that talk to each other; none if there are no two such nodes.
     fn pair(&mut self) -> Option<(NodeId, NodeId)> {
         let one = self.target(None)?;
         let role = self.plan.config.roster().kind(one);
@@ -305,7 +310,8 @@ impl Strike<'_> {
         ]
     }
 
-    /// Makes links worse: all of them, those from or to one node, or a single one.
+    /// Makes links worse for a while: all of them, those from or to one node, or a single one.
+    /// `kind` says what gets worse: latency, loss, duplication, or otherwise reordering.
     pub(super) fn quality(&mut self, kind: Kind) -> Acts {
         let (from, to) = match self.dice.below(4) {
             0 => (None, None),

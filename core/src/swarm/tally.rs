@@ -214,7 +214,7 @@ impl Counter {
         }
     }
 
-    /// Notes when a server stops leading: clients that wait for it must ask another one.
+    /// If this server has just stopped leading, records the time for each client that waits for it. `waits` measures from that time.
     fn ceases(
         &mut self,
         now: Time,
@@ -229,7 +229,7 @@ impl Counter {
         }
     }
 
-    /// Observes a client's step, and measures how long it had waited for a server that no longer led.
+    /// Records which server a client waits for. When it stops waiting for a former leader, updates the cost `stranded` with the time lost.
     fn waits(&mut self, now: Time, clerk: NodeId, after: &kv::ClerkView) {
         let asked = after.pending.as_ref().filter(|pending| !pending.pausing).map(|pending| pending.to);
         let known = self.asking.get(&clerk).copied();

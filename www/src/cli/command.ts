@@ -27,7 +27,10 @@ export function parsed<Known extends ParseArgsConfig["options"]>(words: readonly
   }
 }
 
-/** Returns the one file that a command is about. `example` is a whole command that names one. */
+/**
+ * Returns the only file among a command's arguments. Throws `Misuse` if there is none or several. For that message, `what` names the kind
+ * of file, and `example` is a valid command.
+ */
 export function oneFile([file, ...others]: readonly string[], what: string, example: string): string {
   if (file === undefined) throw new Misuse(`Which ${what}? Name its file, as in “splitbrain ${example}”.`);
   if (others.length > 0) throw new Misuse(`One ${what} at a time: “${others.join(" ")}” is too much.`);

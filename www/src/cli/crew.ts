@@ -13,7 +13,10 @@ export interface Crew {
   readonly hire: () => Worker;
 }
 
-/** Performs all runs, and passes on each result as it comes. A worker that crashes or hangs costs only its run. */
+/**
+ * Performs all runs in `size` workers, and passes each result to `onResult`. If a worker crashes or hangs, its run fails and the worker is
+ * replaced.
+ */
 export async function performAll(
   runs: Iterable<Run>,
   { size, timeout, hire }: Crew,

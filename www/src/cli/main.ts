@@ -34,7 +34,7 @@ async function run(all: readonly string[]): Promise<Outcome> {
   return (await COMMANDS[command]()).run(words);
 }
 
-/** Ends the process, and with it all workers, once the text is written. */
+/** Writes the outcome's text to `stream`, then ends the process and all workers with the outcome's exit code. */
 const end = (stream: NodeJS.WriteStream, { text, exitCode }: Outcome) =>
   stream.write(`${text}\n`, () => process.exit(exitCode));
 

@@ -99,7 +99,10 @@ function pattern(given: string): RegExp {
 export const named = (name: string, year: number): string =>
   inYears(name, year < RENAMED ? "until-2023" : "since-2025");
 
-/** The engine's name of a lab. The old names are understood in every year, since they cannot mean anything else. */
+/**
+ * Returns the engine's name for a lab as it was called in `year`. The names 2A to 2D are accepted in every year. Throws `Misuse` for an
+ * unknown lab.
+ */
 function labOf(name: string, year: number): string {
   const wanted = name.trim().toUpperCase();
   const lab = LABS.find((lab) => wanted === lab || wanted === named(lab, year));

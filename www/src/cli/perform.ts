@@ -74,7 +74,7 @@ function own(name: string, seed: number, program: Program): Result {
   return { verdict: outcome, figures: [seconds], failure };
 }
 
-/** The line in which a Go program says why it failed: a crash, or what stands before the verdict. */
+/** Returns the line of a Go test's output that says why it failed: the crash message, or else the line before `--- FAIL`. */
 export function reasonIn(output: string): string {
   const lines = output.split("\n").filter((line) => line.trim() !== "");
   const crash = lines.find((line) => /^(panic|fatal error|stopped): /.test(line));

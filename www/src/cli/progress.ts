@@ -22,7 +22,7 @@ export class Progress {
     if (this.#isTerminal) process.stderr.write(`${CLEAR}${line}`);
   }
 
-  /** Writes a line that stays. */
+  /** Writes a permanent line to the standard error, above the progress line. */
   note(text: string): void {
     process.stderr.write(this.#isTerminal ? `${CLEAR}${text}\n${this.line}` : `${text}\n`);
   }

@@ -23,7 +23,7 @@ export class Tally {
     return this.passed + this.skipped + this.unlucky.length + this.failures.length;
   }
 
-  /** The figures of the runs that passed, on average. */
+  /** The averages of the figures (seconds, servers, requests, bytes, commands) over the runs that passed. */
   get figures(): readonly number[] {
     return this.#sums.map((sum) => sum / this.passed);
   }

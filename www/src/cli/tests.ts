@@ -22,7 +22,7 @@ const FAULTS: Test = { kind: "faults", name: "faults", title: "Faults at the wor
 /** The lab from which on a server keeps its promises when it crashes. Without that, faults would only tell that the lab is not done. */
 const SURVIVES = "2C";
 
-/** Our tests of the course's labs, then the faults. */
+/** Returns the tests among `known` that the options select, followed by the run under random faults if that is selected too. */
 export function courseTests(known: readonly LabTest[], { labs, run, year, adversary }: Options): Test[] {
   const tests = known
     .filter(({ suite }) => labs.includes(suite))
@@ -33,7 +33,10 @@ export function courseTests(known: readonly LabTest[], { labs, run, year, advers
   return isFaulty ? [...tests, FAULTS] : tests;
 }
 
-/** The tests in the program. Those of the course end in the name of their lab. Others run if all labs are tested. */
+/**
+ * Returns the program's own Go tests that the options select. A test whose name does not end in a lab, such as `3A`, runs only if all labs
+ * are selected.
+ */
 export function ownTests(names: readonly string[], { labs, run }: Options): Test[] {
   const isWanted = (name: string) => {
     const [, part] = /[23]([A-D])$/.exec(name) ?? [];
@@ -44,8 +47,8 @@ export function ownTests(names: readonly string[], { labs, run }: Options): Test
 }
 
 /**
- * All tests with the first seed, then all with the next one, so that a test that fails often is known soon. The runs under faults find most
- * for their time, and each seed is another situation, so they take turns with the other runs from the beginning.
+ * Yields the runs in order: all tests with the first seed, then all with the next, so that a test that often fails is noticed soon. The
+ * runs under faults find the most bugs for their time, so one follows each other run until their seeds are used up.
  */
 export function* runsOf(tests: readonly Test[], { from, to }: Seeds): Generator<Run, undefined> {
   let faulty = tests.includes(FAULTS) ? from : to + 1;

@@ -161,7 +161,10 @@ export class Beside extends LitElement {
     }
   }
 
-  /** Moves the second engine to the moment that this run shows. Moments that pass meanwhile are skipped. */
+  /**
+   * Moves the second engine to the moment that this run shows, and draws both. Moments that pass meanwhile are skipped. Errors go to
+   * `problem`.
+   */
   async #follow() {
     if (this.#following) return;
     this.#following = true;
@@ -181,7 +184,7 @@ export class Beside extends LitElement {
     }
   }
 
-  /** Whether the moment of this run and the one beside it are drawn. */
+  /** Whether the pair that is drawn is up to date: it has this run's current view and the current offset between the clocks. */
   get #isShown(): boolean {
     return this.view === this.pair?.here && this.pair.ahead === (this.tale?.ahead ?? 0);
   }
@@ -193,7 +196,9 @@ export class Beside extends LitElement {
     this.pair = { here, there, ahead, highlight: { nodes, entries: [] } };
   }
 
-  /** Finds the first difference between the current branch and `branch`. `compared` is a key that detects outdated results. */
+  /**
+   * Stores the first difference between the current branch and `branch` in `difference`. `compared` is a key that detects outdated results.
+   */
   async #compare(branch: number, compared: string) {
     const config = this.view.config;
     [this.#compared, this.#config] = [compared, config];
@@ -210,7 +215,7 @@ export class Beside extends LitElement {
 
   // ── Doing ──────────────────────────────────────────────────────────────────────────────────────────────────────
 
-  /** Does something at this moment on a branch of its own. The run as it was is shown beside it. */
+  /** Applies actions at this moment on a new branch, and shows the old branch beside it. */
   async #actOnNewBranch(...actions: Action[]) {
     const { connection } = this;
     const { playing } = connection;
@@ -292,7 +297,7 @@ export class Beside extends LitElement {
       }</div>`;
   }
 
-  /** This run and a story, each below its headline. */
+  /** Draws this run beside a story, each below its headline. */
   #drawWithStory({ title }: Listed) {
     const { pair, tale } = this;
     const [here, there] = [pair?.here ?? this.view, pair?.there ?? null];
@@ -383,6 +388,7 @@ export class Beside extends LitElement {
     },
   };
 
+  /** Draws the placeholder for a run with only one branch: buttons that start a second branch or choose a story. */
   #drawEmpty() {
     const leader = nodeOf(this.view.frame, this.view.frame.leader);
     return html`<div class="empty">

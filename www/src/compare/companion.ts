@@ -20,8 +20,9 @@ export class Companion extends Connection {
   }
 
   /**
-   * Goes towards the moment of a view of the first run. Returns true when it is there. `common` is the last step that both runs have. Up to
-   * it both stand at the same step; from there on only their time is the same. `ahead`: by how much the clock of the second run is ahead.
+   * Moves this second run towards the moment that a view of the first run shows, for at most `BUDGET_MS`. Returns true if it has arrived.
+   * `common` is the last step that both runs share: before it the steps are matched, after it only the times. `ahead` is added to the first
+   * run's time, in microseconds.
    */
   follow({ now: first, frame, logs }: View, common: number, ahead = 0): Promise<boolean> {
     const now = Math.max(0, first + ahead);

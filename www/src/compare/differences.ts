@@ -5,7 +5,7 @@ import type { Branch, Entry, Frame, LogRow, Node, NodeId } from "splitbrain";
 import type { Difference, DifferentStep } from "splitbrain/extras";
 import { seconds } from "../text/format.js";
 
-/** The number of the last step that two branches have in common. */
+/** Returns the number of the last step that the branches with the ids `a` and `b` share; infinity if they are the same branch. */
 export function commonStep(branches: readonly Branch[], a: number, b: number): number {
   let step = Number.POSITIVE_INFINITY;
   // A branch has a higher number than the one that it left.
@@ -49,7 +49,7 @@ export interface Compared {
   readonly there: readonly Cell[];
 }
 
-/** Compares the logs of every server from an index on. */
+/** Compares each server's log in the two runs, for `count` entries from index `from` on. */
 export function compareLogs(
   here: readonly LogRow[],
   there: readonly LogRow[],

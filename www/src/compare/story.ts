@@ -37,6 +37,6 @@ export function beatBeside({ scenes, ahead }: Tale, now: number, by: 1 | -1): Pl
   return by > 0 ? scenes.find((scene) => scene.at > at) : scenes.findLast((scene) => scene.at < at);
 }
 
-/** The words of a story for the moment that is shown. */
+/** Returns the text of the story's latest scene at this run's time `now` (microseconds); empty before its first scene. */
 export const saidBeside = ({ scenes, ahead }: Tale, now: number): string =>
   scenes.findLast((scene) => scene.at <= now + ahead)?.paragraphs.join(" ") ?? "";

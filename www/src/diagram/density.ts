@@ -14,8 +14,8 @@ const WIDE = 2;
 const SHADES = 6;
 
 /**
- * Counts the events in view for each bar, and draws the counts. Returns 1 for each kind of message that is rare enough to be drawn one
- * by one, and 0 for the others.
+ * Draws the density of the events in view as bars. Returns a filter, indexed by kind of message: 1 if the kind is rare enough to be drawn
+ * as single arrows, else 0.
  */
 export function drawDensity(ink: Ink, picture: Picture, events: Events): Uint8Array {
   const { scale, lanes } = picture;
@@ -49,7 +49,7 @@ export function drawDensity(ink: Ink, picture: Picture, events: Events): Uint8Ar
   return rare;
 }
 
-/** Draws the counts of the engine, for a stretch with so many events that they are not on the page. */
+/** Draws density bars from the engine's counts of events. This is for a time window with too many events to fetch them. */
 export function drawCounts(ink: Ink, picture: Picture, { length: period, nodes, counts }: DiagramCounts): void {
   const { scale, lanes } = picture;
   const bars = Math.ceil(length(scale) / WIDE);

@@ -130,7 +130,7 @@ export class Diagram extends LitElement {
     };
   }
 
-  /** The row of the chosen event, if it is among those that are here. */
+  /** The index of the selected event among the loaded events; null if none is selected or it is not loaded. */
   get #chosenRow(): number | null {
     const { events } = this.#source;
     return events && this.chosen ? events.find(this.chosen.step, this.chosen.to) : null;
@@ -144,14 +144,14 @@ export class Diagram extends LitElement {
     if (this.connection.playing && this.#frame === 0) this.#frame = requestAnimationFrame(this.#tick);
   }
 
-  /** While the run plays, the diagram is drawn in every animation frame. */
+  /** Draws the diagram in an animation frame, and requests the next frame while the run plays. */
   readonly #tick = () => {
     this.#frame = this.connection.playing ? requestAnimationFrame(this.#tick) : 0;
     // A new stretch is an update, which draws.
     if (!this.#follow()) this.#draw();
   };
 
-  /** Keeps the moment that the page shows in view. Returns true if the stretch has changed for that. */
+  /** Scrolls so that the moment that the page shows stays in view. Returns true if that changed the time window. */
   #follow(): boolean {
     const { stretch } = this;
     const now = this.connection.view?.now ?? this.#now;
@@ -239,7 +239,10 @@ export class Diagram extends LitElement {
     });
   }
 
-  /** Moves the selection by `lanes` lanes or, if that is 0, by `along` events on its lane. The first call selects near now. */
+  /**
+   * Moves the selection by `lanes` lanes or, if that is 0, by `along` events on its lane. Without a selection, selects the first lane's
+   * event nearest to now.
+   */
   #chooseNeighbour(lanes: number, along: 1 | -1): void {
     const { events } = this.#source;
     if (!events) return;

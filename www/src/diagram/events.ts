@@ -133,8 +133,8 @@ export class Events {
   }
 
   /**
-   * What came of an event, in the order of time. The search stops at a timer that ran out, because the server would have
-   * done the same sooner or later without this event.
+   * Returns the rows of the direct and indirect effects of the event in row `place`, in order of time, at most `MOST_EFFECTS`. Effects of a
+   * timer that ran out are not followed, because the timer would also have run out without this event.
    */
   effects(place: number): number[] {
     const { step, what } = this.event(place);

@@ -11,7 +11,10 @@ export interface Excerpt {
 /** Mermaid refuses a text with more than 50,000 characters. */
 const LONGEST = 50_000;
 
-/** The events as a sequence diagram: https://mermaid.js.org/syntax/sequenceDiagram.html */
+/**
+ * Formats the events as a Mermaid sequence diagram (https://mermaid.js.org/syntax/sequenceDiagram.html). Throws if it is too long for
+ * Mermaid.
+ */
 export function mermaid({ events, nodes }: Excerpt): string {
   const { names, name } = namesOf(nodes);
   const lines = ["sequenceDiagram", ...nodes.map((one) => `  participant ${one.name}`)];

@@ -86,7 +86,7 @@ export class SvgInk implements Ink {
       `<path d="${this.#path}" fill="none" stroke="${this.strokeStyle}" stroke-width="${n(this.lineWidth)}"${dash}${this.#opacity}/>`,
     );
   }
-  /** Rectangles of one colour in a row become one path. */
+  /** Draws a filled rectangle. Consecutive rectangles of one style are buffered, and written as one path. */
   fillRect(x: number, y: number, width: number, height: number): void {
     const style = `fill="${this.fillStyle}"${this.#opacity}`;
     if (style !== this.#rects.style) this.#flush();

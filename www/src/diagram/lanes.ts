@@ -128,7 +128,9 @@ function drawFault(ink: Ink, { scale, theme }: Picture, mark: Mark, t: number): 
   ink.setLineDash([]);
 }
 
-/** A commit is a tick on the lane of the leader that made it. Ticks at the same pixel are one. */
+/**
+ * Draws each commit as a tick on its leader's lane, but none within 5 pixels of the previous one. `lanes` maps a node to its lane's pixel.
+ */
 function drawCommits(ink: Ink, picture: Picture, marks: readonly Mark[], lanes: ReadonlyMap<number, number>): void {
   const { scale, theme } = picture;
   const long = Math.min(9, gap(scale) / 2.4);

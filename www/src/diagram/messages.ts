@@ -78,10 +78,13 @@ export function drawMessages(ink: Ink, picture: Picture, events: Events, kinds: 
 
 type Places = ReadonlyMap<number, number>;
 
-/** The place of each node's lane across the diagram, in pixels. */
+/** Maps each node to the position of its lane, in pixels across the time axis. */
 const lanePlaces = ({ lanes, scale }: Picture): Places => new Map(lanes.map(({ node }, i) => [node, across(scale, i)]));
 
-/** The part of a message's way that is drawn; null if one of its ends has no lane. */
+/**
+ * Returns a message's arrow in pixels, cut short if the message is lost or in flight. Returns null if the event is not a message between
+ * two different lanes.
+ */
 function arrowOf({ scale, now }: Pick<Picture, "scale" | "now">, places: Places, event: Event): Arrow | null {
   const { way, what, at } = event;
   if (!way || way.from === way.to) return null;
@@ -132,7 +135,7 @@ function drawHeads(ink: Ink, arrows: readonly Arrow[], size: number): void {
   ink.fill();
 }
 
-/** A message that did not arrive ends with a cross. */
+/** Draws a cross at the end of each arrow whose message was lost. */
 function drawCrosses(ink: Ink, { theme }: Picture, arrows: readonly Arrow[]): void {
   ink.strokeStyle = plain("hold", theme);
   ink.lineWidth = 1.8;
@@ -146,10 +149,10 @@ function drawCrosses(ink: Ink, { theme }: Picture, arrows: readonly Arrow[]): vo
   ink.stroke();
 }
 
-/** Where the letter of a message stands. */
+/** Returns the point for a message's letter, a little before the middle of its arrow. */
 const middle = ({ from, to }: Arrow): Point => [from[0] + (to[0] - from[0]) * 0.42, from[1] + (to[1] - from[1]) * 0.42];
 
-/** The letter of a message's kind, filled for requests and hollow for replies, as on the stage. */
+/** Draws the letter of a message's kind in a circle: filled for a request, hollow for a reply. A short arrow gets none. */
 function drawLetter(ink: Ink, { theme }: Picture, arrow: Arrow, { way }: Event): void {
   const { from, to } = arrow;
   if (!way || Math.hypot(to[0] - from[0], to[1] - from[1]) < 36) return;
@@ -169,7 +172,10 @@ function drawLetter(ink: Ink, { theme }: Picture, arrow: Arrow, { way }: Event):
   ink.font = `11px ${FONT}`;
 }
 
-/** What happened at one node: a timer that ran out is a triangle, a write that became durable a square, a request from outside a rhomb. */
+/**
+ * Draws the events in view that are not messages: a triangle for a timer that ran out, a square for a durable write, a diamond for a start
+ * or an outside request, and a cross for a crash.
+ */
 export function drawPoints(ink: Ink, picture: Picture, events: Events): void {
   const { scale, theme } = picture;
   const places = lanePlaces(picture);
@@ -211,7 +217,7 @@ export function drawPoints(ink: Ink, picture: Picture, events: Events): void {
   }
 }
 
-/** Where an event is: at the end of its message if that did not arrive, else on its lane. */
+/** Returns an event's x and y in pixels: the end of its arrow if it is a message that did not arrive, else its point on its lane. */
 function spotOf(picture: Pick<Picture, "scale" | "now">, places: Places, event: Event): readonly [number, number] {
   const { scale } = picture;
   if (event.what === "lose" || event.what === "fly") {
@@ -222,7 +228,7 @@ function spotOf(picture: Pick<Picture, "scale" | "now">, places: Places, event: 
   return point(scale, along(scale, event.at), lane ?? across(scale, -0.5));
 }
 
-/** Draws the event that is pointed at with its causes and effects, each with the way from its own cause. */
+/** Highlights the selected event (row `place`) and its causes and effects (rows `related`), each with a line from its own cause. */
 export function drawLit(
   ink: Ink,
   picture: Picture,
@@ -269,7 +275,9 @@ function drawDot(ink: Ink, [x, y]: readonly [number, number], r: number): void {
   ink.fill();
 }
 
-/** Returns the index of the event or message arrow nearest to a point; null if none is within `reach` pixels. */
+/**
+ * Returns the index of the event or message arrow nearest to a point; null if none is within `reach` pixels, or over 20,000 are in view.
+ */
 export function eventAt(picture: Picture, events: Events, x: number, y: number, reach: number): number | null {
   const { scale } = picture;
   const places = lanePlaces(picture);

@@ -47,13 +47,13 @@ const DOWN = { names: 24, words: 50, times: 0, end: 8 };
 /** Returns the margins in pixels for the direction in which time runs. */
 const room = (scale: Pick<Scale, "down">) => (scale.down ? DOWN : ACROSS);
 
-/** The pixels from the first time in view to the last. */
+/** Returns the length of the time axis in pixels. */
 export const length = (scale: Scale): number => {
   const { names, end } = room(scale);
   return Math.max(1, (scale.down ? scale.height : scale.width) - names - end);
 };
 
-/** The pixel of a time, along the axis of time. */
+/** Converts a time in microseconds to a pixel on the time axis. */
 export const along = (scale: Scale, at: number): number =>
   room(scale).names + ((at - scale.from) / (scale.to - scale.from)) * length(scale);
 
@@ -61,7 +61,7 @@ export const along = (scale: Scale, at: number): number =>
 export const timeAt = (scale: Scale, pixel: number): number =>
   scale.from + ((pixel - room(scale).names) / length(scale)) * (scale.to - scale.from);
 
-/** The distance between two lanes. */
+/** Returns the distance between two neighbouring lanes in pixels. */
 export const gap = (scale: Scale): number => {
   const { words, times } = room(scale);
   return ((scale.down ? scale.width : scale.height) - words - times) / Math.max(1, scale.lanes);
@@ -70,7 +70,7 @@ export const gap = (scale: Scale): number => {
 /** The pixel of the middle of a lane, across the axis of time. */
 export const across = (scale: Scale, lane: number): number => room(scale).words + gap(scale) * (lane + 0.5);
 
-/** The lane at a distance from the edge, if there is one. */
+/** Returns the index of the lane at a pixel across the time axis; null outside the lanes. */
 export function laneAt(scale: Scale, pixel: number): number | null {
   const lane = Math.floor((pixel - room(scale).words) / gap(scale));
   return lane >= 0 && lane < scale.lanes ? lane : null;

@@ -79,7 +79,10 @@ export class Source {
     }
   }
 
-  /** Fetches the events of a time window, with a margin. Returns false if they are loaded already, or the run is missing or failed. */
+  /**
+   * Fetches the events of a time window with a margin into this object's fields, and returns true. Returns false if they are loaded
+   * already, or if the run is missing or has failed before.
+   */
   async #ask(connection: Connection, view: View, { from, to }: TimeWindow): Promise<boolean> {
     const { recorded: script } = connection;
     const end = endOf(view);
@@ -108,7 +111,7 @@ export class Source {
   }
 }
 
-/** The furthest moment that this branch has reached. */
+/** Returns the furthest moment that the current branch has reached. */
 export function endOf({ branches, frame }: View): { at: number; step: number } {
   const end = branches.find(({ current }) => current)?.end;
   const { at, step } = frame.moment;

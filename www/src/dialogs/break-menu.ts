@@ -22,11 +22,11 @@ interface Item {
 
 const isServer = (node: Node) => node.kind === "server";
 
-/** One action on the leader. */
+/** Returns a function that gives a menu item's actions: `action` on the leader, or null without a leader. */
 const onLeader = (action: (node: NodeId) => Action) => (frame: Frame) =>
   frame.leader === null ? null : [action(frame.leader)];
 
-/** One action on the last follower. Spare servers are left out, because they do not vote. */
+/** Like `onLeader`, for the last running follower; null if there is none. Spare servers are left out, because they do not vote. */
 const onFollower = (action: (node: NodeId) => Action) => (frame: Frame) => {
   const follower = frame.nodes.findLast(
     ({ id, kind, status }) =>
@@ -35,14 +35,14 @@ const onFollower = (action: (node: NodeId) => Action) => (frame: Frame) => {
   return follower ? [action(follower.id)] : null;
 };
 
-/** One action for each link between the leader and another server. */
+/** Like `onLeader`, with one action for each link between the leader and another server; null if there is no such link. */
 const onLinksOfLeader = (action: (leader: NodeId, other: NodeId) => Action) => (frame: Frame) => {
   const { leader } = frame;
   const others = frame.nodes.filter((node) => isServer(node) && node.id !== leader);
   return leader === null || others.length === 0 ? null : others.map((other) => action(leader, other.id));
 };
 
-/** One change of the quality of every link. */
+/** Returns a function that gives the action that applies `change`, such as a loss rate, to the quality of every link. */
 const onEveryLink = (change: object) => (): Action[] => [{ do: "quality", from: null, to: null, ...change }];
 
 /** Returns the actions that split the servers into two sides, with one server that reaches both; null for fewer than 3 servers. */
@@ -173,7 +173,7 @@ const GROUPS: readonly { readonly name: string; readonly items: readonly Item[] 
   },
 ];
 
-/** Undoes all faults: opens the links, starts the nodes, and resets disks, clocks and the network to the configuration. */
+/** Returns the actions that open all links, start all nodes, and reset the speed of nodes, disks, clocks and the network. */
 function mendEverything(view: View): Action[] {
   const { frame, config } = view;
   return [
@@ -204,7 +204,10 @@ function mendEverything(view: View): Action[] {
 /** How many steps are taken to wait for a write. */
 const MOST_STEPS = 600;
 
-/** Steps until one of the nodes that `isWanted` accepts writes something, and crashes it there. What is not on disk yet is lost. */
+/**
+ * Steps until a node that `isWanted` accepts has a write under way, and crashes it, so that the write is lost. Shows a notice if that does
+ * not happen within `MOST_STEPS`.
+ */
 export async function crashInWrite(connection: Connection, isWanted: (node: Node) => boolean): Promise<void> {
   const crashed = await connection.actWhen(
     "Waiting for a write",
@@ -307,7 +310,7 @@ export class BreakMenu extends LitElement {
     );
   }
 
-  /** Closes the menu. The focus goes back to the button that opened it, which stands before this element. */
+  /** Closes the menu. With `refocus`, the focus goes back to the button that opened it, which is this element's previous sibling. */
   #close(refocus = true) {
     this.#setOpen(false);
     if (refocus && this.previousElementSibling instanceof HTMLElement) this.previousElementSibling.focus();

@@ -83,12 +83,15 @@ export abstract class Dialog extends LitElement {
     this.dialog?.close();
   }
 
-  /** Presses the primary button. A dialog whose button must be chosen on purpose replaces this. */
+  /** Handles the Enter key by clicking the primary button. A dialog overrides this if its button must not be pressed by accident. */
   protected enter(): void {
     this.renderRoot.querySelector<HTMLElement>(".inside .primary")?.click();
   }
 
-  /** While the dialog is open, keys are not shortcuts of the page. Buttons, lists and texts of several lines use Enter themselves. */
+  /**
+   * Handles a key in the dialog: keeps it from the page's shortcuts, and calls `enter` for Enter, unless the focused control uses Enter
+   * itself.
+   */
   readonly #key = (event: KeyboardEvent) => {
     event.stopPropagation();
     const target = event.composedPath()[0];

@@ -86,6 +86,7 @@ export class LinkMenu extends LitElement {
     </div>`;
   }
 
+  /** Sends the event `sb-close`, which asks the parent element to remove this menu. */
   #close() {
     this.dispatchEvent(new CustomEvent("sb-close"));
   }

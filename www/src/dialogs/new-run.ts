@@ -112,8 +112,9 @@ const GROUPS: readonly [Group, ...Group[]] = [
 ];
 
 /**
- * The usual settings, with those of the last run if it is given, as far as the form has them. Settings without a field are
- * reset: otherwise the new run would inherit a test's cluster or a switched-off rule, and the form would not show it.
+ * Returns the form's initial configuration: the defaults `usual`, with the values of the run `last` for the settings that the form shows,
+ * and with its user's Raft, if any. Other settings are not copied: the new run would inherit a switched-off rule unseen. Nothing is copied
+ * from a test's run.
  */
 function settings(usual: Config, last: Config | null): Config {
   // The engine leaves these out if they are as usual.
@@ -209,6 +210,7 @@ export class NewRun extends Dialog {
     this.#set({ seed: await this.connection.freshSeed() });
   }
 
+  /** Closes the dialog, and opens a new run with the form's settings. The connection shows any error as a notice. */
   async #submit(event: Event) {
     event.preventDefault();
     if (!this.config) return;

@@ -80,7 +80,7 @@ export class PartitionDialog extends Dialog {
     this.#setSides([ids.slice(0, few), ids.slice(few)]);
   }
 
-  /** One server is on no side, so it is the only one that reaches both sides. */
+  /** Fills in two sides, and leaves one server on neither, so that only this server reaches both. */
   #suggestBridge() {
     const ids = this.#fromLeader;
     const half = Math.ceil(ids.length / 2) - 1;

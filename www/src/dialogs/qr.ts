@@ -15,7 +15,7 @@ export interface Code {
   readonly path: string;
 }
 
-/** The code of an address; null if it is too long for one. */
+/** Encodes a URL as a QR code; null if it is too long for one. */
 export function codeOf(address: string): Code | null {
   if (address.length > LONGEST_ADDRESS) return null;
   const rows = encodeQR(address, "raw", { ecc: "low", border: BORDER });
@@ -95,7 +95,7 @@ export class Qr extends LitElement {
     this.large = !this.large;
   };
 
-  /** Escape makes a large code small, and does not close the dialog around it. */
+  /** Handles Escape while the code is large: makes it small, and keeps the surrounding dialog open. */
   readonly #key = (event: KeyboardEvent) => {
     if (event.key !== "Escape" || !this.large) return;
     event.preventDefault();

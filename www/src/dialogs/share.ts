@@ -91,7 +91,7 @@ export class Share extends Dialog {
       }</p>`;
   }
 
-  /** The link as text and as a code. */
+  /** Draws the link as a text field and, if it is short enough, as a QR code. */
   #drawLink() {
     const { link } = this;
     return html`<div class="link">
@@ -135,6 +135,7 @@ export class Share extends Dialog {
     this.renderRoot.querySelector<HTMLInputElement>('input[type="file"]')?.click();
   }
 
+  /** Closes the dialog and opens the chosen file as a run. If the file is too large or unreadable, shows the reason instead. */
   async #openFile(event: Event) {
     const file = fileOf(event);
     if (!file) return;

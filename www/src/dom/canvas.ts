@@ -2,7 +2,10 @@
 
 export const FONT = 'system-ui, "Noto Sans", "DejaVu Sans", sans-serif';
 
-/** Resizes and clears a canvas, and returns its context. One unit of `width`, `height` and the context is `zoom` CSS pixels. */
+/**
+ * Resizes and clears a canvas, and returns its context, or null if the browser has none. One unit of `width`, `height` and the context is
+ * `zoom` CSS pixels.
+ */
 export function blank(
   canvas: HTMLCanvasElement,
   width: number,

@@ -3,7 +3,10 @@
 import { html, type TemplateResult } from "lit";
 import { ref } from "lit/directives/ref.js";
 
-/** Copies text, and returns what to tell the user: that it is copied, or a field with the text in it, selected. `name` says what it is. */
+/**
+ * Copies text to the clipboard, and returns the message to show: "Copied." or, if the browser refuses, a field labelled `name` with the
+ * text selected.
+ */
 export async function copyOrShow(text: string, name: string): Promise<string | TemplateResult> {
   try {
     await navigator.clipboard.writeText(text);

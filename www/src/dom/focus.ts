@@ -16,7 +16,10 @@ export function focused(): Element | null {
   return active;
 }
 
-/** After a mouse click on a button the page takes the focus back, so that Space plays or pauses instead of pressing the button again. */
+/**
+ * Moves the focus from a button that the mouse clicked to `page`, so that Space plays or pauses. Buttons in dialogs and menus keep the
+ * focus.
+ */
 export function takeFocusBack(page: HTMLElement, event: Event): void {
   const active = focused();
   const isButton =
@@ -39,7 +42,7 @@ export const keys = (deeds: Readonly<Record<string, (event: KeyboardEvent) => vo
   deeds[shiftKey || hasName ? key : key.toLowerCase()]?.(event);
 };
 
-/** Keeps an event from the browser and from the elements around, and then calls `act`. */
+/** Prevents an event's default action and stops its propagation, then calls `act`. */
 export function consume(event: Event, act?: () => void): void {
   event.preventDefault();
   event.stopPropagation();

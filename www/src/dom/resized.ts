@@ -6,6 +6,7 @@ export class Resized implements ReactiveController {
   readonly #host: ReactiveControllerHost & Element;
   readonly #observer: ResizeObserver;
 
+  /** `tell` is called with the width and the height of `host` in pixels after each change, unless the width is 0. */
   constructor(host: ReactiveControllerHost & Element, tell: (width: number, height: number) => void) {
     this.#host = host;
     this.#observer = new ResizeObserver((seen) => {

@@ -104,6 +104,7 @@ export class Code extends LitElement {
     if (changed.has("problem")) this.#showProblem();
   }
 
+  /** Marks `problem` in the editor and scrolls to it. Without a problem, removes the mark. */
   #showProblem() {
     const view = this.#view;
     if (!view) return;
@@ -115,7 +116,10 @@ export class Code extends LitElement {
     if (at) view.dispatch({ effects: EditorView.scrollIntoView(at.from, { y: "center" }) });
   }
 
-  /** The range of a problem: the word at its column, or its whole line. */
+  /**
+   * Returns the character offsets of the word at a problem's column, or of its whole line; null if it has no line or the editor is not
+   * ready.
+   */
   #rangeOf({ line, column }: ScriptProblem): { from: number; to: number } | null {
     const doc = this.#view?.state.doc;
     if (!doc || line === null || line < 1) return null;
@@ -126,7 +130,7 @@ export class Code extends LitElement {
     return start === to ? { from: Math.max(from, to - 1), to } : { from: start, to: Math.min(to, start + word) };
   }
 
-  /** Puts the caret at the error, if there is one. */
+  /** Focuses the editor, and puts the caret at the error, if there is one. */
   override focus() {
     const at = this.problem && this.#rangeOf(this.problem);
     if (at) this.#view?.dispatch({ selection: { anchor: at.from }, scrollIntoView: true });
@@ -141,8 +145,8 @@ export class Code extends LitElement {
 }
 
 /**
- * Replaces the selected text with what is typed. Chromium's own way puts the old style into a style attribute first, which the content
- * security policy reports as a violation.
+ * Replaces the selected text with the typed text, and returns true; false if it leaves the input to the browser. Chromium's own replacement
+ * sets a style attribute, which violates the content security policy.
  */
 function overwrite(event: InputEvent, view: EditorView): boolean {
   const { inputType, data, isComposing } = event;

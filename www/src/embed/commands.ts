@@ -5,7 +5,10 @@ import type { Connection } from "../engine/connection.js";
 import { extras } from "../engine/extras.js";
 import { linkOf, openLink } from "../shell/address.js";
 
-/** Does what a command says. Throws an error that says what would be right. */
+/**
+ * Runs a command: one of `TIME`, or an action such as `crash leader`, after which the run plays. Throws a helpful error for a wrong
+ * command.
+ */
 export async function command(connection: Connection, text: string): Promise<void> {
   const [, word = "", rest = ""] = /^(\S*)\s*(.*)$/s.exec(text.trim()) ?? [];
   switch (word) {

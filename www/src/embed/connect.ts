@@ -51,6 +51,7 @@ class Frame extends EventTarget implements Cluster {
     this.#frame.contentWindow?.postMessage(message, "*");
   }
 
+  /** Handles a message from the iframe. If the iframe has left the page, removes this listener instead. */
   readonly #onMessage = (event: MessageEvent) => {
     if (!this.#frame.isConnected) {
       window.removeEventListener("message", this.#onMessage);

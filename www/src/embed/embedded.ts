@@ -35,7 +35,7 @@ export class Embedded {
     this.#report();
   }
 
-  /** Does what the text around the cluster says, such as `beat 3` or `crash leader`. If that is not possible, the reader is told too. */
+  /** Runs a command such as `beat 3` or `crash leader` after all earlier ones. On an error it shows a notice and rejects. */
   do(command: string): Promise<void> {
     const turn = this.#turns.then(() => this.#do(command));
     this.#turns = turn.catch(() => {});
@@ -58,7 +58,10 @@ export class Embedded {
     this.#pauseOrResume();
   }
 
-  /** Pauses while the cluster is away from the window, and goes on when it is back. */
+  /**
+   * Records whether the cluster is far outside the viewport. Once earlier commands are done, pauses it if it is, and resumes it if it is
+   * back.
+   */
   rest(away: boolean): void {
     this.#away = away;
     void this.#turns.then(() => this.#pauseOrResume());
@@ -79,7 +82,10 @@ export class Embedded {
 
 type Tell = <E extends keyof ClusterEvents>(name: E, detail: ClusterEvents[E]["detail"]) => void;
 
-/** Returns a function that looks at the cluster after each change, and tells what is new since the last time. */
+/**
+ * Returns a function to call after each change of the cluster. It emits, through `tell`, each event whose detail has changed since the last
+ * call.
+ */
 function reporter(connection: Connection, tell: Tell): () => void {
   const told = new Map<keyof ClusterEvents, string>();
   const once = <E extends keyof ClusterEvents>(name: E, detail: ClusterEvents[E]["detail"] | null) => {

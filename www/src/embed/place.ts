@@ -4,7 +4,7 @@ import type { SplitBrain } from "./split-brain.js";
 
 export const FRAMES = "iframe[src*='embed.html']";
 
-/** A node and all that it stands in, the outermost first. A shadow root stands in its host. */
+/** Returns a node's ancestors and then the node, the outermost first. The parent of a shadow root is its host. */
 function pathFromRoot(node: Node): Node[] {
   const place: Node[] = [];
   for (let at: Node | null = node; at; at = at.parentNode ?? (at instanceof ShadowRoot ? at.host : null))
@@ -20,7 +20,7 @@ export function follows(a: Node, b: Node): boolean {
   return !!left && !!right && (left.compareDocumentPosition(right) & Node.DOCUMENT_POSITION_FOLLOWING) !== 0;
 }
 
-/** The elements in the page. They may come from another copy of this module. */
+/** Returns all `<split-brain>` elements in the page. They may come from another copy of this module. */
 const elements = () => [...((customElements.get("split-brain") as typeof SplitBrain | undefined)?.connected ?? [])];
 
 /** The cluster with this id. */

@@ -46,7 +46,7 @@ export class Reading {
     this.#scrolled.observe(text);
   }
 
-  /** Follows all slides from now on. */
+  /** Starts to watch reveal.js slides, so that the command of a text runs when its slide or fragment is shown. */
   followSlides(): void {
     const look = () => {
       const texts = document.querySelectorAll(`${SLIDES} ${TEXT}`);
@@ -56,7 +56,7 @@ export class Reading {
     look();
   }
 
-  /** Notes which texts have now been passed, and which no longer are. */
+  /** Records for each text whether the reader has passed it, and runs the resulting commands on the affected clusters. */
   #notePassed(texts: ReadonlyMap<Element, boolean>) {
     const changed = new Set<Element | null>();
     for (const [text, isPassed] of texts) {

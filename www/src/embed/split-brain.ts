@@ -30,7 +30,9 @@ sheet.replaceSync(`
 
 const SERVERS = 5;
 
-/** The picture of a cluster that has not started, with what the author has put into the element. */
+/**
+ * Creates the placeholder for a cluster that has not started: a drawing of servers, and the content that the author put into the element.
+ */
 function stillPicture(): HTMLElement {
   const box = document.createElement("div");
   box.className = "still";
@@ -101,7 +103,7 @@ export class SplitBrain extends HTMLElement implements Cluster {
     await this.#embedded?.do(command);
   }
 
-  /** Fetches the code and shows the cluster. */
+  /** Fetches the code and shows the cluster. Later calls return the same promise, unless the fetch failed. */
   start(): Promise<Page> {
     this.#loading ??= this.#fetch().catch((error: unknown) => {
       // The next call tries again.

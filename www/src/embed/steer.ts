@@ -34,7 +34,7 @@ export function steer(root: ParentNode): void {
   for (const frame of root.querySelectorAll<HTMLIFrameElement>(FRAMES)) connect(frame);
 }
 
-/** Begins to listen for clicks, wherever they come from, and to follow slides. */
+/** Starts to listen for clicks on elements with a command, anywhere in the document, and to watch slides. */
 export function listen(): void {
   reading.followSlides();
   document.addEventListener("click", (event) => {

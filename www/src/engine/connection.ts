@@ -74,7 +74,10 @@ export class Connection extends Player {
     return this.exclusive("opening a new run", () => this.#begin(config));
   }
 
-  /** Opens a new run with this configuration, closes any story, and plays. */
+  /**
+   * Opens a new run with this configuration, closes any story, and plays. If the servers run the visitor's own Raft, the visitor can go
+   * back to the previous run.
+   */
   async #begin(config: Config): Promise<void> {
     const now = this.#now();
     this.opened(await this.engine.call((host) => host.open(config, this.ask(true, null)), LONG_CALL_MS), null);
@@ -93,13 +96,16 @@ export class Connection extends Player {
     return { ...this.restorable, at, step };
   }
 
-  /** Adds a run to those that the visitor can go back to, and marks the open run as not the visitor's own. */
+  /** Adds `run`, unless it is null, to the runs that the visitor can go back to. Marks the open run as not the visitor's own. */
   #leave(run: Left | null): void {
     if (run) this.left = [...this.left, run].slice(-MOST_LEFT);
     this.#isMine = false;
   }
 
-  /** Opens the visitor's own run again, at the moment at which something else took its place. */
+  /**
+   * Reopens the last run in `left`, paused at the moment at which it was replaced, and removes it from that list. Does nothing if the list
+   * is empty.
+   */
   takeBack(): Promise<void> {
     return this.exclusive("opening your run", async () => {
       const run = this.left.at(-1);
@@ -110,12 +116,12 @@ export class Connection extends Player {
     });
   }
 
-  /** Opens a run that was kept when the page was left. */
+  /** Reopens a run that was saved before the page was reloaded. The run is paused at the saved moment. */
   restore(run: Left): Promise<void> {
     return this.exclusive("opening your last run", () => this.#reopen(run));
   }
 
-  /** Takes over the runs that the visitor could go back to when the page was left. */
+  /** Sets the runs that the visitor can go back to, as they were saved before the page was reloaded. */
   restoreLeft(left: readonly Left[]): void {
     this.left = left;
     this.changed();
@@ -132,8 +138,9 @@ export class Connection extends Player {
   }
 
   /**
-   * Opens a run from its script at the moment at which it was saved. If it holds user programs, it waits until the user has decided: `run`
-   * runs them, `refuse` opens the run at its beginning without an interpreter.
+   * Opens a run from its script, paused at the moment at which it was saved. `how` is the user's choice about user programs in the run:
+   * "run" runs them, and "refuse" opens the run at its beginning without them. With null, a run that has programs is only stored in
+   * `foreign`, so that the page asks the user.
    */
   openScript(json: string, how: "run" | "refuse" | null = null): Promise<void> {
     return this.exclusive("opening a run", async () => {
@@ -160,7 +167,9 @@ export class Connection extends Player {
     });
   }
 
-  /** Opens a run that a search, a test or a judge has found. The visitor's own run waits meanwhile. A notice shows any error. */
+  /**
+   * Opens a run that a search, a test or the history checker has found. The visitor can go back to their own run. A notice shows any error.
+   */
   async openFound(json: string): Promise<void> {
     try {
       await this.openScript(json);
@@ -170,7 +179,7 @@ export class Connection extends Player {
     }
   }
 
-  /** Opens the run of a story at one of its moments. What comes later has not been run, so nothing on the page can give it away. */
+  /** Opens a story and its run (`script`), paused at the moment `from`. The later steps are not run yet, so the page cannot reveal them. */
   openStory(story: OpenStory, script: string, from: Place): Promise<void> {
     return this.exclusive("opening a story", async () => {
       const now = this.#now();
@@ -184,13 +193,16 @@ export class Connection extends Player {
     });
   }
 
-  /** Opens a story on the current run. */
+  /** Makes `story` the open story, and keeps the current run. */
   tell(story: OpenStory): void {
     this.story = story;
     this.changed();
   }
 
-  /** Pauses or plays. An open story stops playing where it has something to say or to ask. */
+  /**
+   * Pauses or plays. A story plays only to its next text or question. While a story's question is unanswered, this shows a notice instead
+   * of playing.
+   */
   toggle(): void {
     // To play on would give the answer away.
     const isAsked = this.view !== null && !this.story?.isQuiz && !!this.story?.asked(this.view);
@@ -253,7 +265,7 @@ export class Connection extends Player {
     return this.exclusive("drawing a seed", () => this.engine.call((host) => host.freshSeed()));
   }
 
-  /** Ends the engine for good. */
+  /** Stops playback and terminates the engine's worker. The connection cannot be used afterwards. */
   end(): void {
     this.halt();
     this.engine.end();
@@ -296,7 +308,10 @@ export class Connection extends Player {
     });
   }
 
-  /** Steps until `wanted` returns actions, and does them. Returns false if it did not within `most` steps. */
+  /**
+   * Pauses, then steps until `wanted` returns actions, and applies them if the lesson's task allows it. Returns false if `wanted` returned
+   * none within `most` steps, or if the user cancelled. `label` names the work in the progress bar.
+   */
   actWhen(label: string, wanted: (view: View) => Action[] | null, most: number): Promise<boolean> {
     this.pause();
     return this.exclusive(label, async () => {
@@ -322,7 +337,7 @@ export class Connection extends Player {
     this.changed();
   }
 
-  /** Applies actions to the run in order. Without an open story, the run then counts as the visitor's own. */
+  /** Applies actions to the run in order, and announces the feats that follow. Without an open story, the run becomes the visitor's own. */
   async #act(actions: readonly Action[]): Promise<void> {
     this.featsAfter = Math.min(this.featsAfter, this.view?.frame.moment.step ?? 0);
     this.#isMine ||= this.story === null;
@@ -362,7 +377,7 @@ export class Connection extends Player {
     });
   }
 
-  /** Returns the state and the goroutine stacks of a server that runs the visitor's own Raft in Go. */
+  /** Returns the state and the goroutine stacks of a server that runs the visitor's own Raft in Go; null if it is down or runs our Raft. */
   inside(node: NodeId): Promise<Inside | null> {
     return this.exclusive("looking into a program", () => this.engine.call((host) => host.inside(node)));
   }
@@ -377,7 +392,7 @@ export class Connection extends Player {
     return this.exclusive("looking for causes", () => this.engine.call((host) => host.run.why(step)));
   }
 
-  /** Returns the error in a program, if there is one. */
+  /** Checks the code of a user's MapReduce program. Returns its error; undefined if there is none. Loads the interpreter first. */
   checkScript(code: string): Promise<ScriptProblem | undefined> {
     return this.exclusive("checking the program", async () => {
       await this.#admitPrograms();
@@ -417,7 +432,10 @@ export class Connection extends Player {
     return this.exclusive("reading the output", () => this.engine.call((host) => host.run.jobOutput(), LONG_CALL_MS));
   }
 
-  /** Returns the script of the run as JSON, with the moment shown, or that of any branch, with its furthest moment. */
+  /**
+   * Returns the script of the run as JSON, saved at the moment shown. With `branch`, returns that branch's script, saved at its last
+   * moment.
+   */
   script(branch?: number): Promise<string> {
     const save = (run: Run) => (branch === undefined ? run.script() : run.scriptOf(branch));
     return this.exclusive("saving the run", () => this.engine.call((host) => save(host.run), LONG_CALL_MS));
@@ -436,7 +454,10 @@ export class Connection extends Player {
 
   // ── Inside ─────────────────────────────────────────────────────────────────────────────────────────────────────
 
-  /** Changes the run by calling `act`, and shows the result. `patience` is the time-out in milliseconds. */
+  /**
+   * Changes the run by calling `act`, shows the result, and stores the new script with the consent `programs`. `patience` is the time-out
+   * in milliseconds.
+   */
   async #change(act: (run: Run) => Promise<unknown>, patience?: number, programs = this.programs): Promise<void> {
     this.keep(await this.after(act, this.ask(true), patience, true), programs);
   }

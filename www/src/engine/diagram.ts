@@ -33,7 +33,10 @@ export class DiagramWorker {
     return { seen, reached, outages, words };
   }
 
-  /** Describes a step or, with `to`, the undelivered message that the step sent to that node. */
+  /**
+   * Describes a step or, with `to`, the undelivered message that the step sent to that node. Returns null if no run is open or there is no
+   * such event.
+   */
   async tell(step: number, to: number | null): Promise<DiagramTold | null> {
     return this.#diagram?.tell(step, to) ?? null;
   }

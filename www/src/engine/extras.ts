@@ -33,7 +33,10 @@ export class ExtrasWorker {
     });
   }
 
-  /** Makes a call. Its values may be plain data, remote objects of this worker, and callbacks that return nothing. */
+  /**
+   * Calls a function of the extras in the worker. `values` are the arguments: plain data, remote objects of this worker, or callbacks that
+   * return nothing. After a trap or a time-out the worker is discarded, and the error is thrown.
+   */
   async #call(call: Omit<Call, "result">, values: readonly unknown[]): Promise<unknown> {
     let isOver = false;
     const sent = values.map((value) => {
@@ -76,13 +79,13 @@ export interface Start extends SavedRun {
   readonly place: Place;
 }
 
-/** Gives a worker the interpreter if a run needs it. Returns the texts that the run's jobs read. */
+/** Loads the interpreter into the worker if the run's user programs may run. Returns the bundled input texts that the run's jobs read. */
 export async function prepare(extras: Extras, { script, programs }: SavedRun): Promise<string[]> {
   if (programs) await extras.allowPrograms();
   return (await textsIn(script)).map(({ text }) => text);
 }
 
-/** Opens a run in a worker, and takes it to the moment of the start. */
+/** Opens a run in a worker, and replays it to the moment `place`. */
 export async function openRun(extras: Extras, { script, programs, place }: Start): Promise<Remote<Playground>> {
   await extras.loadGuest();
   if (programs) await extras.allowPrograms();
@@ -96,7 +99,7 @@ export async function seek(run: Remote<Playground>, { at, step }: Place): Promis
   while (!(await run.seek(at, step, 1000)).done);
 }
 
-/** Returns the first difference between the scripts of two branches. `programs` is true if user programs in them may run. */
+/** Returns the first difference between two branches, given as scripts; null if there is none. `programs`: their user programs may run. */
 export async function firstDifference(here: string, there: string, programs: boolean): Promise<Difference | null> {
   await extras.loadGuest();
   return extras.difference(here, there, await prepare(extras, { script: `[${here},${there}]`, programs }), programs);

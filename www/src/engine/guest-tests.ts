@@ -51,7 +51,7 @@ class GuestTests extends Search {
     return [...this.tallies.values()].flatMap((tally) => tally.findings);
   }
 
-  /** Runs these tasks on the guest that is open. `foundFirst` is called for the first failure. */
+  /** Clears the results, and runs these tasks on the open guest in several workers. `foundFirst` is called for the first failure. */
   async run(tasks: readonly Task[], foundFirst: (finding: Finding) => void): Promise<void> {
     this.tallies.clear();
     const program = guest.raft?.name ?? "";
@@ -76,7 +76,7 @@ class GuestTests extends Search {
     await this.work((crew) => Promise.all(crew.map(takeTasks)));
   }
 
-  /** Forgets all results, for another program. */
+  /** Cancels any running tests, and clears all results and the error. */
   clear(): void {
     this.cancel();
     this.tallies.clear();
@@ -132,7 +132,7 @@ export async function storeGuest(): Promise<void> {
   await (guest.raft ? set(STORAGE_KEY, { ...guest }) : del(STORAGE_KEY)).catch(() => {});
 }
 
-/** Opens the program that was kept, unless one is open. */
+/** Loads the guest that `storeGuest` saved, unless a guest is open already. Storage errors are ignored. */
 export async function restoreGuest(): Promise<void> {
   const last = await get<typeof guest>(STORAGE_KEY).catch(() => undefined);
   if (last && !guest.raft) Object.assign(guest, last);

@@ -53,13 +53,13 @@ class Histories extends Search {
     return this.judge();
   }
 
-  /** Judges the history again with ten times as many steps. */
+  /** Checks the history again from the beginning, with ten times the limit on search steps. */
   goOn(): Promise<void> {
     this.#steps *= 10;
     return this.judge();
   }
 
-  /** Searches for a linearization of the history, from the beginning. */
+  /** Searches for a linearization of the history from the beginning, and stores the verdict in `judged`. */
   judge(): Promise<void> {
     this.stopped = false;
     return this.work(async ([extras]) => {
@@ -75,7 +75,7 @@ class Histories extends Search {
     });
   }
 
-  /** Returns the history as a file, or undefined if that failed. */
+  /** Returns the history as the text of a file in the format `form`; undefined after an error or a cancellation. */
   write(form: Form): Promise<string | undefined> {
     return this.work(async ([extras]) => {
       const history = await this.#read(extras);
@@ -85,7 +85,7 @@ class Histories extends Search {
     });
   }
 
-  /** Stops the search. The operations stay. */
+  /** Stops the search, and sets `stopped` if there is no verdict yet. The operations are kept. */
   override cancel(): void {
     this.stopped = this.judged === null;
     // The next search takes ten times as many steps as this number.
@@ -93,7 +93,7 @@ class Histories extends Search {
     super.cancel();
   }
 
-  /** Ends the worker until the next history is opened. What was found stays. */
+  /** Terminates the worker to free its memory. The operations and the verdict are kept, and the next search starts a new worker. */
   rest(): void {
     super.cancel();
   }
@@ -103,7 +103,10 @@ class Histories extends Search {
     return super.explain(error);
   }
 
-  /** Returns the history of the source. It is read first, unless this worker has it already. */
+  /**
+   * Returns the worker's object for the history in `source`. If the worker lacks it, reads it, fills `operations`, `record` and `tests`,
+   * and clears the verdict. Throws if there is no source.
+   */
   async #read(extras: Extras): Promise<Remote<History>> {
     const { source } = this;
     if (!source) throw new Error("No history is open.");
@@ -126,7 +129,7 @@ class Histories extends Search {
 
 const known = new WeakMap<Connection, Histories>();
 
-/** The history of a cluster. It is kept when another panel is shown. */
+/** Returns the state of the history panel for a cluster, and creates it at the first call. The state outlives the panel's element. */
 export function historiesOf(connection: Connection): Histories {
   const histories = known.get(connection) ?? new Histories();
   known.set(connection, histories);

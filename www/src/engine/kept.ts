@@ -23,7 +23,7 @@ export interface Kept {
 
 const KEY = "splitbrain.run";
 
-/** Keeps a run. If it is too large for the browser's storage, the next visit is told so. */
+/** Saves a run in `sessionStorage` for the next reload. If that fails, saves the marker "too large" instead. */
 export function keep(kept: Kept): void {
   try {
     sessionStorage.setItem(KEY, JSON.stringify(kept));
@@ -36,7 +36,7 @@ export function keep(kept: Kept): void {
   }
 }
 
-/** What was kept for this address: null if nothing was, and "too large" if the run had no room. */
+/** Returns what `keep` saved for the URL fragment `hash`; "too large" if the run did not fit; null if nothing readable was saved for it. */
 export function kept(hash: string): Kept | "too large" | null {
   try {
     const text = sessionStorage.getItem(KEY);

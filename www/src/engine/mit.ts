@@ -18,7 +18,7 @@ class MitTests extends Search {
   protected override readonly patience = 60_000;
   protected override readonly keepsWorkers = true;
 
-  /** Fetches the list of tests, unless it is here. */
+  /** Fetches the list of tests into `tests`, unless that was done before. An error is stored in `problem`. */
   async list(): Promise<void> {
     if (this.tests.length > 0) return;
     try {
@@ -32,7 +32,7 @@ class MitTests extends Search {
     this.report(this.progress);
   }
 
-  /** Runs tests one after another, without the rules in `without`. */
+  /** Runs tests one after another, and stores their results in `outcomes`. `without` names the rules that are switched off. */
   run(tests: readonly LabTest[], seed: number, without: readonly string[]): Promise<void> {
     return this.work(async ([extras]) => {
       for (const [done, { name, suite }] of tests.entries()) {

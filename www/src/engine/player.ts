@@ -65,7 +65,7 @@ export abstract class Player extends Turns {
     return this.playing && this.#target === null;
   }
 
-  /** Pauses, and goes at once to the moment that it was playing to. */
+  /** Pauses, and jumps to the target moment of `playTo`, if there is one. */
   async arrive(): Promise<void> {
     const target = this.#target;
     this.pause();
@@ -93,7 +93,7 @@ export abstract class Player extends Turns {
     this.changed();
   }
 
-  /** Lets the run slow down by itself where something happens, or keeps the speed that it has now. */
+  /** Switches automatic speed on or off. Automatic speed slows down near notable events. Without it, the current speed is kept. */
   setAuto(auto: boolean): void {
     this.auto = auto;
     this.changed();
@@ -165,7 +165,7 @@ export abstract class Player extends Turns {
     void this.seek(at, step);
   }
 
-  /** Goes to a moment of this branch. A request without a step is dropped if there is a newer one when its turn comes. */
+  /** Goes to a moment of this branch. A request without `step` is skipped if a newer request for another time is waiting. */
   seek(at: Micros, step?: number): Promise<void> {
     this.#seekingTo = at;
     return this.exclusive("seeking", async () => {
@@ -174,7 +174,7 @@ export abstract class Player extends Turns {
     });
   }
 
-  /** Does the work of a seek, and shows how far it is. Call it only within `exclusive`. */
+  /** Goes to a moment. After 200 ms it shows a progress bar named `label`, and the user can cancel. Call it only within `exclusive`. */
   protected async seekNow(at: Micros, step: number | undefined, label: string): Promise<void> {
     this.cancelled = false;
     const started = performance.now();
@@ -191,8 +191,8 @@ export abstract class Player extends Turns {
   }
 
   /**
-   * Runs as fast as possible until `goal` holds, for at most `within` microseconds of virtual time. It can be cancelled. `part` returns how
-   * much is done, from 0 to 1.
+   * Pauses playback, then runs as fast as possible until `goal` holds, for at most `within` microseconds of virtual time. It can be
+   * cancelled. The progress bar shows `label` and the result of `part`, from 0 to 1.
    */
   runUntil(label: string, goal: (view: View) => boolean, within: Micros, part: (view: View) => number): Promise<void> {
     this.pause();
@@ -232,7 +232,7 @@ export abstract class Player extends Turns {
     return this.engine.interprets ? LONG_CALL_MS : undefined;
   }
 
-  /** Asks for all that the panels show at this moment. */
+  /** Fetches the data of all panels for the moment shown, and updates the view. */
   refresh(): Promise<void> {
     return this.exclusive("looking", async () => {
       if (this.view !== null) this.take(await this.engine.call((host) => host.look(this.ask(true))), this.view.now);
@@ -247,7 +247,10 @@ export abstract class Player extends Turns {
     }, patience);
   }
 
-  /** Whether it is time to refresh the panels too, and not only the stage. */
+  /**
+   * Returns true if the panels were last refreshed at least `every` ms before the real time `at`. If so, records `at` as their last
+   * refresh.
+   */
   #panelsAreDue(at: number, every = PANELS_EVERY_MS): boolean {
     if (at - this.#panelsAt < every) return false;
     this.#panelsAt = at;

@@ -40,7 +40,7 @@ export abstract class Search {
     return this.progress !== null;
   }
 
-  /** Redraws an element after each change of the search, while the element is in the page. */
+  /** Registers an element to be redrawn after each change of the search, as long as the element is in the page. */
   redraws(element: ReactiveControllerHost): void {
     element.addController({
       hostConnected: () => this.#elements.add(element),
@@ -55,8 +55,8 @@ export abstract class Search {
   }
 
   /**
-   * Runs a task in place of any that is running. Never rejects: an error becomes `problem`, and the result is then undefined.
-   * A task need not ask whether it was cancelled or replaced. Its workers have ended then, so every call of theirs throws.
+   * Cancels any running task, and runs `task` on the workers. Never rejects: an error is stored in `problem`, and the result is then
+   * undefined. A task need not check for cancellation: its workers are terminated then, so every call to them throws.
    */
   protected async work<T>(task: (crew: Crew) => Promise<T>): Promise<T | undefined> {
     if (this.isRunning) this.#endWorkers();

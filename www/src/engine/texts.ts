@@ -18,7 +18,7 @@ export async function bundledTexts(collection: Collection): Promise<Text[]> {
   return collection === "chapters" ? chapters : joined(chapters);
 }
 
-/** Returns the texts that the jobs in a script name by their hashes. */
+/** Fetches and returns the bundled texts that the jobs in a script refer to by hash. */
 export async function textsIn(script: string): Promise<Text[]> {
   return (await Promise.all(collectionsIn(script).map(bundledTexts))).flat();
 }

@@ -67,7 +67,7 @@ export abstract class Turns {
     if (this.notice?.kind === "info") this.notice = null;
   }
 
-  /** Shows an error, unless a notice has shown it already. */
+  /** Shows an error as a notice, unless a notice has shown it already. */
   tellError(error: unknown): void {
     if (!(error instanceof Handled)) this.say(sentence(errorText(error)), "error");
   }
@@ -80,7 +80,10 @@ export abstract class Turns {
 
   // ── For the connection ────────────────────────────────────────────────────────────────────────────────────────────────
 
-  /** Does some work with the engine after all earlier work is done. `label` says what it is in notices. */
+  /**
+   * Runs `work` after all earlier work with the engine is done. `label` names the work in notices. On an error it shows a notice, replaces
+   * the engine if it was lost, and rejects with `Handled`.
+   */
   protected exclusive<T>(label: string, work: () => Promise<T>): Promise<T> {
     this.waiting++;
     const turn = this.#queue
@@ -97,7 +100,10 @@ export abstract class Turns {
     return turn;
   }
 
-  /** Does the work. If user programs make it take long, the page offers to cancel it. */
+  /**
+   * Runs `work`. If it takes longer than `SLOW_MS` while user programs may run, shows a progress bar named `label`, so that the user can
+   * cancel.
+   */
   async #shown<T>(label: string, work: () => Promise<T>): Promise<T> {
     let shown = false;
     const timer = setTimeout(() => {
@@ -140,7 +146,7 @@ export abstract class Turns {
     };
   }
 
-  /** Pauses and shows a notice, because a replay has given other steps than those that were recorded. */
+  /** Shows a notice that a replay differs from the recorded steps. Also pauses, unless the user has refused to run the run's programs. */
   #tellMismatch(mismatch: string): void {
     if (this.programs === "refuse") {
       this.say("This is no longer the run that was recorded, for its code was not run.");
@@ -153,7 +159,7 @@ export abstract class Turns {
     );
   }
 
-  /** Shows another run. The old view is dropped. */
+  /** Shows a newly opened run, and drops the old view. `programs` says whether its user programs may run. */
   protected opened(answer: Answer, programs: Consent): void {
     this.#opened++;
     this.view = null;
@@ -162,13 +168,16 @@ export abstract class Turns {
     this.keep(answer, programs);
   }
 
-  /** Shows a run that was changed, and keeps its script. */
+  /** Shows the engine's answer. If the run was changed, stores its script and the consent `programs` in `restorable`. */
   protected keep(answer: Answer, programs: Consent = this.programs): void {
     if (answer.changed) this.restorable = { script: answer.changed.script, programs };
     this.take(answer);
   }
 
-  /** Makes the next view from the engine's answer. `now`: the time to show, in microseconds. `before`: the nodes before a single step. */
+  /**
+   * Replaces `view` with one made from the engine's answer, and redraws the page. `now`: the time to show, in microseconds. `before`: the
+   * nodes before a single step.
+   */
   protected take(answer: Answer, now: number = answer.frame.moment.at, before: View["before"] = null): void {
     const old = this.view;
     const { frame } = answer;

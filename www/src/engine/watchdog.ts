@@ -71,7 +71,7 @@ export class Engine {
     }
   }
 
-  /** How long the current call has taken, in milliseconds. */
+  /** How long the current call has taken, in milliseconds; 0 if no call is under way. */
   get silence(): number {
     return this.#calledAt === null ? 0 : performance.now() - this.#calledAt;
   }
@@ -81,13 +81,13 @@ export class Engine {
     this.#life.abort(new GivenUp("it was cancelled"));
   }
 
-  /** Ends the worker for good. */
+  /** Terminates the worker. All later calls throw `GivenUp`. */
   end(): void {
     this.discard();
     this.isOver = true;
   }
 
-  /** Ends the worker. The next call starts another one. */
+  /** Terminates the worker, and rejects any call under way with `GivenUp`. The next call starts another worker. */
   discard(): void {
     this.giveUp();
     void this.#started?.then(({ worker }) => worker.terminate());

@@ -25,7 +25,7 @@ export class Reader {
     return this.bytes[this.at++] ?? 0;
   }
 
-  /** An unsigned number of up to 32 bits. */
+  /** Reads an unsigned LEB128 number of up to 32 bits. */
   number(): number {
     let value = 0;
     for (let shift = 0; shift < 35; shift += 7) {
@@ -36,7 +36,7 @@ export class Reader {
     throw new Damaged("a number is too long");
   }
 
-  /** Passes over a number of any length. */
+  /** Skips a LEB128 number of any length. */
   skipNumber(): void {
     while (this.byte() >= 0x80);
   }
@@ -58,7 +58,7 @@ export class Reader {
     return text.decode(this.take(this.number()));
   }
 
-  /** A reader of the next `length` bytes. This one goes on after them. */
+  /** Returns a reader of the next `length` bytes, and skips them in this reader. */
   part(length: number): Reader {
     const from = this.at;
     this.skip(length);
@@ -81,7 +81,7 @@ export class Writer {
     return this;
   }
 
-  /** An unsigned number of up to 32 bits. */
+  /** Appends a number of up to 32 bits as unsigned LEB128. */
   number(value: number): this {
     let rest = value;
     while (rest >= 0x80) {
@@ -98,12 +98,12 @@ export class Writer {
     return this;
   }
 
-  /** Bytes with their length before them. */
+  /** Appends the length of `bytes`, then the bytes. */
   sized(bytes: Uint8Array): this {
     return this.number(bytes.length).append(bytes);
   }
 
-  /** What was written so far. It is valid until more is written. */
+  /** The bytes written so far, not copied. They are valid only until the next write. */
   get written(): Uint8Array {
     return this.#bytes.subarray(0, this.length);
   }
@@ -135,7 +135,7 @@ export interface Section {
   readonly body: Uint8Array;
 }
 
-/** The sections of a module. The eight bytes before them are the format's name and version. */
+/** Splits a module into its sections, after the eight bytes of its header. Throws `Damaged` if a section is cut short. */
 export function sectionsOf(bytes: Uint8Array): Section[] {
   const reader = new Reader(bytes, 8);
   const sections: Section[] = [];

@@ -18,7 +18,7 @@ export function callsFor(machine: Machine): { readonly gojs: Calls; readonly lab
   };
   const memory = (): DataView => machine.view;
 
-  /** A whole number of 64 bits, of which Go uses no more than 53 here. */
+  /** Reads the 64-bit integer at address `at`. Go uses at most 53 of its bits here. */
   const integer = (at: number): number => {
     const view = memory();
     return view.getUint32(at, true) + view.getInt32(at + 4, true) * 2 ** 32;
@@ -46,7 +46,10 @@ export function callsFor(machine: Machine): { readonly gojs: Calls; readonly lab
   };
   const setValue = (at: number, result: Value): void => user().references.write(memory(), at, result);
 
-  /** Makes a call, and writes its result or its error. The call may run Go code, which may move the stack, so the place is asked for again. */
+  /**
+   * Runs `call`, and writes its result or error, and a success flag, at `offset` on Go's stack. The stack pointer is read after the call,
+   * which may have moved the stack.
+   */
   const answer = (offset: number, call: () => Value): void => {
     let result: Value;
     let isDone = 1;
@@ -66,7 +69,7 @@ export function callsFor(machine: Machine): { readonly gojs: Calls; readonly lab
     if (called instanceof GoFunction) return user().callGo(called, given);
     throw new HostError("ENOSYS", "This function does not exist here");
   };
-  /** Copies as much as fits, and writes how much that was. */
+  /** Copies as many bytes as fit. Writes their count to Go's stack, and a flag that is 0 if either value is not a byte array. */
   const copy = (stack: number, into: Value, from: Value): void => {
     const isPossible = into instanceof Uint8Array && from instanceof Uint8Array;
     const count = isPossible ? Math.min(into.length, from.length) : 0;
@@ -149,7 +152,10 @@ export function callsFor(machine: Machine): { readonly gojs: Calls; readonly lab
   return { gojs, lab };
 }
 
-/** Decodes a short text of ASCII. Nearly all names are such, and this is several times faster than a `TextDecoder`. */
+/**
+ * Decodes ASCII text of at most 24 bytes; null for other text. Nearly all names qualify, and this is several times faster than a
+ * `TextDecoder`.
+ */
 function shortText(encoded: Uint8Array): string | null {
   if (encoded.length > 24) return null;
   let text = "";

@@ -31,7 +31,7 @@ export interface Additions {
 export function rewriteBody(code: Reader, number: number, additions: Additions, out: Writer): void {
   const { pages, grow } = additions;
   let copied = code.at;
-  /** Copies what lies before a place, writes something, and goes on copying at a later place. */
+  /** Copies the code up to offset `before` to the output, appends `bytes`, and sets copying to resume at offset `after`. */
   const insert = (before: number, bytes: readonly number[], after: number) => {
     out.append(code.bytes.subarray(copied, before)).append(bytes);
     copied = after;
@@ -46,7 +46,10 @@ export function rewriteBody(code: Reader, number: number, additions: Additions, 
   let constant = -1;
   /** The last call of a function that is known only when the program runs. */
   let indirectCall = -1;
-  /** Uses up work before a branch that leads back. The scheduler is the only such loop that is not one of jumps and calls indirectly. */
+  /**
+   * Inserts instructions that use up work before the backward branch at offset `branch`, which leads to offset `target`. Go's scheduler
+   * costs more; it is recognized as a loop with an indirect call outside Go's loop of all jumps.
+   */
   const spendBefore = (branch: number, target: number) => {
     const isScheduler = !nesting.hasJumps && indirectCall > target;
     insert(
@@ -113,7 +116,8 @@ export function rewriteBody(code: Reader, number: number, additions: Additions, 
 }
 
 /**
- * The instructions that subtract `amount` from the work left, and trap if it is used up and `place` is one to stop at.
+ * Returns the instructions that subtract `amount` from the work left. If none is left, they trap, provided that `stops` accepts `place`:
+ * the function's number in the upper 16 bits, and the block's in the lower.
  */
 const spend = ({ work, stops }: Additions, amount: number, place: number): readonly number[] => [
   ...[OP.globalGet, ...work, OP.i64Const, ...signed(amount), OP.i64Sub, OP.globalSet, ...work],

@@ -6,7 +6,7 @@ import type { Process } from "./process.js";
 
 const FUNCTIONS = 1;
 
-/** The section with the names. It is missing if the program was built with `-ldflags=-s`. */
+/** Returns the content of the custom section with the function names; null if it is missing, as after a build with `-ldflags=-s`. */
 export function nameSection(sections: readonly Section[]): Uint8Array | null {
   for (const { id, body } of sections) {
     if (id !== SECTION.custom) continue;
@@ -41,7 +41,9 @@ export interface Crash {
   readonly functions: readonly string[];
 }
 
-/** Explains a trap that has come out of a program. Any other error is a mistake of ours, and is thrown again. */
+/**
+ * Returns the reason and the call stack of a trap in a Go program. `names` is the result of `nameSection`. Any other error is thrown again.
+ */
 export function crashOf(error: unknown, { machine }: Process, names: Uint8Array | null): Crash {
   if (!(error instanceof Error && isTrap(error))) throw error;
   const known = names === null ? new Map<number, string>() : functionNames(names);

@@ -91,7 +91,10 @@ export class Files {
     if (!this.#opened.delete(handle)) throw new HostError("EBADF");
   }
 
-  /** Reads at a position, or where the last read or write has ended. */
+  /**
+   * Reads into `into` from the byte offset `position`, and returns the number of bytes read. With null it reads at the current offset, and
+   * advances it.
+   */
   read(handle: number, into: Uint8Array, position: number | null): number {
     const opened = this.#file(handle);
     const from = position ?? opened.position;

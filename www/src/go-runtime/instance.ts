@@ -70,8 +70,8 @@ export class Instance {
   }
 
   /**
-   * Gives the process an event, or, if the event is empty, wakes it because its time-out is due. Runs until the process waits, and returns its
-   * records. `at`: the virtual time in microseconds. A process that is over does nothing.
+   * Gives the process an event; an empty event means that its time-out is due. Runs until the process waits, and returns its output,
+   * encoded as in `records.ts`. `at` is the virtual time in microseconds. A process that has exited or crashed returns nothing.
    */
   feed(at: number, event: Uint8Array): Uint8Array<ArrayBuffer> {
     if (this.#phase === "over") return new Uint8Array();

@@ -76,7 +76,7 @@ const OPERANDS: readonly (readonly [number, number, number])[] = [
 const operandsOf = new Uint8Array(256).fill(UNKNOWN);
 for (const [from, to, operands] of OPERANDS) operandsOf.fill(operands, from, to + 1);
 
-/** Passes over the operands of an instruction that has just been read. */
+/** Skips the operands of the instruction `op`, which has just been read. Throws `Damaged` for an unknown instruction. */
 export function skipOperands(op: number, code: Reader): void {
   const operands = operandsOf[op] ?? UNKNOWN;
   if (operands < BYTES) for (let i = 0; i < operands; i++) code.skipNumber();

@@ -76,7 +76,10 @@ export class Lines {
     return lines.join("\n");
   }
 
-  /** The file and the line of a block. Code of another package that was inlined counts as the line before it. */
+  /**
+   * Returns `file:line` for a block of the function whose record is at `record`. For code inlined from another package, it uses the block
+   * before.
+   */
   #source(record: number, block: number): string {
     const file = this.#file(record, block);
     if (block > 0 && folderOf(file) !== folderOf(this.#file(record, 0))) return this.#source(record, block - 1);
@@ -92,8 +95,8 @@ export class Lines {
   }
 
   /**
-   * Looks up a block in the table of values whose offset is stored at `field`; -1 if there is no table. A table of
-   * values is a list of pairs: a change of the value, with the sign in its lowest bit, and the blocks for which it
+   * Returns a function's value for a block, such as its line or frame size; -1 if there is no table. The table's offset is stored at
+   * `field`. It is a list of pairs: a change of the value, with the sign in its lowest bit, and the number of blocks for which the value
    * holds.
    */
   #value(field: number, block: number): number {

@@ -77,7 +77,7 @@ export class Machine {
     this.#stop.places.value = to - from;
   }
 
-  /** The place at which the program was stopped. */
+  /** Where an endless loop was stopped: the function's number in the upper 16 bits, and the block's number in the lower. */
   get stoppedAt(): number {
     return this.#stop.at.value;
   }

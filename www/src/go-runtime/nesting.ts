@@ -49,13 +49,13 @@ export class Nesting {
     this.#starts.push(BLOCK);
   }
 
-  /** Opens a loop whose content follows. If it is the one of all jumps, reads on to the code of its first block. */
+  /** Opens a loop whose content begins at `code.at`. If it is Go's loop of all jumps, advances `code` past the branch table. */
   openLoop(code: Reader): void {
     this.#starts.push(code.at);
     if (this.#jumps === null) this.#jumps = this.#readJumps(code);
   }
 
-  /** Closes the innermost block or loop. `at`: the place after its end. */
+  /** Closes the innermost block or loop. `at` is the byte offset after its `end`. */
   close(at: number): void {
     this.#starts.pop();
     const depth = this.#starts.length;
@@ -65,7 +65,7 @@ export class Nesting {
     if (depth < this.#jumps.depth) this.#jumps = null;
   }
 
-  /** Notes that a constant is put into a local variable. */
+  /** Records that `constant` (-1 if unknown) is stored in a local variable. Only the variable that selects a jump's target matters. */
   set(variable: number, constant: number): void {
     this.#set = variable === this.#jumps?.variable ? constant : -1;
   }
@@ -75,7 +75,10 @@ export class Nesting {
     this.#set = -1;
   }
 
-  /** The earlier place to which a branch leads; null if it leads forward. `out`: how many blocks and loops it leaves. */
+  /**
+   * Returns the byte offset to which a branch leads back; null if it leads forward. `out` is the branch's label: 0 for the innermost block
+   * or loop.
+   */
   targetOf(out: number): number | null {
     const place = this.#starts.length - 1 - out;
     const start = this.#starts[place] ?? BLOCK;

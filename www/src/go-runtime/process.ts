@@ -119,7 +119,7 @@ export class Process implements Caller {
     return Math.floor(this.#state.now / MICROSECOND);
   }
 
-  /** Sets the clock. A process that was busy for long may be ahead already. */
+  /** Advances the clock to `micros`. It never goes back: a process that was busy for long may be ahead already. */
   set now(micros: number) {
     this.#state.now = Math.max(this.#state.now, micros * MICROSECOND);
   }
@@ -169,7 +169,10 @@ export class Process implements Caller {
     this.#signal(LOOK);
   }
 
-  /** Tells a process that waits for nothing that nothing will come. Go prints what its goroutines wait for, and ends. */
+  /**
+   * Tells Go's runtime that no event will ever come. Call it if the process has no time-out. Go prints what its goroutines wait for, and
+   * exits.
+   */
   tellDeadlock(): void {
     this.#signal(DEADLOCK);
   }
@@ -248,7 +251,7 @@ export class Process implements Caller {
     return this.references.at(GO) as Thing;
   }
 
-  /** 32 bits of chance (the generator “splitmix32”). Any seed is good, and similar seeds give unrelated numbers. */
+  /** Returns the next 32 random bits (the generator “splitmix32”). Any seed is good, and similar seeds give unrelated numbers. */
   #draw(): number {
     this.#state.chance = (this.#state.chance + 0x9e3779b9) | 0;
     let bits = this.#state.chance;

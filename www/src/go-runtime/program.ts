@@ -97,7 +97,10 @@ export class Program {
   }
 }
 
-/** Whether a text is in the bytes. The search goes by the character of it that is rarest in programs. */
+/**
+ * Returns true if `bytes` contain `text`. `rarest` is a character of `text` that is rare in programs; the search looks for it first, for
+ * speed.
+ */
 function contains(bytes: Uint8Array, text: string, rarest: string): boolean {
   const wanted = new TextEncoder().encode(text);
   const [rare, offset] = [rarest.charCodeAt(0), text.indexOf(rarest)];

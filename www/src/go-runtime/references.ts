@@ -5,7 +5,7 @@ import { copyValues, GoFunction, HostFunction, type Value } from "./values.js";
 
 const NAN = 0x7ff80000;
 
-/** The kind of a value, as `syscall/js` wants to know it without asking. */
+/** Returns the type flag that `syscall/js` expects in a reference: 1 for an object, 2 for a string, 4 for a function, else 0. */
 function kindOf(value: Value): number {
   if (typeof value === "string") return 2;
   if (value instanceof HostFunction || value instanceof GoFunction) return 4;
@@ -20,7 +20,7 @@ export class References {
   readonly #free: number[];
   readonly #places: Map<Value, number>;
 
-  /** `fixed`: the values whose places Go knows. They are never removed. */
+  /** `fixed` are the initial values, which are never removed because Go knows their indexes. Only `copy` passes `counts` and `free`. */
   constructor(
     fixed: readonly Value[],
     counts = fixed.map(() => Number.POSITIVE_INFINITY),
@@ -71,7 +71,7 @@ export class References {
     this.#free.push(place);
   }
 
-  /** The place of a value in the table. A new value is added. */
+  /** Returns the index of a value in the table, and adds the value if it is new. */
   #placeOf(value: Value): number {
     const known = this.#places.get(value);
     if (known !== undefined) return known;

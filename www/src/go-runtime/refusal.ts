@@ -28,7 +28,7 @@ const KINDS: readonly (readonly [readonly number[], string])[] = [
 const startsWith = (bytes: Uint8Array, start: readonly number[]): boolean =>
   start.every((byte, i) => bytes[i] === byte);
 
-/** Refuses a file that does not begin as a WebAssembly module does. */
+/** Throws `NotAProgram`, with advice, unless the file begins with the header of a WebAssembly module of version 1. */
 export function refuseOthers(bytes: Uint8Array): void {
   if (bytes.length === 0) throw new NotAProgram(`This file is empty. ${BUILD_IT}.`);
   if (startsWith(bytes, WASM)) {
@@ -55,7 +55,10 @@ function describeText(bytes: Uint8Array): string | undefined {
 export const cutShort = (): NotAProgram =>
   new NotAProgram("This file is damaged or incomplete. Build it again, or copy it again.");
 
-/** Refuses a WebAssembly program that was not made by a suitable Go, by the modules that it imports from. */
+/**
+ * Throws `NotAProgram` unless `modules`, the names of the modules that a program imports from, are those of Go 1.21 or later for
+ * JavaScript.
+ */
 export function refuseForeign(modules: ReadonlySet<string>): void {
   if (modules.has("go"))
     throw new NotAProgram(

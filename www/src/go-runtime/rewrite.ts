@@ -104,7 +104,7 @@ export function rewrite(bytes: Uint8Array): Rewritten {
   };
 }
 
-/** A section that is a list, with more items at its end. */
+/** Returns a copy of a section that is a list, with `more` items appended. `items` are their encoded bytes. */
 function extended(section: Reader, more: number, items: Uint8Array | readonly number[]): Uint8Array {
   const count = section.number();
   const rest = section.bytes.subarray(section.at, section.end);
@@ -125,7 +125,7 @@ function exportAll(section: Reader, globals: readonly number[]): Uint8Array {
   return extended(section, globals.length, items.written);
 }
 
-/** The size of the memory at the start, in pages. */
+/** Reads the initial size of the memory, in pages, from the memory section. Throws `Damaged` if Go would not have made that section. */
 function firstPages(section: Reader): number {
   const memories = section.number();
   const flags = section.byte();
@@ -161,8 +161,9 @@ function rewriteCode(section: Reader, additions: Additions, more: readonly (read
 }
 
 /**
- * A function that says whether a program without work left stops at a place, and notes that place. Outside the chosen places it gets
- * a little more work: an endless loop of the user spends most of its time in Go's own loops, whose lines say nothing.
+ * Returns the body of a WebAssembly function that decides whether a program without work left stops at a code position. The parameters are
+ * numbers of globals. The function stores the position in `at`, and returns true if it is among the `places` positions from `from` on, or
+ * if `GRACE` more work is used up too. That is because a user's endless loop spends most of its time in Go's own loops.
  */
 function stopsFunction(work: number, from: number, places: number, at: number): readonly number[] {
   const get = (global: number) => [OP.globalGet, ...written(global)];
@@ -174,8 +175,8 @@ function stopsFunction(work: number, from: number, places: number, at: number): 
 }
 
 /**
- * A function that does what `memory.grow` does, for the size that the program sees. The memory itself grows only if it is too small.
- * The host has filled the memory beyond that size with zeros.
+ * Returns the body of a WebAssembly function that replaces `memory.grow`. It raises the size that the program sees (the global `pages`),
+ * and grows the real memory only if that is too small. The host has filled the memory beyond that size with zeros.
  */
 function growFunction(pages: Uint8Array): readonly number[] {
   const [wanted, before] = [0, 1];

@@ -36,7 +36,7 @@ const PACE = 0.5;
 /** The virtual time after which a test has failed. The slowest of MIT's tests take about a minute. */
 const TIMEOUT = "5m";
 
-/** The names of the tests in a program, in the order of the source code. */
+/** Runs the program with `-test.list`, and returns the names of its tests in the order of the source code. */
 export function testsIn(program: Program): string[] {
   const lines: string[] = [];
   const run = new Run(program, 1, ["-test.list", "."], {}, (line) => lines.push(line));
@@ -68,14 +68,14 @@ export class Suite {
     return this.#run?.seconds ?? 0;
   }
 
-  /** Goes on for about `budget` milliseconds. Returns whether all tests are done. */
+  /** Runs tests for about `budget` real milliseconds. Returns true if all tests are done. */
   step(budget: number): boolean {
     const end = performance.now() + budget;
     while (this.current !== null && performance.now() < end) this.#advance(this.current);
     return this.current === null;
   }
 
-  /** Ends the current test before its time, and frees its memory. */
+  /** Discards the current test's process and output without recording a result, and frees its memory. */
   stop(): void {
     this.#run?.release();
     this.#run = null;
@@ -142,7 +142,7 @@ class Run implements Listener {
     return this.#process.now / 1_000_000;
   }
 
-  /** Runs until the process waits, and lets the time pass that it waits for. Returns whether the process is over. */
+  /** Skips ahead to the process's time-out, and runs it until it waits again. Returns true if it has exited or crashed. */
   step(): boolean {
     const process = this.#process;
     process.workLeft = MOST_WORK;
@@ -178,7 +178,7 @@ class Run implements Listener {
     for (const line of lines) this.#onLine(line);
   }
 
-  /** Records are for the cluster, so a test's are ignored. */
+  /** Ignores a record for the engine, because a test runs without the cluster. */
   emit(): void {}
 
   /** Returns the process's WebAssembly instance to the program's pool, for reuse. */

@@ -26,8 +26,8 @@ const number = (value: Value): number => (typeof value === "number" ? value : 0)
 const nameOrHandle = (value: Value): string | number => (typeof value === "number" ? value : text(value));
 
 /**
- * A function of Node's `fs` module: it hands its result to a Go function, its last value. It does that before it returns, so that the order of
- * events is always the same.
+ * Wraps `call` as a function of Node's `fs` module, whose last argument is a Go callback for the error or the result. The callback is
+ * called before the function returns, so that the order of events is always the same.
  */
 const answers = (call: Call): HostFunction =>
   does((caller, values) => {
@@ -51,7 +51,10 @@ const acts = (act: (caller: Caller, values: readonly Value[]) => void): HostFunc
     return undefined;
   });
 
-/** The part of a buffer that is to be read or written, and where in the file. */
+/**
+ * Decodes the arguments of `fs.read` or `fs.write`. Returns the part of the buffer to use, and the file offset; null means the current
+ * offset.
+ */
 function range([, buffer, offset, length, position]: readonly Value[]): [Uint8Array, number | null] {
   if (!(buffer instanceof Uint8Array)) throw new HostError("EINVAL");
   const part = buffer.subarray(number(offset), number(offset) + number(length));
@@ -134,7 +137,7 @@ const process = fixed({
   }),
 });
 
-/** The values that `js.Global()` has. Its time zone is UTC everywhere. */
+/** Creates the global object that Go sees as `js.Global()`. Its time zone is always UTC. */
 export const surroundings = (): Thing =>
   new Thing({
     fs,

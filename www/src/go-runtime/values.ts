@@ -62,7 +62,10 @@ export function memberOf(value: Value, name: string): Value {
   return hasLength && name === "length" ? value.length : undefined;
 }
 
-/** Copies values, so that a change to one of the copies does not change the original. What was the same value stays the same value. */
+/**
+ * Makes deep copies of values. An object that occurs twice is copied once. Functions and fixed objects are shared, because they cannot
+ * change.
+ */
 export function copyValues(values: readonly Value[]): Value[] {
   const copies = new Map<Value, Value>();
   const copy = (value: Value): Value => {

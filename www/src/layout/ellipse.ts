@@ -29,14 +29,20 @@ interface Ellipse {
   readonly places: readonly Point[];
 }
 
-/** Places `count` servers of at most this radius. `side` is the free space left and right. */
+/**
+ * Places `count` servers on an ellipse. Their radius shrinks from `largest` until they are `GAP` apart or reach `SMALLEST`. `side` is the
+ * free space left and right. All sizes are in pixels.
+ */
 export function ellipse(count: number, largest: number, room: Room, side: number): Ellipse {
   let ring = ellipseOf(count, largest, room, side);
   while (ring.gap < GAP && ring.nodeR > SMALLEST) ring = ellipseOf(count, ring.nodeR - 1, room, side);
   return ring;
 }
 
-/** The ellipse for servers of a given size. `gap` is what lies between the nearest two. */
+/**
+ * Places `count` servers of radius `nodeR` on the largest ellipse that fits. `gap` in the result is the space between the nearest two, in
+ * pixels.
+ */
 function ellipseOf(count: number, nodeR: number, { width, height }: Room, side: number) {
   const timerR = nodeR + TIMER_GAP;
   // With an odd number of servers the ring reaches less far down than up.

@@ -30,7 +30,10 @@ export function ends(from: Point, to: Point, insets: readonly [number, number]):
   return [Math.min(0.45, insets[0] / length), 1 - Math.min(0.45, insets[1] / length)];
 }
 
-/** The mark of a message between two nodes. It starts and ends `insets` away from them. Returns null once the message has disappeared. */
+/**
+ * Returns where a message is drawn at `now` (microseconds). `insets` are the gaps in pixels between its path and the nodes at `from` and
+ * `to`. Returns null once a lost message has faded out.
+ */
 export function spotOf(
   flight: Flight,
   now: number,

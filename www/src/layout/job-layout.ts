@@ -44,7 +44,10 @@ export function groundHeight(party: Party, narrow: boolean, margin: number): num
   return narrow ? TITLE + tiles + 10 + height + margin : height + margin + 12;
 }
 
-/** Places MapReduce below the ring. On a narrow stage the cards stand under the tiles, else beside them. */
+/**
+ * Lays out the MapReduce area below the ring, in the box `place`. Calls `put` for each node's card, and returns the layout of the task
+ * tiles. On a narrow stage the cards are under the tiles, else beside them.
+ */
 export function groundBelow(place: Box, party: Party, narrow: boolean, put: PutCard): Ground {
   const { heads, workers } = party;
   const { columns, card, headsHeight, workersHeight, tiles: tilesHeight } = sizes(party, narrow, place.width);
@@ -84,7 +87,10 @@ export function groundBelow(place: Box, party: Party, narrow: boolean, put: PutC
 /** The size of a tile that has room for words, and the most that it takes. */
 const WORDED = { width: 84, most: 150, height: 50 };
 
-/** Places MapReduce on the whole stage: a few tasks with words on their tiles, and large cards for the workers. */
+/**
+ * Lays out MapReduce on the whole stage. Calls `put` for each node's card, and returns the layout of the task tiles, which are wide enough
+ * for text if there are few.
+ */
 export function groundOnWholeStage(place: Box, { heads, workers, tasks }: Party, put: PutCard): Ground {
   const wide = Math.min(WORDED.most, place.width / Math.max(1, tasks));
   const isWorded = wide >= WORDED.width;
@@ -117,7 +123,9 @@ export function groundOnWholeStage(place: Box, { heads, workers, tasks }: Party,
   return { title: { x: place.x, y: place.y + 12 }, tiles, ...(isWorded ? pitch : tiling(tiles, tasks)) };
 }
 
-/** The largest distance between tiles, up to 15 pixels, at which all tasks fit. */
+/**
+ * Returns the number of columns and the distance between tiles: the largest distance from 4 to 15 pixels at which all tasks fit in `box`.
+ */
 function tiling(box: Box, tasks: number): Pick<Ground, "columns" | "pitch"> {
   let pitch = 15;
   while (pitch > 4 && Math.floor(box.width / pitch) * Math.floor(box.height / pitch) < tasks) pitch -= 0.5;

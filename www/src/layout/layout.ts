@@ -163,7 +163,9 @@ export function emptyPlaces() {
   return { at, inset, cards, put };
 }
 
-/** The nodes of MapReduce. Their numbers follow those of the servers and the clients. */
+/**
+ * Returns the ids of the MapReduce nodes, which follow those of the servers and clients. `heads` are the coordinators and the file store.
+ */
 export function partyOf({ servers, clients, coordinators = 1, workers, tasks }: Shape) {
   const ids = (from: number, length: number) => Array.from({ length }, (_, i) => servers + clients + from + i);
   return { heads: ids(0, coordinators + 1), workers: ids(coordinators + 1, workers), tasks };
@@ -205,7 +207,7 @@ function ring(width: number, height: number, servers: number, narrow: boolean) {
   return { centre, r, wide: 1, nodeR, timerR: nodeR + TIMER_GAP };
 }
 
-/** A ring that has to be wider than high, with labels above its first server and under the others. */
+/** Like `ring`, for an area that is wider than high: returns an ellipse, with room for labels above and below it. */
 function flatRing(width: number, height: number, servers: number) {
   const found = ellipse(servers, 33, { width, height: height - 2 * LABEL }, 8);
   return { ...found, centre: { x: found.centre.x, y: found.centre.y + LABEL } };

@@ -93,7 +93,7 @@ const ACTS: ReadonlyMap<string, Kind> = new Map([
 /** Returns the description of the act with the keyword `word`, such as `crash`, and where on the page it is done. */
 export const kindOf = (word: string): Kind => ACTS.get(word) ?? { name: inWords(word).toLowerCase(), at: "node" };
 
-/** Whether an action does to one direction of a link what the one before did to the other. Together they count once. */
+/** Returns true if `now` repeats the link action `before` in the opposite direction. Such a pair counts as one act. */
 const isOtherDirection = (before: Action | undefined, now: Action): boolean =>
   before?.do === "link" &&
   now.do === "link" &&
@@ -119,7 +119,7 @@ export class Allowed {
     return own >= 0 ? own : named("anything");
   }
 
-  /** How often an act is allowed in all: 0 if never, infinity if there is no limit. */
+  /** Returns how often the act with the keyword `word` is allowed in total: 0 if never, infinity if there is no limit. */
   most(word: string): number {
     const item = this.#allowance[this.#indexOf(word)];
     return item ? (item.most ?? Number.POSITIVE_INFINITY) : 0;
@@ -130,7 +130,7 @@ export class Allowed {
     return this.most(word) - (this.#done[this.#indexOf(word)] ?? 0);
   }
 
-  /** Whether one of these acts is allowed at all. */
+  /** Returns true if the task allows at least one of the acts with these keywords, even if its number is used up. */
   some(...words: string[]): boolean {
     return words.some((word) => this.most(word) > 0);
   }
@@ -140,7 +140,7 @@ export class Allowed {
     return actions.every((action) => this.most(wordOf(action)) > 0);
   }
 
-  /** Why these actions would end the attempt, as a sentence; null if they are allowed. */
+  /** Returns a sentence that says why the task forbids these actions, or that too few are left; null if they are allowed. */
   refusal(actions: readonly Action[]): string | null {
     const spent = new Map<number, number>();
     let before: Action | undefined;
@@ -160,7 +160,7 @@ export class Allowed {
     return null;
   }
 
-  /** What the visitor may do, as a sentence. */
+  /** Returns a sentence that lists the acts that the visitor may still do. */
   may(): string {
     const possible = this.#allowance.filter(({ what }) => this.left(what) > 0);
     if (possible.length === 0) return "You have done all that you may: let time go on, or start again.";

@@ -26,7 +26,7 @@ export function lessons({ course, stories }: Listing): Lesson[] {
   );
 }
 
-/** A story that asks nothing but has a task is a challenge. */
+/** Returns true if a story is a challenge: it has a task and no questions. */
 export const isChallenge = ({ questions, goal }: Pick<Listed, "questions" | "goal">): boolean =>
   questions === 0 && goal !== "";
 
@@ -45,7 +45,7 @@ export function minutes({ text, questions, goal }: Pick<Listed, "text" | "questi
   return Math.max(1, Math.round(words / WORDS + (questions * QUESTION + (goal ? TASK : 0)) / 60));
 }
 
-/** Opens a story as a run, at its beginning or where its task begins. */
+/** Opens a story as a run, at its beginning or where its task begins. If the story is a lesson, saves it as the last one opened. */
 export async function openStory(
   connection: Connection,
   listed: Listed,
@@ -66,7 +66,7 @@ export async function openStory(
     connection.say(story.corrected);
 }
 
-/** Opens the lesson at which the visitor stopped. */
+/** Opens the first lesson that is not done, or the first lesson if all are done. */
 export async function goOn(connection: Connection): Promise<void> {
   const all = lessons(await listing());
   const lesson = firstUnfinished(all, progress()) ?? all[0];

@@ -29,13 +29,13 @@ class Draft {
     this.changed();
   }
 
-  /** Puts another text in the place of this one. */
+  /** Like `set`, but also tells the user how to get the previous text back, if there was one. */
   replace(text: string, connection: Connection): void {
     if (this.text) connection.say("Ctrl Z in the editor brings back the story that was there.");
     this.set(text);
   }
 
-  /** Writes the run on the stage as a story, up to this moment. */
+  /** Pauses the run, and replaces the text with a story that describes the run up to this moment. An error is stored in `problem`. */
   async write(connection: Connection): Promise<void> {
     connection.pause();
     await this.working(async () => {
@@ -50,7 +50,7 @@ class Draft {
     await this.working(() => openStory(connection, listedAs(this.text)));
   }
 
-  /** Does something with the text, one thing at a time, and shows an error at its line. */
+  /** Runs `work` with `busy` set, and stores its error in `problem`. Does nothing if other work is under way. */
   async working(work: () => Promise<void>): Promise<void> {
     if (this.busy) return;
     this.busy = true;
@@ -66,7 +66,7 @@ class Draft {
     }
   }
 
-  /** Shows an error of the scenario language, which begins with its line: `line 4: …`. */
+  /** Stores an error message in `problem`. A prefix such as `line 4: ` becomes the problem's line. */
   fail(message: string): void {
     const found = /^line (\d+): (.*)$/s.exec(message);
     this.problem = { line: found ? Number(found[1]) : null, column: null, message: sentence(found?.[2] ?? message) };

@@ -20,7 +20,9 @@ export function remember(names: readonly string[]): void {
   store(KEY, JSON.stringify([...known]));
 }
 
-/** Reads what `remember` has written. What is damaged is left out. */
+/**
+ * Parses the JSON list of feat names that `remember` stores. Invalid JSON gives an empty set, and items that are not strings are skipped.
+ */
 export function parse(text: string | null): ReadonlySet<string> {
   try {
     const read: unknown = JSON.parse(text ?? "[]");

@@ -116,7 +116,7 @@ export class Goal extends LitElement {
       </div></div>`;
   }
 
-  /** What to do next, and what is missing. */
+  /** Draws the task's status line: how long to wait, what is still missing or, before the first act, where to click. */
   #state() {
     const { goal, judged } = this;
     if (judged?.due)
@@ -133,7 +133,7 @@ export class Goal extends LitElement {
     return html`<p class="state soft">${judged?.spent ? judged.why : `${where}${line}${rest} You have ${span(goal.within)} of the cluster's time.`}</p>`;
   }
 
-  /** The allowed acts, each with its number and what is spent of it. */
+  /** Draws the list of allowed acts, each with how many uses are left, and then the forbidden ones. */
   #allowance() {
     const { allowance } = this.goal;
     const never = allowance.filter(({ most }) => most === 0).map(({ what }) => what);

@@ -25,7 +25,7 @@ export function listedAs(text: string): Listed {
   };
 }
 
-/** Opens the story of an address. Throws if there is none, or if it cannot be told. */
+/** Opens the story that a URL fragment `#story=…` names or contains. Throws if it is missing or has an error. */
 export async function openLinked(connection: Connection, hash: string): Promise<void> {
   const named = hash.slice(STORY.length);
   const text = await textOf(named);
@@ -52,7 +52,7 @@ async function listedOf(named: string): Promise<Listed> {
   return listed;
 }
 
-/** Opens a run again after a reload of the page, with the story that was told on it and the guest that it ran. */
+/** Reopens a run after a reload of the page, together with its story and the user's own Raft, if it had them. */
 export async function reopen(connection: Connection, { run, story: text }: Pick<Kept, "run" | "story">): Promise<void> {
   await restoreGuest();
   if (text === null) return connection.restore(run);

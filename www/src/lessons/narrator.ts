@@ -165,7 +165,10 @@ export class Narrator extends Panel {
     }
   }
 
-  /** Shows what is new on the card: on a narrow page it stands below the stage, and on a wide one it may be higher than its room. */
+  /**
+   * If the card's content has changed, scrolls the new part into view. When the story ends, also closes the inspector, which would cover
+   * the ending.
+   */
   #bringIntoSight() {
     const { story, playing } = this.connection;
     const isOver = this.renderRoot.querySelector(".take, .next") !== null;
@@ -312,7 +315,7 @@ export class Narrator extends Panel {
       }`;
   }
 
-  /** What to do after the story. */
+  /** Draws the buttons at the end of a story: the next lesson, and a suggested experiment. */
   #nextButtons(story: OpenStory) {
     const { next } = story.context;
     const idea = nextTry(this.view.frame);
@@ -343,7 +346,10 @@ export class Narrator extends Panel {
     this.connection.play();
   }
 
-  /** While a question is open, digits choose an answer; they do not open panels. Enter goes on. */
+  /**
+   * Handles the story's keys before the page does: a digit picks an answer to the open question, and Enter goes on in the story or to the
+   * next lesson.
+   */
   readonly #keys = (event: KeyboardEvent) => {
     const { story } = this.connection;
     const target = event.composedPath()[0];

@@ -102,7 +102,7 @@ export class OpenStory {
     this.context = context;
   }
 
-  /** A single question about the run that the user plays with. */
+  /** Creates a story that is only one question, about the run that is open. */
   static quiz(connection: Connection, question: Question): OpenStory {
     const story = {
       title: "Quiz",
@@ -135,7 +135,7 @@ export class OpenStory {
     return this.#left === null ? sceneAt(this.scenes, view.frame.moment) : sceneAt(this.scenes, this.#left);
   }
 
-  /** The question that waits for an answer. */
+  /** Returns the question that waits for an answer at the moment shown; null if there is none. */
   asked(view: View): Question | null {
     const { moment } = view.frame;
     const isOpen = (question: Question) =>
@@ -146,7 +146,7 @@ export class OpenStory {
     return this.questions.find(isOpen) ?? null;
   }
 
-  /** The last question, if it was answered. It is shown until the end of the scene after it. */
+  /** Returns the latest question with the user's answer. Returns null if it is unanswered, or once the scene after it has ended. */
   answered(view: View): Answered | null {
     const { moment, end } = view.frame;
     const question = this.questions.findLast((one) => isReached(moment, askedAt(one)));
@@ -157,7 +157,7 @@ export class OpenStory {
     return { question, answer, scene, isKnown: isReached(end, answeredAt(question)) };
   }
 
-  /** Whether the task has begun, in which the user acts. */
+  /** Returns true if the run has reached the story's task, and no question is open. */
   isTask(view: View): boolean {
     return this.goal !== null && isReached(view.frame.moment, this.goal) && this.asked(view) === null;
   }
@@ -167,20 +167,20 @@ export class OpenStory {
     return this.goal !== null && (moment.step > this.goal.step || moment.at > this.goal.at);
   }
 
-  /** What the visitor may do while the task is open; null if that is everything. */
+  /** Returns the acts that the open task allows; null if no task is open, so that everything is allowed. */
   allowed(view: View): Allowed | null {
     const isOpen = !this.shown && (this.judged?.state ?? "open") === "open";
     return this.goal && isOpen && this.isTask(view) ? new Allowed(this.goal.allowance, this.judged?.done ?? []) : null;
   }
 
-  /** Whether all is told and nothing is left to do. */
+  /** Returns true if a story without a task has been followed to its end, and no question is open. */
   isOver(view: View): boolean {
     return (
       this.goal === null && this.isFollowed(view) && this.asked(view) === null && isReached(view.frame.moment, this.end)
     );
   }
 
-  /** The choice that is marked but not yet given as the answer. */
+  /** The index of the choice that is selected but not yet submitted; null if none is selected. */
   get picked(): number | null {
     return this.#picked;
   }
@@ -194,8 +194,8 @@ export class OpenStory {
   }
 
   /**
-   * Plays to where the story says or asks the next thing. An open question gets the picked answer, or is skipped. Returns false if the story
-   * has nothing more to say.
+   * Plays to the story's next scene or question. An open question first gets the picked answer, or is skipped. Returns false if nothing
+   * follows, or if the user has changed the run.
    */
   goOn(): boolean {
     const { view } = this.#connection;
@@ -218,7 +218,10 @@ export class OpenStory {
     this.goOn();
   }
 
-  /** Where playing stops next. It does not stop at a right answer, but at the words that explain it. */
+  /**
+   * Returns the moment at which playing stops next: a scene, a question, the moment that reveals a wrong or skipped answer, or the end.
+   * Returns null after the end.
+   */
   next(view: View): Place | null {
     const stops = this.questions.flatMap((question) => {
       const answer = this.#answers.get(question);
@@ -239,7 +242,10 @@ export class OpenStory {
     if (to) this.#connection.goTo(to.at, to.step);
   }
 
-  /** Goes to a scene, counted from 1. It plays there if it is the next one, so that a reader sees what happens in between. */
+  /**
+   * Goes to a scene, counted from 1, and marks earlier unanswered questions as skipped. It plays to the next scene, and jumps to any other.
+   * Throws if there is no such scene.
+   */
   async seek(number: number): Promise<void> {
     const scene = this.scenes[number - 1];
     const { view } = this.#connection;
@@ -286,7 +292,7 @@ export class OpenStory {
     await this.#open(this.#script, this.goal ?? this.end);
   }
 
-  /** Plays a run that reaches the goal. */
+  /** Opens the solution's run at the beginning of the task, and plays it. A story with questions then counts as finished. */
   async solve(): Promise<void> {
     if (!this.goal) return;
     this.shown = true;
@@ -298,7 +304,7 @@ export class OpenStory {
     if (end) this.#connection.playTo(end.at, end.step);
   }
 
-  /** Opens a run of this story at a moment. */
+  /** Opens the run `script` (the story's own, or the solution) at the moment `from`. The run then counts as following the story again. */
   async #open(script: string, from: Place): Promise<void> {
     this.#left = null;
     this.branch = 0;
@@ -317,7 +323,10 @@ export class OpenStory {
     this.#hurries = due !== null;
   }
 
-  /** Judges whether the user's run has solved the task, and repeats that until the run stands still. A solved task stays solved. */
+  /**
+   * Judges whether the user's run has solved the task, and stores the verdict in `judged`. Repeats that until the run stands still. Pauses
+   * when the task is solved or has failed, and saves a solved task in the progress.
+   */
   async judge(): Promise<void> {
     const { listed } = this.context;
     if (!this.goal || !listed || this.shown || this.#judging) return;

@@ -16,7 +16,7 @@ const NONE: Progress = { done: new Map(), last: null, quiz: false };
 
 let known: Progress | undefined;
 
-/** Returns the progress. What is damaged in the storage is left out. */
+/** Returns the visitor's progress. It is read from local storage at the first call. */
 export function progress(): Progress {
   known ??= parse(stored(LESSONS_KEY));
   return known;
@@ -30,7 +30,7 @@ export function saveProgress(change: Partial<Progress>): void {
   if (isLaboratory()) store(LESSONS_KEY, JSON.stringify({ ...known, done: [...known.done] }));
 }
 
-/** Notes that a story is finished, with the number of acts if it has a goal. */
+/** Saves that a story is finished. `acts` is the number of acts that solved its task, or null; the lowest number is kept. */
 export function finish(name: string, acts: number | null): void {
   const done = new Map(progress().done);
   const before = done.get(name);
@@ -38,7 +38,7 @@ export function finish(name: string, acts: number | null): void {
   saveProgress({ done });
 }
 
-/** Reads what `saveProgress` has written. */
+/** Parses the JSON that `saveProgress` stores. Missing or invalid parts get their initial values. */
 export function parse(text: string | null): Progress {
   let read: unknown;
   try {

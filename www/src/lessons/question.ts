@@ -81,7 +81,7 @@ export class Question extends LitElement {
   }
 }
 
-/** Why an answer is right or wrong, below it. */
+/** Draws the explanation of why an answer is right or wrong, if there is one. */
 const because = (why: string | null | undefined) => (why ? html`<span class="why">${why}</span>` : nothing);
 
 @customElement("sb-answer")

@@ -36,7 +36,10 @@ export function watch(connection: Connection): void {
   };
 }
 
-/** Pauses after the user's actions, simulates ahead to find the answer, and opens a quiz question. */
+/**
+ * Pauses after the user's actions, simulates ahead to find the answer, and opens a quiz question. To ask whether the cluster can commit, it
+ * first lets a client write a key. Does nothing with fewer than three servers.
+ */
 async function ask(connection: Connection, occasion: Occasion, actions: readonly Action[]): Promise<void> {
   const { view } = connection;
   if (!view || view.config.servers < 3) return;
@@ -109,7 +112,7 @@ function canCommit(view: View, ahead: Ahead, client: string): Question {
 /** The last moment of the simulated future. A question is answered there if no event answers it earlier. */
 const end = ({ until }: Ahead): Place => ({ at: until, step: 0 });
 
-/** A question that is asked now, and to which the run gives the answer at a later moment. */
+/** Builds a question that is asked at the moment shown. `answer` is the later moment at which the run reveals the answer. */
 function question(view: View, text: string, answer: Place, choices: Question["choices"]): Question {
   const { at, step } = view.frame.moment;
   return {

@@ -82,7 +82,10 @@ function drawBar(ink: CanvasRenderingContext2D, picture: Picture, bar: Bar, y: n
   ink.globalAlpha = 1;
 }
 
-/** Writes the task's number and the signs of the attempt around `x`, as far as there is room. */
+/**
+ * Writes the task's number and the symbols of the attempt with the index `place`, centred at `x` and `y`, as far as they fit in `width`
+ * pixels. `term` selects the bar's colour; undefined for an outlined bar.
+ */
 function drawSigns(
   ink: CanvasRenderingContext2D,
   { theme, attempts, ordinals }: Picture,

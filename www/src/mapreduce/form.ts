@@ -84,7 +84,7 @@ export class JobForm extends LitElement {
     (this.code ?? this.renderRoot.querySelector<HTMLElement>("textarea"))?.focus();
   }
 
-  /** Submits a job, and plays. */
+  /** Submits a job, remembers it for “Submit again”, starts playback, and sends the event `submitted`. */
   async submit(job: JobInput): Promise<void> {
     await this.connection.submit(job);
     draft.last = job;
@@ -291,7 +291,10 @@ export class JobForm extends LitElement {
     }
   }
 
-  /** Checks the program, and tries it on one small text: a mistake in `reduce` would otherwise show only after all maps. */
+  /**
+   * Checks the program, and tries it on one small input, so that a mistake in `reduce` shows before all maps have run. Returns true if it
+   * passes; otherwise stores the error in `found`.
+   */
   async #checkProgram(job: JobInput): Promise<boolean> {
     const { code } = draft;
     const wrong = await this.connection.checkScript(code);
@@ -308,7 +311,7 @@ export class JobForm extends LitElement {
   };
 }
 
-/** The shortest input that is not empty, or its first lines if each line is a record. */
+/** Returns a small input for trying a program: the shortest one that is not empty, cut to `LINES` lines if each line is a record. */
 function sample({ inputs, records }: JobInput): Input {
   const [first, ...others] = inputs.filter(({ text }) => text.trim() !== "");
   const { name, text } = others.reduce((best, one) => (one.text.length < best.text.length ? one : best), first ?? NONE);

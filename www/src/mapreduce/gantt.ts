@@ -25,7 +25,10 @@ export function extentOf(attempts: readonly Attempt[], submittedAt: number, now:
   return [begin, end];
 }
 
-/** Keeps the attempts of the latest moment seen. After a seek back the engine lists fewer, but the later ones still happen in this branch. */
+/**
+ * Returns the attempts to draw: the old ones (`before`) if they are from a later time than `now`, else `attempts`. After a seek back the
+ * engine lists fewer, but the later ones still happen in this branch.
+ */
 export function known(
   before: { readonly attempts: readonly Attempt[]; readonly until: number } | null,
   attempts: readonly Attempt[],

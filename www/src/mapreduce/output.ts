@@ -14,7 +14,7 @@ export interface Output {
   readonly lines: readonly string[];
 }
 
-/** Merges the files, each of which has the keys of one reduce task. */
+/** Merges a job's output files into one sorted list of their lines, without empty ones. */
 export const inOrder = ({ files }: JobOutput): Output => ({
   files: files.length,
   lines: files

@@ -119,7 +119,7 @@ const WAITS = {
   ],
 } as const;
 
-/** The state of a job while no coordinator hands out its tasks. */
+/** Draws what a job waits for while no coordinator hands out its tasks. */
 export function waitingView(wait: Wait, actions: JobActions): TemplateResult {
   const [title, words] = WAITS[wait];
   return html`<section><h2>${title}</h2><p role="status">${words}</p>${wait === "restart" ? nothing : runToEndButton(actions)}</section>`;
@@ -164,7 +164,7 @@ export function diedView(
     </div></section>`;
 }
 
-/** The counters of a job: those of the library, and those of the program itself (§4.9). */
+/** Draws the table of a job's counters: those of the library, and those of the program itself (§4.9). */
 export function countersView(job: Job): TemplateResult | typeof nothing {
   if (job.counters.length === 0) return nothing;
   return html`<section><h2>Counters</h2>

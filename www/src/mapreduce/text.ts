@@ -18,7 +18,10 @@ export const TEXTS: readonly { readonly name: Draft["text"]; readonly label: str
   { name: "own", label: "My own…" },
 ];
 
-/** Returns the inputs. Throws an error whose message is shown to the user. */
+/**
+ * Returns the input files that the form selects. Pasted text is split at empty lines. Throws an error for the user if there is no text, too
+ * much, or a bundled text cannot be fetched.
+ */
 export async function inputsOf({ text, pasted, files }: Draft): Promise<Input[]> {
   if (text !== "own") return (await bundledTexts(text)).map((input) => ({ ...input, bundled: true }));
   const parts = pasted.split(/\n\s*\n/).filter((part) => part.trim() !== "");
@@ -39,7 +42,10 @@ function limit(size: number): void {
     throw new Error(`That is ${bytes(size)} of text; a job takes up to ${bytes(LARGEST)}. Leave some of it out.`);
 }
 
-/** Reads a file as an input. Accents are joined with their letters, or a word count would split words at them. */
+/**
+ * Reads a text file as a job's input; throws if it is unreadable or not Unicode. It is normalized to NFC, or a word count would split words
+ * at accents.
+ */
 async function read(file: File): Promise<Input> {
   const { name } = file;
   const data = await file.arrayBuffer().catch(() => {

@@ -20,7 +20,9 @@ export interface OnItsWay {
   readonly isOld: boolean;
 }
 
-/** The first entry that a leader has not committed yet; null if there is none, or if the node does not lead. */
+/**
+ * Returns the replication progress of a leader's first uncommitted entry; null if there is none, or if the node is not a running leader.
+ */
 export function onItsWay({ id, status, server }: Node, logs: readonly LogRow[], members: Members): OnItsWay | null {
   if (status !== "up" || server?.role !== "leader" || server.lastIndex <= server.commitIndex) return null;
   const index = server.commitIndex + 1;
@@ -38,7 +40,7 @@ export function onItsWay({ id, status, server }: Node, logs: readonly LogRow[], 
   return { index, held, groups, isOld: term < server.term };
 }
 
-/** How far an entry has come: `2 of 5, needs 3`, or `2 of 3 old, 1 of 3 new` while the members change. */
+/** Describes how many servers hold an entry: `2 of 5, needs 3`, or `2 of 3 old, 1 of 3 new` while the members change. */
 export function inWords({ groups, isOld }: OnItsWay): string {
   const counts = groups.map(({ held, of }) => `${held} of ${of}`);
   if (isOld && groups.every(({ held, needs }) => held >= needs))

@@ -59,7 +59,7 @@ export const MEASURES: readonly { readonly measure: Measure; readonly name: stri
   { measure: "reordering", name: "overtaken" },
 ];
 
-/** The latency and the losses of one direction of a link. */
+/** Returns the latency and the fault rates of one direction of a link: the link's own settings, or else those of the configuration. */
 export function qualityOf(frame: Pick<Frame, "qualities">, config: Config, from: NodeId, to: NodeId): LinkQuality {
   const { latency, loss, duplication, reordering = 0 } = config;
   return (
@@ -74,7 +74,9 @@ export function qualityOf(frame: Pick<Frame, "qualities">, config: Config, from:
   );
 }
 
-/** The choices and the place of the current value among them. A value that is not offered is added under `name`. */
+/**
+ * Returns the choices for a menu, and the index of the current value `now` among them. If `now` is missing, it is appended under `name`.
+ */
 export function offered<T>(
   choices: readonly Choice<T>[],
   now: T,
@@ -87,7 +89,7 @@ export function offered<T>(
 /** Formats a range of durations that are given in microseconds: `40 ms – 120 ms`. */
 export const rangeName = ([from, to]: Range): string => (from === to ? span(from) : `${span(from)} – ${span(to)}`);
 
-/** The error of a clock in words. */
+/** Describes a clock's drift, which is given in parts per million: `1 % fast`. */
 export const driftName = (ppm: number): string =>
   DRIFTS.find(({ value }) => value === ppm)?.name ?? `${Math.abs(ppm) / 10_000} % ${ppm > 0 ? "fast" : "slow"}`;
 

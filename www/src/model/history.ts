@@ -10,7 +10,7 @@ export type Standing = "placed" | "blamed" | "unplaced" | "open";
 
 type Times = Pick<HistoryOperation, "called" | "returned">;
 
-/** From the first call to the last call or answer. */
+/** Returns the time span from the first call to the last call or answer. It is at least 1 long, and [0, 1] if there are no operations. */
 export function extentOf(operations: readonly Times[]): [from: number, to: number] {
   let [from, to] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
   for (const { called, returned } of operations) {
@@ -21,8 +21,8 @@ export function extentOf(operations: readonly Times[]): [from: number, to: numbe
 }
 
 /**
- * The time at which each operation of an order may have taken effect: between its call and its answer, and not before the operation
- * that precedes it. It is the middle between the latest call so far and the earliest answer to come.
+ * Returns a possible linearization point (a time) for each operation of `order`, which holds indexes into `operations`. Each point is
+ * midway between the latest call so far and the earliest answer to come. An unanswered operation counts as answered at `end`.
  */
 export function pointsOf(order: readonly number[], operations: readonly HistoryOperation[], end: number): number[] {
   const latest: number[] = [];
@@ -66,7 +66,7 @@ export function standingsOf(operations: readonly HistoryOperation[], judged: Jud
   return { numbers, standings };
 }
 
-/** The window that shows an operation and some time around it. */
+/** Returns the time window that shows an operation with a margin, within the history's time span from `first` to `last`. */
 export function windowAround(operation: HistoryOperation, [first, last]: readonly [number, number]) {
   const end = operation.returned ?? last;
   const length = Math.max(end - operation.called, (last - first) / 400);

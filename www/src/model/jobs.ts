@@ -78,7 +78,7 @@ const APPS = GROUPS.flatMap(({ apps }) => apps);
 export const application = (name: string): Application =>
   APPS.find((app) => app.name === name) ?? { name: "script", label: name.replaceAll("-", " "), about: "" };
 
-/** A key for the job in view. It differs between runs, branches and jobs. */
+/** Returns a key that identifies the job in view across runs and branches; empty if there is no job. */
 export const keyOf = ({ opened, frame: { moment, job } }: View): string =>
   job ? `${opened} ${moment.branch} ${job.id} ${job.submittedAt}` : "";
 
@@ -92,6 +92,7 @@ export const doneBy = (job: Job | null, worker: number): number =>
 export const fractionDone = (job: Job | null): number =>
   job ? (countDone(job.maps) + countDone(job.reduces)) / Math.max(1, job.maps.length + job.reduces.length) : 0;
 
+/** Returns true if the job is done or has failed, or if there is no job. */
 export const isOver = (job: Job | null): boolean => job === null || job.phase === "done" || job.phase === "failed";
 
 const AGAIN = "and run it again";
@@ -133,7 +134,7 @@ export function taskInWords(task: Task, name: (node: number) => string): string 
   return `${task.state}${by}${backup}${attempt}${failures}`;
 }
 
-/** How many tasks were repeated, and why; empty if none was. */
+/** Returns a phrase for each reason why tasks were repeated, such as `2 re-issued`; none if no task was repeated. */
 export function repetitions(job: Job): string[] {
   const told: string[] = [];
   if (job.reissued > 0) told.push(`${job.reissued} re-issued`);

@@ -7,7 +7,7 @@ import type { View } from "./view.js";
 /** The number of steps that the page keeps. */
 export const MOST = 1500;
 
-/** Joins the steps that the page has with those that are new. */
+/** Appends new steps to those of the old view, and returns the last `MOST`. Old steps of another branch, or before a gap, are dropped. */
 export function joinSteps(old: Pick<View, "frame" | "steps"> | null, added: NonNullable<Answer["steps"]>): ToldStep[] {
   const same = old !== null && old.frame.moment.branch === added.branch;
   const kept = same ? old.steps.filter((step) => step.number <= added.after) : [];
@@ -18,7 +18,7 @@ export function joinSteps(old: Pick<View, "frame" | "steps"> | null, added: NonN
   return whole.slice(-MOST);
 }
 
-/** Joins the marks of the timeline that the page has with those that are new. */
+/** Returns the old view's marks before index `added.from`, followed by the new marks. */
 export function joinMarks(old: View | null, added: NonNullable<Answer["marks"]>): View["marks"] {
   if (added.from === 0) return added.list;
   if (added.list.length === 0) return old?.marks ?? [];

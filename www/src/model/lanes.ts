@@ -23,7 +23,10 @@ export function lanesOf(marks: readonly Mark[], servers: number): Stretch[][] {
   return found;
 }
 
-/** One lane for each server. Every server starts as a follower in term 0. */
+/**
+ * Returns a lane for each server: its periods of one role and term, oldest first. `marks` must be sorted by time. Every server starts as a
+ * follower in term 0.
+ */
 export function lanes(marks: readonly Mark[], servers: number): Stretch[][] {
   const out: Stretch[][] = Array.from({ length: servers }, () => [{ from: 0, to: null, role: "follower", term: 0 }]);
   for (const mark of marks) {
@@ -43,7 +46,7 @@ export function lanes(marks: readonly Mark[], servers: number): Stretch[][] {
 /** The kinds of mark that the timeline's buttons jump to. */
 export type Goal = "election" | "commit" | "fault" | "violation" | "feat";
 
-/** The nearest mark of a kind after (or before) a step. */
+/** Returns the nearest mark of the kind `goal` after `step` (direction 1) or before it (-1), if any. `marks` must be sorted by step. */
 export function jump(marks: readonly Mark[], goal: Goal, step: number, direction: 1 | -1): Mark | undefined {
   const fits = (mark: Mark) => mark.kind === goal && (direction > 0 ? mark.step > step : mark.step < step);
   return direction > 0 ? marks.find(fits) : marks.findLast(fits);

@@ -16,12 +16,15 @@ export const notchOf = (every: number): number => {
   return notch < 0 ? PAUSES.length - 1 : notch;
 };
 
-/** The load that the clients are under, or the usual one if no client is under load. */
+/** Returns the load settings of the first client that is under load; `USUAL` if none is. */
 export function mixOf(clients: readonly Node[]): Mix {
   return clients.find((node) => node.client?.load)?.client?.load ?? USUAL;
 }
 
-/** Changes a setting. Compare-and-sets and deletes are shares of the writes, so if their sum exceeds all writes, the other one shrinks. */
+/**
+ * Returns `mix` with a setting changed. `cas` and `deletes` are thousandths of the writes: if their sum exceeds 1000, the one that was not
+ * changed shrinks.
+ */
 export function changed(mix: Mix, change: Partial<Mix>): Mix {
   const next = { ...mix, ...change };
   if (next.cas + next.deletes <= 1000) return next;
@@ -41,11 +44,11 @@ const begin = (node: Node, { every, keys, hot, writes, cas, deletes, locks }: Mi
   locks,
 });
 
-/** Changes the load of all clients that are under load. */
+/** Returns the actions that give the settings `mix` to all clients that are under load. */
 export const renewed = (clients: readonly Node[], mix: Mix): Action[] =>
   clients.filter((node) => node.client?.load).map((node) => begin(node, mix));
 
-/** Puts `wanted` clients under load; those that are under load already stay so as far as possible. */
+/** Returns the actions that leave `wanted` clients under load. They start or stop as few clients as possible. */
 export function loaded(clients: readonly Node[], wanted: number, mix: Mix): Action[] {
   const up = clients.filter((node) => node.client);
   const busy = up.filter((node) => node.client?.load);
@@ -54,7 +57,7 @@ export function loaded(clients: readonly Node[], wanted: number, mix: Mix): Acti
   return busy.slice(wanted).map((node) => ({ do: "quiet", client: node.id }));
 }
 
-/** Starts or ends the load of one client. */
+/** Returns the action that ends a client's load, or starts it if the client has none. */
 export const toggled = (node: Node, mix: Mix): Action =>
   node.client?.load ? { do: "quiet", client: node.id } : begin(node, mix);
 

@@ -26,18 +26,19 @@ export function divergent(rows: readonly LogRow[]): Set<string> {
   return out;
 }
 
+/** Returns the term of the last entry in view, which may not be the last of the log; 0 if no entry is in view. */
 const lastTerm = (row: LogRow) => row.entries.at(-1)?.term ?? 0;
 
-/** Servers by their numbers: `S1 S2 S3` becomes `S123`. */
+/** Abbreviates a list of server names: `S1 S2 S3` becomes `S123`. */
 function numbered(servers: string): string {
   const numbers = servers.split(" ").map((server) => server.slice(1));
   return `S${numbers.join(numbers.some((number) => number.length > 1) ? "," : "")}`;
 }
 
 /**
- * An operation as short as a log cell: `put x 1` becomes `x=1`, `append x 1` becomes `x+1`, `get x` becomes `x?`,
- * `cas x 1 2` becomes `x~2`, `delete x` becomes `x−`,
- * `members S1 S2 S3` becomes `S123`, and `members S1 S2 S3 → S3 S4 S5`, the way to them, becomes `→S345`.
+ * Abbreviates an operation for a log cell: `put x 1` becomes `x=1`, `append x 1` becomes `x+1`, `get x` becomes `x?`, `cas x 1 2` becomes
+ * `x~2`, and `delete x` becomes `x−`. A configuration `members S1 S2 S3` becomes `S123`, and a joint one, `members S1 S2 S3 → S3 S4 S5`,
+ * becomes `→S345`. Other text is unchanged.
  */
 export function shorthand(text: string): string {
   const [verb, key, ...rest] = text.split(" ");

@@ -31,7 +31,7 @@ export const changeMembers = ({ leader }: Frame, voters: NodeId[], single: boole
     ? []
     : [{ do: "members", node: leader, voters: voters.sort((a, b) => a - b), ...(single ? { single } : {}) }];
 
-/** Returns the action that adds a server to the members, or removes it if it is a member. */
+/** Returns the action that adds a server to the members, or removes it if it is a member; none without a leader. */
 export function toggled(frame: Frame, server: NodeId): Action[] {
   const { voters } = frame.members;
   const others = voters.filter((one) => one !== server);

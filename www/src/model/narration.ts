@@ -42,7 +42,7 @@ export function sceneAt(all: readonly Scene[], moment: Place): number {
 export const askedAt = ({ at, step }: Question): Place => ({ at, step });
 export const answeredAt = ({ answeredAt, answeredStep }: Question): Place => ({ at: answeredAt, step: answeredStep });
 
-/** The first of some places that comes after a moment. */
+/** Returns the earliest of `places` that comes after `moment`; null if none does. */
 export function nextPlace(places: readonly Place[], moment: Place): Place | null {
   let next: Place | null = null;
   for (const place of places) if (!isReached(moment, place) && (next === null || isReached(next, place))) next = place;

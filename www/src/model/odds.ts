@@ -57,12 +57,18 @@ export function found(futures: readonly Future[]): Found[] {
     .sort((a, b) => b.hits - a.hits || a.seed - b.seed);
 }
 
-/** Returns the first moment from which on at least half of the futures fail, or null. `share.seen` is in thousandths. */
+/**
+ * Returns the first sample from which on at least half of the futures fail; null if there is none. `chances` must be in order of time, and
+ * `share.seen` is the failing share in thousandths.
+ */
 export function decisive<T extends { readonly share: { readonly seen: number } }>(chances: readonly T[]): T | null {
   return chances[chances.findLastIndex(({ share }) => share.seen < 500) + 1] ?? null;
 }
 
-/** Returns the two sampled steps between which the share of failing futures reaches a half; null if none exist or they are adjacent. */
+/**
+ * Returns the two sampled steps between which the share of failing futures last rises to a half; null if none exist or they are adjacent.
+ * `chances` must be sorted by step, and `share.seen` is in thousandths.
+ */
 export function turningPoint(chances: readonly { step: number; share: { seen: number } }[]): [number, number] | null {
   const after = chances.findLastIndex(({ share }) => share.seen < 500) + 1;
   const [before, first] = [chances[after - 1], chances[after]];

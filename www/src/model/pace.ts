@@ -52,7 +52,7 @@ export function slowStretches(marks: readonly Mark[]): SlowStretch[] {
   });
 }
 
-/** The marks shortly before a moment, from a list in order of time. */
+/** Returns the marks of the last `RECENT` microseconds up to `now`. `marks` must be sorted by time. */
 export function nearby(marks: readonly Mark[], now: number): Mark[] {
   const firstAfter = (time: number) => bisect(marks, ({ at }) => at > time);
   return marks.slice(firstAfter(now - RECENT), firstAfter(now));
@@ -64,7 +64,9 @@ export function calmPace(job: Job | null): number {
   return job.phase === "loading" || job.maps.length + job.reduces.length > FEW_TASKS ? JOB : CALM;
 }
 
-/** Virtual seconds for each real second at a moment: the nearer a slow stretch is, the slower. */
+/**
+ * Returns the virtual seconds for each real second at `now`: the nearer a slow stretch is, the slower. `calm` is the result of `calmPace`.
+ */
 export function paceAt(now: number, stretches: readonly SlowStretch[], calm: number): number {
   let near = Number.POSITIVE_INFINITY;
   let isExpected = false;
@@ -76,7 +78,10 @@ export function paceAt(now: number, stretches: readonly SlowStretch[], calm: num
   return Math.min(most, SLOW + near / 1e6 / APPROACH);
 }
 
-/** The virtual time, in microseconds, that passes in some real milliseconds. It does not pass the beginning of a slow stretch at once. */
+/**
+ * Returns the virtual microseconds to play from `now` in `realMs` real milliseconds. A fast frame stops at the start of the next slow
+ * stretch. `calm` is the result of `calmPace`.
+ */
 export function paced(now: number, realMs: number, stretches: readonly SlowStretch[], calm: number): number {
   const on = paceAt(now, stretches, calm) * realMs * 1_000;
   const next = Math.min(...stretches.map(({ from }) => (from > now ? from - now : Number.POSITIVE_INFINITY)));

@@ -16,7 +16,7 @@ export function split(from: Point, to: Point, servers: readonly Placed[]): [Node
   return left.length > 0 && right.length > 0 ? [left, right] : null;
 }
 
-/** The groups of servers between which no message passes in either direction. */
+/** Groups the servers by connectivity. Two servers are in different groups only if their link is cut in both directions. */
 export function groups(frame: Pick<Frame, "nodes" | "links">): NodeId[][] {
   const servers = frame.nodes.filter((node) => node.kind === "server").map((node) => node.id);
   const cut = new Set(frame.links.filter((link) => link.state === "cut").map((link) => `${link.from}>${link.to}`));
@@ -38,7 +38,9 @@ export function groups(frame: Pick<Frame, "nodes" | "links">): NodeId[][] {
   return found;
 }
 
-/** The servers on a ring of `count` whose next neighbour belongs to another group. */
+/**
+ * Returns the ids of the servers whose next neighbour on a ring of `count` servers is in another group. `found` is the result of `groups`.
+ */
 export function gaps(found: readonly (readonly NodeId[])[], count: number): number[] {
   const groupOf = new Map(found.flatMap((group, g) => group.map((id) => [id, g] as const)));
   const out: number[] = [];

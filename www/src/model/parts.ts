@@ -56,7 +56,10 @@ export const PANELS = ALL.panels.filter((panel) => panel !== "stories" && panel 
 
 export const NONE: Parts = { all: false, small: false, controls: new Set(), panels: [] };
 
-/** Reads what an author has written, such as `step, crash`. Throws if it has an unknown name. */
+/**
+ * Parses an embedding author's lists of controls and panels, such as `step, crash`. The controls `all` give the whole laboratory. Throws
+ * for an unknown name.
+ */
 export function partsOf(controls: string | null, panels: string | null): Parts {
   if (controls === "all") return ALL;
   return {

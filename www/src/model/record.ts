@@ -12,7 +12,9 @@ const ROWS: Readonly<Record<string, string>> = { "$ Failure": "faults", "$ Check
 export const rowName = (tag: string): string =>
   (Object.hasOwn(ROWS, tag) ? ROWS[tag] : undefined) ?? cut(tag.replace(/^server\s*/i, "S"), 8);
 
-/** The rows of a record: faults first, then checks, what the tester says, and the student's own by name. */
+/**
+ * Returns the tags of a record's notes in the order of their rows: faults, checks, test information, then the student's own tags by name.
+ */
 export function rowsOf(notes: readonly TestNote[]): string[] {
   const known = Object.keys(ROWS);
   const rank = (tag: string) => (known.includes(tag) ? known.indexOf(tag) : known.length);
@@ -22,8 +24,8 @@ export function rowsOf(notes: readonly TestNote[]): string[] {
 }
 
 /**
- * Lanes for the notes. The process of a lane is negative: −1 for the last row, so that the first row comes first. The places of notes
- * follow those of the operations, of which there are `after`.
+ * Returns the chart's lanes for the notes. `rows` is the result of `rowsOf`. A lane's `process` is negative, −1 for the last row, so that
+ * notes sort before clients. A bar's `place` is the note's index plus `after`, the number of operations.
  */
 export function noteLanes(notes: readonly TestNote[], rows: readonly string[], after: number): Lane[] {
   const row = new Map(rows.map((tag, i) => [tag, i - rows.length]));
@@ -37,14 +39,16 @@ export function noteLanes(notes: readonly TestNote[], rows: readonly string[], a
 /** The parts about Raft, and what they were called when our tests of them were written. */
 const BEFORE: Readonly<Record<string, string>> = { "3A": "2A", "3B": "2B", "3C": "2C", "3D": "2D" };
 
-/** A test's function without the part that it belongs to: `TestReElection3A` is `reelection` of `3A`. */
+/** Splits the name of a test function into its lower-case stem and its lab part: `TestReElection3A` gives `reelection` and `3A`. */
 function splitTestName(test: string): [name: string, part: string] {
   const [, name = test, part = ""] = /^Test(.*?)(\d[A-D])?$/.exec(test) ?? [];
   // MIT itself writes a name with and without its last `s`.
   return [name.toLowerCase().replace(/s$/, ""), part];
 }
 
-/** Our tests of the function that a record names. One of MIT's functions can be several tests. */
+/**
+ * Returns our tests that correspond to MIT's test function named `test`, also if its lab was renumbered. One function can be several tests.
+ */
 export function ourTests(tests: readonly LabTest[], test: string): LabTest[] {
   const same = tests.filter((one) => one.function === test);
   if (same.length > 0) return same;

@@ -2,7 +2,7 @@
 
 import { count, list, seconds } from "../text/format.js";
 
-/** The fields of a script. If it is broken there are none, and the engine reports that. */
+/** Parses a script's JSON. Returns an empty object if it is invalid; the engine reports that error later. */
 function fieldsOf(json: string): Record<string, Record<string, unknown> | null | undefined> {
   try {
     return JSON.parse(json) ?? {};
@@ -87,7 +87,7 @@ const COLLECTIONS: readonly (readonly [Collection, RegExp])[] = [
   ["addresses", /^address-\d/],
 ];
 
-/** The texts that a run names without holding them. They come with the page. */
+/** Returns the collections of bundled texts that a run's script names without including their content. */
 export function collectionsIn(json: string): Collection[] {
   const missing: string[] = [];
   try {

@@ -22,7 +22,7 @@ const TOO_LARGE = "This run is larger than this page opens from a link (4 MB). A
 /** A link that cannot be made or read. The message is shown to the user. */
 export class ShareError extends Error {}
 
-/** Returns the code of a script for a link. Throws `ShareError` if it is too long. */
+/** Compresses a script to the base64url text (the “code”) of a link. Throws `ShareError` if it is too long. */
 export async function encode(json: string): Promise<string> {
   const script = new Blob([json]);
   // A large script may still compress to a short code, but `decode` would refuse it.
@@ -37,7 +37,7 @@ export async function encode(json: string): Promise<string> {
   return code;
 }
 
-/** Returns the script in a code. Throws `ShareError` if the code is damaged or too large. */
+/** Decompresses the base64url text of a link to a script. Throws `ShareError` if the text is damaged or too large. */
 export async function decode(code: string): Promise<string> {
   if (code.length > LONGEST_CODE)
     throw new ShareError("This link is longer than any that this page makes. Ask for the run as a file.");
@@ -51,7 +51,7 @@ export async function decode(code: string): Promise<string> {
   }
 }
 
-/** Whether other devices can open this page at its address. */
+/** Returns true if the address is HTTP or HTTPS and not a loopback address, so that other devices may be able to open it. */
 export const isReachable = ({ protocol, hostname }: Pick<Location, "protocol" | "hostname">): boolean =>
   /^https?:$/.test(protocol) && !/^(localhost|.*\.localhost|127(\.\d+){3}|\[::1\]|0\.0\.0\.0)$/.test(hostname);
 

@@ -24,11 +24,11 @@ export const DEFAULT_NOTCH = 5;
 /** Returns the speed and the label at position `n` of the speed slider. `n` is clamped to the slider's range. */
 const notch = (n: number) => NOTCHES[Math.min(FASTEST, Math.max(SLOWEST, Math.round(n)))] as (typeof NOTCHES)[number];
 
-/** Virtual seconds for each real second at a notch. */
+/** Returns the virtual seconds for each real second at position `n` of the speed slider. */
 export const speedOf = (n: number): number => notch(n)[0];
 export const speedLabel = (n: number): string => notch(n)[1];
 
-/** The notch whose speed is nearest. */
+/** Returns the slider position that is nearest to `speed`, in virtual seconds for each real second. */
 export const nearestNotch = (speed: number): number => {
   const far = (n: number) => Math.abs(Math.log(speedOf(n) / speed));
   return NOTCHES.reduce((best, _, n) => (far(n) < far(best) ? n : best), 0);
@@ -37,6 +37,9 @@ export const nearestNotch = (speed: number): number => {
 /** An animation frame counts as at most this much real time, so that a tab that was in the background does not jump ahead. */
 export const LONGEST_FRAME_MS = 100;
 
-/** The virtual time, in microseconds, that passes in `realMs` milliseconds at a notch. */
+/**
+ * Returns the virtual microseconds that pass in `realMs` real milliseconds at slider position `n`. `realMs` is capped at
+ * `LONGEST_FRAME_MS`.
+ */
 export const virtualFor = (realMs: number, n: number): number =>
   Math.round(Math.min(Math.max(realMs, 0), LONGEST_FRAME_MS) * 1000 * speedOf(n));

@@ -4,7 +4,10 @@ import type { Action, Frame, Node, NodeId } from "splitbrain";
 import { stateOf } from "./network.js";
 import { nodeOf, ringOf } from "./view.js";
 
-/** What the keys c (crash), i (isolate) and t (timer) do to a node, and the buttons with these names. */
+/**
+ * Returns the actions of the keys c (crash or restart), i (isolate or reconnect) and t (fire a timer) for a node. A list is empty if the
+ * key does nothing now.
+ */
 export function toggles(frame: Frame, id: NodeId): { crash: Action[]; isolate: Action[]; fire: Action[] } {
   const node = nodeOf(frame, id);
   if (!node) return { crash: [], isolate: [], fire: [] };

@@ -1,6 +1,8 @@
 // What keeps a user's Raft from a test without being a mistake in the protocol.
 
-/** The sentence with which splitbrain_test.go refuses a Raft, if a text has it. Every other run would end in the same way. */
+/**
+ * Finds the sentence with which splitbrain_test.go refuses to run a Raft; null if `text` lacks it. Every other run would be refused too.
+ */
 export const refusalIn = (text: string): string | null => /Splitbrain cannot run this Raft: .*/.exec(text)?.[0] ?? null;
 
 export const WITHOUT_SNAPSHOTS =

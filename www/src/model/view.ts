@@ -112,5 +112,8 @@ export const isClaiming = ({ nodes }: Frame): boolean => {
 export const isInCharge = ({ nodes }: Frame): boolean =>
   nodes.some(({ coordinator }) => coordinator?.seat === "alone" || coordinator?.seat === "in-charge");
 
-/** The number of an attempt, from 1. A coordinator that takes over continues at the next hundred thousand, which is removed here. */
+/**
+ * Returns the number of a task's attempt for display, from 1. A coordinator that takes over continues counting at the next multiple of
+ * 100,000; this removes that offset.
+ */
 export const nth = (attempt: number): number => attempt % 100_000;

@@ -26,7 +26,7 @@ export interface WayPart {
   readonly empty: string;
 }
 
-/** The stages in the order in which an operation goes through them. */
+/** Returns the stages of an operation in order, from its call to its return, each with its events. `name` gives a node's name. */
 export function partsOf(way: Way, name: (node: NodeId) => string): WayPart[] {
   const client = name(way.client);
   const redirected = new Set(way.answers.filter((one) => !one.done).map((one) => one.node));

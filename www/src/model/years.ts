@@ -42,7 +42,7 @@ export const inYears = (name: string, years: Years): string =>
 
 const KEY = "splitbrain-years";
 
-/** The visitor's choice; null if there was none yet. */
+/** Returns the course years that the visitor chose, from the browser's storage; null if none are stored. */
 export function storedYears(): Years | null {
   const years = stored(KEY);
   return years !== null && years in YEARS ? (years as Years) : null;

@@ -111,6 +111,7 @@ export class Console extends LitElement {
     this.#at = null;
   }
 
+  /** Handles keys in the input: the up and down arrows go through the history, and Tab completes the last word. */
   #keydown(event: KeyboardEvent) {
     if (event.key === "ArrowUp" || event.key === "ArrowDown") this.#recall(event, event.key === "ArrowUp" ? -1 : 1);
     if (event.key !== "Tab" || event.shiftKey) return;

@@ -63,14 +63,17 @@ export class Facts extends Panel {
     return html`<dl aria-label="State of ${node.name}">${fields}${this.#client(node)}${worker}${this.#disk(node)}${this.#common(node)}</dl>`;
   }
 
-  /** The value of a field and, while stepping, its value before the last step if that was different. */
+  /**
+   * Draws a field that `read` takes from the state `now`. While paused, it adds the field's value in the state `old` before the step, if
+   * that differs.
+   */
   #fact<T>(old: T | null | undefined, now: T, read: (one: T) => string) {
     const is = read(now);
     const was = old && !this.playing ? read(old) : is;
     return html`${is}${was === is ? nothing : html` <span class="was">was ${was}</span>`}`;
   }
 
-  /** The state of a server as in Figure 2. The persistent fields are shown both in memory and on disk. */
+  /** Draws the state of a server as in Figure 2 of the Raft paper. The persistent fields are shown both in memory and on disk. */
   #server(node: Node, server: Server) {
     const { view } = this;
     const { frame } = view;
@@ -142,7 +145,7 @@ export class Facts extends Panel {
       ${this.#common(node)}</dl>`;
   }
 
-  /** The state of a crashed server: only its disk is left. */
+  /** Draws the rows of a crashed server, of which only the disk is left. Draws nothing for other nodes. */
   #disk(node: Node) {
     if (node.server || !node.durable) return nothing;
     const { known, term, votedFor, lastIndex } = node.durable;

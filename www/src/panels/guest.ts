@@ -238,7 +238,7 @@ export class GuestView extends LitElement {
     </div>`;
   }
 
-  /** Opens the first program, and then the first failure, which the command line has saved as a run. */
+  /** Opens the first compiled program among the chosen files, and then the first saved run (`.json`). */
   async #takeAll(files: readonly File[]) {
     if (files.length === 0) return;
     this.files = files;
@@ -297,7 +297,7 @@ export class GuestView extends LitElement {
     }
   }
 
-  /** Starts a run whose servers are the program. */
+  /** Starts a new run whose servers are the user's program. Does nothing if no program is open. */
   readonly #startRun = async () => {
     if (!guest.raft) return;
     const { name, hash } = guest.raft;
@@ -366,7 +366,7 @@ export class GuestView extends LitElement {
       </section>`;
   }
 
-  /** The name of a test in the visitor's year. */
+  /** Returns a test's name with the lab number of the visitor's course year. */
   #named(name: string) {
     return inYears(name, this.years);
   }

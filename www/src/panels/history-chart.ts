@@ -44,7 +44,9 @@ export class HistoryChart extends BarChart {
   #laneOf = new Map<number, number>();
   #points: readonly number[] = [];
 
-  /** Zooms to an operation and what happened around it. A note is shown without zooming, because most have no length. */
+  /**
+   * Zooms to the operation with the index `place` and the time around it. For a note it only scrolls, because most notes have no length.
+   */
   show(place: number): void {
     const operation = this.operations[place];
     if (operation) this.window = windowAround(operation, this.extent);

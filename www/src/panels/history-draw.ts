@@ -37,7 +37,10 @@ export function drawHistory(canvas: HTMLCanvasElement, picture: Picture): void {
   });
 }
 
-/** Draws one operation from its call to its answer. A dashed outline means that it has no answer, or that the judge could not place it. */
+/**
+ * Draws the bar of an operation or a note, with its top edge at pixel `y`. A dashed outline means that the operation has no answer, or that
+ * the linearizability check could not fit it into an order.
+ */
 function drawBar(ink: CanvasRenderingContext2D, picture: Picture, bar: Bar, y: number): void {
   const { theme, standings, width } = picture;
   const operation = picture.operations[bar.place];
@@ -82,7 +85,7 @@ const NOTES = {
   own: ["accent", null],
 } as const;
 
-/** Draws a note with its text if there is room. One of a single moment is a narrow mark. */
+/** Draws a note of a test's record as a bar, with its text if there is room. A note without a duration is a narrow mark. */
 function drawNote(ink: CanvasRenderingContext2D, picture: Picture, bar: Bar, y: number, note: TestNote): void {
   const { theme, width } = picture;
   const [edge, text] = NOTES[note.kind];
@@ -107,7 +110,10 @@ function drawNote(ink: CanvasRenderingContext2D, picture: Picture, bar: Bar, y: 
   ink.fillText(fits < 4 ? mark : cut(`${mark}${note.text}`, fits), start, y + BAR / 2);
 }
 
-/** Writes what the operation did, with its number in the order, as far as there is room. */
+/**
+ * Writes the text of the operation with the index `place`, and its number in the linearization order, as far as they fit between the pixels
+ * `left` and `right`.
+ */
 function drawText(
   ink: CanvasRenderingContext2D,
   picture: Picture,
@@ -131,7 +137,7 @@ function drawText(
   else if (mark && fits >= mark.length - 1) ink.fillText(mark.trim().replace("·", ""), left, y);
 }
 
-/** Marks a bar that is too narrow for text. */
+/** Draws ✕ at a point, to mark a failed operation or check whose bar is too narrow for text. */
 function drawCross(ink: CanvasRenderingContext2D, x: number, y: number, theme: Theme): void {
   ink.fillStyle = plain("broken", theme);
   ink.font = "700 11px system-ui, sans-serif";
@@ -139,7 +145,10 @@ function drawCross(ink: CanvasRenderingContext2D, x: number, y: number, theme: T
   ink.fillText("✕", x, y);
 }
 
-/** Draws the order as a line through the times at which its operations took effect. One point beyond either end is included. */
+/**
+ * Draws the linearization order as a line through the times at which its operations took effect. It includes one point beyond each end of
+ * the view.
+ */
 function drawOrder(ink: CanvasRenderingContext2D, picture: Picture): void {
   const { order, points, laneOf } = picture.line;
   let [low, high] = [0, points.length];

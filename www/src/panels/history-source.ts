@@ -62,7 +62,7 @@ export class HistorySource extends LitElement {
 
   #listening = new AbortController();
 
-  /** The whole panel takes a file that is dropped. */
+  /** Makes the whole History panel accept dropped files. */
   override connectedCallback() {
     super.connectedCallback();
     this.#listening = new AbortController();

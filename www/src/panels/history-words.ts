@@ -49,7 +49,7 @@ interface Detailed {
   readonly go: (at: number, step: number) => void;
 }
 
-/** The details of an operation. */
+/** Draws the details of the operation with the index `place`: its client, its times, and its position in the linearization order. */
 export function detailsOf({ operations, place, judged, standings, name, when, length, go }: Detailed) {
   const operation = operations[place];
   if (!operation) return nothing;
@@ -102,7 +102,7 @@ interface Tabled {
   readonly choose: (place: number) => void;
 }
 
-/** The operations in the order of their calls, one page at a time. */
+/** Draws one page of the table of operations, in the order of their calls, with buttons that turn the page. */
 export function tableOf({ operations, standings, page, chosen, name, when, turn, choose }: Tabled) {
   const last = Math.max(0, Math.ceil(operations.length / ROWS) - 1);
   const first = page * ROWS;

@@ -171,7 +171,10 @@ export class HistoryPanel extends Panel {
     this.key = failed >= 0 ? failed : keys.length === 1 ? 0 : null;
   }
 
-  /** Reads the history anew when a client has sent or heard something, but not while the reader looks at an operation. */
+  /**
+   * Checks the run's history again if a client has sent or completed an operation. Does nothing while an operation is selected, or shortly
+   * after the last check.
+   */
   async #follow() {
     const clients = this.view.frame.nodes.map(
       ({ client }) => client && [client.life, client.next, client.pending?.number],
@@ -239,6 +242,7 @@ export class HistoryPanel extends Panel {
       @run=${() => void this.#openRun()} @text=${(event: CustomEvent<Source>) => void this.#openText(event.detail)}></sb-history-source>`;
   }
 
+  /** Opens and checks a history from a file or pasted text. With a user's own model, scrolls the verdict into view. */
   async #openText(source: Source) {
     await this.#histories.open(source);
     await this.updateComplete;
@@ -310,7 +314,7 @@ export class HistoryPanel extends Panel {
       }</div></section>`;
   }
 
-  /** If the run has gone on since, a button that judges it again. */
+  /** Draws a button that checks the run's history again, if the moment shown is not the one that was checked. */
   #later() {
     const { source } = this.#histories;
     if (this.#isEmbedded || source?.kind !== "run" || source.step === this.view.frame.moment.step) return nothing;
@@ -400,7 +404,10 @@ export class HistoryPanel extends Panel {
       }`;
   }
 
-  /** The way of the chosen operation through the cluster, if the operation has begun at the moment shown and is recent enough. */
+  /**
+   * The selected operation's path through the cluster; undefined if it has not begun at the moment shown, or is not among the last
+   * `FOLLOWED`.
+   */
   get #chosenWay(): Way | undefined {
     const meant = this.#histories.operations[this.chosen ?? -1]?.origin;
     return meant ? this.view.operations.find((one) => isOperation(one, meant)) : undefined;

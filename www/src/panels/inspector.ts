@@ -203,7 +203,7 @@ export class Inspector extends Panel {
       ${this.#pace(node, null)} ${this.#wipe(node)}`;
   }
 
-  /** The speeds of a node: all of them, or those that a task allows to change. */
+  /** Draws the drop-down lists for a node's disk speed, handling delay and clock. With `allowed`, only those that the task allows. */
   #pace(node: Node, allowed: Allowed | null) {
     const { config } = this.view;
     const { id, name } = node;
@@ -260,7 +260,7 @@ export class Inspector extends Panel {
       >Members…<span class="hidden-text"> of the cluster</span> <kbd aria-hidden="true">m</kbd></button>`;
   }
 
-  /** A warning if a server lost entries that it had acknowledged, for Raft cannot repair that. */
+  /** Draws a warning if a server has lost entries that it had acknowledged, because Raft cannot repair that. */
   #lostEntries(node: Node) {
     const { frame } = this.view;
     const lastIndex = node.server?.lastIndex ?? node.durable?.lastIndex;

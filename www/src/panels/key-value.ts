@@ -276,7 +276,7 @@ export class KeyValue extends Panel {
       ${open ? html`<tr class="follows"><td colspan="6">${drawWay(way, this.connection, this.view)}</td></tr>` : nothing}`;
   }
 
-  /** What is highlighted while the mouse points at nothing: the operation whose way is shown. */
+  /** The highlight to show while the mouse points at no row: that of the selected operation; null if none is selected. */
   get #highlight(): Highlight | null {
     const way = this.#followedWay;
     return way ? highlightOf(way) : null;
@@ -337,7 +337,7 @@ export class KeyValue extends Panel {
     </section>`;
   }
 
-  /** The number of an operation, as a link to its way if the engine still reports it. */
+  /** Draws the number of a client's operation. It is a link to the operation's path if the operation is among the recent ones. */
   #operationLink(client: number, number: number) {
     const detail: OperationRef = { client, number };
     if (!this.view.operations.some((way) => isOperation(way, detail))) return `operation ${number}`;
@@ -345,7 +345,7 @@ export class KeyValue extends Panel {
   }
 }
 
-/** A key in a server's store, with its value and its version if it has one. */
+/** Draws a key of a server's store with its value. `version` is 0 if the store has no versions. */
 function storedKey(key: string, value: string, version: number) {
   const badge = version > 0 ? html`<span class="fine" title="Version ${version}">v${version}</span> ` : nothing;
   const text = value === "" ? html`<span class="soft">(empty)</span>` : cut(value, 200);
@@ -355,7 +355,7 @@ function storedKey(key: string, value: string, version: number) {
 /** Returns the session name that a client writes into a lock's key: `n5`, or `n5'2` after its first restart. */
 const sessionOf = ({ id, client }: Node) => `n${id}${client && client.life > 1 ? `'${client.life}` : ""}`;
 
-/** The operation that a client waits for, in words. */
+/** Describes the operation whose reply a client waits for; empty if there is none. */
 function waits({ pending, queued }: NonNullable<Node["client"]>): string {
   const more = queued > 0 ? `, ${queued} more to send` : "";
   return pending ? `waits for the reply to operation ${pending.number}${more}` : "";

@@ -408,7 +408,7 @@ export class Logs extends Panel {
     </g>`;
   }
 
-  /** An entry that this log no longer has: small, crossed out, with its term. */
+  /** Draws an entry that the log has lost: small, crossed out, and with its term. */
   #lost(entry: Entry, x: number, y: number) {
     return svg`<g class=${`lost h${hue(entry.term)}`}><title>No longer here: ${this.#entryText(entry)}</title>
       <rect x=${x} y=${y + 3} width=${LOST} height=${CELL - 6} rx="3" />
@@ -429,6 +429,7 @@ export class Logs extends Panel {
     send(this, "sb-follow", operation);
   }
 
+  /** Returns the entry with this log index in table row `row`; undefined if it is not among the loaded entries. */
   #entry(row: number, index: number): Entry | undefined {
     return this.view.logs.rows[row]?.entries.find((one) => one.index === index);
   }
@@ -460,14 +461,16 @@ export class Logs extends Panel {
     event.stopPropagation();
   };
 
-  /** The last entry of the longest log. */
+  /** Returns a cursor on the loaded entry with the highest index; null if there are no entries. */
   #newest(): Cursor | null {
     const last = Math.max(...this.view.logs.rows.map((row) => row.entries.at(-1)?.index ?? 0));
     const row = this.view.logs.rows.findIndex((one) => one.entries.at(-1)?.index === last);
     return row < 0 ? null : { row, index: last };
   }
 
-  /** The next entry in a direction. Empty logs are skipped. */
+  /**
+   * Returns the cursor moved by `down` rows and `right` entries, within the loaded entries. Empty logs are skipped. At an edge it stays.
+   */
   #beside(cursor: Cursor, [down, right]: readonly [number, number]): Cursor {
     const { rows } = this.view.logs;
     let row = cursor.row + down;
@@ -478,7 +481,7 @@ export class Logs extends Panel {
     return { row, index: Math.max(first.index, Math.min(last.index, cursor.index + right)) };
   }
 
-  /** The last index on disk, and the progress of the current write. */
+  /** Draws the last index on a server's disk, and the progress of its current write, in the row at pixel `y`. */
   #onDisk(row: LogRow, y: number) {
     const write = nodeOf(this.view.frame, row.server)?.writes[0];
     const whole = LABEL - 10;
@@ -506,7 +509,9 @@ export class Logs extends Panel {
       }`;
   }
 
-  /** The entries that a snapshot has replaced, as one block. */
+  /**
+   * Draws the visible entries that a snapshot has replaced as one block. `first` is the first visible index, and `pitch` a column's width.
+   */
   #snapshotBlock(row: LogRow, y: number, { first, columns, pitch }: { first: number; columns: number; pitch: number }) {
     const base = row.first - 1;
     const last = Math.min(base, first + columns - 1);
@@ -519,7 +524,7 @@ export class Logs extends Panel {
       <text x=${x + width / 2} y=${y + 14.5}>${words}</text></g>`;
   }
 
-  /** The picture in words, for screen readers: the visible entries of every server. */
+  /** Describes each server's log for screen readers, with up to `columns` entries from index `first` on. */
   #described(first: number, columns: number): string {
     const rows = this.view.logs.rows.map((row) => {
       const entries = row.entries

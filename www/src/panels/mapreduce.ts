@@ -28,14 +28,17 @@ import "../mapreduce/form.js";
 /** “Run to the end” stops after this much virtual time, in microseconds. */
 const PATIENCE = 600_000_000;
 
-/** What a job waits for before a coordinator can hand out its tasks. */
+/**
+ * Returns what must happen before a coordinator can hand out tasks: the job gets its number, the standby takes over, or a coordinator is
+ * restarted. Returns null if there is nothing to wait for.
+ */
 function waitsFor({ config, frame }: View): Wait | null {
   if (isClaiming(frame)) return "number";
   if (config.coordinator !== "replicated" || isInCharge(frame)) return null;
   return frame.nodes.some(({ kind, status }) => kind === "coordinator" && status !== "down") ? "standby" : "restart";
 }
 
-/** Whether a job has failed, or its output was compared with a sequential run's. */
+/** Returns true if the job has failed, if its output was compared with a sequential run's, or if there is no job. */
 const isJudged = (job: Job | null) =>
   job === null || job.phase === "failed" || (job.phase === "done" && job.equal !== null);
 
@@ -150,6 +153,7 @@ export class MapReduce extends Panel {
     this.renderRoot.querySelector("section")?.scrollIntoView({ block: "nearest" });
   }
 
+  /** Runs as fast as possible until the job has its verdict, or every coordinator is down, for at most `PATIENCE`. */
   #runToEnd() {
     void this.connection.runUntil(
       "Running the job",

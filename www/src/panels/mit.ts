@@ -27,7 +27,7 @@ const PARTS: Readonly<Record<string, string>> = {
   "4C": "Key/value service with snapshots",
 };
 
-/** What the last column counts. */
+/** Returns the heading of the last column of figures for the lab `suite`. */
 const countedIn = (suite: string) => (suite === "1" ? "tasks" : /^2[A-D]$/.test(suite) ? "commits" : "ops");
 
 @customElement("sb-labs")
@@ -223,7 +223,7 @@ export class MitPanel extends Panel {
       )}`;
   }
 
-  /** A choice to run the tests without the rules that this run lacks, to see which tests fail. */
+  /** If the run shown has rules switched off, draws a checkbox that runs the tests without those rules too. */
   #without() {
     const off = this.view.frame.rulesOff;
     if (off.length === 0) return nothing;
@@ -305,6 +305,7 @@ export class MitPanel extends Panel {
     this.requestUpdate();
   }
 
+  /** Takes the seed from an input field and clears all results, unless the field is invalid. */
   #setSeed(field: HTMLInputElement) {
     if (!field.reportValidity()) return;
     this.seed = Number(field.value);

@@ -13,7 +13,7 @@ import { controls } from "../style/controls.js";
 import { decodeText } from "../text/decode.js";
 import { Panel } from "./panel.js";
 
-/** A text with its parts between backquotes as code. */
+/** Draws a text, with the parts between backquotes as `<code>`. */
 const withCode = (text: string) => text.split("`").map((part, i) => (i % 2 === 1 ? html`<code>${part}</code>` : part));
 
 @customElement("sb-own-story")
@@ -155,6 +155,7 @@ export class OwnStory extends Panel {
     });
   }
 
+  /** Replaces the story's text with that of the chosen file. Shows an error if the file is unreadable or too large. */
   async #openFile(event: Event) {
     const file = fileOf(event);
     if (!file) return;

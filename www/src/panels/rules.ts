@@ -153,7 +153,7 @@ export class Rules extends Panel {
     }`;
   }
 
-  /** Begins the search, and shows how it goes. */
+  /** Starts the search for a run that breaks a property, and scrolls to its progress. */
   readonly #find = () => {
     const hunt = this.renderRoot.querySelector<HuntView>("sb-hunt");
     void hunt?.begin();

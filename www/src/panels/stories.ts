@@ -26,7 +26,7 @@ const folderOf = ({ name }: Pick<Listed, "name">) => name.slice(0, name.indexOf(
 
 const heading = (folder: string) => HEADINGS.get(folder) ?? inWords(folder);
 
-/** A text as the search compares it: a hyphen is as good as a space, and capitals do not matter. */
+/** Normalizes a text for the search: lower case, with one space for each run of hyphens and spaces. */
 const plain = (text: string) => text.toLowerCase().replaceAll(/[-‑–\s]+/g, " ");
 
 const FIRST_TUTORIAL = { file: "raft", title: "Raft in thirty minutes" };
@@ -293,7 +293,7 @@ export class Stories extends Panel {
       <span>Before a crash, a cut or a heal plays out, the page asks what will happen.</span></label></section>`;
   }
 
-  /** The stories that are in no chapter, by folder. A search looks at the lessons too. */
+  /** Draws the search field and the stories that are in no chapter, by folder. A search includes the lessons too. */
   #others({ stories }: Listing, all: readonly Lesson[]) {
     const inChapters = new Set(all.map(({ story }) => story));
     const others = stories.filter((story) => !inChapters.has(story));
@@ -335,6 +335,7 @@ export class Stories extends Panel {
       <span class="aside">${this.opening === story.name ? "opening…" : story.paper}</span><span class="claim">${story.claim}</span></button></li>`;
   }
 
+  /** Opens a story, unless another one is being opened. A notice shows any error. */
   async #open(story: Listed) {
     if (this.opening !== null) return;
     this.opening = story.name;

@@ -13,7 +13,7 @@ import { cut } from "../text/format.js";
 
 const TILE = 15;
 
-/** A server with its name, its role, its term and, if wanted, the end of its log. */
+/** Draws a server with its name, its role, its term and, if `withLog` is true, the end of its log. */
 export function drawLargeServer(context: Context, node: Node, withLog = true): SVGTemplateResult {
   if (context.layout.narrow) return drawServer(context, node);
   const server = stateOf(node);
@@ -46,7 +46,9 @@ export function drawLargeServer(context: Context, node: Node, withLog = true): S
   return serverButton(context, node, "member", way, face, 3);
 }
 
-/** The last entries of a server's log. An entry that the server does not know to be committed is dashed. */
+/**
+ * Draws the last three entries of a server's log in the server at `at`. An entry that the server does not know to be committed is dashed.
+ */
 function tail(context: Context, node: Node, at: Point) {
   const row = context.logs.find((one) => one.server === node.id);
   const entries = row?.entries.slice(-3) ?? [];
@@ -59,7 +61,7 @@ function tail(context: Context, node: Node, at: Point) {
   );
 }
 
-/** A client with its operation. While it waits for nothing, only its name is shown. */
+/** Draws a client's card with its pending operation. An idle client is only its name, except in a narrow window. */
 export function drawLargeClient(context: Context, node: Node): SVGTemplateResult {
   if (node.client?.pending || context.layout.narrow) return drawClient(context, node);
   const { x, y, width, height } = context.layout.cards.get(node.id) as Box;

@@ -199,20 +199,25 @@ export class Present extends LitElement {
   /** The page around, whose dialogs open above the presentation. */
   #page: HTMLElement | null = null;
 
-  /** Makes the dialogs as large as the presentation: their smallest text has 12 pixels. */
+  /**
+   * Sets the CSS variable `--presented`, which enlarges the page's dialogs so that their smallest text is as large as the presentation's.
+   */
   readonly #enlarge = () => {
     this.#page ??= (this.getRootNode() as ShadowRoot).host as HTMLElement;
     const smallest = Math.min(window.innerWidth / 64, window.innerHeight / 36);
     this.#page.style.setProperty("--presented", String(Math.max(1, smallest / 12)));
   };
 
-  /** The story, if this run still is the one that it tells. */
+  /** The open story; null if there is none, if it is a quiz, or if the user has changed its run. */
   get #story(): OpenStory | null {
     const { story } = this.connection;
     return story && !story.isQuiz && story.isFollowed(this.view) ? story : null;
   }
 
-  /** What a story says at this moment, in order: the answer to its last question, its words, then the next question or what to take along. */
+  /**
+   * Returns the slides of a story at this moment, in order: the answer to its last question, the scene's paragraphs, then the next question
+   * or, at the end, the conclusion and the task.
+   */
   #slides(story: OpenStory): Slide[] {
     const { view } = this;
     const scene = story.scenes[story.sceneAt(view)] ?? { ...story.end, paragraphs: [] };
@@ -232,7 +237,10 @@ export class Present extends LitElement {
     return [...words, ...last.flatMap((text) => (text ? { text } : []))];
   }
 
-  /** Whether the logs are shown. They appear for a story about logs or at an uncommitted or conflicting entry, and then stay. */
+  /**
+   * Whether the logs are shown. They appear for a story about logs or at an uncommitted or conflicting entry. Reading this records that in
+   * `#logsOf`, so that they stay for the rest of the run.
+   */
   get #showsLogs(): boolean {
     const { view } = this;
     if (view.logs.longest === 0 || view.frame.job) return false;

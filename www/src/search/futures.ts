@@ -119,7 +119,10 @@ class Futures extends Search {
     });
   }
 
-  /** Returns the future of a seed of the last search as a script. A search that is running goes on. */
+  /**
+   * Simulates the future with this seed again, from the start of the last search, and returns its script. A running search is not
+   * disturbed. Throws if nothing was searched yet.
+   */
   async script(seed: number): Promise<string> {
     const { from } = this;
     if (!from) throw new Error("Nothing was searched yet.");
@@ -144,7 +147,7 @@ class Futures extends Search {
   }
 }
 
-/** Gives each item its estimated share of all futures, from its hits among `of` futures. */
+/** Returns the items, each with the `share` that its `hits` among `of` futures give: an estimate with a confidence interval. */
 async function withShares<T extends { readonly hits: number }>(extras: Extras, items: readonly T[], of: number) {
   const shares = await extras.shares(new Uint32Array(items.map(({ hits }) => hits)), of);
   return items.map((item, i) => ({ ...item, share: shares[i] as Share }));
@@ -348,7 +351,7 @@ export class FuturesView extends SearchPanel {
     return html`<ul aria-label=${label}>${ends.map((one) => html`<li>${name(one)}${this.#share(one.share, one.seed)}</li>`)}</ul>`;
   }
 
-  /** A share with its bounds, and the button that opens such a future. */
+  /** Draws a share with its confidence interval, and a button that opens the future with this seed as an example. */
   #share(share: Share, seed: number) {
     return html`${this.#percent(share)}
       <button class="link" title="Open such a future as a branch of this run" @click=${() => void this.#open(seed)}>Open one</button>

@@ -23,7 +23,9 @@ class Hunt extends Search {
   /** Each worker needs up to 300 MB. */
   protected override readonly mostWorkers = 4;
 
-  /** Searches with another seed in each worker, until one of them is done. */
+  /**
+   * Searches from `start` for a run that breaks a property, with another seed in each worker, until one is done. The result is in `found`.
+   */
   begin(start: Start): Promise<void> {
     Object.assign(this, { start, tried: 0, found: null });
     return this.work((crew) => Promise.race(crew.map((extras, i) => this.#search(extras, start, i + 1))));

@@ -66,7 +66,9 @@ export class LongWaitView extends SearchPanel {
     </section>`;
   }
 
-  /** The shortest run that was found, with a button that opens it. */
+  /**
+   * Draws the result of the search: the run with the fewest faults and a button that opens it, or that no wait exceeded `limit` seconds.
+   */
   #result({ tried, client, script, faults }: WaitProgress, limit: number) {
     if (!script) return html`<p role="status">${client} was answered within ${limit} s in ${count(tried, "run")}.</p>`;
     const cause =

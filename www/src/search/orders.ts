@@ -29,7 +29,10 @@ class Orders extends Search {
   /** How far the last search has come, and its limits; null until its first report. */
   reached: (OrdersProgress & { readonly limits: OrderLimits }) | null = null;
 
-  /** Searches from the moment at which a run was saved, or if `quiet` from the next one at which no message is in flight. */
+  /**
+   * Tries every order of events from the moment at which `script` was saved or, with `quiet`, from the next moment without a message in
+   * flight. The result is in `reached`.
+   */
   begin(script: string, quiet: boolean, limits: OrderLimits): Promise<void> {
     this.reached = null;
     return this.work(async ([extras]) => {

@@ -45,7 +45,7 @@ interface StatusOptions {
   readonly isAnnounced?: boolean;
 }
 
-/** The progress of a running search with the button Cancel, or the problem that ended it, or nothing. */
+/** Draws the progress of a running search with a Cancel button, or the error that ended it, or else nothing. */
 export function statusOf(search: Search, options: StatusOptions) {
   const { progress, problem } = search;
   if (!progress) return problem ? html`<p role="alert" class="broken">${problem}</p>` : nothing;

@@ -17,7 +17,10 @@ class Shrinking extends Search {
   found: (SmallRun & { readonly before: number }) | null = null;
   isStopping = false;
 
-  /** Makes the run in this script smaller, unless a search is running. */
+  /**
+   * Minimizes the run in `script` so that it still breaks `property`, and stores the result in `found`. Does nothing if a search is
+   * running.
+   */
   async begin(script: string, property: string): Promise<void> {
     if (this.isRunning) return;
     Object.assign(this, { property, found: null, isStopping: false });

@@ -19,14 +19,14 @@ export function linkOf(story: string): string {
   return isLink(fragment) && !story.includes("\n") ? fragment : STORY + story;
 }
 
-/** The fragment for what an element is to show: its attribute `story`, or the text of a story between its tags. */
+/** Returns the URL fragment for an element's attribute `story`, or for the story in its `<script>` child; empty if it has neither. */
 export function linkIn(element: Element): string {
   const text = element.querySelector(':scope > script[type="text/splitbrain-story"]')?.textContent;
   const story = element.getAttribute("story") || (text && `${text}\n`);
   return story ? linkOf(story) : "";
 }
 
-/** Opens what a fragment names or holds. */
+/** Opens the run or the story in the URL fragment `hash`, for which `isLink` must hold. Throws if it cannot be opened. */
 export async function openLink(connection: Connection, hash: string): Promise<void> {
   if (hash.startsWith(PREFIX)) return connection.openScript(await decode(hash.slice(PREFIX.length)));
   const later = await loadLater();

@@ -86,7 +86,7 @@ function smallHeader(bar: Bar) {
     ${shareButton(bar)} ${detailsButton(bar)} ${keysButton(bar)}</header>`;
 }
 
-/** Buttons that crash the leader, and restart a crashed server. */
+/** Draws a button that crashes the leader and, if a server is down, a button that restarts it. */
 function crashButtons(connection: Connection, { frame }: View) {
   const leader = frame.nodes.find(({ id }) => id === frame.leader);
   const down = frame.nodes.find(({ kind, status }) => kind === "server" && status === "down");
@@ -135,7 +135,7 @@ function wayBack(connection: Connection) {
 const runSummary = ({ config }: View) =>
   html`<span class="shape"><span class="seed">seed <b class="mono">${config.seed}</b> · </span>${shape(config)}</span>`;
 
-/** How many properties hold, or are broken. A narrow page leaves out the middle word. */
+/** Draws the button that says how many properties hold or are broken, and opens the Checks panel. */
 function verdict(bar: Bar, { frame }: View) {
   const { holds, broken } = frame.verdict;
   const bad = broken > 0;

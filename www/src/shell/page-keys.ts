@@ -17,7 +17,7 @@ interface Deeds {
   present(): void;
   nextScene(): void;
   switchDetails(): void;
-  /** Does it to the selected node, or says why that is not possible. */
+  /** Crashes or restarts the selected node, isolates or reconnects it, or fires its timer. A notice says why if that is not possible. */
   toSelected(deed: "crash" | "isolate" | "fire"): void;
 }
 

@@ -4,7 +4,7 @@ import type { Connection } from "../engine/connection.js";
 import { keep, kept } from "../engine/kept.js";
 import { loadLater, NOT_FETCHED } from "./load-later.js";
 
-/** Keeps the run in this tab of the browser, with the fragment of the address that was last opened. */
+/** Saves the run in this tab's session storage, so that a reload restores it. `hash` is the URL fragment that was last opened. */
 export function keepRun(connection: Connection, hash: string): void {
   const { view, recorded: script, programs, left, story } = connection;
   if (!view || script === null) return;
@@ -17,7 +17,10 @@ export function keepRun(connection: Connection, hash: string): void {
   });
 }
 
-/** Brings back what was kept for this address. Returns false if there is nothing to bring back. */
+/**
+ * Reopens the run that `keepRun` saved for this URL. Returns false if there is none, or if it was too large or cannot be opened; a notice
+ * then says why.
+ */
 export async function bringBack(connection: Connection): Promise<boolean> {
   const last = kept(location.hash);
   if (last === "too large")

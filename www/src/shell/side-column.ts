@@ -20,7 +20,7 @@ interface Side {
   show(tab: Tab, byMouse: boolean): void;
 }
 
-/** The tabs that can be chosen. A link may have opened another one. */
+/** Returns the tabs to show: those in `panels`, and the open one, `tab`, which a link may have opened although it is not among them. */
 export const tabsOf = ({ panels }: Parts, tab: Tab | null) =>
   TABS.filter(({ id }) => panels.includes(id) || id === tab);
 
@@ -98,7 +98,7 @@ interface Shown {
   readonly highlight: Highlight | null;
 }
 
-/** The element of a tab. Its code is loaded after the first picture. */
+/** Draws the panel of a tab. The panel's code is loaded after the first picture. */
 export function drawPanel(tab: Tab, { connection, view, theme, followed, highlight }: Shown) {
   switch (tab) {
     case "logs":

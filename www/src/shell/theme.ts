@@ -8,7 +8,7 @@ export type ThemeChoice = (typeof THEMES)[number];
 
 export const DARK = "(prefers-color-scheme: dark)";
 
-/** The theme that the page around gives an element: its colour scheme, and the system's if it has both. */
+/** Returns the theme of the page around an element, from its CSS `color-scheme`. If that allows both, the system's preference decides. */
 export function themeAround(element: Element): Theme {
   const scheme = getComputedStyle(element).colorScheme;
   const isDark = /dark/.test(scheme) && (!/light/.test(scheme) || matchMedia(DARK).matches);
@@ -22,6 +22,6 @@ export const themeOf = (name: string | null): ThemeChoice => THEMES.find((theme)
 export const storedTheme = (): ThemeChoice | null => THEMES.find((theme) => theme === stored(KEY)) ?? null;
 export const storeTheme = (theme: ThemeChoice): void => store(KEY, theme);
 
-/** The choice that follows in the button's order. */
+/** Returns the next choice in the theme button's cycle: system, light, dark. */
 export const themeAfter = (theme: ThemeChoice): ThemeChoice =>
   THEMES[(THEMES.indexOf(theme) + 1) % THEMES.length] ?? "system";

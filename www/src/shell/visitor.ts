@@ -6,7 +6,7 @@ import { store, stored } from "../dom/storage.js";
 export const LESSONS_KEY = "splitbrain.course";
 const DETAILS_KEY = "splitbrain.details";
 
-/** Whether this is a first visit: the visitor has neither begun a lesson nor chosen a way in. */
+/** Returns true if the visitor has neither begun a lesson nor left the welcome screen before. */
 export const isFirstVisit = (): boolean => stored(LESSONS_KEY) === null;
 
 /** Records the visit in local storage, so that the welcome screen is not shown again. */

@@ -87,7 +87,10 @@ function server(context: Context, node: Node): SVGTemplateResult {
     <g class=${isUp ? "beside" : "beside down"} aria-hidden="true">${label(context, node, `term ${state.term}`, counted)}</g>`;
 }
 
-/** The last entries of a server's log, each with its term. One that the server does not know to be committed is dashed. */
+/**
+ * Draws the last entries of a server's log, each with its term, if there is room. An entry that the server does not know to be committed is
+ * dashed.
+ */
 function tail(context: Context, node: Node, at: Point) {
   const row = context.logs.find((one) => one.server === node.id);
   const entries = row?.entries.slice(-ENTRIES) ?? [];
@@ -120,7 +123,7 @@ function label(
     ${counted ? svg`<text class="term counted" x=${n(x)} y=${n(y + timerR + 13)} text-anchor="middle">${counted}</text>` : nothing}`;
 }
 
-/** A client appears with its first operation. */
+/** Draws a client's card, or nothing before the client's first operation. */
 const client = (context: Context, node: Node): SVGTemplateResult =>
   takesPart(node) ? drawClient(context, node) : svg``;
 

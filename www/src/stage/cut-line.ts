@@ -9,7 +9,7 @@ import { nameIn, ringOf } from "../model/view.js";
 import { count } from "../text/format.js";
 import type { Context } from "./context.js";
 
-/** The partition in words, or the number of links that are not open. */
+/** Describes the partition or, if there is none, the number of link directions that are cut or held. */
 export function cutInWords(frame: Frame): string {
   const found = groups(frame);
   const names = (ids: readonly NodeId[]) => ids.map((id) => nameIn(frame, id)).join(" ");
@@ -18,7 +18,7 @@ export function cutInWords(frame: Frame): string {
     : `Messages are stopped in ${count(frame.links.length, "direction")}`;
 }
 
-/** Draws the line of the partition. `moved` is how far it has been dragged. */
+/** Draws the dashed line of the partition, if there is one. `moved` is the offset in pixels by which the user is dragging it. */
 export function drawPartition(context: Context, moved: Point | null): SVGTemplateResult | typeof nothing {
   const angles = cutAngles(context);
   if (angles.length === 0) return nothing;
@@ -37,7 +37,7 @@ export function drawPartition(context: Context, moved: Point | null): SVGTemplat
     <path class="grip" d=${d}><title>Drag the line to separate other servers; drag it off the ring to heal the network</title></path><path d=${d} /></g>`;
 }
 
-/** The angles on the ring at which the partition in force passes between two servers. */
+/** Returns the angles, in radians clockwise from the top, at which the partition passes between two neighbours on the ring. */
 export function cutAngles(context: Context): number[] {
   const found = groups(context.frame);
   if (found.length < 2 || context.layout.ring.r === 0) return [];

@@ -39,7 +39,7 @@ export function flightAt(context: Context, at: Point, reach = REACH): Flight | u
   return found;
 }
 
-/** What will happen to a message, in a few words. */
+/** Says in a few words what will happen to a message: it is held, will be lost, or arrives some time after `now` (microseconds). */
 export function fate(flight: Flight, now: number): string {
   if (flight.arrivesAt === null) return "held";
   if (flight.lost) return "will be lost";

@@ -17,7 +17,7 @@ export function isLasso(path: readonly Point[]): boolean {
   return length >= SHORTEST && distance(first, last) < length * OPEN;
 }
 
-/** The servers inside a lasso, and the others. */
+/** Returns the ids of the servers inside the closed `path`, and the ids of those outside it. */
 export function caught(path: readonly Point[], servers: readonly Placed[]): [NodeId[], NodeId[]] {
   const inside: NodeId[] = [];
   const outside: NodeId[] = [];
@@ -25,7 +25,7 @@ export function caught(path: readonly Point[], servers: readonly Placed[]): [Nod
   return [inside, outside];
 }
 
-/** Whether a line from the point to the right crosses the path an odd number of times. */
+/** Returns true if a point is inside the closed path: a ray from it to the right crosses the path an odd number of times. */
 function surrounds(path: readonly Point[], { x, y }: Point): boolean {
   let odd = false;
   path.forEach((a, i) => {

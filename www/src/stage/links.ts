@@ -47,6 +47,7 @@ function sign(state: Gate, at: Point) {
   return svg`<circle class="sign-back" cx=${n(at.x)} cy=${n(at.y)} r="6.5" /><path class=${`sign ${state}`} d=${d} />`;
 }
 
+/** Describes the link between servers `a` and `b`. `there` is the state of the direction from `a` to `b`, and `back` that of the other. */
 function linkInWords(there: Gate, back: Gate, { a, b }: Pair): string {
   const word = { open: "open", cut: "cut", hold: "holding messages" };
   if (there === back) return word[there];

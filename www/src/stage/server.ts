@@ -73,7 +73,7 @@ export function stateOf(node: Node): Shown {
   return { role: "follower", term: durable.term, lastIndex: durable.lastIndex, commitIndex: 0, durable };
 }
 
-/** The server in words, for screen readers. */
+/** Describes a server for screen readers: its name, role, term and log. `part` is its membership. */
 export function serverInWords(node: Node, part: Part = "member"): string {
   const server = stateOf(node);
   const held = `term ${server.term}, log ${server.lastIndex}, committed ${server.commitIndex}`;
@@ -88,7 +88,7 @@ export function roleOf(node: Node, server: Shown, part: Part) {
   return part !== "member" && server.role === "follower" ? PARTS[part] : server.role;
 }
 
-/** The time left on the timer: a full circle that becomes empty when the timer fires. */
+/** Draws the time left on a server's election or heartbeat timer: an arc that shrinks from a full circle until the timer fires. */
 function timer(context: Context, node: Node, at: Point) {
   const ring = svg`<circle class="track" cx=${n(at.x)} cy=${n(at.y)} r=${n(context.layout.timerR)} />`;
   const next =
@@ -99,7 +99,7 @@ function timer(context: Context, node: Node, at: Point) {
   return svg`${ring}<path class=${`timer ${next.name}`} d=${arc(at, context.layout.timerR, left)} />`;
 }
 
-/** The progress of the write that is under way. If the disk is stalled, the bar is dashed. */
+/** Draws a progress bar for the server's current disk write, if there is one. If the disk is stalled, the bar is dashed. */
 function writes(context: Context, node: Node, at: Point) {
   if (node.writes.length === 0) return nothing;
   const r = context.layout.nodeR;
@@ -118,7 +118,7 @@ function writes(context: Context, node: Node, at: Point) {
     </line>`;
 }
 
-/** The crown of the leader, so that its outline is not the only sign of its role. */
+/** Draws the leader's crown, so that its outline is not the only sign of its role. */
 function crown(at: Point, r: number) {
   const k = r / 46;
   return svg`<path
@@ -129,8 +129,8 @@ function crown(at: Point, r: number) {
 }
 
 /**
- * What a candidate or a leader counts: the votes that it has, or the servers that hold its next entry. Each stands at the angle at which
- * the other server stands on the ring, so that a majority can be counted.
+ * Draws a dot for each voter around a candidate or a leader. It shows that voter's vote, or whether it holds the leader's first uncommitted
+ * entry (`way`). Each dot is at the voter's own angle on the ring.
  */
 function pips(context: Context, node: Node, way: OnItsWay | null, at: Point) {
   const votes = node.server?.votes ?? [];

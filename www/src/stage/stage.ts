@@ -185,7 +185,7 @@ export class Stage extends LitElement {
     `;
   }
 
-  /** Draws a node, if it has a place. */
+  /** Draws a node in the style of its kind. Draws nothing if the layout has no position for it. */
   #node(context: Context, node: Node) {
     const { at, cards } = context.layout;
     if (!at.has(node.id)) return nothing;
@@ -203,7 +203,7 @@ export class Stage extends LitElement {
     this.#setHeight(context.layout.narrow && !this.fits ? context.layout.height : null);
   }
 
-  /** Puts the tip beside the pointer, within the stage. */
+  /** Moves the tooltip next to the pointer, within the stage. */
   #placeTip() {
     const tip = this.renderRoot.querySelector<HTMLElement>(".tip");
     if (!tip || !this.pointer) return;
@@ -370,7 +370,7 @@ export class Stage extends LitElement {
     this.pointer = null;
   }
 
-  /** The text of the message under the mouse. */
+  /** Draws the tooltip of the message under the mouse, if there is one. */
   #tip(context: Context) {
     const at = this.pointer;
     const flight = at && !this.stroke ? flightAt(context, at) : undefined;

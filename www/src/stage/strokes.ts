@@ -48,7 +48,10 @@ export function meaning(context: Context, stroke: Stroke): Meaning {
   return { actions: [], told, drawn };
 }
 
-/** Whether a stroke that begins at a message is a line between servers after all: it leaves the message's way and crosses the ring. */
+/**
+ * Returns true if a drag that began on a message is meant as a partition line: it is long, leaves the message's path, and has servers on
+ * both sides.
+ */
 function isAcross({ frame, layout }: Context, { from, to, flight }: Stroke, servers: readonly Placed[]): boolean {
   const message = frame.flights.find(({ id }) => id === flight);
   const ends = message && [layout.at.get(message.from), layout.at.get(message.to)];
@@ -69,7 +72,7 @@ function pullMessage(context: Context, stroke: Stroke, id: number): Meaning {
   return { actions, told: `The message from ${name(flight.from)} to ${name(flight.to)} ${words}` };
 }
 
-/** The line of a partition is dragged: between other servers, or off the ring. */
+/** Interprets a drag of the partition's line: it separates other servers or, if all are on one side of it, heals the network. */
 function movePartition(context: Context, { from, to }: Stroke, servers: readonly Placed[]): Meaning {
   const old = chord(context);
   const shift = (at: Point): Point => ({ x: at.x + to.x - from.x, y: at.y + to.y - from.y });
@@ -84,7 +87,10 @@ function partition(context: Context, groups: [NodeId[], NodeId[]]): Meaning {
   return { actions: [{ do: "partition", groups }], told: `Partition: ${names.join(" apart from ")}` };
 }
 
-/** The straight line that separates the two sides of the partition in force; null unless neighbours form two sides. */
+/**
+ * Returns the straight line between the two sides of the current partition; null unless the partition splits the ring into exactly two
+ * arcs.
+ */
 function chord(context: Context): Line | null {
   const angles = cutAngles(context);
   if (angles.length !== 2) return null;

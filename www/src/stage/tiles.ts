@@ -42,7 +42,10 @@ function words(name: string, task: Task, context: Context, x: number, y: number)
     <text x=${n(x + 10)} y=${n(y + 34)} font-size="12">${by}</text>`;
 }
 
-/** The sign of a state, so that it does not depend on the colour: a running task is half empty, a backup splits the tile, a failure is a cross. */
+/**
+ * Draws a symbol for a small tile's `state` (its CSS classes), so that colour is not the only sign: a gap at the top for a running task, a
+ * split for a backup, a cross for a failure.
+ */
 function sign(state: string, x: number, y: number, size: number): SVGTemplateResult | typeof nothing {
   if (state.includes("backup"))
     return svg`<rect class="sign" x=${n(x + size * 0.4)} y=${n(y)} width=${n(size * 0.2)} height=${n(size)} />`;
@@ -66,14 +69,14 @@ function brief(job: Job): string {
   return `${application(job.app).label} · ${tasksDone(job, "/")}${trouble}`;
 }
 
-/** `map 3 of 8 · reduce 0 of 2`, with `of` between the numbers. */
+/** Formats the finished tasks, as in `map 3 of 8 · reduce 0 of 2`. `of` is the text between the two numbers. */
 const tasksDone = ({ maps, reduces }: Job, of: string) =>
   `map ${countDone(maps)}${of}${maps.length} · reduce ${countDone(reduces)}${of}${reduces.length}`;
 
 const summary = (job: Job) =>
   `MapReduce · ${application(job.app).label} · ${tasksDone(job, " of ")}${troubleSuffix(job)}`;
 
-/** While there is no job: a button that leads to the form for one. */
+/** Draws the placeholder for a run without a job, with a button that calls `start`. Draws nothing if the layout has no MapReduce area. */
 export function drawStart(context: Context, start: () => void): SVGTemplateResult | typeof nothing {
   const { ground } = context.layout;
   if (!ground) return nothing;

@@ -12,7 +12,7 @@ const EXAMPLES: Readonly<Record<Service, Partial<Record<Verb, string>>>> = {
   versions: { put: "put x 1 at 0", get: "get x", lock: "lock l", unlock: "unlock l" },
 };
 
-/** What clients of a service can do. */
+/** Returns the operations that a service offers, such as `put` and `get`. */
 const verbsOf = (service: Service): readonly Verb[] => Object.keys(EXAMPLES[service]) as Verb[];
 
 /** An example of each operation. */
@@ -40,7 +40,10 @@ const plain = (value: string) => (value === EMPTY ? "" : value);
 /** A value and the version that it replaces. */
 const AT_VERSION = /^(.*)\sat\s+(\d{1,15})$/s;
 
-/** Returns a warning if a put seems to name a version where keys have none. The version then becomes part of the value. */
+/**
+ * Returns a warning if the value of a plain put ends like `at 3`, because keys have no versions then and that text is stored. Otherwise
+ * returns an empty string.
+ */
 export const warning = (operation: Operation): string =>
   operation.do === "put" && AT_VERSION.test(operation.value)
     ? `The value is “${operation.value}”, because keys have no versions here. Choose them in “New run”.`
@@ -50,8 +53,8 @@ export const warning = (operation: Operation): string =>
 const ASSIGNMENT = /^\s*(?:(put|append)\s+)?([^\s=]+)\s*=\s*(?=\S)/i;
 
 /**
- * Parses a line. The value is the rest of the line, spaces included. `versions` has the version of each known key. Returns a sentence if
- * something is wrong.
+ * Parses a line of the console, such as `put x 1`. The value is the rest of the line, spaces included. Returns `error`, a sentence for the
+ * user, if the line is wrong. `versions` has each known key's version, which an error may suggest.
  */
 export function parseOperation(
   line: string,
@@ -103,7 +106,7 @@ export function parseOperation(
   return { do: "put-at", key, value: plain(value), version: Number(version) };
 }
 
-/** The words that the last word of a line can become: verbs, or known keys. */
+/** Returns the completions of a line's last word: operation names for the first word, known keys for the second, and otherwise none. */
 export function choicesFor(line: string, keys: readonly string[], service: Service = "sessions"): string[] {
   const verbs = verbsOf(service);
   const words = line.trimStart().split(/\s+/);

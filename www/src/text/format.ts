@@ -11,7 +11,7 @@ export function span(micros: number): string {
   return `${trim(micros / 1e6, micros < 10_000_000 ? 2 : 1)} s`;
 }
 
-/** At most so many digits after the point, without trailing zeros. */
+/** Formats a number with at most `digits` digits after the point, without trailing zeros. */
 export const trim = (value: number, digits: number) => String(Number(value.toFixed(digits)));
 
 /** A size in bytes: `640 B`, `12 KB`, `1.2 MB`. */
@@ -46,7 +46,7 @@ export const errorText = (error: unknown): string => (error instanceof Error ? e
 export const cut = (text: string, length: number): string =>
   text.length <= length ? text : `${text.slice(0, Math.max(0, length - 1))}…`;
 
-/** Round ticks for an axis, at most about `most` of them. */
+/** Returns evenly spaced round values between `from` and `to` for the ticks of an axis, at most about `most` of them. */
 export function ticks(from: number, to: number, most: number): number[] {
   const rough = (to - from) / Math.max(1, most);
   const power = 10 ** Math.floor(Math.log10(Math.max(rough, 1e-9)));
@@ -56,6 +56,6 @@ export function ticks(from: number, to: number, most: number): number[] {
   return out;
 }
 
-/** The label of a tick: milliseconds on an axis shorter than a second, else seconds. */
+/** Formats a tick's time: in milliseconds if the axis ends (`end`, in microseconds) before one second, else in seconds. */
 export const tickLabel = (micros: number, end: number): string =>
   end < 1_000_000 ? `${Math.round(micros / 1000)} ms` : `${trim(micros / 1e6, 3)} s`;

@@ -19,7 +19,10 @@ export interface Lane {
 /** The first and the last time of a chart. */
 export type Extent = readonly [first: number, last: number];
 
-/** Lanes by process. A process has one lane, and more only while its bars overlap. */
+/**
+ * Puts items into lanes, sorted by process. A process gets a further lane for bars that overlap. `items` must be sorted by `called`; a
+ * bar's `place` is its item's index.
+ */
 export function lanesOf(items: readonly { process: number; called: number; returned: number | null }[]): Lane[] {
   const byProcess = new Map<number, Bar[][]>();
   items.forEach(({ process, called, returned }, place) => {
@@ -34,10 +37,13 @@ export function lanesOf(items: readonly { process: number; called: number; retur
   return processes.flatMap((process) => (byProcess.get(process) ?? []).map((bars) => ({ process, bars })));
 }
 
-/** The first bar of a lane that ends at a time or later, as its place in the lane. */
+/** Returns the index of a lane's first bar that ends at time `at` or later; the number of bars if there is none. */
 export const firstUntil = (bars: readonly Bar[], at: number): number => bisect(bars, ({ to }) => to >= at);
 
-/** The bar of a lane nearest to a time, if it is within reach. Bars without an end are drawn up to `end`. */
+/**
+ * Returns the bar of a lane nearest to the time `at`; null if none is within the time `reach`. Bars without an end count as ending at
+ * `end`.
+ */
 export function nearest(lane: Lane | undefined, at: number, end: number, reach: number): Bar | null {
   let best: Bar | null = null;
   let least = reach;
@@ -57,7 +63,10 @@ export function nextInTime(count: number, place: number | null, by: 1 | -1): num
   return Math.max(0, Math.min(count - 1, place + by));
 }
 
-/** The place of the bar in the next lane above or below that begins nearest in time. Empty lanes are skipped. */
+/**
+ * Returns the `place` of the bar in the next lane below (1) or above (-1) that begins nearest in time to the bar `place`. Empty lanes are
+ * skipped. If there is no such lane, it returns `place`.
+ */
 export function nearestInNextLane(lanes: readonly Lane[], place: number | null, by: 1 | -1): number | null {
   const at = lanes.findIndex(({ bars }) => bars.some((bar) => bar.place === place));
   const from = lanes[at]?.bars.find((bar) => bar.place === place)?.from ?? 0;

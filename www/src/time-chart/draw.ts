@@ -37,9 +37,9 @@ export interface Chart extends Scale {
 export interface Painter {
   /** Draws one bar, with its upper edge at `y`. */
   bar(ink: CanvasRenderingContext2D, bar: Bar, y: number): void;
-  /** Whether a bar must be seen: it is drawn after the others, and never left out. */
+  /** Returns true for an important bar, which is drawn on top of the others and is never left out. */
   matters(bar: Bar): boolean;
-  /** Draws what lies between the bars and those that matter. */
+  /** Draws a layer above the ordinary bars and below the important ones. */
   between?(ink: CanvasRenderingContext2D): void;
   /** Draws what lies over all bars. */
   over?(ink: CanvasRenderingContext2D): void;
@@ -57,7 +57,7 @@ export const xOf = (scale: Range, at: number): number =>
 export const timeAt = (scale: Range, x: number): number =>
   scale.from + ((x - LABELS) * (scale.to - scale.from)) / plotWidth(scale);
 
-/** The upper edge of the bars of a lane. */
+/** Returns the y position in pixels of the top edge of the bars in the lane with this index. */
 export const yOf = ({ top }: Pick<Scale, "top">, lane: number): number => lane * LANE - top + (LANE - BAR) / 2;
 
 /** Draws the axis, the lanes and the line of the time shown, and lets `painter` draw each visible bar. */
@@ -100,7 +100,7 @@ export function drawChart(canvas: HTMLCanvasElement, chart: Chart, painter: Pain
   ink.restore();
 }
 
-/** The outline of the chosen bar. */
+/** Draws the selection outline around the bar with this rectangle and corner radius. */
 export function outline(
   ink: CanvasRenderingContext2D,
   theme: Theme,

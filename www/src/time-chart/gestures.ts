@@ -15,10 +15,10 @@ interface Target {
   fit(): void;
   /** Scrolls across the lanes, and returns false at their end. In a chart that scrolls, the wheel zooms only with Ctrl. */
   scroll?(pixels: number): boolean;
-  /** The mouse is at a point, or has left. */
+  /** Called with the mouse's position when it moves, and with null when it leaves. */
   hover(at: Point | null): void;
   press(at: Point, by: "mouse" | "touch"): void;
-  /** What the chart's own keys do. */
+  /** Returns the handlers of the chart's own keys, by key name. */
   keys(event: KeyboardEvent): Record<string, () => void>;
   /** Whether time runs down, and not to the right. */
   isDown?(): boolean;
@@ -37,7 +37,10 @@ export class Gestures {
     this.#target = target;
   }
 
-  /** The chart's canvas in a box that takes the input. */
+  /**
+   * Draws the chart's canvas in a box that takes the input. `describedBy` has the ids of its description for screen readers, and `overlay`
+   * is drawn over the canvas.
+   */
   surface(label: string, describedBy: string, overlay: unknown = nothing) {
     return html`<div class="box" role="application" tabindex="0" aria-label=${label} aria-describedby=${describedBy}
       @keydown=${this.#key} @wheel=${this.#wheel} @pointerdown=${this.#down} @pointermove=${this.#move}

@@ -13,7 +13,7 @@ export interface Limits extends TimeWindow {
   readonly margin: number;
 }
 
-/** The window made longer or shorter by a factor, around a time that stays where it is. */
+/** Returns the window with its length multiplied by `by`, within the limits. The time `at` keeps its position in it. */
 export function zoomed({ from, to }: TimeWindow, limits: Limits, by: number, at = (from + to) / 2): TimeWindow {
   const length = Math.min(limits.longest, Math.max(limits.shortest, (to - from) * by));
   return within(limits, at - (length * (at - from)) / (to - from), length);

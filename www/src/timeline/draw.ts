@@ -110,7 +110,7 @@ function drawLanes(ink: CanvasRenderingContext2D, picture: Picture, top: number,
   ink.globalAlpha = 1;
 }
 
-/** A commit is a tick on the lane of the leader that made it. */
+/** Draws each commit as a tick on the lane of the leader that made it. The lanes begin at pixel `top`. */
 function drawCommits(ink: CanvasRenderingContext2D, picture: Picture, top: number, laneHeight: number): void {
   const { scale, theme } = picture;
   ink.fillStyle = plain("ink", theme);
@@ -187,7 +187,7 @@ function drawBranches(ink: CanvasRenderingContext2D, picture: Picture, y: number
   ink.setLineDash([]);
 }
 
-/** Covers what an open story has not told yet. */
+/** Shades the part of the timeline that an open story has not reached yet, down to pixel `bottom`, and writes the reason in it. */
 function drawHidden(ink: CanvasRenderingContext2D, picture: Picture, bottom: number): void {
   const { scale, theme, known, hidden } = picture;
   const from = xOf(scale, known) + 4;

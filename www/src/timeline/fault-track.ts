@@ -188,7 +188,7 @@ export class FaultTrack extends LitElement {
     return Math.min(this.focused, this.#found.list.length - 1);
   }
 
-  /** What would change if the bar were put down here; or the menu of the bar that was clicked. */
+  /** Draws a tooltip that says what moving the dragged bar would change, or else the open menu of the focused bar. */
   #tipOrMenu() {
     const { draft } = this;
     const chosen = this.#periods[this.#focused];
@@ -310,7 +310,7 @@ export class FaultTrack extends LitElement {
     if (event.key === "Escape") this.#close();
   };
 
-  /** The menu closes when something else is used. */
+  /** Closes the menu when the focus leaves it. */
   readonly #closeOnFocusOut = (event: FocusEvent) => {
     if (!(event.currentTarget as Element).contains(event.relatedTarget as Element | null)) this.menu = false;
   };
@@ -338,7 +338,10 @@ export class FaultTrack extends LitElement {
   /** Whether the run is being changed. The bar's draft is still shown, and must not be applied again. */
   #isChanging = false;
 
-  /** Shows where a bar would go if it, or its end, were moved by some time. The run does not change yet. */
+  /**
+   * Sets the preview of the bar `period`: the times `from`, with the whole bar or only its end (`hold`) moved by `by`. The run does not
+   * change yet.
+   */
   #draft(from: Period, hold: Hold, by: Micros, period = from) {
     const least = this.scale.end / 500;
     const { at, until } = from;
@@ -398,7 +401,7 @@ export class FaultTrack extends LitElement {
 const times = ({ at, until }: Pick<Period, "at" | "until">): string =>
   until === null ? `since ${seconds(at)}` : `from ${seconds(at)} to ${seconds(until)}`;
 
-/** What is different after a change, as a sentence without its full stop. */
+/** Describes moving a fault to the times `to`, or removing it if `to` is null, as a sentence without its full stop. */
 function changeInWords({ text, at, until, ended }: Period, to: Place): string {
   if (!to) return `Without “${text}”`;
   const by = to.at - at;

@@ -15,7 +15,10 @@ export interface Row {
   readonly name: "within" | "beside" | null;
 }
 
-/** Puts bars into rows, so that they cover neither each other nor a text. If there are too many, the texts that would be covered are left out. */
+/**
+ * Returns the row and the label's position for each bar, so that bars cover neither each other nor a label. `list` must be sorted by start,
+ * and open bars last until `end`. If `MOST_ROWS` are not enough, bars overlap and covered labels are left out.
+ */
 export function packed(
   list: readonly Pick<Period, "at" | "until" | "text">[],
   scale: Scale,

@@ -278,7 +278,10 @@ export class Timeline extends LitElement {
     this.dragging = null;
   }
 
-  /** Arrow keys move by a hundredth of the axis. The range input itself would move by a microsecond. */
+  /**
+   * Handles the slider's keys: an arrow moves the run by a hundredth of the axis, Page Up or Down by a tenth. The range input itself would
+   * move by a microsecond.
+   */
   #keys(event: KeyboardEvent) {
     const view = this.view;
     if (!view) return;

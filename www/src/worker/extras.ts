@@ -44,19 +44,22 @@ function objectOf({ wasmObject }: Handle): WasmObject {
   return object;
 }
 
-/** Marks the typed arrays among the fields of a value, so that they are moved to the page and not copied. */
+/** Returns `value`, with the typed arrays among its fields marked so that Comlink moves them to the page instead of copying them. */
 function withoutCopies(value: unknown): unknown {
   if (typeof value !== "object" || value === null) return value;
   const buffers = Object.values(value).flatMap((field) => (ArrayBuffer.isView(field) ? [field.buffer] : []));
   return transfer(value, buffers);
 }
 
-/** Gives the extras the interpreter of user programs. */
+/** Loads the interpreter of user programs, and registers it with the extras. */
 async function allowPrograms(): Promise<void> {
   (await loadExtras()).setInterpreter(await loadInterpreter());
 }
 
-/** Reads a history from a file. `code` is the user's own model, if the history is judged by that. The model is freed with the history. */
+/**
+ * Parses a history file. `code` is the JavaScript of the user's own model; null for a built-in model. Freeing the history frees that model
+ * too.
+ */
 async function readHistory(file: Blob, options: HistoryOptions, code: string | null): Promise<History> {
   const { History } = await loadExtras();
   const bytes = await file.arrayBuffer().catch(() => {

@@ -17,7 +17,9 @@ export async function loadGuest(): Promise<void> {
   if (given) (await loadExtras()).setGuestProgram(given.file.hash, (await readProgram()) as GuestProgram);
 }
 
-/** Finds out what the guest can do here. */
+/**
+ * Finds out whether the guest can be a server, which of its Go tests can run here, and whether it lacks snapshots. This may run the guest.
+ */
 export async function guestAbilities(): Promise<Abilities> {
   const program = await readProgram();
   const { serves, startsProcesses } = program;
@@ -26,7 +28,7 @@ export async function guestAbilities(): Promise<Abilities> {
   return { serves, tests, startsProcesses, lacksSnapshots };
 }
 
-/** Runs one of the tests that were compiled into the guest, in virtual time. */
+/** Runs the Go test named `test` that is compiled into the guest, in virtual time. Returns its result. */
 export async function runGuestTest(test: string, seed: number) {
   const { Suite } = await import("../go-runtime/suite.js");
   const suite = new Suite(await readProgram(), { seed, tests: [test] });
@@ -34,7 +36,9 @@ export async function runGuestTest(test: string, seed: number) {
   return suite.results[0];
 }
 
-/** Reads the guest's file once. If it is no suitable program, the error says what to do. */
+/**
+ * Parses the guest's file at the first call, and returns the same result afterwards. Throws if there is no guest or its file is unsuitable.
+ */
 function readProgram(): Promise<Program> {
   if (!given) throw new Error("No Raft of your own is open yet.");
   const { file } = given;

@@ -64,7 +64,7 @@ export class Host {
     });
   }
 
-  /** Returns the state and the goroutine stacks of a server that runs the visitor's own Raft in Go. */
+  /** Returns the state and the goroutine stacks of a server that runs the visitor's own Raft in Go; null if it is down or runs our Raft. */
   async inside(node: NodeId): Promise<Inside | null> {
     const { inside } = await loadExtras();
     return guarded(() => inside(this.#engine(), node));
@@ -76,7 +76,7 @@ export class Host {
     return guarded(() => printed(this.#engine(), node));
   }
 
-  /** Fetches the interpreter of user programs. */
+  /** Loads the interpreter of user programs, and registers it with the engine. */
   async interpret(): Promise<void> {
     setInterpreter(await loadInterpreter());
   }
@@ -147,7 +147,7 @@ async function engineFor(config: Partial<Config>): Promise<{ Playground: typeof 
   return loadExtras();
 }
 
-/** The configuration in a script. The engine itself tells what is wrong with one that has none. */
+/** Returns the configuration in a script; an empty one if it is missing or the JSON is invalid. The engine reports that error later. */
 function configIn(json: string): Partial<Config> {
   try {
     return (JSON.parse(json) as { config?: Partial<Config> }).config ?? {};

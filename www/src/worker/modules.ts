@@ -22,7 +22,7 @@ const at = (engine: Engine) => ({ module_or_path: addresses[engine] });
 /** Resolves when the engine can be called. */
 export const loadEngine = once(() => init(at("splitbrain")));
 
-/** Resolves to the extras: MIT's tests, the stories, the searches and the judge of histories. */
+/** Loads the extras once, and resolves to that module: MIT's tests, the stories, the searches and the history checker. */
 export const loadExtras = once(async () => {
   try {
     const extras = await import("splitbrain/extras");
@@ -55,7 +55,10 @@ export function guarded<T>(call: () => T): T {
   }
 }
 
-/** Returns an error for the page. Its name is `TRAP` if the module has trapped, now or in an earlier call, and is of no more use. */
+/**
+ * Converts an error for the page. Its name is `TRAP` if the module has crashed, now or in an earlier call, so that the worker must be
+ * replaced.
+ */
 export function forPage(error: unknown): Error {
   const message = errorText(error);
   const hasTrapped = isTrap(error) || /recursive use of an object|null pointer passed to rust/.test(message);

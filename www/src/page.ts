@@ -118,7 +118,7 @@ export class Page extends LitElement {
     window.removeEventListener("pagehide", this.#keepRun);
   }
 
-  /** Reads the attributes of <split-brain>. */
+  /** Sets this page's link, theme and parts from the attributes of `host`, the `<split-brain>` element. A notice shows an invalid name. */
   read(host: Element): void {
     this.link = linkIn(host);
     this.theme = themeOf(host.getAttribute("theme"));
@@ -131,7 +131,7 @@ export class Page extends LitElement {
     if (this.#started && !tabsOf(this.parts, this.tab).length) this.tab = this.parts.panels[0] ?? null;
   }
 
-  /** Opens a story or a run, as the attribute `story` names them. */
+  /** Opens the story or the run that `story` names, in the syntax of the attribute `story`. A notice shows any error. */
   async open(story: string): Promise<void> {
     await openLink(this.#connection, linkOf(story)).catch((error: unknown) => this.#connection.tellError(error));
     this.#hash = location.hash;
@@ -144,7 +144,7 @@ export class Page extends LitElement {
     return follower;
   }
 
-  /** Gives up the engine. The cluster is not shown again. */
+  /** Terminates the engine's worker. This element cannot be used afterwards. */
   end(): void {
     this.#connection.end();
   }
@@ -154,7 +154,7 @@ export class Page extends LitElement {
     await this.#connection.provokeTrap().catch(() => {});
   }
 
-  /** Reads whether the surrounding page is light or dark. */
+  /** Sets `around` to the theme of the surrounding page: light or dark. */
   readonly #readThemeAround = () => {
     this.around = themeAround(this);
   };
@@ -194,7 +194,7 @@ export class Page extends LitElement {
     if (all) setTimeout(() => void this.#loadRest(), LATER);
   }
 
-  /** Loads what the first picture does not need, and offers a visitor who returns the next lesson. */
+  /** Loads the code that the first picture does not need, enables the quiz, and offers a returning visitor the next lesson. */
   async #loadRest() {
     const later = await loadLater();
     later?.watch(this.#connection);
@@ -381,7 +381,7 @@ export class Page extends LitElement {
     else this.#connection.say(NOT_FETCHED, "error");
   }
 
-  /** Shows a panel. One that the author has not chosen is closed by a second click on its tab. */
+  /** Shows a panel. If it is shown already and is not one of the permanent panels, closes it instead. */
   #showTab(tab: Tab) {
     const { panels } = this.parts;
     // The inspector would cover the story that is written there.
@@ -413,6 +413,7 @@ export class Page extends LitElement {
     if (selection && "flight" in selection) this.#connection.pause();
   }
 
+  /** Pauses, opens the Steps panel, and shows the chain of causes of the step with this number. */
   async #showCauses(step: number) {
     this.#connection.pause();
     this.tab = "steps";
@@ -446,6 +447,7 @@ export class Page extends LitElement {
     if (tab) void this.#openTab(tab);
   }
 
+  /** Leaves the welcome screen for the Labs panel, and sets the URL fragment that leads there. */
   readonly #testOwnRaft = () => {
     this.#hash = location.hash = OWN_RAFT;
     this.#leaveFirstScreen("labs");
@@ -465,7 +467,7 @@ export class Page extends LitElement {
     this.offered = null;
   };
 
-  /** Shows only the cluster, or all details. */
+  /** Switches to the view of only the cluster (`small`) or of all details, and saves the choice. Closes the welcome screen. */
   #setSmall(small: boolean) {
     this.#leaveFirstScreen();
     keepDetails(!small);

@@ -20,7 +20,7 @@ const give = (cluster: SplitBrain, command: string) =>
     console.warn(`splitbrain: “${command}” was not done: ${error instanceof Error ? error.message : error}`);
   });
 
-/** Listens to the commands of a widget from now on. */
+/** Returns a widget's clusters and waiting commands. The first call also starts to listen for the widget's commands. */
 function steered(model: Model): Steered {
   const before = known.get(model);
   if (before) return before;

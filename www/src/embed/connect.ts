@@ -18,6 +18,7 @@ class Frame extends EventTarget implements Cluster {
   #asked = 0;
   #resolveReady: () => void = () => {};
   #ready = this.#untilReady();
+  #isReady = false;
 
   constructor(frame: HTMLIFrameElement) {
     super();
@@ -63,9 +64,12 @@ class Frame extends EventTarget implements Cluster {
       case "loaded":
         for (const done of this.#open.values()) done("the frame has been loaded anew");
         this.#open.clear();
-        this.#ready = this.#untilReady();
+        // Commands that wait for the first load must go on waiting for the same promise.
+        if (this.#isReady) this.#ready = this.#untilReady();
+        this.#isReady = false;
         return this.#post({ splitbrain: "hello" });
       case "ready":
+        this.#isReady = true;
         return this.#resolveReady();
       case "done":
         this.#open.get(message.id)?.(message.error);

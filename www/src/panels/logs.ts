@@ -474,7 +474,7 @@ export class Logs extends Panel {
   #beside(cursor: Cursor, [down, right]: readonly [number, number]): Cursor {
     const { rows } = this.view.logs;
     let row = cursor.row + down;
-    while (rows[row]?.entries.length === 0) row += down;
+    while (down !== 0 && rows[row]?.entries.length === 0) row += down;
     const entries = rows[row]?.entries;
     const [first, last] = [entries?.[0], entries?.at(-1)];
     if (!first || !last) return cursor;

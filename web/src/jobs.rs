@@ -13,6 +13,7 @@ use splitbrain::cluster::member::{Member, View};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::mapreduce::script::{Call, Failure};
 use splitbrain::protocols::mapreduce::{self, File, FileName, JobView, Phase, StoreView, local};
+use splitbrain::protocols::mapreduce::{Engine, JobError};
 use splitbrain::sim::World;
 use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -36,7 +37,11 @@ impl Playground {
     pub fn try_job(&self, #[wasm_bindgen(unchecked_param_type = "JobInput")] job: &JsValue) -> Answer {
         let input: job::JobInput = take("a job", job)?;
         let skips = input.skip_bad_records;
-        match local::run(&input.job(), &engine()) {
+        let job = input.job();
+        if let Err(size @ (JobError::ReduceTasks(_) | JobError::Files(_))) = job.check(&Engine::default()) {
+            return Err(Mistake(size.to_string()).into());
+        }
+        match local::run(&job, &engine()) {
             Err(Failure { kind, message, line, column, .. }) if !(skips && kind.is_of_a_record()) => {
                 Ok(give(&ScriptProblem { message, line, column })?)
             }

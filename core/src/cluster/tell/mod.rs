@@ -127,6 +127,9 @@ fn ordinal(n: u64) -> String {
     match n {
         2 => "second".into(),
         3 => "third".into(),
+        n if n % 100 / 10 != 1 && (1..=3).contains(&(n % 10)) => {
+            format!("{n}{}", ["st", "nd", "rd"][n as usize % 10 - 1])
+        }
         n => format!("{n}th"),
     }
 }

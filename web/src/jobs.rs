@@ -13,6 +13,7 @@ use splitbrain::cluster::member::{Member, View};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::mapreduce::script::{Call, Failure};
 use splitbrain::protocols::mapreduce::{self, File, FileName, JobView, Phase, StoreView, local};
+use splitbrain::protocols::mapreduce::{Engine, JobError};
 use splitbrain::sim::World;
 use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -36,7 +37,11 @@ impl Playground {
     pub fn try_job(&self, #[wasm_bindgen(unchecked_param_type = "JobInput")] job: &JsValue) -> Answer {
         let input: job::JobInput = take("a job", job)?;
         let skips = input.skip_bad_records;
-        match local::run(&input.job(), &engine()) {
+        let job = input.job();
+        if let Err(size @ (JobError::ReduceTasks(_) | JobError::Files(_))) = job.check(&Engine::default()) {
+            return Err(Mistake(size.to_string()).into());
+        }
+        match local::run(&job, &engine()) {
             Err(Failure { kind, message, line, column, .. }) if !(skips && kind.is_of_a_record()) => {
                 Ok(give(&ScriptProblem { message, line, column })?)
             }
@@ -219,7 +224,7 @@ fn disk(world: &World<Member>, at: NodeId) -> Option<&StoreView> {
     }
 }
 
-/// Returns the output of the last job, or `None` if the job is not done.
+/// Returns the output of the last job; none until the job is done and compared with a sequential run, and while the store is down.
 fn output(run: &Run) -> Option<JobOutput> {
     let (world, watch) = (run.timeline().world(), run.timeline().subject());
     let view = latest_job(world, watch.roster())?;

@@ -6,7 +6,7 @@ import type { Difference, DifferentStep } from "splitbrain/extras";
 import { nodeOf } from "../model/view.js";
 import { count, seconds } from "../text/format.js";
 
-/** The number of the last step that two branches have in common. */
+/** Returns the number of the last step that the branches with the ids `a` and `b` share; infinity if they are the same branch. */
 export function commonStep(branches: readonly Branch[], a: number, b: number): number {
   let step = Number.POSITIVE_INFINITY;
   // A branch has a higher number than the one that it left.
@@ -59,7 +59,7 @@ export interface Compared {
   readonly there: readonly Cell[];
 }
 
-/** Compares the logs of every server from an index on. */
+/** Compares each server's log in the two runs, for `count` entries from index `from` on. */
 export function compareLogs(
   here: readonly LogRow[],
   there: readonly LogRow[],

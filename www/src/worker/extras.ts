@@ -44,7 +44,7 @@ function objectOf({ wasmObject }: Handle): WasmObject {
   return object;
 }
 
-/** Marks the typed arrays among the fields of a value, so that they are moved to the page and not copied. */
+/** Returns `value`, with the typed arrays among its fields marked so that Comlink moves them to the page instead of copying them. */
 function withoutCopies(value: unknown): unknown {
   if (typeof value !== "object" || value === null) return value;
   const buffers = Object.values(value).flatMap((field) => (ArrayBuffer.isView(field) ? [field.buffer] : []));

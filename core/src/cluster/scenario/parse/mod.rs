@@ -147,7 +147,7 @@ fn body(part: Part, number: u32, line: &str, scenario: &mut Scenario, program: L
     Ok(part)
 }
 
-/// Attaches the text of a `because` line to the last answer.
+/// Attaches the text of a `because` line to the last answer. Fails if the last line is no answer, or that answer has a reason already.
 fn attach_reason(lines: &mut [Line], why: &str) -> Read<()> {
     let answer = match lines.last_mut() {
         Some(Line { beat: Beat::Question(question), .. }) => question.choices.last_mut(),

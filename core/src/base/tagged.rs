@@ -20,11 +20,11 @@ pub trait Tagged: Sized {
     const TAG: &'static str;
     /// The names of all variants.
     const NAMES: &'static [&'static str];
-    /// The name of this variant.
+    /// Returns the name of this variant, as it is written in the tag field.
     fn name(&self) -> &'static str;
     /// Returns the fields of this variant, so that a caller can change all those of one type.
     fn fields(&mut self) -> Vec<&mut dyn Any>;
-    /// Reads the fields of the variant with this name.
+    /// Deserialises the variant called `name` from `fields`, the object's fields without the tag. Fails for an unknown name or field.
     fn read<'de, A: MapAccess<'de>>(name: &str, fields: A) -> Result<Self, A::Error>;
 }
 
@@ -134,6 +134,8 @@ impl<'de, A: MapAccess<'de>> MapAccess<'de> for Fields<A> {
     type Error = A::Error;
 
     /// Reads the next field's name: first those that were buffered before the tag, then the rest of the object.
+    #[cold]
+    #[inline(never)]
     fn next_key_seed<K: DeserializeSeed<'de>>(&mut self, seed: K) -> Result<Option<K::Value>, A::Error> {
         self.value = self.earlier.next();
         match &self.value {
@@ -143,6 +145,8 @@ impl<'de, A: MapAccess<'de>> MapAccess<'de> for Fields<A> {
     }
 
     /// Reads the current field's value, from the buffer if the field came before the tag.
+    #[cold]
+    #[inline(never)]
     fn next_value_seed<V: DeserializeSeed<'de>>(&mut self, seed: V) -> Result<V::Value, A::Error> {
         match self.value.take() {
             Some((field, value)) => seed

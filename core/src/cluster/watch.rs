@@ -29,6 +29,7 @@ use crate::protocols::raft::log::{Log, Term};
 use crate::protocols::raft::members::Members;
 use crate::protocols::raft::message::Message::VoteReply;
 use crate::protocols::raft::view::Role as RaftRole;
+use crate::protocols::scripted;
 use crate::sim::timeline::Subject;
 use crate::sim::{Action, Cause, Change, Deed, Step, World};
 use alloc::string::String;
@@ -77,7 +78,7 @@ pub struct Mark {
 /// The event that a mark stands for.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum MarkKind {
-    /// A server has another role or another term.
+    /// A server has another role or another term. A node of a user's protocol is down, or a follower in term 0 while it is up.
     Role(Lane, Term),
     /// A leader committed up to this index.
     Commit(u64),
@@ -119,14 +120,14 @@ impl Watch {
         &self.verdicts
     }
 
-    /// The checkers that need only the views of one node, before and after a step.
+    /// Returns the checkers of Raft, of the key/value service, and of each kind of node. They need only one node's views around a step.
     pub fn checkers(&self) -> (&raft::Checker<kv::Command>, &service::Checker, &Judges) {
         (&self.raft, &self.service, &self.judges)
     }
 
     /// The checker of a user's protocol; none if the cluster runs none.
     pub fn claims(&self) -> Option<&Claims> {
-        self.claims.as_ref()
+        self.claims.as_ref().filter(|_| scripted::is_used())
     }
 
     /// The operations called last, and how far each has come.
@@ -164,7 +165,7 @@ impl Watch {
         self.roster
     }
 
-    /// Returns true if this property is judged in this run.
+    /// Returns true if this property is checked in this run. A guest (a user's own Raft) is checked for other properties than our Raft.
     pub fn judges(&self, property: Property) -> bool {
         match self.config.program {
             _ if self.claims.is_some() || property == Property::Claim => {
@@ -175,7 +176,7 @@ impl Watch {
         }
     }
 
-    /// Returns whether the output of this job is that of a sequential run; none before the job is done and looked at.
+    /// Returns whether the output of this job equals that of a sequential run; none until the job is done and its output was compared.
     pub fn output_is_equal(&self, job: JobId) -> Option<bool> {
         self.jobs.output_is_equal(job)
     }
@@ -185,7 +186,8 @@ impl Watch {
         if self.config.program.is_some() { self.guests.delivered() } else { self.raft.applied_log() }
     }
 
-    /// Records what the page shows of the step just taken. `known` is the number of violations before that step.
+    /// Updates the records for the page from the world's last step, and appends the step's marks to `marks`. `known` is the number of
+    /// violations before that step.
     fn record(&mut self, world: &World<Member>, known: usize, marks: &mut Vec<Mark>) {
         let first = marks.len();
         let answered = self.operations.observe(world);
@@ -213,6 +215,13 @@ impl Watch {
         {
             mark(Some(change.node), MarkKind::Job(stage));
         }
+        if let Some(change) = &step.change
+            && let Some((before, after)) = views::<scripted::Scripted>(change)
+            && before.is_some() != after.is_some()
+        {
+            let lane = if after.is_some() { Lane::Follower } else { Lane::Down };
+            mark(Some(change.node), MarkKind::Role(lane, Term(0)));
+        }
         if is_fault(step) {
             mark(step.node(), MarkKind::Act(tell(step, self.roster).text));
         }
@@ -227,12 +236,12 @@ impl Watch {
         }
     }
 
-    /// Gives the step just taken to the checkers.
+    /// Runs all checkers on the world's last step. They add the violations that they find to `verdicts`.
     fn judge(&mut self, world: &World<Member>) {
         let step = world.last_step();
         let verdicts = &mut self.verdicts;
         verdicts.begin_step(Moment { step: step.number, at: step.at });
-        if let Some(claims) = &mut self.claims {
+        if let Some(claims) = self.claims.as_mut().filter(|_| scripted::is_used()) {
             self.portable &= protocol::failure(step).is_none_or(|mistake| mistake.is_portable);
             return protocol::judge(claims, world, self.config.latency.1, verdicts);
         }
@@ -377,7 +386,7 @@ fn ends_alike_everywhere(message: &mapreduce::Message) -> bool {
     }
 }
 
-/// The files of the store that a step's writes name.
+/// Returns the store's files that a step writes, removes or renames. A rename gives both names, and a name can occur more than once.
 pub fn touched(step: &Step<Member>) -> impl Iterator<Item = mapreduce::FileName> {
     let batches = step.effects.iter().filter_map(|effect| match effect {
         Effect::Write(batch) => Some(batch),
@@ -390,7 +399,7 @@ pub fn touched(step: &Step<Member>) -> impl Iterator<Item = mapreduce::FileName>
     names.flatten().filter_map(|name| if let File::Store(chunk) = name { Some(chunk.file) } else { None })
 }
 
-/// Returns the coordinator's job and the stage that it has reached.
+/// Returns the id and the stage of the coordinator's job; none if the coordinator is down or has no job.
 fn stage(view: Option<&mapreduce::CoordinatorView>) -> Option<(mapreduce::JobId, mapreduce::Stage)> {
     view?.job.as_ref().map(|job| (job.id, job.stage))
 }

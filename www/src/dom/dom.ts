@@ -23,6 +23,8 @@ interface PageEvents {
   "sb-members": null;
   /** Opens the partition dialog. */
   "sb-partition": null;
+  /** Opens the editor for protocols. */
+  "sb-write": null;
   /** Announces a sentence to screen readers. */
   "sb-told": string;
 }
@@ -35,7 +37,7 @@ export function send<E extends keyof PageEvents>(from: EventTarget | null, name:
 /** Whether the page puts everything in one column, the panels below the stage. */
 export const isNarrow = (): boolean => matchMedia("(max-width: 1000px)").matches;
 
-/** Brings the stage into sight, if the panels stand below it. */
+/** Scrolls the cluster's drawing into view, if the window is so narrow that the panels are below it. */
 export function showStage(panel: Element): void {
   const page = panel.getRootNode() as ShadowRoot;
   if (isNarrow()) page.querySelector(".main")?.scrollIntoView();

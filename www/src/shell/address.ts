@@ -1,14 +1,17 @@
-// The run or the story that an address names or holds in its fragment.
+// The run, the story or the protocol that an address names or holds in its fragment.
 
 import type { Connection } from "../engine/connection.js";
 import { decode, PREFIX, STORY } from "../model/share.js";
-import { loadLater, NOT_FETCHED } from "./load-later.js";
+import { loadBench, loadLater, NOT_FETCHED } from "./load-later.js";
 
 /** The fragment that shows where a visitor can bring their own Raft. */
 export const OWN_RAFT = "#your-raft";
 
-/** Whether a fragment names or holds a run or a story. */
-export const isLink = (hash: string) => hash.startsWith(PREFIX) || hash.startsWith(STORY);
+/** The beginning of a fragment that names a protocol: `#protocol=paxos`. */
+export const PROTOCOL = "#protocol=";
+
+/** Whether a fragment names or holds a run, a story or a protocol. */
+export const isLink = (hash: string) => [PREFIX, STORY, PROTOCOL].some((kind) => hash.startsWith(kind));
 
 /**
  * Converts the attribute `story` to a URL fragment. The attribute is a name (`raft/election`), a file (`lost-leader.txt`), a
@@ -19,16 +22,17 @@ export function linkOf(story: string): string {
   return isLink(fragment) && !story.includes("\n") ? fragment : STORY + story;
 }
 
-/** The fragment for what an element is to show: its attribute `story`, or the text of a story between its tags. */
+/** Returns the URL fragment for an element's attribute `story`, or for the story in its `<script>` child; empty if it has neither. */
 export function linkIn(element: Element): string {
   const text = element.querySelector(':scope > script[type="text/splitbrain-story"]')?.textContent;
   const story = element.getAttribute("story") || (text && `${text}\n`);
   return story ? linkOf(story) : "";
 }
 
-/** Opens what a fragment names or holds. */
+/** Opens the run or the story in the URL fragment `hash`, for which `isLink` must hold. Throws if it cannot be opened. */
 export async function openLink(connection: Connection, hash: string): Promise<void> {
   if (hash.startsWith(PREFIX)) return connection.openScript(await decode(hash.slice(PREFIX.length)));
+  if (hash.startsWith(PROTOCOL)) return (await loadBench()).openNamed(connection, hash.slice(PROTOCOL.length));
   const later = await loadLater();
   if (!later) throw new Error(NOT_FETCHED);
   await later.openLinked(connection, hash);

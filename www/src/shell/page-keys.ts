@@ -15,9 +15,10 @@ interface Deeds {
   show(tab: Tab): void;
   why(step: number): void;
   present(): void;
+  write(): void;
   nextScene(): void;
   switchDetails(): void;
-  /** Does it to the selected node, or says why that is not possible. */
+  /** Crashes or restarts the selected node, isolates or reconnects it, or fires its timer. A notice says why if that is not possible. */
   toSelected(deed: "crash" | "isolate" | "fire"): void;
 }
 
@@ -45,6 +46,7 @@ export function laboratoryKeys(deeds: Deeds) {
     s: opens("sb-share"),
     "?": opens("sb-keys"),
     e: () => deeds.present(),
+    l: () => deeds.write(),
     d: () => deeds.nextScene(),
     x: () => deeds.switchDetails(),
     h: () => void connection.act({ do: "heal" }),

@@ -21,6 +21,11 @@ pub trait Part: Node {
     /// The state of the checker in [`Part::judge`]; `()` if this kind has none.
     type Judge: Clone + Debug + Default;
 
+    /// Returns false if no cluster of this process can have such a node, so that the optimiser may leave its code out.
+    fn can_exist() -> bool {
+        true
+    }
+
     /// Returns the number of nodes of this kind in a cluster.
     fn count(config: &Config) -> u16;
 
@@ -60,7 +65,8 @@ pub trait Part: Node {
         None
     }
 
-    /// Checks a node's new state, and reports broken properties to the verdicts.
+    /// Checks the state of `node` after a step, and reports broken properties to the verdicts. `seen` is the checker's own memory, which
+    /// all nodes of this kind share.
     fn judge(_seen: &mut Self::Judge, _node: NodeId, _after: &Self::View, _verdicts: &mut Verdicts) {}
 }
 

@@ -313,7 +313,7 @@ fn cas(rest: &str, _: Loaded<'_>) -> Done {
     })
 }
 
-/// Parses the addition or removal of one member: `S4 by S1`.
+/// Parses the addition (`added` is true) or the removal of one member: `S4 by S1`.
 fn member(rest: &str, added: bool) -> Done {
     let (who, by) = rest.rsplit_once(" by ").ok_or(Wrong::Form)?;
     Ok(Deed::Member { by: word(by)?, who: word(who)?, added })

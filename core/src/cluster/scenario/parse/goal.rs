@@ -61,7 +61,7 @@ fn allowed(text: &str) -> Read<Allowed> {
     Ok(Allowed { what: String::from(what), most })
 }
 
-/// Returns an error message if the goal is incomplete. `solved` is true if it has a line `solution`.
+/// Returns an error message if the goal is incomplete; none if it is complete. `solved` is true if it has a line `solution`.
 pub(super) fn missing_part(goal: &Goal, solved: bool) -> Option<&'static str> {
     if goal.reach.is_empty() {
         Some("a goal needs a fact: `reach no leader for 5 s`")

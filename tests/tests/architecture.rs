@@ -20,7 +20,7 @@ fn rooms() -> Vec<(String, Vec<String>)> {
 
 /// The parts of a protocol that a checker may import: views and messages, and the types in them. The store is included
 /// because it is also the sequential specification, and a program's map and reduce functions because a sequential run
-/// calls them.
+/// calls them. A user's protocol is included because its claims are a part of it.
 const SEEN_FROM_OUTSIDE: &[&str] = &[
     "raft::log",
     "raft::members",
@@ -44,6 +44,13 @@ const SEEN_FROM_OUTSIDE: &[&str] = &[
     "mapreduce::Hash",
     "mapreduce::Job",
     "mapreduce::Spec",
+    "scripted::client",
+    "scripted::interpreter",
+    "scripted::node",
+    "scripted::Data",
+    "scripted::Mistake",
+    "scripted::Program",
+    "scripted::State",
 ];
 
 /// The limit for the length of a file of code, in lines. A longer file contains a second subject.
@@ -152,7 +159,7 @@ fn a_room_imports_only_what_it_may() {
 
 #[test]
 fn a_checker_sees_a_protocol_only_from_outside() {
-    let protocols = ["raft", "kv", "mapreduce"];
+    let protocols = ["raft", "kv", "mapreduce", "scripted"];
     for (name, code) in core_code().filter(|(name, _)| room(name) == "check") {
         for path in paths_from_the_root(&code) {
             let of_protocol = path.split("::").next().is_some_and(|first| protocols.contains(&first));

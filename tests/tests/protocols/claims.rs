@@ -1,6 +1,7 @@
 //! When claims are judged, and what is said of a broken one.
 
 use super::*;
+use splitbrain::cluster::tell::headline;
 use splitbrain::sim::Fault;
 
 const VALUES: &str = r#"
@@ -22,6 +23,7 @@ fn a_claim_breaks_in_the_step_that_makes_it_false_and_says_what_it_read() {
         run.0.step(Time(1_000_000));
     }
     assert_eq!(run.broken(), ["all agree: state.a is 0 at N1 and N3, 5 at N2"]);
+    assert_eq!(headline(run.0.world(), run.0.subject()).hint, "This claim was broken: all agree.");
 }
 
 #[test]

@@ -155,6 +155,16 @@ fn a_program_may_have_names_of_its_own_for_the_words_and_constants_of_any_plain_
 }
 
 #[test]
+fn the_example_of_the_manual_keeps_its_claim() {
+    let code =
+        include_str!("../../../docs/protocols.md").split("```").nth(1).unwrap().trim_start_matches("js");
+    assert_eq!(Run::of(code).wait(12_000).field(N3, "heard.numbers"), "[7]");
+    for seed in 1..=20 {
+        assert_eq!(splitbrain::search::protocol::run(&cluster(code, 3), seed).unwrap().broken(), None);
+    }
+}
+
+#[test]
 fn a_saved_run_opens_only_with_an_interpreter_and_takes_the_steps_that_it_took_when_it_was_saved() {
     let mut script =
         splitbrain::sim::timeline::Script::<Watch>::from_json(include_str!("../../protocols/saved.json"))

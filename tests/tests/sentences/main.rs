@@ -16,10 +16,11 @@ use states::Gaps;
 use std::collections::BTreeMap;
 use steps::{Event, STEPS};
 
-/// States so short that random moments miss them. [`taught`] brings about the first, and the tests in `headline.rs` the other.
-const SHORT: [&str; 2] = [
+/// States that random moments miss. [`taught`] brings about the first, the tests in `headline.rs` the second, and those of protocols the last.
+const SHORT: [&str; 3] = [
     "The members change: {leader} can decide only with {old}, and with {new}.",
     "The store takes in the job's texts: it has {loaded} of {all}.",
+    "This claim was broken: {claim}.",
 ];
 
 /// The texts in the gaps of a sentence, if this is that sentence.

@@ -180,6 +180,7 @@ fn will_commit(now: &Reading<'_>, acts: &[Fault]) -> bool {
 }
 
 pub(crate) const HINTS: &[Judgement] = &[
+    ("This claim was broken: {claim}.", |now, gaps| now.watch.verdicts().named(gaps.0[0]).is_some()),
     ("This rule was broken: {property}", |now, gaps| {
         now.watch.verdicts().violations().iter().any(|violation| violation.property.sentence() == gaps.0[0])
     }),

@@ -179,6 +179,15 @@ test("the visitor's own requests, claims and names do not disturb the exam", PAT
   expect(await said(challenge, level, challenge.starter + own)).toMatch(/In the end/);
 });
 
+test("a request of the visitor in a watched run is not taken for one of the last reads", PATIENT, async () => {
+  const [challenge, level] = find("counter", "Three nodes");
+  const script = JSON.parse(await scriptOf(extras, challenge, level, challenge.solution, 1));
+  const run = wasm.Playground.open(script.config);
+  for (let i = 0; i < 6; i++) run.act({ do: "request", node: 0, what: "read", value: "null" });
+  while (!run.seek(20_000_000, undefined, 1000).done);
+  expect(run.checks().flatMap(({ violation }) => violation ?? [])).toEqual([]);
+});
+
 test("code that cannot take the exam is refused with its own line, or with what it lacks", PATIENT, async () => {
   const [challenge] = find("unique-ids", "Three nodes");
   const refused = (code: string) => refusal(extras, challenge, code);

@@ -3,9 +3,9 @@
 (level, exam) => {
   // The visitor's code may have declared the same names.
   const { client, always, eventually, nodes, console } = globalThis;
-  // The nodes have this many milliseconds to agree after the faults have ended.
-  const TO_AGREE = 5000;
-  const times = [];
+  // The time of the last reads. The nodes have five seconds to agree after the faults have ended.
+  const late = level.lasts + 5000;
+  const planned = [];
   let dice = 1;
 
   const claim = (when) => (name, complaint) =>
@@ -23,8 +23,17 @@
     return dice % below;
   };
   const plan = (at, node, name, value) => {
-    times.push(at);
+    planned.push({ at, node, name });
     client(at, node, name, value);
+  };
+  // Returns the exam's own requests, each with its time. In a run that is watched, the visitor can make others between them.
+  const timed = (asked) => {
+    const own = [];
+    for (const one of asked) {
+      const next = planned[own.length];
+      if (next?.node === one.node && next.name === one.name) own.push(Object.assign(one, { at: next.at }));
+    }
+    return own;
   };
   const atEnd = claim(eventually);
 
@@ -39,17 +48,18 @@
     spread: (count, each) => {
       for (let i = 0; i < count; i++) each(50 + Math.floor((i * (level.lasts - 100)) / count), i);
     },
-    // The time of the last reads, and the requests that were planned for then.
-    late: level.lasts + TO_AGREE,
-    lastReads: (asked) => asked.slice(times.filter((at) => at < level.lasts + TO_AGREE).length),
-    // The times of all requests, in the order of `asked`.
-    timesOf: () => times.toSorted((a, b) => a - b),
-    answers: (asked, name) => asked.filter((one) => one.answered && one.name === name),
+    late,
+    timed,
+    lastReads: (asked) => timed(asked).filter((one) => one.at === late),
+    // In the order of their arrival, so that a complaint is about the first wrong answer.
+    answers: (asked, name) =>
+      asked.filter((one) => one.answered && one.name === name).sort((a, b) => a.ended - b.ended),
     // A rule is a function of `asked` that returns a complaint, or nothing. Judging it once at the end is much quicker.
     // In a run that is watched, it is judged after each answer, so that the run stops at the step that broke it.
     rule: claim(level.isWatched ? always : eventually),
     atEnd,
   });
+  planned.sort((a, b) => a.at - b.at);
 
   atEnd("every request is answered", (asked) => {
     const open = asked.filter((one) => !one.answered);

@@ -2,10 +2,11 @@
 
 import { css, html, LitElement, nothing, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
+import { showStage } from "../dom/dom.js";
 import { Search } from "../engine/search.js";
 import { statusOf } from "../search/panel.js";
 import { controls } from "../style/controls.js";
-import { count, list, sentence, span, trim } from "../text/format.js";
+import { count, sentence, span, trim } from "../text/format.js";
 import { goalsOf, judgeLevel, passes, refusal, scriptOf, type Verdict } from "./challenge-judge.js";
 import { hasPassed, levelsPassed, rememberPass } from "./challenge-progress.js";
 import { type Challenge, credit, type Figure, type Level } from "./challenges.js";
@@ -98,7 +99,6 @@ export class ChallengeView extends LitElement {
     controls,
     css`
       :host {
-        container-type: inline-size;
         font-size: 13px;
         overflow-wrap: anywhere;
       }
@@ -194,7 +194,7 @@ export class ChallengeView extends LitElement {
           <tr><th>Request</th><th>Its value</th><th>Your answer</th></tr>
           ${requests.map(({ ask, value, answer }) => html`<tr><td><code>${ask}</code></td><td>${withCode(value)}</td><td>${withCode(answer)}</td></tr>`)}
         </table>
-        <p class="fine">Every request needs an answer. After a second without one, the client asks the next node. ${credit}</p>
+        <p class="fine">Every request needs an answer. After a second without one, the client asks the next node.</p>
       </section>
       <section aria-label="Levels">
         <div class="row">
@@ -215,6 +215,7 @@ export class ChallengeView extends LitElement {
           <button title="Put the starter into the editor. Undo brings your code back"
             @click=${() => this.#send("sb-challenge-code", { code: starter })}>Start again</button>
         </div>
+        <p class="fine">${credit}</p>
       </section>`;
   }
 
@@ -261,14 +262,17 @@ export class ChallengeView extends LitElement {
   }
 
   #opener(level: Level, seed: number) {
+    const isJudging = judge.isRunning && judge.verdicts.size < this.challenge.levels.length;
     return html`<span class="small"><button title="Open this run on the stage, with the exam's requests and faults"
-      ?disabled=${judge.isRunning} @click=${() => void this.#open(level, seed)}>Open this run</button></span>`;
+      ?disabled=${isJudging} @click=${() => void this.#open(level, seed)}>Open this run</button></span>`;
   }
 
   async #open(level: Level, seed: number) {
     const name = `${this.challenge.title}: ${level.name}, run ${seed}`;
     const script = await judge.script(level, seed);
-    if (script) this.#send("sb-challenge-run", { script, name, nodes: level.nodes });
+    if (!script) return;
+    this.#send("sb-challenge-run", { script, name, nodes: level.nodes });
+    showStage(this);
   }
 
   #send<E extends keyof ChallengeEvents>(name: E, detail: ChallengeEvents[E]) {
@@ -299,7 +303,7 @@ function conditions({ nodes, latency, loss, troubles = [] }: Level): string {
     count(nodes, "node"),
     latency && `${latency} ms a message`,
     loss && `${loss / 10} % of all messages lost`,
-    troubles.length > 0 && list(troubles.map((trouble) => TROUBLES[trouble])),
+    ...troubles.map((trouble) => TROUBLES[trouble]),
   ];
   return parts.filter(Boolean).join(" · ");
 }

@@ -1,5 +1,5 @@
 // The exam of Broadcast. It returns a function that measures how long the numbers take to spread.
-({ level, nodes, spread, plan, anyNode, late, lastReads, timesOf, rule, answers, text }) => {
+({ level, nodes, spread, plan, anyNode, late, lastReads, timed, rule, answers, text }) => {
   // The large cluster gets 50 broadcasts a second. Its reads go on after them, to see the last numbers arrive.
   const count = nodes.length > 5 ? 100 : 24;
   spread(count, (at, i) => {
@@ -33,14 +33,12 @@
 
   // A number has spread when the last read that lacks it is made. A broadcast and a read take equally long to reach their nodes.
   return (asked) => {
-    const times = timesOf();
-    const timeOf = (one) => times[Number(one.request.slice(1)) - 1];
-    const latestFirst = reads(asked)
-      .map((one) => ({ at: timeOf(one), has: new Set(one.answer) }))
-      .reverse();
-    const took = answers(asked, "broadcast").map((one) => {
+    const own = timed(asked);
+    const latestFirst = reads(own).map(({ at, answer }) => ({ at, has: new Set(answer) }));
+    latestFirst.sort((a, b) => b.at - a.at);
+    const took = answers(own, "broadcast").map((one) => {
       // A request that the network has lost is not the nodes' fault: the time counts from the client's last try.
-      const from = timeOf(one) + (level.loss > 0 ? one.waited - (one.waited % 1000) : 0);
+      const from = one.at + (level.loss > 0 ? one.waited - (one.waited % 1000) : 0);
       return Math.max(0, (latestFirst.find(({ has }) => !has.has(one.value))?.at ?? 0) - from);
     });
     took.sort((a, b) => a - b);

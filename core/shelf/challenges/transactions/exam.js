@@ -1,5 +1,6 @@
 // The exam of Transactions. Every value is written once, so a value names its transaction.
 // The anomalies are those of Adya, "Weak Consistency", 1999: G0, G1b and G1c.
+// No level copies or delays messages. So a transaction that is answered within a second has run exactly once.
 ({ nodes, spread, plan, anyNode, roll, late, lastReads, rule, answers, text }) => {
   const keys = [];
   let written = 0;
@@ -38,7 +39,7 @@
       for (const [i, [kind, key, value]] of one.answer.entries()) {
         const own = kind === "r" && lastWrite(one.answer.slice(0, i), key);
         if (own && own[2] !== value)
-          return `${one.request} at ${one.by} wrote ${key} = ${own[2]}, and then read ${text(value)} there.`;
+          return `Transaction ${one.request} at ${one.by} wrote ${key} = ${own[2]}, and then read ${text(value)} there.`;
       }
     }
   });
@@ -49,7 +50,7 @@
       for (const [, key, value] of outsideReads(one).filter((step) => step[2] !== null)) {
         const [writer, said] = [
           writerOf.get(`${key} ${value}`),
-          `${one.request} at ${one.by} read ${key} = ${text(value)}`,
+          `Transaction ${one.request} at ${one.by} read ${key} = ${text(value)}`,
         ];
         if (!writer || writer.began > one.ended)
           return `${said}, which nobody had written. A key without a value reads null.`;
@@ -102,7 +103,8 @@
     };
     for (const one of later.keys()) {
       const cycle = cycleFrom(one, []);
-      if (cycle) return `${cycle.map(({ said }) => said).join(", and ")}. So none of them can have been the first.`;
+      if (cycle)
+        return `Transaction ${cycle.map(({ said }) => said).join(", and ")}. So none of them can have been the first.`;
     }
   });
 };

@@ -25,6 +25,6 @@
     const all = answers(asked, "generate");
     const isBorrowed = ({ answer, request }) => String(answer).includes(request) || `r${answer}` === request;
     if (all.length < 20 || !all.every(isBorrowed)) return;
-    return `${all[0].request} got ${text(all[0].answer)}, and so on. These names differ only because there is one client: a second one would begin at r1 too.`;
+    return `Request ${all[0].request} got ${text(all[0].answer)}, and so on. These names differ only because there is one client.`;
   });
 };

@@ -346,3 +346,19 @@ fn a_shrunk_run_is_a_test_that_fails_once_the_program_is_mended() {
         assert!(parse(&mended.join("\n")).unwrap().run().is_err(), "{test}");
     }
 }
+
+#[test]
+fn a_lesson_is_true_of_the_program_on_the_shelf_and_its_challenge_needs_the_change() {
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../core/scenarios/protocols");
+    for shelved in SHELF {
+        let text = std::fs::read_to_string(format!("{folder}/{}.txt", shelved.name)).unwrap();
+        if Source::read(&text, None).unwrap().unwrap().is_ours() {
+            continue;
+        }
+        let unchanged = Protocol::new(shelved.code, shelved.nodes);
+        let story = Scenario::parse_with(&text, &runtime(), Some(&unchanged)).unwrap();
+        let failure =
+            story.run().err().unwrap_or_else(|| panic!("{} is solved without its change", shelved.name));
+        assert!(failure.line > story.goal.unwrap().line, "{}, {failure}", shelved.name);
+    }
+}

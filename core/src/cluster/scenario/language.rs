@@ -143,7 +143,8 @@ pub fn language() -> Vec<Chapter> {
         chapter(
             "A protocol",
             Written::Lines,
-            "The nodes can run a protocol in JavaScript. They are called `N1`, `N2` and so on, and `client` makes their requests. These lines belong to the head. A story that has or changes a program runs from a link only after the reader's click.",
+            "The nodes can run a protocol in JavaScript. They are called `N1`, `N2` and so on, and `client` makes their requests. \
+            These lines belong to the head. A story that has or changes a program runs from a link only after the reader's click.",
             PROGRAM.iter().map(|form| entry(form.example, form.means)).collect(),
         ),
         chapter(

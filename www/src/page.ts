@@ -366,7 +366,7 @@ export class Page extends LitElement {
         ${this.#side()}
         ${
           this.parts.controls.has("timeline")
-            ? html`<footer ?hidden=${!view}>${small ? timeControls(this.#connection, this.parts) : nothing}
+            ? html`<footer ?hidden=${!view}>${small || (bench && all) ? timeControls(this.#connection, this.parts) : nothing}
                 <sb-timeline
                   role="region"
                   aria-label="Timeline"

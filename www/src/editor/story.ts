@@ -6,8 +6,16 @@ import type { Forms } from "splitbrain/extras";
 
 const lines = StreamLanguage.define({
   name: "story",
-  token(stream) {
+  // `mark` is the line that ends the program which the story holds, while that is read.
+  startState: () => ({ mark: "" }),
+  token(stream, state) {
     if (stream.sol()) {
+      if (state.mark !== "") {
+        stream.skipToEnd();
+        if (stream.string.trim() === state.mark) state.mark = "";
+        return null;
+      }
+      state.mark = /^\s*program (\S+)\s*$/.exec(stream.string)?.[1] ?? "";
       stream.eatSpace();
       if (stream.match(/^#.*/)) return "comment";
       if (stream.match(/^(?:>|question |answer |take |hint ).*/)) return "string";

@@ -12,7 +12,6 @@ import type { View } from "../model/view.js";
 import { PROTOCOL } from "../shell/address.js";
 import { type Bar, breakSomething, detailsButton, keysButton, LOGO, shareButton, wayBack } from "../shell/header.js";
 import { NOT_FETCHED } from "../shell/load-later.js";
-import { timeControls } from "../shell/time-controls.js";
 import type { Theme } from "../style/palette.js";
 import { count } from "../text/format.js";
 import type { ChallengeView } from "./challenge-view.js";
@@ -82,7 +81,8 @@ export class Bench {
     // The address of a link or a story stays, because it holds more than the name of a protocol.
     const isOurs = location.hash === "" || location.hash.startsWith(PROTOCOL);
     const isNamed = key !== null && !key.startsWith(OWN);
-    if (this.isLaboratory && (isOurs || workshop.isChosen)) this.#page.setAddress(isNamed ? PROTOCOL + key : "");
+    if (this.isLaboratory && (isOurs || (source && workshop.isChosen)))
+      this.#page.setAddress(isNamed ? PROTOCOL + key : "");
   }
 
   // ── Drawing ────────────────────────────────────────────────────────────────────────────────────────────────────
@@ -92,13 +92,12 @@ export class Bench {
     const { source, nodes, connection } = this.workshop;
     const sizes = [...new Set([...SIZES, nodes])].sort((a, b) => a - b);
     return html`<header class="bench">
-      <button class="home" aria-label="Back to the Raft cluster" title="Back to the Raft cluster. Your text is kept" @click=${this.leave}>${LOGO}</button>
+      <button class="home" title="Back to the Raft cluster. Your text is kept" @click=${this.leave}>${LOGO}</button>
       <button class="chosen" aria-haspopup="dialog" title="Choose a protocol or a challenge; open or save a file (l)" @click=${this.#choose}
         ><span>${source?.title ?? "Protocol"}</span><span aria-hidden="true">▾</span></button>
       <select aria-label="Number of nodes" title="How many nodes run the program"
         @change=${(event: Event) => this.workshop.set({ nodes: Number(textOf(event)) })}
       >${sizes.map((size) => html`<option value=${size} .selected=${size === nodes}>${count(size, "node")}</option>`)}</select>
-      ${bar.parts.small ? nothing : timeControls(connection, bar.parts)}
       ${this.requestButton()} ${breakSomething(bar)}
       <span class="space"></span>
       ${wayBack(connection)} ${source?.changes.length ? this.changeButton() : nothing} ${this.findButton()}
@@ -116,8 +115,10 @@ export class Bench {
 
   findButton() {
     const { search, find, source } = this.workshop;
+    // A challenge has its judge. Its exams make claims that hold only under their own faults.
+    if (source?.challenge) return nothing;
     return html`<button
-      class=${source?.challenge ? "" : "primary"}
+      class="primary"
       title=${this.withKey("Tries many runs under faults, and shows a short one in which a claim breaks", "b")}
       ?disabled=${search.isRunning}
       @click=${find}
@@ -227,7 +228,7 @@ export class Bench {
     l: (event) => consume(event, this.#choose),
     o: (event) => consume(event, this.#change),
     q: (event) => consume(event, this.#request),
-    b: () => this.workshop.find(),
+    b: this.test,
     r: () => this.workshop.replay(),
     z: () => this.workshop.plan(),
     k: () => this.#element<Desk>("sb-desk")?.toggleWords(),

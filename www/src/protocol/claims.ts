@@ -95,7 +95,7 @@ export class Claims extends LitElement {
     const { search, working, isVisiting, plan, replay } = bench.workshop;
     const all = this.view?.checks ?? [];
     const checks = all.filter(({ name, holds }) => name !== NO_FAILURE || !holds || all.length === 1);
-    const outcome = search.outcome?.code === working.whole ? search.outcome : null;
+    const outcome = search.outcome?.code === working.code ? search.outcome : null;
     const hasFaults = this.view?.marks.some(({ kind }) => kind === "fault");
     const cancel = "Stop the search. If a run is found already, the smallest one so far is shown";
     if (!outcome) this.said = "";
@@ -124,7 +124,7 @@ export class Claims extends LitElement {
     if (violation)
       return html`<li><i class="broken" role="img" aria-label="broken">✗</i>
         <div><strong>${name}</strong>
-          <p class="why soft">${violation.why} At ${span(violation.at)}.
+          <p class="why soft">At ${span(violation.at)}: ${violation.why.replace(/[^.!?]$/, "$&.")}
             <button class="link" title="Walk up the causes of that step" @click=${() => send(this, "sb-why", violation.step)}>Why?</button></p></div>
         <button title="Go to the step that broke it" @click=${() => connection.goTo(violation.at, violation.step)}>Go there</button></li>`;
     const soNow = claim?.soNow ?? null;

@@ -1,6 +1,6 @@
 // The left half of the workshop: the editor, a line that says what has become of the text, and the reference of all words.
 
-import { css, html, LitElement, nothing } from "lit";
+import { css, html, LitElement, nothing, type PropertyValues } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import { keyed } from "lit/directives/keyed.js";
 import type { ScriptProblem } from "splitbrain";
@@ -55,7 +55,7 @@ export class Desk extends LitElement {
         overflow-wrap: anywhere;
       }
       .reference {
-        flex: 0 1 44%;
+        flex: 0 1 38%;
         min-height: 0;
         overflow: auto;
         padding: 12px 16px;
@@ -111,6 +111,15 @@ export class Desk extends LitElement {
     }
   };
 
+  /** Brings the running handler into sight after a single step. */
+  protected override async updated(changed: PropertyValues<this>) {
+    const [before, { view, editor }] = [changed.get("view"), this];
+    const line = view?.frame.protocol?.line;
+    if (!before || !line || !editor || this.playing || before.opened !== view.opened) return;
+    await editor.updateComplete;
+    if (Math.abs(view.frame.moment.step - before.frame.moment.step) === 1) editor.reveal(line);
+  }
+
   /** Opens or closes the reference. */
   readonly toggleWords = () => {
     this.wantsWords = !this.#showsWords;
@@ -119,7 +128,7 @@ export class Desk extends LitElement {
   /** The reference is open at first where the visitor begins with almost nothing. */
   get #showsWords(): boolean {
     const { source } = this.bench.workshop;
-    return this.wantsWords ?? (source === STARTER || source?.challenge !== undefined);
+    return this.wantsWords ?? source === STARTER;
   }
 
   override render() {

@@ -40,8 +40,7 @@ export class ProtocolCode extends Code {
         height: 100%;
         border: 0;
         border-radius: 0;
-        font-size: 13px;
-      }
+        }
       :host .cm-editor.cm-focused {
         outline: 0;
         box-shadow: inset 3px 0 var(--accent);
@@ -54,7 +53,7 @@ export class ProtocolCode extends Code {
         padding: 12px 0;
       }
       :host .cm-editor .cm-gutters {
-        padding-left: 8px;
+        padding-left: 4px;
         background: none;
       }
       /* A line that is too long goes on further to the right. */
@@ -104,6 +103,22 @@ export class ProtocolCode extends Code {
         border-radius: 6px;
         box-shadow: 0 6px 20px rgb(0 0 0 / 0.14);
       }
+      /* On a phone almost every line would break. */
+      @container (max-width: 520px) {
+        :host .cm-editor .cm-scroller {
+          overflow-x: auto;
+        }
+        :host .cm-editor .cm-content {
+          flex-shrink: 0;
+          white-space: pre;
+        }
+        :host .cm-editor .cm-gutters {
+          background: var(--card);
+        }
+        .sentence {
+          max-width: 78cqw;
+        }
+      }
     `,
   ];
 
@@ -133,15 +148,16 @@ export class ProtocolCode extends Code {
       }),
       { decorations: ({ found }) => found },
     );
-    return [marks, colours, assistance(() => this.known)];
+    // The sentence of a mistake in the line of the caret stays in sight.
+    const margin = EditorView.cursorScrollMargin.of({ x: 5, y: 56 });
+    return [marks, colours, margin, assistance(() => this.known)];
   }
 
   protected override updated(changed: PropertyValues) {
     super.updated(changed);
-    const { view, running } = this;
+    const { view } = this;
     if (!view || !["code", "original", "running", "problem"].some((name) => changed.has(name))) return;
     view.dispatch({ effects: setMarks.of(Decoration.set(this.#marks(view.state.doc), true)) });
-    if (changed.has("running") && running !== null && !view.hasFocus) this.reveal(running);
   }
 
   #marks(doc: Text): Range<Decoration>[] {

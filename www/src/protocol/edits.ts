@@ -48,6 +48,8 @@ export function toggled(original: string, text: string, { from, to }: Pick<Chang
     text: text.slice(0, at) + next + text.slice(at + old.length),
   });
   const placeOf = (part: string) => (text.indexOf(part) === text.lastIndexOf(part) ? text.indexOf(part) : -1);
+  if (to.includes(from) && placeOf(to) >= 0) return replaced(placeOf(to), to, from, true);
+  if (placeOf(from) >= 0) return replaced(placeOf(from), from, to, false);
   // The new text may be empty or stand in other places too, so it is looked for with what stands around it.
   const at = original.indexOf(from);
   for (const around of at < 0 ? [] : [60, 20, 5]) {
@@ -55,7 +57,6 @@ export function toggled(original: string, text: string, { from, to }: Pick<Chang
     const place = placeOf(before + to + original.slice(at + from.length, at + from.length + around));
     if (place >= 0) return replaced(place + before.length, to, from, true);
   }
-  if (to.includes(from) && placeOf(to) >= 0) return replaced(placeOf(to), to, from, true);
-  if (placeOf(from) >= 0) return replaced(placeOf(from), from, to, false);
+  // The code of a link may have come with the change made.
   return at < 0 && to !== "" && placeOf(to) >= 0 ? replaced(placeOf(to), to, from, true) : null;
 }

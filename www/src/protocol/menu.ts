@@ -100,15 +100,15 @@ export class ProtocolMenu extends Dialog {
       about: `Changed on ${new Date(at).toLocaleString("en", { dateStyle: "medium", timeStyle: "short" })}`,
     }));
     return html`${this.problem ? html`<p class="hold" role="alert">${this.problem}</p>` : nothing}
-      ${this.#group("Your own", [starter, ...own])} ${this.#group("The shelf: read, run and break", this.shelved)}
-      ${this.#group("Challenges: write it, and have it judged", this.challenges)}
-      <p class="fine">${this.credit} What you write in each of these is kept in this browser.</p>
       <div class="row">
         <button title="Put a JavaScript file into the editor" @click=${() => this.renderRoot.querySelector("input")?.click()}>Open a file…</button>
         <input type="file" accept=".js,text/javascript" hidden aria-label="Protocol file" @change=${this.#openFile} />
         <button title="Download the text in the editor" @click=${this.#save}>Save as a file</button>
         <button title="Leave the editor. Your text is kept" @click=${this.#leave}>Back to the Raft cluster</button>
-      </div>`;
+      </div>
+      ${this.#group("Your own", [starter, ...own])} ${this.#group("The shelf: read, run and break", this.shelved)}
+      ${this.#group("Challenges: write it, and have it judged", this.challenges)}
+      <p class="fine">${this.credit} What you write in each of these is kept in this browser.</p>`;
   }
 
   #group(heading: string, entries: readonly Entry[]) {

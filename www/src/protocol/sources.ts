@@ -27,8 +27,8 @@ export const STARTER: Source = {
   title: "My protocol",
   nodes: 3,
   changes: [],
-  code: `// Every node runs this program. Change it: the cluster follows at each pause in typing.
-const state = disk({ value: null }); // memory(…) would be lost in a crash
+  code: `// Every node runs this program. Change it, and the cluster follows.
+const state = disk({ value: null }); // memory(…) is lost in a crash
 
 ask("set", (value, request) => { // the client asks this node
   state.value = value;
@@ -41,8 +41,9 @@ on("copy", ({ value }, from) => { // a message arrives
 });
 
 client(100, "N1", "set", 7); // after 100 ms the client asks N1
-show(() => \`value \${state.value}\`, () => state.value !== null); // label and colour
-eventually("all nodes agree", () => new Set(everywhere(() => state.value)).size === 1);
+show(() => \`value \${state.value}\`, () => state.value !== null);
+eventually("all nodes agree", () =>
+  new Set(everywhere(() => state.value)).size === 1);
 `,
 };
 

@@ -23,17 +23,25 @@ export const benchStyle = css`
     overflow: hidden;
     text-overflow: ellipsis;
   }
+  /* The menu of faults is wider than the room left of its button. On a phone the bar scrolls away, or it would cover the editor. */
+  header.bench {
+    position: relative;
+  }
+  header.bench .break {
+    position: static;
+  }
   header.bench kbd {
     display: none;
   }
   sb-claims {
     flex: none;
     max-height: 46%;
-    margin: 0 24px 16px;
+    margin: 6px 24px 16px;
   }
   sb-two-protocols {
     flex: 1;
     min-height: 0;
+    margin-top: 12px;
   }
   .main:has(> sb-two-protocols) > :not(sb-two-protocols) {
     display: none !important;
@@ -50,17 +58,29 @@ export const benchStyle = css`
     position: static;
     order: -1;
     align-self: end;
-    margin: 10px 24px -12px;
+    margin: 8px 24px -14px;
+  }
+  /* A step of a protocol is a longer sentence than one of Raft. The stage does not move while it has up to two lines. */
+  :host(:not([embedded])) .layout:has(sb-desk) .say {
+    min-height: 90px;
+  }
+  :host(:not([embedded])) .layout:has(sb-desk) .say h1 {
+    font-size: 18px;
+    text-wrap: pretty;
+    overflow-wrap: anywhere;
+  }
+  .layout:has(header.bench) footer {
+    padding-left: 16px;
   }
   :host(:not([embedded])) .layout:has(sb-desk) .say p {
     margin-right: 0;
   }
   @container (min-width: 1001px) {
     :host(:not([embedded])) .layout.layout:has(> sb-desk) {
-      grid-template-columns: minmax(0, 44fr) minmax(0, 56fr) 0;
+      grid-template-columns: minmax(0, 48fr) minmax(0, 52fr) 0;
     }
     :host(:not([embedded])) .layout.layout:has(> sb-desk):has(> :is(.side, sb-narrator, .challenge)) {
-      grid-template-columns: minmax(0, 1fr) minmax(0, 1.1fr) clamp(320px, 27vw, 460px);
+      grid-template-columns: minmax(0, 1.1fr) minmax(0, 1fr) clamp(320px, 26vw, 460px);
     }
     :host(:not([embedded])) .layout:has(> sb-desk) > :is(header, footer) {
       grid-column: 1 / 4;
@@ -93,7 +113,7 @@ export const benchStyle = css`
     }
     :host(:not([embedded])) sb-claims {
       max-height: none;
-      margin: 0 12px 12px;
+      margin: 8px 12px 12px;
     }
     .challenge {
       order: 1;
@@ -102,19 +122,34 @@ export const benchStyle = css`
     :host(:not([embedded])) .layout:has(sb-desk) sb-stage {
       height: clamp(300px, 80cqw, 440px);
     }
-    /* The bar has several rows, which would cover the editor. */
-    header.bench {
-      position: static;
-    }
   }
   @container (max-width: 760px) {
-    .home {
+    header.bench :is(.home, .icon) {
       display: none;
     }
+    header.bench > :is(button, select) {
+      flex: auto;
+    }
+    .chosen > :first-child {
+      max-width: 14ch;
+    }
+    :host(:not([embedded])) .layout:has(sb-desk) .say {
+      min-height: 124px;
+    }
+    :host(:not([embedded])) .layout:has(sb-desk) .say h1 {
+      font-size: 16px;
+    }
     :host(:not([embedded])) .layout:has(sb-desk) .scenes {
-      order: 0;
+      order: 1;
       align-self: start;
-      margin: 0 14px 8px;
+      margin: 0 12px 12px;
+    }
+    :host(:not([small], [embedded])) .layout:has(header.bench) footer {
+      flex-wrap: wrap;
+      padding: 6px 0 0 10px;
+    }
+    :host(:not([small], [embedded])) .layout:has(header.bench) sb-timeline {
+      flex-basis: 100%;
     }
   }
 

@@ -59,6 +59,8 @@ export class Workshop {
   #timer: ReturnType<typeof setTimeout> | undefined;
   /** The number of the run that `follow` saw last. */
   #seen = 0;
+  /** Whether the run that is being opened is the workshop's own. */
+  #isOpening = false;
   /** The run whose acts each new version gets while the visitor adds none. An act that one version leaves out can so come back in the next. */
   #base: { readonly script: string; readonly recorded: string | null } | null = null;
   /** The visitor's own run, while that of a search or of a challenge is on the stage. */
@@ -121,8 +123,10 @@ export class Workshop {
     if (!view || view.opened === this.#seen) return;
     this.#seen = view.opened;
     const { whole, nodes } = this.working;
-    if (!protocol) this.search.forget();
-    else if (protocol.script.code !== whole || protocol.nodes !== nodes)
+    if (this.#isOpening) return;
+    this.isFound = false;
+    this.search.forget();
+    if (protocol && (protocol.script.code !== whole || protocol.nodes !== nodes))
       this.#told(this.#inTurn(() => this.#adopt(view.opened, protocol.script.code, protocol.nodes)));
   }
 
@@ -241,7 +245,7 @@ export class Workshop {
       return;
     }
     connection.pause();
-    const found = (await this.search.begin(this.working.whole, this.working.nodes))?.found;
+    const found = (await this.search.begin(this.working.code, this.working.nodes))?.found;
     if (found) await this.#inTurn(() => this.#visit(found.script, true));
   }
 
@@ -305,11 +309,15 @@ export class Workshop {
     this.working = { code: withoutExam(whole), whole, nodes: protocol?.nodes ?? 0 };
     this.#base = null;
     this.leftOut = 0;
+    this.#isOpening = true;
     try {
       await this.connection.openProtocol(script, to);
     } catch (error) {
       if (this.connection.view?.config.protocol?.script.code !== whole) this.working = before;
       throw error;
+    } finally {
+      this.#isOpening = false;
+      this.#seen = this.connection.view?.opened ?? 0;
     }
     this.#keep();
     this.#changed();

@@ -1,5 +1,5 @@
 // The layout of the laboratory while only the cluster is shown: the stage takes all the room, time stands below it, and a column beside it
-// appears when something is asked for. The first screen has its three ways in there.
+// appears when something is asked for. The first screen has its ways in there.
 
 import { css } from "lit";
 
@@ -26,6 +26,9 @@ export const smallStyle = css`
   }
   :host([small]) .layout:not(:has(> :is(.side, sb-narrator))) {
     grid-template-columns: minmax(0, 1fr) 0;
+  }
+  :host([small]) header {
+    column-gap: 5px;
   }
   :host([small]) footer {
     padding-left: 16px;
@@ -102,8 +105,8 @@ export const smallStyle = css`
     justify-items: start;
     gap: 2px 12px;
     width: 100%;
-    padding: 13px 20px;
-    margin-bottom: 11px;
+    padding: 10px 20px;
+    margin-bottom: 9px;
     white-space: normal;
     text-align: left;
     border-radius: 10px;

@@ -56,7 +56,7 @@ declare const me: NodeName;
 /** The names of all other nodes. */
 declare const others: readonly NodeName[];
 
-/** Sends a message to a node, or to each of a list. It may be lost, late or copied. */
+/** Sends a message to a node, or to each of a list. It may be lost, late or copied, even one that a node sends to itself. */
 declare function send(to: NodeName | readonly NodeName[], name: string, body?: unknown): void;
 /** Sends a message to the node whose message is being handled. */
 declare function reply(name: string, body?: unknown): void;

@@ -56,7 +56,8 @@
       asked.filter((one) => one.answered && one.name === name).sort((a, b) => a.ended - b.ended),
     // A rule is a function of `asked` that returns a complaint, or nothing. Judging it once at the end is much quicker.
     // In a run that is watched, it is judged after each answer, so that the run stops at the step that broke it.
-    rule: claim(level.isWatched ? always : eventually),
+    // A large cluster has too many requests for that.
+    rule: claim(level.isWatched && nodes.length <= 5 ? always : eventually),
     atEnd,
   });
   planned.sort((a, b) => a.at - b.at);

@@ -94,7 +94,7 @@ export class ConsentDialog extends Dialog {
   /** Closes the dialog and opens the run. `how` says whether the run's programs may be executed. */
   async #open(how: "run" | "refuse") {
     const { connection } = this;
-    const { json } = this.run;
+    const { json, open } = this.run;
     this.close();
     try {
       const protocol = how === "run" && protocolIn(json);
@@ -102,7 +102,7 @@ export class ConsentDialog extends Dialog {
         connection.say("Trying the protocol…");
         await (await import("../protocol/trial.js")).admit(protocol);
       }
-      await connection.openScript(json, how);
+      await (open ? open() : connection.openScript(json, how));
     } catch (error) {
       connection.tellError(error);
     }

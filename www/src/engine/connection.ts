@@ -38,8 +38,8 @@ export class Connection extends Player {
   story: OpenStory | null = null;
   /** Called after the user has done something to the cluster. */
   acted: (actions: readonly Action[]) => void = () => {};
-  /** A run with user programs that waits for the user's consent. */
-  foreign: { readonly json: string; readonly programs: readonly Program[] } | null = null;
+  /** A run with user programs that waits for the user's consent. A story has `open`, which is called in place of opening `json`. */
+  foreign: { readonly json: string; readonly programs: readonly Program[]; open?(): Promise<void> } | null = null;
   /** The visitor's runs whose place something else has taken, the last one last. */
   left: readonly Left[] = [];
 
@@ -147,12 +147,8 @@ export class Connection extends Player {
   openScript(json: string, how: "run" | "refuse" | null = null): Promise<void> {
     return this.exclusive("opening a run", async () => {
       const programs = programsIn(json);
-      this.foreign = how === null && programs.length > 0 ? { json, programs } : null;
-      if (this.foreign) {
-        this.pause();
-        this.changed();
-        return;
-      }
+      this.foreign = null;
+      if (how === null && programs.length > 0) return this.askFirst({ json, programs });
       const consent = programs.length > 0 ? how : null;
       const load = () => this.#load(json, consent);
       const now = this.#now();
@@ -274,6 +270,13 @@ export class Connection extends Player {
   override cancel(): void {
     if (this.#opening) this.engine.giveUp();
     else super.cancel();
+  }
+
+  /** Pauses, and asks the user whether the programs of `run` may run. */
+  askFirst(run: Connection["foreign"]): void {
+    this.foreign = run;
+    this.pause();
+    this.changed();
   }
 
   /** Discards `run`, if it is still the run that waits for the user's consent to its programs. */

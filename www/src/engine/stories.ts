@@ -18,6 +18,8 @@ export interface Listed {
   readonly goal: string;
   /** The text of the scenario, which the engine runs. */
   readonly text: string;
+  /** If this is set, the story's protocol runs without a question. `code` is a program from outside, and `nodes` run it. */
+  readonly program?: { readonly code?: string; readonly nodes?: number };
 }
 
 /** A chapter of our lessons. */

@@ -51,7 +51,7 @@ async function open(address: string) {
 
 const LEADER = { name: /^S\d, leader/ };
 const [EXAMPLE = ""] = blocks(read(home, "README.md"), "js");
-const [, STORY = ""] = blocks(read(ROOT, "docs/scenarios.md"), "text");
+const [, STORY = "", COUNT_STORY = ""] = blocks(read(ROOT, "docs/scenarios.md"), "text");
 
 test("npx finds the command, which knows its version and has help for each of its commands", () => {
   const { version } = JSON.parse(read(ROOT, "web/pkg/package.json"));
@@ -99,6 +99,16 @@ test("story prints the beats and the question, however the file was saved, and s
   expect(run(COMMAND, "story", "missing.txt")).toMatchObject({
     status: 2,
     stderr: expect.stringMatching(/no such file/),
+  });
+});
+
+test("story runs a protocol, and --protocol puts another program in its place", () => {
+  write("count.txt", COUNT_STORY);
+  expect(run(COMMAND, "story", "count.txt").stdout).toMatch(/N1 has counted to five.*The story holds/s);
+  write("mended.js", COUNT_STORY.split("---\n")[1]?.replace("memory(", "disk(") ?? "");
+  expect(run(COMMAND, "story", "count.txt", "--protocol", "mended.js")).toMatchObject({
+    status: 1,
+    stdout: expect.stringMatching(/^count.txt: line 14: this is not so.*N1 state.count is 5/),
   });
 });
 

@@ -17,9 +17,10 @@ export async function run(words: readonly string[]): Promise<Outcome> {
   if (!values.watch) return first;
 
   const files = values.protocol === undefined ? [file] : [file, values.protocol];
-  const show = (text: string) => console.log(`${text}\n\nWaiting for ${files.join(" or ")} to change. Ctrl+C ends it.\n`);
-  // The path is watched, not the file, because many editors save by putting a new file in the place of the old one.
+  const show = (text: string) =>
+    console.log(`${text}\n\nWaiting for ${files.join(" or ")} to change. Ctrl+C ends it.\n`);
   const again = async () => show(await judge(file, base, values.protocol).then(({ text }) => text, errorText));
+  // The path is watched, not the file, because many editors save by putting a new file in the place of the old one.
   for (const path of files) watchFile(path, { interval: 200 }, again);
   show(first.text);
   return { text: "", exitCode: await interruption() };

@@ -6,20 +6,28 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 . tools/versions.sh
 . tools/clang.sh
-built=${CARGO_TARGET_DIR:-target}/wasm32-unknown-unknown/wasm
+target=${CARGO_TARGET_DIR:-target}
+built=wasm32-unknown-unknown/wasm
 bound=target/make/pkg
 rm -rf "$bound" && mkdir -p "$bound"
 
-# A single call builds all three, so that one is compiled while another is linked. Panic messages contain the paths of
-# source files. The path of cargo's folder is replaced, because the bytes must not depend on the machine.
-# The option of LLVM buys speed with bytes: copies of up to 256 bytes go without `memory.copy`, which is a call in V8.
-cargo build --locked --package splitbrain-web --package splitbrain-extras --package splitbrain-script --lib \
-    --target wasm32-unknown-unknown --profile wasm \
-    --config "target.wasm32-unknown-unknown.rustflags=['--remap-path-prefix=${CARGO_HOME:-$HOME/.cargo}=cargo', '-Cllvm-args=-max-store-memcpy=32']"
+# Panic messages contain the paths of source files. The path of cargo's folder is replaced, because the bytes must not depend
+# on the machine. The two options of LLVM buy speed with bytes: more inlining, and copies of up to 256 bytes without
+# `memory.copy`, which is a call in V8.
+flags="'--remap-path-prefix=${CARGO_HOME:-$HOME/.cargo}=cargo', '-Cllvm-args=-inline-threshold=100', '-Cllvm-args=-max-store-memcpy=32'"
+options=(--locked --lib --target wasm32-unknown-unknown --profile wasm --config "target.wasm32-unknown-unknown.rustflags=[$flags]")
+
+# Cargo optimises across crates only if a library is built as nothing but a module. That makes the first module smaller and a
+# step a tenth quicker. It has a folder of its own, so that the other two are built meanwhile.
+cargo rustc --package splitbrain-web --crate-type cdylib --target-dir "$target/first" "${options[@]}" &
+first=$!
+trap 'kill "$first" 2>/dev/null || true' EXIT
+cargo build --package splitbrain-extras --package splitbrain-script "${options[@]}"
+wait "$first"
 
 # Creates NAME.js, NAME.d.ts and NAME_bg.wasm of each.
 cargo run --locked --manifest-path tools/bindgen/Cargo.toml --target-dir target/bindgen -- "$bound" \
-    "$built/splitbrain_web.wasm=splitbrain" "$built/splitbrain_extras.wasm=labs" "$built/splitbrain_script.wasm=script"
+    "$target/first/$built/splitbrain_web.wasm=splitbrain" "$target/$built/splitbrain_extras.wasm=labs" "$target/$built/splitbrain_script.wasm=script"
 # The types name Symbol.dispose, which not every user's compiler settings include.
 for name in splitbrain labs script; do
     types=$(cat "$bound/$name.d.ts")

@@ -25,12 +25,10 @@ describe.each(STAGES)("a protocol's stage of %i × %i", (width, height) => {
         for (const other of places.slice(id + 1))
           expect(distance(place, other), where).toBeGreaterThan(2 * layout.nodeR);
         const label = labelOf(layout, id);
-        const left = label.x - label.width * { start: 0, middle: 0.5, end: 1 }[label.anchor];
-        expect(
-          Math.min(left, layout.width - left - label.width, label.y, layout.height - label.y),
-          where,
-        ).toBeGreaterThan(0);
-        if (count <= 5) expect(label.width, where).toBeGreaterThan(60);
+        expect(Math.min(label.from, layout.width - label.to, label.y, layout.height - label.y), where).toBeGreaterThan(
+          0,
+        );
+        if (count <= 5) expect(label.to - label.from, where).toBeGreaterThan(60);
       });
     }
   });

@@ -9,7 +9,7 @@ import { GivenUp } from "../engine/watchdog.js";
 import type { View } from "../model/view.js";
 import { controls } from "../style/controls.js";
 import type { Theme } from "../style/palette.js";
-import { count, errorText, seconds, sentence } from "../text/format.js";
+import { count, errorText, seconds, sentence, span } from "../text/format.js";
 import { Companion } from "./companion.js";
 import { besideStyle } from "./style.js";
 
@@ -31,22 +31,32 @@ export class TwoProtocols extends LitElement {
     besideStyle,
     css`
       .bar {
-        padding: 0;
+        padding: 8px 0 0;
       }
       .both {
-        flex: 1 0 auto;
-        grid-template: auto minmax(230px, 1fr) auto / minmax(0, 1fr) minmax(0, 1fr);
+        flex: none;
+        grid-template: auto auto auto / minmax(0, 1fr) minmax(0, 1fr);
         gap: 0 20px;
       }
       sb-stage {
-        height: auto;
-        min-height: 230px;
+        height: clamp(250px, 38vh, 440px);
       }
       li,
       .spent {
         margin: 0;
         font-size: 12.5px;
         overflow-wrap: anywhere;
+      }
+      .spent {
+        margin-bottom: 4px;
+        font-weight: 600;
+      }
+      li {
+        padding-left: 16px;
+      }
+      li > [aria-hidden] {
+        float: left;
+        margin-left: -16px;
       }
       table {
         flex: none;
@@ -166,7 +176,7 @@ export class TwoProtocols extends LitElement {
         view
           ? html`<sb-stage fits .connection=${companion ?? this.connection} .view=${view} .playing=${this.connection.playing} .theme=${this.theme}
                 @click=${refuse} @keydown=${refuse} @sb-select=${refuse}></sb-stage>
-              <div><ul aria-label="Claims">${view.checks.map(drawClaim)}</ul><p class="spent soft">${spent(view)}</p></div>`
+              <div><p class="spent">${spent(view)}</p><ul aria-label="Claims">${view.checks.map(drawClaim)}</ul></div>`
           : html`<p class="soft" role="status" ?hidden=${this.problem !== null}>Running it under the same faults…</p>`
       }
     </section>`;
@@ -198,5 +208,7 @@ function drawClaim({ name, violation, claim }: Check) {
 
 /** Says what a run has answered and spent so far. */
 function spent(view: View): string {
-  return [clientOf(view)?.role, count(view.frame.moment.step, "step")].filter(Boolean).join(" · ");
+  const { messages = 0, median = null } = view.frame.protocol ?? {};
+  const waited = median === null ? "" : `half of the answers within ${span(median)}`;
+  return [clientOf(view)?.role, count(messages, "message"), waited].filter(Boolean).join(" · ");
 }

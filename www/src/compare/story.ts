@@ -1,8 +1,9 @@
 // A story beside the run: two-phase commit beside Raft, for example. Both go on by one clock, and each begins at a moment of its own.
 
-import { extras } from "../engine/extras.js";
 import type { Listed } from "../engine/stories.js";
+import { run } from "../lessons/program.js";
 import { isReached, type Place, type Scene, scenes } from "../model/narration.js";
+import { protocolIn } from "../model/saved.js";
 import type { View } from "../model/view.js";
 import type { Companion } from "./companion.js";
 
@@ -23,8 +24,8 @@ export interface Tale {
 
 /** Opens a story in the second engine. Its first scene after a fault is aligned with this run's time `now` (microseconds). */
 export async function openTale(companion: Companion, listed: Listed, now: number): Promise<Tale> {
-  const story = await extras.story(listed.text);
-  await companion.openScript(story.script);
+  const story = await run(listed);
+  await companion.openScript(story.script, protocolIn(story.script) ? "run" : null);
   const all = scenes(story);
   const fault = companion.view?.marks.find(({ kind }) => kind === "fault");
   const begin = all.find((scene) => fault && isReached(scene, fault)) ?? all[0] ?? story.end;

@@ -25,7 +25,7 @@ export function mermaid({ events, nodes }: Excerpt): string {
       if (!names.has(way.from) || !names.has(way.to) || what === "fly") continue;
       const arrow = what === "receive" ? (way.reply ? "-->>" : "->>") : "-x";
       const term = way.term === null ? "" : ` (term ${way.term})`;
-      lines.push(`  ${name(way.from)}${arrow}${name(way.to)}: ${forMermaid(way.name)}${term}, ${time}`);
+      lines.push(`  ${name(way.from)}${arrow}${name(way.to)}: ${way.name}${term}, ${time}`);
     } else if (what !== "write") {
       const over = node === null ? [nodes[0], nodes.at(-1)].map((one) => one?.name).join(",") : name(node);
       lines.push(`  Note over ${over}: ${inShort(event, name)}, ${time}`);
@@ -35,9 +35,6 @@ export function mermaid({ events, nodes }: Excerpt): string {
   if (text.length > LONGEST) throw new Error("Mermaid draws about a thousand events at most. Zoom in first.");
   return text;
 }
-
-/** Writes the signs that have a meaning in Mermaid as its codes. A user's protocol may have any sign in the name of a message. */
-const forMermaid = (text: string) => text.replace(/[#;<>%&$:]/g, (sign) => `#${sign.charCodeAt(0)};`);
 
 /** The first line tells ShiViz how to read the others. An empty second line says that there is one run. */
 const PARSER = String.raw`(?<host>\S+) (?<clock>\{[^}]*\}) (?<event>.*)`;

@@ -20,10 +20,11 @@ const LONGEST = 300;
 const ROOMY = 300;
 const CLIENT = { width: 122, height: 44 };
 
-/** The place of a label: where its text is anchored, and the width that it may take. */
+/** The place of a label: where its text is anchored, and how far it may reach to the left and to the right. */
 export interface Label extends Point {
   readonly anchor: "start" | "middle" | "end";
-  readonly width: number;
+  readonly from: number;
+  readonly to: number;
 }
 
 /** Places `count` nodes on a ring, and their client in the top left corner. A narrow stage of no given height is as high as needed. */
@@ -110,7 +111,7 @@ function ringOf(width: number, height: number, top: number, count: number, nodeR
 /** The place of the label of node `id`. It is as wide as it can be without touching the edge, a node, or another label. */
 export function labelOf({ at, cards, width, timerR, ring }: Layout, id: number): Label {
   const nodes = [...at].filter(([node]) => !cards.has(node)).map(([, place]) => place);
-  const anchorOf = ({ x, y }: Point): Omit<Label, "width"> => {
+  const anchorOf = ({ x, y }: Point): Omit<Label, "from" | "to"> => {
     const below = { x, y: y + timerR + LINE, anchor: "middle" as const };
     if (nodes.length <= FEW) return below;
     if (Math.abs(x - ring.centre.x) < 1) return y > ring.centre.y ? below : { ...below, y: y - timerR - 6 };
@@ -129,6 +130,11 @@ export function labelOf({ at, cards, width, timerR, ring }: Layout, id: number):
     const label = anchorOf(place);
     if (Math.abs(label.y - own.y) < LINE - 5) limit(label.x, Math.abs(label.x - own.x) / 2 - 4);
   });
-  const room = { start: right, middle: 2 * Math.min(left, right), end: left }[own.anchor];
-  return { ...own, width: Math.max(0, Math.min(LONGEST, room)) };
+  const most = own.anchor === "middle" ? LONGEST / 2 : LONGEST;
+  const reach = (room: number) => Math.max(0, Math.min(most, room));
+  return {
+    ...own,
+    from: own.x - (own.anchor === "start" ? 0 : reach(left)),
+    to: own.x + (own.anchor === "end" ? 0 : reach(right)),
+  };
 }

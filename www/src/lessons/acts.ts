@@ -46,7 +46,6 @@ const ACTS: ReadonlyMap<string, Kind> = new Map([
     unstall: "let a stopped disk go on",
     wipe: "wipe a disk",
     ask: "ask a node for something",
-    request: "make a request",
     start: "give a server a command",
     snapshot: "take a snapshot",
     transfer: "hand the leadership over",

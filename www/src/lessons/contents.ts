@@ -1,9 +1,9 @@
 // The lessons as a table of contents: which story comes where, which one is next, and how one is opened.
 
 import type { Connection } from "../engine/connection.js";
-import { extras } from "../engine/extras.js";
 import { type Chapter, type Listed, type Listing, listing } from "../engine/stories.js";
 import { OpenStory } from "./open-story.js";
+import { programOf, run } from "./program.js";
 import { isLaboratory, type Progress, progress, saveProgress } from "./progress.js";
 import { watch } from "./quiz.js";
 
@@ -45,13 +45,23 @@ export function minutes({ text, questions, goal }: Pick<Listed, "text" | "questi
   return Math.max(1, Math.round(words / WORDS + (questions * QUESTION + (goal ? TASK : 0)) / 60));
 }
 
-/** Opens a story as a run, at its beginning or where its task begins. If the story is a lesson, saves it as the last one opened. */
+/** Opens a story as a run, at its beginning or where its task begins. If the story is a lesson, saves it as the last one opened. A stranger's code in it runs only after the user agrees. */
 export async function openStory(
   connection: Connection,
   listed: Listed,
   from: "beginning" | "task" = "beginning",
 ): Promise<void> {
-  const [story, list] = await Promise.all([extras.story(listed.text), listing()]);
+  const [program, list] = await Promise.all([programOf(listed), listing()]);
+  if (program && !program.isOurs && !listed.program && !list.stories.some(({ text }) => text === listed.text)) {
+    const { code, nodes } = program;
+    connection.askFirst({
+      json: JSON.stringify({ config: { protocol: { nodes, script: { code } } } }),
+      programs: [{ code, times: [] }],
+      open: () => openStory(connection, { ...listed, program: {} }, from),
+    });
+    return;
+  }
+  const story = await run(listed);
   const all = lessons(list);
   const at = isLaboratory() ? all.findIndex((lesson) => lesson.story.name === listed.name) : -1;
   const open = new OpenStory(connection, story, {

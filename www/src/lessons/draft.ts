@@ -39,6 +39,7 @@ class Draft {
   async write(connection: Connection): Promise<void> {
     connection.pause();
     await this.working(async () => {
+      if (connection.view?.config.protocol) await extras.allowPrograms();
       const text = await extras.writeStory(await connection.script(), TITLE);
       this.isNew = true;
       this.replace(text, connection);
@@ -47,7 +48,7 @@ class Draft {
 
   /** Opens the text as a story and runs it. An error is stored in `problem`. */
   async run(connection: Connection): Promise<void> {
-    await this.working(() => openStory(connection, listedAs(this.text)));
+    await this.working(() => openStory(connection, { ...listedAs(this.text), program: {} }));
   }
 
   /** Runs `work` with `busy` set, and stores its error in `problem`. Does nothing if other work is under way. */

@@ -26,13 +26,20 @@ export function listedAs(text: string): Listed {
 }
 
 /** Opens the story that a URL fragment `#story=…` names or contains. Throws if it is missing or has an error. */
-export async function openLinked(connection: Connection, hash: string): Promise<void> {
+export async function openLinked(connection: Connection, hash: string, program?: Listed["program"]): Promise<void> {
   const named = hash.slice(STORY.length);
   const text = await textOf(named);
-  if (text === null) return openStory(connection, await listedOf(named));
-  await openStory(connection, listedAs(text)).catch((error: unknown) => {
+  const open = (listed: Listed) => openStory(connection, program ? { ...listed, program } : listed);
+  if (text === null) return open(await listedOf(named));
+  await open(listedAs(text)).catch((error: unknown) => {
     throw new Error(isFile(named) ? `${named}, ${errorText(error)}` : sentence(errorText(error)));
   });
+}
+
+/** Returns the text of the story of an address. Throws if there is none. */
+export async function linkedText(hash: string): Promise<string> {
+  const named = hash.slice(STORY.length);
+  return (await textOf(named)) ?? (await listedOf(named)).text;
 }
 
 /** Returns true if the value after `#story=` is a file's address: a single line that contains a dot. */
@@ -41,7 +48,7 @@ const isFile = (named: string) => named.includes(".") && !named.includes("\n");
 /** Returns the story text for the value after `#story=`: inline, from a file, or decoded. Returns null for a built-in story's name. */
 async function textOf(named: string): Promise<string | null> {
   if (named.includes("\n")) return named;
-  if (isFile(named)) return storyFile(named);
+  if (isFile(named)) return authorsFile(named, "story");
   return named.includes("/") ? null : decode(named);
 }
 
@@ -57,26 +64,27 @@ export async function reopen(connection: Connection, { run, story: text }: Pick<
   await restoreGuest();
   if (text === null) return connection.restore(run);
   const { stories } = await listing();
-  await openStory(connection, stories.find((story) => story.text === text) ?? listedAs(text));
+  // The story was open before the reload, so its code was allowed to run.
+  await openStory(connection, stories.find((story) => story.text === text) ?? { ...listedAs(text), program: {} });
   if (connection.story) await connection.openStory(connection.story, run.script, run);
 }
 
-/** Returns the text of a story's file. Its address is relative to the page. Throws an error that says what is wrong with it. */
-async function storyFile(address: string): Promise<string> {
+/** Returns the text of an author's file. Its address is relative to the page. Throws an error that says what is wrong with it. */
+export async function authorsFile(address: string, what: "story" | "protocol"): Promise<string> {
   const name = address.slice(0, 80);
   const url = URL.canParse(address, document.baseURI) ? new URL(address, document.baseURI) : null;
   if (url?.origin !== location.origin)
-    throw new Error(`The story “${name}” is not on the site of this page. Put its file beside the page.`);
+    throw new Error(`The ${what} “${name}” is not on the site of this page. Put its file beside the page.`);
   // A file that its author has changed is fetched anew when the page is loaded again.
   const response = await fetch(url, { mode: "same-origin", cache: "no-cache" }).catch(() => null);
   if (!response)
-    throw new Error(`The story “${name}” could not be fetched. Check the connection, and reload the page.`);
+    throw new Error(`The ${what} “${name}” could not be fetched. Check the connection, and reload the page.`);
   if (!response.ok)
     throw new Error(`There is no file “${name}” here: the site answered ${response.status} for ${url.pathname}.`);
   const text = await response.text();
   // Some sites answer with a page of theirs if a file is missing.
   if (/^\s*</.test(text))
-    throw new Error(`There is a web page and no story at ${url.pathname}. Check the address “${name}”.`);
-  if (text.length > LARGEST_SCRIPT) throw new Error(`“${name}” is too long for a story: at most 4 MB are read.`);
+    throw new Error(`There is a web page and no ${what} at ${url.pathname}. Check the address “${name}”.`);
+  if (text.length > LARGEST_SCRIPT) throw new Error(`“${name}” is too long for a ${what}: at most 4 MB are read.`);
   return text;
 }

@@ -3,7 +3,6 @@
 
 import type { Goal, Judged, Question, Story } from "splitbrain/extras";
 import type { Connection } from "../engine/connection.js";
-import { extras } from "../engine/extras.js";
 import type { Listed } from "../engine/stories.js";
 import {
   answeredAt,
@@ -20,6 +19,7 @@ import { savedMoment } from "../model/saved.js";
 import type { View } from "../model/view.js";
 import { Allowed } from "./acts.js";
 import type { Lesson } from "./contents.js";
+import { judge } from "./program.js";
 import { finish } from "./progress.js";
 
 /** A reader goes on reading while the cluster plays to the next beat, so it must hurry. */
@@ -341,7 +341,7 @@ export class OpenStory {
         seen = now;
         const before = this.judged?.state ?? "open";
         const spent = this.judged?.spent ?? 0;
-        this.judged = await extras.judge(listed.text, await this.#connection.script());
+        this.judged = await judge(listed, await this.#connection.script());
         if (this.judged.state !== before && this.judged.state !== "open") this.#connection.pause();
         this.#hurry(this.judged.due);
         if (this.judged.state === "solved") finish(listed.name, this.judged.spent);

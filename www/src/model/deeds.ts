@@ -31,7 +31,10 @@ export function deedsTo(frame: Frame, node: Node): Deed[] {
   const whyNoTimer = whyNothing(frame, id, "fire");
   const fire = (timer: string, key?: string): Deed => ({
     name: `Let its ${timer} timer run out`,
-    title: timer === "election" && node.server ? "It then asks the others for their votes" : "It does what it waits for at once",
+    title:
+      timer === "election" && node.server
+        ? "It then asks the others for their votes"
+        : "It does what it waits for at once",
     ...(key ? { key } : {}),
     actions: [{ do: "fire", node: id, timer }],
     why: whyNoTimer,
@@ -134,6 +137,7 @@ export function deedsToFlight(frame: Frame, now: number, flight: Flight): Deed[]
 /** Returns the keyword by which a lesson's task allows or limits an action, such as `crash`, `cut` or `drop`. */
 export function wordOf(action: Action): string {
   if (action.do === "link") return action.state;
+  if (action.do === "request") return "ask";
   if (action.do === "quality") return "links";
   if (action.do !== "flight") return action.do;
   return typeof action.fate === "string" ? action.fate : (Object.keys(action.fate)[0] ?? "");

@@ -134,13 +134,17 @@ export class Inspector extends Panel {
   /** Draws the buttons among `deeds` that the lesson's task allows, or why there are none. `to` names the node or message. */
   #task(to: string, deeds: readonly Deed[], allowed: Allowed) {
     const mine = deeds.filter(({ actions }) => allowed.has(actions));
+    // The requests to a protocol's nodes have a form, and no button here.
+    const isIdle =
+      mine.length === 0 &&
+      !(this.view.frame.protocol && this.selected && "node" in this.selected && allowed.some("ask"));
     const reason = mine.map(({ why, actions }) => why ?? allowed.refusal(actions)).find(Boolean);
     return html`${
       mine.length > 0
         ? html`<div class="row task" role="group" aria-label="Do to ${to}">${mine.map((deed) => this.#deedButton(deed))}</div>`
         : nothing
     }
-      ${reason || mine.length === 0 ? html`<p class="soft">${reason ?? `In this task nothing can be done to ${to}. ${allowed.may()}`}</p>` : nothing}`;
+      ${reason || isIdle ? html`<p class="soft">${reason ?? `In this task nothing can be done to ${to}. ${allowed.may()}`}</p>` : nothing}`;
   }
 
   // ── A node ─────────────────────────────────────────────────────────────────────────────────────────────────────
@@ -158,7 +162,7 @@ export class Inspector extends Panel {
     return this.#frame(
       title,
       html`${allowed ? this.#task(node.name, [...deedsTo(this.view.frame, node), ...moreDeedsTo(node)], allowed) : this.#freePlayButtons(node)}
-        ${protocol ? this.#ofProtocol(node, may("request")) : this.#lostEntries(node)}
+        ${protocol ? this.#ofProtocol(node, may("ask")) : this.#lostEntries(node)}
         ${allowed ? this.#pace(node, allowed) : nothing}
         ${allowed?.some("wipe") ? this.#wipe(node) : nothing}
         ${may("cut", "open", "hold") ? this.#links(node) : nothing}

@@ -3,6 +3,7 @@
 import { css, html, nothing } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import type { Node } from "splitbrain";
+import { isNarrow, send } from "../dom/dom.js";
 import { ringOf } from "../model/view.js";
 import { controls } from "../style/controls.js";
 import { cut } from "../text/format.js";
@@ -30,7 +31,7 @@ export class ProtocolNode extends Panel {
         gap: 8px;
       }
       .value {
-        flex: 1 1 180px;
+        flex: 1 1 140px;
       }
       input {
         font-family: var(--mono);
@@ -89,6 +90,8 @@ export class ProtocolNode extends Panel {
     const form = new FormData(event.target as HTMLFormElement);
     const [node, what, value] = [Number(form.get("node")), String(form.get("what")), String(form.get("value")).trim()];
     void this.connection.act({ do: "request", node, what, value: value || "null" });
+    // On a phone the inspector covers the task, which says how to go on.
+    if (this.connection.story?.allowed(this.view) && isNarrow()) send(this, "sb-select", null);
   }
 
   /** Draws the label of a node, and its fields: those on its disk, then those in its memory. */

@@ -33,6 +33,7 @@ const FIRST_TUTORIAL = { file: "raft", title: "Raft in thirty minutes" };
 const TUTORIALS = [
   { file: "lost-entry", title: "Why did my Raft lose an entry?" },
   { file: "mapreduce", title: "MapReduce on machines that crash" },
+  { file: "paxos", title: "Paxos in thirty lines at a time" },
   { file: "your-raft", title: "Test your own Raft" },
 ];
 

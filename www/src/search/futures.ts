@@ -14,7 +14,7 @@ import type { Extras } from "../worker/contract.js";
 import { type Costs, costsOf, drawCosts } from "./costs.js";
 import { SearchPanel, searchPanels, statusOf } from "./panel.js";
 import { RunSearch } from "./run-search.js";
-import { wordsFor } from "./words.js";
+import { givenUpInWords, wordsFor } from "./words.js";
 
 type Trouble = Terms["troubles"][number];
 
@@ -62,6 +62,8 @@ class Futures extends RunSearch {
   broken: readonly (Found & { readonly share: Share })[] = [];
   /** What a user's protocol has spent. */
   costs: Costs | null = null;
+  /** The number of futures that were too long to be judged. */
+  givenUp = 0;
   /** The shares of failing futures at some moments before a failure, in the order of time. */
   chances: readonly Chance[] = [];
   /** The failure that these are about. */
@@ -71,7 +73,7 @@ class Futures extends RunSearch {
 
   /** Simulates one continuation (“future”) of the run for each seed from 1 to `seeds`. `terms` sets their length and their faults. */
   async begin(start: Start, terms: Terms, seeds: number): Promise<void> {
-    Object.assign(this, { from: { ...start, terms }, odds: [], broken: [], costs: null });
+    Object.assign(this, { from: { ...start, terms }, odds: [], broken: [], costs: null, givenUp: 0 });
     const futures: Future[] = [];
     let next = 1;
     const takeSeeds = async (extras: Extras) => {
@@ -149,6 +151,7 @@ class Futures extends RunSearch {
   /** Sets `odds`, `broken` and `costs` from the futures so far. */
   async #count(extras: Extras, futures: readonly Future[]): Promise<void> {
     this.costs = costsOf(futures);
+    this.givenUp = futures.filter(({ costs }) => costs?.givenUp).length;
     [this.odds, this.broken] = await Promise.all([
       withShares(extras, outcomes(futures), futures.length),
       withShares(extras, found(futures), futures.length),
@@ -355,6 +358,7 @@ export class FuturesView extends SearchPanel {
           : html`<h3>Who leads after ${after}</h3>
             ${this.#ends("Leaders", leaders, ({ which }) => (which === null ? "nobody" : nameIn(this.view.frame, which)))}`
       }
+      ${futures.givenUp > 0 ? html`<p class="hold">${givenUpInWords(futures.givenUp)}</p>` : nothing}
       ${costs ? drawCosts(costs) : nothing}
       ${waits.length === 0 ? nothing : html`<h3>The longest wait ${costs ? "for an answer" : "of a client"}</h3>${this.#ends("Waits", waits, ({ which }) => WAITS[which ?? 0]?.name ?? "")}`}`;
   }

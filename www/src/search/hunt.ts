@@ -11,7 +11,7 @@ import type { Extras } from "../worker/contract.js";
 import { findingStyle, SearchPanel, searchPanels, statusOf } from "./panel.js";
 import { RunSearch } from "./run-search.js";
 import { shrinking } from "./smaller.js";
-import { wordsFor } from "./words.js";
+import { givenUpInWords, wordsFor } from "./words.js";
 
 /** The search ends after so many runs if nothing breaks. */
 const ENOUGH = 1_000_000;
@@ -20,6 +20,8 @@ class Hunt extends RunSearch {
   /** Where the last search started; null before the first one. */
   start: Start | null = null;
   tried = 0;
+  /** The number of runs that were too long to be judged. */
+  givenUp = 0;
   found: HuntFind | null = null;
 
   /** Each worker needs up to 300 MB. */
@@ -29,24 +31,25 @@ class Hunt extends RunSearch {
    * Searches from `start` for a run that breaks a property, with another seed in each worker, until one is done. The result is in `found`.
    */
   begin(start: Start): Promise<void> {
-    Object.assign(this, { start, tried: 0, found: null });
+    Object.assign(this, { start, tried: 0, givenUp: 0, found: null });
     return this.workIn(start.script, (crew) =>
       Promise.race(crew.map((extras, i) => this.#search(extras, start, i + 1))),
     );
   }
 
   protected forget(): void {
-    Object.assign(this, { start: null, tried: 0, found: null });
+    Object.assign(this, { start: null, tried: 0, givenUp: 0, found: null });
   }
 
   /** Searches in the worker `extras`, until its search is done or all workers together have tried `ENOUGH` runs. */
   async #search(extras: Extras, start: Start, seed: number): Promise<void> {
     const hunt = await new extras.Hunt(await openRun(extras, start), seed);
-    let counted = 0;
+    let counted = { tried: 0, givenUp: 0 };
     while (this.tried < ENOUGH) {
-      const { tried, found, done } = await hunt.advance(SLICE_MS);
-      this.tried += tried - counted;
-      counted = tried;
+      const { tried, givenUp, found, done } = await hunt.advance(SLICE_MS);
+      this.tried += tried - counted.tried;
+      this.givenUp += givenUp - counted.givenUp;
+      counted = { tried, givenUp };
       if (done || !this.found) this.found = found;
       if (done) return;
       this.report({ words: count(this.tried, "run"), done: this.tried, of: ENOUGH });
@@ -102,7 +105,7 @@ export class HuntView extends SearchPanel {
       ${
         start && !found && !isRunning && !problem
           ? html`<p role="status">Nothing broke in ${count(tried, "run")} from ${seconds(start.place.at)}.
-            That is a good sign, and no proof. ${this.view.frame.protocol ? "Change a line" : "Switch a rule off"}, and look again.</p>`
+            That is a good sign, and no proof. ${this.view.frame.protocol ? "Change a line" : "Switch a rule off"}, and look again. ${givenUpInWords(hunt.givenUp)}</p>`
           : nothing
       }
     </section>`;

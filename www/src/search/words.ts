@@ -1,7 +1,7 @@
 // The words of the searches. Raft has properties; a user's protocol has claims, whose names are shown as their author wrote them.
 
 import type { View } from "../model/view.js";
-import { inWords } from "../text/format.js";
+import { count, inWords } from "../text/format.js";
 
 interface Words {
   readonly property: string;
@@ -12,5 +12,11 @@ interface Words {
 
 const RAFT: Words = { property: "property", properties: "properties", named: inWords };
 const PROTOCOL: Words = { property: "claim", properties: "claims", named: (claim) => `“${claim}”` };
+
+/** Says how many runs of a search were given up before their claims were judged; empty if none was. */
+export const givenUpInWords = (runs: number): string =>
+  runs === 0
+    ? ""
+    : `${count(runs, "run")} had too many steps to be finished, so claims made with eventually(…) were not judged there. Send fewer messages, or wait longer between them.`;
 
 export const wordsFor = (view: View | null): Words => (view?.config.protocol ? PROTOCOL : RAFT);

@@ -20,6 +20,7 @@ import "../dialogs/new-run.js";
 import "../dialogs/members.js";
 import "../dialogs/partition.js";
 import "../dialogs/share.js";
+import "../timeline/draw.js";
 
 export { command } from "../embed/commands.js";
 export { goOn, nextLesson } from "../lessons/contents.js";

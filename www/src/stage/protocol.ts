@@ -16,6 +16,8 @@ import { drawPills, pillAt } from "./pills.js";
 const PRESENTED = { width: 480, height: 300 };
 /** A node with a smaller radius has room only for its name. */
 const ROOMY = 26;
+/** The size of the word below the name. */
+const WORD = 10.5;
 
 export const PROTOCOL: Look = {
   layout: (width, height, { others = 0, low }) => protocolLayout(width, height, others, low),
@@ -28,7 +30,8 @@ export const PRESENTED_PROTOCOL: Look = {
   ...PROTOCOL,
   layout(width, height, shape) {
     const zoom = Math.max(1, Math.min(width / PRESENTED.width, height / PRESENTED.height));
-    return PROTOCOL.layout(width / zoom, height / zoom, shape);
+    // A narrow drawing would set the height of the stage, and not fill it.
+    return { ...PROTOCOL.layout(width / zoom, height / zoom, shape), narrow: height === 0 };
   },
 };
 
@@ -40,7 +43,8 @@ function drawNode(context: Context, node: Node): SVGTemplateResult {
   const { role = "", number = 0 } = node.shown ?? {};
   const trouble = troubleOf(node);
   const [timer] = node.timers;
-  const word = r < ROOMY ? "" : trouble || (timer?.name ?? "");
+  const word =
+    r < ROOMY ? "" : fitted(trouble, r * 1.8, WORD) || (timer && widthOf(timer.name, WORD) < r * 1.7 ? timer.name : "");
   const size = Math.max(7, Math.min(20, r * (r < 18 ? 0.8 : 0.55)));
   const timers = list(node.timers.map(({ name }) => `“${name}”`));
   const title = [node.name, trouble, role, timers && `timer ${timers}`].filter(Boolean).join(", ");
@@ -49,14 +53,17 @@ function drawNode(context: Context, node: Node): SVGTemplateResult {
     ${node.timers.slice(0, 2).map((one, i) => drawTimer(context, one, at, i))}
     <circle class="body" cx=${n(at.x)} cy=${n(at.y)} r=${n(r)} />
     <text class="name" x=${n(at.x)} y=${n(at.y + size * (word ? 0.1 : 0.35))} font-size=${n(size)}>${node.name}</text>
-    ${word ? svg`<text class="role" x=${n(at.x)} y=${n(at.y + r * 0.45)} font-size="10.5">${fitted(word, r * 1.7, 10.5)}</text>` : nothing}`;
+    ${word ? svg`<text class="role" x=${n(at.x)} y=${n(at.y + r * 0.45)} font-size=${WORD}>${word}</text>` : nothing}`;
 
   const label = labelOf(layout, node.id);
   const labelSize = r < ROOMY || layout.width < 420 ? 11.5 : 13;
-  const said = fitted(r < ROOMY && trouble ? `${trouble} · ${role}` : role, label.width, labelSize);
+  const said = fitted(r < ROOMY && trouble ? `${trouble} · ${role}` : role, label.to - label.from, labelSize);
+  // A long label moves away from the edge of the stage.
+  const half = label.anchor === "middle" ? widthOf(said, labelSize) / 2 : 0;
+  const x = Math.min(Math.max(label.x, label.from + half), label.to - half);
   return svg`${nodeButton(context, node, `server h${hue(number)}`, title, drawing)}
     <g class=${node.status === "down" ? "beside down" : "beside"} aria-hidden="true">
-      <text x=${n(label.x)} y=${n(label.y)} font-size=${labelSize} text-anchor=${label.anchor} pointer-events="auto">${said}<title>${role}</title></text>
+      <text x=${n(x)} y=${n(label.y)} font-size=${labelSize} text-anchor=${label.anchor} pointer-events="auto">${said}<title>${role}</title></text>
     </g>`;
 }
 
@@ -86,12 +93,13 @@ function drawCaller(context: Context, node: Node): SVGTemplateResult {
   return nodeButton(context, node, "client", `${node.name}, ${said}`, drawing);
 }
 
+const widthOf = (text: string, size: number) => textWidth(text, `${size}px ${FONT}`);
+
 /** Cuts a text to a width in pixels. Returns an empty text if fewer than three characters fit. */
 function fitted(text: string, width: number, size: number): string {
-  const font = `${size}px ${FONT}`;
   // No letter is narrower than a quarter of its size.
   let shown = cut(text, Math.ceil((4 * width) / size));
-  for (let wide = textWidth(shown, font); wide > width && shown.length > 1; wide = textWidth(shown, font))
+  for (let wide = widthOf(shown, size); wide > width && shown.length > 1; wide = widthOf(shown, size))
     shown = cut(shown, Math.min(shown.length - 1, Math.ceil((shown.length * width) / wide)));
   return shown !== text && shown.length < 4 ? "" : shown;
 }

@@ -7,7 +7,7 @@ import type { Connection } from "../engine/connection.js";
 import type { View } from "../model/view.js";
 import { plain, type Theme } from "../style/palette.js";
 import { span } from "../text/format.js";
-import { type Scale, xOf } from "./draw.js";
+import { type Scale, xOf } from "./scale.js";
 import { inWords, rates } from "./served.js";
 
 /** The heights of the two parts, in pixels. */

@@ -5,28 +5,7 @@ import { blank, FONT } from "../dom/canvas.js";
 import { lanesOf, shortMark } from "../model/lanes.js";
 import { edge, fill, type PLAIN, plain, type Theme } from "../style/palette.js";
 import { seconds, tickLabel, ticks } from "../text/format.js";
-
-export interface Scale {
-  /** Left and right end of the axis, in pixels. */
-  readonly left: number;
-  readonly right: number;
-  /** Virtual time at the right end. */
-  readonly end: number;
-  /** Where texts end, in pixels: none stands on what a story has not told yet. */
-  readonly edge: number;
-}
-
-/** Converts the virtual time `at`, in microseconds, to an x position in pixels. */
-export const xOf = (scale: Scale, at: number): number =>
-  scale.left + ((scale.right - scale.left) * at) / Math.max(1, scale.end);
-
-/** What the fault track shows, which lies over the top of the picture. */
-export interface Track {
-  /** In pixels. */
-  readonly height: number;
-  /** The times of the faults that need no mark besides. */
-  readonly times: readonly (number | null)[];
-}
+import { type Scale, type Track, xOf } from "./scale.js";
 
 export interface Picture {
   readonly width: number;

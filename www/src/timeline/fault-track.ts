@@ -10,9 +10,9 @@ import type { Connection } from "../engine/connection.js";
 import { nameIn, type View } from "../model/view.js";
 import { controls } from "../style/controls.js";
 import { count, seconds, span } from "../text/format.js";
-import { type Scale, type Track, xOf } from "./draw.js";
 import { moved, type Period, type Place, periods, type Recorded } from "./periods.js";
 import { packed, type Row } from "./rows.js";
+import { type Scale, type Track, xOf } from "./scale.js";
 
 /** The end of a bar that can be dragged on its own, in pixels. A finger needs more. */
 const GRIP = 9;

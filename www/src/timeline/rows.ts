@@ -1,8 +1,8 @@
 // Puts the bars of the faults into rows, and finds out which of them have room for their text.
 
 import type { Micros } from "splitbrain";
-import { type Scale, xOf } from "./draw.js";
 import type { Period } from "./periods.js";
+import { type Scale, xOf } from "./scale.js";
 
 /** The most rows of bars. */
 const MOST_ROWS = 3;

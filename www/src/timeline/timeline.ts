@@ -12,7 +12,8 @@ import type { View } from "../model/view.js";
 import { controls } from "../style/controls.js";
 import type { Theme } from "../style/palette.js";
 import { cut, seconds } from "../text/format.js";
-import { drawTimeline, type Scale, type Track, xOf } from "./draw.js";
+import type { drawTimeline } from "./draw.js";
+import { type Scale, type Track, xOf } from "./scale.js";
 import { inWords } from "./served.js";
 
 const GOALS: readonly Goal[] = ["election", "commit", "fault", "violation", "feat"];
@@ -139,6 +140,8 @@ export class Timeline extends LitElement {
   @property({ type: Boolean, reflect: true }) clients = false;
   @state() private dragging: number | null = null;
   @state() private track: Track = { height: 0, times: [] };
+  /** Draws the lanes. It is imported when they are first shown; null until then. */
+  @state() private draw: typeof drawTimeline | null = null;
   @query("canvas") private canvas!: HTMLCanvasElement | null;
   @query("input") private slider!: HTMLInputElement | null;
 
@@ -215,6 +218,7 @@ export class Timeline extends LitElement {
   }
 
   #loading: Promise<unknown> | null = null;
+  #drawing: Promise<unknown> | null = null;
 
   /** Draws the track of draggable fault bars. Its code is imported when the run has its first fault. */
   #faults(view: View) {
@@ -306,7 +310,13 @@ export class Timeline extends LitElement {
     if (!canvas) return;
     const box = canvas.getBoundingClientRect();
     if (box.width === 0) return;
-    drawTimeline(canvas, {
+    this.#drawing ??= import("./draw.js").then(
+      (module) => {
+        this.draw = module.drawTimeline;
+      },
+      () => {},
+    );
+    this.draw?.(canvas, {
       width: box.width,
       height: box.height,
       scale: this.#scale(box.width),

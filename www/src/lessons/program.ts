@@ -1,0 +1,26 @@
+// Runs and judges the text of a story. If its nodes run a protocol, the interpreter is loaded first.
+
+import type { Judged, Story, StoryProgram } from "splitbrain/extras";
+import { extras } from "../engine/extras.js";
+import type { Listed } from "../engine/stories.js";
+
+/** Returns the protocol of a story without running it; null if the story has none. */
+export const programOf = ({ text, program }: Listed): Promise<StoryProgram | null> =>
+  extras.storyProgram(text, program?.code, program?.nodes);
+
+/** Runs a story. Its protocol runs without a question, so ask the user first if it may be a stranger's. */
+export async function run(listed: Listed): Promise<Story> {
+  return extras.story(listed.text, ...(await prepared(listed)));
+}
+
+/** Judges how far the run in `script` has come with the task of a story that is open. */
+export async function judge(listed: Listed, script: string): Promise<Judged> {
+  return extras.judge(listed.text, script, ...(await prepared(listed)));
+}
+
+/** Loads the interpreter if a story needs it. Returns the arguments that let its protocol run. */
+async function prepared(listed: Listed) {
+  const hasProgram = Boolean(await programOf(listed));
+  if (hasProgram) await extras.allowPrograms();
+  return [hasProgram, listed.program?.code, listed.program?.nodes] as const;
+}

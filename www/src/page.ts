@@ -336,12 +336,13 @@ export class Page extends LitElement {
                   write: this.#write,
                   play: () => this.#leaveFirstScreen(),
                 })
-              : drawHeadline(view, {
+              : (bench?.headline(view) ??
+                drawHeadline(view, {
                   all,
                   told: this.#connection.story !== null,
                   showChecks: () => this.#showTab("checks"),
                   why: (step) => void this.#showCauses(step),
-                })
+                }))
           }
           ${all && (!small || bench) && view ? sceneButtons(this.scene, (scene) => void this.#setScene(scene)) : nothing}
           ${

@@ -65,7 +65,8 @@ export class Share extends Dialog {
     const names = off.map((rule) => inWords(rule).toLowerCase()).join(", ");
     return html`
       <p>The link holds the run up to ${seconds(this.view?.now ?? 0)}: the cluster, its seed and everything that was done to it until then.
-        It opens paused there, and shows everybody the same.</p>
+        It opens paused there, and shows everybody the same.
+        ${this.view?.config.protocol ? "It holds the version of the program that runs on the stage, which its reader sees before it runs." : nothing}</p>
       ${
         off.length > 0
           ? html`<p class="hold">This run has ${off.length === 1 ? "a rule" : "rules"} switched off: ${names}.

@@ -3,7 +3,7 @@
 
 import { html, type LitElement, nothing } from "lit";
 import type { Dialog } from "../dialogs/dialog.js";
-import { textOf } from "../dom/dom.js";
+import { send, textOf } from "../dom/dom.js";
 import { consume, keys } from "../dom/focus.js";
 import type { Connection } from "../engine/connection.js";
 import { ALL, type Parts } from "../model/parts.js";
@@ -19,6 +19,7 @@ import "./changes.js";
 import "./claims.js";
 import "./desk.js";
 import type { Desk } from "./desk.js";
+import { toggled } from "./edits.js";
 import "./menu.js";
 import "./request.js";
 import { type Shelved, shelf } from "./shelf.js";
@@ -99,6 +100,7 @@ export class Bench {
         @change=${(event: Event) => this.workshop.set({ nodes: Number(textOf(event)) })}
       >${sizes.map((size) => html`<option value=${size} .selected=${size === nodes}>${count(size, "node")}</option>`)}</select>
       ${this.requestButton()} ${breakSomething(bar)}
+      <button class="to-code" title="Go to the editor below (g)" @click=${() => this.#element("sb-desk")?.scrollIntoView()}>Code ↓</button>
       <span class="space"></span>
       ${wayBack(connection)} ${source?.changes.length ? this.changeButton() : nothing} ${this.findButton()}
       ${shareButton(bar)} ${detailsButton(bar)} ${keysButton(bar)}</header>`;
@@ -155,6 +157,20 @@ export class Bench {
         <sb-protocol-request .connection=${connection} .bench=${this}></sb-protocol-request></div>`;
   }
 
+  /** Draws the words above the stage at the step that breaks a claim; null at other moments. The card below has the details. */
+  headline(view: View | null) {
+    const { connection, source, working } = this.workshop;
+    const broken = view?.checks.find(({ violation }) => violation?.step === view.frame.moment.step);
+    if (!this.isLaboratory || connection.story || !source || !broken?.violation) return null;
+    const { step, where } = broken.violation;
+    const made = source.changes.find(
+      (change) => change.claim === broken.name && toggled(source.code, working.code, change)?.isMade,
+    );
+    return html`<div class="say"><h1>This breaks “${broken.name}”.</h1>
+      <p>${made?.why ?? (where ? `It shows at ${where}.` : "")}
+        <button class="link" title="Walk up the causes (w)" @click=${(event: Event) => send(event.target, "sb-why", step)}>Why?</button></p></div>`;
+  }
+
   /** Draws the choice among the other protocols of the shelf that take the same requests, if there are any. */
   rivals() {
     const { source } = this.workshop;
@@ -194,11 +210,11 @@ export class Bench {
     this.#element<Desk>("sb-desk")?.editor?.reveal(line);
   }
 
-  /** Has a challenge judged, or searches for a run that breaks any other protocol. */
+  /** Has a challenge judged, or searches for a run that breaks any other protocol. The card of claims shows the search. */
   readonly test = () => {
     const challenge = this.#element<ChallengeView>("sb-challenge");
     if (challenge) void challenge.judge();
-    else this.workshop.find();
+    else if (this.#element("sb-claims")) this.workshop.find();
   };
 
   /** Shows a protocol of the shelf beside this one, under the same faults; null ends that. */

@@ -16,6 +16,8 @@ export interface Outcome {
   /** The code that was searched. */
   readonly code: string;
   readonly tried: number;
+  /** The number of runs among those that were too long to be judged to their end. */
+  readonly givenUp: number;
   readonly seconds: number;
   /** The broken claim and its small run; null if nothing broke. */
   readonly found: (SmallRun & { readonly claim: string }) | null;
@@ -34,14 +36,15 @@ export class Breaking extends Search {
     this.forget();
     const began = performance.now();
     return this.work(async (crew) => {
-      const hunting = { code, nodes, tried: 0, until: began + HUNT_MS, isOver: false };
+      const hunting = { code, nodes, tried: 0, givenUp: 0, until: began + HUNT_MS, isOver: false };
       const hunts = crew.map((extras, i) => this.#hunt(extras, hunting, i + 1));
       const first = await Promise.race(hunts);
       hunting.isOver = true;
       // Another worker may still find something in its last slice.
       const find = first ?? (await Promise.all(hunts)).find(Boolean);
       const found = find ? await this.#shrink(crew[0], find) : null;
-      this.outcome = { code, tried: hunting.tried, seconds: (performance.now() - began) / 1000, found };
+      const { tried, givenUp } = hunting;
+      this.outcome = { code, tried, givenUp, seconds: (performance.now() - began) / 1000, found };
       return this.outcome;
     });
   }
@@ -64,10 +67,11 @@ export class Breaking extends Search {
   async #hunt(extras: Extras, hunting: Hunting, seed: number): Promise<HuntFind | null> {
     await extras.allowPrograms();
     const hunt = await new extras.Hunt(await extras.Playground.open(configOf(hunting.code, hunting.nodes)), seed);
-    for (let counted = 0; ; ) {
-      const { tried, found, done } = await hunt.advance(SLICE_MS);
-      hunting.tried += tried - counted;
-      counted = tried;
+    for (let counted = { tried: 0, givenUp: 0 }; ; ) {
+      const { tried, givenUp, found, done } = await hunt.advance(SLICE_MS);
+      hunting.tried += tried - counted.tried;
+      hunting.givenUp += givenUp - counted.givenUp;
+      counted = { tried, givenUp };
       const left = hunting.until - performance.now();
       if (done || hunting.isOver || left <= 0) return found;
       this.report({
@@ -97,5 +101,6 @@ interface Hunting {
   /** When the search ends, on the clock of `performance.now`. */
   readonly until: number;
   tried: number;
+  givenUp: number;
   isOver: boolean;
 }

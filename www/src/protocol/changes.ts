@@ -44,7 +44,7 @@ export class Changes extends Dialog {
 
   protected body() {
     const changes = this.bench.workshop.source?.changes ?? [];
-    return html`<p>Each of these edits looks harmless, and breaks a claim. Make one, guess what goes wrong, and then press “Find a run that breaks it”.</p>
+    return html`<p>Each of these edits looks harmless, and breaks a claim. Make one, and then press “Find a run that breaks it”.</p>
       <ul>${changes.map((change) => this.#change(change))}</ul>`;
   }
 

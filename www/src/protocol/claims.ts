@@ -11,6 +11,7 @@ import type { View } from "../model/view.js";
 import { statusOf } from "../search/panel.js";
 import { controls } from "../style/controls.js";
 import { count, errorText, span } from "../text/format.js";
+import { beatsStyle, drawBeats } from "./beats.js";
 import type { Bench } from "./bench.js";
 import type { Outcome } from "./breaking.js";
 import { difference } from "./edits.js";
@@ -24,6 +25,7 @@ const LONGEST_QUOTE = 70;
 export class Claims extends LitElement {
   static override styles = [
     controls,
+    beatsStyle,
     css`
       :host {
         display: flex;
@@ -61,10 +63,10 @@ export class Claims extends LitElement {
         border-top: 1px solid var(--line);
         font-size: 13px;
       }
-      ol {
-        margin: 4px 0 0;
-        padding-left: 24px;
-        list-style: decimal;
+      @container (min-width: 1001px) {
+        .in-desk .beats {
+          display: none;
+        }
       }
       code {
         font: 12px var(--mono);
@@ -92,10 +94,9 @@ export class Claims extends LitElement {
 
   override render() {
     const { bench } = this;
-    const { search, working, isVisiting, plan, replay } = bench.workshop;
+    const { search, outcome, isVisiting, plan, replay } = bench.workshop;
     const all = this.view?.checks ?? [];
     const checks = all.filter(({ name, holds }) => name !== NO_FAILURE || !holds || all.length === 1);
-    const outcome = search.outcome?.code === working.code ? search.outcome : null;
     const hasFaults = this.view?.marks.some(({ kind }) => kind === "fault");
     const cancel = "Stop the search. If a run is found already, the smallest one so far is shown";
     if (!outcome) this.said = "";
@@ -137,18 +138,18 @@ export class Claims extends LitElement {
       ${soNow === null ? nothing : html`<span class="fine" title=${when}>· eventually; ${soNow ? "so now" : "not so now"}</span>`}</p></li>`;
   }
 
-  #outcome({ tried, seconds, found }: Outcome, hasNoClaims: boolean) {
+  #outcome({ tried, givenUp, seconds, found }: Outcome, hasNoClaims: boolean) {
     const time = `${Math.max(1, Math.round(seconds))} s`;
+    const meaning = hasNoClaims
+      ? "But this program claims nothing yet: say with always(…) or eventually(…) what must hold."
+      : givenUp > 0
+        ? `But ${count(givenUp, "run")} had too many steps to be judged to the end: send fewer messages, and search again.`
+        : "That is a good sign, and no proof.";
     if (!found)
-      return html`<p class="outcome">Nothing broke in ${count(tried, "run")} with crashes, partitions and lost messages, in ${time}.
-        ${
-          hasNoClaims
-            ? "But this program claims nothing yet: say with always(…) or eventually(…) what must hold."
-            : "That is a good sign, and no proof."
-        }</p>`;
-    return html`<div class="outcome">
+      return html`<p class="outcome">Nothing broke in ${count(tried, "run")} with crashes, partitions and lost messages, in ${time}. ${meaning}</p>`;
+    return html`<div class="outcome ${this.bench.isLaboratory ? "in-desk" : ""}">
       <p class="soft">Found in ${time}, among ${count(tried, "run")}. Made small: ${count(found.acts, "act")}. ${this.#changeMade()}</p>
-      <ol aria-label="What happens">${found.beats.map((beat) => html`<li>${beat}</li>`)}</ol></div>`;
+      ${drawBeats(found.beats)}</div>`;
   }
 
   /** Says what the visitor has changed in the example, if that is one short stretch. */

@@ -8,9 +8,12 @@ import type { View } from "../model/view.js";
 import { NOT_FETCHED } from "../shell/load-later.js";
 import { controls } from "../style/controls.js";
 import { count, cut, sentence } from "../text/format.js";
+import { beatsStyle, drawBeats } from "./beats.js";
 import type { Bench } from "./bench.js";
+import type { Outcome } from "./breaking.js";
 import type { Knowledge } from "./completion.js";
 import type { ProtocolCode } from "./editor.js";
+import { difference } from "./edits.js";
 import { drawReference } from "./reference.js";
 import { shelf } from "./shelf.js";
 import { STARTER } from "./sources.js";
@@ -27,6 +30,7 @@ const CONSEQUENCES = {
 export class Desk extends LitElement {
   static override styles = [
     controls,
+    beatsStyle,
     css`
       :host {
         display: flex;
@@ -54,7 +58,8 @@ export class Desk extends LitElement {
         flex: 1 1 180px;
         overflow-wrap: anywhere;
       }
-      .reference {
+      .reference,
+      .found {
         flex: 0 1 38%;
         min-height: 0;
         overflow: auto;
@@ -63,6 +68,15 @@ export class Desk extends LitElement {
         background: var(--ground);
         font-size: 12.5px;
         outline-offset: -2px;
+      }
+      .found {
+        flex: 0 1 auto;
+        max-height: 50%;
+      }
+      @container (max-width: 1000px) {
+        .found {
+          display: none;
+        }
       }
       .reference h3 {
         margin: 12px 0 4px;
@@ -93,6 +107,7 @@ export class Desk extends LitElement {
   @query("sb-protocol-code") editor!: ProtocolCode | null;
 
   #problem: ScriptProblem | null = null;
+  #outcome: Outcome | null = null;
   #isDrawn = false;
 
   override connectedCallback() {
@@ -111,6 +126,17 @@ export class Desk extends LitElement {
     }
   };
 
+  /** A run that was just found takes the place of the reference, and the visitor's change stays in sight above it. */
+  protected override willUpdate() {
+    const { search, source, text } = this.bench.workshop;
+    const isNew = search.outcome !== this.#outcome;
+    this.#outcome = search.outcome;
+    if (!isNew || !search.outcome?.found) return;
+    if (this.wantsWords) this.wantsWords = null;
+    const line = source?.changes.length ? difference(source.code, text)?.line : undefined;
+    if (line) void this.updateComplete.then(() => this.editor?.reveal(line));
+  }
+
   /** Brings the running handler into sight after a single step. */
   protected override async updated(changed: PropertyValues<this>) {
     const [before, { view, editor }] = [changed.get("view"), this];
@@ -127,8 +153,8 @@ export class Desk extends LitElement {
 
   /** The reference is open at first where the visitor begins with almost nothing. */
   get #showsWords(): boolean {
-    const { source } = this.bench.workshop;
-    return this.wantsWords ?? source === STARTER;
+    const { source, outcome } = this.bench.workshop;
+    return this.wantsWords ?? (source === STARTER && !outcome?.found);
   }
 
   override render() {
@@ -136,6 +162,7 @@ export class Desk extends LitElement {
     const { source, text } = workshop;
     if (!source || !this.words)
       return html`<p class="waiting soft" role="status">${this.hasFailed ? NOT_FETCHED : "Fetching the editor…"}</p>`;
+    const found = isLaboratory ? workshop.outcome?.found : null;
     const isExample = source.changes.length > 0;
     const editor = html`<sb-protocol-code
       .label=${`Program: ${source.title}`}
@@ -164,6 +191,12 @@ export class Desk extends LitElement {
       ${
         this.#showsWords
           ? html`<div class="reference" role="group" aria-label="All words" tabindex="0">${drawReference(this.words)}</div>`
+          : nothing
+      }
+      ${
+        // The reference takes its place when the visitor asks for that.
+        found && !this.#showsWords
+          ? html`<div class="found" role="group" aria-label="The small run" tabindex="0"><h3>The run that breaks it</h3>${drawBeats(found.beats)}</div>`
           : nothing
       }`;
   }

@@ -5,10 +5,12 @@ import type { SlowStretch } from "../model/pace.js";
 
 /** A late message is followed for this many microseconds at each end of its way. */
 const FOLLOWED = 15_000;
+/** Only the latest messages are looked at. A protocol can have very many on their way. */
+const MOST_FLIGHTS = 200;
 
 /** Returns the time spans to play slowly. A timer or a write is a span without length, because messages may leave when it ends. */
 export function busyStretches({ flights, nodes }: Pick<Frame, "flights" | "nodes">): SlowStretch[] {
-  const ways = flights.flatMap(({ sentAt, arrivesAt }) =>
+  const ways = flights.slice(-MOST_FLIGHTS).flatMap(({ sentAt, arrivesAt }) =>
     arrivesAt === null
       ? []
       : [

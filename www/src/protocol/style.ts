@@ -30,12 +30,13 @@ export const benchStyle = css`
   header.bench .break {
     position: static;
   }
-  header.bench kbd {
+  header.bench kbd,
+  .to-code {
     display: none;
   }
   sb-claims {
     flex: none;
-    max-height: 46%;
+    max-height: 42%;
     margin: 6px 24px 16px;
   }
   sb-two-protocols {
@@ -68,6 +69,10 @@ export const benchStyle = css`
     font-size: 18px;
     text-wrap: pretty;
     overflow-wrap: anywhere;
+  }
+  /* A protocol has no paper whose sections could be cited. */
+  .layout:has(sb-desk, sb-claims) .say p > .soft {
+    display: none;
   }
   .layout:has(header.bench) footer {
     padding-left: 16px;
@@ -105,6 +110,9 @@ export const benchStyle = css`
     }
   }
   @container (max-width: 1000px) {
+    .to-code {
+      display: inline-flex;
+    }
     :host(:not([embedded])) sb-desk {
       order: 2;
       flex: none;

@@ -4,7 +4,7 @@ import type { ReactiveControllerHost } from "lit";
 import type { ProtocolMistake, ProtocolTrial } from "splitbrain/extras";
 import type { Connection } from "../engine/connection.js";
 import { protocolIn, savedMoment } from "../model/saved.js";
-import { Breaking } from "./breaking.js";
+import { Breaking, type Outcome } from "./breaking.js";
 import { underSameExam, withoutExam } from "./challenge-exam.js";
 import { draftOf, forgetDraft, keepDraft, keepLastKey, lastKey, type Version } from "./drafts.js";
 import { busyStretches } from "./pace.js";
@@ -82,6 +82,11 @@ export class Workshop {
   /** Whether the stage runs the text in the editor. */
   get isCurrent(): boolean {
     return this.text === this.working.code && this.nodes === this.working.nodes;
+  }
+
+  /** How the last search has ended, if it was about the version on the stage. */
+  get outcome(): Outcome | null {
+    return this.search.outcome?.code === this.working.code ? this.search.outcome : null;
   }
 
   /** The mistake in the text: why it cannot run, or with what a node has crashed on the stage or in the trial. */

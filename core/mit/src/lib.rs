@@ -89,6 +89,10 @@
 //! Operations are counted when they return, in every test. MIT's tester does not count the operations of its speed tests.
 
 #![no_std]
+#![allow(
+    clippy::result_large_err,
+    reason = "a test returns one `Failure` at most, and its public fields cannot be boxed"
+)]
 extern crate alloc;
 
 mod report;

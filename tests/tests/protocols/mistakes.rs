@@ -30,7 +30,7 @@ fn a_protocol_that_does_not_load_or_hides_state_is_refused() {
         ),
         ("\nconst state = disk([]); //!", "disk takes an object"),
         (
-            "const state = disk({ a: 1 });\nconst { a } = state; //!",
+            "const state = disk({ a: 1 });\nconst first = state.a; //!",
             "differs from node to node: use it in a handler",
         ),
         ("\nsend(nodes, 'a'); //!", "send works only in a handler"),

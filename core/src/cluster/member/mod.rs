@@ -20,7 +20,10 @@ use crate::base::time::Time;
 use crate::check::Verdicts;
 use crate::cluster::config::Config;
 use crate::node::{self, Effect, FileOp, Files, Input, Node, NodeId, Outbox};
-use crate::protocols::{self, kv, mapreduce};
+use crate::protocols::scripted::{
+    Client as Caller, Message as ScriptedMessage, Note as ScriptedNote, Scripted,
+};
+use crate::protocols::{kv, mapreduce};
 use crate::sim::{Change, Step};
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -46,9 +49,9 @@ kinds! {
     /// A participant of two-phase commit.
     Participant "participant" (two_phase_commit::Participant);
     /// A node that runs a protocol which a user has written.
-    Scripted "node" (protocols::scripted::Scripted);
+    Scripted "node" (Scripted);
     /// The client of such nodes.
-    Caller "caller" (protocols::scripted::Client);
+    Caller "caller" (Caller);
 }
 
 protocols! {
@@ -59,7 +62,7 @@ protocols! {
     /// The protocol of the manager and the participants of two-phase commit.
     TwoPhaseCommit(two_phase_commit::Message, two_phase_commit::Note);
     /// A protocol that a user has written.
-    Scripted(protocols::scripted::Message, protocols::scripted::Note);
+    Scripted(ScriptedMessage, ScriptedNote);
 }
 
 /// The error for an input that is meant for another kind of node.

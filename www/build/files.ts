@@ -76,14 +76,16 @@ export function files(target: Target): Plugin {
   };
 }
 
-/** The files themselves, packed. What runs programs of a user is left out: a notebook has Python. */
+/** The files themselves, packed. */
 function inlined(): string {
   const text = (path: string) => readFileSync(join(PACKAGE, path));
   const all = {
     worker: ["text/javascript", text("element/worker.js")],
     splitbrain: ["application/wasm", text("splitbrain_bg.wasm")],
     labs: ["application/wasm", text("labs_bg.wasm")],
+    script: ["application/wasm", text("script_bg.wasm")],
     stories: ["application/json", Buffer.from(JSON.stringify(course()))],
+    shelf: ["application/json", Buffer.from(JSON.stringify(shelf()))],
   } as const;
   const packed = Object.entries(all).map(
     ([name, [type, data]]) => `${name}: ["${type}", "${deflateRawSync(data, { level: 9 }).toString("base64")}"]`,

@@ -6,13 +6,15 @@ import type { SplitBrain } from "./embed/split-brain.js";
 import "./embed/split-brain.js";
 
 const cluster = document.querySelector("split-brain") as SplitBrain;
+// Anybody can write an address, so a program that comes with one waits for the reader's click.
+cluster.toggleAttribute("confirm", true);
 
-/** Copies the options in the URL fragment to the element: story or run, controls, panel, theme and height. */
+/** Copies the options in the URL fragment to the element: story or run, protocol, nodes, controls, panel, theme and height. */
 function read() {
   const given = new URLSearchParams(location.hash.slice(1));
   const link = ["story", "run"].find((name) => given.has(name));
   if (link) cluster.setAttribute("story", `#${link}=${given.get(link)}`);
-  for (const name of ["controls", "panel", "theme"]) {
+  for (const name of ["protocol", "nodes", "controls", "panel", "theme"]) {
     const value = given.get(name);
     if (value !== null) cluster.setAttribute(name, value);
   }

@@ -1,16 +1,21 @@
-// The commands of an author's text: `beat 3`, `crash leader`. A command either moves in time (`TIME`), or is a deed of the scenario language.
+// The commands of an author's text: `beat 3`, `crash leader`. A command moves in time (`TIME`), is about the program of a protocol
+// (`PROGRAM`), or is a deed of the scenario language.
 
 import type { Action } from "splitbrain";
 import type { Connection } from "../engine/connection.js";
 import { extras } from "../engine/extras.js";
-import { linkOf, openLink } from "../shell/address.js";
+import { STORY } from "../model/share.js";
+import { linkOf } from "../shell/address.js";
+import { type Host, loadProtocol, open } from "./opening.js";
 
 /**
- * Runs a command: one of `TIME`, or an action such as `crash leader`, after which the run plays. Throws a helpful error for a wrong
- * command.
+ * Runs a command: one of `TIME` or `PROGRAM`, or an action such as `crash leader`, after which the run plays. Throws a helpful error
+ * for a wrong command.
  */
-export async function command(connection: Connection, text: string): Promise<void> {
+export async function command(host: Host, text: string): Promise<void> {
+  const { connection, page } = host;
   const [, word = "", rest = ""] = /^(\S*)\s*(.*)$/s.exec(text.trim()) ?? [];
+  if (PROGRAM.includes(word)) return (await loadProtocol()).steerProgram(host, word, rest);
   switch (word) {
     case "play":
       if (!connection.playing) connection.toggle();
@@ -21,10 +26,18 @@ export async function command(connection: Connection, text: string): Promise<voi
       return connection.step();
     case "back":
       return connection.stepBack();
+    case "skip": {
+      const [, amount, unit] = /^(\d+(?:\.\d+)?) ?(ms|s)$/.exec(rest) ?? [];
+      if (!amount) throw new Error("Say how much time to skip, as in: skip 2 s, or skip 500 ms.");
+      return connection.seek((connection.view?.now ?? 0) + Math.round(Number(amount) * (unit === "s" ? 1e6 : 1e3)));
+    }
     case "open":
       // In a link a space stands for a hyphen. A story's own text has several lines.
-      return openLink(connection, linkOf(rest.includes("\n") ? rest : rest.replaceAll(" ", "-")));
+      return open(host, linkOf(rest.includes("\n") ? rest : rest.replaceAll(" ", "-")));
     case "beat":
+      // An edit of the program has ended the story. The reader's text stays in the editor.
+      if (!connection.story && connection.view?.config.protocol && page.link.startsWith(STORY))
+        await open(host, page.link);
       if (!connection.story) throw new Error("No story is open here, so it has no beats.");
       return connection.story.seek(Number(rest));
     default:
@@ -37,10 +50,12 @@ export async function command(connection: Connection, text: string): Promise<voi
   }
 }
 
-const TIME = ["beat", "play", "pause", "step", "back", "open"];
+const TIME = ["beat", "play", "pause", "step", "back", "skip", "open"];
+const PROGRAM = ["change", "restore", "rerun", "find", "show"];
 
 /** Translates a command such as `crash leader` into actions. If its first `word` is unknown, the error lists all commands. */
 async function actsOf(connection: Connection, text: string, word: string): Promise<Action[]> {
+  if (connection.programs === "run") await extras.allowPrograms();
   try {
     return await extras.acts(await connection.script(), text);
   } catch (error) {
@@ -48,6 +63,7 @@ async function actsOf(connection: Connection, text: string, word: string): Promi
     const words = new Set(deeds.map(({ example }) => example.split(" ", 1)[0] ?? ""));
     if (words.has(word)) throw error;
     // The language's own answer lists what only a story can say, and none of the words of time.
-    throw new Error(`“${word}” is no command. Use ${[...new Set([...TIME, ...words])].join(", ")}.`);
+    const own = connection.view?.config.protocol ? [...TIME, ...PROGRAM] : TIME;
+    throw new Error(`“${word}” is no command. Use ${[...new Set([...own, ...words])].join(", ")}.`);
   }
 }

@@ -3,8 +3,16 @@
 import type { ClusterEvents } from "splitbrain/element";
 import type { Connection } from "../engine/connection.js";
 import { nameIn } from "../model/view.js";
+import type { Page } from "../page.js";
 import { loadLater, NOT_FETCHED } from "../shell/load-later.js";
 import { embeddedStyle } from "../style/embedded.js";
+import { chooseControls, type Host, open } from "./opening.js";
+
+/** Makes a page open what its element names, with the right controls. Call it before the page is shown. */
+export function prepare(page: Page, element: Element): void {
+  chooseControls(page, element);
+  page.first = (connection) => open({ element, page, connection }, page.link);
+}
 
 /** Adds the styles and the scrolling that a cluster needs inside an author's page. */
 export function applyEmbeddedLayout({ shadowRoot }: Element): void {
@@ -15,7 +23,7 @@ export function applyEmbeddedLayout({ shadowRoot }: Element): void {
 }
 
 export class Embedded {
-  readonly #connection: Connection;
+  readonly #host: Host;
   readonly #report: () => void;
   /** Ends when all earlier commands are done. */
   #turns: Promise<unknown>;
@@ -24,10 +32,10 @@ export class Embedded {
   /** Whether it was paused for that. */
   #rests = false;
 
-  constructor(connection: Connection, started: Promise<void>, tell: Tell) {
-    this.#connection = connection;
+  constructor(host: Host, started: Promise<void>, tell: Tell) {
+    this.#host = host;
     this.#turns = started;
-    this.#report = reporter(connection, tell);
+    this.#report = reporter(host.connection, tell);
   }
 
   /** Emits an event for each change since the last call, such as a new leader or a commit. */
@@ -35,21 +43,35 @@ export class Embedded {
     this.#report();
   }
 
+  /** Follows the change of an attribute, after the page has read it. Another story, protocol or number of nodes is opened. */
+  attributeChanged(name: string): void {
+    const { page, element } = this.#host;
+    chooseControls(page, element);
+    if (["story", "protocol", "nodes"].includes(name)) this.#inTurn(() => open(this.#host, page.link)).catch(() => {});
+  }
+
   /** Runs a command such as `beat 3` or `crash leader` after all earlier ones. On an error it shows a notice and rejects. */
   do(command: string): Promise<void> {
-    const turn = this.#turns.then(() => this.#do(command));
+    return this.#inTurn(async () => {
+      const later = await loadLater();
+      if (!later) throw new Error(NOT_FETCHED);
+      await later.command(this.#host, command);
+    });
+  }
+
+  /** Does some work after all earlier work. */
+  #inTurn(work: () => Promise<void>): Promise<void> {
+    const turn = this.#turns.then(() => this.#attempt(work));
     this.#turns = turn.catch(() => {});
     return turn;
   }
 
-  /** Loads the code for commands and runs one. An error is shown to the reader and thrown again. */
-  async #do(command: string): Promise<void> {
-    const connection = this.#connection;
+  /** Does some work now. An error is shown to the reader and thrown again. */
+  async #attempt(work: () => Promise<void>): Promise<void> {
+    const { connection } = this.#host;
     const playedOn = connection.playsOn;
     try {
-      const later = await loadLater();
-      if (!later) throw new Error(NOT_FETCHED);
-      await later.command(connection, command);
+      await work();
     } catch (error) {
       connection.tellError(error);
       if (playedOn) connection.play();
@@ -69,7 +91,7 @@ export class Embedded {
 
   /** Pauses a cluster that was scrolled out of view, and resumes it when it is back. */
   #pauseOrResume(): void {
-    const connection = this.#connection;
+    const { connection } = this.#host;
     if (this.#away && connection.playing) {
       this.#rests = true;
       connection.pause();

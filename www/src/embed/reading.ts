@@ -13,8 +13,10 @@ export const TEXT = `[data-splitbrain]:not(${CLICKED})`;
 
 /** Text takes effect when it has passed this line of the window, a little below the middle, where a reader's eyes are. */
 const READ = { rootMargin: "1000000px 0px -45% 0px" };
-/** Commands that are given each time the reader passes their text. All others are given once. */
+/** Commands that say where the cluster is, whatever was done before. */
 const MOVES = /^(open|play|pause|beat)\b/;
+/** Commands that are given each time the reader passes their text. All others are given once. */
+const REPEATED = /^(open|play|pause|beat|show)\b/;
 
 /** The slides of reveal.js, its events for a change of slide or fragment, and the parts that it hides. */
 const SLIDES = ".reveal .slides";
@@ -83,7 +85,7 @@ export class Reading {
     // The last move says where the cluster is. All deeds after it belong to what the text tells.
     const from = mine.findLastIndex(([, { command }]) => MOVES.test(command));
     for (const [one, order] of mine.slice(Math.max(0, from))) {
-      if (this.#done.has(one) && !(one === text && MOVES.test(order.command))) continue;
+      if (this.#done.has(one) && !(one === text && REPEATED.test(order.command))) continue;
       this.#done.add(one);
       this.#give(order);
     }

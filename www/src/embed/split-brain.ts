@@ -17,6 +17,7 @@ sheet.replaceSync(`
     --stage: initial; --rows: initial;
   direction: ltr; text-align: start; letter-spacing: normal; text-transform: none; white-space: normal; }
 :host([controls*="timeline"]) { height: 600px; }
+:host([protocol]), :host(:state(protocol)) { height: 720px; }
 :host([controls="all"]) { height: auto; }
 :host([theme="light"]) { color-scheme: light; }
 :host([theme="dark"]) { color-scheme: dark; }
@@ -47,13 +48,14 @@ function stillPicture(): HTMLElement {
 }
 
 export class SplitBrain extends HTMLElement implements Cluster {
-  static readonly observedAttributes = ["story", "theme", "controls", "panel"];
+  static readonly observedAttributes = ["story", "theme", "controls", "panel", "protocol", "nodes"];
   /** All that are in the page, in shadow roots too. */
   static readonly connected = new Set<SplitBrain>();
   /** Called when another one comes into the page, perhaps with more text around it. */
   static joined: () => void = () => {};
 
   readonly #root = this.attachShadow({ mode: "open" });
+  readonly #states = this.attachInternals().states;
   /** What is shown, once its code is there. */
   #page: Page | null = null;
   #embedded: Embedded | null = null;
@@ -74,6 +76,8 @@ export class SplitBrain extends HTMLElement implements Cluster {
     clearTimeout(this.#endTimer);
     SplitBrain.connected.add(this);
     SplitBrain.joined();
+    // A style cannot ask what stands between the tags.
+    if (this.querySelector('[type="text/splitbrain-protocol"]')) this.#states.add("protocol");
     if (this.#isLaboratory) void this.start();
     else this.#window.observe(this);
   }
@@ -92,9 +96,9 @@ export class SplitBrain extends HTMLElement implements Cluster {
 
   attributeChangedCallback(name: string, before: string | null, now: string | null) {
     if (before === now || !this.#page) return;
-    if (name !== "story") this.#page.read(this);
-    else if (now && this.#embedded) this.#embedded.do(`open ${now}`).catch(() => {});
+    if (name !== "story" || this.#embedded) this.#page.read(this);
     else if (now) void this.#page.open(now);
+    this.#embedded?.attributeChanged(name);
   }
 
   /** Starts the cluster if needed, and runs a command such as `crash leader`. With `controls="all"` the command is ignored. */
@@ -126,12 +130,15 @@ export class SplitBrain extends HTMLElement implements Cluster {
       this.#isLaboratory ? null : import("./embedded.js"),
     ]);
     const page = new Page();
-    page.setAttribute("exportparts", "stage, story, panel, controls");
+    page.setAttribute("exportparts", "stage, story, panel, controls, editor, claims");
     page.read(this);
+    embedding?.prepare(page, this);
     this.#root.replaceChildren(page);
     if (embedding) {
       const tell = (name: string, detail: unknown) => this.dispatchEvent(new CustomEvent(name, { detail }));
-      this.#embedded = page.join((connection, started) => new embedding.Embedded(connection, started, tell));
+      this.#embedded = page.join(
+        (connection, started) => new embedding.Embedded({ element: this, page, connection }, started, tell),
+      );
       this.#embedded.rest(!this.#isNear);
       embedding.applyEmbeddedLayout(page);
     }

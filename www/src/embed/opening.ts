@@ -1,0 +1,45 @@
+// What an author's element opens: its story, its protocol, or both. The code for protocols is fetched only if it has one.
+
+import type { Connection } from "../engine/connection.js";
+import { STORY } from "../model/share.js";
+import type { Page } from "../page.js";
+import { openLink } from "../shell/address.js";
+import { loadLater, NOT_FETCHED } from "../shell/load-later.js";
+
+/** An author's element, with the page that it shows and the connection of that page. */
+export interface Host {
+  readonly element: Element;
+  readonly page: Page;
+  readonly connection: Connection;
+}
+
+/** Returns an element's attribute `protocol`, or else the program between its tags; empty if it has neither. */
+export function protocolOf(element: Element): string {
+  const text = element.querySelector(':scope > script[type="text/splitbrain-protocol"]')?.textContent;
+  return element.getAttribute("protocol") || (text ? `${text}\n` : "");
+}
+
+/** Whether the element's programs may come from a stranger, as in the address of a frame. They then run only after a click. */
+export const needsConsent = (element: Element): boolean => element.hasAttribute("confirm");
+
+/** Gives a protocol its usual controls, unless the author has chosen some. */
+export function chooseControls(page: Page, element: Element): void {
+  if (protocolOf(element) && !element.hasAttribute("controls"))
+    page.parts = { ...page.parts, controls: new Set(["editor", "claims", "step", "break"]) };
+}
+
+/** Imports what opens and steers a protocol. */
+export const loadProtocol = () => import("./protocol.js").catch(() => Promise.reject(new Error(NOT_FETCHED)));
+
+/** Opens the run or the story in the URL fragment `link`, which may be empty, with the element's protocol. Throws if that fails. */
+export async function open(host: Host, link: string): Promise<void> {
+  const { element, page, connection } = host;
+  const isStory = link.startsWith(STORY);
+  if (link && !isStory) return openLink(connection, link);
+  if (protocolOf(element) || (isStory && page.parts.controls.has("editor")))
+    return (await loadProtocol()).openProtocol(host, link);
+  if (!isStory) return;
+  const later = await loadLater();
+  if (!later) throw new Error(NOT_FETCHED);
+  await later.openLinked(connection, link, needsConsent(element) ? undefined : {});
+}

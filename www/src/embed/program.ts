@@ -1,0 +1,100 @@
+// The commands of an author's text that are about the program of a protocol: `change "disk" to "memory"`, `find`.
+
+import type { ReactiveController } from "lit";
+import type { Desk } from "../protocol/desk.js";
+import { lineAt, toggled } from "../protocol/edits.js";
+import { refusal } from "../protocol/trial.js";
+import { type Workshop, workshopOf } from "../protocol/workshop.js";
+import { cut } from "../text/format.js";
+import type { Host } from "./opening.js";
+
+/** A text in quotes, as in the line `change` of a story: as in JSON, or as it is between single quotes. */
+const QUOTED = String.raw`("(?:[^"\\]|\\.)*"|'[^']*')`;
+const CHANGE = new RegExp(`^${QUOTED}\\s+to\\s+${QUOTED}$`);
+const SHOW = new RegExp(`^${QUOTED}$`);
+
+/** Runs the command that begins with `word`. Throws a helpful error if it is wrong, or if the run has no protocol. */
+export async function steerProgram(host: Host, word: string, rest: string): Promise<void> {
+  const { connection, page } = host;
+  const workshop = workshopOf(connection);
+  if (!connection.view?.config.protocol) throw new Error(`“${word}” needs a protocol, and this cluster runs none.`);
+  // The workshop takes over the protocol of a story or a link a moment after it is open.
+  await until(workshop, () => workshop.working.whole === (connection.view?.config.protocol?.script.code ?? ""));
+  const { source, text } = workshop;
+  if (!source) return;
+  const reveal = (line: number) => page.renderRoot.querySelector<Desk>("sb-desk")?.editor?.reveal(line);
+  switch (word) {
+    case "find":
+      return workshop.find();
+    case "show": {
+      const [part = ""] = textsIn(rest, SHOW, `show "const acceptor"`);
+      if (text.includes(part)) return reveal(lineAt(text, text.indexOf(part)));
+      // What the reader has rewritten is no mistake of the author.
+      if (source.code.includes(part)) return;
+      throw new Error(`“${cut(part, 60)}” does not stand in the program.`);
+    }
+    case "change": {
+      const [from = "", to = ""] = textsIn(rest, CHANGE, `change "acceptor = disk" to "acceptor = memory"`);
+      const next = toggled(source.code, text, { from, to });
+      if (!next) throw new Error(whyUnchanged(text, from, source.code));
+      if (!next.isMade) await run(workshop, next.text);
+      reveal(next.line);
+      connection.pause();
+      await connection.seek(0, 0);
+      return connection.play();
+    }
+    case "restore":
+      await run(workshop, source.code);
+  }
+  // `restore` ends as `rerun` does.
+  await workshop.open(source);
+  connection.play();
+}
+
+/** Returns the texts in quotes that follow a command's word. Throws an error with the `example` if they do not have the `form`. */
+function textsIn(rest: string, form: RegExp, example: string): string[] {
+  try {
+    const quoted = form.exec(rest)?.slice(1) ?? [];
+    const texts = quoted.map((one) => (one.startsWith("'") ? one.slice(1, -1) : (JSON.parse(one) as string)));
+    if (texts[0]) return texts;
+  } catch {
+    // A wrong escape gets the same answer.
+  }
+  throw new Error(`Write this command as in: ${example}. Single quotes work too.`);
+}
+
+/** Says why `from` cannot be replaced in the editor's `text`, which began as `original`. */
+function whyUnchanged(text: string, from: string, original: string): string {
+  const quote = `“${cut(from, 60)}”`;
+  if (text.includes(from)) return `${quote} stands more than once in the program: quote more of its line.`;
+  const advice = original.includes(from) ? " any more. “Restore” brings it back" : "";
+  return `${quote} does not stand in the program${advice}.`;
+}
+
+/** Puts a text into the editor, and waits until the stage runs it. Throws if it cannot run. */
+async function run(workshop: Workshop, text: string): Promise<void> {
+  workshop.set({ text });
+  await until(workshop, () => !workshop.isPending);
+  if (workshop.mistake?.where === "loading") throw refusal(workshop.mistake);
+}
+
+/** Resolves as soon as `holds` is true after a change of the workshop. */
+function until(workshop: Workshop, holds: () => boolean): Promise<void> {
+  return new Promise((done) => {
+    if (holds()) return done();
+    const controllers: ReactiveController[] = [];
+    workshop.redraws({
+      addController(controller) {
+        controllers.push(controller);
+        controller.hostConnected?.();
+      },
+      removeController() {},
+      requestUpdate() {
+        if (!holds()) return;
+        for (const controller of controllers) controller.hostDisconnected?.();
+        done();
+      },
+      updateComplete: Promise.resolve(true),
+    });
+  });
+}

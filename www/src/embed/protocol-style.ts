@@ -1,0 +1,50 @@
+// The layout of a protocol in a column of text. Code needs the whole width there, so the editor stands below the stage, and they share the height.
+
+import { css } from "lit";
+
+export const protocolStyle = css`
+  @container (max-width: 899px) {
+    :host([embedded]) .layout.layout:has(> sb-desk) {
+      display: flex;
+      flex-direction: column;
+    }
+    :host([embedded]) .layout.layout:has(> sb-desk) > .main {
+      flex: 1 0 auto;
+      min-height: var(--stage, auto);
+    }
+    :host([embedded]) .layout.layout:has(> sb-desk) sb-stage {
+      flex: 1 0 210px;
+      min-height: 210px;
+    }
+    :host([embedded]) .layout.layout:has(> sb-desk) sb-claims {
+      max-height: 260px;
+    }
+    :host([embedded]) .layout.layout > sb-desk ~ :is(.side, sb-narrator) {
+      flex: none;
+      order: 1;
+      overflow: visible;
+      border-right: 0;
+    }
+    :host([embedded]) .layout > sb-desk {
+      flex: 2 0 190px;
+      order: 2;
+      height: auto;
+      border-top: 1px solid var(--line);
+      border-right: 0;
+    }
+    :host([embedded]) .layout > sb-desk ~ footer {
+      flex: none;
+      order: 3;
+    }
+    :host([embedded]) .layout:has(> sb-desk) > header {
+      flex: none;
+      order: 4;
+      position: sticky;
+      bottom: 0;
+    }
+    /* The open menu of faults fills the element, and not the bar. */
+    :host([embedded]) .layout:has(> sb-desk) > header:has([aria-haspopup][aria-expanded="true"]) {
+      position: static;
+    }
+  }
+`;

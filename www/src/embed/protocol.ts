@@ -1,0 +1,130 @@
+// The protocol of an author's element: where its code comes from, under which name the reader's changes are kept, and how it is opened.
+
+import { extras } from "../engine/extras.js";
+import { authorsFile, linkedText, openLinked } from "../lessons/linked.js";
+import { draftOf } from "../protocol/drafts.js";
+import { shelf } from "../protocol/shelf.js";
+import type { Source } from "../protocol/sources.js";
+import { configOf } from "../protocol/trial.js";
+import { workshopOf } from "../protocol/workshop.js";
+import { cut, errorText } from "../text/format.js";
+import { type Host, needsConsent, protocolOf } from "./opening.js";
+import { protocolStyle } from "./protocol-style.js";
+import type { SplitBrain } from "./split-brain.js";
+
+export { steerProgram } from "./program.js";
+
+/** So many nodes run an author's program, unless the element says how many. */
+const USUAL_NODES = 3;
+const MOST_NODES = 25;
+/** The title of a program that has no file. */
+const UNNAMED = "the protocol of this cluster";
+
+/** A protocol as an element names it. */
+interface Given extends Omit<Source, "key"> {
+  /** Whether it is from the shelf, and so needs no consent. */
+  readonly isOurs: boolean;
+}
+
+/** Opens the element's protocol, or the story in the URL fragment `link` with that protocol. Throws an error that says what is wrong. */
+export async function openProtocol(host: Host, link: string): Promise<void> {
+  const { element, connection } = host;
+  addStyle(host);
+  const given = await givenBy(element);
+  if (link) return openStory(host, link, given);
+  if (!given) return;
+  const source = { ...given, key: keyOf(element) };
+  await withConsent(host, given, async () => {
+    const original = draftOf(source.key)?.original ?? source.code;
+    await workshopOf(connection)
+      .open(source)
+      .catch((error: unknown) => {
+        throw source.title === UNNAMED ? error : new Error(`“${source.title}”: ${errorText(error)}`);
+      });
+    if (original !== source.code)
+      connection.say("The author has changed this program since you edited it. “Restore” shows the new one.");
+  });
+}
+
+function addStyle({ page: { shadowRoot } }: Host): void {
+  const { styleSheet } = protocolStyle;
+  if (shadowRoot && styleSheet && !shadowRoot.adoptedStyleSheets.includes(styleSheet))
+    shadowRoot.adoptedStyleSheets = [...shadowRoot.adoptedStyleSheets, styleSheet];
+}
+
+/** Opens a story. If it has a protocol, the editor gets that one with the story's changes, or the reader's version of it. */
+async function openStory(host: Host, link: string, given: Given | null): Promise<void> {
+  const { element, connection } = host;
+  const program = given ? { code: given.code, nodes: given.nodes } : {};
+  // `openLinked` tells a mistake in the story, with its file, and runs nothing then.
+  const told = await extras.storyProgram(await linkedText(link), program.code, program.nodes).catch(() => null);
+  if (!told) return openLinked(connection, link, needsConsent(element) ? undefined : program);
+  await withConsent(host, told, () => {
+    const { title = UNNAMED, changes = [] } = given ?? {};
+    workshopOf(connection).source = { key: keyOf(element), title, changes, code: told.code, nodes: told.nodes };
+    return openLinked(connection, link, program);
+  });
+}
+
+/** Calls `run` at once, or else after the reader has seen the code and agreed. */
+async function withConsent(
+  { element, connection }: Host,
+  { code, nodes, isOurs }: Pick<Given, "code" | "nodes" | "isOurs">,
+  run: () => Promise<void>,
+): Promise<void> {
+  if (isOurs || !needsConsent(element)) return run();
+  const json = JSON.stringify({ config: configOf(code, nodes) });
+  connection.askFirst({ json, programs: [{ code, times: [] }], open: run });
+}
+
+/** Returns the protocol that an element names: a text of several lines, a file, or one of the shelf. Returns null if it names none. */
+async function givenBy(element: Element): Promise<Given | null> {
+  const named = protocolOf(element);
+  if (!named) return null;
+  const nodes = nodesOf(element);
+  const own = { nodes: nodes ?? USUAL_NODES, changes: [], isOurs: false };
+  if (named.includes("\n")) return { ...own, title: UNNAMED, code: unindented(named) };
+  if (named.includes(".")) return { ...own, title: cut(named, 80), code: await authorsFile(named, "protocol") };
+  const { protocols } = await shelf();
+  const shelved = protocols.find(({ name }) => name === named);
+  if (shelved) return { ...shelved, nodes: nodes ?? shelved.nodes, isOurs: true };
+  const names = protocols.map(({ name }) => name).join(", ");
+  throw new Error(`There is no protocol “${cut(named, 60)}”. Name a file, such as mine.js, or choose from: ${names}.`);
+}
+
+/** Returns the number in the attribute `nodes`; null if there is no such attribute. Throws if it is wrong. */
+function nodesOf(element: Element): number | null {
+  const text = element.getAttribute("nodes");
+  if (text === null) return null;
+  const nodes = Number(text);
+  if (Number.isInteger(nodes) && nodes >= 1 && nodes <= MOST_NODES) return nodes;
+  throw new Error(`“${cut(text, 20)}” is no number of nodes. Choose one from 1 to ${MOST_NODES}.`);
+}
+
+/** Removes the empty lines around a program, and the indentation that all its lines share. */
+function unindented(text: string): string {
+  const lines = text
+    .replace(/^\s*\n/, "")
+    .trimEnd()
+    .split(/\r?\n/);
+  const indents = lines.filter((line) => line.trim()).map((line) => line.search(/\S/));
+  const shared = indents.reduce((a, b) => Math.min(a, b), Number.POSITIVE_INFINITY);
+  return lines.map((line) => `${line.slice(shared)}\n`).join("");
+}
+
+/**
+ * Returns the key of the reader's changes. It is made of the page's address and the element's name, so the author can add other elements
+ * and edit the program. Elements with the same name are counted.
+ */
+function keyOf(element: Element): string {
+  const name = nameOf(element);
+  const all: Element[] = [...(element.constructor as typeof SplitBrain).connected];
+  const place = all.filter((other) => nameOf(other) === name).indexOf(element);
+  return `page/${location.pathname}${location.search}#${name} ${place}`;
+}
+
+/** Returns an element's id with the name of its protocol and story. Without an id, the first line of a text stands for that text. */
+function nameOf(element: Element): string {
+  const named = (text: string) => (text.includes("\n") && element.id ? "" : text.trim().split("\n", 1)[0]);
+  return JSON.stringify([element.id, named(protocolOf(element)), named(element.getAttribute("story") ?? "")]);
+}

@@ -1,3 +1,4 @@
+import type { Locator } from "playwright-core";
 import { expect } from "vitest";
 import { barriers } from "./support/barriers.js";
 import { until } from "./support/lab.js";
@@ -35,7 +36,9 @@ for (const name of TUTORIALS) {
     }
     expect(await barriers(page, true)).toEqual([]);
   });
+}
 
+for (const name of [...TUTORIALS, "paxos"]) {
   test(`the tutorial “${name}” fits a phone, has no barriers in the dark either, and is read without scripts`, async ({
     arrive,
   }) => {
@@ -51,6 +54,118 @@ for (const name of TUTORIALS) {
     await plain.locator("split-brain p").first().waitFor();
   });
 }
+
+const CHOSEN = "only one value is chosen";
+
+/** A step of the tutorial about Paxos, as its reader uses it. */
+async function stepOfPaxos(section: Locator) {
+  const cluster = section.locator("split-brain");
+  const tell = (command: string) =>
+    cluster.evaluate((one, command) => (one as unknown as { do(command: string): Promise<void> }).do(command), command);
+  const unused = new Set(await section.locator('a[href^="#splitbrain:"]').allInnerTexts());
+  await cluster.scrollIntoViewIfNeeded();
+  // The editor can be scrolled to each place of which the text speaks.
+  for (const text of await section.locator("[data-splitbrain]").all())
+    await tell((await text.getAttribute("data-splitbrain")) ?? "");
+  const [program] = await cluster.locator("> script").allTextContents();
+  for (const quote of program ? await section.locator("pre").allInnerTexts() : [])
+    for (const line of quote.split("\n")) expect(program).toContain(line);
+  return {
+    cluster,
+    unused,
+    /** Clicks a link of the text, and goes to a later moment. */
+    async click(name: string, time = "2 s") {
+      await section.getByRole("link", { name }).dispatchEvent("click");
+      unused.delete(name);
+      await tell("pause");
+      await tell(`skip ${time}`);
+    },
+    /** Waits until the nodes have these labels. */
+    async labels(...labels: string[]) {
+      for (const [i, label] of labels.entries())
+        await cluster.getByRole("button", { name: new RegExp(`^N${i + 1}, ${label}`) }).waitFor();
+    },
+    /** Waits until the client has these answers to its requests; null stands for none. */
+    async answers(...answers: (string | null)[]) {
+      const requests = cluster.getByRole("group", { name: "Requests" });
+      if (!(await requests.isVisible())) await cluster.getByRole("button", { name: /^client/ }).press("Enter");
+      await until(
+        async () =>
+          (await requests.locator("dd").allInnerTexts()).map((text) => /^"(\w+)"/.exec(text)?.[1] ?? null).reverse(),
+        (told) => JSON.stringify(told) === JSON.stringify(answers),
+        `the answers are ${answers}`,
+      );
+    },
+    claim: (claim: string, state: "holds" | "broken" | "open") =>
+      cluster.locator("sb-claims li", { hasText: claim }).getByRole("img", { name: state }).first().waitFor(),
+  };
+}
+
+test("all that the tutorial about Paxos says of its runs happens in them", async ({ arrive }) => {
+  const page = await arrive({ hash: "learn/paxos.html", reducedMotion: "reduce" });
+  const step = (number: number) => stepOfPaxos(page.locator(`section:has(#step-${number})`));
+
+  const one = await step(1);
+  await one.click("Play the run");
+  await one.answers("red", "red");
+  await one.claim("everyone is told", "holds");
+  await one.click("crash N1");
+  await one.click("propose green at N2", "5 s");
+  await one.answers("red", "red", null);
+  await one.click("Restart N1", "4 s");
+  await one.answers("red", "red", "red");
+
+  const two = await step(2);
+  await two.click("Play the run");
+  await two.answers("red", "red", "red");
+  await two.click("crash N1");
+  await two.click("propose pink at N2");
+  await two.answers("red", "red", "red", "red");
+  await two.click("Let them come at the same time", "1 s");
+  await two.labels("red", "blue", "green");
+  await two.click("Play the run", "12 s");
+  await two.answers(null, null, null);
+  await two.claim("everyone is told", "broken");
+  await two.claim(CHOSEN, "holds");
+
+  const three = await step(3);
+  await three.click("Play the run");
+  await three.answers("red", "blue");
+  await three.labels(...Array(3).fill("promised 7 · blue"));
+  await three.claim(CHOSEN, "broken");
+  await three.cluster.getByRole("button", { name: "Go there" }).waitFor();
+
+  const four = await step(4);
+  await four.click("Play the same requests again");
+  await four.answers("red", "red");
+  await four.labels(...Array(3).fill("promised 7 · red"));
+  await four.click("crash N1");
+  await four.click("propose green at N3");
+  await four.answers("red", "red", "red");
+  await four.click("Let it wait only 20 ms", "1500 ms");
+  await four.labels("promised \\d{3}");
+  await four.answers(null, null);
+  await four.claim(CHOSEN, "holds");
+  await four.click("Restore the program");
+  await four.answers("red", "red");
+
+  const five = await step(5);
+  await five.click("Play the run", "2 s");
+  await five.answers("red", "red", "red");
+  // N3 has answered without a ballot of its own, which would be higher.
+  await five.labels(...Array(3).fill("promised 7 "));
+  await five.click("Keep the acceptor in memory");
+  await five.answers("red", "red", "red");
+  await five.claim(CHOSEN, "holds");
+  await five.click("find a run that breaks it", "0 s");
+  await five.claim(CHOSEN, "broken");
+  expect(await five.cluster.getByRole("list", { name: "What happens" }).innerText()).toMatch(/N\d crashed/);
+  await five.click("Put the acceptor back on the disk", "20 s");
+  await five.cluster.getByText("Your new code runs under the acts that broke the old one").waitFor();
+  await five.claim(CHOSEN, "holds");
+
+  expect([one, two, three, four, five].flatMap(({ unused }) => [...unused])).toEqual([]);
+});
 
 for (const size of EVERY_SIZE) {
   test(`a reader who only scrolls sees the cluster follow the text (${size})`, async ({ arrive }) => {

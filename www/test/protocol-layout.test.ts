@@ -43,6 +43,12 @@ describe("pills", () => {
     expect(places.map((place) => place?.y)).toEqual([150, 172, 128, 194, 106, undefined]);
   });
 
+  test("cover a label only if they have no other place", () => {
+    const label = { at: { x: 200, y: 150 }, width: 120, height: 12 };
+    const places = spread(Array(5).fill(pill(200, 150)), room, [], [label]);
+    expect(places.map((place) => place?.y)).toEqual([172, 128, 194, 106, 150]);
+  });
+
   test("stay on the stage, and off the name of a node", () => {
     const name = { at: { x: 200, y: 150 }, width: 50, height: 20 };
     expect(spread([pill(395, 50), pill(210, 150)], room, [name])).toEqual([

@@ -13,7 +13,7 @@ export const besideStyle = css`
   }
   .bar {
     /* The choice of pictures stands on the right. */
-    padding-right: 240px;
+    padding-right: var(--scenes-width, 240px);
     flex: none;
   }
   .bar select {

@@ -13,7 +13,7 @@ export const diagramStyle = css`
     min-height: 30px;
     margin-top: -6px;
     /* The buttons that choose a picture stand to the right. */
-    padding-right: 220px;
+    padding-right: var(--scenes-width, 220px);
   }
   .length {
     font-size: 12px;

@@ -23,8 +23,16 @@ export interface Wanted extends Area {
   readonly first: 1 | -1;
 }
 
-/** Returns the centre of each pill, within `room` and outside the areas `kept`; null if it finds no place. Earlier pills choose first. */
-export function spread(pills: readonly Wanted[], room: Size, kept: readonly Area[]): (Point | null)[] {
+/**
+ * Returns the centre of each pill, within `room` and outside the areas `kept`; null if it finds no place. It avoids the areas `spared` too
+ * if it can. Earlier pills choose first.
+ */
+export function spread(
+  pills: readonly Wanted[],
+  room: Size,
+  kept: readonly Area[],
+  spared: readonly Area[] = [],
+): (Point | null)[] {
   const taken = [...kept];
   return pills.map(({ at, width, height, first }) => {
     if (taken.length >= kept.length + MOST) return null;
@@ -34,7 +42,8 @@ export function spread(pills: readonly Wanted[], room: Size, kept: readonly Area
       Math.abs(other.at.x - x) >= (other.width + width) / 2 + 2;
     const isFree = (y: number) =>
       y > height / 2 && y < room.height - height / 2 && taken.every((other) => isClear(y, other));
-    const y = ROWS.map((row) => at.y + row * first * (height + 2)).find(isFree);
+    const free = ROWS.map((row) => at.y + row * first * (height + 2)).filter(isFree);
+    const y = free.find((y) => spared.every((other) => isClear(y, other))) ?? free[0];
     if (y === undefined) return null;
     taken.push({ at: { x, y }, width, height });
     return { x, y };

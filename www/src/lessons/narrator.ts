@@ -55,6 +55,8 @@ export class Narrator extends Panel {
       .dots {
         display: flex;
         gap: 4px;
+        /* The marks of a long chapter become narrower. */
+        max-width: 30%;
       }
       .dots i {
         width: min(18px, 2.5vw);

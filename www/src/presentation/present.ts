@@ -61,6 +61,11 @@ export class Present extends LitElement {
         display: flex;
         gap: calc(0.4 * var(--u));
       }
+      /* The client of a protocol stands in the left corner. */
+      .beats.right {
+        left: auto;
+        right: calc(2.8 * var(--u));
+      }
       .beats i {
         width: calc(1.7 * var(--u));
         height: calc(0.35 * var(--u));
@@ -268,7 +273,7 @@ export class Present extends LitElement {
         ></sb-stage>
         ${showsLogs ? drawLogs(this.view) : nothing}
       </div>
-      ${story ? html`<div class="beats" aria-hidden="true">${story.scenes.map((_, i) => html`<i class=${i <= now ? "past" : ""}></i>`)}</div>` : nothing}
+      ${story ? html`<div class="beats ${frame.protocol ? "right" : ""}" aria-hidden="true">${story.scenes.map((_, i) => html`<i class=${i <= now ? "past" : ""}></i>`)}</div>` : nothing}
       <footer>
         <p class="said ${said.choices || said.text.length > 150 ? "long" : ""}" aria-live="polite">${said.text}</p>
         ${said.choices ? html`<ol class="choices">${said.choices.map((choice, i) => html`<li><b>${i + 1}</b> ${choice}</li>`)}</ol>` : nothing}

@@ -61,6 +61,10 @@ export const benchStyle = css`
     align-self: end;
     margin: 8px 24px -14px;
   }
+  /* The pictures then keep no room free for these buttons. */
+  :host(:not([embedded])) .layout:has(sb-desk) {
+    --scenes-width: 0px;
+  }
   /* A step of a protocol is a longer sentence than one of Raft. The stage does not move while it has up to two lines. */
   :host(:not([embedded])) .layout:has(sb-desk) .say {
     min-height: 90px;

@@ -8,10 +8,12 @@ import { distance, type Point, polar } from "../layout/geometry.js";
 import type { Layout } from "../layout/layout.js";
 import { type Area, PILL_HEIGHT, spread } from "../layout/pills.js";
 import { nearestIn } from "../layout/protocol.js";
+import { ringOf } from "../model/view.js";
 import { edge, plain, type Theme } from "../style/palette.js";
 import { cut } from "../text/format.js";
 import type { Context } from "./context.js";
 import { arrow, place } from "./flights.js";
+import { labelFor } from "./label.js";
 
 const TEXT = `12px ${FONT}`;
 /** The most characters in a pill. */
@@ -70,7 +72,7 @@ function pillsOf(context: Context): Pill[] {
       height: PILL_HEIGHT,
     };
   });
-  const places = spread(wanted, context.layout, namesOf(context.layout));
+  const places = spread(wanted, context.layout, namesOf(context.layout), wanted.length > 0 ? labelsOf(context) : []);
   return wanted.map((pill, i) => {
     const at = context.pulled?.flight === pill.flight.id ? context.pulled.to : places[i];
     return at ? { ...pill, at } : { ...pill, text: "", width: DOT, height: DOT };
@@ -87,6 +89,14 @@ function namesOf({ at, cards, nodeR }: Layout): Area[] {
       width: card.width - 20,
       height: card.height - 12,
     };
+  });
+}
+
+/** The areas of the nodes' labels. A pill covers one only if it has no other place. */
+function labelsOf({ frame, layout }: Context): Area[] {
+  return ringOf(frame).map((node) => {
+    const { x, y, width, size } = labelFor(layout, node);
+    return { at: { x, y: y - size / 3 }, width, height: size };
   });
 }
 

@@ -2,20 +2,17 @@
 
 import { nothing, type SVGTemplateResult, svg } from "lit";
 import type { Node } from "splitbrain";
-import { FONT } from "../dom/canvas.js";
-import { textWidth } from "../dom/measure.js";
 import { arc, n, type Point } from "../layout/geometry.js";
 import type { Box } from "../layout/layout.js";
-import { labelOf, protocolLayout } from "../layout/protocol.js";
+import { protocolLayout } from "../layout/protocol.js";
 import { hue } from "../style/palette.js";
-import { cut, list } from "../text/format.js";
+import { list } from "../text/format.js";
 import { type Context, type Look, nodeButton } from "./context.js";
+import { fitted, labelFor, ROOMY, troubleOf, widthOf } from "./label.js";
 import { drawPills, pillAt } from "./pills.js";
 
 /** The size of the drawing in a presentation. It is enlarged to fill its room. */
 const PRESENTED = { width: 480, height: 300 };
-/** A node with a smaller radius has room only for its name. */
-const ROOMY = 26;
 /** The size of the word below the name. */
 const WORD = 10.5;
 
@@ -55,21 +52,12 @@ function drawNode(context: Context, node: Node): SVGTemplateResult {
     <text class="name" x=${n(at.x)} y=${n(at.y + size * (word ? 0.1 : 0.35))} font-size=${n(size)}>${node.name}</text>
     ${word ? svg`<text class="role" x=${n(at.x)} y=${n(at.y + r * 0.45)} font-size=${WORD}>${word}</text>` : nothing}`;
 
-  const label = labelOf(layout, node.id);
-  const labelSize = r < ROOMY || layout.width < 420 ? 11.5 : 13;
-  const said = fitted(r < ROOMY && trouble ? `${trouble} · ${role}` : role, label.to - label.from, labelSize);
-  // A long label moves away from the edge of the stage.
-  const half = label.anchor === "middle" ? widthOf(said, labelSize) / 2 : 0;
-  const x = Math.min(Math.max(label.x, label.from + half), label.to - half);
+  const label = labelFor(layout, node);
   return svg`${nodeButton(context, node, `server h${hue(number)}`, title, drawing)}
     <g class=${node.status === "down" ? "beside down" : "beside"} aria-hidden="true">
-      <text x=${n(x)} y=${n(label.y)} font-size=${labelSize} text-anchor=${label.anchor} pointer-events="auto">${said}<title>${role}</title></text>
+      <text x=${n(label.x)} y=${n(label.y)} font-size=${label.size} text-anchor="middle" pointer-events="auto">${label.text}<title>${role}</title></text>
     </g>`;
 }
-
-/** What keeps a node from working; empty if nothing does. */
-const troubleOf = ({ status, stalled }: Node): string =>
-  status === "down" ? "crashed" : status === "paused" ? "paused" : stalled ? "disk stalled" : "";
 
 /** Draws the time left on a node's timer number `index`. The second timer is a thin arc outside the first. */
 function drawTimer(
@@ -91,15 +79,4 @@ function drawCaller(context: Context, node: Node): SVGTemplateResult {
     <text class="bold" x=${n(x + 10)} y=${n(y + 18)} font-size="12.5">${node.name}</text>
     <text class="soft" x=${n(x + 10)} y=${n(y + 34)} font-size="11.5">${fitted(said, width - 16, 11.5)}</text>`;
   return nodeButton(context, node, "client", `${node.name}, ${said}`, drawing);
-}
-
-const widthOf = (text: string, size: number) => textWidth(text, `${size}px ${FONT}`);
-
-/** Cuts a text to a width in pixels. Returns an empty text if fewer than three characters fit. */
-function fitted(text: string, width: number, size: number): string {
-  // No letter is narrower than a quarter of its size.
-  let shown = cut(text, Math.ceil((4 * width) / size));
-  for (let wide = widthOf(shown, size); wide > width && shown.length > 1; wide = widthOf(shown, size))
-    shown = cut(shown, Math.min(shown.length - 1, Math.ceil((shown.length * width) / wide)));
-  return shown !== text && shown.length < 4 ? "" : shown;
 }

@@ -1,0 +1,38 @@
+// The label of a protocol's node: its text, cut to the room that it has, and its place.
+
+import type { Node } from "splitbrain";
+import { FONT } from "../dom/canvas.js";
+import { textWidth } from "../dom/measure.js";
+import type { Layout } from "../layout/layout.js";
+import { labelOf } from "../layout/protocol.js";
+import { cut } from "../text/format.js";
+
+/** A node with a smaller radius has room only for its name. */
+export const ROOMY = 26;
+
+/** Returns the text of a node's label, its font size and width, and the middle of its baseline. */
+export function labelFor(layout: Layout, node: Node) {
+  const { x, y, from, to } = labelOf(layout, node.id);
+  const isSmall = layout.nodeR < ROOMY;
+  const size = isSmall || layout.width < 420 ? 11.5 : 13;
+  const text = fitted([isSmall && troubleOf(node), node.shown?.role].filter(Boolean).join(" · "), to - from, size);
+  const width = widthOf(text, size);
+  // A long label moves away from the edge of the stage.
+  const middle = Math.min(Math.max(x, from + width / 2), to - width / 2);
+  return { text, size, width, x: middle, y };
+}
+
+/** What keeps a node from working; empty if nothing does. */
+export const troubleOf = ({ status, stalled }: Node): string =>
+  status === "down" ? "crashed" : status === "paused" ? "paused" : stalled ? "disk stalled" : "";
+
+export const widthOf = (text: string, size: number) => textWidth(text, `${size}px ${FONT}`);
+
+/** Cuts a text to a width in pixels. Returns an empty text if fewer than three characters fit. */
+export function fitted(text: string, width: number, size: number): string {
+  // No letter is narrower than a quarter of its size.
+  let shown = cut(text, Math.ceil((4 * width) / size));
+  for (let wide = widthOf(shown, size); wide > width && shown.length > 1; wide = widthOf(shown, size))
+    shown = cut(shown, Math.min(shown.length - 1, Math.ceil((shown.length * width) / wide)));
+  return shown !== text && shown.length < 4 ? "" : shown;
+}

@@ -115,9 +115,10 @@ impl Meter {
         if self.depth() + STACK_WITHIN >= STACK {
             return act();
         }
-        let room = std::hint::black_box([0_u8; 4096]);
+        let room = std::mem::MaybeUninit::<[u8; 4096]>::uninit();
+        std::hint::black_box(&room);
         self.lower(act);
-        std::hint::black_box(room);
+        std::hint::black_box(&room);
     }
 
     /// Checks the stack when a promise is created, and records the limit as passed if too little is left.

@@ -99,7 +99,14 @@ impl Engine {
 
     /// Returns true if this engine has loaded that protocol.
     pub(super) fn runs(&self, code: &str, nodes: u16) -> bool {
-        self.nodes == nodes && self.code == code
+        // In WebAssembly `==` compares texts byte by byte, which would take a twentieth of a call.
+        let ((ours, our_rest), (theirs, their_rest)) =
+            (self.code.as_bytes().as_chunks(), code.as_bytes().as_chunks());
+        (self.nodes, self.code.len(), our_rest) == (nodes, code.len(), their_rest)
+            && ours
+                .iter()
+                .zip(theirs)
+                .all(|(&one, &other)| u64::from_ne_bytes(one) == u64::from_ne_bytes(other))
     }
 
     /// Returns true if the engine must not be used again, because a task has passed a limit or left something behind.

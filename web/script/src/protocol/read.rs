@@ -94,7 +94,11 @@ impl<'a, 'js> Reader<'a, 'js> {
         let Some(quote) = ['"', '\''].into_iter().find(|&quote| self.takes(quote)) else { return Ok(None) };
         let mut text = String::new();
         loop {
-            let end = self.rest.find([quote, '\\']).ok_or_else(|| self.unreadable())?;
+            let end = self
+                .rest
+                .bytes()
+                .position(|byte| char::from(byte) == quote || byte == b'\\')
+                .ok_or_else(|| self.unreadable())?;
             let (plain, is_end) = (&self.rest[..end], self.rest[end..].starts_with(quote));
             self.rest = &self.rest[end + 1..];
             if is_end {
@@ -128,10 +132,12 @@ impl<'a, 'js> Reader<'a, 'js> {
         word
     }
 
-    /// Skips white space. Then reads this character and returns true, if it is the next one.
+    /// Skips white space. Then reads this ASCII character and returns true, if it is the next one.
     fn takes(&mut self, letter: char) -> bool {
         self.rest = self.rest.trim_ascii_start();
-        self.rest.strip_prefix(letter).inspect(|rest| self.rest = rest).is_some()
+        let is_next = self.rest.bytes().next().map(char::from) == Some(letter);
+        self.rest = &self.rest[usize::from(is_next)..];
+        is_next
     }
 
     fn unreadable(&self) -> rquickjs::Error {

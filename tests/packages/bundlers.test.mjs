@@ -8,12 +8,24 @@ import * as esbuild from "esbuild";
 import { build, createServer } from "vite";
 import webpack from "webpack";
 import { packed } from "./support/packed.mjs";
-import { ELEMENT, page, served, whenOver, works } from "./support/reader.mjs";
+import { ELEMENT, open, page, served, whenOver, works } from "./support/reader.mjs";
 
 const IMPORT = 'import "splitbrain/element";\n';
 
 const { folder } = packed();
 const at = (path) => join(folder, path);
+
+/** Puts a protocol of the shelf into a page, which needs more files than a story. */
+async function runsProtocol(address) {
+  const { tab, wrong } = await open(address);
+  await tab.evaluate(() => {
+    document.body.innerHTML = '<split-brain protocol="paxos"></split-brain>';
+  });
+  await tab.getByRole("button", { name: /^N3, promised/ }).waitFor();
+  await tab.getByRole("textbox", { name: "Program: Paxos" }).waitFor();
+  assert.deepEqual(wrong, []);
+  await tab.close();
+}
 
 test("a page made by Vite, while developing and when built", async () => {
   mkdirSync(at("vite"));
@@ -21,7 +33,9 @@ test("a page made by Vite, while developing and when built", async () => {
   writeFileSync(at("vite/main.js"), IMPORT);
   const config = { root: at("vite"), base: "./", configFile: false, logLevel: "error", cacheDir: at("vite/cache") };
   await build(config);
-  await works(await served(at("vite/dist")));
+  const built = await served(at("vite/dist"));
+  await works(built);
+  await runsProtocol(built);
   const server = await createServer({ ...config, server: { port: 0, host: "127.0.0.1", fs: { allow: [folder] } } });
   await server.listen();
   whenOver(() => server.close());
@@ -42,7 +56,9 @@ test("a page made by webpack", async () => {
     webpack({ ...config, performance: { hints: false } }, (error, stats) => (error ? failed(error) : done(stats)));
   });
   assert.equal(stats.toString({ all: false, errors: true, warnings: true }), "");
-  await works(await served(at("webpack/out")));
+  const built = await served(at("webpack/out"));
+  await works(built);
+  await runsProtocol(built);
 });
 
 test("a page made by esbuild, which copies no files, from the module that holds all of them", async () => {

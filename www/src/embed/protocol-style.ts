@@ -16,8 +16,9 @@ export const protocolStyle = css`
       flex: 1 0 210px;
       min-height: 210px;
     }
+    /* The run that a search has found is told in full, and pushes the editor down. */
     :host([embedded]) .layout.layout:has(> sb-desk) sb-claims {
-      max-height: 260px;
+      max-height: none;
     }
     :host([embedded]) .layout.layout > sb-desk ~ :is(.side, sb-narrator) {
       flex: none;
@@ -26,7 +27,7 @@ export const protocolStyle = css`
       border-right: 0;
     }
     :host([embedded]) .layout > sb-desk {
-      flex: 2 0 190px;
+      flex: 2 0 var(--editor, 190px);
       order: 2;
       height: auto;
       border-top: 1px solid var(--line);
@@ -45,6 +46,12 @@ export const protocolStyle = css`
     /* The open menu of faults fills the element, and not the bar. */
     :host([embedded]) .layout:has(> sb-desk) > header:has([aria-haspopup][aria-expanded="true"]) {
       position: static;
+    }
+  }
+  /* On a phone the editor is reached by scrolling anyway. */
+  @container (max-width: 480px) {
+    :host([embedded]) .layout > sb-desk {
+      flex-basis: 360px;
     }
   }
 `;

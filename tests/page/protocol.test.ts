@@ -126,7 +126,7 @@ const HARMFUL: readonly (readonly [code: string, line: number, says: RegExp])[] 
 test("a program that never ends, floods or hides something gets a sentence at its line, and the run goes on", async ({
   arrive,
 }) => {
-  const page = await arrive({ hash: "#protocol=new", excused: /a test asked for it/ });
+  const page = await arrive({ hash: "#protocol=new", reducedMotion: "reduce", excused: /a test asked for it/ });
   const workshop = await Workshop.of(page);
   for (const [i, [code, line, says]] of HARMFUL.entries()) {
     await workshop.write(code);
@@ -137,16 +137,16 @@ test("a program that never ends, floods or hides something gets a sentence at it
     await workshop.write(ticking("state.ticks++;", `version ${i}:`));
     await workshop.labelled("N1", `version ${i}:`);
     const then = await workshop.now();
-    await until(
-      () => workshop.now(),
-      (now) => now > then,
-      "time goes on",
-    );
+    const stepped = async () => {
+      await workshop.button("Step").click();
+      return workshop.now();
+    };
+    await until(stepped, (now) => now > then, "time goes on");
   }
   // A new engine gets the interpreter too.
   await page
     .locator("sb-page")
-    .evaluate((shown) => (shown as Element & { provokeTrap(): Promise<void> }).provokeTrap());
+    .evaluate((shown) => (shown as unknown as { provokeTrap(): Promise<void> }).provokeTrap());
   await page.getByRole("alert").getByText("A fresh one was started and your run restored").waitFor();
   await workshop.write(ticking("state.ticks++;", "restored"));
   await workshop.labelled("N1", "restored");

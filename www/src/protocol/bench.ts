@@ -23,7 +23,7 @@ import { toggled } from "./edits.js";
 import "./menu.js";
 import "./request.js";
 import { type Shelved, shelf } from "./shelf.js";
-import { OWN } from "./sources.js";
+import { OWN, originalOf } from "./sources.js";
 import { benchStyle } from "./style.js";
 import { type Workshop, workshopOf } from "./workshop.js";
 
@@ -162,12 +162,12 @@ export class Bench {
     const { connection, source, working } = this.workshop;
     const broken = view?.checks.find(({ violation }) => violation?.step === view.frame.moment.step);
     if (!this.isLaboratory || connection.story || !source || !broken?.violation) return null;
-    const { step, where } = broken.violation;
+    const { step } = broken.violation;
     const made = source.changes.find(
-      (change) => change.claim === broken.name && toggled(source.code, working.code, change)?.isMade,
+      (change) => change.claim === broken.name && toggled(originalOf(source), working.code, change)?.isMade,
     );
     return html`<div class="say"><h1>This breaks “${broken.name}”.</h1>
-      <p>${made?.why ?? (where ? `It shows at ${where}.` : "")}
+      <p>${made?.why ?? "The card below says what the claim has seen."}
         <button class="link" title="Walk up the causes (w)" @click=${(event: Event) => send(event.target, "sb-why", step)}>Why?</button></p></div>`;
   }
 

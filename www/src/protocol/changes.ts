@@ -6,6 +6,7 @@ import { Dialog } from "../dialogs/dialog.js";
 import type { Bench } from "./bench.js";
 import { toggled } from "./edits.js";
 import type { Change } from "./shelf.js";
+import { originalOf } from "./sources.js";
 
 @customElement("sb-protocol-changes")
 export class Changes extends Dialog {
@@ -50,7 +51,7 @@ export class Changes extends Dialog {
 
   #change(change: Change) {
     const { workshop } = this.bench;
-    const next = toggled(workshop.source?.code ?? "", workshop.text, change);
+    const next = toggled(workshop.source ? originalOf(workshop.source) : "", workshop.text, change);
     const make = () => {
       if (!next) return;
       this.close();

@@ -15,6 +15,7 @@ import { beatsStyle, drawBeats } from "./beats.js";
 import type { Bench } from "./bench.js";
 import type { Outcome } from "./breaking.js";
 import { difference } from "./edits.js";
+import { originalOf } from "./sources.js";
 
 /** The claim that every protocol has. It is listed once it is broken, or if there is no other. */
 const NO_FAILURE = "no node fails";
@@ -98,6 +99,8 @@ export class Claims extends LitElement {
     const all = this.view?.checks ?? [];
     const checks = all.filter(({ name, holds }) => name !== NO_FAILURE || !holds || all.length === 1);
     const hasFaults = this.view?.marks.some(({ kind }) => kind === "fault");
+    // A lesson has its own controls.
+    const isTold = bench.isLaboratory && bench.workshop.connection.story !== null;
     const cancel = "Stop the search. If a run is found already, the smallest one so far is shown";
     if (!outcome) this.said = "";
     return html`<div class="scroll" tabindex="0" role="group" aria-label="Claims">
@@ -105,7 +108,7 @@ export class Claims extends LitElement {
         <div role="status">${outcome ? this.#outcome(outcome, all.length === 1) : this.#afterFix()}</div>
       </div>
       <div class="small" ?hidden=${!search.progress && !search.problem}>${statusOf(search, { label: "Search", cancel, isStopping: search.isStopping })}</div>
-      <div class="row small" ?hidden=${search.isRunning}>
+      <div class="row small" ?hidden=${search.isRunning || isTold}>
         ${bench.isLaboratory ? nothing : bench.findButton()}
         <button title=${bench.withKey("Play this run again, with the same faults", "r")} @click=${replay}>From the start</button>
         ${outcome?.found ? this.#keepsakes(outcome.found) : nothing}
@@ -155,7 +158,7 @@ export class Claims extends LitElement {
   /** Says what the visitor has changed in the example, if that is one short stretch. */
   #changeMade() {
     const { source, working } = this.bench.workshop;
-    const change = source && difference(source.code, working.code);
+    const change = source && difference(originalOf(source), working.code);
     if (!change || change.is.length + change.was.length > LONGEST_QUOTE) return nothing;
     const { line, is, was } = change;
     if (is === "") return was === "" ? nothing : html`Line ${line} lacks <code>${was}</code>.`;

@@ -16,7 +16,7 @@ import type { ProtocolCode } from "./editor.js";
 import { difference } from "./edits.js";
 import { drawReference } from "./reference.js";
 import { shelf } from "./shelf.js";
-import { STARTER } from "./sources.js";
+import { originalOf, STARTER } from "./sources.js";
 import { type Vocabulary, vocabulary } from "./words.js";
 
 /** What follows a mistake, by where it has shown. */
@@ -133,7 +133,7 @@ export class Desk extends LitElement {
     this.#outcome = search.outcome;
     if (!isNew || !search.outcome?.found) return;
     if (this.wantsWords) this.wantsWords = null;
-    const line = source?.changes.length ? difference(source.code, text)?.line : undefined;
+    const line = source?.changes.length ? difference(originalOf(source), text)?.line : undefined;
     if (line) void this.updateComplete.then(() => this.editor?.reveal(line));
   }
 
@@ -143,7 +143,7 @@ export class Desk extends LitElement {
     const line = view?.frame.protocol?.line;
     if (!before || !line || !editor || this.playing || before.opened !== view.opened) return;
     await editor.updateComplete;
-    if (Math.abs(view.frame.moment.step - before.frame.moment.step) === 1) editor.reveal(line);
+    if (view.before || view.frame.moment.step === before.frame.moment.step - 1) editor.reveal(line);
   }
 
   /** Opens or closes the reference. */
@@ -168,7 +168,7 @@ export class Desk extends LitElement {
       .label=${`Program: ${source.title}`}
       .code=${text}
       .known=${this.#known(this.words)}
-      .original=${isExample ? source.code : null}
+      .original=${isExample ? originalOf(source) : null}
       .running=${!this.playing && workshop.isCurrent ? (this.view?.frame.protocol?.line ?? null) : null}
       .problem=${this.#currentProblem()}
       @edit=${(event: CustomEvent<string>) => workshop.type(event.detail)}

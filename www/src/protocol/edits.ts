@@ -57,6 +57,5 @@ export function toggled(original: string, text: string, { from, to }: Pick<Chang
     const place = placeOf(before + to + original.slice(at + from.length, at + from.length + around));
     if (place >= 0) return replaced(place + before.length, to, from, true);
   }
-  // The code of a link may have come with the change made.
-  return at < 0 && to !== "" && placeOf(to) >= 0 ? replaced(placeOf(to), to, from, true) : null;
+  return null;
 }

@@ -13,6 +13,8 @@ export interface Source {
   readonly code: string;
   readonly nodes: number;
   readonly changes: readonly Change[];
+  /** The protocol of the shelf that the code is a copy of, perhaps with changes. */
+  readonly example?: string | undefined;
   /** The protocols of the shelf with this task take the same requests. */
   readonly task?: string | undefined;
   readonly challenge?: Challenge;
@@ -46,6 +48,9 @@ eventually("all nodes agree", () =>
   new Set(everywhere(() => state.value)).size === 1);
 `,
 };
+
+/** The code against which lines are marked as changed. */
+export const originalOf = ({ example, code }: Source): string => example ?? code;
 
 const ofShelf = (shelved: Shelved): Source => ({ ...shelved, key: shelved.name });
 
@@ -81,6 +86,7 @@ export async function ownSource(code: string, nodes: number, title?: string): Pr
     code,
     nodes,
     changes: like?.changes ?? [],
+    example: like?.code,
     task: like?.task,
   };
 }

@@ -89,7 +89,7 @@ export const benchStyle = css`
       grid-template-columns: minmax(0, 48fr) minmax(0, 52fr) 0;
     }
     :host(:not([embedded])) .layout.layout:has(> sb-desk):has(> :is(.side, sb-narrator, .challenge)) {
-      grid-template-columns: minmax(0, 1.1fr) minmax(0, 1fr) clamp(320px, 26vw, 460px);
+      grid-template-columns: minmax(0, 1.1fr) minmax(0, 1fr) clamp(320px, 29vw, 460px);
     }
     :host(:not([embedded])) .layout:has(> sb-desk) > :is(header, footer) {
       grid-column: 1 / 4;

@@ -224,13 +224,13 @@ export class Workshop {
     this.#changed();
   }
 
-  /** Stores the text. An example without changes needs no draft. */
+  /** Stores the text. An example or a link without changes needs no draft, but a file does. */
   #keep(): void {
     const { source, text, nodes, working } = this;
     if (!source) return;
     const isPlain = text === source.code && nodes === source.nodes;
     if (isPlain && !source.key.startsWith(OWN)) forgetDraft(source.key);
-    else if (!isPlain || draftOf(source.key)) {
+    else if (!isPlain || this.isChosen || draftOf(source.key)) {
       const { key, title, code: original } = source;
       this.isKept = keepDraft(key, { title, original, text, nodes, working, at: Date.now() });
     }

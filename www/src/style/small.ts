@@ -55,7 +55,14 @@ export const smallStyle = css`
   :host([small]) .say {
     min-height: 76px;
   }
+  /* The menu of faults is wider than the room left of its button, so it stands at the end of the bar. */
+  :host([small]) .break {
+    position: static;
+  }
   @container (min-width: 1001px) {
+    :host([small]) header {
+      position: relative;
+    }
     /* Without a panel above it the inspector has the whole column. */
     sb-inspector:only-child {
       max-height: 100%;

@@ -187,6 +187,13 @@ test("the three searches break the claim, and the small run opens without anothe
   await broken.waitFor({ state: "detached" });
   await lab.button("Next violation").click();
   await broken.waitFor();
+
+  // What was found says nothing about another text.
+  await lab.button("Its futures").click();
+  const findings = page.getByRole("tabpanel").getByText(`“${CLAIM}”`, { exact: true });
+  await findings.first().waitFor();
+  await page.getByRole("textbox", { name: /^Program/ }).fill(CODE.replace("cache = memory", "cache = disk"));
+  await findings.first().waitFor({ state: "detached" });
 });
 
 test("two protocols get the same faults, on one clock", async ({ arrive }) => {

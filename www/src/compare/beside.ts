@@ -269,6 +269,7 @@ export class Beside extends LitElement {
     const { pair } = this;
     const [here, there] = [pair?.here ?? this.view, pair?.there ?? null];
     const start = this.difference ? startOf(this.difference) : null;
+    const differs = here.frame.protocol ? "state" : "role or term";
     const what = (side: keyof Difference, view: View | null) =>
       this.difference ? drawDifference(this.difference, side, view?.now ?? 0) : nothing;
     return html`
@@ -289,7 +290,7 @@ export class Beside extends LitElement {
               ><b aria-hidden="true">≠</b> ${seconds(start.at)}</button>`
             : html`<span class="soft">${this.difference === null ? "no difference" : "comparing…"}</span>`
         }
-        ${pair && pair.highlight.nodes.length > 0 ? html`<small class="soft">ringed: another ${here.frame.protocol ? "state" : "role or term"}</small>` : nothing}</div>
+        ${pair && pair.highlight.nodes.length > 0 ? html`<small class="soft">ringed: another ${differs}</small>` : nothing}</div>
         ${this.#drawSide("The other branch", there, this.#companion, what("there", there))}
       </div>
       <div class="logs scroll">${

@@ -157,9 +157,10 @@ export class TwoProtocols extends LitElement {
     const { pair, leftOut, other } = this;
     const here = (this.problem ? null : pair?.here) ?? this.view;
     const there = this.problem ? null : (pair?.there ?? null);
+    const missing = `${other.title} has no such message or timer for ${count(leftOut, "act")}`;
     return html`<div class="row small bar">
         <p><b>Same faults, two protocols</b> <time>${seconds(here.now)}</time>
-          ${leftOut > 0 ? html`<span class="hold" role="status">· ${other.title} has no such message or timer for ${count(leftOut, "act")}</span>` : nothing}</p>
+          ${leftOut > 0 ? html`<span class="hold" role="status">· ${missing}</span>` : nothing}</p>
         <button title="Show only ${this.name} again" @click=${() => this.dispatchEvent(new CustomEvent("sb-close"))}>Close the comparison</button>
       </div>
       ${this.problem ? html`<p class="problem" role="alert">${this.problem}</p>` : nothing}

@@ -45,7 +45,10 @@ export function minutes({ text, questions, goal }: Pick<Listed, "text" | "questi
   return Math.max(1, Math.round(words / WORDS + (questions * QUESTION + (goal ? TASK : 0)) / 60));
 }
 
-/** Opens a story as a run, at its beginning or where its task begins. If the story is a lesson, saves it as the last one opened. A stranger's code in it runs only after the user agrees. */
+/**
+ * Opens a story as a run, at its beginning or where its task begins. If the story is a lesson, saves it as the last one opened.
+ * A stranger's code in it runs only after the user agrees.
+ */
 export async function openStory(
   connection: Connection,
   listed: Listed,

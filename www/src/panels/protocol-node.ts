@@ -101,9 +101,10 @@ export class ProtocolNode extends Panel {
     const fields = (isOnDisk: boolean) => shown?.fields.filter(([field]) => onDisk.has(field) === isOnDisk) ?? [];
     const isDown = status === "down";
     const memory = isDown ? [] : fields(false);
+    const noMemory = isDown ? `Nothing: ${name} has crashed.` : "Nothing: the protocol has no memory(…).";
     return html`${shown?.role ? html`<p>${shown.role}</p>` : nothing}
       ${this.#fields("On disk", isDown ? "it starts again with this" : "a crash keeps this", fields(true), "Nothing: the protocol has no disk(…).")}
-      ${this.#fields("In memory", isDown ? "" : "a crash takes this", memory, isDown ? `Nothing: ${name} has crashed.` : "Nothing: the protocol has no memory(…).")}`;
+      ${this.#fields("In memory", isDown ? "" : "a crash takes this", memory, noMemory)}`;
   }
 
   /** Draws the client's latest requests with their answers. */

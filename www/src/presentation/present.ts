@@ -273,7 +273,12 @@ export class Present extends LitElement {
         ></sb-stage>
         ${showsLogs ? drawLogs(this.view) : nothing}
       </div>
-      ${story ? html`<div class="beats ${frame.protocol ? "right" : ""}" aria-hidden="true">${story.scenes.map((_, i) => html`<i class=${i <= now ? "past" : ""}></i>`)}</div>` : nothing}
+      ${
+        story
+          ? html`<div class="beats ${frame.protocol ? "right" : ""}"
+        aria-hidden="true">${story.scenes.map((_, i) => html`<i class=${i <= now ? "past" : ""}></i>`)}</div>`
+          : nothing
+      }
       <footer>
         <p class="said ${said.choices || said.text.length > 150 ? "long" : ""}" aria-live="polite">${said.text}</p>
         ${said.choices ? html`<ol class="choices">${said.choices.map((choice, i) => html`<li><b>${i + 1}</b> ${choice}</li>`)}</ol>` : nothing}

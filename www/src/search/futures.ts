@@ -244,7 +244,8 @@ export class FuturesView extends SearchPanel {
             html`<label title=${title}><input type="checkbox" .checked=${this.troubles.has(id)}
               @change=${(event: Event) => this.#allow(id, isChecked(event))} />${name}</label>`,
         )}
-        <label title="Every client sends one operation after another. Otherwise clients go on as they do now" ?hidden=${isProtocol}><input type="checkbox" .checked=${this.busy}
+        <label title="Every client sends one operation after another. Otherwise clients go on as they do now"
+          ?hidden=${isProtocol}><input type="checkbox" .checked=${this.busy}
           @change=${(event: Event) => {
             this.busy = isChecked(event);
           }} />busy clients</label>
@@ -360,7 +361,12 @@ export class FuturesView extends SearchPanel {
       }
       ${futures.givenUp > 0 ? html`<p class="hold">${givenUpInWords(futures.givenUp)}</p>` : nothing}
       ${costs ? drawCosts(costs) : nothing}
-      ${waits.length === 0 ? nothing : html`<h3>The longest wait ${costs ? "for an answer" : "of a client"}</h3>${this.#ends("Waits", waits, ({ which }) => WAITS[which ?? 0]?.name ?? "")}`}`;
+      ${
+        waits.length === 0
+          ? nothing
+          : html`<h3>The longest wait ${costs ? "for an answer" : "of a client"}</h3>
+        ${this.#ends("Waits", waits, ({ which }) => WAITS[which ?? 0]?.name ?? "")}`
+      }`;
   }
 
   /** Draws a list of outcomes, each with its share of all futures. */

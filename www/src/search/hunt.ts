@@ -105,7 +105,8 @@ export class HuntView extends SearchPanel {
       ${
         start && !found && !isRunning && !problem
           ? html`<p role="status">Nothing broke in ${count(tried, "run")} from ${seconds(start.place.at)}.
-            That is a good sign, and no proof. ${this.view.frame.protocol ? "Change a line" : "Switch a rule off"}, and look again. ${givenUpInWords(hunt.givenUp)}</p>`
+            That is a good sign, and no proof. ${this.view.frame.protocol ? "Change a line" : "Switch a rule off"}, and look again.
+            ${givenUpInWords(hunt.givenUp)}</p>`
           : nothing
       }
     </section>`;
@@ -115,10 +116,12 @@ export class HuntView extends SearchPanel {
   #found({ property, why, script }: HuntFind) {
     const isSmall = shrinking.property === property && shrinking.found !== null;
     return html`<div class="finding">
-      <p role="status"><strong>${wordsFor(this.view).named(property)}</strong> can break${isSmall ? ". This small run shows it from the beginning:" : `: ${why}`}</p>
+      <p role="status"><strong>${wordsFor(this.view).named(property)}</strong>
+        can break${isSmall ? ". This small run shows it from the beginning:" : `: ${why}`}</p>
       ${
         hunt.isRunning
-          ? html`<p class="soft" ?hidden=${!!this.view.frame.protocol}>This is a promise among the servers. The search goes on for a run in which it matters to others.</p>`
+          ? html`<p class="soft" ?hidden=${!!this.view.frame.protocol}>This is a promise among the servers.
+            The search goes on for a run in which it matters to others.</p>`
           : html`<sb-smaller .connection=${this.connection} broken=${property} .script=${script}></sb-smaller>`
       }
     </div>`;

@@ -110,7 +110,8 @@ export class SmallerRun extends LitElement {
     const cancel = "Keeps the smallest run so far";
     const status = statusOf(shrinking, { label: "Making this run small", cancel, isStopping, isAnnounced: true });
     if (isMine && isRunning) return status;
-    return html`<button title="Looks for the fewest acts that break the same ${wordsFor(this.connection.view).property}" ?disabled=${isRunning} @click=${this.#begin}>Make this run small</button>
+    return html`<button title="Looks for the fewest acts that break the same ${wordsFor(this.connection.view).property}"
+        ?disabled=${isRunning} @click=${this.#begin}>Make this run small</button>
       ${isMine ? status : nothing}`;
   }
 

@@ -17,6 +17,7 @@ const PROTOCOL: Words = { property: "claim", properties: "claims", named: (claim
 export const givenUpInWords = (runs: number): string =>
   runs === 0
     ? ""
-    : `${count(runs, "run")} had too many steps to be finished, so claims made with eventually(…) were not judged there. Send fewer messages, or wait longer between them.`;
+    : `${count(runs, "run")} had too many steps to be finished, so claims made with eventually(…) were not judged there. ` +
+      "Send fewer messages, or wait longer between them.";
 
 export const wordsFor = (view: View | null): Words => (view?.config.protocol ? PROTOCOL : RAFT);

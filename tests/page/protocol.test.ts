@@ -67,7 +67,7 @@ test("what is typed runs at the same moment with the same faults, and a wrong li
 });
 
 test("one change breaks Paxos, and the link to the small run runs only after a click", async ({ arrive }) => {
-  const page = await arrive({ first: true, permissions: ["clipboard-read", "clipboard-write"] });
+  const page = await arrive({ first: true, colorScheme: "dark", permissions: ["clipboard-read", "clipboard-write"] });
   await page.getByRole("button", { name: /^Write a protocol/ }).click();
   const workshop = await Workshop.of(page);
   await workshop.change();
@@ -75,6 +75,7 @@ test("one change breaks Paxos, and the link to the small run runs only after a c
   expect(broken).toEqual(["only one value is chosen"]);
   expect(acts).toBeLessThanOrEqual(12);
   await workshop.claims.getByText("says memory where disk stood").waitFor();
+  expect(await barriers(page)).toEqual([]);
   await workshop.button("Copy the link").click();
   await page.getByText("Copied.").waitFor();
   const { hash } = new URL(await page.evaluate(() => navigator.clipboard.readText()));

@@ -65,7 +65,7 @@ export class ProtocolCode extends Code {
         background: none;
       }
       :host .cm-editor .cm-line.edited {
-        background: light-dark(#fff3d1, #352d12);
+        background: light-dark(#fff3d1, #2d260e);
       }
       :host .cm-editor .cm-line.running {
         background: color-mix(in oklab, var(--accent), transparent 88%);
@@ -150,7 +150,7 @@ export class ProtocolCode extends Code {
     );
     // The sentence of a mistake in the line of the caret stays in sight.
     const margin = EditorView.cursorScrollMargin.of({ x: 5, y: 56 });
-    return [marks, colours, margin, assistance(() => this.known)];
+    return [marks, colours, margin, EditorView.contentAttributes.of({ tabindex: "0" }), assistance(() => this.known)];
   }
 
   protected override updated(changed: PropertyValues) {

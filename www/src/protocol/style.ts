@@ -61,6 +61,10 @@ export const benchStyle = css`
     align-self: end;
     margin: 8px 24px -14px;
   }
+  /* Two futures need the room, and each says whether its claims hold. */
+  .layout:has(sb-beside) sb-claims {
+    display: none;
+  }
   /* The pictures then keep no room free for these buttons. */
   :host(:not([embedded])) .layout:has(sb-desk) {
     --scenes-width: 0px;
@@ -103,6 +107,19 @@ export const benchStyle = css`
     }
     :host(:not([embedded])) sb-desk ~ :is(.side, sb-narrator) {
       grid-column: 3;
+    }
+    /* With all details a low window has no room for both the stage and the claims, so their column scrolls. */
+    :host(:not([small], [embedded])) sb-desk ~ .main {
+      overflow-y: auto;
+    }
+    :host(:not([small], [embedded])) .layout sb-desk ~ .main > :is(sb-stage, sb-diagram, sb-beside) {
+      min-height: 280px;
+    }
+    :host(:not([small], [embedded])) sb-desk ~ .main > .say {
+      flex: none;
+    }
+    :host(:not([small], [embedded])) sb-claims {
+      max-height: none;
     }
     .challenge {
       grid-area: 2 / 3 / 4 / 4;

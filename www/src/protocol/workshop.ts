@@ -243,6 +243,7 @@ export class Workshop {
 
   async #find(): Promise<void> {
     const { connection } = this;
+    this.search.forget();
     this.isPending ||= !this.isCurrent;
     await this.#inTurn(() => this.#rerun());
     if (this.mistake?.where === "loading") {

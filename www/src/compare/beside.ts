@@ -279,7 +279,7 @@ export class Beside extends LitElement {
         <button title="Draw chance anew from this moment on" @click=${this.#anotherFuture}>Another future from here</button>
       </div>
       ${this.problem ? html`<p class="problem" role="alert">${this.problem}</p>` : nothing}
-      <div class="both">
+      <div class="both ${here.frame.protocol ? "protocol" : ""}">
         ${this.#drawSide("This run", here, this.connection, what("here", here))}
         <div class="between">${
           start

@@ -42,9 +42,15 @@ export const besideStyle = css`
     font-size: 13px;
   }
   section h2 > * {
+    white-space: nowrap;
     margin-left: 10px;
     color: var(--soft);
     font-weight: 400;
+  }
+  /* The steps of a user's protocol are long sentences, which must not take the room of the clusters. */
+  .both.protocol {
+    flex-basis: auto;
+    grid-template-rows: auto auto minmax(220px, 1fr);
   }
   .what {
     margin: 0;

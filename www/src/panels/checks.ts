@@ -106,7 +106,7 @@ export class Checks extends Panel {
     const row = (check: Check) => {
       const { name, holds, citation, sentence, claim } = check;
       const isOpen = holds && claim?.soNow === false;
-      const due = `${isOpen ? "Not true yet" : "True now"}. It must be true 10 s after the last fault and request.`;
+      const due = `${isOpen ? "Not true yet" : "True now"}. It must be true ten seconds after the last fault and request.`;
       return html`<li class=${holds ? "" : "bad"}>
         <span class=${isOpen ? "soft" : "sign"} aria-hidden="true">${isOpen ? "…" : holds ? "✓" : "✕"}</span>
         <div>

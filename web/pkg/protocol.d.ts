@@ -42,9 +42,9 @@ declare function on(name: string, act: (body: any, from: NodeName) => void): voi
 declare function timer(name: string, act: () => void): void;
 /** What a node does with a request of the client. Without an answer within a second, the client asks the next node. */
 declare function ask(name: string, act: (value: any, request: RequestName) => void): void;
-/** Plans a request: after so many milliseconds the client asks this node. Write it outside of all handlers. */
+/** Plans a request: after so many milliseconds the client asks this node. Write it outside of all handlers. A search may move it, or leave it out. */
 declare function client(at: number, node: NodeName, name: string, value?: unknown): void;
-/** The label under each node, and a whole number that gives the node its colour. */
+/** The label under each node, and a whole number, or true or false, that gives the node its colour. */
 declare function show(label: () => unknown, colour?: () => number | boolean): void;
 
 /** The names of all nodes, in order. */
@@ -62,7 +62,7 @@ declare function send(to: NodeName | readonly NodeName[], name: string, body?: u
 declare function reply(name: string, body?: unknown): void;
 /** Answers a request, now or later, from any node. */
 declare function answer(request: RequestName, value?: unknown): void;
-/** Starts a timer, or starts it again: in so many milliseconds, or at a random time between two such numbers. */
+/** Starts a timer, or starts it again: in so many milliseconds, or at a random time between two such numbers. A crash stops all timers. */
 declare function after(delay: number | readonly number[], timer: string): void;
 /** Stops a timer. */
 declare function stop(timer: string): void;
@@ -79,7 +79,7 @@ declare function structuredClone<Value>(value: Value): Value;
 declare function always(claim: string, holds: () => boolean): void;
 /** A claim that must be true ten seconds after the last fault and the last request. */
 declare function eventually(claim: string, holds: () => boolean): void;
-/** In a claim: what an expression is at each node in turn. A node that is down is seen as it would start again. */
+/** In a claim: a list of what an expression is at each node. A node that is down is seen as it would start again. */
 declare function everywhere<Seen>(look: () => Seen): Seen[];
 /** In a claim: all requests of the client so far, with their answers. */
 declare const asked: Asked[];

@@ -171,6 +171,16 @@ impl Claims {
             .is_ok_and(|judged| judged.iter().all(|one| one.holds))
     }
 
+    /// Returns the first mistake that a claim makes at this moment. `eventually` claims are asked only if every request is answered.
+    pub fn mistake(&self) -> Option<Mistake> {
+        let is_done = self.client.planned == 0 && self.client.answers == self.client.requests;
+        let claims: Vec<u8> = self.claims(true).chain(self.claims(false).filter(|_| is_done)).collect();
+        match self.program.judge(&claims, &self.states, &self.asked) {
+            Ok(judged) => judged.into_iter().find_map(|verdict| verdict.said?.err()),
+            Err(mistake) => Some(mistake),
+        }
+    }
+
     /// Returns the `always` claims, or the `eventually` claims.
     fn claims(&self, always: bool) -> impl Iterator<Item = u8> {
         let all = (0..=u8::MAX).zip(&self.program.outline().claims);
@@ -185,15 +195,17 @@ impl Claims {
             return;
         }
         let judge = |claims: &[u8]| self.program.judge(claims, &self.states, &self.asked);
-        let failed =
-            |mistake: Mistake| [Verdict { holds: false, read: 0, said: Some(mistake.to_string()) }].into();
+        let failed = |mistake: Mistake| [Verdict { holds: false, read: 0, said: Some(Err(mistake)) }].into();
         // A claim that passes a limit ends the whole task. Then each is judged alone, so that the others are not blamed.
         let one_by_one = |_| due.iter().flat_map(|&claim| judge(&[claim]).unwrap_or_else(failed)).collect();
         let judged: Vec<Verdict> = judge(&due).unwrap_or_else(one_by_one);
         for (claim, Verdict { holds, read, said }) in due.into_iter().map(usize::from).zip(judged) {
             self.reads[claim] = read;
             if !holds {
-                verdicts.claim_broken(names[claim], &[], || said.unwrap_or_else(|| self.describe(read)));
+                verdicts.claim_broken(names[claim], &[], || match said {
+                    Some(said) => said.unwrap_or_else(|mistake| mistake.to_string()),
+                    None => self.describe(read),
+                });
             }
         }
     }
@@ -220,7 +232,7 @@ impl Claims {
         let is_same = values.len() == 1;
         let told = values.iter().take(LISTED + 1).map(|(value, nodes)| match is_same {
             true => format!("{} everywhere", value.short(VALUE)),
-            false => format!("{} at {}", value.short(VALUE), nodes.join(" and ")),
+            false => format!("{} at {}", value.short(VALUE), listed(nodes)),
         });
         told.collect::<Vec<_>>().join(", ")
     }
@@ -238,6 +250,14 @@ impl Claims {
         let mut last: Vec<String> = last.collect();
         last.reverse();
         Some(last.join(", ")).filter(|list| !list.is_empty())
+    }
+}
+
+/// Joins names as in a sentence: `N1, N2 and N3`.
+fn listed(names: &[String]) -> String {
+    match names {
+        [first @ .., last] if !first.is_empty() => format!("{} and {last}", first.join(", ")),
+        names => names.concat(),
     }
 }
 

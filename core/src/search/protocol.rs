@@ -36,7 +36,7 @@ pub fn run(config: &Config, seed: u64) -> Result<Attack<Watch>, String> {
     Ok(run)
 }
 
-/// Loads the protocol of a cluster and tries it in a few short runs. Returns the first mistake with which a node crashed in them.
+/// Loads the protocol of a cluster and tries it in a few short runs. Returns the first mistake of a handler or a claim in them.
 ///
 /// # Errors
 /// If the protocol cannot run at all: it does not load, or it keeps state where the engine cannot see it.
@@ -47,7 +47,8 @@ pub fn trial(config: &Config) -> Result<Option<Mistake>, Mistake> {
         (0..=TRIAL_RUNS).find_map(|seed| {
             let mut run = start.clone();
             run.strike(seed, TRIAL_LASTS, if seed == 0 { &[] } else { &Trouble::ALL });
-            failure(run.world.last_step()).cloned()
+            let of_claim = || run.subject.claims().filter(|_| seed == 0)?.mistake();
+            failure(run.world.last_step()).cloned().or_else(of_claim)
         })
     })
 }

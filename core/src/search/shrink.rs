@@ -163,7 +163,7 @@ impl Shrink {
     /// If it holds in that run.
     pub fn named(script: &Script<Watch>, name: &str) -> Result<Shrink, String> {
         let seeds = if script.config.protocol.is_some() { FEWER_SEEDS } else { SEEDS };
-        Ok(Shrink { edits: cluster::edits(&script.config), seeds, ..Shrink::of(script, name)? })
+        Ok(Shrink { edits: cluster::edits(&script.config, name), seeds, ..Shrink::of(script, name)? })
     }
 
     /// Describes the smallest run so far in sentences. The last sentences say why the property is broken.

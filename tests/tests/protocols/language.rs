@@ -138,7 +138,7 @@ fn a_step_is_told_in_the_names_of_the_protocol() {
         r#"N1 got put "red" from the client. It set kept.value to "red" and lost.value to "red", and sent “seen” to N2 and N3"#,
     );
     assert_eq!((&*handled.changes[0], &*handled.notes[0]), (r#"kept.value null → "red""#, "saving red"));
-    has(r#"N1 answered put "red" with "N1"."#);
+    has(r#"The client got the answer "N1" to put "red" from N1."#);
 }
 
 #[test]

@@ -72,7 +72,7 @@ const IN_A_HANDLER: &[(&str, &str)] = &[
     ("for (let i = 0; i < 1e6; i++) send(others, 'ping');", "too much in one step"),
     ("send(me, 'ping', 'x'.repeat(1e5));", "the message is too large"),
     ("Date.now();", "there is no real clock here"),
-    ("Math.random();", "random(6) gives"),
+    ("Math.random();", "use random(n)"),
     ("setTimeout(() => {}, 1);", "after(100, \"name\") starts a timer"),
     ("fetch('/');", "nodes reach only each other"),
     ("state.a = state.b = [];", "hold the same list"),
@@ -118,8 +118,9 @@ fn a_handler_with_a_mistake_crashes_its_node_and_the_others_go_on() {
 }
 
 #[test]
-fn a_mistake_without_a_line_of_its_own_has_that_of_its_handler() {
+fn a_mistake_without_a_line_of_its_own_has_that_of_its_handler_or_claim() {
     for (code, words) in [
+        ("\neventually('a list', () => everywhere(() => true)); //!", "add .every(Boolean)"),
         ("\nstart(() => { //!\nthrow 'only a text';\n});", "only a text"),
         ("\nstart(() => { //!\nPromise.resolve().then(() => {});\n});", "nothing can wait for a promise"),
         (

@@ -93,6 +93,30 @@ fn each_change_on_the_shelf_breaks_its_claim_in_a_run_of_a_few_acts() {
 }
 
 #[test]
+fn a_small_run_keeps_the_requests_that_its_claim_counts_on_and_tells_of_retries() {
+    let story = |code: &str| {
+        let (script, claim) = hunt(cluster(code, 3), 1);
+        let mut shrink = Shrink::named(&script, claim).unwrap();
+        while shrink.advance() {}
+        shrink.story().unwrap().into_iter().map(|said| said.text).collect::<Vec<_>>().join("\n")
+    };
+    let forgets = story(
+        "const state = memory({ value: null }); ask('tell', (value, r) => { state.value = value; answer(r); }); client(100, 'N1', 'tell', 7);
+        eventually('somebody knows', () => everywhere(() => state.value).includes(7));",
+    );
+    assert!(
+        forgets.contains("The client asks N1: tell 7.")
+            && forgets.contains("its memory and its timers are gone"),
+        "{forgets}"
+    );
+    let twice = story(
+        "const state = disk({ sum: 0 }); ask('add', (n, r) => { state.sum += n; answer(r); }); client(100, 'N1', 'add', 1);
+        always('once', () => everywhere(() => state.sum).reduce((a, b) => a + b) <= asked.length);",
+    );
+    assert!(twice.contains("The client has no answer, and asks N2: add 1."), "{twice}");
+}
+
+#[test]
 fn the_faults_that_broke_a_protocol_are_repeated_on_the_mended_one() {
     let (script, claim) = hunt(forgetful_paxos(), 1);
     let (same, left_out) = rerun(&script, forgetful_paxos()).unwrap();

@@ -52,7 +52,7 @@ pub fn set_protocol_interpreter(
 struct ProtocolTrial {
     /// False if the protocol cannot run: it does not load, or it keeps state where the engine cannot see it.
     runs: bool,
-    /// Why it cannot run, or else the mistake with which a node crashed in the trial.
+    /// Why it cannot run, or else the first mistake of a handler or a claim in the trial.
     mistake: Option<ProtocolMistake>,
     /// The fields of a node, such as `acceptor.promised`.
     fields: Vec<String>,

@@ -216,12 +216,14 @@ impl Part for Client {
             (Input::Message { from, body: Message::Answer { number, value } }, None)
                 if let Some(asked) = answered(number) =>
             {
-                let with = if value.is_nothing() {
-                    String::new()
-                } else {
-                    format!(" with {}", value.short(IN_A_SENTENCE))
-                };
-                format!("{} answered {}{with}.", names.of(*from), asked.request.short(IN_A_SENTENCE))
+                let (from, request) = (names.of(*from), asked.request.short(IN_A_SENTENCE));
+                match value.is_nothing() {
+                    true => format!("The client got an answer to {request} from {from}."),
+                    false => format!(
+                        "The client got the answer {} to {request} from {from}.",
+                        value.short(IN_A_SENTENCE)
+                    ),
+                }
             }
             (Input::Message { from, .. }, None) => {
                 return Sentence::plain(

@@ -30,6 +30,9 @@ pub(super) fn sentence(
                 Fault::Wipe { node } if roster.kind(*node) == Some(Kind::Worker) => {
                     ": what maps have left there is lost"
                 }
+                Fault::Crash { node } if roster.kind(*node) == Some(Kind::Scripted) => {
+                    ": its memory and its timers are gone"
+                }
                 Fault::Wipe { node } if roster.kind(*node) == Some(Kind::Scripted) => "",
                 Fault::Wipe { .. } => ": Raft does not survive that",
                 _ => "",

@@ -195,7 +195,7 @@ pub struct Verdict {
     /// The set of fields that the claim read. Its verdict stays the same until one of them changes.
     pub read: u64,
     /// The claim's last note, or its mistake. A claim with a mistake does not hold.
-    pub said: Option<String>,
+    pub said: Option<Result<String, Mistake>>,
 }
 
 /// A mistake in a protocol, or a limit that it passed.

@@ -3,15 +3,18 @@
 use super::case::{Broken, Case, Planned};
 use super::edits::{Edit, pause};
 use super::nodes::renumber;
-use crate::base::time::Time;
+use crate::base::time::{Span, Time};
 use crate::cluster::{Act, Config, Kind, Watch};
 use crate::node::NodeId;
+use crate::protocols::scripted::Protocol;
+use crate::search::attack::Attack;
 use crate::sim::Fault;
 use alloc::vec::Vec;
 
-/// Returns the edits for a cluster, in the order in which they are tried.
-pub(super) fn edits(config: &Config) -> Vec<Edit<Watch>> {
+/// Returns the edits for a cluster in which the property or claim `name` breaks, in the order in which they are tried.
+pub(super) fn edits(config: &Config, name: &str) -> Vec<Edit<Watch>> {
     let (first, last): (&[Edit<Watch>], &[Edit<Watch>]) = match config.protocol {
+        Some(_) if needs_requests(config, name) => (&[Edit::new(seed_as_setting)], &[Edit::new(pause)]),
         Some(_) => (&[Edit::new(requests_as_acts), Edit::new(seed_as_setting)], &[Edit::new(pause)]),
         // The runs of `end` are short and cheap, so it is tried with more seeds.
         None => (
@@ -20,6 +23,17 @@ pub(super) fn edits(config: &Config) -> Vec<Edit<Watch>> {
         ),
     };
     [first, &Edit::fewer_acts(), last].concat()
+}
+
+/// Returns true if a claim breaks when nothing at all is done. Such a claim counts on the planned requests, and a run without them would
+/// break it for a reason that says nothing about the protocol.
+fn needs_requests(config: &Config, claim: &str) -> bool {
+    let protocol = config.protocol.clone().map(|protocol| Protocol { quiet: true, ..protocol });
+    Attack::<Watch>::open(&Config { protocol, ..config.clone() }).is_ok_and(|mut run| {
+        run.strike(0, Span::secs(1), &[]);
+        run.calm(config.latency);
+        run.subject.verdicts().named(claim).is_some()
+    })
 }
 
 /// Makes one setting the usual one.

@@ -1,11 +1,12 @@
 //! A short run in words: what was done, who was elected, what was committed and lost, and what broke in the end.
 
-use crate::cluster::member::View;
 use crate::cluster::member::words::upper;
+use crate::cluster::member::{Timer, View};
 use crate::cluster::scenario::Said;
 use crate::cluster::tell::tell;
 use crate::cluster::{Member, Watch};
 use crate::protocols::raft::Role;
+use crate::protocols::scripted::client;
 use crate::protocols::scripted::interpreter::ASKED;
 use crate::sim::timeline::{Script, Timeline};
 use crate::sim::{Cause, Step};
@@ -20,7 +21,7 @@ pub(super) fn story(script: &Script<Watch>, name: &str, end: &Watch) -> Result<V
     let mut said: Vec<Said> = Vec::new();
     // The last term in which a commitment was told. A load has many, and one of them shows that its leader works.
     let mut committed = 0;
-    let mut known = 0;
+    let (mut known, mut retries) = (0, 0);
     let read = end.claims().map_or(0, |claims| claims.read_by(name));
     while run.now().step < script.saved.step && run.step(script.saved.at) {
         let step = run.world().last_step();
@@ -30,7 +31,8 @@ pub(super) fn story(script: &Script<Watch>, name: &str, end: &Watch) -> Result<V
         }
         known = step.number;
         let mut say = |text: &str| said.push(Said { step: step.number, text: upper(text) });
-        if matters(step, &mut committed) || matters_to_claim(step, read) {
+        if matters(step, &mut committed) || matters_to_claim(step, read) || is_early_retry(step, &mut retries)
+        {
             say(&tell(step, run.subject().roster()).text);
         }
         let is_last = step.number == script.saved.step;
@@ -43,15 +45,24 @@ pub(super) fn story(script: &Script<Watch>, name: &str, end: &Watch) -> Result<V
     Ok(said)
 }
 
-/// Returns true if a step of a user's protocol changes what a claim has read. `read` is that set of fields.
+/// Returns true if a step of a user's protocol is a new request, or changes what a claim has read. `read` is that set of fields.
 fn matters_to_claim(step: &Step<Member>, read: u64) -> bool {
     match step.change.as_ref().map(|change| change.views()) {
         Some((Some(View::Scripted(before)), Some(View::Scripted(after)))) => {
             before.state.difference(&after.state) & read != 0
         }
-        Some((_, Some(View::Caller(_)))) => read & ASKED != 0,
+        Some((Some(View::Caller(before)), Some(View::Caller(after)))) => {
+            after.requests > before.requests || read & ASKED != 0
+        }
         _ => false,
     }
+}
+
+/// Returns true if the client of a user's protocol asks again in this step, for one of the first three times. `retries` counts them.
+fn is_early_retry(step: &Step<Member>, retries: &mut u32) -> bool {
+    let is_retry = matches!(step.cause, Cause::Alarm { timer: Timer::Caller(client::Timer::Retry), .. });
+    *retries += u32::from(is_retry);
+    is_retry && *retries <= 3
 }
 
 /// Returns true if a step belongs in the story: an action, an election, a term's first commit, or a removal of log entries.

@@ -212,9 +212,9 @@ impl Engine {
         let read = std::mem::take(&mut desk.read);
         (desk.deeds, desk.spent) = Default::default();
         match holds {
-            Ok(holds) => Ok(Verdict { holds, read, said: note.filter(|_| !holds) }),
+            Ok(holds) => Ok(Verdict { holds, read, said: note.filter(|_| !holds).map(Ok) }),
             Err(mistake) if self.is_spent() => Err(mistake),
-            Err(mistake) => Ok(Verdict { holds: false, read, said: Some(mistake.to_string()) }),
+            Err(mistake) => Ok(Verdict { holds: false, read, said: Some(Err(mistake)) }),
         }
     }
 

@@ -205,7 +205,9 @@
   define("note", note);
   define("console", { log: note });
   define("structuredClone", (value) => host.value(text(value, "the value")));
-  defineProperty(Math, "random", { value: () => refuse("a run must repeat exactly: random(6) gives one of 0 to 5") });
+  defineProperty(Math, "random", {
+    value: () => refuse("Math.random would make each replay differ: use random(n), which gives one of 0 to n - 1"),
+  });
   Reflect.deleteProperty(globalThis, "count");
 
   // ---- What a claim knows ----

@@ -151,7 +151,8 @@ export class NewRun extends Dialog {
         ${this.#group(GROUPS[0], config)}
         <details><summary>Network, disks, protocol and jobs</summary>${GROUPS.slice(1).map((group) => this.#group(group, config))}</details>
         <p class="soft">The same settings, seed and actions always give the same run. Share or save the current run if you want to keep it.
-          For nodes that run a program of yours, <button type="button" class="link" title="Opens the editor (l)" @click=${this.#write}>write a protocol</button>.</p>
+          For nodes that run a program of yours,
+          <button type="button" class="link" title="Opens the editor (l)" @click=${this.#write}>write a protocol</button>.</p>
         <div class="row end"><button
           type="button"
           title="Take the settings of the run on the stage"

@@ -61,7 +61,8 @@ export class Changes extends Dialog {
     const title = next?.isMade ? "Put back what stood there" : "Edit the program, and run it again";
     return html`<li><p>${change.why}</p>
       <pre><del>− ${change.from.trim()}</del>${change.to.trim() ? html`<ins>+ ${change.to.trim()}</ins>` : nothing}</pre>
-      <div class="row"><p class="fine">${next ? `Line ${next.line}. It breaks “${change.claim}”.` : "You have rewritten this place. “Restore” brings it back."}</p>
+      <div class="row">
+        <p class="fine">${next ? `Line ${next.line}. It breaks “${change.claim}”.` : "You have rewritten this place."}</p>
         <button ?disabled=${!next} title=${title} @click=${make}>${next?.isMade ? "Undo this change" : "Make this change"}</button></div></li>`;
   }
 }

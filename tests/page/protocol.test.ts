@@ -85,6 +85,14 @@ test("one change breaks Paxos, and the link to the small run runs only after a c
   await workshop.claims.getByText("Your new code runs under the acts that broke the old one").waitFor();
   await expect.poll(() => workshop.broken.count(), { timeout: 30_000 }).toBe(0);
 
+  // Another program is not judged by the requests of that run.
+  await workshop.write(`const got = disk({ all: [] });
+ask("add", (value, request) => { got.all.push(value); answer(request); });
+show(() => "got " + got.all);
+client(1, "N1", "add", 7);`);
+  await page.getByText("The planned requests have changed").waitFor();
+  await workshop.labelled("N1", "got 7");
+
   const friend = await arrive({ hash });
   const fetched: string[] = [];
   friend.context().on("request", (request) => fetched.push(request.url()));
@@ -131,7 +139,7 @@ test("a program that never ends, floods or hides something gets a sentence at it
   const workshop = await Workshop.of(page);
   for (const [i, [code, line, says]] of HARMFUL.entries()) {
     await workshop.write(code);
-    await workshop.button(/^All words/).click();
+    await workshop.button(/^Reference/).click();
     await workshop.status.getByRole("button", { name: `Line ${line}`, exact: true }).waitFor();
     const sentence = workshop.editor.locator(`.cm-line:nth-child(${line}) + .sentence`);
     expect(await sentence.textContent()).toMatch(says);

@@ -35,7 +35,7 @@ const KEYS: readonly (readonly [string, string])[] = [
 /** The keys beside a protocol. What they do is in protocol/bench.ts. */
 const PROTOCOL_KEYS: typeof KEYS = [
   ["g", "Into the editor. Escape, then Tab, leaves it"],
-  ["k", "All words of a protocol"],
+  ["k", "Reference of protocols"],
   ["o", "Change one thing…"],
   ["b", "Find a run that breaks it"],
   ["q", "Make a request…"],

@@ -67,7 +67,7 @@ function textsIn(rest: string, form: RegExp, example: string): string[] {
 function whyUnchanged(text: string, from: string, original: string): string {
   const quote = `“${cut(from, 60)}”`;
   if (text.includes(from)) return `${quote} stands more than once in the program: quote more of its line.`;
-  const advice = original.includes(from) ? " any more. “Restore” brings it back" : "";
+  const advice = original.includes(from) ? " any more. “Restore the original” brings it back" : "";
   return `${quote} does not stand in the program${advice}.`;
 }
 

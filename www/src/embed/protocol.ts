@@ -42,7 +42,9 @@ export async function openProtocol(host: Host, link: string): Promise<void> {
         throw source.title === UNNAMED ? error : new Error(`“${source.title}”: ${errorText(error)}`);
       });
     if (original !== source.code)
-      connection.say("The author has changed this program since you edited it. “Restore” shows the new one.");
+      connection.say(
+        "The author has changed this program since you edited it. “Restore the original” shows the new one.",
+      );
   });
 }
 

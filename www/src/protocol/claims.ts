@@ -138,7 +138,7 @@ export class Claims extends LitElement {
         : html`<i class="soft" role="img" aria-label="open">○</i>`;
     const when = "It is judged ten seconds after the last fault and the last request";
     return html`<li>${mark}<p>${name}
-      ${soNow === null ? nothing : html`<span class="fine" title=${when}>· eventually; ${soNow ? "so now" : "not so now"}</span>`}</p></li>`;
+      ${soNow === null ? nothing : html`<span class="fine" title=${when}>· eventually, ${soNow ? "true now" : "not true yet"}</span>`}</p></li>`;
   }
 
   #outcome({ tried, givenUp, seconds, found }: Outcome, hasNoClaims: boolean) {
@@ -147,7 +147,7 @@ export class Claims extends LitElement {
       ? "But this program claims nothing yet: say with always(…) or eventually(…) what must hold."
       : givenUp > 0
         ? `But ${count(givenUp, "run")} had too many steps to be judged to the end: send fewer messages, and search again.`
-        : "That is a good sign, and no proof.";
+        : "That is a good sign, and no proof: only the planned requests were made.";
     if (!found)
       return html`<p class="outcome">Nothing broke in ${count(tried, "run")} with crashes, partitions and lost messages, in ${time}. ${meaning}</p>`;
     return html`<div class="outcome ${this.bench.isLaboratory ? "in-desk" : ""}">

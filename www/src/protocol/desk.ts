@@ -180,17 +180,22 @@ export class Desk extends LitElement {
         <p role="status">${this.#status()}</p>
         ${!isLaboratory && isExample ? this.bench.changeButton() : nothing}
         ${
+          isLaboratory && isExample && text === source.code
+            ? html`<button title="Open a short program to write your own protocol in" @click=${this.#startOwn}>Write your own</button>`
+            : nothing
+        }
+        ${
           text === source.code
             ? nothing
             : html`<button title="Put back the code that this began as. Ctrl Z in the editor brings yours back"
-                @click=${() => workshop.set({ text: source.code })}>Restore</button>`
+                @click=${() => workshop.set({ text: source.code })}>Restore the original</button>`
         }
         <button aria-expanded=${this.#showsWords} title=${this.bench.withKey("Every word that a protocol can use", "k")} @click=${this.toggleWords}
-          >All words <span aria-hidden="true">${this.#showsWords ? "▾" : "▴"}</span></button>
+          >Reference <span aria-hidden="true">${this.#showsWords ? "▾" : "▴"}</span></button>
       </div>
       ${
         this.#showsWords
-          ? html`<div class="reference" role="group" aria-label="All words" tabindex="0">${drawReference(this.words)}</div>`
+          ? html`<div class="reference" role="group" aria-label="Reference" tabindex="0">${drawReference(this.words)}</div>`
           : nothing
       }
       ${
@@ -200,6 +205,12 @@ export class Desk extends LitElement {
           : nothing
       }`;
   }
+
+  /** Opens the visitor's own protocol, which begins as the starter. */
+  readonly #startOwn = () => {
+    const { workshop } = this.bench;
+    workshop.open(STARTER).catch((error: unknown) => workshop.connection.tellError(error));
+  };
 
   /** Says what has become of the text. */
   #status() {
@@ -219,7 +230,7 @@ export class Desk extends LitElement {
       return html`<span class="hold">This browser does not store your text. Save it as a file before you leave.</span>`;
     if (leftOut > 0)
       return html`<span class="hold">${count(leftOut, "act")} of the run before ${leftOut === 1 ? "is" : "are"} left out: this version
-        lacks the message, timer or node.</span>`;
+        lacks the request, message, timer or node.</span>`;
     if (!workshop.isCurrent && !workshop.isPending)
       return html`The stage shows another version. <button class="link" title="Run the text in the editor" @click=${() => workshop.set({})}>Run mine</button>`;
     return html`<span class="soft">Runs again at each pause in typing, with the same faults.</span>`;

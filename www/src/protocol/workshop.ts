@@ -25,7 +25,7 @@ export function workshopOf(connection: Connection): Workshop {
 
 /** Opens the protocol that an address names after `#protocol=`. Throws if there is none. */
 export async function openNamed(connection: Connection, name: string): Promise<void> {
-  connection.say("Fetching what runs protocols…");
+  connection.say("Loading the interpreter…");
   await workshopOf(connection).open(await sourceNamed(name));
 }
 
@@ -199,11 +199,16 @@ export class Workshop {
       this.#tried(trial, text);
       if (!trial.runs || this.isCurrent || !connection.view?.config.protocol) return;
       const { opened } = connection.view;
-      const base = await this.#acts();
+      // A small run has requests of its own, so new planned ones would never be made in it.
+      const replans = this.isFound && plannedIn(text) !== plannedIn(this.working.code);
+      const base = replans ? (this.#own ?? (await freshRun(code, nodes))) : await this.#acts();
       const { script, leftOut } = await (await interpreter()).withProtocol(base, code, nodes);
       // Another run may have been opened meanwhile.
       if (connection.view?.opened !== opened) return;
+      if (replans) this.isFound = false;
       await this.#show(script, { at: connection.view.now });
+      if (replans)
+        connection.say("The planned requests have changed, so the stage shows them in place of the small run.");
       this.#base = { script: base, recorded: connection.recorded };
       this.leftOut = leftOut;
     } finally {
@@ -283,8 +288,9 @@ export class Workshop {
       this.#inTurn(async () => {
         const { code, whole } = this.working;
         const own = this.isVisiting ? this.#own : null;
-        const usual = whole === code ? this.working.nodes : (this.source?.nodes ?? this.working.nodes);
-        const nodes = (own ? protocolIn(own)?.nodes : null) ?? usual;
+        // An exam has its own number of nodes.
+        const beforeExam = (own ? protocolIn(own)?.nodes : null) ?? this.source?.nodes;
+        const nodes = (whole === code ? null : beforeExam) ?? this.working.nodes;
         const script = own
           ? (await (await interpreter()).withProtocol(own, code, nodes)).script
           : await freshRun(code, nodes);
@@ -349,6 +355,9 @@ export class Workshop {
     for (const element of this.#elements) element.requestUpdate();
   }
 }
+
+/** Returns the lines of a protocol that plan requests. */
+const plannedIn = (code: string): string => code.match(/^.*\bclient\s*\(.*$/gm)?.join("\n") ?? "";
 
 /** Returns the first of some versions that can run. */
 async function firstThatRuns(versions: readonly ({ code: string; nodes: number } | undefined)[]) {

@@ -30,7 +30,7 @@ export class Announcer {
     if (frame.verdict.broken > this.#broken) {
       const check = view.checks.find((one) => !one.holds);
       this.say(check ? `Broken: ${inWords(check.name)}` : "A property is broken");
-    }
+    } else if (this.#broken > 0 && frame.verdict.broken === 0 && frame.protocol) this.say("No claim is broken now");
     this.#broken = frame.verdict.broken;
   }
 

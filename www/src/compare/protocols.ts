@@ -22,6 +22,7 @@ export interface OtherProtocol {
 /** The number of requests whose answers are compared. */
 const REQUESTS = 6;
 
+/** Returns what the client shows: a summary (`role`), and its requests with their answers (`fields`). Undefined without a client. */
 const clientOf = ({ frame }: View) => frame.nodes.find(({ kind }) => kind === "caller")?.shown;
 
 @customElement("sb-two-protocols")
@@ -118,6 +119,7 @@ export class TwoProtocols extends LitElement {
     void this.#follow();
   }
 
+  /** Whether the other run was made, or is being made, from the current state of this run and the current code of `other`. */
   get #isMade(): boolean {
     return this.#made?.config === this.view.config && this.#made.code === this.other.code;
   }
@@ -207,7 +209,7 @@ function drawClaim({ name, violation, claim }: Check) {
   return html`<li><span class="good" aria-hidden="true">✓</span> ${name}<span class="hidden-text">: holds</span></li>`;
 }
 
-/** Says what a run has answered and spent so far. */
+/** Says how many requests a run has answered so far, how many messages it has sent, and the median wait for an answer. */
 function spent(view: View): string {
   const { messages = 0, median = null } = view.frame.protocol ?? {};
   const waited = median === null ? "" : `half of the answers within ${span(median)}`;

@@ -193,7 +193,7 @@ const GROUPS: readonly Group[] = [
 /** The menu names so many nodes of a protocol. The others are broken in the inspector. */
 const NAMED = 3;
 
-/** Returns the faults for the nodes of a user's protocol, which have no leader that the page knows of. */
+/** Returns the menu's groups of faults for a user's protocol. They name nodes, because the page knows of no leader there. */
 function protocolGroups({ nodes }: Frame): Group[] {
   const all = nodes.filter(isServer);
   const each = (verb: string, hint: string, deed: "crash" | "isolate" | "pause") =>

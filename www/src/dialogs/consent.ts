@@ -91,7 +91,7 @@ export class ConsentDialog extends Dialog {
     }</div>`;
   }
 
-  /** Closes the dialog and opens the run. `how` says whether the run's programs may be executed. */
+  /** Closes the dialog and opens the run. `how` says whether its programs may run. A protocol is tried first; a notice shows any error. */
   async #open(how: "run" | "refuse") {
     const { connection } = this;
     const { json, open } = this.run;

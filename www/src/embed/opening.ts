@@ -22,13 +22,13 @@ export function protocolOf(element: Element): string {
 /** Whether the element's programs may come from a stranger, as in the address of a frame. They then run only after a click. */
 export const needsConsent = (element: Element): boolean => element.hasAttribute("confirm");
 
-/** Gives a protocol its usual controls, unless the author has chosen some. */
+/** Sets the page's controls to the usual ones for a protocol, if the element has a protocol and no attribute `controls`. */
 export function chooseControls(page: Page, element: Element): void {
   if (protocolOf(element) && !element.hasAttribute("controls"))
     page.parts = { ...page.parts, controls: new Set(["editor", "claims", "step", "break"]) };
 }
 
-/** Imports what opens and steers a protocol. */
+/** Imports the module that opens a protocol and runs its commands. Rejects with a sentence for the reader if it cannot be fetched. */
 export const loadProtocol = () => import("./protocol.js").catch(() => Promise.reject(new Error(NOT_FETCHED)));
 
 /** Opens the run or the story in the URL fragment `link`, which may be empty, with the element's protocol. Throws if that fails. */

@@ -13,7 +13,7 @@ const QUOTED = String.raw`("(?:[^"\\]|\\.)*"|'[^']*')`;
 const CHANGE = new RegExp(`^${QUOTED}\\s+to\\s+${QUOTED}$`);
 const SHOW = new RegExp(`^${QUOTED}$`);
 
-/** Runs the command that begins with `word`. Throws a helpful error if it is wrong, or if the run has no protocol. */
+/** Runs the command `word` (find, show, change, restore or rerun) with its arguments `rest`. Throws if it is wrong or no protocol runs. */
 export async function steerProgram(host: Host, word: string, rest: string): Promise<void> {
   const { connection, page } = host;
   const workshop = workshopOf(connection);
@@ -78,7 +78,7 @@ async function run(workshop: Workshop, text: string): Promise<void> {
   if (workshop.mistake?.where === "loading") throw refusal(workshop.mistake);
 }
 
-/** Resolves as soon as `holds` is true after a change of the workshop. */
+/** Resolves as soon as `holds` returns true. It is asked at once and after each change of the workshop, with no time-out. */
 function until(workshop: Workshop, holds: () => boolean): Promise<void> {
   return new Promise((done) => {
     if (holds()) return done();

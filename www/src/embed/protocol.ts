@@ -48,6 +48,7 @@ export async function openProtocol(host: Host, link: string): Promise<void> {
   });
 }
 
+/** Adds the styles for a protocol to the element's page, unless it has them already. */
 function addStyle({ page: { shadowRoot } }: Host): void {
   const { styleSheet } = protocolStyle;
   if (shadowRoot && styleSheet && !shadowRoot.adoptedStyleSheets.includes(styleSheet))
@@ -68,7 +69,7 @@ async function openStory(host: Host, link: string, given: Given | null): Promise
   });
 }
 
-/** Calls `run` at once, or else after the reader has seen the code and agreed. */
+/** Calls `run` at once if the code needs no consent. Otherwise asks the reader and returns at once: the dialog calls `run` on a yes. */
 async function withConsent(
   { element, connection }: Host,
   { code, nodes, isOurs }: Pick<Given, "code" | "nodes" | "isOurs">,
@@ -125,7 +126,9 @@ function keyOf(element: Element): string {
   return `page/${location.pathname}${location.search}#${name} ${place}`;
 }
 
-/** Returns an element's id with the name of its protocol and story. Without an id, the first line of a text stands for that text. */
+/**
+ * Returns the element's id, protocol and story as one string. A text of several lines gives its first line, or nothing if there is an id.
+ */
 function nameOf(element: Element): string {
   const named = (text: string) => (text.includes("\n") && element.id ? "" : text.trim().split("\n", 1)[0]);
   return JSON.stringify([element.id, named(protocolOf(element)), named(element.getAttribute("story") ?? "")]);

@@ -24,8 +24,8 @@ export interface Wanted extends Area {
 }
 
 /**
- * Returns the centre of each pill, within `room` and outside the areas `kept`; null if it finds no place. It avoids the areas `spared` too
- * if it can. Earlier pills choose first.
+ * Returns the centre of each pill, within `room`; null for a pill that finds no place. No pill covers another one or an area in `kept`.
+ * A pill covers an area in `spared` only if it has no other place. Earlier pills choose first.
  */
 export function spread(
   pills: readonly Wanted[],

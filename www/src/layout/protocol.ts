@@ -27,7 +27,9 @@ export interface Label extends Point {
   readonly to: number;
 }
 
-/** Places `count` nodes on a ring, and their client in the top left corner. A narrow stage of no given height is as high as needed. */
+/**
+ * Places `count` nodes on a ring, and their client at the top left. `given` is the height; if 0, it follows the width (less if `isLow`).
+ */
 export function protocolLayout(width: number, given: number, count: number, isLow = false): Layout {
   const height = given || Math.min(width * (isLow ? 0.85 : 1.05), 460);
   const client = { x: MARGIN + (width < NARROW ? 2 : 12), y: 4, ...CLIENT };
@@ -79,7 +81,7 @@ function largestRing(width: number, height: number, top: number, count: number) 
   return ring;
 }
 
-/** The ring for nodes of a given radius. `gap` is the distance between the timers of the nearest two. */
+/** Returns the ring of `count` nodes of radius `nodeR`, below `top`. Its `gap` is the least distance between two nodes' timer arcs. */
 function ringOf(width: number, height: number, top: number, count: number, nodeR: number) {
   const timerR = nodeR + Math.min(7, nodeR / 4);
   const above = top + MARGIN + timerR + (count > FEW ? LINE : 0);

@@ -18,7 +18,7 @@ export async function judge(listed: Listed, script: string): Promise<Judged> {
   return extras.judge(listed.text, script, ...(await prepared(listed)));
 }
 
-/** Loads the interpreter if a story needs it. Returns the arguments that let its protocol run. */
+/** Loads the interpreter if a story has a protocol. Returns whether it has one, and the code and node count given from outside, if any. */
 async function prepared(listed: Listed) {
   const hasProgram = Boolean(await programOf(listed));
   if (hasProgram) await extras.allowPrograms();

@@ -85,6 +85,7 @@ export class ProtocolNode extends Panel {
     </form>`;
   }
 
+  /** Makes the client send the request in the form. An empty value is sent as `null`. */
   #ask(event: SubmitEvent) {
     event.preventDefault();
     const form = new FormData(event.target as HTMLFormElement);

@@ -18,6 +18,7 @@ export function underSameExam(code: string, protocol: string): string {
   return parts ? withExam(code, parts.exam) : code;
 }
 
+/** Splits a protocol that `withExam` has made into the visitor's code and the exam; null for any other protocol. */
 function parted(protocol: string): { code: string; exam: string } | null {
   const end = protocol.lastIndexOf(BETWEEN);
   if (!protocol.startsWith(BEFORE) || end < 0) return null;

@@ -27,7 +27,7 @@ export interface Verdict {
   readonly figures: Readonly<Partial<Record<Figure, Reached>>>;
 }
 
-/** Returns the limits of a level, each with the value that was reached, and whether that is under the limit. */
+/** Returns the limits of a level, each with its worst value and whether that is under the limit. Both are undefined if not measured. */
 export function goalsOf(level: Level, verdict?: Verdict) {
   return (Object.entries(level.under ?? {}) as [Figure, number][]).map(([figure, limit]) => {
     const reached = verdict?.figures[figure];
@@ -35,6 +35,7 @@ export function goalsOf(level: Level, verdict?: Verdict) {
   });
 }
 
+/** Whether no run broke a rule, and every figure of the level stayed under its limit. */
 export const passes = (level: Level, verdict: Verdict): boolean =>
   verdict.breach === null && goalsOf(level, verdict).every(({ isMet }) => isMet);
 
@@ -52,7 +53,7 @@ export async function refusal(extras: Extras, challenge: Challenge, code: string
   return null;
 }
 
-/** Runs the code under the exam of a level. `onRun` is called after each run. */
+/** Runs the code under the exam of a level, once for each seed, until a run breaks a rule. `onRun` is called after each run. */
 export async function judgeLevel(
   extras: Extras,
   challenge: Challenge,
@@ -90,13 +91,14 @@ function open(extras: Extras, { nodes, latency, loss = 0 }: Level, code: string)
   return extras.Playground.open({ servers: 0, clients: 0, workers: 0, protocol, loss, ...network });
 }
 
+/** Returns the length (in microseconds) and the kinds of fault of a level's runs, as the engine takes them. */
 const termsOf = ({ lasts, troubles = [] }: Level): Terms => ({
   lasts: lasts * 1000,
   troubles: [...troubles],
   busy: false,
 });
 
-/** Returns the rule that a run has broken. The engine gives up a run that takes too many steps, and then no claim is judged. */
+/** Returns the rule that a run has broken; null if all held. A run with no broken claim, not even `OVER`, had too many steps: a breach. */
 function breachIn({ seed, broken, costs }: Future): Breach | null {
   if (broken) return broken.property === OVER ? null : { seed, rule: broken.property, why: broken.why };
   const why = `The run was given up after ${costs?.steps.toLocaleString("en")} steps. Send fewer messages, or set longer timers.`;

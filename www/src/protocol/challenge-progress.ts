@@ -17,7 +17,7 @@ export function rememberPass(challenge: Challenge, level: Level): void {
   store(KEY, [...passed()].join("\n"));
 }
 
-/** Reads the storage each time, because another tab may have added to it. It has one level on each line. */
+/** Returns the ids of all passed levels. It reads the storage (one id on each line) each time, because another tab may have added some. */
 const passed = () => new Set([...(stored(KEY)?.split("\n") ?? []), ...passedHere]);
 
 const idOf = (challenge: Challenge, level: Level) => `${challenge.name}/${level.name}`;

@@ -56,7 +56,7 @@ class Judge extends Search {
   judged: { readonly challenge: Challenge; readonly code: string } | null = null;
   readonly verdicts = new Map<Level, Verdict>();
 
-  /** Judges one level after the other. `onPass` is called for each that is passed. */
+  /** Judges every level in turn, and fills `verdicts`. Each pass is stored in the browser, and then `onPass` is called. */
   async begin(challenge: Challenge, code: string, onPass: () => void): Promise<void> {
     this.judged = { challenge, code };
     this.verdicts.clear();
@@ -179,6 +179,7 @@ export class ChallengeView extends LitElement {
     removeEventListener("keydown", this.#onKey, true);
   }
 
+  /** When another challenge is shown, hides the hints and cancels the judging of the one before. */
   override willUpdate(changed: PropertyValues) {
     if (!changed.has("challenge")) return;
     this.hints = 0;
@@ -224,6 +225,7 @@ export class ChallengeView extends LitElement {
     return judge.judged?.challenge === this.challenge;
   }
 
+  /** Says how many levels the last judging has passed or, until it has judged all, how many were ever passed in this browser. */
   #summary(): string {
     const { levels } = this.challenge;
     const verdicts = levels.flatMap((level) => {
@@ -238,6 +240,7 @@ export class ChallengeView extends LitElement {
     return judge.judged?.code === this.code ? result : `${result} The code has changed since.`;
   }
 
+  /** Draws a level with its conditions, its goals and the judge's verdict. `place` is its index, from 0. */
   #level(level: Level, place: number) {
     const verdict = judge.verdicts.get(level);
     const breach = verdict?.breach;
@@ -261,12 +264,14 @@ export class ChallengeView extends LitElement {
     </li>`;
   }
 
+  /** Draws the button that opens the run with this seed. It is disabled while the levels are being judged. */
   #opener(level: Level, seed: number) {
     const isJudging = judge.isRunning && judge.verdicts.size < this.challenge.levels.length;
     return html`<span class="small"><button title="Open this run on the stage, with the exam's requests and faults"
       ?disabled=${isJudging} @click=${() => void this.#open(level, seed)}>Open this run</button></span>`;
   }
 
+  /** Makes the run with this seed again, and asks the page to open it. A narrow window scrolls to the stage. Stops if there is no run. */
   async #open(level: Level, seed: number) {
     const name = `${this.challenge.title}: ${level.name}, run ${seed}`;
     const script = await judge.script(level, seed);
@@ -279,6 +284,7 @@ export class ChallengeView extends LitElement {
     this.dispatchEvent(new CustomEvent(name, { detail, bubbles: true, composed: true }));
   }
 
+  /** Judges the code on Ctrl+Enter or Cmd+Enter, wherever the focus is. No other element gets that key. */
   readonly #onKey = (event: KeyboardEvent) => {
     if (event.key !== "Enter" || !(event.ctrlKey || event.metaKey) || event.repeat) return;
     event.preventDefault();
@@ -287,7 +293,7 @@ export class ChallengeView extends LitElement {
   };
 }
 
-/** Draws whether a goal is met; undefined if that is not known. */
+/** Draws the sign for a goal: met, missed, or not judged if `isMet` is undefined. */
 function mark(isMet: boolean | undefined) {
   const [sign, words, look] = isMet
     ? ["✓", "met", "good"]

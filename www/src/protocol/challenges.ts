@@ -55,13 +55,14 @@ export const credit = "After Gossip Glomers, the challenges by Fly.io and Kyle K
 
 export const challengeNamed = (name: string): Challenge | undefined => CHALLENGES.find((one) => one.name === name);
 
-/** Returns `code` under the exam of a level. A run that `isWatched` stops at the answer that breaks a rule, but takes longer. */
+/** Joins `code` and the exam of a level into one protocol. With `isWatched` its run can stop at the first wrong answer, but is slower. */
 export function examined(code: string, challenge: Challenge, level: Level, isWatched: boolean): string {
   const expression = (path: string) => file(path).trimEnd().replace(/;$/, "");
   const terms = JSON.stringify({ lasts: level.lasts, loss: level.loss ?? 0, isWatched });
   return withExam(code, `(\n${expression("proctor.js")})(${terms},\n${expression(`${challenge.name}/exam.js`)});\n`);
 }
 
+/** Returns the text of a bundled file, by its path in `FOLDER`. Throws if there is none. */
 function file(path: string): string {
   const text = files[`${FOLDER}/${path}`];
   if (text === undefined) throw new Error(`The challenges have no file ${path}.`);

@@ -14,6 +14,7 @@ export interface Costs {
   readonly waited: number | null;
 }
 
+/** Returns the median, or the upper one of two; null for an empty list. Sorts `all` in place. */
 const median = (all: number[]): number | null => all.sort((a, b) => a - b)[all.length >> 1] ?? null;
 
 /** Returns the costs of a typical future; null if these are no futures of a protocol, or if all of them broke a claim. */

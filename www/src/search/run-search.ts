@@ -21,7 +21,7 @@ export abstract class RunSearch extends Search {
   /** Drops the results. */
   protected abstract forget(): void;
 
-  /** Runs a task that searches in the run of `script`, like `work`. */
+  /** Runs `task` like `work`, and remembers the protocol of the run in `script`, so that `follow` notices when it changes. */
   protected workIn<T>(script: string, task: (crew: Crew) => Promise<T>): Promise<T | undefined> {
     this.#code = protocolIn(script)?.script.code;
     return this.work(task);

@@ -20,4 +20,5 @@ export const givenUpInWords = (runs: number): string =>
     : `${count(runs, "run")} had too many steps to be finished, so claims made with eventually(…) were not judged there. ` +
       "Send fewer messages, or wait longer between them.";
 
+/** Returns the words for the open run: those about claims if it has a user's protocol, else those about Raft's properties. */
 export const wordsFor = (view: View | null): Words => (view?.config.protocol ? PROTOCOL : RAFT);

@@ -22,13 +22,14 @@ export function labelFor(layout: Layout, node: Node) {
   return { text, size, width, x: middle, y };
 }
 
-/** What keeps a node from working; empty if nothing does. */
+/** Returns why a node does not work, in a word or two such as `crashed`; empty if it works. */
 export const troubleOf = ({ status, stalled }: Node): string =>
   status === "down" ? "crashed" : status === "paused" ? "paused" : stalled ? "disk stalled" : "";
 
+/** Returns the width of a text at the font size `size`, both in pixels. */
 export const widthOf = (text: string, size: number) => textWidth(text, `${size}px ${FONT}`);
 
-/** Cuts a text to a width in pixels. Returns an empty text if fewer than three characters fit. */
+/** Cuts a text to `width` pixels at the font size `size`. Returns an empty text if it must be cut and fewer than three characters fit. */
 export function fitted(text: string, width: number, size: number): string {
   // No letter is narrower than a quarter of its size.
   let shown = cut(text, Math.ceil((4 * width) / size));

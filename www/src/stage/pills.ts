@@ -56,7 +56,7 @@ export function pillAt(context: Context, point: Point, reach = REACH): Flight | 
   return found;
 }
 
-/** The marks of all messages that can be seen. */
+/** Returns the place and size of each visible message: a pill with its name, or a dot if there is no room for one. */
 function pillsOf(context: Context): Pill[] {
   const wanted = context.frame.flights.flatMap((flight) => {
     const spot = flight.from === flight.to ? besideSender(context, flight) : place(context, flight);
@@ -100,7 +100,7 @@ function labelsOf({ frame, layout }: Context): Area[] {
   });
 }
 
-/** A message that a node sends to itself leaves it on its outer side, and comes back. */
+/** Returns where a node's message to itself is drawn now, on a loop at the node's outer side; null if it is not visible. */
 function besideSender(context: Context, flight: Flight): Spot | null {
   const spot = place(context, flight);
   const { at, ring, timerR } = context.layout;
@@ -113,7 +113,7 @@ function besideSender(context: Context, flight: Flight): Spot | null {
   return { at: { x: out.x + side * 24, y: out.y }, opacity: spot.opacity, heading: angle + (side * Math.PI) / 2 };
 }
 
-/** Draws one mark. That of a held message is dashed, and those to and from the client have corners. */
+/** Draws one pill or dot. A held message has a dashed outline, and a message to or from the client has corners. */
 function draw(ink: CanvasRenderingContext2D, pill: Pill, { frame, selected, still }: Context, theme: Theme): void {
   const { flight, at, width, height, text, heading } = pill;
   const outline = (gap: number) => {

@@ -72,7 +72,7 @@ impl Claims {
         &self.states
     }
 
-    /// Returns the same for one node, as a view.
+    /// Returns the view of one node. A node that is down has the state with which it would start again.
     pub fn view(&self, id: NodeId) -> node::View {
         node::View { program: self.program.clone(), id, state: self.states[id.index()].clone() }
     }
@@ -92,7 +92,8 @@ impl Claims {
         &self.client
     }
 
-    /// Returns the set of fields that a claim read when it was last judged.
+    /// Returns the fields that the claim with this name read when it was last judged: bit `n` stands for field `n`.
+    /// All bits are set before its first judgement, and none for an unknown name.
     pub fn read_by(&self, claim: &str) -> u64 {
         self.program
             .claims()
@@ -102,12 +103,12 @@ impl Claims {
             .map_or(0, |(_, &read)| read)
     }
 
-    /// Returns true if nothing is left to wait for: all planned requests are made, and the `eventually` claims are judged.
+    /// Returns true if all planned requests are made and no `eventually` claim waits to be judged. Requests may still lack an answer.
     pub fn is_settled(&self) -> bool {
         self.client.planned == 0 && (self.disturbed.is_none() || self.claims(false).next().is_none())
     }
 
-    /// Returns true if it is time to judge the `eventually` claims, provided that the cluster is whole.
+    /// Returns true if it is time to judge the `eventually` claims. The caller must also check that no fault lasts.
     pub fn is_due(&self, now: Time) -> bool {
         self.disturbed.is_some_and(|since| now.since(since) >= CALM)
     }
@@ -118,7 +119,7 @@ impl Claims {
         self.states[node.index()] = state.clone();
     }
 
-    /// Records the client's new state.
+    /// Records the client's new state. A new request restarts the wait for the `eventually` claims.
     pub fn saw_client(&mut self, view: &client::View, now: Time) {
         if view.requests > self.client.requests {
             self.saw_fault(now);
@@ -132,7 +133,7 @@ impl Claims {
         self.messages += count;
     }
 
-    /// Records that something was done to the cluster.
+    /// Records a fault or another act on the cluster, which restarts the wait for the `eventually` claims.
     pub fn saw_fault(&mut self, now: Time) {
         self.disturbed = Some(now);
     }
@@ -158,13 +159,13 @@ impl Claims {
         }
     }
 
-    /// Judges the `eventually` claims.
+    /// Judges the `eventually` claims. They are not due again until after the next fault or request.
     pub fn judge_eventually(&mut self, verdicts: &mut Verdicts) {
         self.disturbed = None;
         self.judge(self.claims(false).collect(), verdicts);
     }
 
-    /// Returns true if a claim is true at this moment, whether it has to be or not.
+    /// Returns true if the claim with this index is true now, also an `eventually` claim that is not due. False if the claim throws.
     pub fn is_true(&self, claim: u8) -> bool {
         self.program
             .judge(&[claim], &self.states, &self.asked)
@@ -181,13 +182,13 @@ impl Claims {
         }
     }
 
-    /// Returns the `always` claims, or the `eventually` claims.
+    /// Returns the indexes of the `always` claims, or those of the `eventually` claims if `always` is false.
     fn claims(&self, always: bool) -> impl Iterator<Item = u8> {
         let all = (0..=u8::MAX).zip(&self.program.outline().claims);
         all.filter(move |(_, claim)| claim.is_always == always).map(|(place, _)| place)
     }
 
-    /// Judges those of these claims that are not broken yet.
+    /// Judges the claims with these indexes that are not broken yet. Reports those that fail, and records which fields each has read.
     fn judge(&mut self, mut due: Vec<u8>, verdicts: &mut Verdicts) {
         let names = self.program.claims();
         due.retain(|&claim| verdicts.named(names[usize::from(claim)]).is_none());
@@ -210,7 +211,7 @@ impl Claims {
         }
     }
 
-    /// Says what a set of fields holds: `learner.chosen is "red" at N1 and N2, "blue" at N3`.
+    /// Describes the values of the fields whose bits are set in `read`: `learner.chosen is "red" at N1 and N2, "blue" at N3`.
     fn describe(&self, read: u64) -> String {
         let fields =
             self.program.outline().fields.iter().enumerate().filter(|(field, _)| read >> field & 1 == 1);

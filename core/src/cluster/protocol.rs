@@ -63,7 +63,7 @@ pub fn kinds(world: &World<Member>) -> Vec<&'static Kind> {
     kinds
 }
 
-/// Returns what a node of a protocol told people in a step.
+/// Returns the notes and the failure that a node of a protocol has put out in a step.
 fn outputs(step: &Step<Member>) -> impl Iterator<Item = &Output> {
     step.effects.iter().filter_map(|effect| match effect {
         Effect::Output(member::Output::Scripted(output)) => Some(output),
@@ -98,7 +98,7 @@ pub(super) fn notes(step: &Step<Member>) -> impl Iterator<Item = &str> {
     outputs(step).filter_map(|output| if let Output::Note(text) = output { Some(&**text) } else { None })
 }
 
-/// Shows the step just taken to the claims. `latency` is the longest time that a message usually takes.
+/// Records the last step in `claims`, and judges the claims that are due. `latency` is the longest time that a message usually takes.
 pub(super) fn judge(claims: &mut Claims, world: &World<Member>, latency: Span, verdicts: &mut Verdicts) {
     let step = world.last_step();
     let is_between_nodes = |deed: &&Deed<Member>| {

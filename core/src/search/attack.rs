@@ -116,7 +116,8 @@ impl<S: Searchable> Attack<S> {
         Script::of(self.config.clone(), self.acts.clone(), &self.subject, &self.world)
     }
 
-    /// Runs for `lasts` under faults of these categories, which `seed` draws.
+    /// Runs for `lasts` under faults of these categories, which `seed` draws. Stops early at a violation or at the limit on steps.
+    /// Faults may still last when it returns: `calm` ends them.
     pub fn strike(&mut self, seed: u64, lasts: Span, troubles: &[Trouble]) {
         let (end, patience) = (self.world.now() + lasts, S::patience(&self.config));
         let targets = self.world.ids().filter(|&node| self.subject.may_fail(node)).collect();
@@ -155,7 +156,7 @@ impl<S: Searchable> Attack<S> {
         }
     }
 
-    /// Ends all faults, and runs until nothing is left to check. `latency` is how long messages usually take.
+    /// Ends all faults, and runs until nothing is left to check, for at most an hour. `latency` is how long messages usually take.
     pub fn calm(&mut self, latency: (Span, Span)) {
         for repair in repairs(&self.world, latency) {
             self.act(repair.into());
@@ -178,11 +179,12 @@ impl<S: Searchable> Attack<S> {
         }
     }
 
+    /// Returns true if the run has a new violation or was given up.
     fn is_over(&self) -> bool {
         self.broken().is_some() || self.is_given_up()
     }
 
-    /// Takes the next step up to this time. Returns false if there is none.
+    /// Takes the next step up to this time, and shows it to the checkers. Returns false if there is none.
     fn step(&mut self, until: Time) -> bool {
         let stepped = self.world.step_until(until).is_some();
         if stepped {
@@ -215,7 +217,8 @@ impl Adversary {
         Adversary { dice, tactics, targets, spans, left, repairs: Vec::new() }
     }
 
-    /// Draws a fault, and plans its end. `actor` is the node of the step just taken, which is the most likely target.
+    /// Draws the faults of one tactic, and plans their end. The list is empty if the tactic has no target or all strikes are used.
+    /// `actor` is the node of the step just taken, which is the most likely target.
     fn strike<N: Node>(&mut self, world: &World<N>, actor: Option<NodeId>) -> Vec<Fault> {
         let (faults, repairs) = self.draw(world, actor).unwrap_or_default();
         self.left -= u32::from(!faults.is_empty());
@@ -224,7 +227,7 @@ impl Adversary {
         faults
     }
 
-    /// Draws faults of one tactic, and the faults that end them; none if the tactic has no target now.
+    /// Draws faults of one tactic, and the faults that end them; none if all strikes are used or the tactic cannot be applied now.
     fn draw<N: Node>(&mut self, world: &World<N>, actor: Option<NodeId>) -> Option<(Vec<Fault>, Vec<Fault>)> {
         let dice = &mut self.dice;
         let tactic = dice.weighted(&self.tactics).filter(|_| self.left > 0)?;
@@ -302,7 +305,7 @@ fn flight<N: Node>(world: &World<N>, dice: &mut Dice) -> Option<FlightId> {
     dice.pick(&sent.collect::<Vec<_>>()).or_else(|| dice.pick(&all()))
 }
 
-/// Returns the fault that gives all links this latency or this loss.
+/// Returns the fault that gives all links this range of latency or this loss, in thousandths. `None` leaves a setting as it is.
 fn quality(latency: Option<(Span, Span)>, loss: Option<u32>) -> Fault {
     Fault::Quality { from: None, to: None, latency, loss, duplication: None, reordering: None }
 }

@@ -28,7 +28,8 @@ pub(super) fn lasts(run: &Attack<Watch>, seed: u64) -> Span {
     Dice::new(seed, 1).within(Span(longest.0 / 3), longest)
 }
 
-/// Runs a protocol from its beginning under the faults of a seed, and then without faults until all its claims are judged.
+/// Runs a protocol from its beginning under the faults of a seed, and then without faults until all planned requests are made and
+/// the `eventually` claims are judged. A violation or the limit on steps ends the run sooner.
 pub fn run(config: &Config, seed: u64) -> Result<Attack<Watch>, String> {
     let mut run = Attack::open(&Config { seed, ..config.clone() })?;
     run.strike(seed, lasts(&run, seed), &Trouble::ALL);

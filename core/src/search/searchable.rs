@@ -36,7 +36,7 @@ pub trait Searchable: Subject<Config: Debug + Eq, Act: Debug + Eq + From<Fault>>
         true
     }
 
-    /// Returns true if two nodes are of the same kind.
+    /// Returns true if the node `one` of this cluster is of the same kind as the node `its` of the cluster `other`.
     fn are_alike(&self, _one: NodeId, _other: &Self, _its: NodeId) -> bool {
         true
     }

@@ -56,6 +56,7 @@ impl Message {
         if is_short { format!("{name} {}", first.trim_matches('"')) } else { name.into() }
     }
 
+    /// Returns the message's name and its value.
     fn parts(&self) -> (&'static str, &Data) {
         match self {
             Message::Own { kind, body } => (kind.name, body),
@@ -158,7 +159,7 @@ fn changed<'a>(
     fields.filter(|(_, (was, is))| was != is).map(|(field, (was, is))| (&*field.name, was, is))
 }
 
-/// Describes the messages of a step: `sent “accept” to N1 and N2`. Each kind of message is named once.
+/// Describes the first three kinds of message that a step has sent, one clause for each: `sent “accept” to N1 and N2`.
 fn sent(messages: &[(NodeId, Message)], names: Names<'_>) -> Vec<String> {
     let mut kinds: Vec<(String, Vec<NodeId>)> = Vec::new();
     for (to, message) in messages {

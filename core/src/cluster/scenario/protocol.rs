@@ -98,7 +98,7 @@ impl ProtocolFact {
 }
 
 impl Scene<'_> {
-    /// Returns true if a fact about the protocol holds.
+    /// Returns true if a fact about the protocol holds. Fails if the cluster runs no protocol, or the fact names an unknown node or field.
     pub(super) fn is_of_protocol(&self, fact: &ProtocolFact) -> Result<bool, String> {
         let claims = self.watch.claims().ok_or("the nodes of this cluster run no protocol")?;
         let (client, verdicts) = (claims.client(), self.watch.verdicts());
@@ -126,7 +126,8 @@ impl Scene<'_> {
         })
     }
 
-    /// Describes what a fact that does not hold is about, and then the nodes and the latest requests.
+    /// Describes the run for the error about a fact `instead_of` that does not hold: the values that the fact names, the nodes that
+    /// are down, the latest requests and the violations.
     pub(super) fn describe_protocol(&self, claims: &Claims, instead_of: &Fact) -> String {
         let roster = self.watch.roster();
         let mut parts = Vec::new();

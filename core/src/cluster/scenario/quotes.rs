@@ -37,11 +37,12 @@ struct Nesting {
 }
 
 impl Nesting {
+    /// Returns true if no quote and no bracket is open.
     fn is_outside(&self) -> bool {
         self.quote.is_none() && self.brackets == 0
     }
 
-    /// Moves on by one character.
+    /// Updates the open quotes and brackets for the next character of the text.
     fn pass(&mut self, letter: char) {
         match (self.quote, letter) {
             _ if self.is_escaped => self.is_escaped = false,

@@ -235,7 +235,7 @@ impl Client {
         self.send(at, self.view.requests, node, out);
     }
 
-    /// Asks the next node for the request that has waited longest.
+    /// Sends the request that has waited longest again, to the next node.
     fn retry(&mut self, at: Time, out: &mut impl Outbox<Client>) {
         if !self.waiting.is_empty() {
             let Waiting { number, node, .. } = self.waiting.remove(0);
@@ -243,7 +243,7 @@ impl Client {
         }
     }
 
-    /// Sends the request with this number to a node, and waits for its answer.
+    /// Sends the request with this number to a node, and plans its retry.
     fn send(&mut self, at: Time, number: u16, node: NodeId, out: &mut impl Outbox<Client>) {
         let Some(Asked { request, .. }) = self.view.asked.get(&number) else { return };
         out.send(
@@ -254,7 +254,7 @@ impl Client {
         self.await_retry(at, out);
     }
 
-    /// Records the first answer to a request.
+    /// Records the first answer to a request, and stops repeating that request. Any other answer only leaves a note.
     fn answered(&mut self, at: Time, number: u16, by: NodeId, value: Data, out: &mut impl Outbox<Client>) {
         let view = &mut self.view;
         let Some(mut asked) = view.asked.get(&number).filter(|asked| asked.answer.is_none()).cloned() else {

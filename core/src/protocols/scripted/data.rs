@@ -7,7 +7,8 @@ use alloc::rc::Rc;
 use alloc::string::String;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-/// A JavaScript value, written as a program would write it: `{ballot: 4, value: "red"}`. Equal values have equal texts.
+/// A JavaScript value, written as a program would write it: `{ballot: 4, value: "red"}`.
+/// Equal values have equal texts if their objects have their keys in the same order.
 #[derive(Clone, Debug, Eq)]
 pub struct Data {
     text: Rc<str>,

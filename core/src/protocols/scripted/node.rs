@@ -146,7 +146,8 @@ impl Scripted {
         Err(Mistake::new(Some(line), message))
     }
 
-    /// Takes over the changed fields and does the deeds. The write comes first, so that every message waits for it.
+    /// Stores the fields that a handler has changed, and turns its messages, timers and notes into effects.
+    /// The write to the disk comes first, so that every message waits for it.
     fn carry_out(&mut self, Reaction { changed, deeds, dice }: Reaction, out: &mut impl Outbox<Scripted>) {
         let View { program, state, .. } = &mut self.view;
         self.dice = dice;

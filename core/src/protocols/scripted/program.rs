@@ -130,7 +130,7 @@ struct Loaded {
 }
 
 impl Program {
-    /// Loads a protocol. `kinds` has the names of all programs so far.
+    /// Loads a protocol, or returns its first mistake. `kinds` has the names of all programs so far, and gets the new names of this one.
     fn load(
         interpreter: Rc<dyn Interpreter>,
         &Protocol { nodes, script: Code { ref code }, .. }: &Protocol,
@@ -223,7 +223,8 @@ impl Program {
         }
     }
 
-    /// Judges claims by the states of all nodes and the list `asked`.
+    /// Judges the claims with these indexes by the states of all nodes and the list `asked`. A claim that throws gets a verdict too;
+    /// one that passes a limit makes the whole call fail.
     pub fn judge(&self, claims: &[u8], states: &[State], asked: &Rc<str>) -> Result<Vec<Verdict>, Mistake> {
         let states = states.iter().flat_map(texts).collect();
         let task = Task::Judge { claims: claims.into(), states, asked: asked.clone() };
@@ -283,6 +284,7 @@ impl Program {
         Mistake::new(line, message)
     }
 
+    /// Gives a task to the interpreter. While `remembers_nothing` watches, a task that succeeds is recorded with its answer.
     fn run(&self, task: Task) -> Result<Answer, Mistake> {
         let answer = self.0.interpreter.run(&self.0.code, self.0.nodes, &task)?;
         if let Some(diary) = &mut *self.0.diary.borrow_mut() {

@@ -72,7 +72,7 @@ impl<S: Searchable> Live<S> {
         Ok(Live { world, watch: watch.for_search(), turn: (Time::ZERO, 0) })
     }
 
-    /// Takes the next step up to this time, if there is one.
+    /// Takes the next step up to this time, and shows it to the checkers. Returns false if there is none.
     fn step(&mut self, until: Time) -> bool {
         if self.world.step_until(until).is_none() {
             return false;

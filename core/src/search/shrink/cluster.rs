@@ -36,20 +36,20 @@ fn needs_requests(config: &Config, claim: &str) -> bool {
     })
 }
 
-/// Makes one setting the usual one.
+/// Resets the setting with the index `place` in `SETTINGS` to its usual value; none past the end of that list.
 fn setting(best: &Broken<Watch>, place: usize) -> Option<Case<Watch>> {
     let mut case = best.case.clone();
     SETTINGS.get(place)?(&mut case.config);
     Some(case)
 }
 
-/// Keeps only the last few acts, which then begin soon after the first election.
+/// Keeps only the last `2 << place` acts, which then begin soon after the first election; none if there are no more than that.
 fn end(best: &Broken<Watch>, place: usize) -> Option<Case<Watch>> {
     let kept = 2_usize << place;
     (kept < best.case.acts.len()).then(|| best.case.only_end(kept))
 }
 
-/// Leaves out a client.
+/// Leaves out the client with the index `place`; none if there is no such client.
 fn fewer_clients(Broken { case, .. }: &Broken<Watch>, place: usize) -> Option<Case<Watch>> {
     let node = case.config.roster().all(Kind::Client).nth(place)?;
     Some(case.without(node, Config { clients: case.config.clients - 1, ..case.config.clone() }))
@@ -61,7 +61,8 @@ fn fewer_servers(Broken { case, .. }: &Broken<Watch>, place: usize) -> Option<Ca
     Some(case.without(node, Config { servers: case.config.servers - 1, ..case.config.clone() }))
 }
 
-/// Lets messages, writes and time-outs take the usual time, and makes the acts as much later.
+/// Lets messages, writes and time-outs take the usual time, and scales the times of the acts as the election time-out changes.
+/// None if the times are the usual ones already, or `place` is not 0.
 fn pace(Broken { case, .. }: &Broken<Watch>, place: usize) -> Option<Case<Watch>> {
     let Config { latency, disk_latency, heartbeat, election_timeout, .. } = Config::default();
     let (now, before) = (election_timeout.0.0, case.config.election_timeout.0.0);

@@ -26,7 +26,7 @@ impl<S: Searchable> Edit<S> {
     }
 }
 
-/// Leaves out one of `PARTS` equal parts of the acts.
+/// Leaves out the part with the index `place` of `PARTS` equal parts of the acts; none past the end, or if parts have under two acts.
 fn part<S: Searchable, const PARTS: usize>(best: &Broken<S>, place: usize) -> Option<Case<S>> {
     let count = best.case.acts.len();
     let size = count / PARTS;
@@ -38,7 +38,7 @@ fn act<S: Searchable>(best: &Broken<S>, place: usize) -> Option<Case<S>> {
     (place < best.case.acts.len()).then(|| without_acts(&best.case, place, 1))
 }
 
-/// Leaves out half of the pause before an act.
+/// Halves the pause before the act with the index `place`, if it is longer than 20 ms. All later acts move with that act.
 pub(super) fn pause<S: Searchable>(best: &Broken<S>, place: usize) -> Option<Case<S>> {
     let mut case = best.case.clone();
     let begin = place.checked_sub(1).map_or(Time::ZERO, |before| case.acts[before].at);

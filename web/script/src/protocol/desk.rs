@@ -90,12 +90,12 @@ pub(super) fn functions<'js>(
 
 #[expect(clippy::unnecessary_wraps, reason = "all functions have the form that the macro above calls")]
 impl Host {
-    /// Throws an error with a sentence of ours.
+    /// Throws `message` as an error in the program, and marks it as one of our own explanations.
     fn refuse(&self, ctx: &Ctx<'_>, message: String) -> Result<()> {
         Err(complain(ctx, &self.ledger, shortened(&message, 250)))
     }
 
-    /// The same for a mistake in a line of the protocol that is not running now. Line 0 stands for none.
+    /// Throws like `refuse`, and blames a line of the protocol that is not running now. Line 0 stands for none.
     fn refuse_at(&self, ctx: &Ctx<'_>, line: u32, message: String) -> Result<()> {
         self.desk.borrow_mut().blamed = Some(line).filter(|&line| line > 0);
         self.refuse(ctx, message)
@@ -118,22 +118,26 @@ impl Host {
         read(ctx, &text)
     }
 
+    /// Adds a field to the outline. `initial` is the text of its first value.
     fn field(&self, _: &Ctx<'_>, name: String, is_on_disk: bool, initial: String) -> Result<()> {
         self.desk.borrow_mut().outline.fields.push(Field { name, is_on_disk, initial: initial.into() });
         Ok(())
     }
 
+    /// Adds a handler to the outline. `event` is 0 for `start`, 1 for `on`, 2 for `timer` and 3 for `ask`.
     fn handler(&self, _: &Ctx<'_>, event: usize, name: String, line: u32) -> Result<()> {
         let event = [Event::Start, Event::Message, Event::Timer, Event::Request][event];
         self.desk.borrow_mut().outline.handlers.push(Handler { event, name, line });
         Ok(())
     }
 
+    /// Adds a claim to the outline.
     fn claim(&self, _: &Ctx<'_>, name: String, is_always: bool, line: u32) -> Result<()> {
         self.desk.borrow_mut().outline.claims.push(Claim { name, is_always, line });
         Ok(())
     }
 
+    /// Adds a planned request to the outline, which keeps them sorted by their time `at`, in milliseconds.
     fn plan(&self, _: &Ctx<'_>, at: u32, node: u16, handler: u8, value: String) -> Result<()> {
         let plan = &mut self.desk.borrow_mut().outline.plan;
         plan.insert(
@@ -143,7 +147,7 @@ impl Host {
         Ok(())
     }
 
-    /// Returns a new value of a field, for the node that has this place on the desk.
+    /// Builds the value of a field from its text, and marks the field as read. `place` is the index of the node in `Desk::states`.
     fn load<'js>(&self, ctx: &Ctx<'js>, place: usize, field: u8) -> Result<Value<'js>> {
         let mut desk = self.desk.borrow_mut();
         desk.read |= 1 << field;
@@ -157,7 +161,7 @@ impl Host {
         read(ctx, &text)
     }
 
-    /// Returns a new value of the list `asked`.
+    /// Builds the list `asked` from its text, and marks it as read.
     fn asked<'js>(&self, ctx: &Ctx<'js>) -> Result<Value<'js>> {
         self.desk.borrow_mut().read |= ASKED;
         let text = self.desk.borrow().asked.clone();
@@ -179,6 +183,7 @@ impl Host {
         self.does(ctx, (to.len(), body.len()), Deed::Send { to, handler, body })
     }
 
+    /// Records the answer to the request with this number.
     fn answer<'js>(
         &self,
         ctx: &Ctx<'js>,
@@ -190,18 +195,22 @@ impl Host {
         self.does(ctx, (1, value.len()), Deed::Answer { request, value })
     }
 
+    /// Records that the timer of this handler starts, to run out in `from` to `to` milliseconds.
     fn after(&self, ctx: &Ctx<'_>, handler: u8, from: u32, to: u32) -> Result<()> {
         self.does(ctx, (1, 0), Deed::After { handler, within: (from, to) })
     }
 
+    /// Records that the timer of this handler stops.
     fn stop(&self, ctx: &Ctx<'_>, handler: u8) -> Result<()> {
         self.does(ctx, (1, 0), Deed::Stop { handler })
     }
 
+    /// Records a note, cut off at `LONGEST_NOTE`.
     fn note(&self, ctx: &Ctx<'_>, text: String) -> Result<()> {
         self.does(ctx, (1, 0), Deed::Note(shortened(&text, LONGEST_NOTE).into()))
     }
 
+    /// Draws a number from 0 to `below - 1`, and advances the node's key for random numbers.
     fn random(&self, _: &Ctx<'_>, below: u32) -> Result<u32> {
         let dice = &mut self.desk.borrow_mut().dice;
         let chance = Chance::new(*dice);
@@ -209,7 +218,7 @@ impl Host {
         Ok(chance.below(below))
     }
 
-    /// Records a deed, which counts as so many deeds and bytes.
+    /// Records a message, answer, timer or note, which counts as so many deeds and bytes. Throws if the step then passes a limit.
     fn does(&self, ctx: &Ctx<'_>, (deeds, bytes): (usize, usize), deed: Deed) -> Result<()> {
         let mut desk = self.desk.borrow_mut();
         desk.spent = (desk.spent.0 + deeds.max(1), desk.spent.1 + bytes);
@@ -222,7 +231,8 @@ impl Host {
         self.refuse(ctx, format!("the node does too much in one step: it may have {most} together"))
     }
 
-    /// Writes a value and charges for it. The desk must not be borrowed, because a getter of the program may run.
+    /// Returns the text of a value and charges steps for it. Throws if the value has no text; `name` is what the error calls the value.
+    /// The desk must not be borrowed, because a getter of the program may run.
     fn write<'js>(
         &self,
         ctx: &Ctx<'js>,
@@ -238,7 +248,7 @@ impl Host {
         })
     }
 
-    /// Charges for converting a text of this length.
+    /// Charges steps for converting a text of this length. Stops the program if its steps are used up.
     fn pay(&self, ctx: &Ctx<'_>, bytes: usize) -> Result<()> {
         if self.ledger.meter.charge(STEPS_A_CALL / 3 + bytes as u64 / 8) { Ok(()) } else { Err(stop(ctx)) }
     }

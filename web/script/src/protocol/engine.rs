@@ -151,7 +151,7 @@ impl Engine {
         answer.map_err(|mistake| Mistake { line: mistake.line.or(line), ..mistake })
     }
 
-    /// Calls a handler. If a field cannot be kept, the call is repeated to learn the last line that touched the field.
+    /// Calls a handler. If a field cannot be stored as text, the call is repeated to learn the last line that touched the field.
     fn handle(&self, ctx: &Ctx<'_>, call: &Call, steps: u64) -> Result<Reaction, Mistake> {
         match self.react(ctx, call, false) {
             Ok(reaction) => self.settled(ctx, Ok(reaction)),
@@ -167,7 +167,7 @@ impl Engine {
         }
     }
 
-    /// Calls a handler, and writes the fields that it has touched. With `traces`, the line of each touch is remembered.
+    /// Calls a handler, and converts the fields that it has read or set to texts. With `traces`, the line of each access is remembered.
     fn react(&self, ctx: &Ctx<'_>, call: &Call, traces: bool) -> Result<Reaction, Stopped> {
         self.lay_out(&call.state).dice = call.dice;
         let value = call.value.as_ref().map(|text| read(ctx, text)).transpose()?;
@@ -218,7 +218,7 @@ impl Engine {
         }
     }
 
-    /// Clears the desk, and puts the fields of these nodes on it.
+    /// Puts the fields of these nodes on the desk, clears the last task's reads and deeds, and returns the desk.
     fn lay_out(&self, states: &[Rc<str>]) -> std::cell::RefMut<'_, Desk> {
         let mut desk = self.desk.borrow_mut();
         states.clone_into(&mut desk.states);
@@ -236,6 +236,7 @@ impl Engine {
         self.driver.clone().restore(ctx)?.get::<_, Function>(name)?.call(arguments)
     }
 
+    /// Returns the value of a call, or the mistake for its exception or for a limit that it has passed.
     fn settled<T>(&self, ctx: &Ctx<'_>, result: rquickjs::Result<T>) -> Result<T, Mistake> {
         match result {
             Ok(value) if !self.is_spent() => Ok(value),
@@ -253,7 +254,7 @@ impl Engine {
         self.desk.borrow().outline.handlers.get(usize::from(handler)).map(|handler| handler.line)
     }
 
-    /// Returns a mistake in `line` if the program waits for a promise.
+    /// Returns a mistake in `line` if the program waits for a promise. The engine is then marked as spent.
     fn check_nothing_waits(&self, line: Option<u32>) -> Result<(), Mistake> {
         self.has_waited.set(self.context.runtime().is_job_pending());
         match self.has_waited.get() {
@@ -286,7 +287,7 @@ fn settled<'js, T>(
     }
 }
 
-/// Writes a function that shows every name of a protocol that stands for something outside of its handlers.
+/// Returns the source of a JavaScript function that lists the names which a protocol declares outside of its handlers.
 ///
 /// JavaScript cannot list what `const` and `let` have declared. So the function tries each word of the text, and passes on its value and
 /// a function that assigns to it.

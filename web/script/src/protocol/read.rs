@@ -109,7 +109,7 @@ impl<'a, 'js> Reader<'a, 'js> {
         }
     }
 
-    /// Reads what follows a backslash.
+    /// Reads what follows a backslash, and returns the character that it stands for; none for an unknown escape.
     fn escaped(&mut self) -> Option<char> {
         let (letter, length) = match self.rest.chars().next()? {
             'n' => ('\n', 1),
@@ -140,6 +140,7 @@ impl<'a, 'js> Reader<'a, 'js> {
         is_next
     }
 
+    /// Throws a syntax error that quotes the text at which reading has stopped.
     fn unreadable(&self) -> rquickjs::Error {
         let place = match self.rest.trim() {
             "" => "at its end".into(),

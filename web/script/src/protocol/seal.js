@@ -32,6 +32,7 @@
   // `constants` calls its argument for each name outside of the handlers, with its value and a function that assigns to it.
   return (constants, code) => {
     const lines = code.split("\n");
+    // Returns the line that declares `name` (0 if none is found) and the message of its mistake. It does not throw.
     const refuse = (name, why) => {
       const declares = new RegExp(`\\b(const|let|var)\\b[^;]*?(?<![\\w$])${name.replaceAll("$", "\\$")}(?![\\w$])`);
       const isFirst = (line) => !/^[\s/]/.test(line) && declares.test(line);

@@ -24,17 +24,23 @@
 
   // A program may declare the same names for itself, so that a new word never breaks it.
   const define = (name, value) => defineProperty(globalThis, name, { value, configurable: true });
+  // Defines a global name whose value `get` computes at each use.
   const know = (name, get) => defineProperty(globalThis, name, { get, configurable: true });
+  // Returns the line of the protocol in which an error was made; 0 if its stack has none.
   const lineOf = (error) => Number(/program:(\d+)/.exec(tell(error)[1])?.[1] ?? 0);
+  // These two throw if `word` is used in the wrong place: `outside` after loading, `inHandler` outside of a handler.
   const outside = (word) => doing === LOADING || refuse(`${word}(…) belongs outside of all handlers`);
   const inHandler = (word) => doing === HANDLING || refuse(`${word} works only in a handler: start, on, timer or ask`);
+  // Throws because `what` was read where no node is current.
   const atNode = (what) =>
     refuse(
       doing === JUDGING
         ? `${what} differs from node to node: in a claim, write everywhere(() => ${what})`
         : `${what} differs from node to node: use it in a handler`,
     );
+  // Returns the text of a value, or throws if it is no plain data. `name` is what the error calls the value.
   const text = (value, name) => host.text(classOf, value, name);
+  // Returns a short text of a value for an error message.
   const shown = (value) => (typeof value === "function" ? "a function" : text(value, "the value").slice(0, 60));
 
   // ---- The state ----
@@ -47,6 +53,7 @@
   let traces = false;
   const nameOf = (group) => group.name ?? (group.isOnDisk ? "disk" : "memory");
   const fieldName = (field) => `${nameOf(fields[field].group)}.${fields[field].key}`;
+  // Throws because the state `object` has no field `key`.
   const noField = (_, key, object) => {
     const group = groups.get(object);
     refuse(`${nameOf(group)} has no field ${String(key)}: it has ${keys(object).join(", ")}`);
@@ -57,16 +64,19 @@
       typeof key === "symbol" || key === "toJSON" || key in plain ? plain[key] : noField(plain, key, object),
     set: (plain, key, _, object) => noField(plain, key, object),
   });
+  // Returns the name of an object's class; undefined for a state object and for an object without a prototype.
   const classOf = (object) => {
     const prototype = getPrototypeOf(object);
     return prototype === strict || prototype === null ? undefined : String(prototype.constructor?.name ?? "class");
   };
+  // Adds a field to `touched` and marks its value as valid. Throws if no node is current.
   const touch = (field) => {
     if (self < 0) atNode(fieldName(field));
     stamps[field] = stamp;
     touched[touched.length] = field;
     touched[touched.length] = null;
   };
+  // Makes the word `disk` or `memory`. It returns an object whose fields are loaded when they are first read.
   const declareState = (word) => (initial) => {
     outside(word);
     if (Object(initial) !== initial || getPrototypeOf(initial) !== Object.prototype) {
@@ -109,6 +119,7 @@
   const claims = [];
   const planned = [];
   let show;
+  // Throws unless `act` is a plain function: not async and no generator. `usage` is an example for the error.
   const isFunction = (act, usage) => {
     if (typeof act !== "function") refuse(`a function is missing: ${usage}`);
     if (act[Symbol.toStringTag]) refuse("a handler cannot wait: return, and go on in the handler of the reply");
@@ -143,8 +154,10 @@
     for (const act of [label, colour]) isFunction(act, 'show(() => "a label", () => 1)');
     show = { label, colour };
   });
+  // Returns the index of the node with this name, or throws an error that begins with `word`.
   const numberOf = (word, node) =>
     numbers.get(node) ?? refuse(`${word}: there is no node ${shown(node)}; the nodes are "N1" to "N${count}"`);
+  // Returns the index of the handler with this event and name, or throws an error that begins with `word`.
   const handlerOf = (word, event, name) =>
     named[event].get(name) ?? refuse(`${word}: there is no ${event}(${shown(name)}, …)`);
   define("client", (at, node, name, value = null) => {
@@ -161,6 +174,7 @@
   define("majority", (count >> 1) + 1);
   know("me", () => nodes[self] ?? atNode("me"));
   know("others", () => othersOf[self] ?? atNode("others"));
+  // Sends a message to a node, or once to each node of a list. `word` is "send" or "reply", for errors.
   const send = (word, to, name, body = {}) => {
     let set = 0;
     if (isArray(to)) for (let i = 0; i < to.length; i++) set |= 1 << numberOf(word, to[i]);
@@ -211,12 +225,14 @@
   Reflect.deleteProperty(globalThis, "count");
 
   // ---- What a claim knows ----
+  // Makes `node` current (-1 for none), with its fields at the place `where` on the desk, and forgets loaded values.
   const see = (node, where) => {
     self = node;
     place = where;
     stamp++;
     touched = [];
   };
+  // Throws if `word` is used outside of a claim.
   const inClaim = (word) =>
     doing === JUDGING || refuse(`${word} works only in a claim: a node knows only its own state`);
   define("everywhere", (look) => {
@@ -271,7 +287,9 @@
       doing = SHOWING;
       return result;
     },
+    // Returns the last line that read or set a field in a traced call.
     lineOf: (field) => lineOf(touches[field]),
+    // Calls the claim with this index and returns its result. Throws if that is no boolean.
     judge(claim) {
       see(-1, 0);
       doing = JUDGING;
@@ -281,6 +299,7 @@
       if (typeof holds === "boolean") return holds;
       refuse(`a claim returns true or false, not ${shown(holds)}${isArray(holds) ? ": add .every(Boolean)" : ""}`);
     },
+    // Returns a node's label and the number that colours it.
     show(node) {
       see(node, 0);
       doing = SHOWING;

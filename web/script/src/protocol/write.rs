@@ -98,6 +98,7 @@ impl<'js> Writer<'js> {
         if self.text.len() > LARGEST { Err(Refusal::TooLarge) } else { Ok(()) }
     }
 
+    /// Appends a list with its holes. Refuses one that has a key which is no index. `depth` is the nesting left for its elements.
     fn list(&mut self, list: &Object<'js>, depth: u32) -> Result<(), Refusal> {
         self.note_seen(list, "list")?;
         let length: u32 = list.get::<_, f64>(rquickjs::atom::PredefinedAtom::Length)? as u32;
@@ -126,6 +127,7 @@ impl<'js> Writer<'js> {
         }
     }
 
+    /// Appends an object. Refuses an instance of a class. `depth` is the nesting left for its values.
     fn object(&mut self, object: &Object<'js>, depth: u32) -> Result<(), Refusal> {
         if object.get_prototype() != self.plain
             && let Some(class) = self.class_of.call::<_, Option<String>>((object.clone(),))?
@@ -151,6 +153,7 @@ impl<'js> Writer<'js> {
         Ok(())
     }
 
+    /// Appends a text in double quotes, with escapes.
     fn quoted(&mut self, text: &str) -> Result<(), Refusal> {
         if text.len() > LARGEST {
             return Err(Refusal::TooLarge);
@@ -168,7 +171,8 @@ impl<'js> Writer<'js> {
         Ok(())
     }
 
-    /// Refuses a list or an object that a field has already. A constant is allowed, because nothing can change it.
+    /// Records that the current field holds this list or object, and refuses one that was seen before, unless it is frozen.
+    /// Does nothing for a value that is no field, such as a message.
     fn note_seen(&mut self, object: &Object<'js>, what: &'static str) -> Result<(), Refusal> {
         let Some((field, seen)) = &mut self.fields else { return Ok(()) };
         let Some(first) = seen.insert(object.clone(), *field) else { return Ok(()) };

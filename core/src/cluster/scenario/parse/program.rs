@@ -169,7 +169,7 @@ pub(super) fn source(
 }
 
 impl Head {
-    /// Stores the program that a line names.
+    /// Stores the program that a line names. Fails if an earlier line has named one.
     fn name(&mut self, line: &Written<'_>, named: Named) -> Result<(), Wrong> {
         match self.program.replace((line.number, named)) {
             Some((earlier, _)) => {
@@ -203,7 +203,8 @@ fn quoted(text: &str) -> Option<(String, &str)> {
     Some((inside, text[texts.byte_offset()..].trim()))
 }
 
-/// Replaces `from` by `to` in the program. The lines that it touches then come from the line of the change.
+/// Replaces `from` by `to` in the program. Fails unless `from` occurs exactly once.
+/// A mistake in the changed lines is then reported at `line`, the line of the change in the story.
 fn change(source: &mut Source, line: u32, from: &str, to: &str) -> Result<(), ScenarioError> {
     let code = source.protocol.script.code.clone();
     let failed = |why| Err(ScenarioError { line, why });

@@ -103,14 +103,14 @@ impl Claims {
             .map_or(0, |(_, &read)| read)
     }
 
-    /// Returns true if all planned requests are made and no `eventually` claim waits to be judged. Requests may still lack an answer.
+    /// Returns true if the calm after the last fault and the last planned request is over, and the `eventually` claims are judged.
     pub fn is_settled(&self) -> bool {
-        self.client.planned == 0 && (self.disturbed.is_none() || self.claims(false).next().is_none())
+        self.disturbed.is_none()
     }
 
     /// Returns true if it is time to judge the `eventually` claims. The caller must also check that no fault lasts.
     pub fn is_due(&self, now: Time) -> bool {
-        self.disturbed.is_some_and(|since| now.since(since) >= CALM)
+        self.client.planned == 0 && self.disturbed.is_some_and(|since| now.since(since) >= CALM)
     }
 
     /// Records a node's new state.
@@ -172,10 +172,10 @@ impl Claims {
             .is_ok_and(|judged| judged.iter().all(|one| one.holds))
     }
 
-    /// Returns the first mistake that a claim makes at this moment. `eventually` claims are asked only if every request is answered.
+    /// Returns the first mistake that a claim makes at this moment. `eventually` claims are asked only after the calm.
     pub fn mistake(&self) -> Option<Mistake> {
-        let is_done = self.client.planned == 0 && self.client.answers == self.client.requests;
-        let claims: Vec<u8> = self.claims(true).chain(self.claims(false).filter(|_| is_done)).collect();
+        let claims: Vec<u8> =
+            self.claims(true).chain(self.claims(false).filter(|_| self.is_settled())).collect();
         match self.program.judge(&claims, &self.states, &self.asked) {
             Ok(judged) => judged.into_iter().find_map(|verdict| verdict.said?.err()),
             Err(mistake) => Some(mistake),

@@ -17,6 +17,9 @@ const TRIAL_RUNS: u64 = 3;
 /// A trial run lasts at most this long, because it is repeated at each pause in typing.
 const TRIAL_LASTS: Span = Span::secs(4);
 
+/// The trial without faults goes on until its `eventually` claims are judged, if it has had fewer steps than this and its plan is short.
+const FEW_STEPS: u64 = 1_000;
+
 /// Faults go on for at most this long after the last planned request.
 const AFTER_THE_PLAN: Span = Span::secs(3);
 
@@ -48,6 +51,9 @@ pub fn trial(config: &Config) -> Result<Option<Mistake>, Mistake> {
         (0..=TRIAL_RUNS).find_map(|seed| {
             let mut run = start.clone();
             run.strike(seed, TRIAL_LASTS, if seed == 0 { &[] } else { &Trouble::ALL });
+            if seed == 0 && run.world.steps() < FEW_STEPS && lasts(&run, seed) <= TRIAL_LASTS {
+                run.calm(config.latency);
+            }
             let of_claim = || run.subject.claims().filter(|_| seed == 0)?.mistake();
             failure(run.world.last_step()).cloned().or_else(of_claim)
         })

@@ -105,6 +105,27 @@ fn eventually_is_judged_ten_seconds_after_the_last_fault_or_request_and_not_whil
     }
 }
 
+#[test]
+fn eventually_waits_for_a_request_that_is_planned_for_late() {
+    let mut run = with(
+        "client(25000, 'N1', 'a', 1); eventually('it is set', () => everywhere(() => state.a).includes(1));",
+    );
+    assert_eq!(run.wait(40_000).broken(), [""; 0]);
+    assert!(run.0.subject().claims().unwrap().is_settled());
+}
+
+#[test]
+fn a_search_goes_on_through_the_calm_also_without_an_eventually_claim() {
+    let code = "const state = memory({ late: false }); start(() => after(8000, 'late')); timer('late', () => { state.late = true; });
+        always('never late', () => !everywhere(() => state.late).includes(true));";
+    assert!(
+        (1..=5).all(|seed| splitbrain::search::protocol::run(&cluster(code, 3), seed)
+            .unwrap()
+            .broken()
+            .is_some())
+    );
+}
+
 fn loss(per_mille: u32) -> Fault {
     Fault::Quality {
         from: None,

@@ -155,6 +155,18 @@ fn a_program_may_have_names_of_its_own_for_the_words_and_constants_of_any_plain_
 }
 
 #[test]
+fn a_key_may_have_a_name_that_every_object_inherits_and_a_field_may_hold_a_copy_of_a_state() {
+    let mut run = Run::of(
+        r#"const other = disk({ x: 1 }), state = memory({ counts: {}, copy: null });
+        start(() => { state.counts.constructor = Object.assign(new Error(), { name: "Late" }).name; state.copy = other; });"#,
+    );
+    assert_eq!(
+        [run.wait(1).field(N1, "state.counts"), run.field(N1, "state.copy")],
+        [r#"{constructor: "Late"}"#, "{x: 1}"]
+    );
+}
+
+#[test]
 fn the_example_of_the_manual_keeps_its_claim() {
     let code =
         include_str!("../../../docs/protocols.md").split("```").nth(1).unwrap().trim_start_matches("js");

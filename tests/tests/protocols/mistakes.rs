@@ -21,6 +21,11 @@ fn a_protocol_that_does_not_load_or_hides_state_is_refused() {
         ),
         ("\nvar a = 1, b; //!", "is a variable outside"),
         ("\nlet act = () => 1; //!", "act is a variable outside"),
+        ("\nconst blanks = / /g; //!", "remembers its place"),
+        (
+            "{ let calls = 0;\nstart(() => after(10, 'tick'));\ntimer('tick', () => { if (++calls === 20) throw 'now'; after(10, 'tick'); }); } //!",
+            "two runs part in timer(\"tick\", …)",
+        ),
         ("\nconst seen = new Set(); //!", "seen holds a Set"),
         ("\nconst box = { inner: [new Map()] }; //!", "box holds a Map"),
         ("function* count() {}\nconst numbers = count(); //!", "numbers holds a Generator"),
@@ -122,7 +127,8 @@ fn a_mistake_without_a_line_of_its_own_has_that_of_its_handler_or_claim() {
     for (code, words) in [
         ("\neventually('a list', () => everywhere(() => true)); //!", "add .every(Boolean)"),
         ("\nstart(() => { //!\nthrow 'only a text';\n});", "only a text"),
-        ("\nstart(() => { //!\nPromise.resolve().then(() => {});\n});", "nothing can wait for a promise"),
+        ("\nstart(() => { //!\nPromise.resolve().then(() => {});\n});", "there are no promises"),
+        ("const later = async () => missing;\nstart(() => { //!\nlater();\n});", "there are no promises"),
         (
             "start(() => send(nodes, 'more'));\non('more', () => { //!\nsend(nodes, 'more');\n});",
             "messages that cause more messages",

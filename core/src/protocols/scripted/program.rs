@@ -116,6 +116,9 @@ impl fmt::Debug for Runtime {
 #[derive(Clone)]
 pub struct Program(Rc<Loaded>);
 
+/// What comes of a task.
+type Outcome = Result<Answer, Mistake>;
+
 struct Loaded {
     interpreter: Rc<dyn Interpreter>,
     code: Rc<str>,
@@ -126,7 +129,7 @@ struct Loaded {
     kinds: Vec<&'static Kind>,
     claims: Vec<&'static str>,
     /// The tasks and their answers while [`Program::remembers_nothing`] watches.
-    diary: RefCell<Option<Vec<(Task, Answer)>>>,
+    diary: RefCell<Option<Vec<(Task, Outcome)>>>,
 }
 
 impl Program {
@@ -251,7 +254,7 @@ impl Program {
         self.0.diary.replace(Some(Vec::new()));
         let result = work();
         let diary = self.0.diary.take().unwrap_or_default();
-        let differs = |(task, answer): &&(Task, Answer)| self.run(task.clone()).as_ref() != Ok(answer);
+        let differs = |(task, answer): &&(Task, Outcome)| self.run(task.clone()) != *answer;
         match diary.iter().rev().find(differs) {
             Some((task, _)) => Err(self.remembered(task)),
             None => Ok(result),
@@ -284,13 +287,13 @@ impl Program {
         Mistake::new(line, message)
     }
 
-    /// Gives a task to the interpreter. While `remembers_nothing` watches, a task that succeeds is recorded with its answer.
-    fn run(&self, task: Task) -> Result<Answer, Mistake> {
-        let answer = self.0.interpreter.run(&self.0.code, self.0.nodes, &task)?;
+    /// Gives a task to the interpreter. While `remembers_nothing` watches, the task is recorded with its outcome.
+    fn run(&self, task: Task) -> Outcome {
+        let answer = self.0.interpreter.run(&self.0.code, self.0.nodes, &task);
         if let Some(diary) = &mut *self.0.diary.borrow_mut() {
             diary.push((task, answer.clone()));
         }
-        Ok(answer)
+        answer
     }
 }
 

@@ -41,8 +41,8 @@ fn act<S: Searchable>(best: &Broken<S>, place: usize) -> Option<Case<S>> {
 /// Halves the pause before the act with the index `place`, if it is longer than 20 ms. All later acts move with that act.
 pub(super) fn pause<S: Searchable>(best: &Broken<S>, place: usize) -> Option<Case<S>> {
     let mut case = best.case.clone();
-    let begin = place.checked_sub(1).map_or(Time::ZERO, |before| case.acts[before].at);
-    let pause = case.acts.get(place)?.at.since(begin);
+    let at = case.acts.get(place)?.at;
+    let pause = at.since(place.checked_sub(1).map_or(Time::ZERO, |before| case.acts[before].at));
     let less = if pause > Span::millis(20) { pause.0 / 2 } else { 0 };
     case.acts[place..].iter_mut().for_each(|act| act.at.0 -= less);
     case.end.0 -= less;

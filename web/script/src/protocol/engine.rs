@@ -38,7 +38,7 @@ pub(super) struct Engine {
     ledger: Rc<Ledger>,
     desk: Rc<RefCell<Desk>>,
     /// True if a handler has left work for later, which nothing would ever do.
-    has_waited: Cell<bool>,
+    has_waited: Rc<Cell<bool>>,
     code: String,
     nodes: u16,
 }
@@ -63,6 +63,12 @@ impl Engine {
         let full = |_| of_limit(Limit::Memory, None);
         let meter = Rc::new(Meter::new(Limits { steps: u64::MAX, memory: MEMORY, output: 0 }));
         let context = engine(&meter).map_err(full)?;
+        // An error in an asynchronous function would otherwise vanish in its promise.
+        let has_waited = Rc::new(Cell::new(false));
+        let rejected = has_waited.clone();
+        context
+            .runtime()
+            .set_host_promise_rejection_tracker(Some(Box::new(move |_, _, _, _| rejected.set(true))));
         let (ledger, desk) = (Rc::new(Ledger::new(meter)), Rc::<RefCell<Desk>>::default());
         let (driver, handle, class_of, tell) = context.with(|ctx| {
             let tell = furnish(&ctx, &ledger).map_err(full)?.tell;
@@ -90,7 +96,7 @@ impl Engine {
             settled(&ctx, loaded, &tell, (&ledger, code))
                 .map_err(|mistake| Mistake { line: mistake.line.or(desk.borrow().blamed), ..mistake })
         })?;
-        let (has_waited, code) = (Cell::new(false), code.into());
+        let code = code.into();
         let engine =
             Engine { driver, handle, class_of, tell, context, ledger, desk, has_waited, code, nodes };
         engine.check_nothing_waits(None)?;
@@ -254,13 +260,13 @@ impl Engine {
         self.desk.borrow().outline.handlers.get(usize::from(handler)).map(|handler| handler.line)
     }
 
-    /// Returns a mistake in `line` if the program waits for a promise. The engine is then marked as spent.
+    /// Returns a mistake in `line` if the program waits for a promise, or has rejected one. The engine is then marked as spent.
     fn check_nothing_waits(&self, line: Option<u32>) -> Result<(), Mistake> {
-        self.has_waited.set(self.context.runtime().is_job_pending());
+        self.has_waited.set(self.has_waited.get() || self.context.runtime().is_job_pending());
         match self.has_waited.get() {
             true => Err(Mistake::new(
                 line,
-                "nothing can wait for a promise here: return, and go on in the handler of the reply",
+                "there are no promises and no async functions here: return, and go on in the handler of the reply",
             )),
             false => Ok(()),
         }

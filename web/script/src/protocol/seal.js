@@ -5,6 +5,7 @@
   const { ownKeys } = Reflect;
   const seen = new Set([globalThis]);
   const prototypes = new Set();
+  const inherited = [];
   const CHANGING =
     /^\[object (Map|Set|WeakMap|WeakSet|Generator|AsyncGenerator|Promise|.* Iterator|Iterator Helper)\]$/;
 
@@ -18,12 +19,28 @@
       // The prototype of a generator function calls itself a generator, and is none.
       if (typeof value === "function") prototypes.add(value.prototype);
       if (!prototypes.has(value)) changing ??= CHANGING.exec(Object.prototype.toString.call(value))?.[1];
+      if (value instanceof RegExp && (value.global || value.sticky)) changing ??= "RegExp with g or y";
       freeze(value);
       left.push(getPrototypeOf(value));
       for (const key of ownKeys(value)) left.push(getOwnPropertyDescriptor(value, key).value);
     }
     return changing;
   };
+  // JavaScript refuses `counts.constructor = 1` and `error.name = "Late"` if the prototype has that key and is frozen, unless it has a setter.
+  for (const prototype of [Object.prototype, Error.prototype]) {
+    for (const key of ownKeys(prototype)) {
+      const { value, writable } = getOwnPropertyDescriptor(prototype, key);
+      if (!writable) continue;
+      inherited.push(value);
+      Object.defineProperty(prototype, key, {
+        get: () => value,
+        set(own) {
+          Object.defineProperty(this, key, { value: own, writable: true, enumerable: true, configurable: true });
+        },
+      });
+    }
+  }
+  inherited.forEach(freezeAll);
   for (const key of ownKeys(globalThis)) freezeAll(getOwnPropertyDescriptor(globalThis, key).value);
   for (const made of [[].values(), new Map().keys(), new Set().keys(), function* () {}])
     freezeAll(getPrototypeOf(made));
@@ -46,7 +63,12 @@
       if (builtIn.has(name) && getOwnPropertyDescriptor(globalThis, name).value === value) continue;
       if (isGroup(value)) groups.get(value).name ??= name;
       const changing = freezeAll(value);
-      if (changing) mistake ??= refuse(name, `holds a ${changing}, which can change`);
+      if (changing?.startsWith("RegExp")) {
+        mistake ??= [
+          refuse(name)[0],
+          `${name} holds a ${changing}, which remembers its place: write it where it is used`,
+        ];
+      } else if (changing) mistake ??= refuse(name, `holds a ${changing}, which can change`);
       try {
         assign();
         if (typeof value !== "function" || new RegExp(`^(let|var) +${name}\\b`, "m").test(code)) {

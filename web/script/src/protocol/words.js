@@ -282,10 +282,8 @@
       else act();
       for (let i = 0; i < touched.length; i += 2) touched[i + 1] = values[touched[i]];
       // A getter in a value runs when Rust writes the value. It must not act any more.
-      const result = touched;
-      see(-1, 0);
       doing = SHOWING;
-      return result;
+      return touched;
     },
     // Returns the last line that read or set a field in a traced call.
     lineOf: (field) => lineOf(touches[field]),

@@ -14,9 +14,9 @@ export default defineConfig({
     emptyOutDir: true,
     rolldownOptions: {
       input: {
-        splitbrain: from("src/cli/main.ts"),
-        worker: from("src/cli/worker.ts"),
-        "check-worker": from("src/cli/check-worker.ts"),
+        splitbrain: from("src/command-line/main.ts"),
+        worker: from("src/command-line/worker.ts"),
+        "check-worker": from("src/command-line/check-worker.ts"),
       },
       external: /^splitbrain\//,
       output: { entryFileNames: "[name].js", chunkFileNames: "[name].js" },

@@ -198,6 +198,13 @@ test("a program in the address of a frame waits for a click, but one of the shel
   }
   const { tab } = await frame("protocol=paxos");
   await node(tab, "N3, promised");
+  const refusal = tab.evaluate(() =>
+    document
+      .querySelector("split-brain")
+      .do(`change "acceptor = disk" to "acceptor = (0, disk)"`)
+      .catch((error) => error.message),
+  );
+  assert.match(await refusal, /asks before it runs code/);
   await editor(tab).waitFor();
   await tab.close();
 });

@@ -6,10 +6,10 @@ import { gunzipSync } from "node:zlib";
 import init, { Playground } from "splitbrain";
 import initLabs, * as labs from "splitbrain/labs";
 import { expect } from "vitest";
-import { guestFile } from "../../www/src/engine/guest.js";
+import { guestFile } from "../../www/src/connection/guest.js";
 import { Program } from "../../www/src/go-runtime/program.js";
-import { decode, PREFIX, STORY } from "../../www/src/model/share.js";
 import { errorText } from "../../www/src/text/format.js";
+import { decode, PREFIX, STORY } from "../../www/src/view-model/share.js";
 import { ROOT, stillOpens } from "./promise.js";
 
 interface Saved {

@@ -17,6 +17,7 @@ function read() {
   for (const name of ["protocol", "nodes", "controls", "panel", "theme"]) {
     const value = given.get(name);
     if (value !== null) cluster.setAttribute(name, value);
+    else if (link && (name === "protocol" || name === "nodes")) cluster.removeAttribute(name);
   }
   const height = Number(given.get("height"));
   if (height > 0) document.documentElement.style.setProperty("--height", `${height}px`);

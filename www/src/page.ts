@@ -3,16 +3,12 @@
 
 import { html, LitElement, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
+import { Connection } from "./connection/connection.js";
 import type { BreakMenu } from "./dialogs/break-menu.js";
 import type { Dialog } from "./dialogs/dialog.js";
 import { isNarrow } from "./dom/dom.js";
 import { consume, isForControl, keys, takeFocusBack } from "./dom/focus.js";
-import { Connection } from "./engine/connection.js";
 import type { OpenStory } from "./lessons/open-story.js";
-import { ALL, NONE, type Parts, partsOf, SMALL, type Tab } from "./model/parts.js";
-import { toggles, whyNothing } from "./model/toggles.js";
-import type { View } from "./model/view.js";
-import type { Highlight, OperationRef } from "./model/way.js";
 import type { KeyValue } from "./panels/key-value.js";
 import type { Steps } from "./panels/steps.js";
 import type { Bench } from "./protocol/bench.js";
@@ -32,6 +28,10 @@ import { timeControls } from "./shell/time-controls.js";
 import { isFirstVisit, keepDetails, noteVisit, wantsDetails } from "./shell/visitor.js";
 import type { Selection } from "./stage/context.js";
 import type { Theme } from "./style/palette.js";
+import { ALL, NONE, type Parts, partsOf, SMALL, type Tab } from "./view-model/parts.js";
+import { toggles, whyNothing } from "./view-model/toggles.js";
+import type { View } from "./view-model/view.js";
+import type { Highlight, OperationRef } from "./view-model/way.js";
 import "./stage/stage.js";
 import { controls } from "./style/controls.js";
 import { pageStyle } from "./style/page.js";

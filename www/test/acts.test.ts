@@ -2,8 +2,8 @@ import { readdirSync, readFileSync } from "node:fs";
 import type { Action, Frame, Node } from "splitbrain";
 import { describe, expect, test } from "vitest";
 import { Allowed, kindOf } from "../src/lessons/acts.js";
-import { deedsTo } from "../src/model/deeds.js";
-import { toggles, whyNothing } from "../src/model/toggles.js";
+import { deedsTo } from "../src/view-model/deeds.js";
+import { toggles, whyNothing } from "../src/view-model/toggles.js";
 
 const node = (id: number, more: object = {}) =>
   ({

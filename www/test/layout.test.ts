@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { distance } from "../src/layout/geometry.js";
-import { type Layout, layout } from "../src/layout/layout.js";
+import { distance } from "../src/stage-geometry/geometry.js";
+import { type Layout, layout } from "../src/stage-geometry/layout.js";
 
 const SIZES = [
   [920, 560],

@@ -1,6 +1,6 @@
 import type { Future } from "splitbrain/extras";
 import { expect, test } from "vitest";
-import { decisive, found, outcomes, turningPoint } from "../src/model/odds.js";
+import { decisive, found, outcomes, turningPoint } from "../src/view-model/odds.js";
 
 const future = (seed: number, leader: number | null, waited: number, property?: string): Future => ({
   seed,

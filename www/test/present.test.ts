@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { codeOf } from "../src/dialogs/qr.js";
-import { distance } from "../src/layout/geometry.js";
-import { isReachable } from "../src/model/share.js";
 import { layout } from "../src/presentation/layout.js";
+import { distance } from "../src/stage-geometry/geometry.js";
+import { isReachable } from "../src/view-model/share.js";
 import { read } from "./scanner.js";
 
 test("the code of a link is read back as that link, up to the longest that fits", () => {

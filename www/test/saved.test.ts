@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { collectionsIn, programsIn, savedMoment, submissions } from "../src/model/saved.js";
+import { collectionsIn, programsIn, savedMoment, submissions } from "../src/view-model/saved.js";
 
 describe("what the page reads in a run before the engine does", () => {
   const run = (...acts: unknown[]) => JSON.stringify({ splitbrain: 2, acts, saved: { at: 5, step: 2 } });

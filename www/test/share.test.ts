@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { decode, encode, LARGEST_SCRIPT, LONGEST_CODE } from "../src/model/share.js";
+import { decode, encode, LARGEST_SCRIPT, LONGEST_CODE } from "../src/view-model/share.js";
 
 test("a script comes back from its code as it was", async () => {
   const script = JSON.stringify({

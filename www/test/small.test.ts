@@ -1,14 +1,14 @@
 import type { LogRow, Mark } from "splitbrain";
 import { describe, expect, test } from "vitest";
 import { markInvisible } from "../src/editor/load.js";
-import { arc, segment, side } from "../src/layout/geometry.js";
-import { jump, lanes } from "../src/model/lanes.js";
-import { divergent, latest, shorthand } from "../src/model/log-window.js";
-import { FASTEST, SLOWEST, speedLabel, speedOf, virtualFor } from "../src/model/speed.js";
-import { headline, type View } from "../src/model/view.js";
+import { arc, segment, side } from "../src/stage-geometry/geometry.js";
 import { type Colour, declarations, EDGE, FILL, hue, ON_FILL, PLAIN } from "../src/style/palette.js";
 import { choicesFor, completed, parseOperation, warning } from "../src/text/command.js";
 import { bytes, cut, list, seconds, span, tickLabel, ticks } from "../src/text/format.js";
+import { jump, lanes } from "../src/view-model/lanes.js";
+import { divergent, latest, shorthand } from "../src/view-model/log-window.js";
+import { FASTEST, SLOWEST, speedLabel, speedOf, virtualFor } from "../src/view-model/speed.js";
+import { headline, type View } from "../src/view-model/view.js";
 
 test("the headline tells a single step, if it did anything to tell, and else the latest event", () => {
   const frame = { headline: "S1 leads.", headlineStep: 7, section: "§5.2", moment: { step: 9, at: 0, branch: 0 } };

@@ -1,6 +1,6 @@
 import type { Way } from "splitbrain";
 import { expect, test } from "vitest";
-import { highlightOf, isOperation, partsOf } from "../src/model/way.js";
+import { highlightOf, isOperation, partsOf } from "../src/view-model/way.js";
 
 const at = (step: number) => ({ at: step * 1000, step });
 const way: Way = {

@@ -2,9 +2,9 @@
 // to the moments that the first one shows.
 
 import type { Action } from "splitbrain";
-import { Connection } from "../engine/connection.js";
-import { LONG_CALL_MS } from "../engine/player.js";
-import type { View } from "../model/view.js";
+import { Connection } from "../connection/connection.js";
+import { LONG_CALL_MS } from "../connection/player.js";
+import type { View } from "../view-model/view.js";
 
 /** The real time of a call. A longer way takes several, so that a newer moment can replace the old one between two. */
 const BUDGET_MS = 20;

@@ -1,10 +1,10 @@
 // The logs of both runs, entry by entry: for each server a line of this run above one of the other.
 
 import { css, html } from "lit";
-import { shorthand, WINDOW } from "../model/log-window.js";
-import { nameIn, type View } from "../model/view.js";
 import { hue } from "../style/palette.js";
 import { cut } from "../text/format.js";
+import { shorthand, WINDOW } from "../view-model/log-window.js";
+import { nameIn, type View } from "../view-model/view.js";
 import { type Cell, compareLogs } from "./differences.js";
 
 const SIGNS = { same: "", differs: "≠", missing: "∅", saved: "", none: "" } as const;

@@ -3,13 +3,13 @@
 import { css, html, LitElement, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { Check } from "splitbrain";
-import type { Connection } from "../engine/connection.js";
-import { ExtrasWorker } from "../engine/extras.js";
-import { GivenUp } from "../engine/watchdog.js";
-import type { View } from "../model/view.js";
+import type { Connection } from "../connection/connection.js";
+import { ExtrasWorker } from "../connection/extras.js";
+import { GivenUp } from "../connection/watchdog.js";
 import { controls } from "../style/controls.js";
 import type { Theme } from "../style/palette.js";
 import { count, errorText, seconds, sentence, span } from "../text/format.js";
+import type { View } from "../view-model/view.js";
 import { Companion } from "./companion.js";
 import { besideStyle } from "./style.js";
 
@@ -206,6 +206,8 @@ function drawClaim({ name, violation, claim }: Check) {
     return html`<li class="broken"><span aria-hidden="true">✕</span> ${name}: broken at ${seconds(violation.at)}</li>`;
   if (claim?.soNow === false)
     return html`<li><span class="soft" aria-hidden="true">…</span> ${name}<span class="soft">: not yet</span></li>`;
+  if (claim?.soNow)
+    return html`<li><span class="good" aria-hidden="true">✓</span> ${name}<span class="soft">: true now</span></li>`;
   return html`<li><span class="good" aria-hidden="true">✓</span> ${name}<span class="hidden-text">: holds</span></li>`;
 }
 

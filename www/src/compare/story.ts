@@ -1,10 +1,10 @@
 // A story beside the run: two-phase commit beside Raft, for example. Both go on by one clock, and each begins at a moment of its own.
 
-import type { Listed } from "../engine/stories.js";
+import type { Listed } from "../connection/stories.js";
 import { run } from "../lessons/program.js";
-import { isReached, type Place, type Scene, scenes } from "../model/narration.js";
-import { protocolIn } from "../model/saved.js";
-import type { View } from "../model/view.js";
+import { isReached, type Place, type Scene, scenes } from "../view-model/narration.js";
+import { protocolIn } from "../view-model/saved.js";
+import type { View } from "../view-model/view.js";
 import type { Companion } from "./companion.js";
 
 /** What stands beside a run about two-phase commit, unless the user chooses something else, and beside a run of Raft. */

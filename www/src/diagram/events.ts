@@ -1,7 +1,7 @@
 // The events of a run as the engine lists them, in columns, and what can be found among them.
 
 import type { DiagramEvents, DiagramWords } from "splitbrain/extras";
-import { bisect } from "../model/bisect.js";
+import { bisect } from "../view-model/bisect.js";
 
 export type What = DiagramWords["whats"][number];
 

@@ -1,6 +1,6 @@
 // What the diagram is drawn with: the part of a canvas that it needs, or the same as the text of an SVG picture.
 
-import { n } from "../layout/geometry.js";
+import { n } from "../stage-geometry/geometry.js";
 
 type Canvas = CanvasRenderingContext2D;
 

@@ -2,9 +2,9 @@
 // commits, faults and broken properties.
 
 import type { Mark } from "splitbrain";
-import { bisect } from "../model/bisect.js";
-import { lanesOf, type Stretch, shortMark } from "../model/lanes.js";
 import { edge, fill, plain } from "../style/palette.js";
+import { bisect } from "../view-model/bisect.js";
+import { lanesOf, type Stretch, shortMark } from "../view-model/lanes.js";
 import type { Ink } from "./ink.js";
 import { across, along, gap, type Picture, point } from "./picture.js";
 

@@ -3,8 +3,8 @@
 
 import type { Mark } from "splitbrain";
 import type { DiagramCounts, DiagramOutage } from "splitbrain/extras";
+import { type Limits, panned, type TimeWindow } from "../bar-chart/window.js";
 import type { Theme } from "../style/palette.js";
-import { type Limits, panned, type TimeWindow } from "../time-chart/window.js";
 import type { Events } from "./events.js";
 
 export interface Scale extends TimeWindow {

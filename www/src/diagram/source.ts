@@ -1,12 +1,12 @@
 // The events that the diagram shows. An engine of its own goes through the run again, so that the run on the page is never held up.
 
 import type { DiagramCounts, DiagramOutage, DiagramTold } from "splitbrain/extras";
-import type { Connection } from "../engine/connection.js";
-import { DiagramWorker } from "../engine/diagram.js";
-import { GivenUp } from "../engine/watchdog.js";
-import type { View } from "../model/view.js";
+import type { TimeWindow } from "../bar-chart/window.js";
+import type { Connection } from "../connection/connection.js";
+import { DiagramWorker } from "../connection/diagram.js";
+import { GivenUp } from "../connection/watchdog.js";
 import { errorText, sentence } from "../text/format.js";
-import type { TimeWindow } from "../time-chart/window.js";
+import type { View } from "../view-model/view.js";
 import { Events } from "./events.js";
 
 /** The events around the stretch in view are fetched too: at least so much time before and after it. */

@@ -3,12 +3,12 @@
 import { css, html, LitElement, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { Action, Frame, Node, NodeId } from "splitbrain";
+import type { Connection } from "../connection/connection.js";
 import { send } from "../dom/dom.js";
 import { indexAfterKey } from "../dom/focus.js";
-import type { Connection } from "../engine/connection.js";
-import { partOf } from "../model/members.js";
-import { nameIn, type View } from "../model/view.js";
 import { controls } from "../style/controls.js";
+import { partOf } from "../view-model/members.js";
+import { nameIn, type View } from "../view-model/view.js";
 
 /** Actions, or one of the things that need more than that. */
 type Doing = Action[] | "partition" | "mid-write";

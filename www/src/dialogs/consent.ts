@@ -2,10 +2,10 @@
 
 import { css, html, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
+import type { Connection } from "../connection/connection.js";
 import { hasEditor, loadEditor, markInvisible } from "../editor/load.js";
-import type { Connection } from "../engine/connection.js";
-import { protocolIn, submissions } from "../model/saved.js";
 import { count } from "../text/format.js";
+import { protocolIn, submissions } from "../view-model/saved.js";
 import { Dialog } from "./dialog.js";
 
 /** The time in milliseconds after which the user can agree. */

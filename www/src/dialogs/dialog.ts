@@ -2,9 +2,9 @@
 
 import { type CSSResultGroup, css, html, LitElement, type TemplateResult } from "lit";
 import { property, query, state } from "lit/decorators.js";
-import type { Connection } from "../engine/connection.js";
-import type { View } from "../model/view.js";
+import type { Connection } from "../connection/connection.js";
 import { controls } from "../style/controls.js";
+import type { View } from "../view-model/view.js";
 
 export abstract class Dialog extends LitElement {
   static override styles: CSSResultGroup = [

@@ -3,11 +3,11 @@
 import { css, html, LitElement, type PropertyValues } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import type { NodeId } from "splitbrain";
-import type { Connection } from "../engine/connection.js";
-import type { Point } from "../layout/geometry.js";
-import type { Gate, Pair } from "../model/network.js";
-import { nameIn, type View } from "../model/view.js";
+import type { Connection } from "../connection/connection.js";
+import type { Point } from "../stage-geometry/geometry.js";
 import { controls } from "../style/controls.js";
+import type { Gate, Pair } from "../view-model/network.js";
+import { nameIn, type View } from "../view-model/view.js";
 import { linkTable, linkTableStyle } from "./link-table.js";
 
 @customElement("sb-link-menu")

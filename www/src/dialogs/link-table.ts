@@ -2,9 +2,9 @@
 
 import { css, html, nothing, type TemplateResult } from "lit";
 import type { Action, Config, Frame, NodeId } from "splitbrain";
-import { type Choice, LATENCIES, MEASURES, offered, qualityOf, rangeName, SHARES } from "../model/faults.js";
-import { type Gate, type Pair, stateOf } from "../model/network.js";
-import { nameIn } from "../model/view.js";
+import { type Choice, LATENCIES, MEASURES, offered, qualityOf, rangeName, SHARES } from "../view-model/faults.js";
+import { type Gate, type Pair, stateOf } from "../view-model/network.js";
+import { nameIn } from "../view-model/view.js";
 
 export const linkTableStyle = css`
   .ways td,

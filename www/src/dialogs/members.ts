@@ -4,8 +4,8 @@ import { type CSSResultGroup, css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import type { Node, NodeId } from "splitbrain";
 import { isChecked } from "../dom/dom.js";
-import { changeMembers, countDifferent, whyNoChange } from "../model/members.js";
-import { nameIn } from "../model/view.js";
+import { changeMembers, countDifferent, whyNoChange } from "../view-model/members.js";
+import { nameIn } from "../view-model/view.js";
 import { Dialog } from "./dialog.js";
 
 @customElement("sb-members")

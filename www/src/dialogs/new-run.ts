@@ -3,8 +3,8 @@
 import { html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import type { Config } from "splitbrain";
+import { SEATING } from "../connection/guest.js";
 import { send, textOf } from "../dom/dom.js";
-import { SEATING } from "../engine/guest.js";
 import { Dialog } from "./dialog.js";
 
 interface Setting<T = unknown> {

@@ -4,7 +4,7 @@ import { type CSSResultGroup, css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import type { Node, NodeId } from "splitbrain";
 import { isChecked } from "../dom/dom.js";
-import { groups } from "../model/partition.js";
+import { groups } from "../view-model/partition.js";
 import { Dialog } from "./dialog.js";
 
 const LETTERS = "ABCDEFGHI";

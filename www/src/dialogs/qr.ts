@@ -3,7 +3,7 @@
 import { css, html, LitElement, nothing, svg } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import encodeQR from "qr";
-import { LONGEST_ADDRESS } from "../model/share.js";
+import { LONGEST_ADDRESS } from "../view-model/share.js";
 
 /** The width of the white border, in squares. Scanners need it. */
 const BORDER = 4;

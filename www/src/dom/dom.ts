@@ -1,7 +1,7 @@
 // Helpers that several elements need: fields, downloads, and events for the whole page.
 
-import type { Highlight, OperationRef } from "../model/way.js";
 import type { Selection } from "../stage/context.js";
+import type { Highlight, OperationRef } from "../view-model/way.js";
 
 /** The events that elements send to the page, with their details. */
 interface PageEvents {

@@ -1,6 +1,6 @@
 // What the page needs of the editor before it is there. It is loaded when a program is first shown, being larger than the rest of the page.
 
-import type { Connection } from "../engine/connection.js";
+import type { Connection } from "../connection/connection.js";
 
 /** Whether the editor is there already. */
 export const hasEditor = (): boolean => customElements.get("sb-code") !== undefined;

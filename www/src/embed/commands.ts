@@ -2,10 +2,10 @@
 // (`PROGRAM`), or is a deed of the scenario language.
 
 import type { Action } from "splitbrain";
-import type { Connection } from "../engine/connection.js";
-import { extras } from "../engine/extras.js";
-import { STORY } from "../model/share.js";
+import type { Connection } from "../connection/connection.js";
+import { extras } from "../connection/extras.js";
 import { linkOf } from "../shell/address.js";
+import { STORY } from "../view-model/share.js";
 import { type Host, loadProtocol, open } from "./opening.js";
 
 /**

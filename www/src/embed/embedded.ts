@@ -1,11 +1,11 @@
 // A cluster as a part of the author's page: it takes commands one after the other, pauses while it is out of view, and reports events.
 
 import type { ClusterEvents } from "splitbrain/element";
-import type { Connection } from "../engine/connection.js";
-import { nameIn } from "../model/view.js";
+import type { Connection } from "../connection/connection.js";
 import type { Page } from "../page.js";
 import { loadLater, NOT_FETCHED } from "../shell/load-later.js";
 import { embeddedStyle } from "../style/embedded.js";
+import { nameIn } from "../view-model/view.js";
 import { chooseControls, type Host, open } from "./opening.js";
 
 /** Makes a page open what its element names, with the right controls. Call it before the page is shown. */

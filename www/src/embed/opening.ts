@@ -1,10 +1,10 @@
 // What an author's element opens: its story, its protocol, or both. The code for protocols is fetched only if it has one.
 
-import type { Connection } from "../engine/connection.js";
-import { STORY } from "../model/share.js";
+import type { Connection } from "../connection/connection.js";
 import type { Page } from "../page.js";
 import { openLink } from "../shell/address.js";
 import { loadLater, NOT_FETCHED } from "../shell/load-later.js";
+import { STORY } from "../view-model/share.js";
 
 /** An author's element, with the page that it shows and the connection of that page. */
 export interface Host {

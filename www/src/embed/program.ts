@@ -6,7 +6,7 @@ import { lineAt, toggled } from "../protocol/edits.js";
 import { refusal } from "../protocol/trial.js";
 import { type Workshop, workshopOf } from "../protocol/workshop.js";
 import { cut } from "../text/format.js";
-import type { Host } from "./opening.js";
+import { type Host, needsConsent } from "./opening.js";
 
 /** A text in quotes, as in the line `change` of a story: as in JSON, or as it is between single quotes. */
 const QUOTED = String.raw`("(?:[^"\\]|\\.)*"|'[^']*')`;
@@ -35,6 +35,10 @@ export async function steerProgram(host: Host, word: string, rest: string): Prom
     }
     case "change": {
       const [from = "", to = ""] = textsIn(rest, CHANGE, `change "acceptor = disk" to "acceptor = memory"`);
+      if (needsConsent(host.element) && !source.changes.some((known) => known.from === from && known.to === to))
+        throw new Error(
+          "This cluster asks before it runs code, so a command can make only the changes of “Change one thing”.",
+        );
       const next = toggled(source.code, text, { from, to });
       if (!next) throw new Error(whyUnchanged(text, from, source.code));
       if (!next.isMade) await run(workshop, next.text);
@@ -44,6 +48,7 @@ export async function steerProgram(host: Host, word: string, rest: string): Prom
       return connection.play();
     }
     case "restore":
+      workshop.setAside();
       await run(workshop, source.code);
   }
   // `restore` ends as `rerun` does.

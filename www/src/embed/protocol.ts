@@ -1,6 +1,6 @@
 // The protocol of an author's element: where its code comes from, under which name the reader's changes are kept, and how it is opened.
 
-import { extras } from "../engine/extras.js";
+import { extras } from "../connection/extras.js";
 import { authorsFile, linkedText, openLinked } from "../lessons/linked.js";
 import { draftOf } from "../protocol/drafts.js";
 import { shelf } from "../protocol/shelf.js";

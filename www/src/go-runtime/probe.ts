@@ -1,6 +1,6 @@
 // Starts a program as a server once before it is judged, so that an unsuitable one is refused once and not by every run.
 
-import { refusalIn } from "../model/unsuitable.js";
+import { refusalIn } from "../view-model/unsuitable.js";
 import type { Program } from "./program.js";
 import { HEADER } from "./records.js";
 import { NotAProgram } from "./refusal.js";

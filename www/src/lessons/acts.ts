@@ -2,8 +2,8 @@
 
 import type { Action } from "splitbrain";
 import type { Goal } from "splitbrain/extras";
-import { wordOf } from "../model/deeds.js";
 import { count, inWords, list } from "../text/format.js";
+import { wordOf } from "../view-model/deeds.js";
 
 /** What an act is done to, or with which part of the page. */
 export type Place =

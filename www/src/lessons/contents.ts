@@ -1,7 +1,7 @@
 // The lessons as a table of contents: which story comes where, which one is next, and how one is opened.
 
-import type { Connection } from "../engine/connection.js";
-import { type Chapter, type Listed, type Listing, listing } from "../engine/stories.js";
+import type { Connection } from "../connection/connection.js";
+import { type Chapter, type Listed, type Listing, listing } from "../connection/stories.js";
 import { OpenStory } from "./open-story.js";
 import { programOf, run } from "./program.js";
 import { isLaboratory, type Progress, progress, saveProgress } from "./progress.js";

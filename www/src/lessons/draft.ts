@@ -1,9 +1,9 @@
 // The story that the visitor writes. There is one, and this browser keeps it.
 
 import type { ScriptProblem } from "splitbrain";
+import { type Connection, Handled } from "../connection/connection.js";
+import { extras } from "../connection/extras.js";
 import { store, stored } from "../dom/storage.js";
-import { type Connection, Handled } from "../engine/connection.js";
-import { extras } from "../engine/extras.js";
 import { errorText, sentence } from "../text/format.js";
 import { openStory } from "./contents.js";
 import { listedAs } from "./linked.js";

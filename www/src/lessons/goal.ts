@@ -3,8 +3,8 @@
 import { css, html, LitElement, nothing, type TemplateResult } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import type { Judged, Goal as Task } from "splitbrain/extras";
+import type { Connection } from "../connection/connection.js";
 import { send } from "../dom/dom.js";
-import type { Connection } from "../engine/connection.js";
 import { controls } from "../style/controls.js";
 import { count, list, span } from "../text/format.js";
 import { kindOf, type Place } from "./acts.js";

@@ -1,12 +1,12 @@
 // Stories that come with an address or an element: `#story=raft/election` opens one of the page's, `#story=lost-leader.txt` a file beside the
 // page, and a code holds the text of another.
 
-import type { Connection } from "../engine/connection.js";
-import { restoreGuest } from "../engine/guest-tests.js";
-import type { Kept } from "../engine/kept.js";
-import { type Listed, listing } from "../engine/stories.js";
-import { decode, LARGEST_SCRIPT, STORY } from "../model/share.js";
+import type { Connection } from "../connection/connection.js";
+import { restoreGuest } from "../connection/guest-tests.js";
+import type { Kept } from "../connection/kept.js";
+import { type Listed, listing } from "../connection/stories.js";
 import { errorText, sentence } from "../text/format.js";
+import { decode, LARGEST_SCRIPT, STORY } from "../view-model/share.js";
 import { openStory } from "./contents.js";
 
 /** Builds an entry like those in the list of stories, from the text of a user's own story. */

@@ -3,8 +3,8 @@
 import { css, html, nothing } from "lit";
 import { customElement } from "lit/decorators.js";
 import type { Action, Frame } from "splitbrain";
-import { isOver } from "../model/jobs.js";
-import { nameIn } from "../model/view.js";
+import { isOver } from "../view-model/jobs.js";
+import { nameIn } from "../view-model/view.js";
 import { openStory } from "./contents.js";
 import "./goal.js";
 import type { OpenStory } from "./open-story.js";
@@ -12,9 +12,9 @@ import { finish, progress } from "./progress.js";
 import { cardStyle } from "./style.js";
 import "./question.js";
 import { isNarrow, send } from "../dom/dom.js";
-import { isReached } from "../model/narration.js";
 import { Panel } from "../panels/panel.js";
 import { controls } from "../style/controls.js";
+import { isReached } from "../view-model/narration.js";
 
 @customElement("sb-narrator")
 export class Narrator extends Panel {

@@ -2,8 +2,8 @@
 // user can go back and forth.
 
 import type { Goal, Judged, Question, Story } from "splitbrain/extras";
-import type { Connection } from "../engine/connection.js";
-import type { Listed } from "../engine/stories.js";
+import type { Connection } from "../connection/connection.js";
+import type { Listed } from "../connection/stories.js";
 import {
   answeredAt,
   askedAt,
@@ -13,10 +13,10 @@ import {
   type Scene,
   sceneAt,
   scenes,
-} from "../model/narration.js";
-import type { Tab } from "../model/parts.js";
-import { savedMoment } from "../model/saved.js";
-import type { View } from "../model/view.js";
+} from "../view-model/narration.js";
+import type { Tab } from "../view-model/parts.js";
+import { savedMoment } from "../view-model/saved.js";
+import type { View } from "../view-model/view.js";
 import { Allowed } from "./acts.js";
 import type { Lesson } from "./contents.js";
 import { judge } from "./program.js";

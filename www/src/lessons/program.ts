@@ -1,8 +1,8 @@
 // Runs and judges the text of a story. If its nodes run a protocol, the interpreter is loaded first.
 
 import type { Judged, Story, StoryProgram } from "splitbrain/extras";
-import { extras } from "../engine/extras.js";
-import type { Listed } from "../engine/stories.js";
+import { extras } from "../connection/extras.js";
+import type { Listed } from "../connection/stories.js";
 
 /** Returns the protocol of a story without running it; null if the story has none. */
 export const programOf = ({ text, program }: Listed): Promise<StoryProgram | null> =>

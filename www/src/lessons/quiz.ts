@@ -2,9 +2,9 @@
 
 import type { Action, Ahead, NodeId } from "splitbrain";
 import type { Question } from "splitbrain/extras";
-import type { Connection } from "../engine/connection.js";
-import type { Place } from "../model/narration.js";
-import type { View } from "../model/view.js";
+import type { Connection } from "../connection/connection.js";
+import type { Place } from "../view-model/narration.js";
+import type { View } from "../view-model/view.js";
 import { OpenStory } from "./open-story.js";
 import { progress } from "./progress.js";
 

@@ -2,10 +2,10 @@
 // is more than one; the colour repeats it.
 
 import type { Attempt } from "splitbrain";
+import type { Bar } from "../bar-chart/bars.js";
+import { BAR, type Chart, drawChart, LANE, outline, xOf, yOf } from "../bar-chart/draw.js";
 import { FONT } from "../dom/canvas.js";
 import { fill, onFill, plain } from "../style/palette.js";
-import type { Bar } from "../time-chart/bars.js";
-import { BAR, type Chart, drawChart, LANE, outline, xOf, yOf } from "../time-chart/draw.js";
 import { reasonOf, signOf } from "./gantt.js";
 
 /** Narrower bars carry no text. */

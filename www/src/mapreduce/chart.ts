@@ -3,13 +3,13 @@
 import { css, html, nothing, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { Attempt, Job } from "splitbrain";
-import type { Connection } from "../engine/connection.js";
-import { keyOf } from "../model/jobs.js";
-import { nameIn, type View } from "../model/view.js";
+import { BarChart, chartStyle } from "../bar-chart/bar-chart.js";
+import type { Scale } from "../bar-chart/draw.js";
+import type { Connection } from "../connection/connection.js";
 import { controls } from "../style/controls.js";
 import { seconds, trim } from "../text/format.js";
-import { BarChart, chartStyle } from "../time-chart/bar-chart.js";
-import type { Scale } from "../time-chart/draw.js";
+import { keyOf } from "../view-model/jobs.js";
+import { nameIn, type View } from "../view-model/view.js";
 import { type Crash, drawAttempts } from "./chart-draw.js";
 import * as gantt from "./gantt.js";
 

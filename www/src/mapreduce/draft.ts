@@ -1,8 +1,8 @@
 // The contents of the job form. They are kept while the page is open, also when another panel is shown, and stored nowhere else.
 
 import type { JobInput } from "splitbrain";
-import type { AppName } from "../model/jobs.js";
-import type { Collection } from "../model/saved.js";
+import type { AppName } from "../view-model/jobs.js";
+import type { Collection } from "../view-model/saved.js";
 
 const files: Record<string, string> = import.meta.glob("../../../web/script/examples/*.js", {
   query: "?raw",

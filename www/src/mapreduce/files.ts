@@ -3,12 +3,12 @@
 import { css, html, LitElement, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { StoredFile } from "splitbrain";
+import type { Connection } from "../connection/connection.js";
 import { textOf } from "../dom/dom.js";
-import type { Connection } from "../engine/connection.js";
-import { keyOf } from "../model/jobs.js";
-import { nameIn, type View } from "../model/view.js";
 import { controls } from "../style/controls.js";
 import { bytes, count } from "../text/format.js";
+import { keyOf } from "../view-model/jobs.js";
+import { nameIn, type View } from "../view-model/view.js";
 
 /** The number of bytes that are read at a time. */
 const PART = 20_000;

@@ -1,8 +1,8 @@
 // The attempts at a job's tasks: their lanes by worker, the signs that mark them, and how they are told.
 
 import type { Attempt } from "splitbrain";
+import { type Lane, lanesOf } from "../bar-chart/bars.js";
 import { seconds, sentence, span } from "../text/format.js";
-import { type Lane, lanesOf } from "../time-chart/bars.js";
 
 /** The lanes of all workers, in their order. A worker without attempts has an empty lane. */
 export function lanesByWorker(attempts: readonly Attempt[], workers: readonly number[]): Lane[] {

@@ -2,9 +2,9 @@
 
 import { css, html, nothing, type TemplateResult } from "lit";
 import type { Job, Task } from "splitbrain";
-import { application, countDone, isOver, repetitions, taskInWords, tileClasses, whatNext } from "../model/jobs.js";
-import { nameIn, type View } from "../model/view.js";
 import { inWords, seconds, span } from "../text/format.js";
+import { application, countDone, isOver, repetitions, taskInWords, tileClasses, whatNext } from "../view-model/jobs.js";
+import { nameIn, type View } from "../view-model/view.js";
 import { positionText } from "./form.js";
 
 export interface JobActions {

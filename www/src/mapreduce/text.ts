@@ -1,8 +1,8 @@
 // The input of a job: a text that comes with the page, or the user's own text, pasted or from files.
 
 import { html, type TemplateResult } from "lit";
+import { bundledTexts } from "../connection/texts.js";
 import { textOf } from "../dom/dom.js";
-import { bundledTexts } from "../engine/texts.js";
 import { chosenFiles, dropZone } from "../shell/drops.js";
 import { decodeUnicode } from "../text/decode.js";
 import { bytes, count, errorText } from "../text/format.js";

@@ -2,10 +2,10 @@
 
 import { css, html, nothing, type TemplateResult } from "lit";
 import type { Node } from "splitbrain";
+import type { Connection } from "../connection/connection.js";
 import { textOf } from "../dom/dom.js";
-import type { Connection } from "../engine/connection.js";
-import { doneBy } from "../model/jobs.js";
-import { nth, seatOf, shortName, type View } from "../model/view.js";
+import { doneBy } from "../view-model/jobs.js";
+import { nth, seatOf, shortName, type View } from "../view-model/view.js";
 
 /** The speeds offered, in percent of the usual one and in words. */
 const SPEEDS: readonly (readonly [percent: number, words: string])[] = [

@@ -3,8 +3,8 @@
 import { css, html, LitElement, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import type { Node } from "splitbrain";
+import type { Connection } from "../connection/connection.js";
 import { textOf } from "../dom/dom.js";
-import type { Connection } from "../engine/connection.js";
 import { controls } from "../style/controls.js";
 import { choicesFor, completed, examplesOf, parseOperation, type Service, warning } from "../text/command.js";
 import { cut } from "../text/format.js";

@@ -4,11 +4,11 @@ import { css, html, nothing } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import type { Durable, Node, Server } from "splitbrain";
 import { send } from "../dom/dom.js";
-import { driftName, rangeName } from "../model/faults.js";
-import { timersOf } from "../model/toggles.js";
-import { nameIn } from "../model/view.js";
 import { controls } from "../style/controls.js";
 import { bytes, span } from "../text/format.js";
+import { driftName, rangeName } from "../view-model/faults.js";
+import { timersOf } from "../view-model/toggles.js";
+import { nameIn } from "../view-model/view.js";
 import { Panel } from "./panel.js";
 
 /** How a leader keeps a follower up to date. */

@@ -4,19 +4,19 @@ import { address } from "virtual:files";
 import { css, html, LitElement, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { LabTest } from "splitbrain/extras";
+import type { Connection } from "../connection/connection.js";
+import { ExtrasWorker } from "../connection/extras.js";
+import { guest, guestFile, SEATING } from "../connection/guest.js";
+import { type Finding, guestTests, restoreGuest, storeGuest, type Task } from "../connection/guest-tests.js";
+import { mit } from "../connection/mit.js";
 import { textOf } from "../dom/dom.js";
-import type { Connection } from "../engine/connection.js";
-import { ExtrasWorker } from "../engine/extras.js";
-import { guest, guestFile, SEATING } from "../engine/guest.js";
-import { type Finding, guestTests, restoreGuest, storeGuest, type Task } from "../engine/guest-tests.js";
-import { mit } from "../engine/mit.js";
-import { raftIn } from "../model/saved.js";
-import { WITHOUT_SNAPSHOTS } from "../model/unsuitable.js";
-import { inYears, type Years } from "../model/years.js";
 import { findingStyle, statusOf } from "../search/panel.js";
 import { chosenFiles, dropped } from "../shell/drops.js";
 import { controls } from "../style/controls.js";
 import { bytes, count, errorText, sentence } from "../text/format.js";
+import { raftIn } from "../view-model/saved.js";
+import { WITHOUT_SNAPSHOTS } from "../view-model/unsuitable.js";
+import { inYears, type Years } from "../view-model/years.js";
 
 /** The name of the runs under faults among the results. */
 const TRIALS = "Faults at the worst moments";

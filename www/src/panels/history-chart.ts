@@ -3,12 +3,12 @@
 import { css, html, type PropertyValues } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import type { HistoryOperation, TestNote } from "splitbrain/extras";
-import { extentOf, pointsOf, type Standings, windowAround } from "../model/history.js";
-import { noteLanes, rowName, rowsOf } from "../model/record.js";
+import { BarChart, chartStyle } from "../bar-chart/bar-chart.js";
+import { lanesOf } from "../bar-chart/bars.js";
+import type { Scale } from "../bar-chart/draw.js";
 import { controls } from "../style/controls.js";
-import { BarChart, chartStyle } from "../time-chart/bar-chart.js";
-import { lanesOf } from "../time-chart/bars.js";
-import type { Scale } from "../time-chart/draw.js";
+import { extentOf, pointsOf, type Standings, windowAround } from "../view-model/history.js";
+import { noteLanes, rowName, rowsOf } from "../view-model/record.js";
 import { drawHistory } from "./history-draw.js";
 
 @customElement("sb-history-chart")

@@ -1,12 +1,12 @@
 // How the bars of a history look, and the line through the order that the judge found.
 
 import type { HistoryOperation, TestNote } from "splitbrain/extras";
+import type { Bar } from "../bar-chart/bars.js";
+import { BAR, type Chart, drawChart, LABELS, outline, xOf, yOf } from "../bar-chart/draw.js";
 import { FONT } from "../dom/canvas.js";
-import { isBad, type Standings } from "../model/history.js";
 import { plain, type Theme } from "../style/palette.js";
 import { cut } from "../text/format.js";
-import type { Bar } from "../time-chart/bars.js";
-import { BAR, type Chart, drawChart, LABELS, outline, xOf, yOf } from "../time-chart/draw.js";
+import { isBad, type Standings } from "../view-model/history.js";
 
 /** What the chart of a history shows. An operation's place is its index in `operations`. */
 export interface Picture extends Chart {

@@ -2,8 +2,8 @@
 
 import { css, html, nothing } from "lit";
 import type { HistoryOptions, JudgedHistory } from "splitbrain/extras";
+import type { Source } from "../connection/histories.js";
 import { textOf } from "../dom/dom.js";
-import type { Source } from "../engine/histories.js";
 import { cut } from "../text/format.js";
 
 /** The limits of memory that are offered, in MiB. */

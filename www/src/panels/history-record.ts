@@ -4,11 +4,11 @@
 import { css, html, LitElement, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { LabTest, TestNote, TestRecord } from "splitbrain/extras";
+import { mit } from "../connection/mit.js";
 import { send } from "../dom/dom.js";
-import { mit } from "../engine/mit.js";
-import { ourTests } from "../model/record.js";
 import { controls } from "../style/controls.js";
 import { cut } from "../text/format.js";
+import { ourTests } from "../view-model/record.js";
 
 /** Draws the name and the last failure of a recorded MIT test. `operations` counts its client operations; `from` sends events. */
 export function headOf(record: TestRecord, tests: readonly LabTest[], operations: number, from: EventTarget) {

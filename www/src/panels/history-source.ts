@@ -3,12 +3,12 @@
 import { css, html, LitElement, nothing, type PropertyValues } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import type { HistoryModel, HistoryOptions, TestRecord } from "splitbrain/extras";
+import { LONGEST, type Source } from "../connection/histories.js";
 import { textOf } from "../dom/dom.js";
-import { LONGEST, type Source } from "../engine/histories.js";
-import { COUNTER, HEALTHY, STALE } from "../model/samples.js";
 import { chosenFiles, DROP_EVENTS, dropZone } from "../shell/drops.js";
 import { controls } from "../style/controls.js";
 import { bytes, count, cut } from "../text/format.js";
+import { COUNTER, HEALTHY, STALE } from "../view-model/samples.js";
 import { optionsOf, optionsStyle } from "./history-options.js";
 
 type Choice = HistoryModel | "any" | "own";

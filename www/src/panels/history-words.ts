@@ -2,8 +2,8 @@
 
 import { html, nothing, type TemplateResult } from "lit";
 import type { HistoryOperation, JudgedHistory } from "splitbrain/extras";
-import type { Standings } from "../model/history.js";
 import { count } from "../text/format.js";
+import type { Standings } from "../view-model/history.js";
 
 type Named = (process: number) => string;
 

@@ -4,7 +4,7 @@ import { css, html, LitElement, nothing, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { NodeId } from "splitbrain";
 import type { Inside, Printed } from "splitbrain/extras";
-import type { Connection } from "../engine/connection.js";
+import type { Connection } from "../connection/connection.js";
 import { controls } from "../style/controls.js";
 import { seconds } from "../text/format.js";
 

@@ -3,12 +3,12 @@
 import { css, html, LitElement } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { Node } from "splitbrain";
+import type { Connection } from "../connection/connection.js";
 import { textOf } from "../dom/dom.js";
-import type { Connection } from "../engine/connection.js";
-import { changed, inBrief, loaded, type Mix, mixOf, notchOf, PAUSES, percent, renewed } from "../model/load.js";
 import { controls } from "../style/controls.js";
 import type { Service } from "../text/command.js";
 import { count, span } from "../text/format.js";
+import { changed, inBrief, loaded, type Mix, mixOf, notchOf, PAUSES, percent, renewed } from "../view-model/load.js";
 
 interface Slider {
   readonly name: string;

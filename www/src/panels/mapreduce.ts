@@ -16,10 +16,10 @@ import {
   waitingView,
 } from "../mapreduce/progress.js";
 import { workersLook, workersView } from "../mapreduce/workers.js";
-import { fractionDone, keyOf } from "../model/jobs.js";
-import { isClaiming, isInCharge, type View } from "../model/view.js";
 import { controls } from "../style/controls.js";
 import type { Theme } from "../style/palette.js";
+import { fractionDone, keyOf } from "../view-model/jobs.js";
+import { isClaiming, isInCharge, type View } from "../view-model/view.js";
 // The stage draws a job with this file, which is then there without a network too.
 import "../stage/tiles.js";
 import { onlyRaft } from "./only-raft.js";

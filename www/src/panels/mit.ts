@@ -3,12 +3,12 @@
 import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import type { Figures, LabOutcome, LabTest } from "splitbrain/extras";
+import { mit, shortTitle } from "../connection/mit.js";
 import { isChecked, showStage } from "../dom/dom.js";
-import { mit, shortTitle } from "../engine/mit.js";
-import { labsOf, storeYears, YEARS, type Years, yearsWith } from "../model/years.js";
 import { statusOf } from "../search/panel.js";
 import { controls } from "../style/controls.js";
 import { bytes, count, inWords, list, sentence } from "../text/format.js";
+import { labsOf, storeYears, YEARS, type Years, yearsWith } from "../view-model/years.js";
 import "./guest.js";
 import { Panel } from "./panel.js";
 

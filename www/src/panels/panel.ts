@@ -2,8 +2,8 @@
 
 import { LitElement } from "lit";
 import { property } from "lit/decorators.js";
-import type { Connection } from "../engine/connection.js";
-import type { View } from "../model/view.js";
+import type { Connection } from "../connection/connection.js";
+import type { View } from "../view-model/view.js";
 
 export abstract class Panel extends LitElement {
   @property({ attribute: false }) connection!: Connection;

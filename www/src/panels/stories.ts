@@ -2,9 +2,9 @@
 
 import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
+import { Handled } from "../connection/connection.js";
+import { type Listed, type Listing, listing } from "../connection/stories.js";
 import { isChecked, textOf } from "../dom/dom.js";
-import { Handled } from "../engine/connection.js";
-import { type Listed, type Listing, listing } from "../engine/stories.js";
 import { ANSWERS } from "../lessons/answers.js";
 import { firstUnfinished, isChallenge, type Lesson, lessons, minutes, openStory } from "../lessons/contents.js";
 import { managed } from "../lessons/feats.js";

@@ -2,11 +2,11 @@
 
 import { css, html, nothing, type TemplateResult } from "lit";
 import type { Way } from "splitbrain";
+import type { Connection } from "../connection/connection.js";
 import { send } from "../dom/dom.js";
-import type { Connection } from "../engine/connection.js";
-import { nameIn, type View } from "../model/view.js";
-import { highlightOf, partsOf } from "../model/way.js";
 import { seconds, span } from "../text/format.js";
+import { nameIn, type View } from "../view-model/view.js";
+import { highlightOf, partsOf } from "../view-model/way.js";
 
 export const wayStyle = css`
   .way {

@@ -1,7 +1,7 @@
 // The place of every node in a presentation. The subject fills the picture, and what takes no part is left out: clusters are shown
 // without MapReduce, and a job without the servers.
 
-import { ellipse } from "../layout/ellipse.js";
+import { ellipse } from "../stage-geometry/ellipse.js";
 import {
   type Box,
   emptyPlaces,
@@ -10,7 +10,7 @@ import {
   layout as pageLayout,
   partyOf,
   type Shape,
-} from "../layout/layout.js";
+} from "../stage-geometry/layout.js";
 
 /**
  * The smallest size of the drawing. It is enlarged to fill its room, so that its smallest text, of 10 pixels, is read from afar. In a

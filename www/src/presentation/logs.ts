@@ -2,11 +2,11 @@
 
 import { css, html, nothing } from "lit";
 import type { LogRow } from "splitbrain";
-import { divergent, shorthand } from "../model/log-window.js";
-import { lostBy, tellLosses } from "../model/lost.js";
-import { nameIn, type View } from "../model/view.js";
 import { hue } from "../style/palette.js";
 import { cut } from "../text/format.js";
+import { divergent, shorthand } from "../view-model/log-window.js";
+import { lostBy, tellLosses } from "../view-model/lost.js";
+import { nameIn, type View } from "../view-model/view.js";
 
 /** The number of entries that have room, and the letters of an operation. */
 const COLUMNS = 5;

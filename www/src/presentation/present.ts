@@ -2,15 +2,15 @@
 
 import { css, html, LitElement, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
+import type { Connection } from "../connection/connection.js";
 import type { Qr } from "../dialogs/qr.js";
 import { consume } from "../dom/focus.js";
-import type { Connection } from "../engine/connection.js";
 import type { OpenStory } from "../lessons/open-story.js";
-import { answeredAt, askedAt, isReached } from "../model/narration.js";
-import { encode, isReachable, LONGEST_ADDRESS, PREFIX } from "../model/share.js";
-import { headline, type View } from "../model/view.js";
 import type { Theme } from "../style/palette.js";
 import { inWords, seconds } from "../text/format.js";
+import { answeredAt, askedAt, isReached } from "../view-model/narration.js";
+import { encode, isReachable, LONGEST_ADDRESS, PREFIX } from "../view-model/share.js";
+import { headline, type View } from "../view-model/view.js";
 import "../dialogs/qr.js";
 import type { Look, Selection } from "../stage/context.js";
 import { controls, hues } from "../style/controls.js";

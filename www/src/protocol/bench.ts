@@ -2,18 +2,18 @@
 // The page loads this file with the first such run.
 
 import { html, type LitElement, nothing } from "lit";
+import type { Connection } from "../connection/connection.js";
 import type { Dialog } from "../dialogs/dialog.js";
 import { send, textOf } from "../dom/dom.js";
 import { consume, keys } from "../dom/focus.js";
-import type { Connection } from "../engine/connection.js";
-import { ALL, type Parts } from "../model/parts.js";
-import { protocolIn } from "../model/saved.js";
-import type { View } from "../model/view.js";
 import { PROTOCOL } from "../shell/address.js";
 import { type Bar, breakSomething, detailsButton, keysButton, LOGO, shareButton, wayBack } from "../shell/header.js";
 import { NOT_FETCHED } from "../shell/load-later.js";
 import type { Theme } from "../style/palette.js";
 import { count } from "../text/format.js";
+import { ALL, type Parts } from "../view-model/parts.js";
+import { protocolIn } from "../view-model/saved.js";
+import type { View } from "../view-model/view.js";
 import type { ChallengeView } from "./challenge-view.js";
 import "./changes.js";
 import "./claims.js";
@@ -148,7 +148,7 @@ export class Bench {
               .challenge=${source.challenge}
               .code=${text}
               @sb-challenge-run=${(event: CustomEvent<{ script: string }>) => this.workshop.examine(event.detail.script)}
-              @sb-challenge-code=${(event: CustomEvent<{ code: string }>) => this.workshop.set({ text: event.detail.code })}
+              @sb-challenge-code=${(event: CustomEvent<{ code: string }>) => this.workshop.replace(event.detail.code)}
             ></sb-challenge></div>`
           : nothing
       }

@@ -1,7 +1,7 @@
 // The search for a run that breaks a claim of a protocol: many runs under faults from time zero, and then the first broken one made small.
 
 import type { HuntFind, SmallRun } from "splitbrain/extras";
-import { Search, SLICE_MS } from "../engine/search.js";
+import { Search, SLICE_MS } from "../connection/search.js";
 import { count } from "../text/format.js";
 import type { Extras } from "../worker/contract.js";
 import { configOf } from "./trial.js";
@@ -13,8 +13,9 @@ const SHRINK_MS = 20_000;
 
 /** How a search has ended. */
 export interface Outcome {
-  /** The code that was searched. */
+  /** The code that was searched, and its number of nodes. */
   readonly code: string;
+  readonly nodes: number;
   readonly tried: number;
   /** The number of runs among those that were too long to be judged to their end. */
   readonly givenUp: number;
@@ -44,7 +45,7 @@ export class Breaking extends Search {
       const find = first ?? (await Promise.all(hunts)).find(Boolean);
       const found = find ? await this.#shrink(crew[0], find) : null;
       const { tried, givenUp } = hunting;
-      this.outcome = { code, tried, givenUp, seconds: (performance.now() - began) / 1000, found };
+      this.outcome = { code, nodes, tried, givenUp, seconds: (performance.now() - began) / 1000, found };
       return this.outcome;
     });
   }

@@ -2,8 +2,8 @@
 
 import { css, html, LitElement, nothing, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
+import { Search } from "../connection/search.js";
 import { showStage } from "../dom/dom.js";
-import { Search } from "../engine/search.js";
 import { statusOf } from "../search/panel.js";
 import { controls } from "../style/controls.js";
 import { count, sentence, span, trim } from "../text/format.js";

@@ -4,10 +4,10 @@ import { css, html, LitElement, nothing, type PropertyValues } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import { keyed } from "lit/directives/keyed.js";
 import type { ScriptProblem } from "splitbrain";
-import type { View } from "../model/view.js";
 import { NOT_FETCHED } from "../shell/load-later.js";
 import { controls } from "../style/controls.js";
 import { count, cut, sentence } from "../text/format.js";
+import type { View } from "../view-model/view.js";
 import { beatsStyle, drawBeats } from "./beats.js";
 import type { Bench } from "./bench.js";
 import type { Outcome } from "./breaking.js";
@@ -187,8 +187,8 @@ export class Desk extends LitElement {
         ${
           text === source.code
             ? nothing
-            : html`<button title="Put back the code that this began as. Ctrl Z in the editor brings yours back"
-                @click=${() => workshop.set({ text: source.code })}>Restore the original</button>`
+            : html`<button title="Put back the code that this began as. Yours is set aside in the menu, and Ctrl Z brings it back"
+                @click=${() => workshop.replace(source.code)}>Restore the original</button>`
         }
         <button aria-expanded=${this.#showsWords} title=${this.bench.withKey("Every word that a protocol can use", "k")} @click=${this.toggleWords}
           >Reference <span aria-hidden="true">${this.#showsWords ? "▾" : "▴"}</span></button>

@@ -1,7 +1,7 @@
 // Where the run of a protocol is shown slowly: while messages leave and arrive. The time between them passes quickly.
 
 import type { Frame } from "splitbrain";
-import type { SlowStretch } from "../model/pace.js";
+import type { SlowStretch } from "../view-model/pace.js";
 
 /** A late message is followed for this many microseconds at each end of its way. */
 const FOLLOWED = 15_000;

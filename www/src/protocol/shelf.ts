@@ -1,7 +1,7 @@
 // The protocols that come with the page. They are fetched when they are first needed.
 
 import { address } from "virtual:files";
-import { once } from "../model/once.js";
+import { once } from "../view-model/once.js";
 
 /** An edit that breaks a claim of a protocol. */
 export interface Change {

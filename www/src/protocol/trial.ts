@@ -2,8 +2,8 @@
 
 import type { Config } from "splitbrain";
 import type { ProtocolMistake, ProtocolTrial } from "splitbrain/extras";
-import { ExtrasWorker } from "../engine/extras.js";
-import { EngineLost } from "../engine/watchdog.js";
+import { ExtrasWorker } from "../connection/extras.js";
+import { EngineLost } from "../connection/watchdog.js";
 import { sentence } from "../text/format.js";
 import type { Extras } from "../worker/contract.js";
 

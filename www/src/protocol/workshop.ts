@@ -2,8 +2,8 @@
 
 import type { ReactiveControllerHost } from "lit";
 import type { ProtocolMistake, ProtocolTrial } from "splitbrain/extras";
-import type { Connection } from "../engine/connection.js";
-import { protocolIn, savedMoment } from "../model/saved.js";
+import type { Connection } from "../connection/connection.js";
+import { protocolIn, savedMoment } from "../view-model/saved.js";
 import { Breaking, type Outcome } from "./breaking.js";
 import { underSameExam, withoutExam } from "./challenge-exam.js";
 import { draftOf, forgetDraft, keepDraft, keepLastKey, lastKey, type Version } from "./drafts.js";
@@ -66,6 +66,9 @@ export class Workshop {
   /** The visitor's own run, while that of a search or of a challenge is on the stage. */
   #own: string | null = null;
 
+  /** The text that `replace` put into the editor last. It is not the visitor's work. */
+  #given: string | null = null;
+
   constructor(readonly connection: Connection) {
     connection.followed = ({ frame }) => (frame.protocol ? busyStretches(frame) : []);
   }
@@ -86,7 +89,8 @@ export class Workshop {
 
   /** How the last search has ended, if it was about the version on the stage. */
   get outcome(): Outcome | null {
-    return this.search.outcome?.code === this.working.code ? this.search.outcome : null;
+    const { outcome } = this.search;
+    return outcome?.code === this.working.code && outcome.nodes === this.working.nodes ? outcome : null;
   }
 
   /** The mistake in the text: why it cannot run, or with what a node has crashed on the stage or in the trial. */
@@ -176,6 +180,21 @@ export class Workshop {
   set({ text = this.text, nodes = this.nodes }: { text?: string; nodes?: number }): void {
     Object.assign(this, { text, nodes });
     this.#edited(0);
+  }
+
+  /** Replaces the text by the original or a solution. What the visitor had written stays in the menu. */
+  replace(text: string): void {
+    this.setAside();
+    this.#given = text;
+    this.set({ text });
+  }
+
+  /** Keeps the visitor's changed text as a draft of its own, in place of the one that was set aside for this source before. */
+  setAside(): void {
+    const { source, text, nodes, working } = this;
+    if (!source || text === source.code || text === this.#given) return;
+    const draft = { title: `${source.title}, set aside`, original: text, text, nodes, working, at: Date.now() };
+    keepDraft(`${OWN}aside/${source.key}`, draft);
   }
 
   #edited(pause: number): void {
@@ -331,7 +350,8 @@ export class Workshop {
       this.#isOpening = false;
       this.#seen = this.connection.view?.opened ?? 0;
     }
-    this.#keep();
+    // Another tab may have stored a newer text, which only an edit may replace.
+    if ((draftOf(this.source?.key ?? "")?.text ?? this.text) === this.text) this.#keep();
     this.#changed();
   }
 

@@ -3,13 +3,13 @@
 import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import type { Future, Share, Terms } from "splitbrain/extras";
+import { ExtrasWorker, openRun, type SavedRun, type Start, seek } from "../connection/extras.js";
 import { isChecked, textOf } from "../dom/dom.js";
-import { ExtrasWorker, openRun, type SavedRun, type Start, seek } from "../engine/extras.js";
-import type { Place } from "../model/narration.js";
-import { decisive, type Found, found, type Outcome, outcomes, turningPoint, WAITS } from "../model/odds.js";
-import { nameIn } from "../model/view.js";
 import { controls } from "../style/controls.js";
 import { count, seconds } from "../text/format.js";
+import type { Place } from "../view-model/narration.js";
+import { decisive, type Found, found, type Outcome, outcomes, turningPoint, WAITS } from "../view-model/odds.js";
+import { nameIn } from "../view-model/view.js";
 import type { Extras } from "../worker/contract.js";
 import { type Costs, costsOf, drawCosts } from "./costs.js";
 import { SearchPanel, searchPanels, statusOf } from "./panel.js";
@@ -341,7 +341,7 @@ export class FuturesView extends SearchPanel {
     const { from, odds, broken, costs, isRunning } = futures;
     const words = wordsFor(this.view);
     if (!from || (odds.length === 0 && broken.length === 0)) return nothing;
-    const leaders = odds.filter(({ about }) => about === "leader" && !costs);
+    const leaders = odds.filter(({ about }) => about === "leader" && !this.view.config.protocol);
     const waits = odds.filter(({ about }) => about === "wait" && costs?.perRequest !== null);
     const after = `${seconds(from.terms.lasts)} more`;
     return html`<h3>From ${seconds(from.place.at)}, what breaks</h3>

@@ -3,8 +3,8 @@
 import { css, html, nothing } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import type { HuntFind } from "splitbrain/extras";
-import { openRun, type Start } from "../engine/extras.js";
-import { SLICE_MS } from "../engine/search.js";
+import { openRun, type Start } from "../connection/extras.js";
+import { SLICE_MS } from "../connection/search.js";
 import { controls } from "../style/controls.js";
 import { count, seconds } from "../text/format.js";
 import type { Extras } from "../worker/contract.js";

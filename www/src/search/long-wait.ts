@@ -3,8 +3,8 @@
 import { css, html, nothing } from "lit";
 import { customElement } from "lit/decorators.js";
 import type { WaitProgress } from "splitbrain/extras";
-import { openRun, type Start } from "../engine/extras.js";
-import { Search, SLICE_MS } from "../engine/search.js";
+import { openRun, type Start } from "../connection/extras.js";
+import { Search, SLICE_MS } from "../connection/search.js";
 import { controls } from "../style/controls.js";
 import { count } from "../text/format.js";
 import { findingStyle, SearchPanel, searchPanels, statusOf } from "./panel.js";

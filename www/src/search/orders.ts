@@ -3,9 +3,9 @@
 import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import type { OrderLimits, OrdersProgress } from "splitbrain/extras";
+import { prepare, type SavedRun } from "../connection/extras.js";
+import { SLICE_MS } from "../connection/search.js";
 import { isChecked, textOf } from "../dom/dom.js";
-import { prepare, type SavedRun } from "../engine/extras.js";
-import { SLICE_MS } from "../engine/search.js";
 import { controls } from "../style/controls.js";
 import { count, seconds } from "../text/format.js";
 import { findingStyle, SearchPanel, searchPanels, statusOf } from "./panel.js";

@@ -1,8 +1,8 @@
 // What the panels of all searches share. `hunt.ts` is a short example of a search with its panel.
 
 import { css, html, nothing, type TemplateResult } from "lit";
-import type { Start } from "../engine/extras.js";
-import type { Search } from "../engine/search.js";
+import type { Start } from "../connection/extras.js";
+import type { Search } from "../connection/search.js";
 import { Panel } from "../panels/panel.js";
 import { RunSearch } from "./run-search.js";
 

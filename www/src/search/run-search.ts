@@ -1,8 +1,13 @@
 // A search in a run. What it has found is true only of the code that the nodes ran then, so it is forgotten when that code changes.
 
-import type { Connection } from "../engine/connection.js";
-import { type Crew, Search } from "../engine/search.js";
-import { protocolIn } from "../model/saved.js";
+import type { Config } from "splitbrain";
+import type { Connection } from "../connection/connection.js";
+import { type Crew, Search } from "../connection/search.js";
+import { protocolIn } from "../view-model/saved.js";
+
+/** Returns a text that differs for another code and for another number of nodes; undefined without a protocol. */
+const identity = (protocol: Config["protocol"] | null) =>
+  protocol ? `${protocol.nodes} ${protocol.script.code}` : undefined;
 
 export abstract class RunSearch extends Search {
   /** The protocol of the run that was searched last; undefined if it had none. */
@@ -10,7 +15,7 @@ export abstract class RunSearch extends Search {
 
   /** Ends the search and drops its results, if the open run has another protocol than the one that was searched. */
   follow({ view }: Connection): void {
-    const code = view?.config.protocol?.script.code;
+    const code = identity(view?.config.protocol);
     if (!view || code === this.#code) return;
     this.#code = code;
     this.problem = null;
@@ -23,7 +28,7 @@ export abstract class RunSearch extends Search {
 
   /** Runs `task` like `work`, and remembers the protocol of the run in `script`, so that `follow` notices when it changes. */
   protected workIn<T>(script: string, task: (crew: Crew) => Promise<T>): Promise<T | undefined> {
-    this.#code = protocolIn(script)?.script.code;
+    this.#code = identity(protocolIn(script));
     return this.work(task);
   }
 }

@@ -3,12 +3,12 @@
 import { css, html, LitElement, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { SmallRun } from "splitbrain/extras";
-import type { Connection } from "../engine/connection.js";
-import { SLICE_MS } from "../engine/search.js";
-import { protocolIn } from "../model/saved.js";
-import { encode, PREFIX, ShareError } from "../model/share.js";
+import type { Connection } from "../connection/connection.js";
+import { SLICE_MS } from "../connection/search.js";
 import { controls } from "../style/controls.js";
 import { count } from "../text/format.js";
+import { protocolIn } from "../view-model/saved.js";
+import { encode, PREFIX, ShareError } from "../view-model/share.js";
 import { statusOf } from "./panel.js";
 import { RunSearch } from "./run-search.js";
 import { wordsFor } from "./words.js";

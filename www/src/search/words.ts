@@ -1,7 +1,7 @@
 // The words of the searches. Raft has properties; a user's protocol has claims, whose names are shown as their author wrote them.
 
-import type { View } from "../model/view.js";
 import { count, inWords } from "../text/format.js";
+import type { View } from "../view-model/view.js";
 
 interface Words {
   readonly property: string;

@@ -1,7 +1,7 @@
 // The run, the story or the protocol that an address names or holds in its fragment.
 
-import type { Connection } from "../engine/connection.js";
-import { decode, PREFIX, STORY } from "../model/share.js";
+import type { Connection } from "../connection/connection.js";
+import { decode, PREFIX, STORY } from "../view-model/share.js";
 import { loadBench, loadLater, NOT_FETCHED } from "./load-later.js";
 
 /** The fragment that shows where a visitor can bring their own Raft. */

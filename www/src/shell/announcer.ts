@@ -1,8 +1,8 @@
 // What screen readers are told: new leaders, broken properties, and what a gesture did; at most one sentence in two seconds.
 
-import type { View } from "../model/view.js";
-import { nameIn } from "../model/view.js";
 import { inWords } from "../text/format.js";
+import type { View } from "../view-model/view.js";
+import { nameIn } from "../view-model/view.js";
 
 const QUIET_MS = 2000;
 

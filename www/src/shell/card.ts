@@ -2,10 +2,10 @@
 // back into the lessons.
 
 import { html, nothing } from "lit";
-import type { Connection } from "../engine/connection.js";
+import type { Connection } from "../connection/connection.js";
 import { doneAfter } from "../lessons/feats.js";
-import type { Parts } from "../model/parts.js";
-import type { View } from "../model/view.js";
+import type { Parts } from "../view-model/parts.js";
+import type { View } from "../view-model/view.js";
 
 /**
  * Draws the card beside the cluster: the open story, else a new achievement, else the offer of the lesson with the title

@@ -2,10 +2,10 @@
 // which else stand below the stage.
 
 import { html, nothing } from "lit";
-import type { Connection } from "../engine/connection.js";
-import type { Parts, Tab } from "../model/parts.js";
-import { shape, type View } from "../model/view.js";
+import type { Connection } from "../connection/connection.js";
 import { seconds } from "../text/format.js";
+import type { Parts, Tab } from "../view-model/parts.js";
+import { shape, type View } from "../view-model/view.js";
 import { type ThemeChoice, themeAfter } from "./theme.js";
 import { timeControls } from "./time-controls.js";
 

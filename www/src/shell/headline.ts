@@ -1,8 +1,8 @@
 // The words above the stage: what matters at the moment and what to try, or on the first screen the ways in.
 
 import { html, nothing } from "lit";
-import { headline, type View } from "../model/view.js";
 import { inWords } from "../text/format.js";
+import { headline, type View } from "../view-model/view.js";
 
 interface Around {
   /** Whether this is the laboratory, and not a part of another page with headings of its own. */

@@ -1,6 +1,6 @@
 // Loads the panels, dialogs and menus that the first picture does not need. They work as soon as their code is there.
 
-import type { View } from "../model/view.js";
+import type { View } from "../view-model/view.js";
 
 /** Imports the panels, dialogs and menus. Resolves to null if they cannot be fetched. */
 export const loadLater = () => import("./later.js").catch(() => null);

@@ -2,9 +2,9 @@
 
 import { html, nothing } from "lit";
 import { keyed } from "lit/directives/keyed.js";
-import type { Connection } from "../engine/connection.js";
-import type { Tab } from "../model/parts.js";
-import type { View } from "../model/view.js";
+import type { Connection } from "../connection/connection.js";
+import type { Tab } from "../view-model/parts.js";
+import type { View } from "../view-model/view.js";
 
 /** Draws the current message or error for the user, if there is one, with a button that dismisses it. */
 export function notice(connection: Connection) {

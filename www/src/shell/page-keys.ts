@@ -1,11 +1,11 @@
 // The keys of the laboratory. dialogs/help.ts lists them.
 
+import type { Connection } from "../connection/connection.js";
 import { consume, keys } from "../dom/focus.js";
-import type { Connection } from "../engine/connection.js";
-import { jump } from "../model/lanes.js";
-import { TABS, type Tab } from "../model/parts.js";
-import { FASTEST, SLOWEST } from "../model/speed.js";
-import { headline } from "../model/view.js";
+import { jump } from "../view-model/lanes.js";
+import { TABS, type Tab } from "../view-model/parts.js";
+import { FASTEST, SLOWEST } from "../view-model/speed.js";
+import { headline } from "../view-model/view.js";
 import type { DialogName } from "./header.js";
 
 /** What the page does for its keys. */

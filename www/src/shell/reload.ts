@@ -1,7 +1,7 @@
 // What a reload of the page brings back: the run with its moment, the story that was open, and the runs that the visitor can go back to.
 
-import type { Connection } from "../engine/connection.js";
-import { keep, kept } from "../engine/kept.js";
+import type { Connection } from "../connection/connection.js";
+import { keep, kept } from "../connection/kept.js";
 import { loadLater, NOT_FETCHED } from "./load-later.js";
 
 /** Saves the run in this tab's session storage, so that a reload restores it. `hash` is the URL fragment that was last opened. */

@@ -1,9 +1,9 @@
 // How the laboratory pictures the cluster: the ring of servers at one moment, or a scene that is loaded when it is first chosen.
 
 import { html, nothing } from "lit";
-import type { Connection } from "../engine/connection.js";
-import type { View } from "../model/view.js";
+import type { Connection } from "../connection/connection.js";
 import type { Theme } from "../style/palette.js";
+import type { View } from "../view-model/view.js";
 
 const SCENES = [
   { id: "ring", name: "Ring", title: "The cluster at one moment (d)" },

@@ -2,12 +2,12 @@
 
 import { html, nothing, type TemplateResult } from "lit";
 import { keyed } from "lit/directives/keyed.js";
+import type { Connection } from "../connection/connection.js";
 import { consume, indexAfterKey } from "../dom/focus.js";
-import type { Connection } from "../engine/connection.js";
-import { ALL, type Parts, TABS, type Tab } from "../model/parts.js";
-import type { View } from "../model/view.js";
-import type { Highlight, OperationRef } from "../model/way.js";
 import type { Theme } from "../style/palette.js";
+import { ALL, type Parts, TABS, type Tab } from "../view-model/parts.js";
+import type { View } from "../view-model/view.js";
+import type { Highlight, OperationRef } from "../view-model/way.js";
 
 interface Side {
   readonly parts: Parts;

@@ -1,10 +1,10 @@
 // The controls of time: play and pause, one step back and forward, and the speed.
 
 import { html, nothing } from "lit";
+import type { Connection } from "../connection/connection.js";
 import { textOf } from "../dom/dom.js";
-import type { Connection } from "../engine/connection.js";
-import type { Parts } from "../model/parts.js";
-import { FASTEST, SLOWEST, speedLabel } from "../model/speed.js";
+import type { Parts } from "../view-model/parts.js";
+import { FASTEST, SLOWEST, speedLabel } from "../view-model/speed.js";
 
 /** Draws Play or Pause, and the step and speed controls if they are enabled. With `all`, the step tooltips name their keys. */
 export function timeControls(connection: Connection, { all, controls }: Parts) {

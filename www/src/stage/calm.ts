@@ -2,13 +2,13 @@
 
 import { nothing, type SVGTemplateResult, svg } from "lit";
 import type { Node } from "splitbrain";
-import { angleOf } from "../layout/ellipse.js";
-import { n, type Point, polar } from "../layout/geometry.js";
-import { emptyPlaces, layout as fullLayout, type Layout, NARROW, type Shape } from "../layout/layout.js";
-import { inWords, onItsWay } from "../model/commitment.js";
-import { partOf } from "../model/members.js";
-import { ringOf } from "../model/view.js";
+import { angleOf } from "../stage-geometry/ellipse.js";
+import { n, type Point, polar } from "../stage-geometry/geometry.js";
+import { emptyPlaces, layout as fullLayout, type Layout, NARROW, type Shape } from "../stage-geometry/layout.js";
 import { hue } from "../style/palette.js";
+import { inWords, onItsWay } from "../view-model/commitment.js";
+import { partOf } from "../view-model/members.js";
+import { ringOf } from "../view-model/view.js";
 import { drawClient } from "./cards.js";
 import type { Context, Look } from "./context.js";
 import { roleOf, serverButton, stateOf } from "./server.js";

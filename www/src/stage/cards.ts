@@ -3,10 +3,10 @@
 import { nothing, type SVGTemplateResult, svg } from "lit";
 import type { Node } from "splitbrain";
 import { consume } from "../dom/focus.js";
-import { between, distance, n } from "../layout/geometry.js";
-import type { Box } from "../layout/layout.js";
-import { isClaiming, nth, seatOf, shortName } from "../model/view.js";
+import { between, distance, n } from "../stage-geometry/geometry.js";
+import type { Box } from "../stage-geometry/layout.js";
 import { cut } from "../text/format.js";
+import { isClaiming, nth, seatOf, shortName } from "../view-model/view.js";
 import { type Context, nodeButton } from "./context.js";
 import { serverInWords } from "./server.js";
 

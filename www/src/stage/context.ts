@@ -2,9 +2,9 @@
 
 import { type SVGTemplateResult, svg } from "lit";
 import type { Flight, Frame, LogRow, Node, NodeId } from "splitbrain";
-import type { Point } from "../layout/geometry.js";
-import type { Layout, Shape } from "../layout/layout.js";
-import type { Highlight } from "../model/way.js";
+import type { Point } from "../stage-geometry/geometry.js";
+import type { Layout, Shape } from "../stage-geometry/layout.js";
+import type { Highlight } from "../view-model/way.js";
 import type { MARKS } from "./flights.js";
 
 export type Selection = { readonly node: NodeId } | { readonly flight: Flight["id"] } | null;

@@ -3,10 +3,10 @@
 
 import { nothing, type SVGTemplateResult, svg } from "lit";
 import type { Frame, NodeId } from "splitbrain";
-import { n, type Point, polar } from "../layout/geometry.js";
-import { bend, gaps, groups } from "../model/partition.js";
-import { nameIn, ringOf } from "../model/view.js";
+import { n, type Point, polar } from "../stage-geometry/geometry.js";
 import { count } from "../text/format.js";
+import { bend, gaps, groups } from "../view-model/partition.js";
+import { nameIn, ringOf } from "../view-model/view.js";
 import type { Context } from "./context.js";
 
 /** Describes the partition or, if there is none, the number of link directions that are cut or held. */

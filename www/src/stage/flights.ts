@@ -2,8 +2,8 @@
 
 import type { Flight } from "splitbrain";
 import { blank, FONT } from "../dom/canvas.js";
-import { type Spot, spotOf } from "../layout/flight.js";
-import { distance, type Point } from "../layout/geometry.js";
+import { type Spot, spotOf } from "../stage-geometry/flight.js";
+import { distance, type Point } from "../stage-geometry/geometry.js";
 import { edge, fill, onFill, plain, type Theme } from "../style/palette.js";
 import { span } from "../text/format.js";
 import type { Context } from "./context.js";

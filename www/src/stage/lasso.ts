@@ -1,8 +1,8 @@
 // A stroke that ends where it began: a lasso around some servers.
 
 import type { NodeId } from "splitbrain";
-import { distance, type Point } from "../layout/geometry.js";
-import type { Placed } from "../model/partition.js";
+import { distance, type Point } from "../stage-geometry/geometry.js";
+import type { Placed } from "../view-model/partition.js";
 
 /** A shorter stroke is no lasso, in pixels. */
 const SHORTEST = 120;

@@ -2,9 +2,9 @@
 
 import { nothing, type SVGTemplateResult, svg } from "lit";
 import { consume } from "../dom/focus.js";
-import { between, distance, n, type Point } from "../layout/geometry.js";
-import { type Gate, type Pair, pairs, stateOf } from "../model/network.js";
-import { nameIn } from "../model/view.js";
+import { between, distance, n, type Point } from "../stage-geometry/geometry.js";
+import { type Gate, type Pair, pairs, stateOf } from "../view-model/network.js";
+import { nameIn } from "../view-model/view.js";
 import type { Context } from "./context.js";
 
 /** Draws each link as a button. `focus` is the index of the link that Tab reaches; `open` opens its menu; `key` gets other keys. */

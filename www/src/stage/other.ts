@@ -3,7 +3,7 @@
 
 import { type SVGTemplateResult, svg } from "lit";
 import type { Node } from "splitbrain";
-import { n, type Point } from "../layout/geometry.js";
+import { n, type Point } from "../stage-geometry/geometry.js";
 import { hue } from "../style/palette.js";
 import { cut } from "../text/format.js";
 import { type Context, nodeButton } from "./context.js";

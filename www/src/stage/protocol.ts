@@ -2,9 +2,9 @@
 
 import { nothing, type SVGTemplateResult, svg } from "lit";
 import type { Node } from "splitbrain";
-import { arc, n, type Point } from "../layout/geometry.js";
-import type { Box } from "../layout/layout.js";
-import { protocolLayout } from "../layout/protocol.js";
+import { arc, n, type Point } from "../stage-geometry/geometry.js";
+import type { Box } from "../stage-geometry/layout.js";
+import { protocolLayout } from "../stage-geometry/protocol.js";
 import { hue } from "../style/palette.js";
 import { list } from "../text/format.js";
 import { type Context, type Look, nodeButton } from "./context.js";

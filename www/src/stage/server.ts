@@ -3,12 +3,12 @@
 
 import { nothing, type SVGTemplateResult, svg } from "lit";
 import type { Node, NodeId, Server } from "splitbrain";
-import { angleOf } from "../layout/ellipse.js";
-import { arc, n, type Point, polar, segment } from "../layout/geometry.js";
-import { inWords, type OnItsWay, onItsWay } from "../model/commitment.js";
-import { type Part, partOf } from "../model/members.js";
-import { nameIn, ringOf } from "../model/view.js";
+import { angleOf } from "../stage-geometry/ellipse.js";
+import { arc, n, type Point, polar, segment } from "../stage-geometry/geometry.js";
 import { hue } from "../style/palette.js";
+import { inWords, type OnItsWay, onItsWay } from "../view-model/commitment.js";
+import { type Part, partOf } from "../view-model/members.js";
+import { nameIn, ringOf } from "../view-model/view.js";
 import { type Context, nodeButton } from "./context.js";
 
 export function drawServer(context: Context, node: Node): SVGTemplateResult {

@@ -2,12 +2,12 @@
 // partition is put elsewhere. This code is loaded when a pointer first enters the stage.
 
 import type { Action, NodeId } from "splitbrain";
-import { spotOf } from "../layout/flight.js";
-import { distance, type Line, n, type Point, polar } from "../layout/geometry.js";
-import { type Placed, split } from "../model/partition.js";
-import { isAside, pull } from "../model/pull.js";
-import { nameIn } from "../model/view.js";
+import { spotOf } from "../stage-geometry/flight.js";
+import { distance, type Line, n, type Point, polar } from "../stage-geometry/geometry.js";
 import { list } from "../text/format.js";
+import { type Placed, split } from "../view-model/partition.js";
+import { isAside, pull } from "../view-model/pull.js";
+import { nameIn } from "../view-model/view.js";
 import type { Context } from "./context.js";
 import { cutAngles, stretched } from "./cut-line.js";
 import { caught, isLasso } from "./lasso.js";

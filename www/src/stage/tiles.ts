@@ -2,9 +2,9 @@
 
 import { nothing, type SVGTemplateResult, svg } from "lit";
 import type { Job, Task } from "splitbrain";
-import { n } from "../layout/geometry.js";
-import { application, countDone, repetitions, taskInWords, tileClasses } from "../model/jobs.js";
-import { nameIn } from "../model/view.js";
+import { n } from "../stage-geometry/geometry.js";
+import { application, countDone, repetitions, taskInWords, tileClasses } from "../view-model/jobs.js";
+import { nameIn } from "../view-model/view.js";
 import type { Context } from "./context.js";
 
 export function drawTiles(context: Context, job: Job): SVGTemplateResult | typeof nothing {

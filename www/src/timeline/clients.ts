@@ -2,11 +2,11 @@
 
 import { css, html, LitElement } from "lit";
 import { customElement, property, query } from "lit/decorators.js";
+import type { Connection } from "../connection/connection.js";
 import { blank, FONT } from "../dom/canvas.js";
-import type { Connection } from "../engine/connection.js";
-import type { View } from "../model/view.js";
 import { plain, type Theme } from "../style/palette.js";
 import { span } from "../text/format.js";
+import type { View } from "../view-model/view.js";
 import { type Scale, xOf } from "./scale.js";
 import { inWords, rates } from "./served.js";
 

@@ -4,12 +4,12 @@
 import { css, html, LitElement, nothing, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { Micros } from "splitbrain";
+import type { Connection } from "../connection/connection.js";
 import { FONT } from "../dom/canvas.js";
 import { send } from "../dom/dom.js";
-import type { Connection } from "../engine/connection.js";
-import { nameIn, type View } from "../model/view.js";
 import { controls } from "../style/controls.js";
 import { count, seconds, span } from "../text/format.js";
+import { nameIn, type View } from "../view-model/view.js";
 import { moved, type Period, type Place, periods, type Recorded } from "./periods.js";
 import { packed, type Row } from "./rows.js";
 import { type Scale, type Track, xOf } from "./scale.js";

@@ -2,16 +2,16 @@
 
 import { css, html, LitElement, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
+import type { Connection } from "../connection/connection.js";
 import { textOf } from "../dom/dom.js";
 import { Resized } from "../dom/resized.js";
-import type { Connection } from "../engine/connection.js";
 import type { OpenStory } from "../lessons/open-story.js";
-import { type Goal, jump } from "../model/lanes.js";
-import { isReached } from "../model/narration.js";
-import type { View } from "../model/view.js";
 import { controls } from "../style/controls.js";
 import type { Theme } from "../style/palette.js";
 import { cut, seconds } from "../text/format.js";
+import { type Goal, jump } from "../view-model/lanes.js";
+import { isReached } from "../view-model/narration.js";
+import type { View } from "../view-model/view.js";
 import type { drawTimeline } from "./draw.js";
 import { type Scale, type Track, xOf } from "./scale.js";
 import { inWords } from "./served.js";
@@ -314,7 +314,9 @@ export class Timeline extends LitElement {
       (module) => {
         this.draw = module.drawTimeline;
       },
-      () => {},
+      () => {
+        this.#drawing = null;
+      },
     );
     this.draw?.(canvas, {
       width: box.width,

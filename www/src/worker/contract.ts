@@ -3,7 +3,7 @@
 
 import type { Ahead, Config, Frame, Mark, ToldStep } from "splitbrain";
 import type * as exported from "splitbrain/extras";
-import type { View } from "../model/view.js";
+import type { View } from "../view-model/view.js";
 import type { additions } from "./extras.js";
 
 export type { WorkerHost } from "./worker.js";

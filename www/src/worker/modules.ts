@@ -2,8 +2,8 @@
 // needed.
 
 import init from "splitbrain";
-import { once } from "../model/once.js";
 import { errorText } from "../text/format.js";
+import { once } from "../view-model/once.js";
 import { isTrap, TRAP } from "./contract.js";
 
 type Engine = "splitbrain" | "labs" | "script";

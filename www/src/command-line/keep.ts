@@ -2,7 +2,7 @@
 
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { failureIn } from "../model/saved.js";
+import { failureIn } from "../view-model/saved.js";
 import type { Failure } from "./perform.js";
 import type { Run } from "./tests.js";
 

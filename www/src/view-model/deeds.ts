@@ -1,7 +1,7 @@
 // What can be done to a node or a message, as a list of buttons: the common ones first, then the rare ones.
 
 import type { Action, Flight, Frame, Node } from "splitbrain";
-import { travelled } from "../layout/flight.js";
+import { travelled } from "../stage-geometry/flight.js";
 import { span } from "../text/format.js";
 import { DOOR_PART, retimed } from "./pull.js";
 import { isolated, timersOf, toggles, whyNothing } from "./toggles.js";

@@ -1,9 +1,9 @@
 // The base of `Connection`: it makes calls into the engine one after another, and turns each answer into the next view.
 
-import { joinMarks, joinSteps, MOST } from "../model/join.js";
-import { WINDOW } from "../model/log-window.js";
-import type { Busy, Notice, View } from "../model/view.js";
 import { errorText, sentence } from "../text/format.js";
+import { joinMarks, joinSteps, MOST } from "../view-model/join.js";
+import { WINDOW } from "../view-model/log-window.js";
+import type { Busy, Notice, View } from "../view-model/view.js";
 import type { Answer, Ask } from "../worker/contract.js";
 import { Engine, EngineLost } from "./watchdog.js";
 

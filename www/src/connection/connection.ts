@@ -14,10 +14,10 @@ import type {
 } from "splitbrain";
 import type { Inside, Printed } from "splitbrain/extras";
 import type { OpenStory } from "../lessons/open-story.js";
-import type { Place } from "../model/narration.js";
-import { failureIn, type Program, programsIn, protocolIn, savedMoment } from "../model/saved.js";
-import type { View } from "../model/view.js";
 import { errorText, sentence, span } from "../text/format.js";
+import type { Place } from "../view-model/narration.js";
+import { failureIn, type Program, programsIn, protocolIn, savedMoment } from "../view-model/saved.js";
+import type { View } from "../view-model/view.js";
 import type { Answer } from "../worker/contract.js";
 import type { Left } from "./kept.js";
 import { LONG_CALL_MS, Player, type Run } from "./player.js";

@@ -2,9 +2,9 @@
 // here, so that a reload of the page does not ask for its file again.
 
 import { del, get, set } from "idb-keyval";
-import { refusalIn } from "../model/unsuitable.js";
-import { inYears } from "../model/years.js";
 import { count } from "../text/format.js";
+import { refusalIn } from "../view-model/unsuitable.js";
+import { inYears } from "../view-model/years.js";
 import type { Extras } from "../worker/contract.js";
 import { guest } from "./guest.js";
 import { mit } from "./mit.js";

@@ -1,9 +1,9 @@
 // The record of one of MIT's tests: its notes as lanes of a chart, and our own test of the same name.
 
 import type { LabTest, TestNote } from "splitbrain/extras";
+import type { Lane } from "../bar-chart/bars.js";
+import { lanesOf } from "../bar-chart/bars.js";
 import { cut } from "../text/format.js";
-import type { Lane } from "../time-chart/bars.js";
-import { lanesOf } from "../time-chart/bars.js";
 
 /** The rows that the tester writes, by their tags. Any other row is the student's. */
 const ROWS: Readonly<Record<string, string>> = { "$ Failure": "faults", "$ Checker": "checks", "$ Test Info": "test" };

@@ -5,7 +5,7 @@
 
 import { proxy } from "comlink";
 import type { Difference, Playground } from "splitbrain/extras";
-import type { Place } from "../model/narration.js";
+import type { Place } from "../view-model/narration.js";
 import { type Call, type Extras, type Handle, isHandle, type Remote } from "../worker/contract.js";
 import { textsIn } from "./texts.js";
 import { Engine, EngineLost, GivenUp } from "./watchdog.js";

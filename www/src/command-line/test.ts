@@ -3,11 +3,11 @@
 import { basename } from "node:path";
 import { Worker } from "node:worker_threads";
 import init, { tests as courseOf, type LabTest } from "splitbrain/extras";
-import { guestFile } from "../engine/guest.js";
+import { guestFile } from "../connection/guest.js";
 import { probe } from "../go-runtime/probe.js";
 import { Program } from "../go-runtime/program.js";
 import { testsIn } from "../go-runtime/suite.js";
-import { refusalIn, WITHOUT_SNAPSHOTS } from "../model/unsuitable.js";
+import { refusalIn, WITHOUT_SNAPSHOTS } from "../view-model/unsuitable.js";
 import { bytesOf, interruption, Misuse, type Outcome } from "./command.js";
 import { performAll } from "./crew.js";
 import { keep } from "./keep.js";

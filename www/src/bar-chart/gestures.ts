@@ -3,7 +3,7 @@
 
 import { html, nothing } from "lit";
 import { consume } from "../dom/focus.js";
-import { distance, type Point } from "../layout/geometry.js";
+import { distance, type Point } from "../stage-geometry/geometry.js";
 
 /** What a chart does for the gestures. Points and lengths are in pixels. */
 interface Target {

@@ -1,6 +1,6 @@
 // Bars in lanes over time, and the part of the time axis that is in view. The chart of a history and the chart of a job share this.
 
-import { bisect } from "../model/bisect.js";
+import { bisect } from "../view-model/bisect.js";
 import { type Limits, panned, type TimeWindow } from "./window.js";
 
 /** A bar in its lane. `place` is its place in the list that the chart shows; `to` is infinite while it has no end. */

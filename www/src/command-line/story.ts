@@ -2,9 +2,9 @@
 
 import { watchFile } from "node:fs";
 import init, { type Story, setProtocolInterpreter, story, storyProgram } from "splitbrain/extras";
-import { encode, STORY } from "../model/share.js";
 import { decodeText } from "../text/decode.js";
 import { count, errorText, seconds } from "../text/format.js";
+import { encode, STORY } from "../view-model/share.js";
 import { bytesOf, flag, interruption, Misuse, type Outcome, oneFile, parsed, text } from "./command.js";
 
 /** Runs the story file that the command-line arguments `words` name; with `--watch`, again after each change. */

@@ -1,8 +1,8 @@
 // What the words behind `splitbrain test` ask for.
 
 import { availableParallelism } from "node:os";
-import { inYears } from "../model/years.js";
 import { errorText } from "../text/format.js";
+import { inYears } from "../view-model/years.js";
 import { flag, Misuse, oneFile, parsed, text } from "./command.js";
 
 export interface Seeds {

@@ -1,7 +1,7 @@
 // The list of stories and the chapters of lessons that are made of them. It is fetched when it is first needed.
 
 import { address } from "virtual:files";
-import { once } from "../model/once.js";
+import { once } from "../view-model/once.js";
 
 /** A story of the list. */
 export interface Listed {

@@ -1,7 +1,7 @@
 // The events of the space-time diagram, from a worker that goes through the run again.
 
 import type { Diagram, DiagramTold } from "splitbrain/extras";
-import type { Place } from "../model/narration.js";
+import type { Place } from "../view-model/narration.js";
 import type { Remote } from "../worker/contract.js";
 import { ExtrasWorker, prepare, type SavedRun } from "./extras.js";
 

@@ -1,7 +1,7 @@
 // Partitions: the groups into which a line across the stage or the links that are cut divide the servers.
 
 import type { Frame, NodeId } from "splitbrain";
-import { type Point, polar, side } from "../layout/geometry.js";
+import { type Point, polar, side } from "../stage-geometry/geometry.js";
 
 export interface Placed {
   readonly id: NodeId;

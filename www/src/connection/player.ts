@@ -2,9 +2,9 @@
 
 import type { Remote } from "comlink";
 import type { Micros } from "splitbrain";
-import { calmPace, nearby, paced, type SlowStretch, slowStretches } from "../model/pace.js";
-import { DEFAULT_NOTCH, LONGEST_FRAME_MS, nearestNotch, virtualFor } from "../model/speed.js";
-import type { View } from "../model/view.js";
+import { calmPace, nearby, paced, type SlowStretch, slowStretches } from "../view-model/pace.js";
+import { DEFAULT_NOTCH, LONGEST_FRAME_MS, nearestNotch, virtualFor } from "../view-model/speed.js";
+import type { View } from "../view-model/view.js";
 import type { Answer, Ask, WorkerHost } from "../worker/contract.js";
 import { SLOW_MS, Turns } from "./turns.js";
 
@@ -31,7 +31,7 @@ export const LONG_CALL_MS = 60_000;
 
 /** The part of `Connection` that moves through time. */
 export abstract class Player extends Turns {
-  /** The speed, as its number in the list of speeds in `model/speed.ts`. */
+  /** The speed, as its number in the list of speeds in `view-model/speed.ts`. */
   notch = DEFAULT_NOTCH;
   /** Returns what automatic speed shows slowly besides the marks. The workshop of protocols sets it. */
   followed: (view: View) => SlowStretch[] = () => [];

@@ -1,7 +1,7 @@
 // MIT's tests, run on our own Raft.
 
 import type { LabOutcome, LabTest } from "splitbrain/extras";
-import { storedYears, type Years } from "../model/years.js";
+import { storedYears, type Years } from "../view-model/years.js";
 import { cancelExtras, extras } from "./extras.js";
 import { Search } from "./search.js";
 import { bundledTexts } from "./texts.js";

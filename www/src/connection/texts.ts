@@ -1,8 +1,8 @@
 // The texts for MapReduce jobs that come with the page. They are fetched when they are first needed.
 
 import { address } from "virtual:files";
-import { once } from "../model/once.js";
-import { type Collection, collectionsIn } from "../model/saved.js";
+import { once } from "../view-model/once.js";
+import { type Collection, collectionsIn } from "../view-model/saved.js";
 import type { Text } from "../worker/contract.js";
 
 /** The number of files if Moby Dick is wanted in few large ones. */

@@ -34,7 +34,8 @@ struct Seek {
 }
 
 impl Run {
-    /// Creates a new run.
+    /// Creates a new run. It gives `config` what runs users' code: the interpreter of MapReduce programs (`engine`), a user's own Raft
+    /// (`guests`) and the interpreter of protocols (`runtime`). Fails if the config is invalid.
     pub fn open(mut config: Config) -> Result<Run, Mistake> {
         config.engine = engine();
         config.guests = current_guest();
@@ -78,6 +79,7 @@ impl Run {
         self.timeline
     }
 
+    /// Wraps a timeline that has only its first branch. `bundled` has the hashes of the page's own texts that its jobs read.
     fn of(timeline: Timeline<Watch>, bundled: BTreeSet<Hash>) -> Run {
         Run { timeline, labels: Vec::new(), bundled, seeking: None }
     }
@@ -162,7 +164,7 @@ impl Run {
         Ok(self.now())
     }
 
-    /// Submits a job.
+    /// Submits a MapReduce job, and notes which of its texts come with the page, so that a script can name them by hash.
     pub fn submit(&mut self, input: &JobInput) -> Result<Moment, Mistake> {
         let job = input.job();
         let moment = self.act(Act::Submit { job })?;
@@ -190,7 +192,7 @@ impl Run {
         }
     }
 
-    /// Returns the current branch as a script, with the present moment as `saved`.
+    /// Returns the current branch as a script, the JSON from which a run is replayed. Its field `saved` is the present moment.
     pub fn script(&self) -> Result<String, Mistake> {
         self.write(self.timeline.script())
     }

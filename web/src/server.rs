@@ -211,6 +211,7 @@ fn ballots(votes: &[(NodeId, Vote)]) -> Vec<Ballot> {
 
 /// Converts a leader's records of its followers for the page.
 fn follower_progress(progress: &[(NodeId, raft::Progress)]) -> Vec<FollowerProgress> {
+    // Converts the leader's record of one follower.
     let known = |&(peer, progress): &(NodeId, raft::Progress)| FollowerProgress {
         peer,
         next_index: progress.next_index,
@@ -250,7 +251,7 @@ pub(crate) fn reply(reply: &Reply, op: Option<&Op>) -> String {
     }
 }
 
-/// Cuts a text after the largest number of characters that is shown.
+/// Cuts a text after `SHOWN` characters, and marks the cut with "…".
 fn cut(text: &str) -> String {
     match text.char_indices().nth(SHOWN) {
         Some((end, _)) => format!("{}…", &text[..end]),

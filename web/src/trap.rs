@@ -4,6 +4,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 
 #[wasm_bindgen]
 extern "C" {
+    /// Writes a line to the browser's console as an error.
     #[wasm_bindgen(js_namespace = console, js_name = error)]
     fn report(line: &str);
 }

@@ -50,6 +50,7 @@ export abstract class BarChart extends LitElement {
     keys: () => this.#keys(),
   });
 
+  /** Keeps `width` equal to the element's width, so that a resize redraws the chart. */
   constructor() {
     super();
     new Resized(this, (width) => {
@@ -67,6 +68,7 @@ export abstract class BarChart extends LitElement {
   /** Called with the index of the bar under the mouse, or null. It does nothing unless a subclass overrides it. */
   protected hover(_place: number | null): void {}
 
+  /** Fits the canvas's height to the lanes and redraws it, once the width is known. */
   protected override updated() {
     const { canvas } = this;
     if (!canvas || this.width === 0) return;
@@ -120,6 +122,7 @@ export abstract class BarChart extends LitElement {
     return this.top !== before;
   }
 
+  /** Scrolls to the bar with the index `place` and selects it. Does nothing for null. `by` is the input device. */
   #revealAndChoose(place: number | null, by: "key" | "mouse" | "touch"): void {
     if (place === null) return;
     this.reveal(place);

@@ -74,6 +74,7 @@ export function nearestInNextLane(lanes: readonly Lane[], place: number | null, 
     const bars = lanes[i]?.bars ?? [];
     const [first] = bars;
     if (!first) continue;
+    // The time between the start of `bar` and the start of the bar `place`.
     const far = (bar: Bar) => Math.abs(bar.from - from);
     return bars.reduce((best, bar) => (far(bar) < far(best) ? bar : best), first).place;
   }

@@ -47,6 +47,7 @@ export interface Painter {
 
 type Range = Pick<Scale, "width" | "from" | "to">;
 
+/** Returns the width in pixels that is left for the bars, right of the lanes' names. */
 const plotWidth = (scale: Range) => Math.max(1, scale.width - LABELS - 8);
 
 /** Converts the time `at` to an x position in pixels. */
@@ -139,6 +140,7 @@ function drawNames(ink: CanvasRenderingContext2D, chart: Chart, first: number, l
   }
 }
 
+/** Draws the time axis below the lanes, with its ticks and their labels. */
 function drawAxis(ink: CanvasRenderingContext2D, chart: Chart): void {
   const { from, to, width, height, theme, tick } = chart;
   const y = height - AXIS;

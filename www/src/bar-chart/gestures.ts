@@ -17,6 +17,7 @@ interface Target {
   scroll?(pixels: number): boolean;
   /** Called with the mouse's position when it moves, and with null when it leaves. */
   hover(at: Point | null): void;
+  /** Called for a click or a tap at a point, but not at the end of a drag. */
   press(at: Point, by: "mouse" | "touch"): void;
   /** Returns the handlers of the chart's own keys, by key name. */
   keys(event: KeyboardEvent): Record<string, () => void>;

@@ -79,7 +79,7 @@ const judge = (task: Task, progress: Progress): Promise<HistoryReport> =>
     });
   });
 
-/** Writes the report's data for the Porcupine visualizer to a file. */
+/** Writes the report's data for the Porcupine visualizer to a file. If that fails, the error still includes the verdict's text. */
 function save(file: string, { drawing, text }: HistoryReport): void {
   try {
     writeFileSync(file, drawing ?? "");

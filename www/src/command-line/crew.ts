@@ -10,6 +10,7 @@ export interface Crew {
   readonly size: number;
   /** The seconds after which a worker that does not answer is replaced. */
   readonly timeout: number;
+  /** Starts a new worker thread. */
   readonly hire: () => Worker;
 }
 
@@ -24,6 +25,7 @@ export async function performAll(
 ): Promise<void> {
   // Each worker that is free takes the next run from here.
   const queue = runs[Symbol.iterator]();
+  // Keeps one worker busy until the queue is empty, and replaces it after a crash or a time-out.
   const employ = async () => {
     let worker: Worker | null = null;
     for (let next = queue.next(); !next.done; next = queue.next()) {

@@ -6,7 +6,10 @@ import { failureIn } from "../view-model/saved.js";
 import type { Failure } from "./perform.js";
 import type { Run } from "./tests.js";
 
-/** Saves a failed run in `folder`, with its trace in a .log file. Returns the run's path; null if there is nothing to save. */
+/**
+ * Writes a failed run's file (`failure.kept`: a run for the page, or the program's output) into `folder`, and any trace into a .log file
+ * beside it. Returns the first file's path; null if there is nothing to save.
+ */
 export function keep({ test, seed }: Run, failure: Failure | null, folder: string): string | null {
   if (failure?.kept == null) return null;
   const { ending, text } = failure.kept;

@@ -20,6 +20,7 @@ const COMMANDS: Record<Name, () => Promise<{ run: (words: readonly string[]) => 
 const isCommand = (word = ""): word is Name => Object.hasOwn(COMMANDS, word);
 /** A successful outcome that prints `text`. */
 const says = (text: string): Outcome => ({ text, exitCode: 0 });
+/** Reads the version number from the npm package's package.json. */
 const version = (): string => JSON.parse(readFileSync(new URL("../package.json", import.meta.url), "utf8")).version;
 
 /** Runs the command that the command-line arguments `all` name, or returns the help or the version. */

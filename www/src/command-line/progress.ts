@@ -12,6 +12,7 @@ export class Progress {
   readonly #timer = this.#isTerminal ? undefined : setInterval(() => this.note(this.line), PAUSE);
   line = "";
 
+  /** Starts to report progress, with `line` as the first text. Call `end` to stop. */
   constructor(line: string) {
     this.show(line);
   }
@@ -44,6 +45,7 @@ export function line(done: number, total: number, failed: number, took: number):
   ].join(", ");
 }
 
+/** Formats seconds roughly, in the unit that suits them: `45 s`, `12 min`, `2 h`. */
 const duration = (seconds: number): string =>
   seconds < 90
     ? `${Math.ceil(seconds)} s`

@@ -17,8 +17,10 @@ export async function run(words: readonly string[]): Promise<Outcome> {
   if (!values.watch) return first;
 
   const files = values.protocol === undefined ? [file] : [file, values.protocol];
+  // Prints a result, and says that the command now waits for a change.
   const show = (text: string) =>
     console.log(`${text}\n\nWaiting for ${files.join(" or ")} to change. Ctrl+C ends it.\n`);
+  // Runs the story again after a change, and prints its result or error.
   const again = async () => show(await judge(file, base, values.protocol).then(({ text }) => text, errorText));
   // The path is watched, not the file, because many editors save by putting a new file in the place of the old one.
   for (const path of files) watchFile(path, { interval: 200 }, again);
@@ -66,6 +68,7 @@ async function judge(file: string, base: string, protocol: string | undefined): 
 
 /** Returns the lines to print for a story: the title, the paragraphs and questions in order of time, then the task. */
 function told({ title, beats, questions, take, goal, corrected }: Story): string[] {
+  // Formats a line with a right-aligned label, such as a time, before its text.
   const row = (label: string, text: string) => `${label.padStart(10)}  ${text}`;
   const asked = questions.map(({ at, step, text, choices }) => ({
     at,

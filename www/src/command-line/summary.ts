@@ -19,6 +19,7 @@ const COLUMNS = [
 /** Formats the results of all tests. `program` is the tested file's name; `isInterrupted` is true if runs were left undone. */
 export function summary(tallies: readonly Tally[], program: string, isInterrupted: boolean): string {
   const begun = tallies.filter(({ runs }) => runs > 0);
+  // Adds up one number of each test that has begun.
   const sum = (of: (tally: Tally) => number) => begun.reduce((total, tally) => total + of(tally), 0);
   const runs = sum((tally) => tally.runs);
   const failed = sum(({ failures }) => failures.length);

@@ -19,6 +19,7 @@ export class Tally {
 
   constructor(readonly test: Test) {}
 
+  /** The number of runs counted so far, whatever their verdict. */
   get runs(): number {
     return this.passed + this.skipped + this.unlucky.length + this.failures.length;
   }

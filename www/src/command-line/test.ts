@@ -86,6 +86,7 @@ async function known(program: Program): Promise<LabTest[]> {
   return courseOf().filter(({ suite }) => snapshots || suite !== "2D");
 }
 
+/** Formats the results for `--json`: each test's counts, failures and averages. `hash` identifies the tested program. */
 function asJson(tallies: readonly Tally[], hash: string, { file, seeds }: Options): string {
   const tests = tallies.map(({ test, runs, passed, skipped, unlucky, failures, figures }) => {
     const [seconds = null, servers = null, requests = null, bytes = null, commands = null] = figures;

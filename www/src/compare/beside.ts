@@ -64,6 +64,7 @@ export class Beside extends LitElement {
   #compared = "";
   #config: View["config"] | null = null;
 
+  /** Keeps `width`, the room for the table of logs, up to date when the element is resized. */
   constructor() {
     super();
     new Resized(this, (width) => {
@@ -71,6 +72,7 @@ export class Beside extends LitElement {
     });
   }
 
+  /** Creates the companion, a second engine that holds the other run, and fetches the stories that can be shown there. */
   override connectedCallback() {
     super.connectedCallback();
     this.#companion = new Companion(() =>
@@ -90,6 +92,7 @@ export class Beside extends LitElement {
     );
   }
 
+  /** Ends the second engine's worker. */
   override disconnectedCallback() {
     super.disconnectedCallback();
     this.#companion?.end();
@@ -112,6 +115,10 @@ export class Beside extends LitElement {
     return this.view.frame.moment.branch;
   }
 
+  /**
+   * Keeps the other side in step with this run: opens the chosen story or branch if it is not open yet, looks for a branch's first
+   * difference again after a change, and moves it to the moment shown.
+   */
   protected override willUpdate() {
     const story = this.#story;
     if (story) {
@@ -203,6 +210,7 @@ export class Beside extends LitElement {
     const config = this.view.config;
     [this.#compared, this.#config] = [compared, config];
     this.difference = undefined;
+    // False once a newer comparison has begun.
     const isLatest = () => compared === this.#compared && config === this.#config;
     try {
       const [here, there] = [await this.connection.script(this.#current), await this.connection.script(branch)];
@@ -262,6 +270,7 @@ export class Beside extends LitElement {
 
   // ── Drawing ────────────────────────────────────────────────────────────────────────────────────────────────────
 
+  /** Draws this run beside the chosen story, or beside the other branch with their first difference and their logs. */
   override render() {
     if (this.#story) return this.#drawWithStory(this.#story);
     const other = this.#other;
@@ -270,6 +279,7 @@ export class Beside extends LitElement {
     const [here, there] = [pair?.here ?? this.view, pair?.there ?? null];
     const start = this.difference ? startOf(this.difference) : null;
     const differs = here.frame.protocol ? "state" : "role or term";
+    // Draws what one side did at the first difference.
     const what = (side: keyof Difference, view: View | null) =>
       this.difference ? drawDifference(this.difference, side, view?.now ?? 0) : nothing;
     return html`
@@ -304,6 +314,7 @@ export class Beside extends LitElement {
   #drawWithStory({ title }: Listed) {
     const { pair, tale } = this;
     const [here, there] = [pair?.here ?? this.view, pair?.there ?? null];
+    // Draws the button that moves the story to its next (1) or previous (-1) paragraph, which the page calls a beat.
     const beat = (by: 1 | -1, name: string, sign: string) =>
       html`<button
         aria-label=${name}
@@ -375,6 +386,7 @@ export class Beside extends LitElement {
     </section>`;
   }
 
+  /** Draws the scene while there is nothing to compare with: buttons that start a second branch or choose a story. */
   #drawEmpty() {
     const { frame } = this.view;
     const target = frame.protocol ? ringOf(frame).find(({ status }) => status === "up") : nodeOf(frame, frame.leader);

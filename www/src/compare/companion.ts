@@ -43,6 +43,7 @@ export class Companion extends Connection {
   /** A listener for the second run's stage. It blocks clicks and keys there, because the inspector and the menus act only on the first run. */
   readonly refuseInput = {
     capture: true,
+    /** Blocks a selection or the press of a button, and calls `refuse`. Other events pass. */
     handleEvent: (event: Event) => {
       const isPressed = event instanceof KeyboardEvent ? event.key === "Enter" || event.key === " " : true;
       const isControl = (one: EventTarget) => one instanceof Element && one.matches("button, [role=button]");

@@ -28,6 +28,7 @@ export function otherOf(branches: readonly Branch[], chosen: number | null): Bra
 
 /** The nodes that have another role, term or status in the other run. For a user's protocol, all fields count. */
 export function differing(here: Frame, there: Frame): NodeId[] {
+  // Joins what is compared of a node into one string.
   const seen = ({ status, server, durable, shown }: Node) =>
     [status, server?.role, server?.term ?? durable?.term, here.protocol && shown?.fields].join();
   return here.nodes
@@ -96,8 +97,10 @@ function cells(row: LogRow, other: LogRow, from: number, count: number): Cell[] 
   });
 }
 
+/** Returns the entry with this log index; null if `row` does not hold it. */
 const entryAt = (row: LogRow, index: number) => row.entries.find((entry) => entry.index === index) ?? null;
 
+/** Returns true if two log entries have the same term and the same command of the same client. */
 const isSame = (a: Entry, b: Entry) =>
   a.term === b.term && a.text === b.text && a.client === b.client && a.number === b.number;
 
@@ -112,6 +115,7 @@ export function startOf({ here, there }: Difference): { readonly at: number; rea
 /** Draws one side of the first difference: its action and the resulting step. Steps after `now` (microseconds) are pale. */
 export function drawDifference({ here, there }: Difference, side: keyof Difference, now: number) {
   const { act, step } = side === "here" ? here : there;
+  // Draws an action or a step with its time; nothing for null.
   const line = (one: DifferentStep | null) =>
     one
       ? html`<span class=${one.at > now ? "soft" : ""}><time>${seconds(one.at)}</time> ${one.at > now ? "(to come) " : ""}${one.text}</span>`

@@ -28,6 +28,7 @@ export function drawLogs(here: View, there: View, width: number) {
   const first = Math.max(from, last - columns + 1);
   const count = last - first + 1;
   const compared = compareLogs(here.logs.rows, there.logs.rows, first, count);
+  // Draws the log of the server `name` in one run as a table row. Only the first of a server's two rows shows the name.
   const line = (
     name: string,
     run: string,

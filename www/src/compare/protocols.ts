@@ -100,14 +100,17 @@ export class TwoProtocols extends LitElement {
   #made: { readonly config: View["config"]; readonly code: string } | null = null;
   #isFollowing = false;
 
+  /** Creates the companion, a second engine that holds the other run, and the worker that writes that run's script. */
   override connectedCallback() {
     super.connectedCallback();
+    // Tells the user why a click on the other run does nothing.
     const refuse = () =>
       this.connection.say(`${this.other.title} is only shown. What you do to ${this.name} is done to it too.`);
     this.#engines = { companion: new Companion(refuse), worker: new ExtrasWorker() };
     this.#made = null;
   }
 
+  /** Ends the workers that were made for the other run. */
   override disconnectedCallback() {
     super.disconnectedCallback();
     this.#engines?.companion.end();
@@ -115,6 +118,7 @@ export class TwoProtocols extends LitElement {
     this.#engines = null;
   }
 
+  /** Brings the other run to the moment that this one shows, in the background. */
   protected override willUpdate() {
     void this.#follow();
   }
@@ -155,6 +159,7 @@ export class TwoProtocols extends LitElement {
     this.leftOut = rerun.leftOut;
   }
 
+  /** Draws both clusters side by side, and below them the answers that each gave to the same requests. */
   override render() {
     const { pair, leftOut, other } = this;
     const here = (this.problem ? null : pair?.here) ?? this.view;
@@ -188,6 +193,7 @@ export class TwoProtocols extends LitElement {
   /** Draws the latest requests of both runs, with the answer that each run gave. */
   #answers(here: View, there: View) {
     const answers = [here, there].map((view) => new Map(clientOf(view)?.fields));
+    // Reads the number that follows the first character of a request's label, to sort the newest first.
     const number = (request: string) => Number.parseInt(request.slice(1), 10);
     const requests = [...new Set(answers.flatMap((all) => [...all.keys()]))].sort((a, b) => number(b) - number(a));
     if (requests.length === 0) return nothing;

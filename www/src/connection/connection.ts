@@ -165,7 +165,10 @@ export class Connection extends Player {
     });
   }
 
-  /** Opens a run that a search, a test or a judge has found. The visitor's own run waits meanwhile. A notice shows any error. `how` is as in `openScript`. */
+  /**
+   * Opens a run that a search, a test or a judge has found. The visitor's own run is kept in `left`, so that they can go back to it. A
+   * notice shows any error. `how` is as in `openScript`.
+   */
   async openFound(json: string, how: "run" | null = null): Promise<void> {
     try {
       await this.openScript(json, how);
@@ -176,8 +179,8 @@ export class Connection extends Player {
   }
 
   /**
-   * Opens the run of a protocol that the visitor has written or has agreed to, and goes to a moment. The run goes on playing if it was. If
-   * the visitor's own run was one without a protocol, it waits meanwhile.
+   * Opens the run of a protocol that the visitor has written or has agreed to, and goes to the moment `to`. The run goes on playing if it
+   * was. If the visitor's own run had no protocol, it is kept in `left`, so that they can go back to it.
    */
   openProtocol(script: string, to: { at: Micros; step?: number }): Promise<void> {
     return this.exclusive("opening the protocol", async () => {
@@ -229,7 +232,7 @@ export class Connection extends Player {
     else if (!this.story?.goOn()) this.play();
   }
 
-  /** Closes the open story or quiz. Its run stays open for free play. */
+  /** Closes the open story or quiz. Its run stays open for free play. What the story did is not announced as an achievement (“feat”). */
   endStory(): void {
     // What a story did is not the visitor's feat. A quiz only asks.
     if (!this.story?.isQuiz) this.featsAfter = Number.POSITIVE_INFINITY;
@@ -286,6 +289,7 @@ export class Connection extends Player {
     this.changed();
   }
 
+  /** Returns a new random seed from the engine. The run does not change. */
   freshSeed(): Promise<number> {
     return this.exclusive("drawing a seed", () => this.engine.call((host) => host.freshSeed()));
   }
@@ -362,7 +366,10 @@ export class Connection extends Player {
     this.changed();
   }
 
-  /** Applies actions to the run in order, and announces the feats that follow. Without an open story, the run becomes the visitor's own. */
+  /**
+   * Applies actions to the run in order, and has the achievements (“feats”) that follow announced. Without an open story, the run becomes
+   * the visitor's own.
+   */
   async #act(actions: readonly Action[]): Promise<void> {
     this.featsAfter = Math.min(this.featsAfter, this.view?.frame.moment.step ?? 0);
     this.#isMine ||= this.story === null;
@@ -453,6 +460,7 @@ export class Connection extends Player {
     return this.exclusive("reading a file", () => this.engine.call((host) => host.run.file(at, name, from, count)));
   }
 
+  /** Returns the output of the last MapReduce job; undefined if the job is not done. */
   jobOutput(): Promise<JobOutput | undefined> {
     return this.exclusive("reading the output", () => this.engine.call((host) => host.run.jobOutput(), LONG_CALL_MS));
   }

@@ -10,8 +10,9 @@ export class DiagramWorker {
   #diagram: Remote<Diagram> | null = null;
 
   /**
-   * Replays the run part of the way to the moment `to`; call it until `seen` in the answer is not null. `seen` then has the
-   * events between `from` and `until` (microseconds). Pass null as `run` if the run has not changed since the last call.
+   * Replays the run part of the way to the moment `to`; call it until `seen` in the answer is not null. `seen` then has the events between
+   * `from` and `until` (microseconds). Pass null as `run` if the run has not changed since the last call. The answer also has the time that
+   * the replay has `reached`, the `outages` of nodes, and the `words` that name the kinds of event.
    */
   async look({ run, to, from, until }: { run: SavedRun | null; to: Place; from: number; until: number }) {
     const { extras } = this.#worker;

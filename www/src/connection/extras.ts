@@ -85,7 +85,7 @@ export async function prepare(extras: Extras, { script, programs }: SavedRun): P
   return (await textsIn(script)).map(({ text }) => text);
 }
 
-/** Opens a run in a worker, and replays it to the moment `place`. */
+/** Opens a run in a worker, and replays it to the moment `place`. It first loads the user's own Raft (the guest), if there is one. */
 export async function openRun(extras: Extras, { script, programs, place }: Start): Promise<Remote<Playground>> {
   await extras.loadGuest();
   if (programs) await extras.allowPrograms();

@@ -11,7 +11,7 @@ export const guest: { raft: GuestFile | null; can: Abilities } = {
   can: { serves: false, tests: [], startsProcesses: false },
 };
 
-/** Returns the file of a guest with its hash. */
+/** Bundles a compiled program with its name and a hash that identifies it: the first 8 bytes of its SHA-256, in hexadecimal. */
 export async function guestFile(name: string, bytes: Uint8Array<ArrayBuffer>): Promise<GuestFile> {
   // A page that comes by plain HTTP from another machine has no `crypto.subtle`.
   const hash = crypto.subtle

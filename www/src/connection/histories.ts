@@ -98,6 +98,7 @@ class Histories extends Search {
     super.cancel();
   }
 
+  /** Puts an error into a sentence for the user. A trap of the engine is reported as a lack of memory. */
   protected override explain(error: unknown): string {
     if (error instanceof Trapped) return "There was not enough memory for this history. Try a shorter part of it.";
     return super.explain(error);
@@ -115,6 +116,7 @@ class Histories extends Search {
     this.report({ words: "Reading the history" });
     this.#opened = null;
     await earlier?.history.free();
+    // Shows the progress of replaying a run to collect its operations.
     const replayed = (done: number, _: number, of: number) => this.report({ words: "Running it again", done, of });
     const history =
       source.kind === "text"

@@ -23,7 +23,7 @@ export interface Kept {
 
 const KEY = "splitbrain.run";
 
-/** Saves a run in `sessionStorage` for the next reload. If that fails, saves the marker "too large" instead. */
+/** Saves the open run, its story and the earlier runs in `sessionStorage` for the next reload. If that fails, saves "too large" instead. */
 export function keep(kept: Kept): void {
   try {
     sessionStorage.setItem(KEY, JSON.stringify(kept));

@@ -74,6 +74,7 @@ export abstract class Player extends Turns {
     if (target) await this.seek(target.at, target.step);
   }
 
+  /** Stops playback, forgets the target of `playTo`, and refreshes the panels for the moment reached. */
   override pause(): void {
     this.#target = null;
     if (!this.playing) return;
@@ -154,6 +155,7 @@ export abstract class Player extends Turns {
     });
   }
 
+  /** Pauses, and goes back by one event of the simulation. */
   stepBack(): Promise<void> {
     this.pause();
     return this.exclusive("stepping back", async () => {
@@ -176,7 +178,10 @@ export abstract class Player extends Turns {
     });
   }
 
-  /** Goes to a moment. After 200 ms it shows a progress bar named `label`, and the user can cancel. Call it only within `exclusive`. */
+  /**
+   * Goes to a moment. After 200 ms it shows a progress bar named `label`, and the user can cancel. Call it only within `exclusive`. That
+   * method of `Turns` lets only one piece of work use the engine at a time.
+   */
   protected async seekNow(at: Micros, step: number | undefined, label: string): Promise<void> {
     this.cancelled = false;
     const started = performance.now();

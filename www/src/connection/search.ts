@@ -92,6 +92,7 @@ export abstract class Search {
     return error instanceof EngineLost ? `The engine stopped: ${why}. Try again.` : sentence(why);
   }
 
+  /** Terminates the workers, so that their calls under way throw. The next work starts new ones. */
   #endWorkers(): void {
     for (const { engine } of this.#workers ?? []) engine.end();
     this.#workers = null;

@@ -8,7 +8,9 @@ import type { Text } from "../worker/contract.js";
 /** The number of files if Moby Dick is wanted in few large ones. */
 const EIGHTHS = 8;
 
+/** Fetches the chapters of Moby Dick at the first call, and remembers them. */
 const mobyDick = once(() => load("moby-dick", "The chapters of Moby Dick"));
+/** Fetches the collection of texts named “addresses” at the first call, and remembers it. */
 const addresses = once(() => load("addresses", "The addresses"));
 
 /** Returns the texts in order. If they cannot be fetched, the error's message is shown to the user, and the next call tries again. */
@@ -25,6 +27,7 @@ export async function textsIn(script: string): Promise<Text[]> {
 
 /** Joins the chapters to eight files with about the same number of chapters. */
 function joined(chapters: readonly Text[]): Text[] {
+  // The chapter's number, taken from its name.
   const number = (text: Text | undefined) => text?.name.replace(/^\D+/, "") ?? "";
   return Array.from({ length: EIGHTHS }, (_, i) => {
     const part = chapters.slice((chapters.length * i) / EIGHTHS, (chapters.length * (i + 1)) / EIGHTHS);

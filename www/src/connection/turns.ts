@@ -42,6 +42,7 @@ export abstract class Turns {
   /** The run after its last successful change. After a trap a new engine starts from it. The consent to its programs is part of it. */
   protected restorable: { readonly script: string; readonly programs: Consent } | null = null;
 
+  /** `changed` is called whenever the page must be redrawn. */
   constructor(changed: () => void) {
     this.changed = changed;
   }
@@ -94,7 +95,7 @@ export abstract class Turns {
         this.setBusy(null);
         throw new Handled(error);
       });
-    // This also handles the error. A notice has shown it already, so callers need not catch it.
+    // Counts this work as done. Passed for a failure too, it handles the error: a notice has shown it, so callers need not catch it.
     const leave = () => this.waiting--;
     this.#queue = turn.then(leave, leave);
     return turn;
@@ -122,6 +123,7 @@ export abstract class Turns {
   /** Replaces an engine that crashed, hung or was cancelled during the work named `label`. */
   protected abstract recover(label: string, lost: EngineLost): Promise<void>;
 
+  /** Stops playback. */
   abstract pause(): void;
 
   /** Shows the progress bar of a long operation; null hides it. */

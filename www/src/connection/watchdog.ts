@@ -31,8 +31,9 @@ export class Engine {
   isOver = false;
 
   /**
-   * Calls the worker, with a time-out of `patience` milliseconds. Rejects with `EngineLost` if the worker must be replaced, else
-   * with the engine's own error.
+   * Runs `make`, which calls the worker, with a time-out of `patience` milliseconds. It first starts the worker if needed, and sends it the
+   * user's own Raft (the guest) if that has changed. Rejects with `EngineLost` if the worker must be replaced, else with the engine's own
+   * error.
    */
   async call<T>(make: (host: Remote<WorkerHost>) => Promise<T>, patience: number = PATIENCE_MS): Promise<T> {
     if (this.isOver) throw new GivenUp("the cluster was removed");
@@ -43,6 +44,7 @@ export class Engine {
       throw error;
     });
     const started = this.#started;
+    // Makes this call fail, without waiting for the worker's answer.
     let lose: (reason: EngineLost) => void = () => {};
     const lost = new Promise<never>((_, reject) => {
       lose = reject;

@@ -63,11 +63,13 @@ export class Diagram extends LitElement {
   #opened = 0;
   #frame = 0;
 
+  /** Measures the drawing area again whenever the element is resized. */
   constructor() {
     super();
     new Resized(this, () => this.#measure());
   }
 
+  /** Stops the animation, and the worker that fetches the events. */
   override disconnectedCallback() {
     super.disconnectedCallback();
     cancelAnimationFrame(this.#frame);
@@ -82,6 +84,7 @@ export class Diagram extends LitElement {
     this.size = { width: Math.round(box.width), height: Math.round(box.height) };
   }
 
+  /** When another run has been opened, clears the selection and resets the time window, with the moment shown near its end. */
   protected override willUpdate() {
     if (this.view.opened === this.#opened || this.size.width === 0) return;
     this.#opened = this.view.opened;
@@ -137,6 +140,7 @@ export class Diagram extends LitElement {
     return events && this.chosen ? events.find(this.chosen.step, this.chosen.to) : null;
   }
 
+  /** Redraws the canvas, asks for the events of the time window, and starts the animation if the run plays. */
   protected override updated() {
     if (this.size.width === 0) this.#measure();
     this.#follow();
@@ -161,6 +165,7 @@ export class Diagram extends LitElement {
     return this.stretch !== stretch;
   }
 
+  /** Paints the diagram on the canvas, once its size and its time window are known. */
   #draw() {
     const { canvas } = this;
     if (!canvas || !this.stretch || this.size.width === 0) return;
@@ -168,6 +173,7 @@ export class Diagram extends LitElement {
     if (ink) drawDiagram(ink, this.#picture);
   }
 
+  /** Draws the toolbar, the box of the canvas, and below it the selected event's description with its buttons. */
   override render() {
     const { problem, progress, counts } = this.#source;
     const isNowInView = !this.stretch || (this.#now >= this.stretch.from && this.#now <= this.stretch.to);
@@ -333,6 +339,7 @@ export class Diagram extends LitElement {
   /** Returns the diagram's keyboard handlers by key name. The arrows swap their roles when time runs down. */
   #keys(event: KeyboardEvent) {
     const turned = this.#scale.down;
+    // Makes an arrow key's handler: it moves by `lanes` lanes or, if that is 0, by `along` events. Shift then picks the cause or effect.
     const arrow = (lanes: -1 | 0 | 1, along: 1 | -1) => () =>
       event.shiftKey && lanes === 0 ? this.#chooseCauseOrEffect(along) : this.#chooseNeighbour(lanes, along);
     const acts: Record<string, () => void> = {

@@ -70,6 +70,7 @@ function drawNames(ink: Ink, { scale, theme, lanes }: Picture): void {
   });
 }
 
+/** Draws the time axis: a grid line across all lanes at each tick, and the ticks' times. */
 function drawAxis(ink: Ink, { scale, theme }: Picture): void {
   const all = ticks(Math.max(0, scale.from), scale.to, length(scale) / (scale.down ? 60 : 100));
   const step = (all[1] ?? scale.to) - (all[0] ?? 0);

@@ -39,6 +39,7 @@ export class Events {
   readonly columns: DiagramEvents;
   readonly words: DiagramWords;
 
+  /** `columns` has an array for each field of the events, in order of time. `words` names the numbers in `what` and `kind`. */
   constructor(columns: DiagramEvents, words: DiagramWords) {
     this.columns = columns;
     this.words = words;

@@ -70,6 +70,7 @@ const SLICE = 1;
 /** The events in the Trace Event Format of Perfetto and chrome://tracing. A node is a thread, and a message a flow between two slices. */
 export function trace({ events, nodes }: Excerpt): string {
   const { names, name } = namesOf(nodes);
+  // The fields that place a trace event: on the thread of the node with the number `tid` (threads count from 1), at `ts` microseconds.
   const here = (tid: number, ts: number) => ({ pid: 1, tid: tid + 1, ts });
   const named: object[] = [{ ph: "M", name: "process_name", pid: 1, args: { name: "Splitbrain" } }];
   for (const one of nodes)

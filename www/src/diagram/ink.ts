@@ -29,6 +29,7 @@ const ANCHORS: Record<CanvasTextAlign, string> = {
   end: "end",
 };
 
+/** Escapes a text for XML. */
 const escaped = (text: string) =>
   text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;").replaceAll('"', "&quot;");
 
@@ -47,6 +48,7 @@ export class SvgInk implements Ink {
   #dash = "";
   #rects = { style: "", path: "" };
 
+  /** `measure` measures a text in a font, which needs a real canvas. */
   constructor(measure: (text: string, font: string) => TextMetrics) {
     this.#measure = measure;
   }
@@ -77,9 +79,11 @@ export class SvgInk implements Ink {
   measureText(text: string): TextMetrics {
     return this.#measure(text, this.font);
   }
+  /** Writes the current path as a filled SVG path. */
   fill(): void {
     this.#add(`<path d="${this.#path}" fill="${this.fillStyle}"${this.#opacity}/>`);
   }
+  /** Writes the current path as an SVG outline, with the current colour, width and dashes. */
   stroke(): void {
     const dash = this.#dash && ` stroke-dasharray="${this.#dash}"`;
     this.#add(
@@ -92,6 +96,7 @@ export class SvgInk implements Ink {
     if (style !== this.#rects.style) this.#flush();
     this.#rects = { style, path: `${this.#rects.path}M${n(x)} ${n(y)}h${n(width)}v${n(height)}h${n(-width)}Z` };
   }
+  /** Writes an SVG text. Of `font` it uses only the weight and the size, and it always centres the text vertically. */
   fillText(text: string, x: number, y: number): void {
     const [, weight = "", size = "11"] = /^(\d+ )?([\d.]+)px/.exec(this.font) ?? [];
     const bold = weight && ` font-weight="${weight.trim()}"`;
@@ -114,6 +119,7 @@ export class SvgInk implements Ink {
     if (path) this.#parts.push(`<path d="${path}" ${style}/>`);
   }
 
+  /** The SVG attribute for `globalAlpha`, with a space before it; empty if the ink is opaque. */
   get #opacity(): string {
     return this.globalAlpha < 1 ? ` opacity="${Math.round(this.globalAlpha * 100) / 100}"` : "";
   }

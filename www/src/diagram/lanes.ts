@@ -18,6 +18,7 @@ export function drawLanes(ink: Ink, picture: Picture): void {
   const thick = Math.min(1, gap(scale) / 22);
   lanes.forEach(({ node }, i) => {
     const lane = across(scale, i);
+    // Fills this lane from time `from` to time `to`, `width` pixels thick, but only as far as the run is known and in view.
     const bar = (from: number, to: number, width: number) => {
       const start = along(scale, Math.max(from, scale.from, 0));
       const size = along(scale, Math.min(to, known)) - start;
@@ -56,6 +57,7 @@ function drawDashedLane(ink: Ink, { scale, theme }: Picture, lane: number, from:
 
 /** Returns the marks from time `from` up to, but not including, `to` (microseconds). `marks` must be sorted by time. */
 function marksBetween(marks: readonly Mark[], from: number, to: number): readonly Mark[] {
+  // The index of the first mark at or after `time`.
   const place = (time: number) => bisect(marks, ({ at }) => at >= time);
   return marks.slice(place(from), place(to));
 }
@@ -70,6 +72,7 @@ export function drawMarks(ink: Ink, picture: Picture): void {
 
   // Words that would cover others are left out. Those of what matters most come first.
   const taken: { x: number; y: number; width: number }[] = [];
+  // Draws a label, unless it would stick out at a side or cover an earlier one. `isOnGround` gives it an opaque background.
   const say = (text: string, x: number, y: number, align: "left" | "center", isOnGround = false) => {
     const width = ink.measureText(text).width;
     const left = align === "left" ? x : x - width / 2;

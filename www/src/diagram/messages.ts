@@ -184,7 +184,8 @@ function drawLetter(ink: Ink, { theme }: Picture, arrow: Arrow, { way }: Event):
 /** Draws the name of each message on its arrow, at the first of a few places where it covers no other name. */
 function drawNames(ink: Ink, { theme, scale }: Picture, all: readonly { arrow: Arrow; event: Event }[]): void {
   const taken: { x: number; y: number; half: number }[] = [];
-  // The lanes have signs of their own. Where they are close together or run down, a name cannot avoid them.
+  // Whether a name at the height `y` would cover a lane's own signs. Always false if lanes are close together or run down, because a name
+  // cannot avoid them then.
   const isOnLane = (y: number) =>
     !scale.down && gap(scale) > 30 && Math.abs(y - across(scale, laneAt(scale, y) ?? 0)) < 14;
   ink.textAlign = "center";
@@ -217,7 +218,10 @@ function drawNames(ink: Ink, { theme, scale }: Picture, all: readonly { arrow: A
   }
 }
 
-/** What happened at one node: a timer that ran out is a triangle, a write that became durable a square, a request from outside a rhomb. */
+/**
+ * Draws events as signs on their lanes: a triangle for a timer that ran out, a square for a write that became durable, a rhombus for a
+ * start or a request from outside, and a cross for a crash.
+ */
 export function drawPoints(ink: Ink, picture: Picture, events: Events): void {
   const { scale, theme } = picture;
   const places = lanePlaces(picture);
@@ -311,6 +315,7 @@ export function drawLit(
   drawDot(ink, [x, y], 3);
 }
 
+/** Draws a filled circle of radius `r` in the current stroke colour. */
 function drawDot(ink: Ink, [x, y]: readonly [number, number], r: number): void {
   ink.fillStyle = ink.strokeStyle;
   ink.beginPath();

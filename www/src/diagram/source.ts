@@ -33,6 +33,7 @@ export class Source {
   #isAsking = false;
   #wanted: { connection: Connection; view: View; stretch: TimeWindow } | null = null;
 
+  /** `changed` is called when the events, the progress or the problem have changed, so that the diagram is redrawn. */
   constructor(changed: () => void) {
     this.#changed = changed;
   }

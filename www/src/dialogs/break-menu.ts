@@ -196,6 +196,7 @@ const NAMED = 3;
 /** Returns the menu's groups of faults for a user's protocol. They name nodes, because the page knows of no leader there. */
 function protocolGroups({ nodes }: Frame): Group[] {
   const all = nodes.filter(isServer);
+  // Makes a menu item that does `deed` for each of the first `NAMED` nodes. It is disabled unless the node is up.
   const each = (verb: string, hint: string, deed: "crash" | "isolate" | "pause") =>
     all.slice(0, NAMED).map(({ id, name, status }) => ({
       label: `${verb} ${name}`,
@@ -371,6 +372,7 @@ export class BreakMenu extends LitElement {
     if (refocus && this.previousElementSibling instanceof HTMLElement) this.previousElementSibling.focus();
   }
 
+  /** Opens or closes the menu, and tells screen readers so on its button, which is this element's previous sibling. */
   #setOpen(open: boolean) {
     this.open = open;
     this.previousElementSibling?.setAttribute("aria-expanded", String(open));
@@ -384,9 +386,11 @@ export class BreakMenu extends LitElement {
   #list(view: View) {
     const group = (name: string, items: unknown) =>
       html`<div role="group" aria-label=${name}><h3 aria-hidden="true">${name}</h3>${items}</div>`;
+    // Draws a menu item. It is disabled if `act` is null.
     const item = (label: string, hint: string, act: (() => void) | null) =>
       html`<button role="menuitem" tabindex="-1" aria-description=${hint} ?disabled=${act === null} @click=${act}>
         ${label}<span aria-hidden="true">${hint}</span></button>`;
+    // Draws a fault's item as it applies now: disabled if it is impossible, and with the node's name if it hits one node of a Raft run.
     const offered = ({ label, hint, actions }: Item) => {
       const found = actions(view.frame);
       const only = Array.isArray(found) && found.length === 1 ? found[0] : undefined;
@@ -438,6 +442,7 @@ export class BreakMenu extends LitElement {
     }
   }
 
+  /** Closes the menu when the focus leaves it, unless the focus goes to the menu's button. */
   #closeOnFocusOut(event: FocusEvent) {
     const to = event.relatedTarget;
     if (to instanceof Node && (this.renderRoot.contains(to) || to === this.previousElementSibling)) return;

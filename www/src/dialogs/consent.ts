@@ -33,6 +33,7 @@ export class ConsentDialog extends Dialog {
   @state() private ready = false;
   @state() private editor = hasEditor();
 
+  /** Opens the dialog, enables the buttons that open the run after `READ_FIRST_MS`, and loads the editor that shows the code. */
   protected override firstUpdated() {
     this.show();
     setTimeout(() => {
@@ -47,6 +48,7 @@ export class ConsentDialog extends Dialog {
   /** Ignores Enter, so that the user cannot agree to run the code by accident. */
   protected override enter() {}
 
+  /** Draws the run's programs for reading, and the buttons that run them or refuse to. */
   protected body() {
     const { programs, json } = this.run;
     // The nodes of a protocol are its code, so such a run does not exist without it.

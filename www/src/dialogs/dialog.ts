@@ -72,6 +72,7 @@ export abstract class Dialog extends LitElement {
   /** Draws the content of the dialog, below its heading. */
   protected abstract body(): TemplateResult;
 
+  /** Opens the dialog as a modal one, once its content is drawn. */
   show(): void {
     this.open = true;
     void this.updateComplete.then(() => {
@@ -102,6 +103,7 @@ export abstract class Dialog extends LitElement {
     this.enter();
   };
 
+  /** Draws the frame. The heading and the content exist only while the dialog is open. */
   override render() {
     return html`<dialog aria-label=${this.heading} @close=${() => {
       this.open = false;

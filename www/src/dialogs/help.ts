@@ -73,6 +73,7 @@ export class Keys extends Dialog {
   ];
   protected readonly heading = "Keys and signs";
 
+  /** Draws the tables of keys and signs. The keys for a protocol appear only if the run has one. */
   protected body() {
     const table = (label: string, rows: typeof KEYS) =>
       html`<table aria-label=${label}>${rows.map(([key, what]) => html`<tr><th scope="row" class="mono">${key}</th><td>${what}</td></tr>`)}</table>`;

@@ -60,12 +60,14 @@ export class LinkMenu extends LitElement {
     this.renderRoot.querySelector("button")?.focus();
   }
 
+  /** Draws the buttons that cut, hold or open both directions at once, and the table of each direction's settings. */
   override render() {
     const { pair, view } = this;
     const a = nameIn(view.frame, pair.a);
     const b = nameIn(view.frame, pair.b);
     const there: [NodeId, NodeId] = [pair.a, pair.b];
     const back: [NodeId, NodeId] = [pair.b, pair.a];
+    // Closes the menu, and cuts, holds or opens the link in each direction of `ways`.
     const set = (state: Gate, ...ways: [NodeId, NodeId][]) => {
       this.#close();
       void this.connection.act(...ways.map(([from, to]) => ({ do: "link" as const, from, to, state })));

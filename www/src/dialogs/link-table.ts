@@ -35,7 +35,9 @@ export function linkTable(frame: Frame, config: Config, { a, b }: Pair, act: (ac
     [a, b],
     [b, a],
   ];
+  // Names a direction of the link: `S1 to S2`.
   const name = ([from, to]: readonly [NodeId, NodeId]) => `${nameIn(frame, from)} to ${nameIn(frame, to)}`;
+  // Draws the row of one setting. `cell` draws its control for one direction.
   const row = (title: string, cell: (way: readonly [NodeId, NodeId]) => TemplateResult) =>
     html`<tr><th scope="row">${title}</th>${ways.map((way) => html`<td>${cell(way)}</td>`)}</tr>`;
   return html`<table class="ways small">

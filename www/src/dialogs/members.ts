@@ -43,6 +43,7 @@ export class MembersDialog extends Dialog {
   /** Whether one entry of the log is to be enough, which is safe only for one server. */
   @state() private single = false;
 
+  /** Opens the dialog with the present voters ticked or, during a change of members, the future ones. */
   override show() {
     const members = this.view?.frame.members;
     this.chosen = new Set(members?.next ?? members?.voters);
@@ -53,6 +54,7 @@ export class MembersDialog extends Dialog {
     return this.view?.frame.nodes.filter((node) => node.kind === "server") ?? [];
   }
 
+  /** Draws a checkbox for each server, the choice of method, and what the change will do or why it is not possible. */
   protected body() {
     const { view } = this;
     if (!view) return html`<p class="soft">The engine is still starting.</p>`;
@@ -68,10 +70,12 @@ export class MembersDialog extends Dialog {
           ? "Tick a server to add it, or clear one to remove it."
           : null);
     const majority = Math.floor(this.chosen.size / 2) + 1;
+    // Draws the radio button of a method: one server at a time if `value` is true, else joint consensus. `told` explains it.
     const way = (value: boolean, name: string, told: string) => html`<label><input type="radio" name="way"
       .checked=${single === value} ?disabled=${value && count > 1} @change=${() => {
         this.single = value;
       }} /><span>${name} <span class="soft">${value && count > 1 ? `not for ${count} servers at once` : told}</span></span></label>`;
+    // The remarks beside a server's name, such as "leads".
     const notes = (node: Node) =>
       [
         node.id === leader ? "leads" : "",

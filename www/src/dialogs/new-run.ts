@@ -133,6 +133,7 @@ export class NewRun extends Dialog {
   protected readonly heading = "New run";
   @state() private config: Config | null = null;
 
+  /** Opens the dialog with the default settings. */
   override show() {
     super.show();
     void this.#fillForm(null);
@@ -143,6 +144,7 @@ export class NewRun extends Dialog {
     this.config = settings(await this.connection.defaults(), last);
   }
 
+  /** Draws the form: the first group of settings, the others folded away, and the buttons. */
   protected body() {
     const config = this.config;
     if (!config) return html`<p class="soft">The engine is still starting.</p>`;
@@ -203,10 +205,12 @@ export class NewRun extends Dialog {
       @change=${(event: Event) => set(textOf(event) === "" ? null : Math.round(Number(textOf(event)) * unit))} />`;
   }
 
+  /** Changes settings in the form. The open run is not affected. */
   #set(change: Partial<Config>) {
     if (this.config) this.config = { ...this.config, ...change };
   }
 
+  /** Closes the dialog, and asks the page to open the editor for protocols. */
   #write() {
     this.close();
     send(this, "sb-write", null);

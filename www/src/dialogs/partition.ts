@@ -55,6 +55,7 @@ export class PartitionDialog extends Dialog {
     super.show();
   }
 
+  /** The Raft servers, or the nodes that run a user's protocol. */
   get #servers(): readonly Node[] {
     return this.view?.frame.nodes.filter(({ kind }) => kind === "server" || kind === "node") ?? [];
   }
@@ -64,6 +65,7 @@ export class PartitionDialog extends Dialog {
     return this.view?.frame.nodes.filter(({ kind }) => ["server", "client", "node", "caller"].includes(kind)) ?? [];
   }
 
+  /** Fills the table with one side for each group of nodes. It always has at least two sides. */
   #setSides(groups: readonly (readonly NodeId[])[]) {
     this.count = Math.max(2, groups.length);
     this.sides = new Map(groups.flatMap((group, side) => group.map((id) => [id, side] as const)));
@@ -90,9 +92,11 @@ export class PartitionDialog extends Dialog {
     this.#setSides([ids.slice(0, half), ids.slice(half + 1)]);
   }
 
+  /** Draws the buttons for common partitions, and the table in which the user puts each node on a side. */
   protected body() {
     const nodes = this.#nodes;
     const letters = [...LETTERS.slice(0, this.count)];
+    // Draws the checkbox that puts `node` on the side with the index `mine` and the name `letter`.
     const box = (
       node: Node,
       letter: string,

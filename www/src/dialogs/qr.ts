@@ -19,6 +19,7 @@ export interface Code {
 export function codeOf(address: string): Code | null {
   if (address.length > LONGEST_ADDRESS) return null;
   const rows = encodeQR(address, "raw", { ecc: "low", border: BORDER });
+  // Turns row `y` of the code into SVG rectangles, one for each stretch of dark squares.
   const line = (row: readonly boolean[], y: number) => {
     const text = row.map((dark) => (dark ? "#" : " ")).join("");
     return [...text.matchAll(/#+/g)].map(({ 0: run, index }) => `M${index} ${y}h${run.length}v1h-${run.length}z`);
@@ -73,6 +74,7 @@ export class Qr extends LitElement {
   @property({ type: Boolean, reflect: true }) large = false;
   @state() private code: Code | null = null;
 
+  /** Encodes the address only when it has changed. */
   protected override willUpdate(changed: Map<PropertyKey, unknown>) {
     if (changed.has("address")) this.code = this.address ? codeOf(this.address) : null;
   }

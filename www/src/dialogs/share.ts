@@ -38,6 +38,7 @@ export class Share extends Dialog {
   @state() private problem: string | null = null;
   @state() private said: string | TemplateResult = "";
 
+  /** Opens the dialog, pauses the run and makes a new link to it. The element for the QR code is loaded meanwhile. */
   override show() {
     this.link = null;
     this.problem = null;
@@ -60,6 +61,7 @@ export class Share extends Dialog {
     }
   }
 
+  /** Draws the link, a warning if rules of the run are switched off, and the buttons that copy, save or open a run. */
   protected body() {
     const off = this.view?.frame.rulesOff ?? [];
     const names = off.map((rule) => inWords(rule).toLowerCase()).join(", ");
@@ -119,6 +121,7 @@ export class Share extends Dialog {
     void draft.write(this.connection);
   }
 
+  /** Copies the link to the clipboard, and shows the result below the buttons. */
   async #copy() {
     this.said = await copyOrShow(this.link ?? "", "Link to copy");
   }
@@ -132,6 +135,7 @@ export class Share extends Dialog {
     this.said = "Saved.";
   }
 
+  /** Opens the browser's file picker by clicking the hidden file input. */
   #chooseFile() {
     this.renderRoot.querySelector<HTMLInputElement>('input[type="file"]')?.click();
   }

@@ -12,7 +12,7 @@ export async function copyOrShow(text: string, name: string): Promise<string | T
     await navigator.clipboard.writeText(text);
     return "Copied.";
   } catch {
-    // It can be selected only once it is in the page.
+    // Selects the field's text a moment later, because that works only once the field is in the page.
     const select = (field?: Element) => queueMicrotask(() => (field as HTMLTextAreaElement | undefined)?.select());
     return html`<label class="field">The browser does not let this page copy. Press Ctrl C (⌘ C):
       <textarea readonly rows="2" aria-label=${name} .value=${text} ${ref(select)}></textarea></label>`;
@@ -23,6 +23,7 @@ export async function copyOrShow(text: string, name: string): Promise<string | T
 export function snippet(fragment: string, title: string): string {
   const address = new URL("embed.html", location.href);
   address.hash = `${fragment}&controls=step,crash`;
+  // Escapes a text for an HTML attribute in double quotes.
   const quoted = (text: string) => text.replaceAll("&", "&amp;").replaceAll('"', "&quot;");
   return `<iframe src="${quoted(address.href)}" title="${quoted(title)}" width="100%" height="440" style="border: 0"></iframe>`;
 }

@@ -57,7 +57,7 @@ export function fileOf(event: Event): File | undefined {
   return file;
 }
 
-/** Downloads text as a file. */
+/** Makes the browser download `parts`, joined, as a file with this name and MIME type. */
 export function download(name: string, parts: readonly BlobPart[], type = "text/plain"): void {
   const url = URL.createObjectURL(new Blob([...parts], { type }));
   const anchor = document.createElement("a");

@@ -47,11 +47,13 @@ export class Code extends LitElement {
     return [];
   }
 
+  /** Creates the editor again if the element returns to the page, because leaving the page destroyed it. */
   override connectedCallback() {
     super.connectedCallback();
     if (this.hasUpdated) this.firstUpdated();
   }
 
+  /** Creates CodeMirror's editor with `code` in it, and marks any error. */
   protected override firstUpdated() {
     this.#view = new EditorView({
       // The editor's style sheets become adopted style sheets of this root, which the content security policy allows.
@@ -97,6 +99,7 @@ export class Code extends LitElement {
     ];
   }
 
+  /** Returns the extension that tells screen readers the editor's label, and whether it is read-only. */
   #attributes() {
     return EditorView.contentAttributes.of({ "aria-label": this.label, "aria-readonly": String(this.readonly) });
   }
@@ -113,6 +116,7 @@ export class Code extends LitElement {
     return true;
   }
 
+  /** Passes changes of `label`, `code` and `problem` on to CodeMirror. */
   protected override updated(changed: PropertyValues) {
     const view = this.#view;
     if (!view) return;

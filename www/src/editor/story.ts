@@ -8,6 +8,7 @@ const lines = StreamLanguage.define({
   name: "story",
   // `mark` is the line that ends the program which the story holds, while that is read.
   startState: () => ({ mark: "" }),
+  /** Reads the next piece of a line, and returns the name of its colour; null for plain text, such as a program inside the story. */
   token(stream, state) {
     if (stream.sol()) {
       if (state.mark !== "") {

@@ -20,6 +20,7 @@ class Frame extends EventTarget implements Cluster {
   #ready = this.#untilReady();
   #isReady = false;
 
+  /** Starts to listen to the iframe, and greets it. The iframe answers "ready" when it can take commands. */
   constructor(frame: HTMLIFrameElement) {
     super();
     this.#frame = frame;
@@ -48,6 +49,7 @@ class Frame extends EventTarget implements Cluster {
     });
   }
 
+  /** Sends a message to the iframe, whatever its origin. */
   #post(message: Asked) {
     this.#frame.contentWindow?.postMessage(message, "*");
   }

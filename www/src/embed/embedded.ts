@@ -32,6 +32,7 @@ export class Embedded {
   /** Whether it was paused for that. */
   #rests = false;
 
+  /** Commands wait until `started` resolves. `tell` emits an event of the cluster to the author's page. */
   constructor(host: Host, started: Promise<void>, tell: Tell) {
     this.#host = host;
     this.#turns = started;
@@ -59,14 +60,14 @@ export class Embedded {
     });
   }
 
-  /** Does some work after all earlier work. */
+  /** Queues `work` behind all earlier commands, so that they never overlap. A failure does not stop later work. */
   #inTurn(work: () => Promise<void>): Promise<void> {
     const turn = this.#turns.then(() => this.#attempt(work));
     this.#turns = turn.catch(() => {});
     return turn;
   }
 
-  /** Does some work now. An error is shown to the reader and thrown again. */
+  /** Runs `work` now, then pauses or resumes the cluster as its visibility requires. An error is shown to the reader and thrown again. */
   async #attempt(work: () => Promise<void>): Promise<void> {
     const { connection } = this.#host;
     const playedOn = connection.playsOn;
@@ -110,6 +111,7 @@ type Tell = <E extends keyof ClusterEvents>(name: E, detail: ClusterEvents[E]["d
  */
 function reporter(connection: Connection, tell: Tell): () => void {
   const told = new Map<keyof ClusterEvents, string>();
+  // Emits the event `name` if its detail differs from the last one. A null detail is remembered, but not emitted.
   const once = <E extends keyof ClusterEvents>(name: E, detail: ClusterEvents[E]["detail"] | null) => {
     const now = JSON.stringify(detail);
     if (told.get(name) === now) return;

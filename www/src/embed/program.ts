@@ -13,15 +13,19 @@ const QUOTED = String.raw`("(?:[^"\\]|\\.)*"|'[^']*')`;
 const CHANGE = new RegExp(`^${QUOTED}\\s+to\\s+${QUOTED}$`);
 const SHOW = new RegExp(`^${QUOTED}$`);
 
-/** Runs the command `word` (find, show, change, restore or rerun) with its arguments `rest`. Throws if it is wrong or no protocol runs. */
+/**
+ * Runs the command `word` (find, show, change, restore or rerun) with its arguments `rest`. Throws if it is wrong or no protocol runs. It
+ * acts on the workshop, which holds the editor's `text` and the original program (`source`).
+ */
 export async function steerProgram(host: Host, word: string, rest: string): Promise<void> {
   const { connection, page } = host;
   const workshop = workshopOf(connection);
   if (!connection.view?.config.protocol) throw new Error(`“${word}” needs a protocol, and this cluster runs none.`);
-  // The workshop takes over the protocol of a story or a link a moment after it is open.
+  // The workshop takes over the protocol of a story or a link a moment after it is open. `working.whole` is the full code that it has.
   await until(workshop, () => workshop.working.whole === (connection.view?.config.protocol?.script.code ?? ""));
   const { source, text } = workshop;
   if (!source) return;
+  // Shows a line in the editor, if the page has one.
   const reveal = (line: number) => page.renderRoot.querySelector<Desk>("sb-desk")?.editor?.reveal(line);
   switch (word) {
     case "find":

@@ -55,7 +55,10 @@ function addStyle({ page: { shadowRoot } }: Host): void {
     shadowRoot.adoptedStyleSheets = [...shadowRoot.adoptedStyleSheets, styleSheet];
 }
 
-/** Opens a story. If it has a protocol, the editor gets that one with the story's changes, or the reader's version of it. */
+/**
+ * Opens the story in the URL fragment `link`. `given` is the element's own protocol, or null. If the story has a protocol, the editor gets
+ * that one with the story's changes, or the reader's version of it.
+ */
 async function openStory(host: Host, link: string, given: Given | null): Promise<void> {
   const { element, connection } = host;
   const program = given ? { code: given.code, nodes: given.nodes } : {};
@@ -80,7 +83,10 @@ async function withConsent(
   connection.askFirst({ json, programs: [{ code, times: [] }], open: run });
 }
 
-/** Returns the protocol that an element names: a text of several lines, a file, or one of the shelf. Returns null if it names none. */
+/**
+ * Returns the protocol that an element names: a text of several lines, a file, or one of those that come with the page (the shelf). Returns
+ * null if it names none, and throws for an unknown name.
+ */
 async function givenBy(element: Element): Promise<Given | null> {
   const named = protocolOf(element);
   if (!named) return null;

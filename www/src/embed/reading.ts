@@ -50,6 +50,7 @@ export class Reading {
 
   /** Starts to watch reveal.js slides, so that the command of a text runs when its slide or fragment is shown. */
   followSlides(): void {
+    // Counts the texts that the slides now show as passed, and all others as not passed.
     const look = () => {
       const texts = document.querySelectorAll(`${SLIDES} ${TEXT}`);
       this.#notePassed(new Map([...texts].map((text) => [text, !text.closest(UNSHOWN)])));

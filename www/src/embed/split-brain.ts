@@ -66,12 +66,14 @@ export class SplitBrain extends HTMLElement implements Cluster {
     rootMargin: NEAR,
   });
 
+  /** Shows the still picture. Nothing is fetched yet. */
   constructor() {
     super();
     this.#root.adoptedStyleSheets = [sheet];
     this.#root.append(stillPicture());
   }
 
+  /** Registers the element and cancels its pending end. The full application starts at once; a cluster starts near the viewport. */
   connectedCallback() {
     clearTimeout(this.#endTimer);
     SplitBrain.connected.add(this);
@@ -82,6 +84,7 @@ export class SplitBrain extends HTMLElement implements Cluster {
     else this.#window.observe(this);
   }
 
+  /** Ends the cluster and shows the still picture again, unless the element returns to the page within `GONE` milliseconds. */
   disconnectedCallback() {
     this.#window.disconnect();
     SplitBrain.connected.delete(this);
@@ -94,6 +97,7 @@ export class SplitBrain extends HTMLElement implements Cluster {
     }, GONE);
   }
 
+  /** Passes a changed attribute on to the running page. Before the start there is nothing to do: the page reads them all then. */
   attributeChangedCallback(name: string, before: string | null, now: string | null) {
     if (before === now || !this.#page) return;
     if (name !== "story" || this.#embedded) this.#page.read(this);
@@ -135,6 +139,7 @@ export class SplitBrain extends HTMLElement implements Cluster {
     embedding?.prepare(page, this);
     this.#root.replaceChildren(page);
     if (embedding) {
+      // Emits an event of the cluster on this element, for the author's scripts.
       const tell = (name: string, detail: unknown) => this.dispatchEvent(new CustomEvent(name, { detail }));
       this.#embedded = page.join(
         (connection, started) => new embedding.Embedded({ element: this, page, connection }, started, tell),

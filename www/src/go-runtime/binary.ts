@@ -10,6 +10,7 @@ export class Reader {
   readonly end: number;
   at: number;
 
+  /** Reads `bytes` from the offset `at` up to, but not including, `end`. Reading past `end` throws `Damaged`. */
   constructor(bytes: Uint8Array, at = 0, end = bytes.length) {
     this.bytes = bytes;
     this.at = at;
@@ -71,6 +72,7 @@ export class Writer {
   #bytes: Uint8Array;
   length = 0;
 
+  /** `room` is the buffer's initial capacity in bytes. */
   constructor(room = 64) {
     this.#bytes = new Uint8Array(room);
   }

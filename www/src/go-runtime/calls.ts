@@ -12,10 +12,12 @@ const toUtf8 = new TextEncoder();
 
 /** The imports of a machine's WebAssembly instance. They act on whichever process uses the machine at the time. */
 export function callsFor(machine: Machine): { readonly gojs: Calls; readonly lab: WebAssembly.ModuleImports } {
+  // The process that runs on the machine now.
   const user = (): Process => {
     if (machine.user === null) throw new Error("a program must not run without a process");
     return machine.user;
   };
+  // The current view of Go's memory. It must be fetched for each use, because growing the memory replaces it.
   const memory = (): DataView => machine.view;
 
   /** Reads the 64-bit integer at address `at`. Go uses at most 53 of its bits here. */
@@ -23,6 +25,7 @@ export function callsFor(machine: Machine): { readonly gojs: Calls; readonly lab
     const view = memory();
     return view.getUint32(at, true) + view.getInt32(at + 4, true) * 2 ** 32;
   };
+  // Writes a 64-bit integer at address `at`.
   const setInteger = (at: number, value: number): void => {
     const view = memory();
     view.setUint32(at, value, true);
@@ -33,6 +36,7 @@ export function callsFor(machine: Machine): { readonly gojs: Calls; readonly lab
     const from = integer(at);
     return machine.bytes.subarray(from, from + integer(at + 8));
   };
+  // Decodes the Go string whose address and length are stored at `at`.
   const text = (at: number): string => {
     const encoded = bytes(at);
     return shortText(encoded) ?? utf8.decode(encoded);
@@ -44,6 +48,7 @@ export function callsFor(machine: Machine): { readonly gojs: Calls; readonly lab
     const from = integer(at);
     return Array.from({ length: integer(at + 8) }, (_, i) => value(from + 8 * i));
   };
+  // Stores a reference to `result` at address `at`.
   const setValue = (at: number, result: Value): void => user().references.write(memory(), at, result);
 
   /**
@@ -64,6 +69,7 @@ export function callsFor(machine: Machine): { readonly gojs: Calls; readonly lab
     setValue(stack + offset, result);
     memory().setUint8(stack + offset + 8, isDone);
   };
+  // Calls a function of the host or of Go with the arguments `given`. Throws a `HostError` if `called` is not a function.
   const call = (called: Value, given: readonly Value[]): Value => {
     if (called instanceof HostFunction) return called.call(user(), given);
     if (called instanceof GoFunction) return user().callGo(called, given);
@@ -138,7 +144,12 @@ export function callsFor(machine: Machine): { readonly gojs: Calls; readonly lab
   };
 
   const lab = {
+    /** Passes on a record for the engine that the program has written at address `from`. */
     emit: (from: number, length: number) => user().emit(machine.bytes.subarray(from, from + length)),
+    /**
+     * Moves the waiting event to address `into`, and returns its length; 0 if there is none. An event longer than `room` stays in the
+     * inbox, so that the program can ask again with a larger buffer.
+     */
     recv: (into: number, room: number) => {
       const event = user().inbox;
       if (event === null) return 0;

@@ -54,6 +54,7 @@ export class Files {
   copy(): Files {
     const copy = new Files();
     const copies = new Map<File, File>();
+    // Copies a file only once, so that its path and its descriptors still lead to the same file in the copy.
     const copyOf = (file: File): File => {
       file.isShared = true;
       const known = copies.get(file) ?? { ...file };
@@ -157,15 +158,18 @@ export class Files {
       .sort();
   }
 
+  /** Deletes a file or an empty directory. Throws a `HostError` if it is missing or not empty. */
   remove(name: string): void {
     const path = resolve(name);
     if (this.list(path).length > 0) throw new HostError("ENOTEMPTY");
     if (!this.#files.delete(path) && !this.#directories.delete(path)) throw new HostError("ENOENT");
   }
 
+  /** Moves a file, or a directory with all that is in it. A file at the new path is replaced. Throws a `HostError` if `from` is missing. */
   rename(from: string, to: string): void {
     const [old, now] = [resolve(from), resolve(to)];
     if (!this.#files.has(old) && !this.#directories.has(old)) throw new HostError("ENOENT");
+    // Whether a path is the renamed one, or lies inside it.
     const moves = (path: string) => path === old || path.startsWith(`${old}/`);
     for (const [path, file] of [...this.#files].filter(([path]) => moves(path))) {
       this.#files.delete(path);

@@ -39,7 +39,10 @@ export class Instance {
   /** The last known contents of the memory, with which the next save shares pages. */
   #saved: Contents;
 
-  /** Creates an instance that starts with its first event. All its random numbers come from `seed`. */
+  /**
+   * Creates an instance that starts with its first event. All its random numbers come from `seed`. `program.birth` is the memory of the
+   * program before it has run.
+   */
   static boot(program: Program, seed: number): Instance {
     const machine = program.takeMachine();
     machine.load(program.birth);
@@ -56,6 +59,7 @@ export class Instance {
     return instance;
   }
 
+  /** `records` collects the process's output. `saved` is what its memory holds now, with which the first save shares pages. */
   private constructor(program: Program, records: Records, process: Process, phase: Phase, saved: Contents) {
     this.#program = program;
     this.#records = records;
@@ -115,7 +119,10 @@ export class Instance {
     this.#program.giveBack(this.#process.machine);
   }
 
-  /** Sets the environment variables. Unless they are null, an endless loop is then stopped in the user's own code. */
+  /**
+   * Sets the environment variables. Unless they are null, an endless loop is then stopped in the user's own code, whose range is
+   * `program.lines.own`.
+   */
   #setEnvironment(environment: Environment): void {
     this.#environment = environment;
     if (environment && this.#program.lines) this.#process.machine.stopWithin(this.#program.lines.own);

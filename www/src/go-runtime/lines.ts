@@ -39,6 +39,7 @@ export class Lines {
     return null;
   }
 
+  /** Indexes the functions of the table at the start of `bytes`, and finds the user's package: the one with splitbrain_test.go in it. */
   private constructor(bytes: Uint8Array) {
     this.#bytes = bytes;
     this.#view = new DataView(bytes.buffer);

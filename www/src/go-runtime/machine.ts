@@ -13,7 +13,10 @@ export interface Contents {
 }
 
 export class Machine {
-  /** Starts the program, or goes on after an event. Both return when all of the program waits. */
+  /**
+   * `run` starts the program with `values` command-line arguments, whose addresses are listed at `at`. `resume` goes on after an event.
+   * Both return when all of the program waits.
+   */
   readonly run: (values: number, at: number) => void;
   readonly resume: () => void;
   /** Where the stack of the current goroutine ends in memory. */
@@ -33,8 +36,13 @@ export class Machine {
   readonly #work: WebAssembly.Global;
   readonly #stop: Record<keyof Rewritten["stop"], WebAssembly.Global>;
 
+  /**
+   * Instantiates a rewritten module. The second argument has the export names of its globals: those that a snapshot saves, the work that is
+   * left, and those that say where an endless loop is stopped.
+   */
   constructor(module: WebAssembly.Module, { globals, work, stop }: Omit<Rewritten, "bytes">) {
     const { exports } = new WebAssembly.Instance(module, callsFor(this));
+    // Returns the export `name`. Throws if it is missing or `isRight` refuses its type.
     const find = <T>(name: string, isRight: (value: unknown) => value is T): T => {
       const value: unknown = exports[name];
       if (!isRight(value)) throw new TypeError(`the program exports no ${name}`);

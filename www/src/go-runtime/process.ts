@@ -82,6 +82,7 @@ export class Process implements Caller {
     return new Process(machine, { ...saved.state }, saved.references.copy(), saved.files.copy(), listener);
   }
 
+  /** Makes this process the machine's user, so that the program's calls come to it. */
   private constructor(machine: Machine, state: State, references: References, files: Files, listener: Listener) {
     this.machine = machine;
     machine.user = this;
@@ -104,6 +105,7 @@ export class Process implements Caller {
     };
   }
 
+  /** The code with which the program has exited; null while it has not. */
   get exitCode(): number | null {
     return this.#state.exitCode;
   }
@@ -137,10 +139,11 @@ export class Process implements Caller {
 
   // ── Calls into the program ─────────────────────────────────────────────────────────────────────────────────────
 
-  /** Starts the program with these command-line arguments and environment variables, and runs it until it waits. */
+  /** Starts the program with the command-line arguments `values` and these environment variables, and runs it until it waits. */
   start(values: readonly string[], environment: Readonly<Record<string, string>> = {}): void {
     const { bytes, view } = this.machine;
     let at = ARGUMENTS;
+    // Appends a zero-terminated text to the arguments in Go's memory, and returns its address.
     const put = (text: string): number => {
       const from = at;
       const encoded = new TextEncoder().encode(`${text}\0`);
@@ -220,10 +223,12 @@ export class Process implements Caller {
     return id;
   }
 
+  /** Cancels the time-out, unless a newer one has replaced the one with this number. */
   clearTimer(id: number): void {
     if (this.#state.timer?.id === id) this.#state.timer = null;
   }
 
+  /** Records that the program has exited with `code`, and cancels its time-out. */
   exit(code: number): void {
     this.#state.exitCode = code;
     this.#state.timer = null;
@@ -237,6 +242,7 @@ export class Process implements Caller {
     }
   }
 
+  /** Passes on text that the program has printed. */
   print(bytes: Uint8Array): void {
     this.#listener.print(bytes);
   }

@@ -53,6 +53,7 @@ export class Program {
     }
   }
 
+  /** Checks the file, rewrites it so that its work and memory can be limited, compiles it, and saves its initial memory as `birth`. */
   private constructor(bytes: Uint8Array) {
     refuseOthers(bytes);
     const sections = sectionsOf(bytes);

@@ -33,6 +33,7 @@ export class References {
     for (const [place, value] of fixed.entries()) if (counts[place] !== 0) this.#places.set(value, place);
   }
 
+  /** Returns an independent table with the same indexes, for a snapshot of the process. */
   copy(): References {
     return new References(copyValues(this.#values), this.#counts, this.#free);
   }

@@ -72,6 +72,7 @@ impl Bytes {
         if from == 0 && upto >= self.len() {
             return self.clone();
         }
+        // Converts a byte offset to an index that is not beyond the end.
         let place = |at: u64| usize::try_from(at.min(self.len())).unwrap_or(self.bytes.len());
         Bytes::new(self.bytes.get(place(from)..place(upto)).unwrap_or(&[]))
     }
@@ -127,6 +128,7 @@ impl<'de> Deserialize<'de> for Bytes {
     }
 }
 
+/// Reads `Bytes` from either form in which they are written: a text, or a list of byte values.
 struct TextOrNumbers;
 
 impl<'de> Visitor<'de> for TextOrNumbers {

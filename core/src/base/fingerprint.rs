@@ -81,6 +81,7 @@ impl ser::Error for Unserialisable {
 
 type Done = Result<(), Unserialisable>;
 
+/// Writes the serialiser's methods for integers, booleans and characters. Each mixes its value in as one 64-bit word.
 macro_rules! words {
     ($($method:ident $type:ty),* $(,)?) => {
         $(#[inline]
@@ -149,6 +150,7 @@ impl ser::Serializer for &mut Fingerprint {
         self.word(u64::from(index));
         value.serialize(self)
     }
+    /// Begins a list by mixing in its length, so that the border between two lists counts. `u64::MAX` stands for an unknown length.
     fn serialize_seq(self, len: Option<usize>) -> Result<Self, Unserialisable> {
         self.word(len.map_or(u64::MAX, |len| len as u64));
         Ok(self)
@@ -194,6 +196,7 @@ impl ser::Serializer for &mut Fingerprint {
     }
 }
 
+/// Implements serde's traits for lists, tuples and structs. Their parts are mixed in one after the other, without field names.
 macro_rules! parts {
     ($($part:ident $method:ident),* $(,)?) => {
         $(impl ser::$part for &mut Fingerprint {
@@ -216,7 +219,7 @@ macro_rules! parts {
             fn serialize_field<T: Serialize + ?Sized>(&mut self, _: &'static str, value: &T) -> Done {
                 value.serialize(&mut **self)
             }
-            /// An absent field must count: values that lack different fields would look alike.
+            /// Mixes in a zero for a field that is left out. Otherwise values that lack different fields could get the same fingerprint.
             fn skip_field(&mut self, _: &'static str) -> Done {
                 self.word(0);
                 Ok(())

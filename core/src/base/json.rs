@@ -56,6 +56,7 @@ struct Plain<'a> {
 impl<'de> DeserializeSeed<'de> for Plain<'_> {
     type Value = Value;
 
+    /// Reads one value and counts it against the limits. Fails if it is nested too deep, or if it is one value too many.
     fn deserialize<D: Deserializer<'de>>(self, value: D) -> Result<Value, D::Error> {
         let levels = self.limits.levels.checked_sub(1);
         let levels = levels.ok_or_else(|| D::Error::custom("it is nested too deep"))?;

@@ -13,7 +13,7 @@ macro_rules! notes {
         }
 
         impl Note {
-            /// Returns every note, in reading order.
+            /// Returns every note in the order of declaration, those of the contained protocol first.
             pub fn all() -> impl Iterator<Item = Note> {
                 core::iter::empty()$(.chain(<$notes>::all().map(Note::$inner)))?.chain([$(Note::$note),+])
             }

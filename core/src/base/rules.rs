@@ -114,7 +114,7 @@ impl<R: Rule> Rules<R> {
         Rules { off: self.off & !bit(rule), of: PhantomData }
     }
 
-    /// Returns the rules that are off, in reading order.
+    /// Returns the rules that are off, in the order of their declaration.
     pub fn off(self) -> impl Iterator<Item = R> {
         R::ALL.iter().copied().filter(move |&rule| !self.has(rule))
     }

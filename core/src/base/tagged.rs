@@ -94,7 +94,7 @@ macro_rules! tagged {
 }
 pub(crate) use tagged;
 
-/// Reads the tag, and then the fields of the variant that it names.
+/// Deserialises an enum that `tagged!` declares: reads the tag field, and then the fields of the variant that it names.
 pub fn read<'de, T: Tagged, D: Deserializer<'de>>(deserializer: D) -> Result<T, D::Error> {
     deserializer.deserialize_map(Reader(PhantomData))
 }

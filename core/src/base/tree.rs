@@ -35,7 +35,7 @@ fn size<K, V>(link: &Link<K, V>) -> usize {
     link.as_ref().map_or(0, |node| node.size)
 }
 
-/// Returns a node to be changed: a copy, if another map shares it. Rotations and removals are rare, so they share this code.
+/// Returns a node that may be changed, after copying it if another map shares it. It is not inlined, to keep the code small.
 #[inline(never)]
 fn unshared<K, V>(node: &mut Rc<Node<K, V>>) -> &mut Node<K, V> {
     Rc::make_mut(node)
@@ -221,7 +221,9 @@ impl<K: Ord, V> Tree<K, V> {
 
     /// Returns the entries whose keys lie in a range, smallest key first. A range that ends before it starts has none.
     pub fn range(&self, range: impl RangeBounds<K>) -> impl DoubleEndedIterator<Item = (&K, &V)> {
+        // The index of the first entry with a larger key.
         let after = |key| self.find(key).map_or_else(|place| place, |place| place + 1);
+        // The index of the first entry with this key or a larger one.
         let before = |key| self.find(key).unwrap_or_else(|place| place);
         let from = match range.start_bound() {
             Bound::Included(key) => before(key),

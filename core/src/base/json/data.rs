@@ -106,6 +106,7 @@ impl Data {
 }
 
 /// Reads each type from the one kind of data that it is written as, so that no code is made for others.
+/// In each row, the serde method on the left calls the method of `Data` on the right.
 macro_rules! only {
     ($($method:ident($($more:ty),*) $from:ident;)+) => {$(
         fn $method<V: Visitor<'de>>(self, $(_: $more,)* visitor: V) -> Result<V::Value, Error> {
@@ -229,6 +230,7 @@ impl Data {
     }
 }
 
+/// The items of an array that are not read yet. `read` counts the others, for the index in an error.
 struct Items {
     items: vec::IntoIter<Value>,
     read: usize,
@@ -252,6 +254,7 @@ impl<'de> SeqAccess<'de> for &mut Items {
     }
 }
 
+/// The fields of an object that are not read yet.
 struct Fields {
     fields: map::IntoIter,
     /// The field whose name was read last.
@@ -311,6 +314,7 @@ impl Variant {
 impl<'de> VariantAccess<'de> for Variant {
     type Error = Error;
 
+    /// Accepts a variant without content. A value other than null is an error.
     fn unit_variant(self) -> Result<(), Error> {
         match self.value {
             None | Some(Value::Null) => Ok(()),

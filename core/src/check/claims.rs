@@ -1,6 +1,9 @@
 //! Judges the claims of a protocol that a user has written: `always` after every step, and `eventually` when the faults are over.
 //!
 //! A claim is a function of the fields that it reads. So it is judged again only when one of them has changed.
+//!
+//! The *client* sends the user's requests to the nodes, and claims read its requests and answers as the list `asked`. In a set of fields,
+//! bit `n` stands for field `n` of the nodes' state, and the bit `ASKED` for that list. A *mistake* is an error in the user's code.
 
 use super::Verdicts;
 use crate::base::time::{Span, Time};
@@ -62,7 +65,7 @@ impl Claims {
         }
     }
 
-    /// Returns the protocol.
+    /// Returns the user's protocol, whose claims are judged.
     pub fn program(&self) -> &Program {
         &self.program
     }
@@ -103,17 +106,18 @@ impl Claims {
             .map_or(0, |(_, &read)| read)
     }
 
-    /// Returns true if the calm after the last fault and the last planned request is over, and the `eventually` claims are judged.
+    /// Returns true if the `eventually` claims have been judged, and no fault or request has come since.
     pub fn is_settled(&self) -> bool {
         self.disturbed.is_none()
     }
 
-    /// Returns true if it is time to judge the `eventually` claims. The caller must also check that no fault lasts.
+    /// Returns true if it is time to judge the `eventually` claims: the client plans no more requests, and `CALM` has passed since the last
+    /// fault or request. The caller must also check that no fault lasts.
     pub fn is_due(&self, now: Time) -> bool {
         self.client.planned == 0 && self.disturbed.is_some_and(|since| now.since(since) >= CALM)
     }
 
-    /// Records a node's new state.
+    /// Records a node's new state and which fields have changed, so that the claims that read them are judged again.
     pub fn saw_node(&mut self, node: NodeId, state: &State) {
         self.changed |= self.states[node.index()].difference(state);
         self.states[node.index()] = state.clone();
@@ -172,7 +176,8 @@ impl Claims {
             .is_ok_and(|judged| judged.iter().all(|one| one.holds))
     }
 
-    /// Returns the first mistake that a claim makes at this moment. `eventually` claims are asked only after the calm.
+    /// Runs the claims on the current state, and returns the first error in their code; none if there is none, even if a claim is false.
+    /// `eventually` claims are run only if `is_settled`.
     pub fn mistake(&self) -> Option<Mistake> {
         let claims: Vec<u8> =
             self.claims(true).chain(self.claims(false).filter(|_| self.is_settled())).collect();
@@ -196,6 +201,7 @@ impl Claims {
             return;
         }
         let judge = |claims: &[u8]| self.program.judge(claims, &self.states, &self.asked);
+        // The verdict for a claim that could not be run to its end: it counts as broken.
         let failed = |mistake: Mistake| [Verdict { holds: false, read: 0, said: Some(Err(mistake)) }].into();
         // A claim that passes a limit ends the whole task. Then each is judged alone, so that the others are not blamed.
         let one_by_one = |_| due.iter().flat_map(|&claim| judge(&[claim]).unwrap_or_else(failed)).collect();
@@ -221,7 +227,7 @@ impl Claims {
         if parts.is_empty() { "the claim returned false".into() } else { parts.join("; ") }
     }
 
-    /// Lists the values of a field, each with the nodes that have it.
+    /// Describes the values of the field with this index, each with the nodes that have it: `"red" at N1 and N2, "blue" at N3`.
     fn values(&self, field: usize) -> String {
         let mut values: Vec<(&Data, Vec<String>)> = Vec::new();
         for (node, state) in self.states.iter().enumerate() {

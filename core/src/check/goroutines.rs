@@ -28,6 +28,7 @@ pub struct Frame<'a> {
 
 /// The beginning of the text about a program that was stopped in a loop.
 const SPENT: &str = "the program went on without a pause";
+/// The Go file that we add to the user's package to call it. Its frames are not the user's code.
 const OUR_FILE: &str = "splitbrain_test.go";
 
 /// The packages of Go that can stand between a Raft's code and a panic or a wait.

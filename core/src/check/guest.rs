@@ -105,6 +105,7 @@ impl<C: Command> Checker<C> {
                 }
             }
         }
+        // The last index of the commands that a server has delivered to its service; 0 if there are none.
         let delivered = |view: &View<C>| view.delivered.as_ref().map_or(0, Log::last_index);
         let (known, last) = (before.map_or(0, delivered), delivered(after));
         if let Some(snapshot) = after.snapshot.as_ref().filter(|_| last < known) {
@@ -130,9 +131,10 @@ impl<C: Command> Checker<C> {
         }
     }
 
-    /// Checks that a majority has voted for a new leader in its term (§5.2). A vote counts once its message is sent.
-    /// Reports nothing until some vote has been recognised, because a program may use unknown names for its messages.
+    /// Checks that a majority has voted for `server`, the new leader of `term` (§5.2 of the Raft paper). A vote counts once its message is
+    /// sent. Reports nothing until some vote has been recognised, because a program may use unknown names for its messages.
     fn won(&self, server: NodeId, term: Term, verdicts: &mut Verdicts) {
+        // True if `voter` has voted for the new leader, or is that leader.
         let of = |&voter: &NodeId| voter == server || self.votes.get(&(term, voter)) == Some(&server);
         let votes = (0..self.voters).map(NodeId).filter(of).count();
         if self.knows_votes && votes <= usize::from(self.voters) / 2 {
@@ -176,6 +178,7 @@ impl<C: Command> Checker<C> {
     }
 
     /// Records the term and any vote in a message that leaves the server `from`, and checks that the server votes only once in a term.
+    /// `call` is what could be read from the message. A vote counts for `asked_in`, the term of the request that it answers.
     pub fn departed(&mut self, from: NodeId, to: NodeId, call: &Call, verdicts: &mut Verdicts) {
         if self.spoken.len() <= from.index() {
             self.spoken.resize(from.index() + 1, Term(0));
@@ -193,6 +196,7 @@ impl<C: Command> Checker<C> {
         match self.votes.get(&(term, from)).copied() {
             Some(other) if other != candidate => {
                 verdicts.broken(Property::SingleVote, &[from, other, candidate], || {
+                    // Names a candidate in the sentence: "itself" if it is the voter.
                     let itself = |node: NodeId| {
                         if node == from { "itself".into() } else { format!("{}", Server(node)) }
                     };

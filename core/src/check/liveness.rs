@@ -4,6 +4,8 @@
 //! Safety properties are judged all the time. These checks start when a majority of the servers and every other node are
 //! up, their links are open and their disks work, and apply as long as that stays so. Before that moment no protocol can
 //! promise progress (§5.6: "broadcastTime ≪ electionTimeout ≪ MTBF").
+//!
+//! A *clerk* is a client of the key/value service, and a *job* is a MapReduce job. `Verdicts` collects the violations.
 
 use super::{Property, Verdicts};
 use crate::base::time::{Span, Time};
@@ -79,7 +81,8 @@ impl Liveness {
         self.led_at.map(|at| at.since(self.since))
     }
 
-    /// Records the term, the role and the commit index of a server that is up and can be reached.
+    /// Records the term, the role and the commit index of a server that is up and can be reached. Each server that has reached its last
+    /// goal but lags behind the highest commit index gets that index as its new goal, with a new time limit.
     pub fn server<C: Command>(&mut self, now: Time, server: NodeId, view: &View<C>) {
         self.highest_term = self.highest_term.max(view.current_term);
         if matches!(view.role, Role::Leader { .. }) {
@@ -96,7 +99,7 @@ impl Liveness {
         }
     }
 
-    /// Stops waiting for a server to catch up if `servers` returns false for it.
+    /// Keeps only the servers for which `servers` returns true. The others no longer have to catch up within the time limit.
     pub fn keep(&mut self, servers: impl Fn(NodeId) -> bool) {
         self.followers.retain(|&server, _| servers(server));
     }

@@ -10,6 +10,8 @@
 //! their files; [`liveness`] what must happen once faults have stopped; and [`stays`] that a stable leader is then not
 //! replaced; [`claims`] what a user's protocol says of itself. Each reports to [`Verdicts`], which keeps the first violation of every [`Property`]. [`linearizable`] and
 //! [`history`] judge histories of any system.
+//!
+//! A *sweep* runs many random scenarios, one for each seed. A *claim* is a property that a user states for a protocol of their own.
 
 pub mod raft;
 pub mod guest;
@@ -58,7 +60,7 @@ macro_rules! properties {
                 match self { $(Property::$property => $citation),+ }
             }
 
-            /// Returns when it is judged.
+            /// Returns when the property is judged: after every step, only after the faults have stopped, or only in sweeps.
             pub const fn when(self) -> When {
                 match self { $(Property::$property => When::$when),+ }
             }

@@ -53,6 +53,7 @@ impl Clock {
         known.sort_unstable();
         known.dedup_by_key(|(rank, _)| *rank);
         let last_rank = notes.iter().copied().max().unwrap_or(0);
+        // The earliest and the latest of some times; none if there are no times.
         let extent = |times: &mut dyn Iterator<Item = i64>| {
             times.fold(None, |extent: Option<(i64, i64)>, at| {
                 let (first, last) = extent.unwrap_or((at, at));
@@ -89,13 +90,12 @@ impl Clock {
         Some(clock)
     }
 
-    /// Returns whether the times are exact, estimated, or only tell the order.
+    /// Returns how exact the converted times are: exact, estimated, or only in the right order.
     pub(super) fn times(&self) -> Times {
         self.times
     }
 
-    /// Converts the time `at` to the time since the earliest moment: in nanoseconds, or in ranks counted by ones if the page has only
-    /// ranks.
+    /// Converts the time `at` to nanoseconds since the earliest moment. If the page has only ranks, the result counts moments: 0, 1, 2.
     pub(super) fn since_first(&self, at: i64) -> u64 {
         (at.saturating_sub(self.first) / self.unit).max(0) as u64
     }

@@ -11,6 +11,7 @@ use core::fmt::{self, Display};
 /// What a file says wrongly: what was expected and what was found.
 pub(super) type Wrong = (String, String);
 
+/// One parsed value of a history file. EDN is Clojure's notation for data, in which Jepsen writes histories.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Datum<'a> {
     Nil,
@@ -99,6 +100,7 @@ impl<'a> Datum<'a> {
                 format!("[{}]", items.iter().map(Datum::json).collect::<Vec<_>>().join(","))
             }
             Datum::Map(fields) => {
+                // Writes one field as `"key":value`. JSON needs a string as the key, so any other key is written as its EDN text.
                 let field = |(key, value): &(Datum<'_>, Datum<'_>)| {
                     format!(
                         "{}:{}",
@@ -118,6 +120,7 @@ impl<'a> Datum<'a> {
 }
 
 impl Display for Datum<'_> {
+    /// Writes the datum in EDN notation, for error messages.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let spaced =
             |items: &[Datum<'_>]| items.iter().map(ToString::to_string).collect::<Vec<_>>().join(" ");

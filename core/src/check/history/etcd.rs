@@ -20,7 +20,8 @@ pub(super) fn is_one(text: &str) -> bool {
     first.is_some_and(|first| first.datum.field("Input").is_some() && first.datum.field("Call").is_some())
 }
 
-/// Parses the text of `reading` as etcd's operations, and adds them to `reading`.
+/// Parses the text of `reading` as etcd's operations, and adds them to `reading`, with a warning if all are of one client. Fails if the
+/// chosen model is not etcd, or at the first record that is not a valid operation.
 pub(super) fn read_into(reading: &mut Reading<'_>) -> Result<(), Malformed> {
     if reading.model != Model::Etcd {
         return Err(Malformed::at(
@@ -32,9 +33,11 @@ pub(super) fn read_into(reading: &mut Reading<'_>) -> Result<(), Malformed> {
     }
     reading.records("an operation of etcd as JSON", &mut |reading, record, offset| {
         reading.pass_over(record, &["ClientId", "Input", "Call", "Output", "Return", "Metadata"], None);
+        // A field that the record must have.
         let field = |name: &str| {
             record.field(name).ok_or_else(|| record.is_not(format!("an operation with `{name}`")))
         };
+        // A field that must be a whole number.
         let number = |name: &str| {
             field(name).and_then(|found| {
                 found.whole().ok_or_else(|| found.is_not(format!("a whole number as `{name}`")))
@@ -58,7 +61,7 @@ pub(super) fn read_into(reading: &mut Reading<'_>) -> Result<(), Malformed> {
     Ok(())
 }
 
-/// Parses the `Input` of an operation.
+/// Parses the `Input` of an operation into a call. Fails if it is not a complete request of a known kind.
 pub(super) fn call(input: &Datum<'_>) -> Result<Call, Wrong> {
     let request: Request = typed(input, "a request to etcd")?;
     let expected = "a request to etcd: range, txn, leaseGrant, leaseRevoke, compact or defragment";

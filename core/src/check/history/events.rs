@@ -1,4 +1,7 @@
 //! Turns the events of clients, each a call or its end, into operations.
+//!
+//! A *process* is a client, and `f` is the name of a call, as in Jepsen. A `Reading` collects the operations of one file. Its `model` is
+//! the kind of object that the history is about, such as a queue. A `Wrong` is an error: what was expected, and what was found.
 
 use super::datum::{Datum, Wrong, shown};
 use super::reading::Reading;
@@ -232,6 +235,7 @@ fn endless_drain() -> Wrong {
 /// Replaces the empty string by nil, for a store in which a missing key reads as the empty string. Returns false for an
 /// operation that then does nothing: it appends the empty string.
 fn replace_empty_by_nil(operation: &mut Operation) -> bool {
+    // Replaces the value by nil if it is the empty string.
     let none_if_empty = |value: &mut Value| {
         if value.as_ref().is_some_and(|text| text.is_empty()) {
             *value = None;

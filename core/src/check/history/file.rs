@@ -1,4 +1,7 @@
 //! A file of any known form, read with the user's options.
+//!
+//! A *model* is the kind of object that a history is about, such as a queue. A *page of Porcupine* is the HTML file in which that checker
+//! draws the history of a test; a `Record` is what such a page contains.
 
 use super::models::MODELS;
 use super::reading::{FORMS, Reading};
@@ -37,7 +40,9 @@ pub struct File {
     pub notes: Vec<String>,
     /// What a page of Porcupine tells besides the operations.
     pub record: Option<Record>,
+    /// True if the file has any event or operation, even one that failed and was dropped.
     has_events: bool,
+    /// True if the empty string and nil are the same value in this history.
     pub(super) empty_is_nil: bool,
 }
 
@@ -117,7 +122,7 @@ impl File {
         }
     }
 
-    /// Creates the judge of this history, by a built-in model.
+    /// Creates the judge that decides whether this history is linearizable, with the file's built-in model and initial value.
     pub fn judge(&self) -> Judge<'_> {
         let operations = &self.history.operations;
         if self.is_of_values() {
@@ -150,6 +155,7 @@ impl File {
 
     /// Parses a history for the model in `options`, or for the first model that fits. If none fits, returns the error furthest in the text.
     fn of_text(text: &str, options: &Options) -> Result<File, Malformed> {
+        // One attempt to parse the whole text as a history for this model.
         let read = |model: Model| -> Result<File, Malformed> {
             let mut reading = Reading::new(text, model);
             reading.key = options.key.as_deref().map_or("key", |key| key.trim_start_matches(':'));

@@ -48,6 +48,7 @@ pub fn read(text: &str, model: Model) -> Result<History, Malformed> {
 /// Parses the text of `reading` as Jepsen's events (EDN, JSON, a table or a log), and adds their operations to `reading`.
 pub(super) fn read_into(reading: &mut Reading<'_>) -> Result<(), Malformed> {
     let (mut events, mut last_index, mut has_values) = (Events::default(), None, false);
+    // Handles the map of one event: checks its `:index`, remembers its unknown fields, and adds it to `events` if a client made it.
     let mut take = |reading: &mut Reading<'_>, map: &Datum<'_>, offset: usize| {
         in_order(map, &mut last_index)?;
         let Some(event) = event_of(reading, map)? else { return Ok(()) };
@@ -106,6 +107,7 @@ fn event_of<'a>(reading: &mut Reading<'_>, map: &'a Datum<'a>) -> Result<Option<
     if !matches!(map, Datum::Map(_)) {
         return Err(map.is_not("an event as a map"));
     }
+    // The keyword or string in the field `name`. `missing` is what the error expects if there is no such field.
     let word = |name: &str, missing: &str| {
         let found = map.field(name).ok_or_else(|| map.is_not(missing))?;
         found.name().ok_or_else(|| found.is_not(format!("a keyword as :{name}")))
@@ -211,8 +213,8 @@ pub fn write(operations: &[Operation]) -> String {
     text
 }
 
-/// Returns the process to write for each operation. Jepsen allows a process one open call, so a client that calls again before its
-/// answer goes on under a new number. An event is a time, whether it is an answer, and the place of its operation.
+/// Returns the process number to write for each operation. Jepsen allows a process one open call, so a client that calls again before its
+/// answer goes on under a new number. `events` are sorted; each is a time, true for an answer, and its operation's index.
 fn sequential_processes(operations: &[Operation], events: &[(u64, bool, usize)]) -> Vec<u64> {
     let mut processes: Vec<u64> = operations.iter().map(|operation| operation.process).collect();
     let taken: BTreeSet<u64> = processes.iter().copied().collect();
@@ -247,6 +249,7 @@ fn f_and_value(operation: &Operation, is_end: bool) -> (&str, String) {
         Some(Reply::Own(answer)) if is_end => quoted(answer.as_str()),
         _ => "nil".into(),
     };
+    // The `:value` of a call on a set: the element, or `[element answer]` in a completion that says true or false.
     let of_set = |value: &Value| match operation.reply() {
         Some(Reply::Whether(answer)) if is_end => format!("[{} {answer}]", written(value)),
         _ => written(value),

@@ -58,6 +58,7 @@ pub(super) fn read_into(reading: &mut Reading<'_>) -> Result<(), Malformed> {
         reading.note("Times with a decimal point are replaced by their ranks, which keeps their order.");
         let mut sorted: Vec<&Time> = times.iter().collect();
         sorted.sort_unstable();
+        // The number of times in the file that are earlier than this one.
         let rank = |time: &Time| sorted.partition_point(|&other| other < time) as u64;
         for ((operation, _), both) in reading.operations.iter_mut().zip(times.chunks(2)) {
             operation.called = rank(&both[0]);
@@ -112,7 +113,7 @@ fn named<'a>(datum: &'a Datum<'a>) -> Option<(&'a str, &'a Datum<'a>)> {
     }
 }
 
-/// Parses the field `call`.
+/// Parses the field `call`, such as `"read"` or `{"write": 1}`. Fails if `model` has no such call.
 fn call(model: Model, datum: &Datum<'_>) -> Result<Call, Wrong> {
     let (name, argument) =
         named(datum).ok_or_else(|| datum.is_not("a call such as \"read\" or {\"write\": 1}"))?;

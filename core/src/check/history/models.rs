@@ -1,4 +1,6 @@
 //! The models by the names that users type, and the names of their calls.
+//!
+//! A *model* is the kind of object that a history is about, such as a register or a queue.
 
 use super::datum::{Datum, Wrong};
 use crate::check::linearizable::{Call, Model};
@@ -40,7 +42,7 @@ pub fn model_names() -> String {
     MODELS.map(|row| row.1).join(", ")
 }
 
-/// Returns the error for a call that a model does not have.
+/// Returns the error for the call `name`, which `model` does not have. The error lists the calls that the model has.
 pub(super) fn foreign(model: Model, name: &str) -> Wrong {
     let (what, calls) =
         MODELS.iter().find(|row| row.0 == model).map_or(("your model", "a name"), |row| (row.2, row.3));
@@ -54,6 +56,7 @@ pub(super) fn foreign(model: Model, name: &str) -> Wrong {
 /// Builds the call with this name, in upper or lower case, and this argument. A priority queue also accepts the names that queues and
 /// stacks use. Fails if `model` has no such call, or if the argument has the wrong shape.
 pub(super) fn call(model: Model, name: &str, argument: &Datum<'_>) -> Result<Call, Wrong> {
+    // The two items of the argument, or an error that names `expected` if the argument is not a pair.
     let pair = |expected: &str| argument.pair().ok_or_else(|| argument.is_not(expected));
     let call = match (&*lower(name), model) {
         (_, Model::Own) => Call::Own(name.into(), argument.json().into()),

@@ -3,6 +3,9 @@
 //!
 //! Since version 1.0.2 that page expects ranks times 100 as `Start` and `End`, and the times as texts beside them. It has a row
 //! for each number up to the highest client's, so clients are numbered by rank too.
+//!
+//! Porcupine is a linearizability checker for Go. A *bar* is one operation in its drawing, and a *partition* is the history of one key. An
+//! *order* lists operations, by their indexes in the history, as they could have taken effect.
 
 use super::describe::Shown;
 use crate::check::linearizable::{Judge, Operation, Part, Value, Verdict};
@@ -46,7 +49,7 @@ struct Point {
     state_description: String,
 }
 
-/// Writes a judged history as JSON.
+/// Returns the JSON that Porcupine's page draws: the operations of `history`, and the orders that `judge` has found for them.
 pub fn write(history: &[Operation], judge: &Judge<'_>) -> String {
     let ends = history
         .iter()
@@ -75,7 +78,9 @@ fn partition(
     end: u64,
     [times, clients]: &[Vec<u64>; 2],
 ) -> Partition {
+    // The index of `number` in the sorted list `all`.
     let rank = |all: &[u64], number: u64| all.partition_point(|&other| other < number) as u64;
+    // Builds the bar of the operation with this index in `history`.
     let bar = |&place: &u32| {
         let operation = &history[place as usize];
         let (client_id, end) = (rank(clients, operation.process), operation.returned_at().min(end));
@@ -100,7 +105,9 @@ fn partition(
     };
     orders.sort_by_key(|order| core::cmp::Reverse(order.len()));
     let mut largest = BTreeMap::new();
+    // Converts an order to its linearization points. Also records in `largest` the first, and so longest, order with each operation.
     let points = |(number, order): (usize, &&[u32])| -> Vec<Point> {
+        // Builds the point of one operation. `held` is what the object holds after it.
         let point = |(&place, held): (&u32, Vec<Value>)| {
             let index = part.operations.partition_point(|&other| other < place);
             largest.entry(index.to_string()).or_insert(number);

@@ -1,6 +1,9 @@
 //! One attempt to parse a history file for one model: the settings, the operations so far, and the fields that were ignored.
 //!
 //! A *record* is one top-level map of the EDN or JSON text. A *model* is the kind of object that the history is about, such as a queue.
+//!
+//! A *note* is a warning that is shown with the verdict. A *key* says which of several objects a call is about. A `Wrong` is an error
+//! without a place: what was expected, and what was found.
 
 use super::datum::{Datum, Wrong, shown};
 use super::syntax::Reader;
@@ -34,6 +37,7 @@ pub(super) struct Reading<'a> {
     pub(super) model: Model,
     /// The name of the field that has the key.
     pub(super) key: &'a str,
+    /// True if a read of nil says nothing about the value, as in Jepsen.
     pub(super) nil_is_unknown: bool,
     /// True if the file has any event or operation, even one that failed.
     pub(super) has_events: bool,
@@ -76,6 +80,7 @@ impl<'a> Reading<'a> {
         let Ok(Some(first)) = reader.record("") else {
             return if reader.is_json { lines::read_into(self) } else { jepsen::read_into(self) };
         };
+        // True if the first record has this field.
         let has = |name: &str| first.datum.field(name).is_some();
         if etcd::is_one(self.text) {
             etcd::read_into(self)

@@ -130,6 +130,7 @@ struct Partition {
     history: Option<Vec<Element>>,
 }
 
+/// An operation as the page's JSON has it.
 #[derive(Deserialize)]
 #[serde(rename_all = "PascalCase")]
 struct Element {
@@ -182,6 +183,7 @@ pub fn read(text: &str) -> Result<Record, Malformed> {
     let mut annotations = data.annotations.unwrap_or_default();
     // When the tester ends a fault that is not there, it writes one without words that begins in 1970.
     annotations.retain(|one| !(one.tag == FAULT && one.description.is_empty()));
+    // An error about the data as a whole, placed at its beginning.
     let wrong = |expected: &str, found: &str| Malformed::at(text, begin, expected, found);
     if elements.len() > MOST || annotations.len() > MOST {
         return Err(wrong("at most 1,000,000 operations and as many notes", "more"));
@@ -198,6 +200,7 @@ pub fn read(text: &str) -> Result<Record, Malformed> {
     let last_call = elements.iter().map(|element| element.start).max().unwrap_or(i64::MIN);
     let clients: BTreeSet<i64> = elements.iter().map(|element| element.client_id).collect();
     let clients: Vec<i64> = clients.into_iter().collect();
+    // Converts an operation of the page: its client becomes an index into `clients`, and its times count from the earliest moment.
     let bar = |(element, [called, returned]): (Element, [super::clock::Moment; 2])| Bar {
         client: clients.partition_point(|&client| client < element.client_id) as u64,
         called: clock.since_first(called.at),
@@ -218,6 +221,7 @@ pub fn read(text: &str) -> Result<Record, Malformed> {
 
 /// Finds and parses the JSON data of a page. Returns it with the byte offset at which it begins.
 fn data_of(text: &str) -> Result<(Data, usize), Malformed> {
+    // The offset of the JSON after a `const data` at `place`; none unless `=` and an opening bracket follow.
     let after = |(place, name): (usize, &str)| {
         let rest = text[place + name.len()..].trim_start().strip_prefix('=')?.trim_start();
         rest.starts_with(['{', '[']).then_some(text.len() - rest.len())
@@ -257,6 +261,7 @@ fn data_of(text: &str) -> Result<(Data, usize), Malformed> {
 impl Element {
     /// Returns the moments of the call and of the answer; none if `OriginalStart` or `OriginalEnd` is not a number.
     fn moments(&self) -> Option<[super::clock::Moment; 2]> {
+        // Older pages have no `time`. There `rank`, the `Start` or `End`, is the time itself.
         let moment = |rank: i64, time: &str| {
             let at = if time.is_empty() { rank } else { time.parse().ok()? };
             Some(super::clock::Moment { rank, at, is_ranked: !time.is_empty() })
@@ -271,6 +276,7 @@ fn operations_of(bars: &[Bar]) -> Result<(Model, Vec<Operation>), Unclear> {
     let has_versions = told.iter().flatten().any(told::Told::has_version);
     // A test has one service, so a put without a version is not understood beside puts with versions.
     told.iter_mut().for_each(|one| *one = one.take().filter(|told| told.has_version() == has_versions));
+    // The bars whose descriptions are not understood.
     let unclear = || bars.iter().zip(&told).filter(|(_, told)| told.is_none()).map(|(bar, _)| bar);
     if let Some(first) = unclear().next() {
         return Err(Unclear { count: unclear().count() as u32, first: first.description.clone() });

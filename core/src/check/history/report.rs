@@ -1,4 +1,7 @@
 //! The verdict on a file, as a text for a terminal.
+//!
+//! An order of operations that explains their answers is a *linearization*. If there is none, the judge *blames* one operation, whose
+//! answer it cannot explain. A *place* is the index of an operation in the history, and a *part* is the history of one key.
 
 use super::File;
 use super::place::short;
@@ -83,6 +86,7 @@ impl File {
             judge.failed().filter(|_| self.is_of_values() && !self.history.lines.is_empty())?;
         let at = |&place: &u32| &self.history.operations[place as usize];
         let blamed = at(&failure.blamed);
+        // True if `other` may have changed the value, and was answered before the blamed operation was called.
         let wrote_before = |other: &Operation| !other.call.is_read() && other.returned_at() < blamed.called;
         match (&blamed.call, blamed.reply()?) {
             _ if reads_nil(blamed) => (!self.empty_is_nil).then_some(Doubt::Nil),
@@ -98,6 +102,7 @@ impl File {
     /// longest partial linearization.
     fn explain(&self, part: &Part, failure: &Failure) -> String {
         let mut text = format!("nothing explains {}\n", self.operation(failure.blamed));
+        // The time at which an operation was answered.
         let at = |place: u32| self.history.operations[place as usize].returned_at();
         for &place in failure.unplaced.iter().filter(|&&place| place != failure.blamed).take(OTHERS) {
             let how =

@@ -2,6 +2,9 @@
 //!
 //! It is not a library's, because a judge needs each number's own digits: 64-bit values and times in nanoseconds do not survive
 //! floating point. It also takes comments, trailing commas, Python's literals and the fences of Markdown.
+//!
+//! EDN is Clojure's notation for data, in which Jepsen writes histories. A parameter `depth` counts the brackets around a value, so that
+//! deep nesting is an error and not a stack overflow.
 
 use super::Malformed;
 use super::datum::{Datum, shown};
@@ -182,6 +185,7 @@ impl<'a> Reader<'a> {
     /// Reads a number, a keyword or a symbol: everything up to the next white space or delimiter.
     fn word(&mut self) -> &'a str {
         let rest = self.rest();
+        // True for a character that ends a word.
         let ends = |c: char| {
             c.is_whitespace()
                 || matches!(c, ',' | '[' | ']' | '(' | ')' | '{' | '}' | '"' | ';')
@@ -229,6 +233,7 @@ impl<'a> Reader<'a> {
         }
     }
 
+    /// Moves to the end of the current line, before its line break.
     fn skip_line(&mut self) {
         self.at += self.rest().find(['\n', '\r']).unwrap_or(self.rest().len());
     }
@@ -244,6 +249,7 @@ fn escaped(text: &str) -> Option<(char, usize)> {
         b'f' => '\u{c}',
         &same @ (b'"' | b'\'' | b'\\' | b'/') => same.into(),
         _ => {
+            // The UTF-16 code unit of a `\uXXXX` at this offset. One character may take two of them.
             let unit = |at: usize| u16::from_str_radix(text.get(at..at + 6)?.strip_prefix("\\u")?, 16).ok();
             let character = char::decode_utf16([0, 6].into_iter().map_while(unit)).next()?.ok()?;
             return Some((character, 6 * character.len_utf16()));

@@ -23,6 +23,7 @@ impl<'a> Table<'a> {
         for line in rows.split_inclusive('\n').take(10) {
             rows = &rows[line.len()..];
             for separator in [',', ';', '\t', '|'] {
+                // A header cell as a column name: in lower case, without spaces around it or a leading colon.
                 let name = |cell: &String| cell.trim().trim_start_matches(':').to_ascii_lowercase();
                 let names: Vec<String> =
                     cells(&mut { line }, separator).unwrap_or_default().iter().map(name).collect();
@@ -46,6 +47,7 @@ impl<'a> Table<'a> {
         }
         while !self.rows.is_empty() {
             let offset = reading.text.len() - self.rows.len();
+            // An error at the beginning of this row.
             let wrong = |expected: String, found: &str| Malformed::at(reading.text, offset, expected, found);
             let row = cells(&mut self.rows, self.separator)
                 .ok_or_else(|| wrong("a closing quotation mark".into(), "the end of the text"))?;
@@ -78,7 +80,7 @@ fn datum(cell: &str) -> Datum<'_> {
     }
 }
 
-/// Returns true for a number with a decimal comma, with leading zeros, or with what may separate thousands.
+/// Returns true for a number that can be read in two ways: it has a decimal comma, leading zeros, or what may separate thousands.
 fn is_ambiguous(cell: &str) -> bool {
     const SEPARATORS: [char; 6] = ['.', ',', '\'', ' ', '\u{a0}', '\u{202f}'];
     let groups: Vec<&str> = cell.trim_start_matches('-').split(SEPARATORS).collect();

@@ -95,7 +95,7 @@ fn key_and_value(text: &str) -> Option<(Value, &str)> {
     divided(inside, "', '").map(|(key, value)| (Some(key.into()), value))
 }
 
-/// Splits a text at `separator`; none unless the separator occurs exactly once.
+/// Splits a text at `separator`; none unless the separator occurs exactly once, because the split would be a guess.
 fn divided<'a>(text: &'a str, separator: &str) -> Option<(&'a str, &'a str)> {
     text.split_once(separator).filter(|(_, after)| !after.contains(separator))
 }

@@ -27,6 +27,7 @@ pub(super) fn failure(history: &[Operation], places: &[u32], time: u64, mut orde
     let mut placed = order.clone();
     placed.sort_unstable();
     let is_placed = |place: &u32| placed.binary_search(place).is_ok();
+    // The operations that were answered by `time`, which a linearization would have to contain.
     let due = || places.iter().copied().filter(|&place| history[place as usize].is_answered_by(time));
     let blamed = due()
         .filter(|&place| at(place) == time)

@@ -1,4 +1,6 @@
 //! The models of queues, stacks, priority queues and sets.
+//!
+//! A *model* is a kind of object. The linearizability search executes operations on these states, to see if their answers are possible.
 
 use super::model::{Cell, Model, Object};
 use super::operation::{Call, Operation, Reply, Value};

@@ -76,7 +76,8 @@ impl Advance for Found {
     }
 }
 
-/// Creates a judge and runs it for at most `budget` steps, so its verdict may still be undecided. A step tries one operation as the next.
+/// Judges whether `history` is linearizable for this kind of object, in at most `budget` steps. A step tries one operation as the next.
+/// Returns the judge, whose verdict may still be undecided.
 pub fn judge(history: &[Operation], model: Model, budget: u64) -> Judge<'_> {
     let mut judge = Judge::new(history, model);
     judge.advance(budget);
@@ -86,6 +87,7 @@ pub fn judge(history: &[Operation], model: Model, budget: u64) -> Judge<'_> {
 impl<'a> Judge<'a> {
     /// Creates a judge of `history` by a built-in model; `advance` runs it. With `Model::Own` it never advances: use `with` for that.
     pub fn new(history: &'a [Operation], model: Model) -> Judge<'a> {
+        // A fast check for a lock or a collection; none if this key needs the general search.
         let direct = |places: &[u32]| direct::check(history, places, model);
         match model {
             Model::Register | Model::KeyValue => Judge::starting_at(history, &None),
@@ -119,6 +121,7 @@ impl<'a> Judge<'a> {
         special: impl Fn(&[u32]) -> Option<Check<'a>>,
     ) -> Judge<'a> {
         let parts = parts_of(history);
+        // Creates the check of one key: the special one if there is one, otherwise a search.
         let check = |part: &Part| {
             let places =
                 in_order_of_calls(history, &part.operations, &|operation| initial.only_looked(operation));
@@ -198,7 +201,7 @@ impl<'a> Judge<'a> {
             .then_some(Shortage { needed: self.forgotten + self.held as u64, is_stuck: self.is_stuck })
     }
 
-    /// Returns whether the history is linearizable; none if that is not decided yet.
+    /// Returns `Some(true)` if every key is linearizable, `Some(false)` if one is not, and none if that is not decided yet.
     pub fn is_linearizable(&self) -> Option<bool> {
         if self.failed.is_some() { Some(false) } else { self.checks.is_empty().then_some(true) }
     }
@@ -242,6 +245,7 @@ impl<'a> Judge<'a> {
 /// Returns the places in `of_key`, sorted by the time of the call. Leaves out reads without an answer, because they fit everywhere.
 /// `reads` returns true for an operation that changes nothing.
 fn in_order_of_calls(history: &[Operation], of_key: &[u32], reads: &dyn Fn(&Operation) -> bool) -> Vec<u32> {
+    // False for a read without an answer, which says nothing about the object.
     let says = |&place: &u32| {
         let operation = &history[place as usize];
         operation.returned.is_some() || !reads(operation)

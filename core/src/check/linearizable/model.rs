@@ -48,7 +48,8 @@ pub(super) trait Object: Clone + Eq {
         self.step(operation)
     }
 
-    /// Returns true if this operation, with its answer, leaves every state unchanged, as a read does.
+    /// Returns true if this operation, with its answer, leaves every state unchanged, as a read does. The search need not try it in several
+    /// positions.
     fn only_looked(&self, operation: &Operation) -> bool {
         operation.only_looked()
     }
@@ -61,8 +62,8 @@ pub(super) trait Object: Clone + Eq {
     /// Returns about how many bytes the state has allocated.
     fn bytes(&self) -> usize;
 
-    /// Returns this state, or one shared state if no remaining operation can observe its value, now or after more calls.
-    /// The argument has the texts that the remaining operations read or compare with.
+    /// Lets the search merge states: returns one shared state if no remaining operation can observe this value, now or after more calls,
+    /// and otherwise this state. The argument has the texts that the remaining operations read or compare with.
     fn seen_by(self, _: &Questions) -> Self {
         self
     }

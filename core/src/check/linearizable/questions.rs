@@ -30,6 +30,7 @@ impl Questions {
         let mut texts: Vec<Text> = history.iter().filter_map(|operation| asked(operation)).collect();
         texts.sort_unstable();
         texts.dedup();
+        // The index of a text in `texts`.
         let place = |text: &Text| texts.binary_search(text).ok().map(|place| place as u32);
         let asks: Vec<Option<u32>> =
             history.iter().map(|operation| asked(operation).and_then(|text| place(&text))).collect();
@@ -37,6 +38,7 @@ impl Questions {
         let whole =
             texts.windows(2).filter(|two| !two[1].as_str().starts_with(two[0].as_str())).map(|two| &two[0]);
         let whole: Vec<&Text> = whole.chain(texts.last()).collect();
+        // True for an append whose text is part of no text that is asked for.
         let in_vain = |operation: &&Operation| match &operation.call {
             Call::Append(more) => !whole.iter().any(|text| text.as_str().contains(more.as_str())),
             _ => false,

@@ -3,6 +3,9 @@
 //! A *place* is an index into `history`. `places` selects the operations that are judged together.
 //! An `op` is an index into the search's own list `ops`. To *place* or *execute* an operation is to append it to the order that
 //! is being built; the others *remain*. An operation *fits* a state if its answer is possible in that state.
+//!
+//! A *frame* is a state to which the search can go back, with its *candidates*: the operations that may come next. The `memo` has the
+//! states that were tried. `questions` knows which values the remaining operations still read or compare with.
 
 use super::memo::Memo;
 use super::model::Object;
@@ -108,7 +111,8 @@ pub(super) trait Advance {
 }
 
 impl<'a, S: Object> Search<'a, S> {
-    /// Creates a search over the operations in these places, which are in the order of their calls.
+    /// Creates a search over the operations at `places`, which must be sorted by the time of the call. `initial` is the object's state
+    /// before the first operation.
     pub(super) fn new(history: &'a [Operation], places: Vec<u32>, initial: S) -> Search<'a, S> {
         let ops: Vec<&Operation> = places.iter().map(|&place| &history[place as usize]).collect();
         let len = ops.len() as u32;
@@ -249,6 +253,7 @@ impl<S: Object> Search<'_, S> {
             return after().is_some_and(|after| after == *state);
         }
         let nobody_minds = state.is_unseen() && self.questions.only_read();
+        // True if `op` is a write or a delete whose result no remaining operation can observe.
         let replaces = || {
             operation.call.replaces()
                 && after().is_some_and(|after| after.seen_by(&self.questions).is_unseen())
@@ -390,8 +395,8 @@ impl<S: Object> Search<'_, S> {
     }
 }
 
-/// Returns the pass in which the search tries an operation that leads to the state `after`. It is 2 if no remaining operation can observe
-/// that state, otherwise 1 for a write or a delete, and 0 for any other operation.
+/// Ranks a candidate that leads to the state `after`: the search tries the candidates of pass 0 first. Returns 2 if no remaining operation
+/// can observe that state, otherwise 1 for a write or a delete, and 0 for any other operation.
 fn pass<S: Object>(operation: &Operation, after: &S) -> usize {
     match (after.is_unseen(), operation.call.replaces()) {
         (false, false) => 0,

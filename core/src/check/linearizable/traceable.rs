@@ -147,6 +147,7 @@ impl<'a> Traceable<'a> {
         if answers > self.agree {
             return None;
         }
+        // True if the operation's answer is among the first `answers`.
         let is_known = |op: u32| self.answer[op as usize] < answers;
         let mut eras = Vec::new();
         for op in 0..self.ops.len() as u32 {
@@ -159,6 +160,7 @@ impl<'a> Traceable<'a> {
                 eras.push(vec![op]);
             }
         }
+        // The time of the answer. An operation with a later answer than those counts as unanswered.
         let returned_at = |op: u32| if is_known(op) { self.ops[op as usize].returned_at() } else { u64::MAX };
         let called = |op: u32| self.ops[op as usize].called;
         eras.sort_by_cached_key(|era| {
@@ -169,6 +171,7 @@ impl<'a> Traceable<'a> {
         let mut order = self.era(self.ops.len() as u32, answers);
         order.extend(eras.into_iter().flatten());
         let mut last_call = 0;
+        // Goes along the order. False for an operation that was answered before an earlier one in the order was called.
         let in_time = |&op: &u32| {
             last_call = last_call.max(called(op));
             returned_at(op) >= last_call
@@ -191,12 +194,14 @@ impl<'a> Traceable<'a> {
 
     /// Returns an order, or the operation to blame if there is none.
     fn judge(&self) -> Found {
+        // Converts `op`s to places, and drops the write that stands for the initial value.
         let in_history = |order: Vec<u32>| {
             order.into_iter().map(|op| self.places[op as usize]).filter(|&place| place != NEVER).collect()
         };
         if let Some(order) = self.order(self.answered.len() as u32) {
             return Found::Order(in_history(order));
         }
+        // True if some order explains all answers up to and including that of `op`.
         let is_explained = |&op: &u32| self.order(self.answer[op as usize] + 1).is_some();
         let explained = self.answered.partition_point(is_explained);
         let partial: Vec<u32> = in_history(self.order(explained as u32).unwrap_or_default());
@@ -246,6 +251,7 @@ impl<'a> Texts<'a> {
         texts.sort_unstable_by_key(|written| written.text);
         // A register has no appends, so only equal texts can be confused.
         let appends = ops.iter().any(|operation| matches!(operation.call, Call::Append(_)));
+        // True if a read could confuse the two texts. `first` sorts before `second`, or equals it.
         let alike = |first: &str, second: &str| first == second || appends && second.starts_with(first);
         let mut first = 0;
         for place in 1..texts.len() {

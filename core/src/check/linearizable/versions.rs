@@ -119,6 +119,7 @@ impl Object for Versions {
 
     /// Returns one text with everything that the key can hold, such as `nil or a (version 1)`.
     fn held(&self) -> Vec<Value> {
+        // Describes one possible state.
         let one = |Held { version, value, .. }: &Held| match value {
             None => "nil".into(),
             Some(value) => format!("{value} (version {version})"),

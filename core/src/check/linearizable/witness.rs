@@ -54,6 +54,7 @@ fn look<S: Object>(initial: &S, history: &[Operation], order: &[u32]) -> Result<
         let before = object.take().unwrap_or_else(|| initial.clone());
         *object = Some(before.into_next(operation).ok_or(Flaw::Answer(place))?);
     }
+    // True for an operation that was answered but is not in the order.
     let missing =
         |(place, operation): &(u32, &Operation)| operation.returned.is_some() && !seen.contains(place);
     (0..).zip(history).find(missing).map_or(Ok(()), |(place, _)| Err(Flaw::Missing(place)))

@@ -5,6 +5,9 @@
 //! finished job, and everything that its tasks have counted, is equal to that of a [`sequential`] run of the same program
 //! (Output Equals Sequential, Counters Equal Sequential). A job fails if and only if its program fails in a sequential
 //! run.
+//!
+//! A *view* is a node's state as an observer sees it. The *store* is the shared file system. A *takeover* is a coordinator's start on a job
+//! that it did not have in its previous step. Checks report violations to `verdicts`, and name `node` as the one involved.
 
 pub mod sequential;
 
@@ -74,8 +77,8 @@ impl Checker {
         Checker { engine, disks, ..Checker::default() }
     }
 
-    /// Returns whether the output of this job is equal to that of a sequential run; none before the finished job was
-    /// checked.
+    /// Returns whether the output of this job is equal to that of a sequential run; none before the finished job was checked, and if the
+    /// sequential run fails.
     pub fn output_is_equal(&self, job: JobId) -> Option<bool> {
         self.equal.get(&job).copied()
     }
@@ -102,6 +105,7 @@ impl Checker {
         let with_texts = known.map_or(&job.job, |known| &known.job).clone();
         self.jobs.insert(job.id, JobView { job: with_texts, ..job.clone() });
         // Comparing these counts is cheaper than comparing all tasks in every step.
+        // The counts that change when a task is completed or its output is lost.
         let counted = |job: &JobView| (job.maps_completed, job.reduces_completed, job.lost);
         if before.is_none_or(|before| counted(before) != counted(job)) {
             for task in completed_in_step(heard, job) {
@@ -176,6 +180,7 @@ impl Checker {
             return;
         }
         verdicts.broken(Property::TaskCommittedOnce, &[store], || {
+            // Describes a file by its size, for the message.
             let told = |file: Option<&StoredFile>| match file {
                 Some(file) => format!("{} bytes", file.len()),
                 None => "no such file".into(),
@@ -208,7 +213,7 @@ impl Checker {
         }
     }
 
-    /// Checks that all files of a completed task exist.
+    /// Checks that all files of a completed task exist in the store. Map output that stays on the workers' own disks is not checked.
     fn check_task(&self, node: NodeId, id: JobId, task: TaskId, store: &StoreView, verdicts: &mut Verdicts) {
         let Some(job) = self.jobs.get(&id) else { return };
         // The output on a worker's disk may be lost before the report arrives. Then the map runs again.
@@ -293,9 +298,9 @@ impl Checker {
     }
 }
 
-/// Returns the tasks that may have been completed in a step: the reported one, or all completed ones if the coordinator
-/// first saves a report and counts it in a later step. The task with the same number in the other phase is included,
-/// because a faulty coordinator may count the report for that one.
+/// Returns the completed tasks whose files may need a check after a step. If `heard`, the message that the coordinator handled, is a
+/// worker's report, these are the map and the reduce task with its number: a faulty coordinator may count it for the wrong phase. Otherwise
+/// they are all completed tasks, because a coordinator may save a report first and count it in a later step.
 fn completed_in_step(heard: Option<&Message>, job: &JobView) -> Vec<TaskId> {
     let mut tasks = match heard {
         Some(Message::Report { task: TaskId { number, .. }, .. }) => {

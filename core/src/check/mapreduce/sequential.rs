@@ -1,5 +1,7 @@
 //! A sequential run of a job, without MapReduce's tasks, partitions and files (§4.7). The checker compares a job's output
 //! with it.
+//!
+//! A job's program is built in, or is a user's script, which the `Engine` runs. A *record* is one key and value of an input.
 
 use crate::protocols::mapreduce::program::{Program, Sink};
 use crate::protocols::mapreduce::script::{Answer, Call, Failure, FailureKind};
@@ -57,7 +59,8 @@ impl Sink for Emitted {
 }
 
 impl Run<'_> {
-    /// Maps the records of one input, gathers the emitted values under their keys, and updates the counters.
+    /// Runs map on each record of the input file `name`, whose contents are `text`. Gathers the emitted values under their keys, and
+    /// updates the counters. Fails if the program fails, unless the job skips that record.
     fn map(&mut self, name: &str, text: &str) -> Result<(), Failure> {
         let records = self.spec.records.of(name, text);
         let mut all = Emitted::default();
@@ -125,7 +128,8 @@ impl Run<'_> {
             })
     }
 
-    /// Reduces the gathered values of each key, and returns the result of the run.
+    /// Reduces the gathered values of each key, and returns the sorted output lines with the counters. Fails if the program fails, unless
+    /// the job skips that key.
     fn reduce(mut self) -> Result<Sequential, Failure> {
         let mut groups: Vec<(&str, Vec<&str>)> = Vec::new();
         for (key, values) in &self.gathered {

@@ -21,7 +21,8 @@ impl<C: Command> Committed<C> {
         Committed { term: Term(0), log: Log::new(), earlier: Tree::new() }
     }
 
-    /// Records that the leader of `term` has committed `entries`.
+    /// Records that the leader of `term` has committed `entries`, its whole log up to its commit index. Stores nothing if at least as much
+    /// was already committed in that term or an earlier one.
     pub(super) fn by_leader(&mut self, term: Term, entries: Log<C>) {
         if term > self.term {
             if entries.last_index() > self.log.last_index() {

@@ -5,6 +5,8 @@
 //! completely or not at all. So a restart finds the state of the last completed write or of the one after it.
 //!
 //! `past` is the longest log that any server has applied. It supplies the hashes of entries that a snapshot has replaced.
+//!
+//! A *view* is a server's state in memory, and `Durable` is its state on disk. A *chain* is the hash of all entries up to an index.
 
 use super::super::{Property, Server, Verdicts};
 use super::{Durable, decide, logs};
@@ -88,7 +90,7 @@ impl Written {
         &mut self.disks[server.index()]
     }
 
-    /// Records that a server writes its state.
+    /// Records that a server has begun to write `state` to its disk. The write is pending until `completed` is called for it.
     pub(super) fn wrote<C>(&mut self, server: NodeId, state: &Durable<'_, C>) {
         let state = State::of(state);
         self.of(server).waiting.push_back(state);
@@ -135,8 +137,8 @@ impl Written {
         }
     }
 
-    /// Checks that a majority of `members` has the entries up to the server's commit index on disk (§5.3).
-    /// Remembers the highest index checked, and skips any that is not higher.
+    /// Checks that a majority of `members` has on disk the entries up to the commit index in `after`, the server's view after its step
+    /// (§5.3). Remembers the highest index checked, and skips any that is not higher.
     pub(super) fn committed<C: Command>(
         &mut self,
         server: NodeId,
@@ -152,6 +154,7 @@ impl Written {
         }
         self.majority_at = index;
         let chain = logs::chain_at(past, &after.log, index);
+        // True if this server's disk has the same entries up to `index`.
         let holds = |&server: &NodeId| logs::chain_at(past, disks.of(server).log, index) == chain;
         let mut holders = members.all();
         let count = holders.len();

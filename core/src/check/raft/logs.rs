@@ -66,6 +66,7 @@ fn new_links<'a, C: Command>(
     before: Option<&Log<C>>,
     after: &'a Log<C>,
 ) -> Vec<&'a Link<C>> {
+    // True if `log` has this very link, the same in memory, at its index.
     let shares =
         |log: &Log<C>, link: &Link<C>| log.link(link.index).is_some_and(|known| core::ptr::eq(known, link));
     let mut new = Vec::new();

@@ -18,6 +18,8 @@
 //! left the server.
 //!
 //! `past` is the longest log that any server has applied. It supplies the hashes of entries that a snapshot has replaced.
+//!
+//! A *view* is a server's state as an observer sees it; `before` and `after` are its views around one step. Checks report to `verdicts`.
 
 mod committed;
 mod logs;
@@ -195,7 +197,8 @@ impl<C: Command> Checker<C> {
         &self.applied
     }
 
-    /// Returns a hash of all that later calls of [`Checker::observe`] depend on.
+    /// Returns a hash of what the checker remembers of leaders and of committed and applied logs. Two checkers with the same hash judge
+    /// later calls of [`Checker::observe`] alike, apart from the term after a restart, which is compared with the server's messages.
     pub fn memory(&self) -> u64 {
         let mut memory = Fingerprint::default();
         self.terms.all().for_each(|record| memory.absorb(&(record.term, record.leader, &record.log)));
@@ -218,6 +221,7 @@ impl<C: Command> Checker<C> {
         after: &View<C>,
         verdicts: &mut Verdicts,
     ) {
+        // Reports a violation if the number called `what` has become smaller.
         let mut fell = |what: &str, from: u64, to: u64| {
             if to < from {
                 verdicts.broken(Property::OnlyForward, &[server], || {
@@ -408,6 +412,7 @@ fn incomplete<C: Command>(
 
 /// Describes the entries of two logs at an index, as two phrases for a violation's message. Commands are left out, as they can be long.
 fn told<C: Command>(one: &Log<C>, other: &Log<C>, index: Index) -> (String, String) {
+    // Describes a log's entry at `index` by its term.
     let name = |log: &Log<C>| match log.entry(index) {
         Some(entry) => format!("an entry of term {}", entry.term),
         None => "nothing".into(),

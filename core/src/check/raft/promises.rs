@@ -2,6 +2,9 @@
 //! left.
 //!
 //! `past` is the longest log that any server has applied. It supplies the hashes of entries that a snapshot has replaced.
+//!
+//! A *promise* is what a message commits its sender to: a term, a vote, or entries that it holds. `durable` is the state on the sender's
+//! disk. `terms` has the log of each term's leader.
 
 use super::super::{Property, Server, Verdicts};
 use super::logs;
@@ -45,6 +48,7 @@ impl Promises {
 
     /// Lists each member's first vote in `term` in words, for the message that `candidate` leads without a majority.
     pub(super) fn ballot(&self, candidate: NodeId, term: Term, members: &Members) -> String {
+        // Describes one member's vote.
         let vote = |voter: NodeId| match self.votes.get(&(term, voter)) {
             Some(&chosen) if chosen == voter => format!("{} voted for itself", Server(voter)),
             Some(&chosen) if chosen == candidate => format!("{} voted for it", Server(voter)),

@@ -62,7 +62,8 @@ impl<C: Command> Terms<C> {
         latest.into_iter().chain(between.into_iter().flatten()).filter(|record| record.leader.is_some())
     }
 
-    /// Records the leader of a term and the log it was elected with.
+    /// Records `server` as the leader of the term in `view`, its state after the election. Its log becomes the term's log if it contains
+    /// all that was recorded for the term.
     pub(super) fn elected(&mut self, past: &Log<C>, server: NodeId, view: &View<C>) {
         let record = self.of_mut(view.current_term);
         record.leader = Some(server);

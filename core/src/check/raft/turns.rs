@@ -1,6 +1,9 @@
 //! Checks of one turn, that is, of what a server does in answer to one input: how its role changes (Figure 4), why its
 //! election timer restarts, whether it may give a vote, remove entries or commit, and that old messages change nothing
 //! (§5.1).
+//!
+//! A *view* is a server's state; `before` and `after` are its views around the turn. `promises` has the votes that servers have sent, and
+//! `members` the servers of the cluster as this server knew them before the turn.
 
 use super::super::{Property, Server, Verdicts};
 use super::promises::Promises;
@@ -306,6 +309,7 @@ impl<C: Command> Court<'_, '_, C> {
         let (Cause::Heard(follower, _), Role::Leader { progress }) = (self.turn.cause, &after.role) else {
             return;
         };
+        // The leader's match index for this follower; 0 if the role is not leader, or the follower is unknown.
         let matched = |role: &Role| match role {
             Role::Leader { progress } => progress
                 .iter()

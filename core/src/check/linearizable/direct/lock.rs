@@ -18,7 +18,9 @@ pub(super) fn order(history: &[Operation], places: &[u32], until: u64) -> Result
     let mut answers: Vec<u32> =
         places.iter().copied().filter(|&place| at(place).is_answered_by(until)).collect();
     answers.sort_by_key(|&place| at(place).returned_at());
+    // The key by which open calls are sorted: the earliest answer first, and calls without an answer last.
     let urgency = |place: u32| (at(place).returned_at(), at(place).returned.is_none(), place);
+    // The state that a call asks for, as in `held`: 1 for an acquire, 0 for a release. It is also the index into `open`.
     let wants = |place: u32| usize::from(at(place).call == Call::Acquire);
     let mut calls = places.iter().copied().peekable();
     // The releases and the acquires that are not placed, and the refused calls that wait for the lock to change.

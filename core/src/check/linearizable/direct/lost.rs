@@ -40,6 +40,7 @@ pub(super) fn by_deadline(
 /// Computes each item's deadline, in case it is lost. A value must be gone before an operation in `empty` finds the collection empty, and
 /// before a priority queue gives out a value that comes after it.
 /// Returns none if such an operation is impossible at each of its points, because of items that are not lost.
+/// The result has one deadline for each of `items`: `end` if nothing limits it.
 fn before_takes(model: Model, items: &[Item], empty: &[Span], end: u32) -> Option<Vec<u32>> {
     let mut free = Free::new(end);
     let mut earliest = vec![0; items.len()];

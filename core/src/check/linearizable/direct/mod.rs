@@ -45,6 +45,7 @@ pub(super) fn check<'a>(
     if !calls.clone().all(|call| model.has(call)) {
         return None;
     }
+    // Runs `judge` with the function that orders this kind of object up to a given time.
     let judged = |order: &dyn Fn(u64) -> Result<Vec<u32>, NoOrder>| judge(history, places, model, order);
     Some(Box::new(match model {
         Model::Lock => judged(&|until| lock::order(history, places, until))?,
@@ -75,6 +76,7 @@ fn judge(
     }
     let times = blame::times(history, places);
     let first = times.partition_point(|&time| order(time) != Err(NoOrder::Impossible)).min(times.len() - 1);
+    // An order that explains the answers at the first `end` of `times`.
     let before = |end: usize| times[..end].last().map_or(Ok(Vec::new()), |&time| order(time));
     let partial = match before(first) {
         Ok(order) => order,

@@ -12,6 +12,7 @@ use alloc::vec::Vec;
 /// Returns the enqueues and dequeues of `items` in an order that fits a queue; none if no order does.
 /// A value can be the next if no remaining value must be added before it or taken before it.
 pub(super) fn first_in_first_out(items: &[Item]) -> Option<Vec<Step>> {
+    // The items' indexes, each with the point that `point` selects, sorted by that point.
     let by = |point| sorted(items, point).into_iter().peekable();
     let mut sides = [
         (by(|item| item.add.first), by(|item| item.add.last)),

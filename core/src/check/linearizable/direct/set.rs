@@ -40,7 +40,8 @@ impl<'a> ByValue<'a> {
         ByValue { history, places: places.to_vec(), waiting, search: None, placed: Vec::new(), failed: None }
     }
 
-    /// Merges the orders of all values by time, and returns the verdict on the whole set.
+    /// Merges the orders of all values by time. Returns that order, or, if some value has none, a failure that blames the earliest answer
+    /// that cannot be explained.
     fn merged(&mut self) -> Found {
         self.placed.sort_by_key(|&(time, _)| time);
         let until = self.failed.unwrap_or(u64::MAX);
@@ -121,6 +122,7 @@ impl<'a> Growing<'a> {
             }
         }
         reads.sort_by_key(|(_, values)| values.len());
+        // For the values of one read, the indexes of their additions in `adds`, sorted; none for a value that was never added.
         let seen = |values: &[Value]| {
             let mut seen: Vec<Option<u32>> = values.iter().map(|value| numbers.get(value).copied()).collect();
             seen.sort_unstable();
@@ -157,6 +159,7 @@ impl<'a> Growing<'a> {
             .filter(|&(&add, is_added)| !is_added && at(add).is_answered_by(until));
         order.extend(unseen.map(|(add, _)| add));
         let mut last_call = 0;
+        // Goes along the order. False for an operation that was answered before an earlier one in the order was called.
         let in_time = |&place: &u32| {
             last_call = at(place).called.max(last_call);
             at(place).returned_at() >= last_call

@@ -12,8 +12,9 @@ use super::values::{Item, Step, sorted};
 use alloc::vec;
 use alloc::vec::Vec;
 
-/// Orders the pushes and pops of these values; none if no order fits a stack.
+/// Returns the pushes and pops of `items` in an order that fits a stack, each with its point; none if no order does.
 pub(super) fn order(items: &[Item]) -> Option<Vec<Step>> {
+    // True if the value is surely inside for some time: its push was answered before its pop was called.
     let stays = |item: usize| items[item].add.last < items[item].take.first;
     // The points at which values begin and cease to be surely inside.
     let ends = |item: usize| [(items[item].add.last, true, item), (items[item].take.first, false, item)];

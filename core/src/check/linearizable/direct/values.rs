@@ -76,6 +76,7 @@ impl Values {
         let mut times: Vec<u64> = operations().flat_map(|(_, one)| [one.called, one.returned_at()]).collect();
         times.sort_unstable();
         times.dedup();
+        // The rank of a time among all times of these operations.
         let point = |time: u64| times.partition_point(|&other| other < time) as u32;
         let mut named: Vec<(&Value, bool, Span)> = Vec::new();
         let (mut empty, mut unanswered) = (Vec::new(), Vec::new());
@@ -100,6 +101,7 @@ impl Values {
         );
         let mut values = Vec::new();
         for same in named.chunk_by(|one, other| one.0 == other.0) {
+            // The operations that add this value, or, if `adds` is false, those that returned it.
             let spans = |adds: bool| same.iter().filter(move |one| one.1 == adds).map(|one| one.2);
             if spans(true).count() > 1 {
                 return None;
@@ -120,6 +122,7 @@ impl Values {
             return self.complete(&items, &empty, end).ok_or(NoOrder::Impossible);
         }
         let lost = lost::by_deadline(self.model, &items, &empty, end).ok_or(NoOrder::Impossible)?;
+        // Tries to linearize with these unanswered operations taking the lost values, one each, the most urgent value first.
         let taken_by = |takers: &mut dyn Iterator<Item = &Span>| {
             let mut items = items.clone();
             lost.iter()
@@ -128,6 +131,7 @@ impl Values {
             self.complete(&items, &empty, end)
         };
         taken_by(&mut takers.iter()).ok_or_else(|| {
+            // True if the n-th lost value must be gone before the n-th unanswered operation is called.
             let is_late = |(n, &(deadline, _)): (usize, &(u32, usize))| {
                 deadline < takers.get(n).map_or(end, |take| take.first)
             };
@@ -169,6 +173,7 @@ impl Values {
             Model::Stack => stack::order(items)?,
             _ => queues::by_priority(items, end)?,
         };
+        // A cut is an answer "empty". Returns the number of cuts that come before the step's value, and the place of the step's operation.
         let between_cuts = |step: &Step| {
             let Item { add, take } = items[step.item];
             (
@@ -192,7 +197,7 @@ fn cut(span: &Span, end: u32) -> Option<Span> {
 pub(super) struct Free(Vec<u32>);
 
 impl Free {
-    /// Creates the points up to `end`, all of them free.
+    /// Creates the points up to `end`, all of them free. Callers block the points at which a value is surely inside.
     pub(super) fn new(end: u32) -> Free {
         Free((0..=end + 1).collect())
     }

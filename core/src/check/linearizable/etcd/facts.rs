@@ -2,6 +2,9 @@
 //!
 //! The search checks these facts when it makes a revision. So it drops a wrong guess about a request without an answer at once,
 //! and judges reads of past revisions without keeping the past in its states.
+//!
+//! A *revision* is etcd's counter of changes: each request that changes keys raises it by one. A key's `mod_revision` is the revision that
+//! last wrote it. The *search* tries orders of the operations to find one that explains all answers.
 
 use super::messages::{Content, Kind, Outcome, Range, Request, Response, list};
 use super::store::{Store, revision_of};
@@ -95,17 +98,21 @@ impl Facts {
     /// Returns true if no fact contradicts the new revision that turns the store `before` into `after` by changing the keys in `changed`.
     /// `is_answered` is true if the request that made the revision got an answer.
     pub(super) fn allow(&self, before: &Store, after: &Store, changed: &[Text], is_answered: bool) -> bool {
+        // False if the key's old value was still seen at the new revision or later, or if its new value is put only once and was read with
+        // another revision.
         let may_change = |key: &Text| {
             let old = before.pair(key).and_then(|old| self.revisions.get(&old.mod_revision)?.wrote.get(key));
             let new = after.pair(key).and_then(|new| self.values.get(&(key.clone(), new.value.clone())));
             old.is_none_or(|&(_, last)| last < after.revision)
                 && !matches!(new, Some(&(1, Some(seen))) if seen != after.revision)
         };
+        // True if the new revision wrote this key, with the value that was read, if any was.
         let is_written = |(key, (value, _)): (&Text, &(Option<Content>, i64))| {
             after.pair(key).is_some_and(|pair| {
                 pair.mod_revision == after.revision && value.as_ref().is_none_or(|value| *value == pair.value)
             })
         };
+        // True if the new state agrees with what is known of its revision: whether an answered request made it, its writes and its reads.
         let fits = |revision: &Revision| {
             (is_answered || !revision.is_claimed)
                 && revision.wrote.iter().all(is_written)

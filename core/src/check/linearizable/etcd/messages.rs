@@ -134,6 +134,7 @@ impl Response {
     }
 }
 
+/// Writes a short form for people, such as `if k@3 then put k=v else get k`.
 impl Display for Request {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -151,6 +152,7 @@ impl Display for Request {
     }
 }
 
+/// Writes the error, or the revision and the results. `else` marks a transaction whose conditions did not all hold.
 impl Display for Response {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.revision {
@@ -181,6 +183,7 @@ impl Display for Range {
     }
 }
 
+/// Writes `k@3` if the key must have been last written at revision 3, or else the version that it must have.
 impl Display for Condition {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.expected_version {
@@ -200,12 +203,14 @@ impl Display for Action {
     }
 }
 
+/// Writes `key=value@revision`, with the revision that last wrote the key.
 impl Display for Pair {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}={}@{}", self.key, self.value, self.mod_revision)
     }
 }
 
+/// Writes the value, or `#` and its hash if only that was recorded.
 impl Display for Content {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if self.hash == 0 { self.value.fmt(f) } else { write!(f, "#{}", self.hash) }

@@ -27,6 +27,7 @@ const PATIENCE: u64 = 300_000;
 pub(super) struct Check<'a> {
     history: &'a [Operation],
     places: Vec<u32>,
+    /// The times of the answers, sorted and without repetitions.
     times: Vec<u64>,
     /// The length of the longest prefix of `times` whose answers are explained, and the order that explains them.
     explained: (usize, Vec<u32>),

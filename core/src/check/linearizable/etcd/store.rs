@@ -1,4 +1,7 @@
 //! The state of etcd, and what each request does to it.
+//!
+//! A *revision* is etcd's counter of changes: each request that changes keys raises it by one. `Facts` is what the answers of the whole
+//! history tell about each revision. The linearizability search executes operations on this state, to see if their answers are possible.
 
 use super::facts::Facts;
 use super::messages::{Condition, Kind, Outcome, Pair, Put, Range, Request, Response, Txn, list};
@@ -25,6 +28,7 @@ pub(crate) struct Store {
 }
 
 impl Default for Store {
+    /// Creates an empty store that knows no facts.
     fn default() -> Store {
         let (keys, leases, facts) = Default::default();
         // etcd begins at revision 1, and lets revision 0 be compacted.
@@ -45,6 +49,7 @@ impl Store {
 
     /// Returns true if reading `range` from the current contents gives `result`. Ignores the revision that `range` asks for.
     pub(super) fn shows(&self, range: &Range, result: &Outcome) -> bool {
+        // As in etcd, an empty `end` asks for one key, and a zero byte for all keys from `start` on.
         let is_inside = |pair: &&Pair| match range.end.as_str() {
             "" => pair.key == range.start,
             "\0" => true,
@@ -52,6 +57,7 @@ impl Store {
         };
         let inside: Vec<&Pair> =
             self.keys.range(range.start.clone()..).map(|(_, (pair, _))| pair).take_while(is_inside).collect();
+        // True if a pair in the answer matches the stored one. Older files have no versions and say 0.
         let is_same = |(seen, held): (&Pair, &Pair)| {
             (&seen.key, seen.mod_revision) == (&held.key, held.mod_revision)
                 && (range.keys_only || seen.value == held.value)
@@ -110,6 +116,7 @@ impl Store {
         };
         let mut changed = Vec::new();
         for (place, action) in actions.iter().enumerate() {
+            // None if the response has a result for this action and `is_right` rejects it.
             let fits =
                 |is_right: &dyn Fn(&Outcome) -> bool| results.get(place).is_none_or(is_right).then_some(());
             match action.r#type {

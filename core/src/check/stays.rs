@@ -97,6 +97,7 @@ impl Stays {
     /// Updates `since` for each server: clears it if no majority without that server hears the leader now, or else sets it if it is unset.
     fn look(&mut self, now: Time) {
         let (heard, silence, leads) = (&self.heard, self.silence, self.leads);
+        // True if this server heard from the leader less than `silence` ago.
         let hears = |server: NodeId| heard.get(&server).is_some_and(|&at| now.since(at) < silence);
         let servers = self.since.keys().copied();
         let hearing = servers
@@ -128,8 +129,8 @@ impl Together {
         Together { servers: servers.map(|server| (server, (Term(0), None))).collect(), since: None }
     }
 
-    /// Stops following the servers for which `servers` returns false. If the leader is one of them, it must step down (§6),
-    /// so a later term is no violation.
+    /// Stops checking the servers for which the predicate `servers` returns false, because they are down or out of reach. If the leader is
+    /// one of them, it must step down (§6), so a later term is no violation.
     pub fn keep(&mut self, servers: impl Fn(NodeId) -> bool) {
         if self.servers.values().any(|&(_, leader)| leader.is_some_and(|leader| !servers(leader))) {
             self.since = None;

@@ -119,6 +119,7 @@ impl Act {
     /// Translates this act into actions of the world. The error says why the act is not possible now.
     pub fn translate(&self, config: &Config, world: &World<Member>) -> Result<Vec<Action<Member>>, String> {
         let roster = config.roster();
+        // Returns the action that gives `request` to the client `node`. Fails if that node is not a client.
         let client = |node: NodeId, request: Request| match roster.kind(node) {
             Some(Kind::Client) => Ok(vec![Action::Call(node, member::Request::Client(request))]),
             _ => Err(format!(
@@ -127,8 +128,10 @@ impl Act {
                 config.clients
             )),
         };
+        // The result for an act that becomes a single action.
         let one = |action: Action<Member>| Ok(vec![action]);
         let checked = |op: Op| checked_request(op, config.service);
+        // False only if the client surely neither holds nor wants the lock, so that it cannot give the lock back.
         let has_lock = |node, key: &Text| match world.view(node) {
             // The client may have a request for the lock in its queue.
             Some(View::Client(view)) => view.queued > 0 || view.locks.iter().any(|lock| lock.key == *key),

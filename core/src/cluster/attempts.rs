@@ -1,6 +1,8 @@
 //! The attempts at the tasks of the latest MapReduce job, each with its worker, its times and its result.
 //!
 //! Only steps and views are read. A worker's view shows when an attempt begins and ends; the coordinator's shows whether it counted.
+//!
+//! An attempt is *open* until it has both a result and an end time. A section such as §3.3 refers to the MapReduce paper.
 
 use super::member::{Member, Message, View};
 use crate::base::time::Time;
@@ -113,6 +115,7 @@ impl Attempts {
         before: Option<&WorkerView>,
         after: Option<&WorkerView>,
     ) {
+        // The attempt that the worker is running: its job, task and number, and whether it is a backup. None if it is idle or down.
         let attempt = |view: Option<&WorkerView>| {
             let run = view?.attempt.as_ref()?;
             Some((run.job, run.task, run.attempt, run.backup))
@@ -210,6 +213,7 @@ impl Attempts {
 
     /// Marks committed attempts as lost if their map task has to run again (§3.3).
     fn mark_lost_outputs(&mut self, job: &JobView) {
+        // True if the coordinator still takes this attempt's output as the output of the task.
         let counts = |attempt: &Attempt| {
             let first = TaskState::Completed { worker: attempt.worker, attempt: attempt.attempt };
             job.task(attempt.task).is_some_and(|task| task.state == first)

@@ -161,13 +161,14 @@ pub(super) fn is_default<T: Default + PartialEq>(value: &T) -> bool {
 }
 
 impl Config {
-    /// Returns the number of nodes of a kind in [`Config::others`].
+    /// Returns the number of nodes of a kind in [`Config::others`], such as `participant`; 0 if the kind is not listed.
     pub fn other(&self, kind: &str) -> u16 {
         self.others.get(kind).copied().unwrap_or(0)
     }
 
     /// Checks that the settings are in range and fit together. The error says what is allowed.
     pub fn check(&self) -> Result<(), String> {
+        // Fails unless `n`, the number of nodes of the kind `what`, is between `from` and `to`.
         let in_range = |what: &str, n: u16, from: u16, to: u16| {
             if (from..=to).contains(&n) {
                 Ok(())
@@ -255,7 +256,7 @@ impl Config {
         Ok(())
     }
 
-    /// Returns the settings of the simulated world.
+    /// Returns the part of the configuration that the simulator needs: the seed, the quality of links and the latency of disks.
     pub fn settings(&self) -> Settings {
         Settings { seed: self.seed, quality: self.quality(), disk_latency: self.disk_latency }
     }

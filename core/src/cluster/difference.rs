@@ -2,6 +2,9 @@
 //!
 //! The runs are replayed side by side. Steps are compared without the numbers of steps and messages, which only count what happened
 //! before. The result names the first act that one run lacks, and then its first consequence.
+//!
+//! An *act* is a step that the user caused, such as a crash. A *routine* step has the topic `Quiet` or `Disk`, such as a heartbeat. `here`
+//! and `ours` are the first run; `there` and `theirs` are the second.
 
 use super::tell::{Told, Topic, tell};
 use super::{Member, Watch};
@@ -80,7 +83,8 @@ pub fn difference(ours: Script<Watch>, theirs: Script<Watch>) -> Result<Option<D
     Ok(Some(Difference { here: Side { act: ours, step: here }, there: Side { act: theirs, step: there } }))
 }
 
-/// Returns the first pair of steps that are not routine and have different sentences. A run without one gives its current step.
+/// Advances both runs to the first pair of steps that are not routine and have different sentences, and returns that pair. If a run has no
+/// such step, its result is the step at which it stood when this function was called.
 fn first_notable_difference(here: &mut Walk, there: &mut Walk) -> [Option<Event>; 2] {
     let routine = [here.event(), there.event()];
     loop {
@@ -163,7 +167,7 @@ fn is_act(step: &Step<Member>) -> bool {
     matches!(step.cause, Cause::Action(_))
 }
 
-/// Returns a copy of the step in which all numbers of steps and messages are 0.
+/// Returns a copy of the step in which all numbers of steps and messages are 0, so that steps of two runs can be compared.
 fn unnumbered(step: &Step<Member>) -> Step<Member> {
     let mut step = step.clone();
     step.number = 0;

@@ -58,7 +58,7 @@ pub fn guest(world: &World<Member>, node: NodeId) -> Option<&dyn Guest> {
 }
 
 impl Evidence {
-    /// Records what a guest printed and sent in the world's last step.
+    /// Records what a guest printed and sent in the world's last step. If the guest halted, the reason is recorded as a printed text.
     pub(super) fn observe(&mut self, world: &World<Member>) {
         let step = world.last_step();
         let Some(node) = step.node() else { return };
@@ -103,7 +103,8 @@ impl Evidence {
         }
     }
 
-    /// Counts a message between guests if it is a leader's request, or the refusal of one.
+    /// Counts how often in a row a leader has sent the same request to a follower, and how often the follower has refused it. `call` is a
+    /// message between guests; other sorts of message are ignored.
     fn count_request(&mut self, from: NodeId, to: NodeId, call: &Rc<Call>) {
         match call.sort {
             Sort::Heartbeat | Sort::Entries | Sort::Snapshot => {
@@ -159,7 +160,8 @@ impl Evidence {
         Some(format!("{name} is behind: it has delivered up to index {applied}. Its leader {leader} {what}"))
     }
 
-    /// Returns what the servers printed last, by step, and then the goroutines of each server that waits for a lock.
+    /// Returns the lines of a debugging report: what the servers printed last, ordered by step, and then the stacks of the goroutines of
+    /// each server that waits for a lock.
     pub fn trace(&self, world: &World<Member>, roster: Roster) -> Vec<String> {
         let mut all: Vec<_> =
             roster.servers().flat_map(|node| self.printed(node).map(move |one| (node, one))).collect();

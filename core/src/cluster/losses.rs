@@ -55,7 +55,7 @@ impl Losses {
     }
 }
 
-/// Returns true if a log still has the last entry of an earlier log, or a snapshot in its place.
+/// Returns true if `log` has lost nothing of the log `earlier`: it still has the last entry of `earlier`, or a snapshot in its place.
 fn keeps(log: &Log<Command>, earlier: &Log<Command>) -> bool {
     earlier.last_index() <= log.base_index() || log.extends(earlier)
 }

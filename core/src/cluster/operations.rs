@@ -5,6 +5,8 @@
 //!
 //! One case is left out: an entry that a follower takes in, applies and puts into a snapshot within one step is in its log
 //! neither before nor after, so that server's part in it is not seen.
+//!
+//! An *act* is something that the user does. A *load* is the stream of random operations that a client makes by itself.
 
 use super::member::{Member, Message, Output, View};
 use super::periods::Periods;
@@ -307,6 +309,7 @@ pub fn seen(
 /// Returns true if an act, not the client's load, asked for the operation that the client began in this change. The sign is that the load
 /// has not advanced.
 fn was_asked(change: &Change<Member>) -> bool {
+    // The position of the client's load, which changes whenever the load begins an operation; none without a load.
     let work = |view: Option<&View>| match view {
         Some(View::Client(view)) => view.load.map(|load| (load.key, load.begun)),
         _ => None,

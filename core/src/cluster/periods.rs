@@ -61,6 +61,7 @@ impl Periods {
     }
 }
 
+/// Combines the statistics of two periods: adds their answers and waiting times, and keeps the longest wait.
 fn merge(one: Period, other: &Period) -> Period {
     Period {
         answers: one.answers.saturating_add(other.answers),

@@ -1,4 +1,7 @@
 //! A cluster whose nodes run a user's protocol: its configuration, its requests, and what its claims see of each step.
+//!
+//! A `Protocol` is the user's JavaScript with its settings, and a `Program` is that code after loading. A *claim* is a property that the
+//! program states; it must hold always, or eventually after faults have stopped.
 
 use super::config::Config;
 use super::member::{self, Content, File, Member, View};
@@ -22,13 +25,14 @@ impl Config {
         Config { servers: 0, clients: 0, workers: 0, protocol, runtime, ..Config::default() }
     }
 
-    /// Loads the protocol of this cluster, if it has one.
+    /// Loads the protocol of this cluster; none if it has no protocol. Fails if the code has a mistake.
     pub fn loaded(&self) -> Result<Option<Program>, Mistake> {
         self.protocol.as_ref().map(|protocol| self.runtime.load(protocol)).transpose()
     }
 }
 
-/// Returns the action that makes the client ask `node` for `what`. `value` is JavaScript, as a person has typed it.
+/// Returns the action that makes the client ask `node` for `what`. `value` is JavaScript, as a person has typed it. Fails if the node runs
+/// no protocol, the request is unknown, the value cannot be read, or the client has made too many requests.
 pub(super) fn request(
     world: &World<Member>,
     node: NodeId,
@@ -39,6 +43,7 @@ pub(super) fn request(
         return Err("only a node that runs a protocol can be asked with a value".into());
     };
     let program = &config.program;
+    // The names of the requests for which the program has a handler.
     let requests = || program.handlers(Event::Request).map(|(_, name)| name);
     let name = requests().find(|name| name.0 == what).ok_or_else(|| {
         match requests().map(|name| name.0).collect::<Vec<_>>().join(", ").as_str() {
@@ -71,13 +76,13 @@ fn outputs(step: &Step<Member>) -> impl Iterator<Item = &Output> {
     })
 }
 
-/// Returns the mistake with which a node of a protocol crashed in this step.
+/// Returns the mistake in the program with which a node crashed in this step; none if there was no such crash.
 pub fn failure(step: &Step<Member>) -> Option<&Mistake> {
     outputs(step)
         .find_map(|output| if let Output::Failed(mistake) = output { Some(&**mistake) } else { None })
 }
 
-/// Returns the line of the handler that a step has called; none if it has called none.
+/// Returns the line, in the program's code, of the handler that a step has called; none if it has called none.
 pub fn handler_line(program: &Program, step: &Step<Member>) -> Option<u32> {
     let (event, name) = match &step.cause {
         Cause::Start { node, .. } if *node != program.client() => (Event::Start, ""),
@@ -93,7 +98,7 @@ pub fn handler_line(program: &Program, step: &Step<Member>) -> Option<u32> {
     program.handler(event, name).map(|handler| program.outline().handlers[usize::from(handler)].line)
 }
 
-/// Returns the texts that a handler gave to `note` in this step.
+/// Returns the texts that the user's program passed to its function `note(…)` in this step.
 pub(super) fn notes(step: &Step<Member>) -> impl Iterator<Item = &str> {
     outputs(step).filter_map(|output| if let Output::Note(text) = output { Some(&**text) } else { None })
 }
@@ -101,6 +106,7 @@ pub(super) fn notes(step: &Step<Member>) -> impl Iterator<Item = &str> {
 /// Records the last step in `claims`, and judges the claims that are due. `latency` is the longest time that a message usually takes.
 pub(super) fn judge(claims: &mut Claims, world: &World<Member>, latency: Span, verdicts: &mut Verdicts) {
     let step = world.last_step();
+    // True if the program sent a message to another node. The client's traffic and the network's copies do not count.
     let is_between_nodes = |deed: &&Deed<Member>| {
         matches!(deed, Deed::Departed { from, to, body: member::Message::Scripted(Message::Own { .. }), fate, .. }
             if from != to && !matches!(fate, Fate::Copy(_)))
@@ -134,11 +140,13 @@ pub(super) fn judge(claims: &mut Claims, world: &World<Member>, latency: Span, v
 
 /// Returns true if no fault lasts: every node and disk works, and every link delivers its messages within `latency`.
 fn is_whole(world: &World<Member>, latency: Span) -> bool {
+    // True if the node is up and not slowed down, and its disk is not stalled.
     let works = |node| {
         world.status(node) == Status::Up
             && world.slowness(node) == Span::ZERO
             && world.disk(node).is_some_and(|disk| !disk.stalled)
     };
+    // True if this link is open, loses nothing, and takes at most `latency`.
     let delivers = |from, to| {
         let quality = world.quality(from, to);
         world.gate(from, to) == Gate::Open && quality.loss.of == 0 && quality.latency.1 <= latency

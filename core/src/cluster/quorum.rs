@@ -1,4 +1,6 @@
 //! Majorities at one moment: the current members of the Raft cluster, and which servers can reach a majority of them.
+//!
+//! `Members::decide` returns true if the given servers are a majority: during a joint change, of both the old and the new members.
 
 use super::member::{Content, File, Member, MemberConfig};
 use super::roster::{Roster, leader, server};
@@ -22,6 +24,7 @@ impl<'a> Quorum<'a> {
     /// Finds the current members: those in the leader's log or, without a leader, those in the most up-to-date log on any disk.
     pub fn of(world: &'a World<Member>, roster: Roster) -> Quorum<'a> {
         let led = leader(world).and_then(|node| Some(&server(world, node)?.raft.log));
+        // The log on each server's disk.
         let saved = || roster.servers().map(|node| durable(world, node).log);
         let log = led.or_else(|| saved().max_by_key(|log| (log.last_term(), log.last_index())));
         let changed = log.and_then(|log| log.members());
@@ -61,6 +64,7 @@ impl<'a> Quorum<'a> {
 
     /// Returns true if the candidate could get this vote: the voter can answer it, and the voter's log is not more up to date.
     fn could_get_vote(&self, candidate: NodeId, voter: NodeId) -> bool {
+        // The term and the index of a server's last entry. The greater pair belongs to the more up-to-date log.
         let end = |node| {
             server(self.world, node).map(|view| (view.raft.log.last_term(), view.raft.log.last_index()))
         };
@@ -72,6 +76,7 @@ impl<'a> Quorum<'a> {
     pub fn hears(&self, node: NodeId, leader: NodeId) -> bool {
         let world = self.world;
         let term = |node| server(world, node).map(|view| view.raft.current_term);
+        // True if the leader sends nothing, because it waits for a write on a stalled disk.
         let is_silent = || world.disk(leader).is_none_or(|disk| disk.stalled && !disk.pending.is_empty());
         world.status(node) == Status::Up
             && world.status(leader) == Status::Up
@@ -84,7 +89,9 @@ impl<'a> Quorum<'a> {
     /// members in its log. Members that refuse to vote while they hear a leader are not counted.
     pub fn heir(&self) -> Option<NodeId> {
         let (world, leader) = (self.world, leader(self.world));
+        // True if this node gets the heartbeats of the current leader; false for the leader itself.
         let hears = |node| leader.is_some_and(|leader| leader != node && self.hears(node, leader));
+        // True if this server refuses votes while it hears a leader: with pre-votes, with leases, or after a change of members.
         let sticks_to_leader = |node| match world.config(node) {
             Some(MemberConfig::Server(config)) => {
                 let changed = server(world, node).is_some_and(|view| view.raft.log.members().is_some());
@@ -98,13 +105,17 @@ impl<'a> Quorum<'a> {
         rivals.retain(|&node| {
             Some(node) != leader && self.works(node) && !hears(node) && !sticks_to_leader(node)
         });
+        // True if this rival's higher term reaches `node` or the leader, so that `node` stops following that leader.
         let frees = |rival: &NodeId, node| {
             self.is_open(*rival, node) || leader.is_some_and(|leader| self.is_open(*rival, leader))
         };
+        // From here on, a node hears the leader only if no rival will end that.
         let hears = |node| hears(node) && !rivals.iter().any(|rival| frees(rival, node));
+        // True if this member does not lead, hears no leader, and could get a majority of the votes.
         let can_win = |&node: &NodeId| {
             let changed = server(world, node).and_then(|view| view.raft.log.members());
             let members = changed.map_or_else(|| self.roster.first_members(), |members| (**members).clone());
+            // True if `other` would vote for `node`.
             let votes = |&other: &NodeId| {
                 self.could_get_vote(node, other) && !(hears(other) && sticks_to_leader(other))
             };
@@ -121,13 +132,17 @@ impl<'a> Quorum<'a> {
     pub fn split_vote(&self) -> Option<(Term, Vec<(NodeId, NodeId)>)> {
         let all = self.members.all();
         let term = all.iter().map(|&node| durable(self.world, node).current_term).max()?;
+        // This server with the candidate that it voted for in `term`; none if it has not voted in that term.
         let vote = |&node: &NodeId| {
             let saved = durable(self.world, node);
             Some((node, saved.voted_for.filter(|_| saved.current_term == term)?))
         };
         let votes: Vec<(NodeId, NodeId)> = all.iter().filter_map(vote).collect();
+        // True if the votes that the candidate has, and those that it could still get, are a majority.
         let can_win = |candidate| {
+            // The candidate that this server voted for, if any.
             let voted = |node| votes.iter().find(|&&(voter, _)| voter == node).map(|&(_, voted)| voted);
+            // True if this server has voted for the candidate, or has not voted and still could.
             let for_it = |&node: &NodeId| {
                 voted(node).map_or_else(|| self.could_get_vote(candidate, node), |to| to == candidate)
             };
@@ -144,6 +159,7 @@ impl<'a> Quorum<'a> {
 
     /// Returns true if a majority has voted, but no candidate has a majority. Each vote is a pair of voter and candidate.
     pub fn is_split(&self, votes: &[(NodeId, NodeId)]) -> bool {
+        // The servers that voted for this candidate.
         let of =
             |candidate| votes.iter().filter(move |(_, voted)| *voted == candidate).map(|&(voter, _)| voter);
         self.members.decide(&mut votes.iter().map(|&(voter, _)| voter))
@@ -153,6 +169,7 @@ impl<'a> Quorum<'a> {
     /// Returns the server with the best chance to commit: the leader, or else one that reaches a majority, or else the one that
     /// reaches the most members.
     pub fn centre(&self) -> Option<NodeId> {
+        // The member that reaches a majority, or else the most members.
         let best = || {
             self.members.all().into_iter().max_by_key(|&node| (self.reaches(node), self.reached(node).len()))
         };

@@ -107,8 +107,9 @@ impl Roster {
 }
 
 impl Kind {
-    /// Returns the kinds whose number is set in [`Config::others`].
+    /// Returns the kinds of node whose number is set in [`Config::others`] and not in a field of their own, such as `participant`.
     pub fn others() -> impl Iterator<Item = Kind> {
+        // True if a cluster that has only one entry in `others`, for this kind, gets a node of this kind.
         let counted = |kind: &Kind| {
             let others = [(kind.name().into(), 1)].into();
             kind.count(&Config { servers: 0, clients: 0, workers: 0, others, ..Config::default() }) == 1
@@ -144,9 +145,11 @@ impl Config {
         Roster { counts, members: self.servers }
     }
 
-    /// Returns the configuration of each node under these rules, in the order of the ids.
+    /// Returns the configuration of each node under these rules, in the order of the ids. A `Member` is a node of any kind, not only a
+    /// member of the Raft cluster.
     pub fn members(&self, rules: &AllRules) -> Vec<MemberConfig> {
         let roster = self.roster();
+        // The nodes of the kind that has this naming scheme.
         let nodes = |called| -> Rc<[NodeId]> {
             let kind = Kind::ALL.iter().find(|kind| kind.called() == called);
             kind.map_or_else(|| Rc::from([]), |&kind| roster.all(kind).collect())
@@ -171,6 +174,7 @@ pub fn members_of(world: &World<Member>, roster: Roster, node: NodeId) -> Vec<No
 
 /// Returns the running leader with the highest term; none if no running server leads.
 pub fn leader(world: &World<Member>) -> Option<NodeId> {
+    // The node's term with the node, if it is a running leader.
     let leads = |node| {
         let raft = &server(world, node)?.raft;
         matches!(raft.role, Role::Leader { .. }).then_some((raft.current_term, node))
@@ -185,11 +189,13 @@ pub fn coordinator(world: &World<Member>, node: NodeId) -> Option<&CoordinatorVi
 
 /// Returns the coordinator in charge, or else the first that is up, or else the first. None if the cluster has no MapReduce.
 pub fn in_charge(world: &World<Member>, roster: Roster) -> Option<NodeId> {
+    // The coordinator's epoch, which grows with each take-over; none unless it is up and takes itself to be in charge.
     let epoch = |&node: &NodeId| {
         let view = coordinator(world, node)?;
         matches!(view.seat, Seat::Alone | Seat::InCharge).then_some(view.epoch)
     };
     let leading = roster.coordinators().filter(|node| epoch(node).is_some());
+    // The first coordinator that is running.
     let up = || roster.coordinators().find(|&node| world.view(node).is_some());
     leading.max_by_key(epoch).or_else(up).or_else(|| roster.coordinators().next())
 }

@@ -12,6 +12,8 @@
 //! command is first applied: after its call, and before its return, because the answer is known only then. A read takes
 //! effect at a moment when its value was there. Each answer is checked at once, at a cost that does not grow with the
 //! run.
+//!
+//! A *clerk* is a client. A log's `chain_at` is the hash of all its entries up to an index.
 
 mod model;
 mod reads;
@@ -87,6 +89,7 @@ impl Checker {
         let Some(after) = after else {
             return;
         };
+        // True if the step left the replica's state as it was, so that it needs no new check.
         let same = |before: &ServerView| {
             before.last_applied == after.last_applied
                 && before.store == after.store
@@ -139,6 +142,7 @@ impl Checker {
         {
             self.model.renames(after.session, pending.number, pending.sent_as);
         }
+        // Identifies the operation that the client waits for, by session and number. This is not a key of the store.
         let key = |view: &ClerkView| view.pending.as_ref().map(|pending| (view.session, pending.number));
         let began = key(after).is_some() && before.and_then(key) != key(after);
         if let Some(before) = before
@@ -155,7 +159,8 @@ impl Checker {
         }
     }
 
-    /// Returns a hash of all that later judgements depend on, besides the commands that servers have applied.
+    /// Returns a hash of all that later checks depend on, besides the commands that servers have applied. Two checkers with the same hash
+    /// and the same commands will judge alike.
     pub fn memory(&self) -> u64 {
         let mut memory = Fingerprint::default();
         self.seen
@@ -190,7 +195,8 @@ impl Checker {
         }
     }
 
-    /// Executes the newly applied commands on the model.
+    /// Executes the newly applied commands on the model. Records the model's state at each index in `seen`, and new values for pending
+    /// reads.
     fn advance(&mut self, applied: &Log<Command>) {
         while let Some(link) = applied.link(self.model.applied() + 1) {
             match link.entry.command() {

@@ -103,7 +103,7 @@ impl Model {
         self.applied
     }
 
-    /// Returns the index of the last entry that repeated an earlier command.
+    /// Returns the index of the last entry that repeated an earlier command; none if no entry did.
     pub(super) fn last_repeat(&self) -> Option<Index> {
         self.last_repeat
     }

@@ -27,7 +27,8 @@ impl Reads {
         Reads(Tree::new())
     }
 
-    /// Records that a client begins to read a key.
+    /// Records that the client `clerk` begins to read a key, in place of its earlier read. The key's value in `store` is the first value
+    /// that the read may return.
     pub(super) fn called(&mut self, clerk: NodeId, key: &Text, store: &Store) {
         self.0.insert(clerk, Read { key: key.clone(), held: vec![value_of(store, key)] });
     }

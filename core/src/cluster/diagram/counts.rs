@@ -28,7 +28,7 @@ impl Counts {
         Counts { length: Span(FIRST_LENGTH), nodes, counts: Vec::new() }
     }
 
-    /// Counts one event of a node.
+    /// Counts one event of a node in the period that contains `at`. Merges periods first if that time would need too many.
     pub(super) fn add(&mut self, at: Time, node: NodeId) {
         while at.0 / self.length.0 >= MAX_PERIODS as u64 {
             self.length.0 *= 2;
@@ -55,6 +55,7 @@ impl Counts {
     /// Returns the number of events of all nodes, from the period of `from` to that of `to`.
     pub(super) fn between(&self, from: Time, to: Time) -> u64 {
         let nodes = usize::from(self.nodes);
+        // The number of the period that contains this time.
         let place = |at: Time| usize::try_from(at.0 / self.length.0).unwrap_or(usize::MAX);
         let end = place(to).saturating_add(1).saturating_mul(nodes).min(self.counts.len());
         let start = place(from).saturating_mul(nodes).min(end);

@@ -88,7 +88,8 @@ pub(super) struct Observer {
 }
 
 impl Observer {
-    /// Creates an observer that begins at this moment, with the messages that are in flight.
+    /// Creates an observer that begins at the world's present moment. It records the messages in flight, so that their later events have
+    /// the time of sending.
     pub(super) fn new(world: &World<Member>) -> Observer {
         let mut observer =
             Observer { kinds: crate::cluster::protocol::kinds(world), flying: BTreeMap::new() };
@@ -99,7 +100,8 @@ impl Observer {
         observer
     }
 
-    /// Appends the events of the world's last step to `events`.
+    /// Appends the events of the world's last step to `events`: one for the step, and one for each message that was lost in it. Keeps
+    /// `flying` up to date.
     pub(super) fn observe(&mut self, world: &World<Member>, events: &mut Vec<Event>) {
         let step = world.last_step();
         let crashed = step.change.as_ref().is_some_and(|change| change.after.is_none());

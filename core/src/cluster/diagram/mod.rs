@@ -95,6 +95,7 @@ impl Diagram {
     /// Extends the diagram towards a moment, by at most about `most` steps. Returns true if it has reached that moment.
     pub fn go_on(&mut self, to: Target, most: u64) -> bool {
         let Diagram { run, observer, latest, since, counts, outages } = self;
+        // Records one step: adds its events, counts and outages, and drops the oldest events if there are too many.
         let mut seen = |world: &World<Member>| {
             let first = latest.len();
             observer.observe(world, latest);
@@ -134,6 +135,7 @@ impl Diagram {
         if self.counts.between(from, to) > MOST as u64 {
             return Stretch::Counts(self.counts.clone());
         }
+        // True if the event is in the stretch, or is later but about a message that was sent before the stretch ended.
         let concerns = |event: &Event| {
             event.at >= from && (event.at <= to || event.message.is_some_and(|way| way.sent <= to))
         };
@@ -147,7 +149,7 @@ impl Diagram {
         Stretch::Events(events)
     }
 
-    /// Replays a stretch of the run, and returns the events that `concerns` accepts.
+    /// Replays the run between two times to find events that `latest` no longer has. Returns those for which `concerns` is true.
     fn replay(&self, from: Time, to: Time, concerns: impl Fn(&Event) -> bool) -> Vec<Event> {
         let mut observer: Option<Observer> = None;
         let (mut new, mut events) = (Vec::new(), Vec::new());
@@ -192,12 +194,13 @@ impl Diagram {
         })
     }
 
-    /// Returns all kinds of message of our protocols.
+    /// Returns all kinds of message of the built-in protocols, without those of a protocol that a user has written.
     pub fn kinds() -> Vec<&'static crate::node::Kind> {
         Message::kinds()
     }
 
-    /// Returns these kinds, and then those of the run's own protocol if it has one. [`Way::kind`] is an index into this list.
+    /// Returns the kinds of message of the built-in protocols, and then those of the user's protocol if the run has one. [`Way::kind`] is
+    /// an index into this list.
     pub fn own_kinds(&self) -> Vec<&'static crate::node::Kind> {
         super::protocol::kinds(self.run.world())
     }

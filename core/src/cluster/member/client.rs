@@ -1,4 +1,7 @@
 //! A client of the key/value service.
+//!
+//! This file configures the client (`Clerk` in the code), and describes its steps and messages in words. A `Turn` is one step of the
+//! client; its views `before` and `after` are none if the step changed nothing.
 
 use super::part::{Called, Part, Setup, tell_routine};
 use super::server::raft;
@@ -49,6 +52,7 @@ pub fn short(text: &str) -> String {
 }
 
 impl Phrase for Message {
+    /// Returns the message as a noun phrase for use inside a sentence. The phrase for a request ends with a comma.
     fn phrase(&self) -> String {
         match self {
             Message::Raft(message) => one(message),
@@ -60,6 +64,7 @@ impl Phrase for Message {
         }
     }
 
+    /// Formats the message as a line that stands alone. A Raft message is shown with its fields.
     fn describe(&self) -> String {
         match self {
             Message::Raft(message) => raft::describe(message),
@@ -77,6 +82,7 @@ impl Part for Clerk {
         config.clients
     }
 
+    /// Returns the client's settings. Its retry times come from the cluster's election time-out and heartbeat.
     fn config(id: NodeId, setup: &Setup<'_>) -> ClerkConfig {
         // Long enough for a round through the log, short enough to find a new leader soon.
         let patience = setup.config.election_timeout.0;
@@ -93,10 +99,12 @@ impl Part for Clerk {
         config.rules.off().map(|rule| rule.name()).collect()
     }
 
+    /// Describes the client's only disk write: the number of its incarnation, which grows with each restart.
     fn written(_: &FileOp<File, Incarnation>, _: Names<'_>) -> String {
         "which of its lives this is".into()
     }
 
+    /// Describes in one sentence what the client did with its input.
     fn tell(turn: &Turn<'_, Clerk>, names: Names<'_>) -> Sentence {
         match &turn.input {
             Input::Message { from, body: Message::Reply { number, outcome, .. } } => {
@@ -111,13 +119,16 @@ impl Part for Clerk {
         }
     }
 
+    /// Lists what a step changed in the client, as `old → new`: the leader that it knows, its locks, and the operation that it waits for.
     fn changes(before: &ClerkView, after: &ClerkView, names: Names<'_>) -> Vec<String> {
         let mut changes = Vec::new();
         if before.leader != after.leader {
             changes.push(format!("leader {} → {}", names.maybe(before.leader), names.maybe(after.leader)));
         }
+        // The number and the attempt of the operation that the client waits for.
         let pending =
             |view: &ClerkView| view.pending.as_ref().map(|pending| (pending.number, pending.attempt));
+        // The client's progress with the lock `key`, in words.
         let state = |view: &ClerkView, key: &Text| {
             view.locks.iter().find(|lock| lock.key == *key).map_or("does not use it", locked)
         };
@@ -129,6 +140,7 @@ impl Part for Clerk {
             }
         }
         if pending(before) != pending(after) {
+            // The operation that the client waits for, in words.
             let told = |view: &ClerkView| {
                 view.pending.as_ref().map_or_else(
                     || "nothing".into(),
@@ -153,6 +165,7 @@ fn explain_refusal(answer: &Reply) -> String {
 
 /// Returns the key of the lock that the client acquired in this step, if any.
 fn acquired_lock<'a>(turn: &'a Turn<'_, Clerk>) -> Option<&'a Text> {
+    // The keys of the locks that the client holds in this view.
     let held = |view: Option<&'a ClerkView>| {
         view.into_iter().flat_map(|view| &view.locks).filter(|lock| lock.is_held()).map(|lock| &lock.key)
     };
@@ -190,6 +203,7 @@ fn tell_timer(turn: &Turn<'_, Clerk>, names: Names<'_>, timer: Timer) -> Sentenc
     let name = names.of(turn.node);
     let asked = turn.after.and_then(|view| view.pending.as_ref());
     let before = turn.before.and_then(|view| view.pending.as_ref());
+    // True if the client began this operation in this step.
     let is_new = |pending: &Pending| before.is_none_or(|before| before.number != pending.number);
     match (timer, asked) {
         (Timer::Retry, Some(pending)) if !pending.pausing => {

@@ -2,6 +2,8 @@
 //!
 //! Neither part knows the other. When the coordinator asks for its state, this node passes the request to the client; when the
 //! client has the answer, this node passes it to the coordinator, before it returns. A coordinator without replicas has no client.
+//!
+//! In the names here, `Job` is the coordinator's part and `Kv` is the client's (`Clerk` in the code).
 
 mod tell;
 
@@ -96,6 +98,7 @@ impl Node for Coordinator {
     type View = CoordinatorView;
     type Note = Note;
 
+    /// Boots both parts, each from its own files.
     fn boot(config: &Config, durable: &Files<Coordinator>) -> Coordinator {
         let coordinator =
             mapreduce::Coordinator::boot(&config.coordinator, &files_of::<mapreduce::Coordinator>(durable));
@@ -103,6 +106,8 @@ impl Node for Coordinator {
         Coordinator { coordinator, clerk }
     }
 
+    /// Passes an input to the part that it is meant for; a start and a new configuration go to both. A message of another protocol only
+    /// leaves a note.
     fn handle(&mut self, at: Time, input: Input<Coordinator>, out: &mut impl Outbox<Coordinator>) {
         match input {
             Input::Start => {
@@ -130,6 +135,7 @@ impl Node for Coordinator {
         }
     }
 
+    /// Returns the coordinator's view. The client's state is not shown.
     fn view(&self) -> CoordinatorView {
         self.coordinator.view()
     }

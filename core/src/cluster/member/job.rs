@@ -14,6 +14,7 @@ use alloc::string::String;
 pub(super) fn config(id: NodeId, setup: &Setup<'_>) -> Config {
     let coordinators = setup.all::<Coordinator>();
     let store = setup.all::<Store>();
+    // The first of these nodes, or `id` as a placeholder if there is none.
     let first = |nodes: &[NodeId]| nodes.first().copied().unwrap_or(id);
     let cluster = setup.config;
     Config {
@@ -30,6 +31,7 @@ pub(super) fn config(id: NodeId, setup: &Setup<'_>) -> Config {
 }
 
 impl Phrase for Message {
+    /// Returns the message as a noun phrase, with its task or file if it is about one: `the report of …`.
     fn phrase(&self) -> String {
         match self {
             Message::Answer { answer: Answer::Run(run), .. } => format!("the assignment of {}", run.task),

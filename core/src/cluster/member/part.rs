@@ -21,7 +21,7 @@ pub trait Part: Node {
     /// The state of the checker in [`Part::judge`]; `()` if this kind has none.
     type Judge: Clone + Debug + Default;
 
-    /// Returns false if no cluster of this process can have such a node, so that the optimiser may leave its code out.
+    /// Returns false if this build of the program never creates such a node, so that the optimiser may leave the node's code out.
     fn can_exist() -> bool {
         true
     }
@@ -47,7 +47,7 @@ pub trait Part: Node {
         "its state".into()
     }
 
-    /// Describes in one sentence what the node did with its input.
+    /// Describes in one sentence what the node did with its input. `turn` is one step of the node; `names` gives the names of nodes.
     fn tell(turn: &Turn<'_, Self>, names: Names<'_>) -> Sentence;
 
     /// Lists the fields of the node's state that changed, with the paper's names for them.
@@ -55,7 +55,8 @@ pub trait Part: Node {
         Vec::new()
     }
 
-    /// Returns the requests that a user can make by name. Clients and coordinators have acts of their own instead.
+    /// Returns the requests that a user can make to such a node by name, such as `begin`. Empty for clients and coordinators, because their
+    /// requests are variants of `Act`.
     fn asks() -> Vec<Ask<Self::Request>> {
         Vec::new()
     }
@@ -127,7 +128,7 @@ impl Setup<'_> {
         (self.nodes)(P::CALLED)
     }
 
-    /// Returns the rules of a protocol that are on.
+    /// Returns the set of rules of one protocol, whose type of rule is `R`, without those that `off` names.
     pub fn rules<R: Rule>(&self) -> Rules<R> {
         let off = R::ALL.iter().filter(|rule| self.off.contains(&rule.name()));
         off.fold(Rules::ALL, |rules, &rule| rules.without(rule))

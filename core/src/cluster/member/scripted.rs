@@ -1,4 +1,7 @@
 //! The nodes and the client of a user's protocol as parts of a cluster: their configuration, their sentences and their drawing.
+//!
+//! `Scripted` is a node that runs the user's JavaScript, and `Program` is that code after loading. `is_used` is false in a build that never
+//! loads a protocol; the optimiser then leaves out the code that it guards.
 
 use super::part::{Called, Part, Setup, Shown};
 use super::turn::Turn;
@@ -22,6 +25,7 @@ const IN_A_TABLE: usize = 2_000;
 const REQUESTS_SHOWN: usize = 20;
 
 impl Phrase for Message {
+    /// Returns the message as a noun phrase, without its value.
     fn phrase(&self) -> String {
         match self {
             Message::Own { kind, .. } => format!("“{}”", kind.name),
@@ -30,6 +34,7 @@ impl Phrase for Message {
         }
     }
 
+    /// Formats the message in one line, with its value; empty in a build that never loads a protocol.
     fn describe(&self) -> String {
         if is_used() { self.with_value(IN_A_TABLE) } else { String::new() }
     }
@@ -66,7 +71,7 @@ impl Message {
     }
 }
 
-/// Returns the protocol of a cluster whose configuration has passed its check.
+/// Returns the cluster's protocol as a loaded program. Panics if there is none or it fails to load, so check the configuration first.
 fn program(config: &Config) -> Program {
     config.loaded().ok().flatten().expect("a protocol is loaded before its nodes are configured")
 }
@@ -87,14 +92,17 @@ impl Part for Scripted {
         node::Config { program: program(setup.config), id, seed: setup.config.seed }
     }
 
+    /// Returns the name that the user's program gave to the timer.
     fn timer(timer: Name) -> String {
         timer.0.into()
     }
 
+    /// Describes a disk write. It is always the fields that the program declares with `disk(…)`.
     fn written(_: &FileOp<(), State>, _: Names<'_>) -> String {
         "what it keeps under disk(…)".into()
     }
 
+    /// Describes a node's step: its input, the first two fields that it changed, and the messages that it sent.
     fn tell(turn: &Turn<'_, Scripted>, names: Names<'_>) -> Sentence {
         let name = names.of(turn.node);
         let cause = match &turn.input {
@@ -125,6 +133,7 @@ impl Part for Scripted {
         }
     }
 
+    /// Lists the fields that a step changed, each as `name old → new`.
     fn changes(before: &node::View, after: &node::View, _: Names<'_>) -> Vec<String> {
         let told = |(field, was, is): (&str, &Data, &Data)| {
             format!("{field} {} → {}", was.short(IN_A_SENTENCE), is.short(IN_A_SENTENCE))
@@ -132,7 +141,10 @@ impl Part for Scripted {
         changed(before, after).map(told).collect()
     }
 
+    /// Returns the node's state for the page. The label comes from the program's own `show` function if it has one, or else from the first
+    /// two fields with short values.
     fn show(node::View { program, id, state }: &node::View, _: Names<'_>) -> Option<Shown> {
+        // The name and the value of each field of the node.
         let fields = || program.outline().fields.iter().map(|field| &field.name).zip(&*state.0);
         let (role, number) = match program.outline().shows {
             true => program.show(*id, state).unwrap_or_else(|mistake| (mistake.to_string(), 0)),
@@ -192,16 +204,20 @@ impl Part for Client {
         is_used()
     }
 
+    /// Returns 1 if the cluster runs a user's protocol, because such a cluster has one client; otherwise 0.
     fn count(config: &Config) -> u16 {
         config.protocol.is_some().into()
     }
 
+    /// Returns the client's settings. A `quiet` client does not make the requests that the program plans.
     fn config(_: NodeId, setup: &Setup<'_>) -> client::Config {
         let quiet = setup.config.protocol.as_ref().is_some_and(|protocol| protocol.quiet);
         client::Config { program: program(setup.config), quiet }
     }
 
+    /// Describes the client's step: the request that it sent or repeated, or the answer that it got.
     fn tell(turn: &Turn<'_, Client>, names: Names<'_>) -> Sentence {
+        // The record of the request with this number; none if the step did not change the client, as when it ignores an answer.
         let answered = |number| turn.after?.asked.get(number);
         let text = match (&turn.input, turn.sent.first()) {
             (Input::Timer(client::Timer::Retry), Some((to, request))) => {
@@ -237,6 +253,7 @@ impl Part for Client {
         Sentence::plain(Topic::Client, text)
     }
 
+    /// Returns the client's state for the page: how many requests are answered, and the latest requests with their answers.
     fn show(view: &client::View, names: Names<'_>) -> Option<Shown> {
         let fields = view.asked.iter().rev().take(REQUESTS_SHOWN).map(|(number, asked)| {
             let answer = match &asked.answer {

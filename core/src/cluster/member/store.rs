@@ -1,4 +1,6 @@
 //! The file system that the nodes of MapReduce share.
+//!
+//! This file configures that node, the *store*, and describes its steps and disk writes in words.
 
 use super::job;
 use super::part::{Called, Part, Setup, tell_routine};
@@ -16,6 +18,7 @@ impl Part for Store {
     const CALLED: Called = Called::Names(&["store"]);
     type Judge = ();
 
+    /// Returns 1 if the cluster has workers, because MapReduce needs one store; otherwise 0.
     fn count(config: &Config) -> u16 {
         u16::from(config.workers > 0)
     }
@@ -32,6 +35,7 @@ impl Part for Store {
         written(write)
     }
 
+    /// Describes in one sentence what the store did with its input, which is usually a file request.
     fn tell(turn: &Turn<'_, Store>, names: Names<'_>) -> Sentence {
         let name = names.of(turn.node);
         match &turn.input {

@@ -50,6 +50,7 @@ pub struct Config {
 }
 
 impl Config {
+    /// Builds the configuration from the cluster's manager, participants and rules.
     fn new(setup: &Setup<'_>) -> Config {
         let manager = setup.all::<Manager>().first().copied().unwrap_or(NodeId(0));
         Config { manager, participants: setup.all::<Participant>(), rules: setup.rules() }
@@ -170,6 +171,7 @@ impl Manager {
     /// Sends a message to each participant that has not answered yet, after the ledger is on the disk.
     fn send_to_silent(&self, message: Message, out: &mut impl Outbox<Manager>) {
         let answered = self.answered.get(&message.transaction());
+        // True if this participant has not answered in the transaction's current phase.
         let silent = |participant: &&NodeId| answered.is_none_or(|answered| !answered.contains(participant));
         for &participant in self.config.participants.iter().filter(silent) {
             out.send(participant, message);
@@ -246,6 +248,7 @@ impl Node for Manager {
         Manager { config: config.clone(), overdue: ledger.begun, ledger, answered: BTreeMap::new() }
     }
 
+    /// Handles one input. A user's request (`Call`) begins a transaction: the manager saves it and asks all participants for their votes.
     fn handle(&mut self, _: Time, input: Input<Manager>, out: &mut impl Outbox<Manager>) {
         match input {
             Input::Start | Input::Timer(Retry) => self.retry(out),
@@ -317,11 +320,14 @@ impl Node for Participant {
     type View = Participant;
     type Note = Note;
 
+    /// Boots from the saved records. A crash loses a user's request to vote no.
     fn boot(config: &Config, durable: &Files<Participant>) -> Participant {
         let records = durable.get(&File).cloned().unwrap_or_default();
         Participant { config: config.clone(), records, refuses: false }
     }
 
+    /// Handles one input. At a start or a time-out, the participant asks for the decision on each prepared transaction. A user's request
+    /// (`Call`) makes it vote no next time.
     fn handle(&mut self, _: Time, input: Input<Participant>, out: &mut impl Outbox<Participant>) {
         match input {
             Input::Start | Input::Timer(Retry) => {
@@ -349,10 +355,12 @@ impl Part for Manager {
     const CALLED: Called = Called::Names(&["manager"]);
     type Judge = ();
 
+    /// Returns 1 if the cluster has participants, because they need one manager; otherwise 0.
     fn count(cluster: &Cluster) -> u16 {
         u16::from(cluster.other("participant") > 0)
     }
 
+    /// Returns the one request that a user can make to the manager: to begin a transaction.
     fn asks() -> Vec<Ask<Please>> {
         [Ask { name: "begin", title: "Begin a transaction", request: Please }].into()
     }
@@ -365,6 +373,7 @@ impl Part for Manager {
         config.rules_off()
     }
 
+    /// Returns the manager's state for the page: each open transaction with its phase and the participants that have answered.
     fn show(view: &Manager, names: Names<'_>) -> Option<Shown> {
         let open = view.ledger.open.iter().map(|(number, decision)| {
             let answered = view.answered.get(number).into_iter().flatten().map(|&node| names.of(node));
@@ -381,6 +390,7 @@ impl Part for Manager {
         Some(Shown { role: role.into(), number: view.ledger.begun, fields: open.collect() })
     }
 
+    /// Describes the manager's step in one sentence: a new transaction, a vote that it got, or a decision that it sent.
     fn tell(turn: &Turn<'_, Manager>, names: Names<'_>) -> Sentence {
         let name = names.of(turn.node);
         let decision = turn.sent.iter().find_map(|(_, message)| match message {
@@ -418,6 +428,7 @@ impl Part for Participant {
         cluster.other("participant")
     }
 
+    /// Returns the one request that a user can make to a participant: to vote no on the next transaction.
     fn asks() -> Vec<Ask<Please>> {
         [Ask { name: "refuse", title: "Vote no next time", request: Please }].into()
     }
@@ -430,6 +441,7 @@ impl Part for Participant {
         config.rules_off()
     }
 
+    /// Returns the participant's state for the page: its last eight transactions. The state of the latest is its label.
     fn show(view: &Participant, _: Names<'_>) -> Option<Shown> {
         let name = |state| match state {
             State::Prepared => "prepared",
@@ -443,6 +455,7 @@ impl Part for Participant {
         Some(Shown { role: role.into(), number, fields: fields.collect() })
     }
 
+    /// Describes the participant's step in one sentence: its vote, the decision that it followed, or that it is blocked.
     fn tell(turn: &Turn<'_, Participant>, names: Names<'_>) -> Sentence {
         let name = names.of(turn.node);
         let text = match (&turn.input, turn.after) {

@@ -1,4 +1,6 @@
 //! A MapReduce worker.
+//!
+//! This file configures the worker, and describes its steps and disk writes in words.
 
 use super::part::{Called, Part, Setup, tell_routine};
 use super::turn::Turn;
@@ -29,6 +31,7 @@ impl Part for Worker {
         config.rules.off().map(|rule| rule.name()).collect()
     }
 
+    /// Describes a disk write: a chunk of a file, or the worker's incarnation number, which grows with each restart.
     fn written(write: &FileOp<WorkerFile, WorkerContent>, _: Names<'_>) -> String {
         match write {
             FileOp::Put(WorkerFile::Chunk(chunk), WorkerContent::Bytes(bytes)) => {
@@ -43,6 +46,7 @@ impl Part for Worker {
         }
     }
 
+    /// Describes in one sentence what the worker did with its input. The timer `Work` runs out when it has finished computing a task.
     fn tell(turn: &Turn<'_, Worker>, names: Names<'_>) -> Sentence {
         let name = names.of(turn.node);
         match &turn.input {

@@ -2,6 +2,9 @@
 //!
 //! `kinds!` generates an enum for each associated type of a node (timer, file, view and so on), with a variant for each kind, and the
 //! conversions in both directions.
+//!
+//! `Part::can_exist` is false in a build that never creates a kind of node. The functions here test it so that the optimiser can leave out
+//! that kind's code.
 
 use super::part::Part;
 use super::turn::Turn;
@@ -154,6 +157,7 @@ macro_rules! kinds {
             type View = View;
             type Note = Note;
 
+            /// Boots a node of the kind that the configuration is for.
             fn boot(config: &MemberConfig, durable: &Files<Member>) -> Member {
                 match config { $(MemberConfig::$kind(config) => Member::$kind(wrap::boot(config, durable)),)+ }
             }
@@ -172,10 +176,12 @@ macro_rules! kinds {
         }
 
         impl node::Content for Content {
+            /// Returns the length if the content is plain bytes; none for a value that is written whole or not at all.
             fn bytes(&self) -> Option<u64> {
                 match self { $(Content::$kind(content) => content.bytes(),)+ }
             }
 
+            /// Returns the first `len` bytes of the content: what is left of a write that a crash has torn.
             fn prefix(&self, len: u64) -> Content {
                 match self { $(Content::$kind(content) => Content::$kind(content.prefix(len)),)+ }
             }
@@ -199,6 +205,7 @@ macro_rules! kinds {
             pub fn asks(self) -> Vec<Ask<Request>> {
                 match self {
                     $(Kind::$kind => {
+                        // Converts this kind's own request into the `Request` that all kinds share.
                         let wrap = |Ask { name, title, request }| Ask { name, title, request: Request::$kind(request) };
                         <$node>::asks().into_iter().map(wrap).collect()
                     })+
@@ -344,10 +351,12 @@ macro_rules! protocols {
                 match self { $(Message::$protocol(message) => message.kind(),)+ }
             }
 
+            /// Returns true if the network may duplicate this message. Its protocol decides.
             fn can_be_copied(&self) -> bool {
                 match self { $(Message::$protocol(message) => message.can_be_copied(),)+ }
             }
 
+            /// Returns the kinds of message of all protocols in the list.
             fn kinds() -> Vec<&'static node::Kind> {
                 core::iter::empty()$(.chain(<$message>::kinds()))+.collect()
             }

@@ -1,4 +1,6 @@
 //! Translates a single line of the scenario language, such as `crash leader`, into acts for an existing run.
+//!
+//! An *act* is one thing that a user does to a cluster. A *script* is a saved run: its configuration, its acts and a moment in it.
 
 use super::parse::beat;
 use super::run::Runner;

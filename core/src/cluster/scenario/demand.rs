@@ -15,11 +15,13 @@ pub(super) fn demand(fact: &Fact, name: &dyn Fn(&Word) -> String) -> Option<Stri
 
 /// Like [`demand`]. If `not` is true, the clause demands the opposite of the fact.
 fn clause(fact: &Fact, not: bool, name: &dyn Fn(&Word) -> String) -> Option<String> {
+    // Joins a subject and a verb phrase: `S3 must lead`. With `not`: `S3 must not lead`, or `no server may lead`.
     let must = |who: &str, what: &str| match who.strip_prefix("a ").or(who.strip_prefix("an ")) {
         Some(who) if not => format!("no {who} may {what}"),
         _ if not => format!("{who} must not {what}"),
         _ => format!("{who} must {what}"),
     };
+    // Like `must`, with a node as the subject.
     let of = |node: &Word, what: &str| must(&name(node), what);
     Some(match fact {
         Fact::Noted { .. } | Fact::Broken(_) => return None,
@@ -68,6 +70,7 @@ fn clause(fact: &Fact, not: bool, name: &dyn Fn(&Word) -> String) -> Option<Stri
             let several = flights.kind == "entries";
             let article = if flights.kind.starts_with(['a', 'e', 'i', 'o']) { "an " } else { "a " };
             let (it, way) = if several { ("", "their") } else { (article, "its") };
+            // Writes one end of the message's path, such as ` from S3`; empty if the fact names no node there.
             let end = |word: &str, node: &Option<Word>| {
                 node.as_ref().map_or_else(String::new, |node| format!(" {word} {}", name(node)))
             };

@@ -1,4 +1,7 @@
 //! Facts: the statements about a cluster that a scenario can wait for or assert, and their evaluation.
+//!
+//! A `Word` is a node's name as the scenario writes it, such as `S1` or `leader`. A *note* is a node's reason for refusing or ignoring an
+//! input.
 
 use super::Word;
 use super::flights::Flights;
@@ -256,6 +259,7 @@ impl Scene<'_> {
                 })
             }
             Fact::EqualLogs => {
+                // The last index of a server's log and the hash of all its entries; none while the server is down.
                 let log = |node| {
                     server(self.world, node).map(|view| (view.raft.log.last_index(), view.raft.log.chain()))
                 };
@@ -280,6 +284,7 @@ impl Scene<'_> {
                 number.is_some_and(|number| (*least..=*most).contains(&number))
             }
             Fact::Value { key, node, value } => {
+                // True if the server's store has this value for the key. A missing key counts as an empty text.
                 let held = |view: &ServerView| {
                     view.store.get(&key.as_str().into()).map_or("", |held| held.as_str()) == value
                 };
@@ -314,7 +319,8 @@ impl Scene<'_> {
         })
     }
 
-    /// Returns the role that a node with a generic drawing shows; none while it is down.
+    /// Returns the label that the page shows on a node, such as `prepared`; none while it is down, or if its kind has a special drawing, as
+    /// a Raft server has. Fails if the name is unknown.
     pub(super) fn shown(&self, node: &Word) -> Result<Option<String>, String> {
         let view = self.world.view((self.resolve)(node)?);
         let names = |node| self.watch.roster().name(node);
@@ -403,6 +409,7 @@ impl Scene<'_> {
         let running: Vec<_> =
             members.into_iter().filter_map(|node| Some((node, &server(self.world, node)?.raft))).collect();
         let latest = running.iter().map(|(_, raft)| raft.current_term).max();
+        // This server with the candidate that it voted for in the latest term; none if it has not voted in that term.
         let vote = |(node, raft): &(NodeId, &raft::View<_>)| {
             Some((*node, raft.voted_for.filter(|_| Some(raft.current_term) == latest)?))
         };
@@ -410,7 +417,8 @@ impl Scene<'_> {
         votes.is_some_and(|votes| quorum.is_split(&votes))
     }
 
-    /// Resolves the names of the sender and the receiver of these messages.
+    /// Returns the ids of the sender and the receiver that a selection of messages names; none for an end that it leaves open. Fails if a
+    /// name is unknown.
     pub(super) fn between(&self, flights: &Flights) -> Result<super::flights::Between, String> {
         let from = flights.from.as_ref().map(self.resolve).transpose()?;
         Ok((from, flights.to.as_ref().map(self.resolve).transpose()?))
@@ -431,7 +439,7 @@ impl Scene<'_> {
         view.ok_or_else(|| format!("{} is not a running client", word.0))
     }
 
-    /// Returns the latest job of the coordinator in charge.
+    /// Returns the latest MapReduce job of the coordinator in charge; none if no coordinator is up, or it has no job.
     fn job(&self) -> Option<&JobView> {
         coordinator(self.world, in_charge(self.world, self.watch.roster())?)?.job.as_ref()
     }

@@ -50,7 +50,7 @@ pub fn kinds() -> Vec<&'static str> {
     names
 }
 
-/// Returns the names of the kinds of message in a cluster: those of its protocol if it has one, or else [`kinds`].
+/// Returns the names of the kinds of message in a cluster: those of `program`, a user's protocol, if it runs one, or else [`kinds`].
 pub(super) fn kinds_of(program: Option<&Program>) -> Vec<&'static str> {
     let Some(program) = program else { return kinds() };
     let own = program.handlers(Event::Message).map(|(_, name)| name.0);
@@ -105,6 +105,7 @@ impl fmt::Display for Flights {
 
 /// Lists all messages in flight, for an error message.
 pub(super) fn in_flight(world: &World<Member>, roster: Roster) -> String {
+    // Describes one message: `vote from S3 to S1`.
     let told = |flight: &Flight<Member>| {
         let held = if flight.arrives_at.is_none() { " (held)" } else { "" };
         format!(

@@ -149,6 +149,7 @@ pub(super) fn word(act: &Act) -> &'static str {
 
 /// Returns true if two acts make the same change to both directions of a link at the same time. Together they count once.
 fn are_both_directions(first: &Recorded<Act>, second: &Recorded<Act>) -> bool {
+    // The sender, the receiver and the new state of the link that an act changes; none for other acts.
     let ends = |act: &Act| match act {
         Act::Fault(Fault::Link { from, to, state }) => Some((*from, *to, *state)),
         _ => None,
@@ -175,6 +176,7 @@ impl Goal {
             }
             before = Some(act);
             let what = word(&act.act);
+            // The index of the item of the allowance that has this word.
             let named = |name: &str| self.allowance.iter().position(|allowed| allowed.what == name);
             let place = named(what).or_else(|| named(ANYTHING));
             let refused = match place.map(|place| (self.allowance[place].most, &mut spent[place])) {
@@ -197,6 +199,7 @@ impl Goal {
 
     /// Describes the allowance: `crash a node 3 times, heal the network`.
     fn allowed(&self) -> String {
+        // Describes one item of the allowance: `crash a node 3 times`.
         let told = |Allowed { what, most }: &Allowed| match most {
             None => describe(what).into(),
             Some(1) => format!("{} once", describe(what)),

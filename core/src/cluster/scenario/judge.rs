@@ -1,4 +1,7 @@
 //! The judge of goals: replays a user's run from its script, and says whether it has reached the scenario's goal.
+//!
+//! A *script* is a saved run: its configuration, its acts and the moment at which it was saved. A `Stage` is a running scenario: its
+//! timeline, and the names that it has given to nodes.
 
 use super::demand::demand;
 use super::goal::Goal;
@@ -61,6 +64,7 @@ struct Progress {
 impl Judge {
     /// Creates the judge of a scenario's goal, by running the scenario up to that goal. Fails if it has no goal, or if a line fails.
     pub fn new(scenario: &Scenario) -> Result<Judge, Failure> {
+        // The failure for a scenario without a goal.
         let why = || Failure { line: 1, why: "this scenario has no goal".into() };
         let goal = scenario.goal.clone().ok_or_else(why)?;
         Ok(Judge::at(goal, run::up_to_the_goal(scenario)?))
@@ -79,9 +83,11 @@ impl Judge {
         Place { at: begin.at, step: begin.step }
     }
 
-    /// Replays the script up to the moment at which it was saved, and returns whether the goal is solved, failed or still open.
+    /// Replays the script up to the moment at which it was saved, and returns the verdict: solved, failed or still open. Keeps the replay,
+    /// so that the next call can continue from there.
     pub fn judge(&mut self, script: &Script<Watch>) -> Judged {
         let (begin, saved) = (self.begin(), script.saved);
+        // Builds a verdict that has no `due` time.
         let judged = |standing, at, spent, why| Judged { standing, at, spent, why, due: None };
         if (saved.step, saved.at) < (begin.step, begin.at) {
             return judged(Standing::Open, saved, Vec::new(), format!("The task begins at {}.", begin.at));
@@ -120,7 +126,8 @@ impl Judge {
 }
 
 impl Progress {
-    /// Replays up to `until`, and returns the moment at which the goal was reached, if it was.
+    /// Replays up to `until`, and returns the moment at which all facts of the goal had been true for `goal.lasting`; none if that has not
+    /// happened.
     fn replay_until(&mut self, goal: &Goal, until: Place) -> Option<Place> {
         while self.reached.is_none() {
             let before = self.stage.timeline.now();
@@ -150,6 +157,7 @@ impl Progress {
             };
         }
         let missing = goal.reach.iter().filter(|wanted| !self.stage.is(&wanted.fact).unwrap_or(false));
+        // The name by which the user knows a node.
         let name = |word: &Word| self.stage.called(word);
         let missing: Vec<_> = missing.filter_map(|wanted| demand(&wanted.fact, &name)).collect();
         match missing[..] {

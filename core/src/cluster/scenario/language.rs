@@ -96,6 +96,7 @@ const WITH_A_PROTOCOL: [(&str, &str); 6] = [
 pub fn language() -> Vec<Chapter> {
     let entry = |example: &str, means: &str| Entry { example: example.to_string(), means: means.to_string() };
     let chapter = |title, written, about, entries| Chapter { title, about, written, entries };
+    // Turns a table of examples and their meanings into entries.
     let fixed =
         |entries: &[(&str, &str)]| entries.iter().map(|(example, means)| entry(example, means)).collect();
     let facts = FIXED.iter().map(|(example, means, _)| entry(example, means));

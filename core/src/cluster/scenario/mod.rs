@@ -307,8 +307,8 @@ impl Scenario {
         Scenario::parse_with(text, &Runtime::default(), None)
     }
 
-    /// Parses the text of a scenario whose nodes may run a protocol. That program is loaded with `runtime`, which runs its code.
-    /// [`Source::read`] tells the program without running it, and says what becomes of `given`.
+    /// Parses the text of a scenario whose nodes may run a protocol. That program is loaded with `runtime`, which runs its code. `given` is
+    /// a protocol from outside, which replaces the one that the text names. [`Source::read`] finds the program without running it.
     pub fn parse_with(
         text: &str,
         runtime: &Runtime,

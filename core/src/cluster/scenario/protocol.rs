@@ -1,4 +1,7 @@
 //! Facts about a user's protocol: the fields of its nodes, its claims, and the answers that its client has got.
+//!
+//! A *claim* is a property that the protocol states in words. `Claims` is their checker; it also has the latest state of each node and of
+//! the client. A `Scene` is the cluster at one moment.
 
 use super::Word;
 use super::fact::{Fact, Scene};
@@ -59,7 +62,9 @@ pub enum Expected {
 }
 
 impl Expected {
+    /// Returns true if `value` is as expected. A value that is not a number is never at least or at most a limit.
     fn accepts(&self, value: &Data) -> bool {
+        // Compares the value with `limit`; none if the value is not a number.
         let reaches = |limit: i64| Some(doubled(value.text())?.cmp(&(2 * i128::from(limit))));
         match self {
             Expected::Exactly(expected) => is_same(expected, value),
@@ -70,8 +75,10 @@ impl Expected {
 }
 
 impl ProtocolFact {
-    /// Returns the subject and the predicate of the fact as a demand: `r2` must `be answered`.
+    /// Returns the subject and the predicate of a sentence that tells the user what a goal needs: `r2` must `be answered`. `name` gives the
+    /// text for a node.
     pub(super) fn demand(&self, name: &dyn Fn(&Word) -> String) -> (String, String) {
+        // Names the request with this number, or the client if there is no number.
         let request = |number: &Option<u16>| {
             number.map_or("the client".into(), |number| format!("the request r{number}"))
         };
@@ -135,6 +142,7 @@ impl Scene<'_> {
         parts.dedup();
         let down = self.world.ids().filter(|&node| self.world.view(node).is_none());
         parts.extend(down.map(|node| format!("{} is down", roster.name(node))));
+        // Describes one request with its answer, or says that it waits.
         let told = |(number, Asked { request, answer, .. }): (&u16, &Asked)| {
             let answer =
                 answer.as_ref().map(|answer| format!("has the answer {}", answer.value.short(IN_A_SENTENCE)));
@@ -148,7 +156,7 @@ impl Scene<'_> {
         format!("At {}: {}.", self.world.now(), parts.join("; "))
     }
 
-    /// Adds a clause for each field, claim or message that a fact names.
+    /// Adds to `parts` a clause with the actual state of each field, claim or message that a fact names, for an error message.
     fn describe_parts(&self, claims: &Claims, fact: &Fact, parts: &mut Vec<String>) {
         match fact {
             Fact::Not(fact) => self.describe_parts(claims, fact, parts),
@@ -174,7 +182,8 @@ impl Scene<'_> {
         }
     }
 
-    /// Returns what is at a path in a field of a node.
+    /// Returns the value of a field of the node named `word`, or the part of it to which the keys in `path` lead. Fails if the node or the
+    /// field is unknown, or the node is the client.
     fn field(&self, claims: &Claims, word: &Word, field: &str, path: &[String]) -> Result<Data, String> {
         let (node, program) = ((self.resolve)(word)?, claims.program());
         if self.watch.roster().kind(node) == Some(Kind::Caller) {
@@ -218,12 +227,14 @@ fn is_same(one: &Data, other: &Data) -> bool {
 
 /// Returns the text of a value with the keys of each object in alphabetical order.
 fn sorted(value: &str) -> String {
+    // The comma-separated items between these brackets; none if the value is not enclosed in them.
     let inside =
         |open, close| value.strip_prefix(open)?.strip_suffix(close).map(|inner| split_outside(inner, ", "));
     if let Some(items) = inside('[', ']') {
         return format!("[{}]", items.into_iter().map(sorted).collect::<Vec<_>>().join(", "));
     }
     let Some(entries) = inside('{', '}') else { return value.into() };
+    // One `key: value` of an object, with the objects inside it sorted too.
     let entry = |entry| split_outside(entry, ": ").into_iter().map(sorted).collect::<Vec<_>>().join(": ");
     let mut entries: Vec<String> = entries.into_iter().map(entry).collect();
     entries.sort();

@@ -1,4 +1,6 @@
 //! Questions to the student. Each answer is a fact, so the run says which one is right.
+//!
+//! A `Stage` is the running scenario: it evaluates facts, and knows the names that the scenario has given to nodes.
 
 use super::Fact;
 use super::stage::Stage;
@@ -51,6 +53,7 @@ pub(super) struct Open {
 }
 
 impl Open {
+    /// Starts to track a question that is not asked yet. No answer counts as true so far.
     pub(super) fn new(question: &Question) -> Open {
         Open {
             question: question.clone(),

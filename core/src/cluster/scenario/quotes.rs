@@ -16,7 +16,8 @@ pub(super) fn split_outside<'a>(text: &'a str, separator: &str) -> Vec<&'a str> 
     parts
 }
 
-/// Splits a text at the last `separator` after which all quotes and brackets are closed. What stands before it may be prose.
+/// Splits a text at the last `separator` after which the rest has no open quote or bracket; none if there is no such separator. The text
+/// before it is not checked, because prose may have a lone apostrophe.
 pub(super) fn split_last<'a>(text: &'a str, separator: &str) -> Option<(&'a str, &'a str)> {
     let mut splits =
         text.rmatch_indices(separator).map(|(place, _)| (&text[..place], &text[place + separator.len()..]));

@@ -1,4 +1,7 @@
 //! Runs a scenario line by line, on a timeline like that of any other run.
+//!
+//! A `Beat` is a parsed line. A `Deed` is a line that acts on the cluster; it becomes `Act`s when the names of its nodes are resolved. The
+//! `Stage` holds the timeline and those names. A *note* is a node's reason for refusing or ignoring an input.
 
 use super::fact;
 use super::flights::{Flights, in_flight};
@@ -96,7 +99,8 @@ pub(super) struct Runner {
     answered: Vec<Answered>,
 }
 
-/// Runs a scenario. A program that is not ours is watched for hidden state, with which the run would not replay.
+/// Runs a scenario. If its nodes run a user's program, also fails if that program keeps state outside of its declared fields, because the
+/// run could then not be replayed.
 pub(super) fn run(scenario: &Scenario) -> Result<Telling, Failure> {
     let (Some(source), Ok(Some(program))) = (&scenario.source, scenario.config.loaded()) else {
         return play(scenario);
@@ -184,6 +188,7 @@ impl Runner {
             self.beat(&line.beat).map_err(failed)?;
             self.collect_rules_off();
             let verdicts = self.stage.timeline.subject().verdicts();
+            // True if a violation of this property is expected: the scenario lists it, or a rule has been off.
             let foreseen =
                 |name| !self.rules_off.is_empty() || scenario.will_break().any(|known| known == name);
             let unforeseen = verdicts.violations().iter().find(|violation| !foreseen(violation.name()));
@@ -217,7 +222,7 @@ impl Runner {
         Ok(Played { timeline, judged })
     }
 
-    /// Returns true if a line would do exactly this act at this moment. The line is not run, but a `submit` line empties `texts`.
+    /// Returns true if the line `beat` would do exactly this act at this moment. The line is not run, but a `submit` line empties `texts`.
     pub(super) fn means(&mut self, beat: &Beat, act: &Act) -> bool {
         match beat {
             Beat::Do(Deed::Flight(flights, fate)) => {
@@ -362,6 +367,7 @@ impl Runner {
 
     /// Resolves the names in a deed, and returns its acts in order; no acts for a deed on messages. A job takes its inputs out of `texts`.
     fn acts(&mut self, deed: &Deed) -> Result<Vec<Act>, String> {
+        // Resolves names to nodes. `others` is left out, and `with_others` fills it in where it is allowed.
         let nodes = |words: &Vec<Word>| {
             let named = words.iter().filter(|word| word.0 != OTHERS);
             named.map(|word| self.stage.node(word)).collect::<Result<Vec<_>, _>>()
@@ -413,6 +419,7 @@ impl Runner {
 
     /// Returns the links between these ends as pairs of sender and receiver.
     fn links(&self, ends: &Ends) -> Result<Vec<(NodeId, NodeId)>, String> {
+        // Resolves names to nodes. `others` is left out, and `with_others` fills it in below.
         let named = |words: &[Word]| {
             let words = words.iter().filter(|word| word.0 != OTHERS);
             words.map(|word| self.stage.node(word)).collect::<Result<Vec<_>, _>>()

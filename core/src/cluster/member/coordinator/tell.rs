@@ -1,4 +1,6 @@
 //! The coordinator as a kind of node in a cluster: its configuration, and the sentences that describe its steps.
+//!
+//! A `Turn` is one step of the coordinator. Its notes are the reasons that the coordinator gave for what it did.
 
 use super::{Config, Content, Coordinator, File, Message, Timer};
 use crate::base::rules::Rule as _;
@@ -19,6 +21,7 @@ impl Part for Coordinator {
     const CALLED: Called = Called::Names(&["coordinator", "standby"]);
     type Judge = ();
 
+    /// Returns the number of coordinators: 0 without workers, 2 if the coordinator is replicated, otherwise 1.
     fn count(config: &Cluster) -> u16 {
         match config.coordinator {
             _ if config.workers == 0 => 0,
@@ -27,6 +30,7 @@ impl Part for Coordinator {
         }
     }
 
+    /// Returns the coordinator's settings. A replicated one also gets a key/value client, through which it stores its state.
     fn config(id: NodeId, setup: &Setup<'_>) -> Config {
         let coordinator = job::config(id, setup);
         let clerk = coordinator.replicated.then(|| Clerk::config(id, setup));
@@ -37,6 +41,7 @@ impl Part for Coordinator {
         config.coordinator.rules.off().map(|rule| rule.name()).collect()
     }
 
+    /// Returns a timer's name in scripts. A coordinator has the same type of timer as a worker, so it uses the worker's names.
     fn timer(timer: Timer) -> String {
         match timer {
             Timer::Kv(timer) => Clerk::timer(timer),
@@ -44,6 +49,7 @@ impl Part for Coordinator {
         }
     }
 
+    /// Describes a disk write: the coordinator's count of jobs, or the incarnation number of its key/value client.
     fn written(write: &FileOp<File, Content>, _: Names<'_>) -> String {
         match write {
             FileOp::Put(_, Content::Job(journal)) => format!("{} jobs accepted", journal.jobs),
@@ -51,6 +57,7 @@ impl Part for Coordinator {
         }
     }
 
+    /// Describes in one sentence what the coordinator did with its input.
     fn tell(turn: &Turn<'_, Coordinator>, names: Names<'_>) -> Sentence {
         let name = names.of(turn.node);
         match &turn.input {
@@ -152,6 +159,7 @@ fn tell_report(turn: &Turn<'_, Coordinator>, from: &str, to: &str, task: TaskId,
         let text = format!("{to} has it written down that {from} completed {task}, before it counts.");
         return Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text);
     };
+    // The stage of the latest job; none if there is no job.
     let stage = |view: &mapreduce::CoordinatorView| view.job.as_ref().map(|job| job.stage);
     let rest = match stage(after).filter(|_| stage(before) != stage(after)) {
         Some(Stage::Reduce) => " That was the last map: reduces can begin.",

@@ -11,7 +11,8 @@ use alloc::format;
 use alloc::rc::Rc;
 use alloc::string::String;
 
-/// Describes a change of a guest's role, log or delivered entries; none if the step changed none of them.
+/// Describes a change of the role, log or delivered entries of the guest `name`; none if the step changed none of them. To deliver an entry
+/// is to hand it to the service, which applies it.
 fn tell_change(turn: &Turn<'_, Server>, name: &str) -> Option<Sentence> {
     let (before, after) = turn.both()?;
     let (was, is) = (&before.raft, &after.raft);

@@ -77,10 +77,12 @@ pub(super) fn holders(
     from: &str,
 ) -> Option<String> {
     let Role::Leader { progress } = &turn.after?.raft.role else { return None };
+    // True for the leader itself, and for a follower that the leader knows to have the entry.
     let holds = |server: &NodeId| {
         *server == turn.node
             || progress.iter().any(|(peer, known)| peer == server && known.match_index >= index)
     };
+    // The number of these servers that hold the entry.
     let count = |servers: &[NodeId]| servers.iter().filter(|&server| holds(server)).count();
     Some(match before.raft.log.members().map(|members| (&members.voters, &members.next)) {
         Some((old, Some(new))) => {

@@ -1,4 +1,7 @@
 //! A Raft server with its key/value store.
+//!
+//! This file configures the server and describes its steps in words. A `Turn` is one step of the server; a note is the reason that the
+//! server gave for refusing or ignoring its input.
 
 pub mod raft;
 mod guest;
@@ -27,6 +30,8 @@ impl Part for Server {
         config.servers + config.spares
     }
 
+    /// Builds the settings of Raft and of the service for the server `id`. `guests` is set only if the servers run a user's own Raft
+    /// program.
     fn config(id: NodeId, setup: &Setup<'_>) -> ServerConfig {
         let config = setup.config;
         let raft = crate::protocols::raft::Config {
@@ -62,6 +67,8 @@ impl Part for Server {
         raft.chain(config.rules.off().map(|rule| rule.name())).collect()
     }
 
+    /// Describes a disk write: the term, the vote and the end of the log. A *hosted* state was saved by a user's own Raft program, and only
+    /// that program can read it.
     fn written(write: &FileOp<File, HardState<Command>>, names: Names<'_>) -> String {
         let FileOp::Put(_, state) = write else { return "its state".into() };
         if state.is_hosted() {
@@ -72,6 +79,7 @@ impl Part for Server {
         format!("term {}, {vote}, log to {}", state.current_term, state.log.last_index())
     }
 
+    /// Describes in one sentence what the server did with its input.
     fn tell(turn: &Turn<'_, Server>, names: Names<'_>) -> Sentence {
         match &turn.input {
             Input::Message { from, body: Message::Raft(message) } => {
@@ -87,6 +95,7 @@ impl Part for Server {
         }
     }
 
+    /// Lists the fields of Raft's state that a step changed, each like `currentTerm 1 → 2`.
     fn changes(before: &ServerView, after: &ServerView, names: Names<'_>) -> Vec<String> {
         raft::changes(before, after, names)
     }

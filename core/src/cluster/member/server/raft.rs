@@ -1,4 +1,7 @@
 //! Sentences that describe the steps of a Raft server. In all functions, `to` is this server's name and `from` is the sender's.
+//!
+//! A `Turn` is one step of the server; its views `before` and `after` are none if the step changed nothing. A *guest* is a user's own Raft
+//! program. A log's `chain_at` is the hash of all its entries up to an index.
 
 use super::{guest, members};
 use crate::cluster::member::turn::Turn;
@@ -188,6 +191,7 @@ pub(super) fn tell_message(
 
 /// Extends the sentence `told` if the server also took a snapshot in this step.
 fn with_snapshot(turn: &Turn<'_, Server>, name: &str, told: Sentence) -> Sentence {
+    // True if a new snapshot replaced entries at the start of the log.
     let compacted = |(before, after): &(&ServerView, &ServerView)| {
         after.raft.log.base_index() > before.raft.log.base_index()
     };
@@ -455,6 +459,7 @@ fn last_common_index(before: &ServerView, after: &ServerView) -> u64 {
 pub(super) fn changes(before: &ServerView, after: &ServerView, names: Names) -> Vec<String> {
     let (old, new) = (&before.raft, &after.raft);
     let mut changes = Vec::new();
+    // Adds a line for the field `what` if its old value `from` differs from its new value `to`.
     let mut changed = |what: &str, from: &dyn Display, to: &dyn Display| {
         if from.to_string() != to.to_string() {
             changes.push(format!("{what} {from} → {to}"));

@@ -17,6 +17,7 @@ pub(crate) fn departed(
     roster: Roster,
     verdicts: &mut Verdicts,
 ) {
+    // The content of this file on the sender's disk; none if there is no such file.
     let file = |name| world.durable(from).and_then(|files| files.get(&name));
     let is_kept = match file(member::File::Manager(File)).or_else(|| file(member::File::Participant(File))) {
         Some(Content::Manager(ledger)) => is_in_ledger(message, ledger),

@@ -1,4 +1,7 @@
 //! Parses deeds: the lines that act on a cluster, such as `crash S1`. In all functions, `rest` is the line after its first word.
+//!
+//! A parameter `program` is the user's protocol that the nodes run, if any; it has the names of its messages. `Wrong::Form` is the error
+//! for a line that does not look like the examples.
 
 use super::form::{Form, Reader, Wrong, read};
 use super::words::{ends, flights, nodes, number, range, span, split, switch, word};
@@ -226,7 +229,7 @@ pub(in crate::cluster::scenario) const DEEDS: &[Form<Reader<Deed>>] = &[
     }),
 ];
 
-/// Parses a deed; none if no deed begins with this verb.
+/// Parses a deed from its first word `verb` and the rest of its line; none if no deed begins with this verb.
 pub(super) fn deed(verb: &str, rest: &str, program: Loaded<'_>) -> Option<Read<Deed>> {
     read(DEEDS, verb, |read| read(rest, program)).or_else(|| {
         match (node_fault(verb), fault_without_arguments(verb)) {
@@ -339,6 +342,7 @@ fn submit(text: &str, _: Loaded<'_>) -> Done {
     let (asked, reduces) = text.split_once(" into ").ok_or(Wrong::Form)?;
     let mut words = asked.split_whitespace();
     let name = words.next().unwrap_or_default();
+    // The names of the built-in MapReduce programs, for the error message.
     let known = || Program::PLAIN.iter().map(Program::name).collect::<Vec<_>>().join(", ");
     let app = Program::PLAIN.into_iter().find(|program| program.name() == name);
     let app = app.ok_or_else(|| format!("there is no program `{name}`; there are: {}", known()))?;

@@ -1,4 +1,6 @@
 //! Parses facts, such as `S1 leads`.
+//!
+//! A parameter `program` is the user's protocol that the nodes run, if any. `Read` is a result whose error is a message for the author.
 
 use super::words::{addressed, nodes, number, word};
 use super::{Loaded, Read, protocol};
@@ -20,6 +22,7 @@ pub(in crate::cluster::scenario) struct FactForm<F = fn(&str) -> Option<Read<Fac
     pub(super) read: F,
 }
 
+/// Creates a form of fact from an example, the example's meaning, and the function that parses it.
 pub(super) const fn form<F>(example: &'static str, means: &'static str, read: F) -> FactForm<F> {
     FactForm { example, means, read }
 }
@@ -174,7 +177,7 @@ fn of_a_node(text: &str, said: &str, fact: fn(Word) -> Fact) -> Option<Read<Fact
     text.strip_suffix(said).map(|node| word(node).map(fact))
 }
 
-/// Parses a fact about a message: `a vote from S3 to S1 is on its way`, `entries to S1 are held`.
+/// Parses a fact about a message: `a vote from S3 to S1 is on its way`, `entries to S1 are held`. Returns none for a text of another form.
 pub(super) fn flight(text: &str, program: Loaded<'_>) -> Option<Read<Fact>> {
     let forms =
         [(" is on its way", false), (" are on their way", false), (" is held", true), (" are held", true)];
@@ -184,7 +187,8 @@ pub(super) fn flight(text: &str, program: Loaded<'_>) -> Option<Read<Fact>> {
     Some(addressed(&rest, Which::First, program).map(|flights| Fact::Flight { flights, held }))
 }
 
-/// Replaces a leading plural by the name of the kind of message: `heartbeats to S1` becomes `heartbeat to S1`. `entries` stays.
+/// Replaces a leading plural by the name of the kind of message: `heartbeats to S1` becomes `heartbeat to S1`. `entries` stays. Returns
+/// none if the text does not begin with such a plural.
 fn singular(text: &str, program: Loaded<'_>) -> Option<String> {
     kinds_of(program).into_iter().find_map(|kind| {
         let rest = text.strip_prefix(kind)?;
@@ -211,13 +215,15 @@ fn noted(node: &str, said: &str) -> Read<Fact> {
     Ok(Fact::Noted { node: word(node)?, note, times })
 }
 
-/// Returns the properties that a story can name. A claim is named by its own words.
+/// Returns the checked properties that a scenario can name. `Property::Claim` is left out: it stands for all claims of a user's protocol,
+/// which a scenario names by their own words.
 pub(in crate::cluster::scenario) fn properties() -> impl Iterator<Item = Property> {
     Property::ALL.iter().copied().filter(|&property| property != Property::Claim)
 }
 
 /// Parses the name of a property.
 pub(super) fn property(name: &str) -> Read<Property> {
+    // The names of all properties, for the error message.
     let known = || properties().map(|property| property.name()).collect::<Vec<_>>().join(", ");
     let found = properties().find(|property| property.name() == name.trim());
     found.ok_or_else(|| format!("`{name}` is no property: there are {}", known()))

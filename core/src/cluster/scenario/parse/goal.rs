@@ -12,7 +12,7 @@ use alloc::vec::Vec;
 /// The default time limit of a goal.
 const DEFAULT_TIME_LIMIT: Span = Span::secs(60);
 
-/// Creates a goal that has only its task. The following lines fill in the rest.
+/// Creates a goal from its first line: `line` is that line's number, and `task` is its text for the user. Later lines fill in the rest.
 pub(super) fn begin(line: u32, task: &str) -> Goal {
     Goal {
         line,
@@ -26,12 +26,14 @@ pub(super) fn begin(line: u32, task: &str) -> Goal {
     }
 }
 
-/// Parses a line between `goal` and `solution` into the goal.
+/// Parses a line between `goal` and `solution` into the goal. `word` is the line's first word and `rest` the others; `program` is the
+/// user's protocol that the nodes run, if any.
 pub(super) fn line(goal: &mut Goal, word: &str, rest: &str, program: Loaded<'_>) -> Read<()> {
     match word {
         "reach" => {
             let lasting = rest.rsplit_once(" for ").and_then(|(facts, time)| Some((facts, span(time).ok()?)));
             let (facts, lasting) = lasting.unwrap_or((rest, Span(0)));
+            // Parses one fact that the goal needs, and keeps its text.
             let wanted = |text: &str| Ok(Wanted { text: text.into(), fact: fact::fact(text, program)? });
             goal.reach = fact::joined(facts, program).into_iter().map(wanted).collect::<Read<_>>()?;
             goal.lasting = lasting;

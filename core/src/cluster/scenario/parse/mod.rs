@@ -1,4 +1,7 @@
 //! The parser of scenarios. Every error names the line, the word that is wrong, and what would be right.
+//!
+//! The *head* is the lines at the beginning that describe the cluster. A `Beat` is a parsed line after the head. A *protocol* is a user's
+//! JavaScript that the nodes run: `Source` is its code with its origin, and `Program` is that code after loading.
 
 mod form;
 mod program;
@@ -42,12 +45,14 @@ pub(super) fn default_config() -> Config {
     Config { workers: 0, clients: 1, ..Config::default() }
 }
 
-/// Parses only the protocol of a scenario.
+/// Finds the protocol of a scenario without running it; none if there is none. `given` is a protocol from outside, which replaces the one
+/// that the text names.
 pub(super) fn source(text: &str, given: Option<&Protocol>) -> Result<Option<Source>, ScenarioError> {
     program::source(&program::lines(text)?, given)
 }
 
-/// Parses a whole scenario, and loads its protocol.
+/// Parses a whole scenario, and loads its protocol with `runtime`. `given` is a protocol from outside, which replaces the one that the text
+/// names.
 pub(super) fn scenario(
     text: &str,
     runtime: &Runtime,
@@ -55,8 +60,10 @@ pub(super) fn scenario(
 ) -> Result<Scenario, ScenarioError> {
     let lines = program::lines(text)?;
     let source = program::source(&lines, given)?;
+    // Loads the protocol. A mistake in its code is reported at the scenario's line from which that code came.
     let load = |source: &Source| runtime.load(&source.protocol).map_err(|mistake| source.blame(&mistake));
     let program = source.as_ref().map(load).transpose()?;
+    // The configuration of a cluster that runs only this protocol.
     let of_protocol = |source: &Source| Config::of_protocol(source.protocol.clone(), runtime);
     let mut scenario = Scenario {
         title: String::new(),
@@ -102,7 +109,8 @@ enum Part {
     Solution,
 }
 
-/// Parses a line after the head into the scenario, and returns the part to which the next line belongs.
+/// Parses a line after the head into the scenario, and returns the part to which the next line belongs. `number` is the line's number, and
+/// `part` is the part that it is in.
 fn body(part: Part, number: u32, line: &str, scenario: &mut Scenario, program: Loaded<'_>) -> Read<Part> {
     let (word, rest) = split(line);
     if word == "take" {
@@ -282,7 +290,7 @@ fn until(rest: &str, program: Loaded<'_>) -> Result<Beat, Wrong> {
     Ok(Beat::Until(fact::fact(fact, program)?, patience))
 }
 
-/// Splits a text at its last `separator`. With a protocol, one inside a claim or a value does not count.
+/// Splits a text at its last `separator`; none if it has none. With a protocol, a separator inside quotes or brackets does not count.
 fn last_part<'a>(text: &'a str, separator: &str, program: Loaded<'_>) -> Option<(&'a str, &'a str)> {
     if program.is_some() { split_last(text, separator) } else { text.rsplit_once(separator) }
 }

@@ -1,5 +1,8 @@
 //! Parses the lines of the head that say which protocol the nodes run. They are read before all others, because the other lines use the
 //! protocol's own names. Nothing here runs the program.
+//!
+//! A *story* is a scenario, and its *head* is the lines at the beginning that describe the cluster. The *program* is the protocol's
+//! JavaScript. The *shelf* is the list of built-in protocols.
 
 use super::form::{Form, Wrong, read};
 use super::words::{number, split, switch};
@@ -85,7 +88,8 @@ pub(in crate::cluster::scenario) const PROGRAM: &[Form<Setting>] = &[
     ),
 ];
 
-/// Returns the lines of a story that say something. The lines of a program belong to the line `program`.
+/// Splits a story into its lines, without empty lines and comments. The code of a program becomes the `block` of the line `program`. Fails
+/// if that code lacks its opening or closing mark.
 pub(super) fn lines(text: &str) -> Result<Vec<Written<'_>>, ScenarioError> {
     let mut end = 0;
     let mut all = (1..).zip(text.split_inclusive('\n')).map(|(number, line)| {
@@ -122,7 +126,8 @@ pub(super) fn describes(word: &str) -> bool {
     PROGRAM.iter().any(|form| form.word() == word)
 }
 
-/// Reads the protocol of a story. [`Source::read`] says what becomes of `given`.
+/// Returns the protocol that a story names, with its `change` lines applied; none if there is no protocol. `given` is a protocol from
+/// outside. It replaces a program that the story has or takes from the shelf, and the `change` lines are then ignored.
 pub(super) fn source(
     lines: &[Written<'_>],
     given: Option<&Protocol>,
@@ -180,9 +185,10 @@ impl Head {
     }
 }
 
-/// Parses what follows `protocol`.
+/// Parses the name after `protocol`, which is `given` or one from the shelf, and stores it in the head.
 fn protocol(name: &str, line: &Written<'_>, head: &mut Head) -> Result<(), Wrong> {
     let named = shelf::named(name).map(Named::Shelf).or((name == "given").then_some(Named::Given));
+    // The names on the shelf, for the error message.
     let known = || SHELF.iter().map(|shelved| shelved.name).collect::<Vec<_>>().join(", ");
     head.name(
         line,
@@ -192,7 +198,8 @@ fn protocol(name: &str, line: &Written<'_>, head: &mut Head) -> Result<(), Wrong
     )
 }
 
-/// Parses a text in quotes at the beginning of `text`, and returns it with what follows it.
+/// Parses a text in single quotes or a JSON string at the beginning of `text`, and returns it with what follows it; none if there is
+/// neither.
 fn quoted(text: &str) -> Option<(String, &str)> {
     let text = text.trim_start();
     if let Some(rest) = text.strip_prefix('\'') {
@@ -218,6 +225,7 @@ fn change(source: &mut Source, line: u32, from: &str, to: &str) -> Result<(), Sc
             ));
         }
     };
+    // The number of line breaks in a text.
     let breaks = |text: &str| text.matches('\n').count();
     let first = breaks(&code[..place]);
     source.origins.splice(first..=first + breaks(from), core::iter::repeat_n(line, breaks(to) + 1));

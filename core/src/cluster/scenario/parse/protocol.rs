@@ -1,4 +1,7 @@
 //! Parses the facts of a story whose nodes run a protocol. They use the protocol's own names for fields and claims.
+//!
+//! `program` is the user's loaded protocol, and a *claim* is a property that it states in words. The `about_` functions return none for a
+//! text of another form, and an error for a mistake within their own form.
 
 use super::Read;
 use super::fact::{FactForm, flight, form};
@@ -86,6 +89,7 @@ pub(super) fn claims(mut text: &str, program: &Program) -> Read<Vec<&'static str
 
 /// Parses the claim in double quotes with which a text begins, and returns it with what follows it.
 fn claim<'a>(text: &'a str, program: &Program) -> Read<(&'static str, &'a str)> {
+    // The program's claims, and the built-in claim that no node fails.
     let all = || program.claims().iter().copied().chain([NO_NODE_FAILS]);
     let quoted = text.strip_prefix('"').and_then(|rest| rest.split_once('"'));
     let found = quoted.and_then(|(words, rest)| Some((all().find(|claim| *claim == words)?, rest.trim())));
@@ -127,6 +131,7 @@ fn about_field(text: &str, program: &Program) -> Option<Read<Fact>> {
     let subject = *split_outside(text, " is ").first()?;
     let said = text[subject.len()..].strip_prefix(" is ")?;
     let (names, place) = subject.rsplit_once(' ')?;
+    // Builds the fact. It is a closure so that `?` gives an error here, and not none.
     let read = || {
         let (field, path) = field(place, program)?;
         let is = match (said.strip_prefix("at least "), said.strip_prefix("at most ")) {
@@ -134,6 +139,7 @@ fn about_field(text: &str, program: &Program) -> Option<Read<Fact>> {
             (_, Some(most)) => Expected::AtMost(number(most)?),
             _ => Expected::Exactly(value(said, program)?),
         };
+        // The fact for one of the named nodes.
         let at = |node| {
             Fact::Protocol(ProtocolFact::Field {
                 node,
@@ -150,6 +156,7 @@ fn about_field(text: &str, program: &Program) -> Option<Read<Fact>> {
 /// Parses `proposer.promises.N2` or `promises.N2` into the full name of a field and the path in that field.
 fn field(text: &str, program: &Program) -> Read<(String, Vec<String>)> {
     let keys: Vec<&str> = text.split(['.', '[', ']', '"']).filter(|key| !key.is_empty()).collect();
+    // The full names of the program's fields.
     let all = || program.outline().fields.iter().map(|field| field.name.as_str());
     // `skipped` is 1 if the text leaves out the name of the field's object.
     let matching = |skipped: usize| -> Vec<(&str, &[&str])> {

@@ -1,4 +1,7 @@
 //! Parses the smallest parts of a line: names, numbers, lengths of time and selections of messages.
+//!
+//! `Read` is a result whose error is a message for the author. `program` is the user's protocol that the nodes run, if any; it has its own
+//! kinds of message.
 
 use super::{Loaded, Read};
 use crate::base::time::Span;
@@ -50,7 +53,8 @@ pub(super) fn flights(text: &str, program: Loaded<'_>) -> Read<Flights> {
     addressed(rest, which, program)
 }
 
-/// Parses a kind of message with an optional sender and receiver: `vote from S3 to S1`.
+/// Parses a kind of message with an optional sender and receiver: `vote from S3 to S1`. `which` says which of the matching messages are
+/// selected: the first, the last or all.
 pub(super) fn addressed(text: &str, which: Which, program: Loaded<'_>) -> Read<Flights> {
     let (rest, to) = match text.rsplit_once(" to ") {
         Some((rest, to)) => (rest, Some(word(to)?)),
@@ -66,6 +70,7 @@ pub(super) fn addressed(text: &str, which: Which, program: Loaded<'_>) -> Read<F
     Ok(Flights { which, kind, from, to })
 }
 
+/// Parses a number. Fails if the text is no number or does not fit the type `T`.
 pub(super) fn number<T: core::str::FromStr>(text: &str) -> Read<T> {
     text.trim().parse().map_err(|_| format!("`{}` is not a number that fits here", text.trim()))
 }

@@ -4,6 +4,8 @@
 //! is the unit that a user steps through, a test asserts and a checker judges. A node reads no clock and draws no random
 //! numbers. It names a range for a timer, and the world draws the delay; it sends a message, and the world decides what
 //! becomes of it.
+//!
+//! A node's *host* is the code that uses it: the host makes requests and receives outputs.
 
 use crate::base::time::{Span, Time};
 use crate::base::tree::Tree;
@@ -145,6 +147,7 @@ impl<N: Node> Effect<N> {
         content: impl Fn(N::Content) -> M::Content,
         output: impl Fn(N::Output) -> M::Output,
     ) -> Effect<M> {
+        // Converts one file operation of `N` into one of `M`.
         let op = |op| match op {
             FileOp::Put(name, data) => FileOp::Put(file(name), content(data)),
             FileOp::Rename(from, to) => FileOp::Rename(file(from), file(to)),
@@ -240,12 +243,11 @@ pub(crate) use kinds;
 
 /// The contents of a file: one persistent value, or bytes that a crash can tear.
 pub trait Content: Clone + Debug + Eq + Serialize + 'static {
-    /// Returns the length if the contents are plain bytes, and none for a persistent value, which is written whole or not
-    /// at all.
+    /// Returns the length in bytes if a crash can leave these contents half written; none if they are written whole or not at all.
     fn bytes(&self) -> Option<u64> {
         None
     }
-    /// Returns the first `len` bytes. Called only for plain bytes.
+    /// Returns the first `len` bytes: what remains of a write that a crash interrupts. Called only if `bytes` returns a length.
     #[must_use]
     fn prefix(&self, _len: u64) -> Self {
         self.clone()
@@ -294,6 +296,7 @@ impl<N: Node> Outbox<N> for Vec<Effect<N>> {
 pub struct Through<F>(pub F);
 
 impl<N: Node, F: FnMut(Effect<N>)> Outbox<N> for Through<F> {
+    /// Passes the effect to the function, which stores or converts it.
     fn effect(&mut self, effect: Effect<N>) {
         self.0(effect);
     }

@@ -1,4 +1,7 @@
 //! Runs all checkers after every step, and records what the page shows: marks on the timeline, operations, news and feats.
+//!
+//! A *guest* (`config.program`) is a user's own Raft, which the servers run in place of ours. A user's *protocol* replaces the whole
+//! cluster, and its *claims* are the properties that it declares. A node's *view* is its visible state; a node that is down has none.
 
 use super::act::Act;
 use super::attempts::Attempts;
@@ -56,6 +59,7 @@ pub struct Watch {
     feats: Feats,
     /// False if only verdicts are wanted: see [`Watch::only_checks`].
     is_shown: bool,
+    /// False once a user's program has failed in a way that another machine may not repeat.
     portable: bool,
     roster: Roster,
     /// The members at the beginning.
@@ -120,17 +124,18 @@ impl Watch {
         &self.verdicts
     }
 
-    /// Returns the checkers of Raft, of the key/value service, and of each kind of node. They need only one node's views around a step.
+    /// Returns three checkers: of Raft, of the key/value service, and of the other kinds of node. These judge a step from the changed
+    /// node's views alone.
     pub fn checkers(&self) -> (&raft::Checker<kv::Command>, &service::Checker, &Judges) {
         (&self.raft, &self.service, &self.judges)
     }
 
-    /// The checker of a user's protocol; none if the cluster runs none.
+    /// Returns the checker of the claims of a user's protocol; none if the cluster runs no such protocol.
     pub fn claims(&self) -> Option<&Claims> {
         self.claims.as_ref().filter(|_| scripted::is_used())
     }
 
-    /// The operations called last, and how far each has come.
+    /// Returns the clients' latest operations, and how far each has come.
     pub fn operations(&self) -> &Operations {
         &self.operations
     }
@@ -145,7 +150,7 @@ impl Watch {
         &self.evidence
     }
 
-    /// The attempts at the tasks of the last job.
+    /// Returns the workers' attempts at the tasks of the last MapReduce job.
     pub fn attempts(&self) -> &Attempts {
         &self.attempts
     }
@@ -193,6 +198,7 @@ impl Watch {
         let answered = self.operations.observe(world);
         self.attempts.observe(world);
         let step = world.last_step();
+        // Appends a mark for this step.
         let mut mark = |node, kind| marks.push(Mark { at: step.at, step: step.number, node, kind });
         if let Some(change) = &step.change
             && let Some((before, after)) = views::<kv::Server>(change)
@@ -293,7 +299,8 @@ impl Watch {
         }
     }
 
-    /// Checks how a server handled its input, also if the server's view did not change.
+    /// Tells Raft's checker how a server handled its input in the last step: what it wrote, whether it granted a vote, and whether it reset
+    /// its election timer. These can break a rule even if the server's view did not change.
     fn judge_turn(&mut self, world: &World<Member>) {
         let step = world.last_step();
         let Some((server, cause)) = turn(step) else { return };
@@ -367,7 +374,7 @@ pub fn views<P: Wrapped>(change: &Change<Member>) -> Option<Views<'_, P>> {
     (before.is_some() || after.is_some()).then_some((before, after))
 }
 
-/// Returns the MapReduce message that arrived in a step, if one did.
+/// Returns the MapReduce message that arrived in a step; none if the step had another cause.
 pub(super) fn heard(step: &Step<Member>) -> Option<&mapreduce::Message> {
     match &step.cause {
         Cause::Arrival { body: Message::MapReduce(message), .. } => Some(message),
@@ -386,7 +393,8 @@ fn ends_alike_everywhere(message: &mapreduce::Message) -> bool {
     }
 }
 
-/// Returns the store's files that a step writes, removes or renames. A rename gives both names, and a name can occur more than once.
+/// Returns the files of MapReduce's shared file system that a step writes, removes or renames. A rename gives both names, and a name can
+/// occur more than once.
 pub fn touched(step: &Step<Member>) -> impl Iterator<Item = mapreduce::FileName> {
     let batches = step.effects.iter().filter_map(|effect| match effect {
         Effect::Write(batch) => Some(batch),
@@ -404,7 +412,7 @@ fn stage(view: Option<&mapreduce::CoordinatorView>) -> Option<(mapreduce::JobId,
     view?.job.as_ref().map(|job| (job.id, job.stage))
 }
 
-/// Returns a server's state and term; term 0 while it is down.
+/// Returns a server's role, as the timeline shows it, and its term. A server without a view is down, with term 0.
 fn lane(view: Option<&kv::ServerView>) -> (Lane, Term) {
     let Some(view) = view else { return (Lane::Down, Term(0)) };
     let lane = match view.raft.role {
@@ -421,6 +429,7 @@ impl Subject for Watch {
     type Act = Act;
     type Mark = Mark;
 
+    /// Creates the cluster at time zero, with checkers that have seen no step yet. Fails if the configuration is invalid.
     fn open(config: &Config) -> Result<(Watch, World<Member>), String> {
         config.check()?;
         config.check_others()?;
@@ -448,10 +457,12 @@ impl Subject for Watch {
         Ok((watch, world))
     }
 
+    /// Returns a node's name for users: `S1`.
     fn name(&self, node: NodeId) -> String {
         self.roster.name(node)
     }
 
+    /// Checks the step that the world has just taken. Unless only verdicts are wanted, also records it for the page and appends its marks.
     fn observe(&mut self, world: &World<Member>, marks: &mut Vec<Mark>) {
         let known = self.verdicts.violations().len();
         self.judge(world);
@@ -464,16 +475,18 @@ impl Subject for Watch {
         }
     }
 
+    /// Returns true if the steps so far would be the same on every machine, so that a replay can be compared with them.
     fn is_portable(&self) -> bool {
         self.portable
     }
 
+    /// Converts an act of a user or a script into the world's actions; the error says why the act is not possible.
     fn translate(&self, act: &Act, world: &World<Member>) -> Result<Vec<Action<Member>>, String> {
         act.translate(&self.config, world)
     }
 }
 
-/// Returns true if the step is an action other than a request to a node.
+/// Returns true if the step is an intervention from outside, such as a crash, a repair or a new setting. A request to a node is none.
 pub(super) fn is_fault(step: &Step<Member>) -> bool {
     matches!(&step.cause, Cause::Action(action) if !matches!(action, Action::Call(..)))
 }

@@ -10,7 +10,8 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 impl Played {
-    /// Returns a sentence for each act after the step `after`.
+    /// Replays the played scenario, and returns a sentence for each act (such as a crash or a client's request) after the step number
+    /// `after`. These sentences tell the user how to reach the goal.
     ///
     /// # Errors
     /// If the run cannot be replayed, which would be a mistake of the engine.

@@ -1,4 +1,7 @@
 //! The program of a story whose nodes run a protocol: where its lines stand in the story, and how a story writes it down.
+//!
+//! A *story* is a scenario's text, and its *head* is the lines that configure the cluster. A *program* is a user's JavaScript text; a
+//! *protocol* is a program with its settings, such as the number of nodes. The *shelf* holds the protocols that come with the project.
 
 use super::ScenarioError;
 use crate::cluster::shelf::{self, SHELF, Shelved};
@@ -52,6 +55,7 @@ impl Source {
 /// Returns the lines of a head that describe this protocol. A program that is near to one on the shelf is written as a change.
 pub(super) fn head(Protocol { nodes, script, quiet }: &Protocol) -> Vec<String> {
     let code = &*script.code;
+    // Writes the program as a change to this shelved one; none if no short change gives it.
     let changed = |shelved: &Shelved| {
         let (from, to) = change(shelved.code, code)?;
         let (from, to) = (quoted(from)?, quoted(to)?);
@@ -65,8 +69,10 @@ pub(super) fn head(Protocol { nodes, script, quiet }: &Protocol) -> Vec<String> 
     [program, format!("nodes {nodes}")].into_iter().chain(planned).collect()
 }
 
-/// Returns the short change that makes `new` of `old`: whole lines that stand once in `old`, and what replaces them.
+/// Returns the short change that turns `old` into `new`: whole lines that occur once in `old`, and what replaces them. Returns none if
+/// there is no such change within `LONGEST_CHANGE` bytes.
 fn change<'a>(old: &'a str, new: &'a str) -> Option<(&'a str, &'a str)> {
+    // Returns the byte offset at which the line of `old` with the offset `place` begins.
     let line_of = |place: usize| {
         old.as_bytes()[..place].iter().rposition(|&byte| byte == b'\n').map_or(0, |end| end + 1)
     };
@@ -87,12 +93,13 @@ fn change<'a>(old: &'a str, new: &'a str) -> Option<(&'a str, &'a str)> {
     }
 }
 
-/// Returns every place at which `part` begins in `code`, also places that overlap.
+/// Returns every byte offset at which `part` begins in `code`, also of occurrences that overlap.
 pub(super) fn places<'a>(code: &'a str, part: &'a str) -> impl Iterator<Item = usize> + 'a {
     code.char_indices().map(|(place, _)| place).filter(move |&place| code[place..].starts_with(part))
 }
 
-/// Writes a text for a `change` line: between single quotes if that saves backslashes, or else as in JSON.
+/// Writes a text for a `change` line: between single quotes if that saves backslashes, or else as in JSON. None if JSON cannot encode the
+/// text.
 fn quoted(text: &str) -> Option<String> {
     match text.contains('"') && !text.contains(|letter: char| letter == '\'' || letter.is_control()) {
         true => Some(format!("'{text}'")),

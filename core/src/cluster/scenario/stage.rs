@@ -1,4 +1,6 @@
 //! The run of a scenario at one moment, with the names that the scenario has given to nodes.
+//!
+//! A *fact* is a condition that a scenario expects or waits for, such as `S1 leads`. A *note* is a node's reason for a decision.
 
 use super::Word;
 use super::fact::{Fact, Scene};
@@ -33,7 +35,7 @@ impl Stage {
         Stage { timeline, names: BTreeMap::new(), noted: BTreeMap::new(), seen: 0 }
     }
 
-    /// Returns the protocol that the nodes run, if they run one.
+    /// Returns the user's own protocol that the nodes run; none for a cluster of built-in nodes, such as Raft servers.
     pub(super) fn program(&self) -> Option<&Program> {
         self.timeline.subject().claims().map(|claims| claims.program())
     }
@@ -43,7 +45,7 @@ impl Stage {
         self.timeline.world().clone().step_until(by).is_some()
     }
 
-    /// Passes the steps since the last call to `told`, oldest first, and counts their notes.
+    /// Catches up with the run: passes each step since the last call to the callback `told`, oldest first, and counts its notes in `noted`.
     pub(super) fn look(&mut self, mut told: impl FnMut(&Step<Member>)) {
         let new = self.timeline.trace().rev().take_while(|step| step.number > self.seen).count();
         let known = self.timeline.trace().len() - new;
@@ -63,8 +65,10 @@ impl Stage {
         self.scene(|scene| scene.is(fact))
     }
 
-    /// Returns true if the fact is false, but version 0.1.0 took it for true. That version accepted a client's answer to an earlier operation.
+    /// Returns true if the fact is false, but version 0.1.0 took it for true, because it accepted a client's answer to an earlier
+    /// operation. This finds the `until` lines of old scenarios that now wait longer.
     pub(super) fn was_mistaken(&self, fact: &Fact) -> bool {
+        // True if the fact holds; an error counts as false.
         let is = |fact| self.is(fact) == Ok(true);
         let was = match fact {
             Fact::Answer { client, answer } => self.scene(|scene| scene.was_answered(client, answer)),
@@ -95,7 +99,8 @@ impl Stage {
         told(text, &self.names, self.timeline.subject().roster())
     }
 
-    /// Returns the node that a word means: a name from a `name` line, `leader`, or a node's own name such as `S1`.
+    /// Returns the node that a word means: a name from a `name` line, `leader`, or a node's own name such as `S1`. Fails if the word is
+    /// unknown, or is `leader` while no server leads.
     pub(super) fn node(&self, word: &Word) -> Result<NodeId, String> {
         if let Some(&named) = self.names.get(&word.0) {
             return Ok(named);

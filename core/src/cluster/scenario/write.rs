@@ -1,6 +1,9 @@
 //! Writes a recorded run as a scenario, to which an author can add narration.
 //!
 //! Each line is run as soon as it is written. If the scenario does not reach the same state as the recorded run, writing fails.
+//!
+//! A `Script` is the recorded run: its configuration, its *acts* (what was done to the cluster) and the moment at which it was saved. A
+//! scenario has a *head* with the settings and a *body* with one line for each act or wait. A *fact* is a condition such as `S1 leads`.
 
 use super::goal::word;
 use super::parse::{beat, default_config};
@@ -65,7 +68,8 @@ pub fn write_named_test(
     Ok(format!("{head}\n{text}"))
 }
 
-/// Writes a run as a scenario, and returns its head and its body. The body ends by asserting that `expected` is broken, if given.
+/// Writes a run as a scenario with the narration `said`, and returns its head and its body. If `expected` names a property or a claim, the
+/// body ends by asserting that it is broken. Fails if it is not, or if the scenario would not reproduce the run.
 fn write_lines(
     script: &Script<Watch>,
     title: &str,
@@ -201,12 +205,12 @@ struct Ahead {
 }
 
 impl Writer<'_> {
-    /// Parses a line, with the names of the run's protocol if it has one.
+    /// Parses one line of a scenario's body, with the names of the run's protocol if it has one.
     fn parse(&self, line: &str) -> Result<Beat, String> {
         beat(line, self.runner.stage.program())
     }
 
-    /// Writes a line, and runs it.
+    /// Runs a line and appends it to the text, followed by the narration that is due by then. Fails if the line is invalid or fails.
     fn line(&mut self, line: &str) -> Result<(), String> {
         self.runner.beat(&self.parse(line)?)?;
         self.text.push_str(line);
@@ -220,7 +224,7 @@ impl Writer<'_> {
         Ok(())
     }
 
-    /// Writes and runs the `until` and `wait` lines that lead to this moment.
+    /// Writes and runs the `until` and `wait` lines that advance the run to `place`, a time with a step number.
     fn go_to(&mut self, place: Place) -> Result<(), String> {
         let Ahead { fact, crowded } = self.look_ahead(place);
         if let Some((fact, since)) = fact {
@@ -243,7 +247,7 @@ impl Writer<'_> {
         Ok(())
     }
 
-    /// Runs a copy up to this moment, to find a fact that an `until` line can wait for.
+    /// Runs a copy of the run up to `place`, to find a fact that an `until` line can wait for.
     fn look_ahead(&self, place: Place) -> Ahead {
         let mut stage = self.runner.stage.clone();
         let begin = stage.timeline.now().at;
@@ -301,6 +305,7 @@ impl Writer<'_> {
         }
     }
 
+    /// Returns a node's name as a scenario writes it: `S1`.
     fn name(&self, node: NodeId) -> String {
         self.runner.stage.timeline.subject().roster().name(node)
     }
@@ -412,6 +417,7 @@ fn submit(job: &Job) -> Option<Vec<String>> {
     let mut lines = Vec::new();
     for input in spec.inputs.iter() {
         let text = core::str::from_utf8(input.text.as_ref()?.as_slice()).ok()?;
+        // True if a `text` line can hold this text unchanged.
         let fits = |text: &str| text.trim() == text && !text.contains('\n');
         if !fits(text) || !fits(&input.name) || input.name.contains(':') {
             return None;

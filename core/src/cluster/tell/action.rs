@@ -9,7 +9,8 @@ use crate::sim::{Action, Fault, Found, Gate, Step};
 use alloc::format;
 use alloc::string::String;
 
-/// Describes the action that caused this step.
+/// Describes the action that caused this step: a fault, a new setting, or a request to a node. `roster` tells each node's kind, and `names`
+/// its name. A request that the node's kind does not describe gives an empty sentence.
 pub(super) fn sentence(
     action: &Action<Member>,
     step: &Step<Member>,
@@ -94,7 +95,8 @@ fn tell_configuration(name: &str, config: &MemberConfig) -> String {
     upper(&text)
 }
 
-/// Returns `, the leader of term 3,` if the step changed a leader, and an empty text otherwise. It follows the node's name.
+/// Returns the words to put after a node's name: `, the leader of term 3,` if the node that the step changed was a leader before it, and
+/// otherwise an empty text.
 fn leader_title(step: &Step<Member>) -> String {
     match step.change.as_ref().and_then(|change| change.before.as_deref()) {
         Some(View::Server(view)) if matches!(view.raft.role, Role::Leader { .. }) => {

@@ -3,6 +3,9 @@
 //! Each feat is recognised from the changes of a single step, and is reported once in a run. It counts only if the user acted on the
 //! cluster shortly before. The timeline keeps this state with its checkpoints, so it is right after a seek and on every branch. No
 //! feat is reported after a rule was off or a property was broken, because the papers promise nothing about such a run.
+//!
+//! A *mark* is a notable event on the timeline, such as a new role or a commit. Each function that “recognises” a feat returns a
+//! description for the user if the feat happened in the scene's step, and none otherwise.
 
 use crate::base::time::{Span, Time};
 use crate::cluster::member::coordinator::Coordinator;
@@ -170,7 +173,7 @@ impl Feats {
 }
 
 impl Past {
-    /// Updates the facts from the world's last step and its marks.
+    /// Updates what later feats depend on (leaders, times without a majority, crashed workers) from the world's last step and its marks.
     fn observe(&mut self, world: &World<Member>, roster: Roster, marks: &[Mark]) {
         let step = world.last_step();
         for mark in marks {
@@ -199,7 +202,7 @@ impl Past {
 }
 
 impl Scene<'_> {
-    /// Returns the node that this step changed, with its views before and after, if it is of the kind `P`.
+    /// Returns the node that this step changed, with its views before and after; none unless it is of the kind `P` and was up both times.
     fn change<P: Wrapped>(&self) -> Option<(NodeId, &P::View, &P::View)> {
         let change = self.step.change.as_ref()?;
         let (before, after) = views::<P>(change)?;
@@ -217,6 +220,7 @@ impl Scene<'_> {
         before.job.as_ref().zip(after.job.as_ref()).filter(|(before, after)| before.id == after.id)
     }
 
+    /// Returns a node's name for a sentence: `S1`.
     fn name(&self, node: NodeId) -> String {
         self.roster.name(node)
     }
@@ -240,6 +244,7 @@ fn two_lead(scene: &Scene<'_>) -> Option<String> {
     let Cause::Alarm { node, timer: Timer::Server(raft::Timer::Heartbeat), .. } = scene.step.cause else {
         return None;
     };
+    // The term that a server leads; none if it is no leader.
     let term =
         |node| server(scene.world, node).filter(|view| leads(&view.raft)).map(|view| view.raft.current_term);
     let new = term(node)?;
@@ -267,6 +272,7 @@ fn vote_was_split(scene: &Scene<'_>) -> Option<String> {
     if term <= scene.past.led {
         return None;
     }
+    // The candidate for which a server has saved a vote in `term`, if any.
     let vote = |node| {
         let saved = durable(scene.world, node);
         saved.voted_for.filter(|_| saved.current_term == term)
@@ -277,6 +283,7 @@ fn vote_was_split(scene: &Scene<'_>) -> Option<String> {
     if !quorum.is_split(&votes) {
         return None;
     }
+    // The number of votes for a candidate.
     let count = |candidate| votes.iter().filter(|&&(_, voted)| voted == candidate).count();
     let candidates = scene.roster.servers().map(|node| (node, count(node))).filter(|&(_, votes)| votes > 0);
     let each: Vec<String> =
@@ -328,6 +335,7 @@ fn snapshot_was_installed(scene: &Scene<'_>) -> Option<String> {
 
 /// Recognises a server that does not execute a command a second time.
 fn repeated_command_was_skipped(scene: &Scene<'_>) -> Option<String> {
+    // True for a server's note that it had executed the command before.
     let is_skipped =
         |note: &Note| matches!(note, Note::Kv(kv::Note::SkippedDuplicate | kv::Note::AnsweredBefore));
     scene.step.notes().any(is_skipped).then(|| {

@@ -25,9 +25,11 @@ pub struct Headline {
     pub step: Option<u64>,
 }
 
-/// Returns the headline: the most important recent event or else the cluster's state, and a hint for that state.
+/// Returns the headline: the most important recent event or else the cluster's state, and a hint for that state. `watch` has the run's
+/// records, such as its latest events and broken properties.
 pub fn headline(world: &World<Member>, watch: &Watch) -> Headline {
     let now = Moment::of(world, watch);
+    // The text of the first sentence whose condition holds now; empty if there is none.
     let first = |sentences: &[Sentence]| sentences.iter().find_map(|one| (one.say)(&now)).unwrap_or_default();
     let (text, hint) = (first(HEADLINES), first(HINTS));
     let (section, step) = now.told.as_ref().map_or((None, None), |event| (event.section, Some(event.step)));

@@ -40,7 +40,8 @@ pub struct Told {
     pub notes: Vec<String>,
 }
 
-/// Puts a step into words.
+/// Puts a step into words for the user: one sentence, with the fields that changed and the node's reasons. `roster` has the nodes' names
+/// and kinds.
 pub fn tell(step: &Step<Member>, roster: Roster) -> Told {
     let of = |node| roster.name_in_sentence(node);
     let names = Names(&of);
@@ -67,6 +68,7 @@ fn sentence(step: &Step<Member>, roster: Roster, names: Names<'_>) -> Sentence {
     if let Some((node, mistake)) = step.node().zip(protocol::failure(step)) {
         return Sentence::plain(Topic::Fault, format!("{} crashed: {mistake}.", names.of(node)));
     }
+    // The sentence that the node's own kind has for this step, if any.
     let told = |node| roster.kind(node).and_then(|kind| kind.tell(step, node, names));
     let told = match &step.cause {
         Cause::Action(action) => return action::sentence(action, step, roster, names),
@@ -92,7 +94,7 @@ fn sentence(step: &Step<Member>, roster: Roster, names: Names<'_>) -> Sentence {
     })
 }
 
-/// Describes the first start of a node, or a restart.
+/// Describes the first start of a node, or a restart. `incarnation` counts the node's starts, from 1.
 fn started(names: Names<'_>, node: NodeId, incarnation: u64) -> Sentence {
     let name = names.of(node);
     if incarnation == 1 {

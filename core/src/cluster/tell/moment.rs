@@ -1,4 +1,7 @@
 //! Queries about a cluster at one moment, for the conditions of headlines and hints.
+//!
+//! The *members* are the servers that vote. A server *reaches* another if they can exchange messages and the other can write to its disk; a
+//! server *works* if it runs and its disk is not stalled. `decide` returns true if the given servers are a majority.
 
 use super::tell;
 use crate::check::Violation;
@@ -91,6 +94,7 @@ impl<'a> Moment<'a> {
         self.watch.verdicts().violations().last().map(|violation| &**violation)
     }
 
+    /// Returns a node's name for a sentence: `S1`.
     pub(super) fn name(&self, node: NodeId) -> String {
         self.roster.name(node)
     }
@@ -166,6 +170,7 @@ impl<'a> Moment<'a> {
 
     /// Returns the running members that do not receive the leader's heartbeats.
     pub(super) fn missing_heartbeats(&self) -> Vec<NodeId> {
+        // True for the leader itself, and for a server that receives its heartbeats.
         let hears =
             |node| self.leader.is_some_and(|leader| node == leader || self.quorum.hears(node, leader));
         self.all.iter().copied().filter(|&node| self.is_up(node) && !hears(node)).collect()
@@ -181,6 +186,7 @@ impl<'a> Moment<'a> {
     /// leader, or a candidate can still win.
     pub(super) fn split_vote(&self) -> Option<(Term, String)> {
         let (term, votes) = if self.leader.is_some() { return None } else { self.quorum.split_vote()? };
+        // The number of votes for a candidate.
         let count = |candidate| votes.iter().filter(|&&(_, voted)| voted == candidate).count();
         let candidates = self.all.iter().map(|&node| (node, count(node))).filter(|&(_, votes)| votes > 0);
         let each: Vec<String> =
@@ -190,6 +196,7 @@ impl<'a> Moment<'a> {
 
     /// Returns the candidate with the highest term.
     pub(super) fn candidate(&self) -> Option<NodeId> {
+        // True if the server is a candidate.
         let stands = |&node: &NodeId| {
             server(self.world, node).is_some_and(|view| matches!(view.raft.role, Role::Candidate { .. }))
         };
@@ -218,13 +225,14 @@ impl<'a> Moment<'a> {
         })
     }
 
-    /// Returns the latest job of the coordinator in charge.
+    /// Returns the latest MapReduce job of the coordinator in charge; none if there is no such coordinator or job.
     pub(super) fn job(&self) -> Option<&JobView> {
         coordinator(self.world, in_charge(self.world, self.roster)?)?.job.as_ref()
     }
 
     /// Describes the old and the new majority, each like `2 of S1 S2 S3`; none unless a joint membership change is under way.
     pub(super) fn joint_majorities(&self) -> Option<(String, String)> {
+        // Describes a majority of these voters: `2 of S1 S2 S3`.
         let half = |voters: &[NodeId]| {
             let names: Vec<String> = voters.iter().map(|&voter| self.name(voter)).collect();
             format!("{} of {}", voters.len() / 2 + 1, names.join(" "))

@@ -2,6 +2,8 @@
 //!
 //! They are remembered as the run goes on, at a constant cost for each step. So a headline never has to search old steps, and it is
 //! right after a seek, a step back and a new branch too, because the timeline keeps the news with its checkpoints.
+//!
+//! An *act* is something that a user or a script does to the cluster, such as a crash. An *event* is a step of a rank above `Other`.
 
 use super::moment::can_commit;
 use super::{Topic, topic};
@@ -85,15 +87,16 @@ impl News {
         }
     }
 
-    /// Returns true if a timer ran out because the last act fired it. Its result is told even if nothing changed.
+    /// Returns true if this step is a timer that an act has just made run out early. The headline tells such a step even if it changed
+    /// nothing.
     fn was_fired(&self, step: &Step<Member>) -> bool {
         let Cause::Alarm { node, .. } = step.cause else { return false };
         let deed = self.latest[Rank::Deed as usize].as_ref().filter(|deed| deed.at == step.at);
         deed.is_some_and(|deed| matches!(&deed.cause, Cause::Action(Action::Fault(Fault::Fire { node: fired, .. })) if *fired == node))
     }
 
-    /// Records a new split vote: if the last step completed a write and the saved votes of a term after `self.split` are now split, stores
-    /// that term there and returns true. Otherwise returns false.
+    /// Returns true if the last step, a completed write, has split the saved votes of a new term. Stores that term in `self.split`, so that
+    /// each split vote is told once.
     fn splits(&mut self, world: &World<Member>, roster: Roster) -> bool {
         if self.stopped.is_none()
             || !matches!(world.last_step().cause, Cause::Durable { .. })

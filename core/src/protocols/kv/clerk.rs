@@ -2,6 +2,9 @@
 //! a time, and repeats each request until a server answers it (§8).
 //!
 //! The *host* is the code that uses this client. A *load* is a stream of random operations that the client generates itself.
+//!
+//! A *session* is one life of the client, from a start to a crash; its operations are numbered. A *lock* is a key whose value names the
+//! session that holds it; the client takes and releases it with gets and puts.
 
 use super::history::{History, Returned};
 use super::load::Mix;
@@ -163,7 +166,8 @@ impl Node for Clerk {
     type View = ClerkView;
     type Note = Note;
 
-    /// Starts a new session after a crash, because the client does not know which numbers it has used in the old one.
+    /// Creates the client at its first start or after a crash. After a crash it begins a new session, because it does not know which
+    /// numbers it has used in the old one.
     fn boot(config: &Config, durable: &Files<Self>) -> Self {
         let lived = durable.get(&File::Incarnation).map_or(0, |lives| lives.0);
         let incarnation = match config.rules.has(Rule::NewSessionAfterCrash) {
@@ -249,7 +253,8 @@ impl Clerk {
         self.queue.insert(ticket, wish);
     }
 
-    /// Begins the next queued work at once, unless an operation is pending. If there is no such work, the load's pause continues.
+    /// Begins queued work at once, without waiting for the end of the load's pause. Does nothing while an operation is pending; if there is
+    /// no work, the pause continues.
     fn interrupt_rest(&mut self, at: Time, out: &mut impl Outbox<Self>) {
         if self.pending.is_none() {
             if self.load.is_some() {
@@ -310,7 +315,7 @@ impl Clerk {
         self.locks.iter_mut().find(|lock| lock.key == *key)
     }
 
-    /// Finds the first lock that needs an operation, and returns its index in `locks` and that operation; none if no lock needs one.
+    /// Returns the next get or put that is needed to take or release a lock, with that lock's index in `locks`; none if no lock needs one.
     fn next_of_lock(&self) -> Option<(usize, Op)> {
         let next = |(place, lock): (usize, &Lock)| Some((place, lock.next(&self.me())?));
         self.locks.iter().enumerate().find_map(next)
@@ -490,7 +495,8 @@ impl Clerk {
         self.begin_next_or_rest(at, out);
     }
 
-    /// Updates the lock that `op` was sent for. If another client holds it, sets a timer to try again.
+    /// Records what the reply to `op` says about the lock that `op` was sent for, and forgets locks that are released. If another client
+    /// holds a wanted lock, sets a timer to try again.
     fn learn_of_lock(&mut self, op: &Op, reply: &Reply, out: &mut impl Outbox<Self>) {
         let me = self.me();
         let Some(lock) = self.locks.iter_mut().find(|lock| lock.asked) else { return };

@@ -17,7 +17,7 @@ use core::fmt::{self, Debug};
 
 /// One server's running instance of a user's own Raft program.
 pub trait Guest: Debug {
-    /// Handles one input, like [`Node::handle`](crate::node::Node::handle).
+    /// Passes one input of Raft, such as a message or a timer, to the guest at the time `at`, and appends its effects to `out`.
     fn handle(&mut self, at: Time, input: Input<Raft<Command>>, out: &mut Vec<Effect<Raft<Command>>>);
     /// Returns the state that checkers and the page see.
     fn view(&self) -> &View<Command>;
@@ -27,7 +27,7 @@ pub trait Guest: Debug {
     fn tell(&self, at: Time) -> [String; 2];
     /// Clones the guest. A trait object cannot require `Clone`.
     fn copy(&self) -> Box<dyn Guest>;
-    /// Returns a hash of the program and of all its inputs so far.
+    /// Returns a hash of the program and of all its inputs so far. It identifies the guest's state, so guests are compared by it.
     fn chain(&self) -> u64;
     /// Sets the options with which the guest is run. It is called before the first input.
     fn seat(&mut self, _options: GuestOptions) {}
@@ -65,7 +65,7 @@ impl Guests {
         Guests { seed, ..self.clone() }
     }
 
-    /// Returns the same program with these options.
+    /// Returns the same program and seed, with these options for running each guest.
     #[must_use]
     pub fn with_seating(self, options: GuestOptions) -> Guests {
         Guests { options, ..self }
@@ -98,6 +98,7 @@ impl Clone for Box<dyn Guest> {
 }
 
 impl PartialEq for dyn Guest {
+    /// Two guests are equal if they run the same program and have had the same inputs.
     fn eq(&self, other: &dyn Guest) -> bool {
         self.chain() == other.chain()
     }
@@ -132,7 +133,7 @@ impl AnyRaft {
         }
     }
 
-    /// Handles one input, like [`Node::handle`](crate::node::Node::handle).
+    /// Passes one input, such as a message or a timer, to whichever Raft this is, and puts its effects into `out`.
     pub(super) fn handle(
         &mut self,
         at: Time,
@@ -157,7 +158,7 @@ impl AnyRaft {
         }
     }
 
-    /// Returns the current term if this server is its leader.
+    /// Returns the current term if this server is its leader, and otherwise none.
     pub(super) fn leads(&self) -> Option<Term> {
         match self {
             AnyRaft::Ours(raft) => raft.leads(),

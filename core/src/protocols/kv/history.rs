@@ -34,6 +34,7 @@ pub struct History {
     /// The [`History::KEPT`] operations before those.
     earlier: Option<Rc<Link>>,
     count: u64,
+    /// The hash of all operations so far, also of those that are no longer kept.
     chain: u64,
 }
 
@@ -48,7 +49,7 @@ impl History {
     /// The number of operations that are kept.
     pub const KEPT: usize = 50;
 
-    /// Adds an operation. When the latest operations are enough to keep, the earlier ones are dropped.
+    /// Records an operation that has returned. Each time that `latest` is full, it replaces `earlier`, so that memory stays bounded.
     pub fn push(&mut self, returned: Returned) {
         let mut hash = Fingerprint::default();
         hash.word(self.chain);
@@ -89,6 +90,7 @@ impl PartialEq for History {
 impl Eq for History {}
 
 impl Serialize for History {
+    /// Writes the kept operations for a text format, and only the count and the hash for a binary one, which is used for fingerprints.
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         if serializer.is_human_readable() {
             serializer.collect_seq(self.recent())

@@ -48,13 +48,14 @@ impl Lock {
         self.wanted && matches!(self.known, Known::Own(_))
     }
 
-    /// Returns true if the client neither has the lock, nor wants it, nor is about to take it.
+    /// Returns true if the client can forget this record: it neither has the lock, nor wants it, nor is about to take it.
     pub(super) fn is_over(&self) -> bool {
         !self.wanted && !self.asked && matches!(self.known, Known::Free(_) | Known::Taken)
     }
 
     /// Returns the next operation that takes or releases the lock for the session named `me`; none if it is done or must wait.
     pub(super) fn next(&self, me: &Text) -> Option<Op> {
+        // The put that replaces this version of the lock's key by `value`.
         let put = |value: Text, version| Some(Op::PutAt { key: self.key.clone(), value, version });
         match (self.wanted, self.known) {
             (_, Known::Nothing) => Some(Op::Get { key: self.key.clone() }),
@@ -67,6 +68,7 @@ impl Lock {
     /// Updates `known` from the reply to `op`, and clears `asked`. `me` is the name under which this client holds locks.
     pub(super) fn learn(&mut self, op: &Op, reply: &Reply, me: &Text, rules: Rules) {
         self.asked = false;
+        // What the client knows if the lock's key has the value `holder` at this version.
         let holds = |holder: &Text, version| match holder {
             holder if holder == me => Known::Own(version),
             holder if holder.is_empty() => Known::Free(version),

@@ -3,6 +3,9 @@
 //! A leader gives it a client's command. It puts the command into Raft's log, and each replica executes it when it is
 //! committed. Only then, and only if the log kept it at its place, the client gets the result. Raft's messages, writes and
 //! timers become effects of the server. Raft's outputs do not leave the server, because they are used here at once.
+//!
+//! To *turn away* or *redirect* a client is to answer `NotLeader`, so that it asks another server. `rules` says which rules of the protocol
+//! are on; users switch rules off to see what breaks.
 
 use super::guest::AnyRaft;
 use super::message::{Message, Outcome};
@@ -117,7 +120,7 @@ impl Rsm {
         self.executor.proposing = None;
     }
 
-    /// Returns true if the client waits for this command already.
+    /// Returns true if this server has accepted this command already and still owes its client the answer, so that a retry needs no work.
     pub(super) fn is_awaited(&self, command: &Command) -> bool {
         let asked = (command.session, command.number);
         let Executor { reading, waiting, .. } = &self.executor;
@@ -184,7 +187,7 @@ impl Executor {
         }
     }
 
-    /// Records a read that must wait until Raft allows it, and returns the request to Raft.
+    /// Records a client's read under a new number, and returns the request that asks Raft to confirm it. The read waits until Raft does.
     fn begin_read(&mut self, command: &Command) -> raft::Request<Command> {
         let Command { session, number, ref op } = *command;
         let read = self.next_read;
@@ -271,6 +274,7 @@ impl Executor {
         self.last_applied = index;
         let place = self.waiting.binary_search_by_key(&index, |waiter| waiter.index).ok();
         let waiter = place.map(|place| Rc::make_mut(&mut self.waiting).remove(place));
+        // True if the client waits for exactly this command, and not for one that it has replaced in the log.
         let is_own = |waiter: &Waiter| {
             (waiter.term, waiter.session, waiter.number) == (term, command.session, command.number)
         };
@@ -303,6 +307,7 @@ impl Executor {
         leader: Option<NodeId>,
         out: &mut impl Outbox<Server>,
     ) {
+        // True if the client's command was accepted in a term that this server does not lead now.
         let lost = |waiter: &Waiter| Some(waiter.term) != leads;
         if !self.waiting.iter().any(lost) {
             return;

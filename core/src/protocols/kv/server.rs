@@ -117,7 +117,7 @@ impl Node for Server {
 }
 
 impl Server {
-    /// Returns the user's program, if this server runs one.
+    /// Returns the user's own Raft program, if this server runs one in place of our Raft.
     pub fn guest(&self) -> Option<&dyn Guest> {
         if let AnyRaft::Guest(guest) = self.rsm.raft() { Some(&**guest) } else { None }
     }

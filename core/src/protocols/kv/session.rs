@@ -46,7 +46,8 @@ pub struct Command {
 }
 
 impl Command {
-    /// A command that a test gives to Raft. No key/value service executes it, so only its value matters.
+    /// Creates a *tester's command*: a bare value that a test gives to Raft. No key/value service executes it, so its session and key are
+    /// placeholders.
     pub fn of_tester(value: Text) -> Command {
         let session = Session { client: NodeId(u16::MAX), incarnation: 0 };
         Command { session, number: 0, op: Op::Put { key: Text::default(), value } }
@@ -79,7 +80,7 @@ impl raft::Command for Command {
         }
     }
 
-    /// Decodes the result of `text`. Any text that is not a client's command counts as a tester's command.
+    /// Decodes the result of `text`, and never returns none: any text that is not a client's command counts as a tester's command.
     fn of_text(text: &str) -> Option<Command> {
         let of_client = text.starts_with('[').then(|| json::read(text).ok()).flatten();
         Some(match of_client {

@@ -18,8 +18,8 @@ use alloc::vec::Vec;
 /// The first byte, for a store without and with versions.
 const FORMATS: [u8; 2] = [1, 2];
 
-/// Encodes a state machine. This takes time in proportion to the whole state, so the caller decides how often it is
-/// worth it.
+/// Encodes a state machine as a snapshot; the sessions are left out if the rule `sessions-in-snapshot` is off. This takes time in
+/// proportion to the whole state, so the caller decides how often it is worth it.
 pub fn encode(machine: &StateMachine, rules: Rules) -> Bytes {
     let mut bytes = Vec::new();
     let has_versions = machine.store.iter().next().is_some_and(|(_, held)| held.version > 0);

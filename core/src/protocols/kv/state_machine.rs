@@ -28,8 +28,8 @@ pub enum Executed {
 }
 
 impl StateMachine {
-    /// Executes a command. With sessions it is skipped if its session has used the command's number already. `awaited` is true
-    /// if a client waits for this replica's answer.
+    /// Executes a committed command; with sessions, a retry is skipped and gets the earlier result. `awaited` is true if a client waits for
+    /// this replica's answer, which matters only while the rule `sessions-on-every-replica` is off.
     pub fn apply(&mut self, command: &Command, awaited: bool, service: Service, rules: Rules) -> Executed {
         if service == Service::Versions {
             return Executed::Now(self.apply_each_time(&command.op, rules));

@@ -26,7 +26,7 @@ pub enum Service {
 }
 
 impl Service {
-    /// Returns true for the default service.
+    /// Returns true for the default service, `Sessions`, which a serialised configuration leaves out.
     pub fn is_usual(&self) -> bool {
         *self == Service::default()
     }
@@ -160,7 +160,7 @@ impl Serialize for Held {
 }
 
 impl Store {
-    /// Executes one operation.
+    /// Executes one operation, and returns the reply for its client. A refused operation changes nothing.
     pub fn apply(&mut self, op: &Op) -> Reply {
         if op.key().len() > KEY_LIMIT {
             return Reply::TooLong;

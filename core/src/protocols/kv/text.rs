@@ -143,6 +143,7 @@ impl fmt::Display for Text {
 }
 
 impl Serialize for Text {
+    /// Writes the text for a text format, and only its length and hash for a binary one, which is used for fingerprints.
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         if serializer.is_human_readable() {
             serializer.serialize_str(&self.text)

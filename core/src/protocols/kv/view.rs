@@ -70,7 +70,7 @@ pub struct ClerkView {
 
 #[cfg(test)]
 impl ClerkView {
-    /// Creates the view of a client in its first session, with this number and operation pending since the start.
+    /// Creates a view for tests: a client in its first session. `pending` is the number and the operation that it waits for, if any.
     pub(crate) fn example(client: NodeId, next_number: u64, pending: Option<(u64, Op)>) -> ClerkView {
         let pending = pending.map(|(number, op)| Pending {
             number,

@@ -14,6 +14,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 impl Program for guest::Program {
+    /// Returns the hash of the program's file, by which programs are compared.
     fn hash(&self) -> &str {
         self.hash()
     }
@@ -60,7 +61,7 @@ impl Guest for WasmGuest<Command> {
         Box::new(self.clone())
     }
 
-    /// Returns a hash of the program and of all its inputs so far.
+    /// Returns a hash of the program and of all its inputs so far. It identifies the guest's state.
     fn chain(&self) -> u64 {
         self.chain()
     }

@@ -1,5 +1,8 @@
 //! The requests of one node that have not been answered yet. A few are sent at a time, and each is sent again until its answer
 //! arrives.
+//!
+//! A `Question` is the content of a request, and a `Call` is its identifier, which the answer repeats. A request is *waiting* until it is
+//! first sent, and then *open* until it is answered.
 
 use super::config::{Config, Timer};
 use super::job::{JobId, TaskId};
@@ -56,7 +59,7 @@ impl Calls {
         self.fill_window(config, out);
     }
 
-    /// Returns the request that an answer with this number belongs to, if it is still open.
+    /// Returns the open request with the identifier `call`; none if it was answered or dropped, or is from before a crash.
     pub(super) fn question(&self, call: Call) -> Option<&Question> {
         let open = if call.incarnation == self.incarnation { self.open.get(&call.number) } else { None };
         open.map(|open| &open.question)
@@ -77,7 +80,7 @@ impl Calls {
         self.open.clear();
     }
 
-    /// Sends later requests to the next coordinator in the list.
+    /// Sends later requests to the next coordinator in the list, because the present one may be down or not in charge.
     pub(super) fn ask_another(&mut self, config: &Config) {
         self.coordinator = (self.coordinator + 1) % config.coordinators.len().max(1);
     }

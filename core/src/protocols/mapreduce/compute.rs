@@ -1,5 +1,8 @@
 //! The computation of one task: a map turns a text into intermediate files, a reduce turns intermediate files into output.
 //! Messages, timers and disks are left to the worker.
+//!
+//! A *record* is the input of one call of map, or a key with its values for reduce. The *recipe* has the job's program, which is built in
+//! or is a user's `code`; the `Engine` runs such code.
 
 use super::counters::Counters;
 use super::engine::Engine;
@@ -117,11 +120,12 @@ impl Sink for Dealer<'_> {
 }
 
 impl Compute<'_> {
-    /// Runs the map function over the records of an input and distributes its pairs over the contents of `reduces`
-    /// intermediate files (§3.1).
+    /// Runs the map function over the records of the input `name`, and distributes its pairs over the contents of `reduces` intermediate
+    /// files (§3.1). Fails if the program fails.
     pub(super) fn map(&self, name: &str, contents: &str, reduces: u32) -> Result<Computed, Failure> {
         let records = self.recipe.records.of(name, contents);
         let taken: Vec<u32> = (0..records.len() as u32).filter(|place| !self.skip.contains(place)).collect();
+        // The key and the value of the record with this index.
         let record = |&place: &u32| records.get(place as usize).map(|(key, value)| (&**key, *value));
         let answer = match self.recipe.program.code() {
             Some(code) => {
@@ -178,8 +182,8 @@ impl Compute<'_> {
         Ok(Dealer { program, rules: self.rules, given, emitted: 0, files, pairs, counters: Counters::new() })
     }
 
-    /// Combines the values of each key and writes the results into the files (§4.3). Counts made by the combiner itself are
-    /// ignored, because they depend on how the input was split.
+    /// Combines the values of each key and writes the results into the files (§4.3). Counts made by the combiner itself are ignored,
+    /// because they depend on how the input was split. Does nothing if no combiner is used.
     fn combine(&self, dealer: &mut Dealer<'_>) -> Result<(), Failure> {
         let Some(mut gathered) = dealer.pairs.take() else { return Ok(()) };
         let mut groups: Vec<(&str, Vec<&str>)> = Vec::new();
@@ -267,9 +271,8 @@ impl Compute<'_> {
         Ok(Computed { files, counters, records, sleep, whole })
     }
 
-    /// Calls the user's program. The call contains only the records that are not skipped, so the index of a failed record is
-    /// translated back to its index in the task.
-    /// `taken` has that index for each record of the call.
+    /// Calls the user's program. The call has only the records that are not skipped, and `taken` has each one's index in the task, so that
+    /// a failure names its record by that index.
     fn ask(&self, code: &Bytes, call: &Call<'_>, taken: &[u32]) -> Result<Rc<Answer>, Failure> {
         self.engine.ask(code, call).map_err(|mut failure| {
             failure.record = failure.record.and_then(|place| taken.get(place as usize).copied());
@@ -291,7 +294,7 @@ fn grouped<'a>(pairs: &'a [Pair<'_>]) -> impl Iterator<Item = (&'a str, Vec<&'a 
     })
 }
 
-/// Adds two ranges of time, each given as its least and its most.
+/// Returns the sum of two ranges of time, each given as its shortest and its longest time.
 fn longer(one: (Span, Span), other: (Span, Span)) -> (Span, Span) {
     (one.0 + other.0, one.1 + other.1)
 }

@@ -71,8 +71,8 @@ pub enum Disks {
 }
 
 impl Config {
-    /// Returns a configuration with MIT's ten-second time-out and with times that suit a network with a few milliseconds
-    /// of delay.
+    /// Returns the default configuration for a cluster with this one coordinator and this shared file system; `id` is the coordinator's. It
+    /// has MIT's ten-second time-out, and times that suit a network with a few milliseconds of delay.
     pub fn new(coordinator: NodeId, store: NodeId) -> Config {
         Config {
             id: coordinator,
@@ -98,7 +98,7 @@ impl Config {
         }
     }
 
-    /// Returns the coordinator at this index of the list; the store's id if the index is out of range.
+    /// Returns the coordinator at the index `place` of `coordinators`. An index out of range gives the store's id, to avoid a panic.
     pub(super) fn coordinator(&self, place: usize) -> NodeId {
         self.coordinators.get(place).copied().unwrap_or(self.store)
     }

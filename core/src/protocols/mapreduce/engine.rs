@@ -57,6 +57,7 @@ impl Engine {
             return Err(Failure::new(FailureKind::Program, sentence));
         }
         let key = (code.hash(), Hash(fingerprint(call)));
+        // True if the cached answer is for this very code, and not for other code with the same hash.
         let same = |known: &&Known| known.code.as_slice() == code.as_slice();
         if let Some(known) = self.answered.borrow().answers.get(&key).filter(same) {
             return known.answer.clone();
@@ -99,6 +100,7 @@ impl fmt::Debug for Engine {
 }
 
 impl PartialEq for Engine {
+    /// Always true: an engine is no part of a run's state, so it must not make two states differ.
     fn eq(&self, _: &Engine) -> bool {
         true
     }
@@ -107,6 +109,7 @@ impl PartialEq for Engine {
 impl Eq for Engine {}
 
 impl Serialize for Engine {
+    /// Writes an empty value, because an engine is no part of a run's state.
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.serialize_unit()
     }

@@ -1,4 +1,6 @@
 //! A MapReduce job, the tasks that it is divided into, and the names of its files.
+//!
+//! A *script* is a run that is saved as JSON. An input's *text* is its contents; a script may give only the hash of a text.
 
 use super::engine::Engine;
 pub use super::program::Phase;
@@ -100,7 +102,7 @@ pub enum JobError {
 }
 
 impl Records {
-    /// Returns the records of an input, each with a key and a value.
+    /// Divides the input `name` into the records for the map function, each with a key and a value.
     pub fn of<'a>(self, name: &'a str, contents: &'a str) -> Vec<(Cow<'a, str>, &'a str)> {
         match self {
             Records::Whole => [(Cow::Borrowed(name), contents)].into(),
@@ -124,7 +126,8 @@ impl Job {
     /// The largest size of a job without its texts, in bytes of JSON. Replicated coordinators store this as one value.
     pub const MAX_RECIPE: u64 = 1 << 20;
 
-    /// Returns a job. Its inputs may lack their texts.
+    /// Creates a job that runs the program `app`, with each input as one record, no combiner and no skipping. The inputs may lack their
+    /// texts.
     pub fn new(app: Program, reduce_tasks: u32, inputs: impl IntoIterator<Item = Input>) -> Job {
         let inputs = inputs.into_iter().collect();
         let (records, combine, skip_bad_records) = (Records::Whole, false, false);
@@ -156,7 +159,7 @@ impl Job {
         self.spec.reduce_tasks
     }
 
-    /// Returns the input of a map task.
+    /// Returns the input of the map task with the number `map`; none if there is no such task.
     pub fn input(&self, map: u32) -> Option<&Input> {
         self.spec.inputs.get(map as usize)
     }
@@ -189,6 +192,7 @@ impl Job {
         if files > Job::MAX_FILES {
             return Err(JobError::Files(files));
         }
+        // True for an input's name that is too long or has a line break.
         let unfit = |name: &str| name.len() as u64 > u64::from(Job::MAX_NAME) || name.contains(['\n', '\r']);
         match self.spec.inputs.iter().find(|input| unfit(&input.name)) {
             Some(Input { name, .. }) => Err(JobError::Name(name.clone())),
@@ -219,6 +223,7 @@ impl Job {
 }
 
 impl From<Spec> for Job {
+    /// Creates the job, and computes its hash and the workers' recipe once.
     fn from(spec: Spec) -> Job {
         let hash = Hash(fingerprint(&spec));
         let recipe = Recipe { program: spec.app.clone(), records: spec.records, combine: spec.combine };
@@ -279,6 +284,7 @@ impl Input {
 }
 
 impl<'de> Deserialize<'de> for Input {
+    /// Reads an input with its text, its hash or both. Fails if it has neither, or if they do not match.
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Input, D::Error> {
         #[derive(Deserialize)]
         #[serde(deny_unknown_fields)]

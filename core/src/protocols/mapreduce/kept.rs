@@ -131,7 +131,7 @@ impl SharedJob {
 }
 
 impl Shared {
-    /// Returns the state after these events, as text and as a value.
+    /// Returns the state that these events would give at the time `at`, as JSON for the store and as a value; `self` does not change.
     /// `reduces` is the number of reduce tasks of the running job. The flag beside each event is ignored.
     pub(super) fn with(&self, at: Time, events: &[(Event, bool)], reduces: u32) -> (Rc<str>, Shared) {
         let mut shared = self.clone();
@@ -139,7 +139,8 @@ impl Shared {
         (shared.text(), shared)
     }
 
-    /// Applies an event to the state. `reduces` is the number of reduce tasks of the running job.
+    /// Applies an event to the state; a job that has ended no longer changes. `reduces` is the number of reduce tasks of the running job,
+    /// which ends when that many are completed.
     fn note(&mut self, at: Time, event: &Event, reduces: u32) {
         if let Event::Claimed(_) = event {
             self.jobs = self.jobs.saturating_add(1);
@@ -185,7 +186,7 @@ impl Shared {
 }
 
 impl Shared {
-    /// Returns the text that is stored.
+    /// Returns this state as JSON, the form in which the store holds it.
     pub(super) fn text(&self) -> Rc<str> {
         serde_json::to_string(self).unwrap_or_default().into()
     }

@@ -22,8 +22,8 @@ pub struct Local {
     pub counters: Counters,
 }
 
-/// Runs all map tasks and then all reduce tasks. The run stops at the first failure: no task is repeated, and no record is
-/// skipped.
+/// Runs all map tasks and then all reduce tasks, and returns the output files and the counters. `engine` runs a user's program. The run
+/// stops at the first failure: no task is repeated, and no record is skipped.
 pub fn run(job: &Job, engine: &Engine) -> Result<Local, Failure> {
     let compute = Compute { recipe: job.recipe(), engine, rules: Rules::ALL, skip: &[] };
     let mut counters = Counters::new();

@@ -29,7 +29,7 @@ impl fmt::Display for Phase {
     }
 }
 
-/// MIT's `ihash`: 32-bit FNV-1a of the key, without its sign bit.
+/// Hashes a key to choose its reduce task, like `ihash` in MIT's lab: 32-bit FNV-1a without the sign bit.
 pub fn ihash(key: &str) -> u32 {
     let fnv =
         key.bytes().fold(0x811c_9dc5u32, |hash, byte| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193));
@@ -167,8 +167,8 @@ impl Program {
         Ok(())
     }
 
-    /// Runs a built-in reduce function, and returns the text that the output line shows after the key. A program that adds up its values
-    /// fails if one is not a number, or if the sum overflows.
+    /// Runs a built-in reduce function on the values of one key, and returns the text that the output line shows after the key. No built-in
+    /// function needs the key itself. A program that adds up its values fails if one is not a number, or if the sum overflows.
     pub(crate) fn reduce(&self, _: &str, values: &[&str]) -> Result<String, Complaint> {
         Ok(match self {
             Program::WordCount | Program::UrlFrequency | Program::Sort => sum(values)?.to_string(),
@@ -197,7 +197,7 @@ impl Program {
         }
     }
 
-    /// Returns the number of the reduce task that gets a key (§4.1).
+    /// Returns which of the `reduces` reduce tasks gets a key (§4.1), counted from 0.
     pub(crate) fn partition(&self, key: &str, reduces: u32) -> u32 {
         match self {
             // Each output file gets a range of first letters, so the files in order are sorted as a whole.
@@ -210,8 +210,9 @@ impl Program {
         }
     }
 
-    /// Returns the extra time that a call of map or reduce takes, at least and at most.
+    /// Returns the shortest and the longest extra time that a call of map or reduce takes for this key. Only MIT's timing tests have any.
     pub(crate) fn sleep(&self, phase: Phase, key: &str) -> (Span, Span) {
+        // A range of time whose two ends are equal.
         let exactly = |seconds| (Span::secs(seconds), Span::secs(seconds));
         match (self, phase) {
             (Program::MapTiming, Phase::Map) | (Program::ReduceTiming, Phase::Reduce) => exactly(1),

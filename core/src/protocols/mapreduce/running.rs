@@ -1,5 +1,8 @@
 //! A running job with its coordinator's table of tasks (§3.2): which tasks are idle, in progress or completed, and when
 //! attempts reach their time-out.
+//!
+//! An *attempt*, also called a `Run`, is one worker's try at a task, and has a number. A *backup* is a second attempt at the same time. The
+//! *timer* is the coordinator's one timer for time-outs; this module only records whether it is armed.
 
 use super::config::{Config, Disks};
 use super::counters::Counters;
@@ -41,7 +44,8 @@ pub(super) struct Running {
 }
 
 impl Running {
-    /// Returns a job whose tasks are all idle. The first attempt at a task gets the number `attempts` + 1.
+    /// Returns a job, submitted at the time `at`, whose tasks are all idle. The first attempt at a task gets the number `attempts` + 1, so
+    /// that a coordinator that takes over uses no number twice.
     pub(super) fn new(id: JobId, job: Job, attempts: u32, at: Time) -> Running {
         let idle_task = Task { state: TaskState::Idle, attempts, failures: 0 };
         let mut idle = Tree::new();
@@ -107,8 +111,8 @@ impl Running {
         runs.any(|run| run.attempt == attempt && run.worker == worker)
     }
 
-    /// Returns true if a failure of this attempt still counts: the task is not completed, and the attempt has not failed
-    /// before.
+    /// Returns true if a reported failure of this attempt still counts: the attempt is in progress, or it has timed out without failing and
+    /// its task is not completed.
     pub(super) fn may_fail(&self, id: TaskId, worker: NodeId, attempt: u32) -> bool {
         let completed = self.view.task(id).is_none_or(|task| task.is_completed());
         let overdue = self.overdue.get(&(id, attempt)) == Some(&worker);
@@ -138,6 +142,7 @@ impl Running {
             TaskState::InProgress { run, backup: None } if run.worker != worker => Some((run.since, id)),
             _ => None,
         });
+        // True if the task, in progress since this time, may get a backup now.
         let may_run =
             |&(since, id): &(Time, TaskId)| at.since(since) >= long && self.may_run(id, config.rules);
         alone.filter(may_run).min().map(|(_, id)| id)
@@ -198,8 +203,8 @@ impl Running {
         left.is_none()
     }
 
-    /// Handles the time-out of the oldest attempt. If it was still in progress, returns true, and its task becomes idle unless another
-    /// attempt runs. Otherwise only drops the time-outs of ended attempts from the front of `deadlines`, and returns false.
+    /// Handles the time-out of the oldest attempt, and returns true if that attempt was still in progress. Its task then becomes idle,
+    /// unless another attempt runs. Otherwise only drops the time-outs of ended attempts from the front of `deadlines`.
     pub(super) fn expire(&mut self) -> bool {
         let Some((_, id, attempt)) = self.deadlines.pop_front() else { return false };
         let run = self.view.task(id).and_then(|task| task.runs().find(|run| run.attempt == attempt));

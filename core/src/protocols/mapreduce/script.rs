@@ -16,7 +16,7 @@ use serde::{Deserialize, Serialize};
 /// `partition(key, n)`. It may call `count(name, by = 1)` (§4.9). Keys are texts. Values are what was emitted or combined: texts,
 /// numbers, truth values, lists and plain objects. Between two calls they are texts that only the interpreter understands.
 pub trait Interpreter {
-    /// Makes one call with a freshly started program, which sees nothing of earlier calls.
+    /// Starts the program `code` afresh, so that it sees nothing of earlier calls, and makes one call to it. Returns its answer or failure.
     fn run(&self, code: &str, call: &Call<'_>) -> Result<Answer, Failure>;
 }
 

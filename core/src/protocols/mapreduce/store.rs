@@ -4,6 +4,8 @@
 //! Each chunk of a file is a separate file on the disk. If a crash interrupts an append, it damages only a chunk that was not
 //! yet acknowledged. Renaming several files is one batch of writes, which a crash leaves either complete or not begun. An
 //! answer is sent only after the writes before it are durable; the [`node`](crate::node) interface guarantees that.
+//!
+//! A worker uses the same type for the map output on its own disk.
 
 use super::config::{Config, Nothing, Timer};
 use super::job::{File, FileName, JobId};
@@ -171,6 +173,7 @@ impl Store {
     /// answers that it is done.
     fn rename(&mut self, moves: &[Move], out: &mut impl Outbox<Store>) -> FileOutcome {
         let files = &self.view.files;
+        // True if the file to rename exists and has the length that the request names.
         let is_complete = |of: &Move| files.get(&of.from).is_some_and(|file| file.len() == of.len);
         if !moves.iter().all(is_complete) {
             if moves.iter().all(|of| files.get(&of.to).is_some()) {
@@ -199,7 +202,7 @@ impl Store {
         self.view.files.iter().last().map_or(JobId(0), |(name, _)| name.job)
     }
 
-    /// Removes the files of all other jobs.
+    /// Removes the files of all jobs but `job`. A worker frees its own disk with this when it begins a newer job.
     pub(super) fn remove_other_jobs(&mut self, job: JobId, out: &mut impl Outbox<Store>) {
         let others = self.view.files.iter().filter(|(name, _)| name.job != job);
         let others: Vec<(FileName, u32)> = others.map(|(&name, stored)| (name, stored.chunks())).collect();

@@ -253,7 +253,7 @@ impl JobView {
 }
 
 impl Task {
-    /// Returns the attempts in progress.
+    /// Returns the attempts in progress: the first one and its backup, if any. An idle or completed task has none.
     pub fn runs(self) -> impl Iterator<Item = Run> {
         let (run, backup) = match self.state {
             TaskState::InProgress { run, backup } => (Some(run), backup),
@@ -262,7 +262,7 @@ impl Task {
         run.into_iter().chain(backup)
     }
 
-    /// Returns true if the task's output is committed.
+    /// Returns true if an attempt has finished the task, and its output has its final name.
     pub fn is_completed(self) -> bool {
         matches!(self.state, TaskState::Completed { .. })
     }
@@ -332,6 +332,7 @@ impl Debug for StoredFile {
 }
 
 impl Serialize for StoredFile {
+    /// Writes only the length and the hash, so that a fingerprint of the state need not read the file.
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         (self.len, self.hash()).serialize(serializer)
     }

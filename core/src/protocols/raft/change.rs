@@ -8,6 +8,9 @@
 //! (dissertation §4.1).
 //!
 //! New servers have empty logs. They first receive the log and do not vote, so that commands need not wait for them (dissertation §4.2.1).
+//!
+//! `standing.change` has the members that a leader was asked for and has not put into its log yet. `members.next` has the new voters during
+//! joint consensus. `hard` is the persistent state, and `keeps(rule)` is true unless a user has switched that rule off.
 
 use super::host::Output;
 use super::log::{Command, Content, Entry};
@@ -64,8 +67,8 @@ impl<C: Command> Raft<C> {
         !self.members.contain(self.config.id) && self.has_settled()
     }
 
-    /// Returns true if this leader has committed nothing in its term, and so may not know of a change that is under way. The published
-    /// algorithm did not ask for this (Ongaro, raft-dev, 2015).
+    /// Returns true if a change must wait because this leader has committed nothing in its term, and so may not know of a change that is
+    /// under way. The published algorithm lacked this rule (Ongaro, raft-dev, 2015).
     fn lacks_own_commit(&self) -> bool {
         let committed = self.hard.log.term_at(self.commit_index);
         committed != Some(self.hard.current_term) && self.keeps(Rule::ChangeAfterOwnCommit)
@@ -116,6 +119,7 @@ impl<C: Command> Raft<C> {
     /// Returns true if each server that the new members add holds everything that is committed.
     fn have_caught_up(&self, new: &Members) -> bool {
         let Role::Leader { progress } = &self.role else { return false };
+        // True if this server is known to have every committed entry.
         let holds = |&server: &NodeId| {
             let found = progress.iter().find(|(peer, _)| *peer == server);
             found.is_some_and(|(_, known)| known.match_index >= self.commit_index)
@@ -131,6 +135,7 @@ impl<C: Command> Raft<C> {
     pub(super) fn follow_members(&mut self) {
         let mut servers = self.followers();
         let itself = self.config.id;
+        // Adds these servers, except this one, to `servers`.
         let mut add = |more: Vec<NodeId>| {
             let others = more.into_iter().filter(|&server| server != itself);
             servers = merged(core::mem::take(&mut servers), others);
@@ -142,6 +147,7 @@ impl<C: Command> Raft<C> {
         if !settled {
             add(progress.iter().map(|&(peer, _)| peer).collect());
         }
+        // The server's present entry in `progress`; none if it is new.
         let known = |server: NodeId| progress.iter().find(|&&(peer, _)| peer == server).copied();
         let new = Progress { next_index, match_index: 0, sending: Sending::Replicating };
         let all: Vec<_> = servers.into_iter().map(|server| known(server).unwrap_or((server, new))).collect();

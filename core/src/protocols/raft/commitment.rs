@@ -1,5 +1,8 @@
 //! Commitment: when an entry is committed (§5.3), which entries a leader may commit (§5.4.2), and how committed entries
 //! are handed to the host.
+//!
+//! The *host* is the code that uses this Raft. `hard` is the persistent state, and `keeps(rule)` is true unless a user has switched that
+//! rule off.
 
 use super::host::Output;
 use super::log::{Command, Content, Index};
@@ -11,6 +14,8 @@ use crate::node::Outbox;
 use core::iter::once;
 
 impl<C: Command> Raft<C> {
+    /// On a leader, commits the entries that a majority now holds, and answers the reads that waited for them.
+    ///
     /// "If there exists an N such that N > commitIndex, a majority of matchIndex[i] ≥ N, and log[N].term ==
     /// currentTerm: set commitIndex = N" (Figure 2). The condition on the term prevents the loss that Figure 8 shows.
     /// Terms never decrease along a log, so it is enough to check the highest N.
@@ -21,10 +26,12 @@ impl<C: Command> Raft<C> {
         let Role::Leader { progress } = &self.role else { return };
         let needs_all = self.keeps(Rule::MajorityToCommit);
         let itself = (!self.is_alone()).then_some(self.config.id);
+        // The servers that hold the entry `n`. A server without others counts itself through `progress`, once its write is done.
         let holders = |n: Index| {
             let followers = progress.iter().filter(move |(_, follower)| follower.match_index >= n);
             itself.into_iter().chain(followers.map(|&(server, _)| server))
         };
+        // True if enough servers hold the entry `n` to commit it: a majority, or any one while that rule is off.
         let is_held =
             |n: Index| self.members.decide(&mut holders(n)) || !needs_all && holders(n).next().is_some();
         let held =
@@ -36,6 +43,8 @@ impl<C: Command> Raft<C> {
         }
     }
 
+    /// On a follower, commits the entries that the leader's AppendEntries `request` reports as committed.
+    ///
     /// "If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry)" (Figure 2). The
     /// follower may hold more entries after that index, but they can differ from those that the leader has committed.
     pub(super) fn learn_commit(&mut self, request: &Entries<C>, out: &mut impl Outbox<Self>) {

@@ -1,4 +1,8 @@
 //! Leader election (§5.2), with the rule that only a server with an up-to-date log can win (§5.4.1).
+//!
+//! `hard` is the persistent state, and `keeps(rule)` is true unless a user has switched that rule off. A *pre-vote* (`canvass`) asks the
+//! others whether they would vote, without a new term. A server that `is_alone` in its cluster sends its vote to itself as a message, so
+//! that the vote counts only when it is on disk.
 
 use super::host::Timer;
 use super::log::{Command, Index, Term};
@@ -21,8 +25,8 @@ impl<C: Command> Raft<C> {
         out.set_timer(Timer::Election, (shortest, longest));
     }
 
-    /// Starts an election because the timer ran out on a follower or candidate. With `pre_vote` on, it starts a
-    /// pre-vote first.
+    /// Handles the election timer on a follower or candidate: starts an election, or a pre-vote if `pre_vote` is on. A server that is no
+    /// member, or that must still support a leader, starts neither.
     pub(super) fn election_timed_out(&mut self, out: &mut impl Outbox<Self>) {
         if let Role::Leader { .. } = self.role {
             return out.note(Note::TimerOutOfPlace);
@@ -84,8 +88,8 @@ impl<C: Command> Raft<C> {
         }
     }
 
-    /// Handles a RequestVote request (Figure 2). `last` is the term and the index of the candidate's last entry.
-    /// `newer` is true if this server has just adopted the candidate's term and has not saved it yet.
+    /// Handles a RequestVote request (Figure 2): grants or refuses the vote, saves what changed, and replies. `last` is the term and the
+    /// index of the candidate's last entry. `newer` is true if this server has just adopted the candidate's term and has not saved it yet.
     pub(super) fn vote_requested(
         &mut self,
         candidate: NodeId,
@@ -166,6 +170,8 @@ impl<C: Command> Raft<C> {
         }
     }
 
+    /// Makes this server the leader of its term.
+    ///
     /// "When a leader first comes to power, it initializes all nextIndex values to the index just after the last one in
     /// its log" (§5.3). It then sends a heartbeat to every server at once, to prevent new elections (§5.2).
     fn become_leader(&mut self, out: &mut impl Outbox<Self>) {

@@ -7,6 +7,9 @@
 //! `replica` module describes coordinators that survive a crash.
 //!
 //! A coordinator's *seat* is its role among its replicas: alone, on standby, taking over, or in charge.
+//!
+//! The *store* here is the shared file system, and a *split* is one input of a job as a file in it. To *propose* an event is to have it
+//! recorded by the replicas, if there are any; `commit` then applies it.
 
 mod replica;
 mod reports;
@@ -160,7 +163,7 @@ impl Coordinator {
         }
     }
 
-    /// Starts a job that has got its number: saves the journal and begins to load the inputs.
+    /// Starts a submitted job once it is accepted: gives it its number, saves the journal, tells the host and begins to load the inputs.
     fn claimed(&mut self, at: Time, job: Job, out: &mut impl Outbox<Coordinator>) {
         let (id, submitted_at) = self.claim(at);
         // With replicated coordinators the job survives a crash, so the journal must not report it as lost.
@@ -181,7 +184,7 @@ impl Coordinator {
         self.calls.ask(Question::File(self.config.store, request), &self.config, out);
     }
 
-    /// Handles an answer of the shared file system: continues to load the input that it is about.
+    /// Handles the shared file system's answer to the request `call`: sends the next piece of the input that is being loaded.
     fn file_reply(
         &mut self,
         at: Time,
@@ -225,7 +228,8 @@ impl Coordinator {
         }
     }
 
-    /// Applies an event to the job. Events that arrive after the end of the job change nothing.
+    /// Applies a proposed event that now counts: a new job, loaded inputs, a completed task, lost output or a failure. Events that arrive
+    /// after the end of their job change nothing.
     fn commit(&mut self, at: Time, event: Event, out: &mut impl Outbox<Coordinator>) {
         let running = self.job.as_mut().filter(|job| job.view.is_running());
         match event {
@@ -269,8 +273,7 @@ impl Coordinator {
         out.send(worker, Message::Answer { call, answer });
     }
 
-    /// Returns the earlier answer if it is still valid. If the attempt in it is no longer in progress, the answer becomes
-    /// `Wait`, and the worker sends a new request later.
+    /// Returns the answer to a worker's repeated request: the earlier `answer`, or `Wait` if the attempt in it is no longer in progress.
     fn still(&self, worker: NodeId, answer: &Answer) -> Answer {
         let Answer::Run(assignment) = answer else { return answer.clone() };
         let job = self.job.as_ref().filter(|job| job.view.id == assignment.job);

@@ -9,6 +9,9 @@
 //! renamed, and attempts of different epochs have different numbers.
 //!
 //! A coordinator's *seat* is its role among its replicas: alone, on standby, taking over, or in charge.
+//!
+//! The *store* here is the replicated key/value store: `Keep` is a request to it, and `Kept` its answer. An *event* is a change of the job,
+//! such as a completed task, and it *counts* once `commit` has applied it. The *epoch* grows by one with each take-over.
 
 use super::Coordinator;
 use crate::base::json;
@@ -51,6 +54,8 @@ pub(super) struct Replica {
     hears: bool,
 }
 
+/// What an open request to the store is for: to read the state, to read the job, to write or delete a job's description, to claim the next
+/// epoch, or to record events. `value` and `shared` are the new state, as text and parsed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Asked {
     State,
@@ -91,7 +96,7 @@ impl Replica {
         self.seat != Seat::Alone && job.0 > self.shared.jobs
     }
 
-    /// Returns true if the completion of a task is being recorded in the store.
+    /// Returns true if the completion of the task `id` still waits to be recorded in the store, so that it need not be proposed again.
     pub(super) fn is_keeping(&self, id: TaskId) -> bool {
         self.on_their_way().any(|event| matches!(event, Event::Completed { task, .. } if *task == id))
     }
@@ -149,8 +154,8 @@ impl Coordinator {
         if bytes > Job::MAX_RECIPE { Err(JobError::Recipe(bytes)) } else { Ok(()) }
     }
 
-    /// Makes an event count. A coordinator that works alone applies it at once. The coordinator in charge records it in the store first. A
-    /// coordinator that is not in charge drops it.
+    /// Submits a change of the job. A coordinator that works alone applies it at once. The coordinator in charge records it in the store
+    /// first. A coordinator that is not in charge drops it.
     pub(super) fn propose(&mut self, at: Time, event: Event, out: &mut impl Outbox<Coordinator>) {
         let hurried = match event {
             Event::Completed { .. } => !self.config.rules.has(Rule::KeptBeforeCounted),
@@ -284,7 +289,8 @@ impl Coordinator {
         out.set_timer(Timer::TakeOver, within);
     }
 
-    /// Begins to take over, because no `Alive` message has arrived for a while.
+    /// Begins to take over, because no `Alive` message has arrived for a while: reads the shared state from the store. Does nothing unless
+    /// this coordinator is on standby.
     pub(super) fn take_over(&mut self, at: Time, out: &mut impl Outbox<Coordinator>) {
         if self.replica.seat == Seat::Standby {
             self.replica.seat = Seat::TakingOver;
@@ -336,8 +342,8 @@ impl Coordinator {
         self.ask_store(at, change, Asked::TakeOver { value, shared }, out);
     }
 
-    /// Takes charge: the store has accepted the state in which this coordinator is in charge. Continues the job from that
-    /// state.
+    /// Completes a take-over, after the store has accepted the state `shared`, whose text is `value`. Rebuilds the job from that state,
+    /// tells the other coordinators, and submits a job that was held.
     fn in_charge(&mut self, at: Time, value: Rc<str>, shared: Shared, out: &mut impl Outbox<Coordinator>) {
         out.note(Note::TookOver);
         self.journal.died = shared.died;
@@ -431,8 +437,8 @@ impl Coordinator {
         }
     }
 
-    /// Returns the number of the newly accepted job, and when it was submitted: from the shared state if there is one, and otherwise the
-    /// next number and `at`. Changes nothing.
+    /// Returns the number and the submission time for the job that is being accepted. Replicated coordinators take both from the shared
+    /// state; a coordinator that works alone uses its next number and `at`.
     pub(super) fn claim(&self, at: Time) -> (JobId, Time) {
         match &self.replica.shared.job {
             Some(kept) => (kept.id, kept.submitted_at),

@@ -1,5 +1,8 @@
 //! How a coordinator handles reports from workers (§3.3): the first completion of a task counts, a failed task is tried again
 //! or fails the job, and a map runs again if its output was lost.
+//!
+//! An *attempt* is one worker's run of a task, and has a number. To *propose* an event is to have it recorded in the replicated store, if
+//! there is one; only then does it count.
 
 use super::Coordinator;
 use crate::base::time::Time;
@@ -93,7 +96,7 @@ impl Coordinator {
         self.job.as_ref().is_none_or(|job| !job.view.is_running() || completed(job))
     }
 
-    /// Counts a task as completed unless it already is, and ends the job after its last reduce.
+    /// Counts a task as completed by this attempt, and ends the job after its last reduce. A second completion is only noted as late.
     pub(super) fn completed(
         &mut self,
         at: Time,
@@ -166,7 +169,7 @@ impl Coordinator {
         }
     }
 
-    /// Makes a map idle again, if the lost output is that of the attempt which completed it.
+    /// Handles the loss of the output of this attempt at the map task `map`: the task runs again if this attempt had completed it.
     pub(super) fn lost(&mut self, map: u32, attempt: u32, out: &mut impl Outbox<Coordinator>) {
         if self.is_completed_by(map, attempt)
             && let Some(job) = self.job.as_mut().filter(|job| job.view.is_running())
@@ -182,7 +185,8 @@ impl Coordinator {
         matches!(state, Some(TaskState::Completed { attempt, .. }) if attempt == sought)
     }
 
-    /// Ends the job as done or failed: saves the journal, tells the host, and removes the temporary files.
+    /// Ends the job, as failed if `failure` is given and otherwise as done: saves the journal, tells the host, and removes the temporary
+    /// files.
     pub(super) fn end(&mut self, at: Time, failure: Option<JobFailure>, out: &mut impl Outbox<Coordinator>) {
         let Some(job) = &mut self.job else { return };
         let id = job.view.id;
@@ -200,7 +204,7 @@ impl Coordinator {
         self.clear_up(id, out);
     }
 
-    /// Removes the temporary files that attempts have left behind.
+    /// Asks the shared file system to remove the temporary files that attempts of the job `id` have left behind.
     pub(super) fn clear_up(&mut self, id: JobId, out: &mut impl Outbox<Coordinator>) {
         let request = FileRequest::RemoveTemporary { job: id };
         self.calls.ask(Question::File(self.config.store, request), &self.config, out);

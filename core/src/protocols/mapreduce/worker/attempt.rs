@@ -1,5 +1,9 @@
 //! How a worker runs one attempt at a task (§3.1): it reads the input, computes, writes the output, renames the files and
 //! reports.
+//!
+//! The *store* is the shared file system, and files travel in numbered *chunks*. `calls` sends each request again until it is answered. The
+//! field `Assignment::sources` names the worker that has each map's output, and is empty if the store has it; the method `sources` counts
+//! the attempt's input files.
 
 use super::disk::own;
 use super::{State, Worker};
@@ -83,7 +87,8 @@ impl Worker {
         }
     }
 
-    /// Handles the answer to a file request: takes the attempt's next step, or deals with a missing file.
+    /// Handles the answer `outcome` to the file request `request`, whose identifier is `call`: takes the attempt's next step, or deals with
+    /// a missing file.
     pub(super) fn file_reply(
         &mut self,
         call: Call,
@@ -127,7 +132,8 @@ impl Worker {
         }
     }
 
-    /// Stores a chunk that has arrived, and asks for the next one. `of` is the number of chunks in the file.
+    /// Stores the chunk number `chunk` of an input file, and asks for the next one or finishes the file. `of` is the file's number of
+    /// chunks.
     fn read(&mut self, file: FileName, chunk: u32, bytes: Bytes, of: u32, out: &mut impl Outbox<Worker>) {
         let Some(Stage::Reading(reading)) = self.stage() else { return };
         if chunk == 0 {
@@ -163,6 +169,7 @@ impl Worker {
         let Config { work_base, work_per_kib, work_per_thousand, .. } = self.config;
         let for_bytes = Span(work_per_kib.0.saturating_mul(reading.bytes) / 1024);
         let for_records = Span(work_per_thousand.0.saturating_mul(records) / 1000);
+        // The computing time at this worker's speed, if the program adds the delay `sleep`.
         let takes = |sleep: Span| {
             let work = work_base + for_bytes + for_records + sleep;
             Span(work.0.saturating_mul(100) / u64::from(self.config.speed.max(1)))
@@ -217,7 +224,8 @@ impl Worker {
         }
     }
 
-    /// Gives all files their final names at one instant (§3.3). The files are complete.
+    /// Asks to give all output files, which are complete, their final names at one instant (§3.3). With the rule `report-after-rename` off,
+    /// also reports the completion without waiting for the answer.
     fn rename(&mut self, out: &mut impl Outbox<Worker>) {
         let State::Attempting(Attempt { assignment, stage: Stage::Writing(writing), .. }) = &self.state
         else {
@@ -262,14 +270,14 @@ impl Worker {
         self.report(Ending::Unread { map, attempt: source.attempt }, out);
     }
 
-    /// Abandons the attempt without a report, and asks for a new task later.
+    /// Abandons the attempt without a report, because a file that it needs is gone. The worker asks for a new task later.
     fn give_up(&mut self, out: &mut impl Outbox<Worker>) {
         out.note(Note::GivenUp);
         self.calls.forget();
         self.wait(State::Waiting, out);
     }
 
-    /// Reads a chunk of a file from the store, or from the worker that has it. If a map is not completed, as far as the
+    /// Asks for a chunk of an input file, from the store or from the worker that has it. If a map is not completed, as far as the
     /// assignment says, its file is treated as empty.
     fn read_chunk(&mut self, file: FileName, chunk: u32, out: &mut impl Outbox<Worker>) {
         let State::Attempting(Attempt { assignment, .. }) = &self.state else { return };
@@ -341,7 +349,7 @@ impl Worker {
     }
 }
 
-/// Runs the map or the reduce function of a task.
+/// Runs the map or the reduce function of a task on the input that was read, and returns the output files or the program's failure.
 fn compute(assignment: &Assignment, reading: &Reading, config: &Config) -> Result<Computed, Failure> {
     let Config { engine, rules, .. } = config;
     let compute = Compute { recipe: &assignment.recipe, engine, rules: *rules, skip: &assignment.skip };
@@ -359,7 +367,7 @@ fn compute(assignment: &Assignment, reading: &Reading, config: &Config) -> Resul
 }
 
 impl Reading {
-    /// Returns the contents of one input file; empty if the file does not exist.
+    /// Joins the chunks of the input file number `source`; empty if the file does not exist.
     fn contents(&self, source: u32) -> Vec<u8> {
         let chunks = self.chunks.range((source, 0)..=(source, u32::MAX));
         chunks.flat_map(|(_, bytes)| bytes.as_slice()).copied().collect()
@@ -395,7 +403,7 @@ fn source_file(task: TaskId, source: u32) -> File {
     }
 }
 
-/// Returns the input number under which a task reads this file.
+/// Returns a file's number among the inputs of a task: the map's number for an intermediate file, and otherwise 0.
 fn source_of(file: File) -> u32 {
     match file {
         File::Intermediate { map, .. } => map,
@@ -403,7 +411,7 @@ fn source_of(file: File) -> u32 {
     }
 }
 
-/// Returns which part of a task's output this file is.
+/// Returns a file's number among the outputs of a task: for a map the reduce task that will read it, and for a reduce 0.
 fn part_of(file: File) -> u32 {
     match file {
         File::Intermediate { reduce: part, .. } | File::Temporary { part, .. } => part,

@@ -42,7 +42,7 @@ impl Content for WorkerContent {
     }
 }
 
-/// Passes an effect of the worker's disk on as an effect of the worker.
+/// Adds an effect of the `Store` that manages the worker's own disk, such as a write or a reply, to the worker's effects.
 pub(super) fn own(effect: Effect<Store>, out: &mut impl Outbox<Worker>) {
     out.effect(effect.wrap(|timer| timer, WorkerFile::Chunk, WorkerContent::Bytes, |nothing| nothing));
 }

@@ -3,6 +3,8 @@
 //!
 //! A worker that crashes forgets its attempt. Its disk holds its incarnation, so that it ignores answers to requests from
 //! before the crash, and, if the configuration says so, the output of its map tasks.
+//!
+//! An *attempt* is this worker's run of one task. The *incarnation* is a number that grows with each boot.
 
 mod attempt;
 mod disk;
@@ -36,6 +38,8 @@ pub struct Worker {
     keeps: JobId,
 }
 
+/// What the worker does: it has asked for a task, waits because no task is free, rests because no job runs, has stopped asking, or runs a
+/// task.
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum State {
     Asking,

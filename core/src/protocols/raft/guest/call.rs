@@ -1,6 +1,8 @@
 //! The messages between guests: calls of each other's methods, and the replies. Their contents are the programs' own.
 //!
 //! A *guest* is a user's own Raft program, which runs in place of our Raft.
+//!
+//! *Gob* is Go's encoding of values, in which the guests write their arguments and replies.
 
 use super::gob::{self, Field};
 use crate::base::bytes::Bytes;
@@ -65,18 +67,21 @@ impl Call {
         Call::read(caller, number, method, body, None)
     }
 
-    /// Creates the reply to this call.
+    /// Creates the reply to this call, with the gob-encoded result `body`.
     pub(super) fn reply(&self, body: Bytes) -> Call {
         Call::read(self.caller, self.number, self.method.clone(), body, Some(self.term))
     }
 
-    /// Decodes the body, and guesses the message's kind and term. For a reply, `answers` is the term of its call.
+    /// Creates a call or a reply: decodes `body`, and guesses the message's kind and term from the names in it. `answers` is none for a
+    /// call, and for a reply the term of its call.
     fn read(caller: u64, number: u64, method: Rc<str>, body: Bytes, answers: Option<Term>) -> Call {
         let is_reply = answers.is_some();
         let fields = gob::fields(body.as_slice()).unwrap_or_default();
+        // The value of the first field whose name contains `name`. Gob leaves out fields that are zero, false or empty.
         let value = |name: &str| {
             fields.iter().find(|(field, _)| normalised(field).contains(name)).map(|(_, value)| value.as_str())
         };
+        // True if the field found for one of these names is `true`.
         let is_so = |names: &[&str]| names.iter().any(|name| value(name) == Some("true"));
         let called = normalised(&method);
         let sort = match (is_reply, called.as_str()) {
@@ -126,7 +131,8 @@ impl Call {
         self.format_with(self.position_fields())
     }
 
-    /// Returns true if this request begins at the same place as another one. It may carry more entries.
+    /// Returns true if this request looks like a retry of `other`: it has the same method, terms and log indexes. It may carry more entries
+    /// or another commit index.
     pub fn repeats(&self, other: &Call) -> bool {
         self.method == other.method && self.position_fields().eq(other.position_fields())
     }

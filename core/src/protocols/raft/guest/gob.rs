@@ -78,7 +78,8 @@ impl<'a> Reader<'a> {
         Some(by > 0)
     }
 
-    /// Reads the description of a type: a struct in which one field says what kind of type it is.
+    /// Reads the description of a type, which gob sends before the values of that type. Its kind is 1 for an array, 2 for a slice, 3 for a
+    /// struct and 4 for a map; any other type encodes itself.
     fn type_description(&mut self) -> Option<Type> {
         let mut kind = 0;
         self.next(&mut kind)?;
@@ -134,11 +135,12 @@ impl<'a> Reader<'a> {
     }
 
     /// Reads a value of the type `id` and formats it. Of lists, maps and bytes only the length is given. Returns none for an unknown type,
-    /// or if `depth`, the level of nesting, has reached `DEEPEST`.
+    /// or if `depth`, the level of nesting, has reached `DEEPEST`. The ids 1 to 6 are gob's own: bool, int, uint, float, bytes and string.
     fn value(&mut self, id: i64, types: &BTreeMap<i64, Type>, depth: u32) -> Option<String> {
         if depth == DEEPEST {
             return None;
         }
+        // The text that stands for a list or a map with `count` elements.
         let many = |count: u64| format!("{count} of them");
         Some(match (id, types.get(&id)) {
             (1, _) => (self.uint()? == 1).to_string(),

@@ -6,6 +6,9 @@
 //! before that turn, and brought up to date with the events since.
 //!
 //! `chain` is the hash of a process's program, seed and events so far. It identifies a state of the process in the caches.
+//!
+//! A `Process` is plain data: a seed and the *events* (inputs) so far, in `past`. An `Instance` is the running code in that state. An
+//! *answer* is the list of *records* (outputs) that the program writes for one event.
 
 use super::process::{Event, Process};
 use super::record::{Record, decode};
@@ -28,13 +31,13 @@ pub trait Machine {
 pub trait Instance {
     /// Delivers an event at this time, and returns the records that the program writes until it waits again.
     fn feed(&mut self, at: Time, event: &[u8]) -> Vec<u8>;
-    /// Copies its memory.
+    /// Copies the instance's memory, so that an instance in this state can be restored later.
     fn save(&mut self) -> Rc<dyn Saved>;
 }
 
 /// A copy of an instance's memory.
 pub trait Saved {
-    /// Creates an instance that goes on from here.
+    /// Creates a new running instance in the state in which this copy was made.
     fn restore(&self) -> Box<dyn Instance>;
     /// Returns the number of bytes that this copy does not share with earlier ones.
     fn bytes(&self) -> u64;
@@ -74,7 +77,8 @@ const MOST_SAVED: u64 = 120 << 20;
 const MOST_ANSWERED: u64 = 48 << 20;
 
 impl Program {
-    /// Creates the program with this hash. If `rewinds` is false, no answers and copies are cached: for runs that only go forward.
+    /// Creates the program whose file has this hash, and which `machine` runs. If `rewinds` is false, no answers and copies are cached: for
+    /// runs that only go forward.
     pub fn new(hash: &str, machine: Rc<dyn Machine>, rewinds: bool) -> Program {
         Program { hash: hash.into(), machine, rewinds, known: Rc::default() }
     }
@@ -84,7 +88,7 @@ impl Program {
         &self.hash
     }
 
-    /// Returns the hash of a process that has had no event yet.
+    /// Returns the first `chain` of a process with this seed, before any event.
     pub(super) fn origin(&self, seed: u32) -> u64 {
         fingerprint(&(&*self.hash, seed))
     }
@@ -111,7 +115,7 @@ impl Program {
         answer
     }
 
-    /// Delivers a question to a copy of a process, and returns the records of its answer. The process itself does not change.
+    /// Inspects a process without changing it: delivers the encoded event `question` to a copy, and returns the records of its answer.
     pub(super) fn tell(&self, process: &Process, at: Time, question: &Bytes) -> Vec<Record> {
         let mut instance = self.instance(process);
         let told = decode(&instance.save().restore().feed(at, question.as_slice()));
@@ -141,13 +145,13 @@ impl Program {
 }
 
 impl Cache {
-    /// Removes and returns the running instance of a process.
+    /// Removes and returns the running instance in the state `chain`; none if the cache has none.
     fn take(&mut self, chain: u64) -> Option<Box<dyn Instance>> {
         let place = self.running.iter().position(|(known, _)| *known == chain)?;
         Some(self.running.remove(place).1)
     }
 
-    /// Adds a running instance, and drops the least recently used one if there are too many.
+    /// Caches a running instance in the state `chain`, and drops the least recently used one if there are too many.
     fn keep(&mut self, chain: u64, instance: Box<dyn Instance>) {
         if self.running.len() == MOST_RUNNING {
             self.running.remove(0);
@@ -172,7 +176,7 @@ impl Cache {
         }
     }
 
-    /// Adds an answer, and drops the oldest ones if they take too many bytes.
+    /// Caches the answer to the event that led to the state `chain`, and drops the oldest answers if they take too many bytes.
     fn answered(&mut self, chain: u64, answer: &Rc<Vec<Record>>) {
         let bytes = 100 + answer.iter().map(|record| 80 + record.data.len()).sum::<u64>();
         self.answers.insert(chain, answer.clone());

@@ -2,6 +2,9 @@
 //!
 //! Each seed uses only some kinds of fault, at its own rate (Groce et al., "Swarm Testing", 2012): a run with all kinds at once seldom
 //! gets far enough to show a mistake. Every fault is a recorded act, so a run that is found can be replayed and made small.
+//!
+//! An *act* is a fault or a request from outside. A *strike* is one use of a tactic. A cluster's *patience* is about how long a node waits
+//! before it gives up on another. `Dice::happens(n)` is true `n` times in a thousand.
 
 use super::futures::Trouble;
 use super::searchable::Searchable;
@@ -84,13 +87,13 @@ struct Adversary {
 }
 
 impl<S: Searchable> Attack<S> {
-    /// Begins a run at time zero.
+    /// Begins a run at time zero. Fails if the configuration is not valid.
     pub fn open(config: &S::Config) -> Result<Attack<S>, String> {
         let (subject, world) = S::open(config)?;
         Ok(Attack::from(config.clone(), subject.for_search(), world, Vec::new()))
     }
 
-    /// Continues a run. `acts` is what was done to it so far.
+    /// Prepares an attack on a run that is under way. `subject` holds its checkers, and `acts` is what was done to it so far.
     pub fn from(
         config: S::Config,
         subject: S,
@@ -111,13 +114,13 @@ impl<S: Searchable> Attack<S> {
         self.world.steps() >= self.last_step
     }
 
-    /// Returns the run as a script that opens at this moment.
+    /// Returns the run in the form in which it is saved and replayed, ending at this moment.
     pub fn script(&self) -> Script<S> {
         Script::of(self.config.clone(), self.acts.clone(), &self.subject, &self.world)
     }
 
-    /// Runs for `lasts` under faults of these categories, which `seed` draws. Stops early at a violation or at the limit on steps.
-    /// Faults may still last when it returns: `calm` ends them.
+    /// Runs for the time `lasts` with random requests, and random faults of the categories `troubles`; `seed` determines both. Stops early
+    /// at a violation or at the limit on steps. Faults may still last when it returns: `calm` ends them.
     pub fn strike(&mut self, seed: u64, lasts: Span, troubles: &[Trouble]) {
         let (end, patience) = (self.world.now() + lasts, S::patience(&self.config));
         let targets = self.world.ids().filter(|&node| self.subject.may_fail(node)).collect();
@@ -200,13 +203,15 @@ impl<S: Searchable> Attack<S> {
 }
 
 impl Adversary {
-    /// Draws an adversary. It uses about half of the tactics that `troubles` allows, and at least one.
+    /// Draws an adversary. It uses about half of the tactics that `troubles` allows, and at least one. `targets` are the nodes that may
+    /// fail, and `patience` sets the scale for how long faults last.
     fn new(seed: u64, troubles: &[Trouble], targets: Vec<NodeId>, patience: Span) -> Adversary {
         let mut dice = Dice::new(seed, 0);
         let allowed = TACTICS.iter().filter(|(_, trouble, _)| troubles.contains(trouble));
         let allowed: Vec<(Tactic, u32)> = allowed.map(|&(tactic, _, weight)| (tactic, weight)).collect();
         let sure = dice.weighted(&allowed).map(|tactic| (tactic, 4));
         let tactics = allowed.into_iter().filter(|_| dice.happens(400)).chain(sure).collect();
+        // Returns this fraction of the patience.
         let part = |thousandths: u64| Span(patience.0 * thousandths / 1_000);
         let spans = Spans {
             short: (part(1), part(40)),
@@ -235,7 +240,9 @@ impl Adversary {
             self.targets.iter().copied().filter(|&node| world.status(node) == Status::Up).collect();
         let node =
             actor.filter(|actor| up.contains(actor) && dice.happens(700)).or_else(|| dice.pick(&up))?;
+        // The result for a fault that lasts until `repair` ends it.
         let lasting = |fault, repair| Some(([fault].into(), [repair].into()));
+        // The result for a fault that needs no repair.
         let once = |fault| Some(([fault].into(), Vec::new()));
         match tactic {
             Tactic::Crash => lasting(Fault::Crash { node }, Fault::Restart { node }),
@@ -244,6 +251,7 @@ impl Adversary {
             }
             Tactic::Pause => lasting(Fault::Pause { node }, Fault::Resume { node }),
             Tactic::Split => {
+                // Draws whether a node is on the same side of the partition as `node`.
                 let with_node = |other: &NodeId| *other == node || dice.happens(400);
                 let (one, other): (Vec<_>, Vec<_>) = self.targets.iter().copied().partition(with_node);
                 lasting(Fault::Partition { groups: [one, other].into() }, Fault::Heal)
@@ -295,7 +303,7 @@ impl Adversary {
     }
 }
 
-/// Draws a message in flight: one that the last step has sent, or else any.
+/// Picks a message in flight as the target of a fault: one that the last step has sent, or else any; none if there is no message.
 fn flight<N: Node>(world: &World<N>, dice: &mut Dice) -> Option<FlightId> {
     let sent = world.last_step().deeds.iter().filter_map(|deed| match deed {
         Deed::Departed { flight, .. } => Some(*flight),
@@ -310,9 +318,11 @@ fn quality(latency: Option<(Span, Span)>, loss: Option<u32>) -> Fault {
     Fault::Quality { from: None, to: None, latency, loss, duplication: None, reordering: None }
 }
 
-/// Returns the faults that end all faults of a world. `latency` is how long messages usually take.
+/// Returns the repairs, such as restarts and healed links, that make a world healthy again. A repair has the type `Fault` too. `latency` is
+/// how long messages usually take.
 fn repairs<N: Node>(world: &World<N>, latency: (Span, Span)) -> Vec<Fault> {
     let links = || world.ids().flat_map(|from| world.ids().map(move |to| (from, to)));
+    // True if a link loses messages or has an unusual latency.
     let is_bad =
         |(from, to)| world.quality(from, to).loss.of > 0 || world.quality(from, to).latency != latency;
     let mut repairs = Vec::new();

@@ -1,4 +1,7 @@
 //! Futures: how a run could go on from a moment, under faults and chance that a seed draws.
+//!
+//! A *script* is a run in the form in which it is saved. A `Play` is a run that the fault injector drives by a `Plan`, and a `Watch` holds
+//! the checkers. A violation *matters outside the servers* if it breaks a guarantee of Raft or to clients, not just an inner rule.
 
 use super::attack::Attack;
 use crate::base::time::{Span, Time};
@@ -171,7 +174,7 @@ impl Here {
         &self.config
     }
 
-    /// The server that leads now, in the latest term.
+    /// Returns the leader at this moment, that of the highest term if there are several; none if no server leads.
     pub fn leader(&self) -> Option<NodeId> {
         leader(&self.world)
     }
@@ -239,11 +242,13 @@ impl Here {
         (future, play.script())
     }
 
-    /// Runs the future of a seed for a user's protocol. With `calm`, its faults then end, and its `eventually` claims are judged.
+    /// Runs the future of a seed for a user's JavaScript protocol, and returns its summary and the run. With `calm`, the faults are then
+    /// ended, and the run goes on until the protocol's `eventually` claims are judged.
     pub(super) fn run_protocol(&self, terms: &Terms, seed: u64, calm: bool) -> (Future, Script<Watch>) {
         let mut run = self.attack();
         run.act(Fault::Reseed { seed }.into());
         run.strike(seed, terms.lasts, &terms.troubles);
+        // Returns the number of messages between the protocol's nodes so far.
         let sent = |watch: &Watch| watch.claims().map_or(0, Claims::messages);
         let messages = sent(&run.subject) - sent(&self.watch);
         if calm {
@@ -272,7 +277,7 @@ impl Here {
         (Future { seed, leader: None, answers, waited, broken, costs }, run.script())
     }
 
-    /// Returns a copy of the run for the adversary that knows no protocol.
+    /// Returns a copy of the run as an `Attack`, which injects faults without knowing Raft, and so suits a user's protocol.
     pub(super) fn attack(&self) -> Attack<Watch> {
         Attack::from(self.config.clone(), self.watch.clone(), self.world.clone(), self.acts.clone())
     }
@@ -299,8 +304,9 @@ pub(super) fn worst(play: &Play, known: usize) -> Option<&Rc<Violation>> {
     new.iter().find(|violation| violation.property.is_consequence()).or(new.first())
 }
 
-/// The server that leads the latest term.
+/// Returns the running server that leads in the highest term; none if no server leads.
 fn leader(world: &World<Member>) -> Option<NodeId> {
+    // Returns the node with its term if it is a leader.
     let leads = |node| match world.view(node)? {
         View::Server(view) if matches!(view.raft.role, Role::Leader { .. }) => {
             Some((view.raft.current_term, node))
@@ -322,6 +328,7 @@ impl Waits {
     /// Begins to measure how long clients wait. Operations that are already pending count from now.
     fn from(world: &World<Member>) -> Waits {
         let now = world.now();
+        // Returns a client's entry for `pending`; none if the node waits for no answer.
         let pending = |node| match world.view(node)? {
             View::Client(view) => Some((node, (view.pending.as_ref()?.number, now))),
             _ => None,

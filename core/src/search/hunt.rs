@@ -6,6 +6,9 @@
 //! servers differ from each other in the same way: who leads, who is behind, whose entries conflict.
 //!
 //! The situations of a user's protocol are not known, so there the search tries one random future after another.
+//!
+//! An *act* is a fault or a request from outside, and a *future* is a continuation of the run under random faults. A violation *matters
+//! outside the servers* if it breaks a guarantee of Raft or to clients; the other properties are inner *promises*.
 
 mod acts;
 mod situation;
@@ -91,7 +94,7 @@ impl Hunt {
         self.tried
     }
 
-    /// Returns how many of these runs had too many steps and were given up. Only runs of a user's protocol are.
+    /// Returns how many of the tried runs were abandoned because they had too many steps. This happens only with a user's protocol.
     pub fn given_up(&self) -> u32 {
         self.given_up
     }
@@ -191,7 +194,8 @@ impl Hunt {
         }
     }
 
-    /// Runs a user's protocol under random faults. The calm takes most of a run's steps, so only every third run has one.
+    /// Runs a user's protocol under random faults, and records a violation if any. Only every third run then goes on without faults to
+    /// judge the `eventually` claims, because that phase takes most of a run's steps.
     fn try_protocol(&mut self) {
         let seed = (self.seed % (1 << 29)) << 24 | u64::from(self.tried);
         let terms = Terms {
@@ -206,7 +210,8 @@ impl Hunt {
         }
     }
 
-    /// Remembers a run that breaks a property, if it is a better find than the last one.
+    /// Stores a run that breaks a property in `found`, if it has fewer acts than the best so far. A violation that matters outside the
+    /// servers is always stored, and ends the search.
     fn remember(&mut self, broken: Rc<Violation>, script: Script<Watch>) {
         self.is_over = broken.property.is_consequence();
         let best = self.found.as_ref().map_or(usize::MAX, |(_, best)| best.acts.len());

@@ -3,6 +3,8 @@
 //! In each run a client reads a key while single servers crash, pause or are cut off. The client itself is left alone, since one fault
 //! would then always be enough. Of two runs the one with fewer faults is shorter, and then the one with fewer steps. The runs are drawn
 //! at random, so a shorter one may exist.
+//!
+//! A `Play` is a copy of the run to which faults can be done, and a *script* is a run in the form in which it is saved.
 
 use super::futures::Here;
 use crate::base::time::{Span, Time};
@@ -109,12 +111,12 @@ impl LongWait {
         self.shortest.as_ref().map(|(faults, _)| &faults[..])
     }
 
-    /// Returns the shortest run so far. It ends as soon as the client has waited too long.
+    /// Returns the shortest run so far, which ends as soon as the client has waited too long; none if no such run was found.
     pub fn script(&self) -> Option<Script<Watch>> {
         self.shortest.as_ref().map(|(_, play)| play.script())
     }
 
-    /// Draws the time before the next fault: none, that of a few messages, or that of an election.
+    /// Draws the time before the next fault: zero, up to a few message latencies, or up to two election time-outs.
     fn draw_pause(&mut self) -> Span {
         let config = &self.start.plan.config;
         let longest =

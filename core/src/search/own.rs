@@ -33,7 +33,7 @@ pub trait System: Clone + Debug + Default {
     /// Returns the configuration of each node.
     fn nodes() -> Vec<<Self::Node as Node>::Config>;
 
-    /// Draws a request and the node that gets it. It is called a few times in each `PATIENCE`.
+    /// Draws a request and the node that gets it; none to make no request now. It is called a few times in each `PATIENCE`.
     fn request(_world: &World<Self::Node>, _dice: &mut Dice) -> Option<(NodeId, Request<Self>)> {
         None
     }
@@ -42,7 +42,7 @@ pub trait System: Clone + Debug + Default {
     /// wrong with [`Verdicts::claim_broken`].
     fn check(&mut self, world: &World<Self::Node>, verdicts: &mut Verdicts);
 
-    /// Returns the network and the disks at the start.
+    /// Returns the settings of the network and the disks at the start. By default no message is lost.
     fn settings(seed: u64) -> Settings {
         let quality = Quality::perfect((Span::millis(8), Span::millis(16)));
         Settings { seed, quality, disk_latency: (Span::millis(1), Span::millis(4)) }
@@ -114,7 +114,7 @@ pub fn find<S: System>(seeds: Range<u64>, lasts: Span) -> Option<Finding<S>> {
     Some(Finding { violation: run.subject().verdicts.named(claim).expect(REPEATS).clone(), acts, script })
 }
 
-/// Describes the act that caused a step; none for another step.
+/// Describes the fault or request that caused a step, after its time; none if the step had another cause.
 fn told<N: Node>(step: &Step<N>) -> Option<String> {
     let text = match (&step.cause, &step.found) {
         (
@@ -136,6 +136,7 @@ impl<S: System> Subject for Checked<S> {
     type Act = Act<Request<S>>;
     type Mark = ();
 
+    /// Creates the system's nodes at time zero with this seed, and a checker that has seen nothing. It never fails.
     fn open(&seed: &u64) -> Result<(Self, World<S::Node>), String> {
         Ok((
             Checked { system: S::default(), verdicts: Verdicts::new() },
@@ -143,11 +144,13 @@ impl<S: System> Subject for Checked<S> {
         ))
     }
 
+    /// Runs the system's `check` on the step that the world has just taken.
     fn observe(&mut self, world: &World<S::Node>, _: &mut Vec<()>) {
         self.verdicts.begin_step(Moment { step: world.steps(), at: world.now() });
         self.system.check(world, &mut self.verdicts);
     }
 
+    /// Converts a fault or a request into the one action that does it to the world.
     fn translate(&self, act: &Self::Act, _: &World<S::Node>) -> Result<Vec<Action<S::Node>>, String> {
         Ok(match act.clone() {
             Act::Fault(fault) => [fault.into()].into(),
@@ -161,18 +164,22 @@ impl<S: System> Searchable for Checked<S> {
         &self.verdicts
     }
 
+    /// Returns the fault in an act, so that a search can change its target; none for a request.
     fn fault(act: &mut Self::Act) -> Option<&mut Fault> {
         if let Act::Fault(fault) = act { Some(fault) } else { None }
     }
 
+    /// Returns the seed in the configuration, which here is the whole configuration.
     fn seed(seed: &mut u64) -> &mut u64 {
         seed
     }
 
+    /// Returns the system's `PATIENCE`, around which the lengths of faults are drawn.
     fn patience(_: &u64) -> Span {
         S::PATIENCE
     }
 
+    /// Lets the system draw a request, and wraps it as an act; none if the system makes no request now.
     fn request(&self, world: &World<S::Node>, dice: &mut Dice) -> Option<Self::Act> {
         S::request(world, dice).map(|(node, request)| Act::Call(node, request))
     }

@@ -1,4 +1,7 @@
 //! Searches for a protocol that a user has written: its runs under faults, and the trial that finds what it hides.
+//!
+//! A protocol is a JavaScript program, and its *claims* must hold `always`, or `eventually` after the faults. Its *plan* lists the client's
+//! requests. It *hides state* if a function remembers something outside the declared fields, so that runs do not replay.
 
 use super::attack::Attack;
 use super::futures::Trouble;
@@ -23,7 +26,7 @@ const FEW_STEPS: u64 = 1_000;
 /// Faults go on for at most this long after the last planned request.
 const AFTER_THE_PLAN: Span = Span::secs(3);
 
-/// Draws how long the faults of a seed last: they end while requests are made, or somewhat later.
+/// Draws, from `seed`, for how long faults are injected into `run`: they end while planned requests are made, or somewhat later.
 pub(super) fn lasts(run: &Attack<Watch>, seed: u64) -> Span {
     let plan = run.subject.claims().map_or(&[][..], |claims| &claims.program().outline().plan);
     let left = plan.last().map_or(0, |last| Span::millis(last.at.into()).0.saturating_sub(run.world.now().0));
@@ -40,7 +43,8 @@ pub fn run(config: &Config, seed: u64) -> Result<Attack<Watch>, String> {
     Ok(run)
 }
 
-/// Loads the protocol of a cluster and tries it in a few short runs. Returns the first mistake of a handler or a claim in them.
+/// Loads the protocol of a cluster and tries it in a few short runs. Returns the first mistake of a handler or a claim in them;
+/// none if there is no mistake, or if the cluster has no protocol.
 ///
 /// # Errors
 /// If the protocol cannot run at all: it does not load, or it keeps state where the engine cannot see it.
@@ -54,13 +58,14 @@ pub fn trial(config: &Config) -> Result<Option<Mistake>, Mistake> {
             if seed == 0 && run.world.steps() < FEW_STEPS && lasts(&run, seed) <= TRIAL_LASTS {
                 run.calm(config.latency);
             }
+            // Returns the mistake that a claim has made, such as an exception. Only the run without faults counts for that.
             let of_claim = || run.subject.claims().filter(|_| seed == 0)?.mistake();
             failure(run.world.last_step()).cloned().or_else(of_claim)
         })
     })
 }
 
-/// Puts the protocol of a story through the [`trial`], with its planned requests. A program from the shelf needs none.
+/// Checks with the [`trial`] that the protocol of a story, which is a scenario file, hides no state. Built-in protocols are not tried.
 ///
 /// # Errors
 /// If the protocol keeps state where the engine cannot see it. The error has the line of the story.
@@ -70,7 +75,7 @@ pub fn trial_of_story(story: &Scenario) -> Result<(), ScenarioError> {
     trial(&Config { protocol, ..story.config.clone() }).map(drop).map_err(|mistake| source.blame(&mistake))
 }
 
-/// Checks that the protocol of a run that a search has found hides no state in that run, which would not replay otherwise.
+/// Replays a run that a search has found, to check that its protocol hides no state there. Otherwise the finding could not be repeated.
 ///
 /// # Errors
 /// If it does. The mistake names the handler.

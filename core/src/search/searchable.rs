@@ -1,4 +1,6 @@
 //! What the adversary and the shrinker need to know of a cluster, so that they work for any kind of node.
+//!
+//! The *adversary* injects random faults, and the *shrinker* makes a failing run small. An *act* is a fault or a request from outside.
 
 use crate::base::time::Span;
 use crate::check::Verdicts;
@@ -16,10 +18,10 @@ pub trait Searchable: Subject<Config: Debug + Eq, Act: Debug + Eq + From<Fault>>
     /// Returns the violations found so far.
     fn verdicts(&self) -> &Verdicts;
 
-    /// Returns the fault that an act is; none for another act, such as a request.
+    /// Returns the fault in an act, so that the shrinker can read or change its target; none for another act, such as a request.
     fn fault(act: &mut Self::Act) -> Option<&mut Fault>;
 
-    /// Returns the seed in a configuration.
+    /// Returns the seed in a configuration, so that the shrinker can try other seeds.
     fn seed(config: &mut Self::Config) -> &mut u64;
 
     /// Returns about how long a node waits before it gives up on another. The lengths of faults are drawn around it.
@@ -36,7 +38,8 @@ pub trait Searchable: Subject<Config: Debug + Eq, Act: Debug + Eq + From<Fault>>
         true
     }
 
-    /// Returns true if the node `one` of this cluster is of the same kind as the node `its` of the cluster `other`.
+    /// Returns true if the node `one` of this cluster is of the same kind as the node `its` of the cluster `other`. The shrinker uses it to
+    /// check that a smaller run still fails at the same kind of node.
     fn are_alike(&self, _one: NodeId, _other: &Self, _its: NodeId) -> bool {
         true
     }
@@ -65,22 +68,27 @@ impl Searchable for Watch {
         &mut config.seed
     }
 
+    /// Returns the client's retry time-out for a user's protocol, and the longest election time-out for Raft.
     fn patience(config: &Config) -> Span {
         if config.protocol.is_some() { PATIENCE } else { config.election_timeout.1 }
     }
 
+    /// Turns off the records that only the page shows, so that a search runs faster.
     fn for_search(self) -> Watch {
         self.only_checks()
     }
 
+    /// Returns true for every node except the client of a user's protocol, which holds the requests that the checkers read.
     fn may_fail(&self, node: NodeId) -> bool {
         self.roster().kind(node) != Some(Kind::Caller)
     }
 
+    /// Returns true if the node `one` here and the node `its` in `other` are of one kind, such as both servers.
     fn are_alike(&self, one: NodeId, other: &Watch, its: NodeId) -> bool {
         self.roster().kind(one) == other.roster().kind(its)
     }
 
+    /// Returns true if the claims of a user's protocol need no more steps to be judged. Always true for other clusters.
     fn is_settled(&self) -> bool {
         self.claims().is_none_or(Claims::is_settled)
     }

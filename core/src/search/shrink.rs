@@ -4,6 +4,9 @@
 //! at the same cause. Acts are left out in halves first, then in smaller parts, then one by one (Zeller and Hildebrandt, "Simplifying
 //! and Isolating Failure-Inducing Input", 2002). What a run does after a change also depends on chance, so a candidate that fails
 //! is tried again with other seeds.
+//!
+//! An *act* is a fault or a request from outside, and a *script* is a saved run. An *edit* is one way to make a run smaller, and a *place*
+//! says where it is applied, such as the index of an act. A *claim* is a property that a user's protocol declares.
 
 mod case;
 mod edits;
@@ -29,7 +32,7 @@ const SEEDS: &[u64] = &[0, 3, 12, 40];
 /// The same for a protocol in JavaScript, whose steps take about ten times as long.
 const FEWER_SEEDS: &[u64] = &[0, 2, 6];
 
-/// Returns the run of a script in another cluster: the same acts at the same times, saved at the same time. An act on a message is done
+/// Repeats a script's acts, at the same times, in the cluster `config`, and returns the new script. An act on a message is done
 /// to the message of the same kind on the same link. The number tells how many acts are left out, because they are not possible there.
 ///
 /// # Errors
@@ -62,6 +65,7 @@ impl<S: Searchable> Shrink<S> {
     /// # Errors
     /// If the property holds in that run.
     pub fn of(script: &Script<S>, name: &str) -> Result<Shrink<S>, String> {
+        // The error for a run in which there is nothing to shrink.
         let holds = || alloc::format!("`{name}` holds in this run: choose a property that is broken");
         let best = Case::read(script)?.attempt(name, None).ok_or_else(holds)?;
         let name = best.subject().verdicts().named(name).ok_or_else(holds)?.name();
@@ -80,7 +84,7 @@ impl<S: Searchable> Shrink<S> {
         })
     }
 
-    /// Tries one candidate. Returns false if there is none left.
+    /// Runs the next candidate, and makes it the best run if it still breaks the property. Returns false if no candidate is left.
     pub fn advance(&mut self) -> bool {
         let Some(candidate) = self.next() else { return false };
         self.tried += 1;
@@ -94,7 +98,7 @@ impl<S: Searchable> Shrink<S> {
         true
     }
 
-    /// The next candidate that differs from the best run.
+    /// Moves on through places, edits and rounds to the next candidate that differs from the best run; none after the last round.
     fn next(&mut self) -> Option<Case<S>> {
         loop {
             let Some(edit) = self.edits.get(self.edit) else {

@@ -1,11 +1,13 @@
 //! The trial of a story's protocol, which finds hidden state before the story runs.
+//!
+//! A *story* is a scenario file, and its *protocol* is the JavaScript program that its nodes run. The *trial* is a few short runs.
 
 use super::protocol::trial;
 use crate::cluster::Config;
 use crate::cluster::scenario::{Scenario, ScenarioError};
 use crate::protocols::scripted::Protocol;
 
-/// Puts the protocol of a story through the [`trial`], with its planned requests. A program from the shelf needs none.
+/// Checks with the [`trial`] that the protocol of a story hides no state from the engine. Built-in protocols are not tried.
 ///
 /// # Errors
 /// If the protocol keeps state where the engine cannot see it. The error has the line of the story.

@@ -1,4 +1,6 @@
 //! A simulated disk: a few named files, and a queue of writes that are not durable yet.
+//!
+//! A write is a *batch* of file operations. A *put* is the operation that replaces a file's whole content.
 
 use crate::base::chance::Chance;
 use crate::base::time::{Span, Time};
@@ -94,7 +96,7 @@ impl<N: Node> Disk<N> {
         self.pending.iter_mut().for_each(|write| write.done_at = None);
     }
 
-    /// Returns true if the oldest write has this number and is due at this time.
+    /// Returns true if the oldest pending write has this number and is due at `due`. False means that an event for it is out of date.
     pub(super) fn completes(&self, number: u64, due: Time) -> bool {
         self.pending.front().is_some_and(|write| write.number == number && write.done_at == Some(due))
     }
@@ -125,8 +127,8 @@ impl<N: Node> Disk<N> {
         self.written.is_some()
     }
 
-    /// Simulates a crash: stops the write in progress at a random point, and drops the queued writes and the cache.
-    /// Returns whether anything was lost, and whether a file was left half written.
+    /// Simulates a crash: stops the write in progress at a random point, and drops the queued writes and the cache of a lying disk. Returns
+    /// two flags: whether anything was lost, and whether a file was left half written.
     pub(super) fn crash(&mut self, chance: Chance) -> (bool, bool) {
         let (lost, torn) = self.interrupt(chance);
         match &self.written {

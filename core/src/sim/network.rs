@@ -5,6 +5,7 @@
 //!
 //! A *flight* is a message on its way, and its *slot* is its index in the network's list. A link's *gate* is open, cut, or holds messages.
 //! A message's *lot* is the key from which its random delay, loss and duplication are drawn.
+//! A message's *class* groups related kinds, such as all vote requests. `chance` is the run's source of random numbers.
 
 use crate::base::chance::{Chance, Ratio};
 use crate::base::time::{Span, Time};
@@ -139,7 +140,8 @@ impl<N: Node> Flight<N> {
         self.leg.from + (left * gone.min(whole) / whole) as u16
     }
 
-    /// Returns where the message must be now, in thousandths of its way, to arrive at `arrives_at` at its current speed.
+    /// Returns where the message must be now, in thousandths of its way, to arrive at `arrives_at` at its current speed. The page draws a
+    /// delayed or hurried message from there.
     pub(super) fn travelled_if(&self, now: Time, arrives_at: Time) -> u16 {
         let left = self.arrives_at.map_or(0, |at| at.since(now).0).max(1);
         let part = u64::from(1_000 - self.travelled(now).min(DOOR));
@@ -170,7 +172,7 @@ fn lot_key(chance: Chance, from: NodeId, to: NodeId, lot: u64) -> Chance {
     chance.key(u64::from(from.0) << 16 | u64::from(to.0)).key(lot)
 }
 
-/// Returns the lot for copy number `copy` of the message with this lot.
+/// Derives a lot for duplicate number `copy` of the message with this lot, so that the duplicate has its own random draws.
 pub(super) fn copy_of(lot: u64, copy: u32) -> u64 {
     Chance::new(lot).key(u64::from(copy)).draw()
 }
@@ -211,7 +213,7 @@ impl<N: Node> Network<N> {
         from.index().max(to.index()) < self.nodes
     }
 
-    /// Returns whether a link is open, cut or held. A link of an unknown node counts as cut.
+    /// Returns the state of a link: open, cut or holding. A link of an unknown node counts as cut.
     pub(super) fn gate(&self, from: NodeId, to: NodeId) -> Gate {
         if self.knows(from, to) { self.links[self.link(from, to)].gate } else { Gate::Cut }
     }
@@ -255,6 +257,7 @@ impl<N: Node> Network<N> {
         let quality = self.links[link].quality.as_ref().unwrap_or(&self.quality);
         let replies = quality.replies.as_ref().filter(|_| kind.is_reply);
         let reordering = replies.map_or(quality.reordering, |replies| replies.reordering);
+        // Draws the travel time of the message or of its duplicate, with the extra delay if it is reordered.
         let latency = |key: Chance| {
             let late = reordering.of > 0 && key.key(3).happens(reordering);
             let extra = match replies {

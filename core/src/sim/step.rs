@@ -46,7 +46,7 @@ pub enum Found<N: Node> {
 }
 
 impl<N: Node> Step<N> {
-    /// Creates the step with this position in the run, time and cause. It has no effects yet.
+    /// Creates the step with this number in the run, time and cause. It has no effects yet.
     pub(super) fn new(number: u64, at: Time, cause: Cause<N>) -> Step<N> {
         Step { number, at, cause, effects: Vec::new(), deeds: Vec::new(), change: None, found: None }
     }

@@ -1,5 +1,7 @@
 //! The world as one value. It takes the earliest event, gives it to a node, and carries out the effects that the node
 //! asks for.
+//!
+//! A *step* is the record of one event or action with all that it caused. A node's *view* is the state that checkers and the page see.
 
 mod slot;
 mod happen;
@@ -54,7 +56,7 @@ pub enum Status {
     /// It is running, but handles no input.
     Paused,
 }
-/// Returns the current step for writing. Only its world has a pointer to it until the step is complete.
+/// Gives write access to the step that is being recorded. Panics if it is shared, which happens only after it is complete.
 fn open<N: Node>(step: &mut Rc<Step<N>>) -> &mut Step<N> {
     Rc::get_mut(step).expect("a step is handed out only when it is taken")
 }
@@ -108,7 +110,7 @@ impl<N: Node> World<N> {
         &self.step
     }
 
-    /// Returns the fingerprint of all steps so far.
+    /// Returns a hash of all steps so far, with which a replay can be compared to the original run.
     pub fn fingerprint(&self) -> u64 {
         self.fingerprint.value()
     }
@@ -133,12 +135,12 @@ impl<N: Node> World<N> {
         self.nodes.get(node.index())?.view.as_deref()
     }
 
-    /// Returns a node itself; none while it is down. What an onlooker may know of it is in its [`view`](World::view).
+    /// Returns a node's full internal state; none while it is down. Checkers and the page use its [`view`](World::view) instead.
     pub fn node(&self, node: NodeId) -> Option<&N> {
         self.nodes.get(node.index())?.node.as_ref()
     }
 
-    /// Returns whether a node is up, down or paused.
+    /// Returns the state of a node's process: up, down or paused. An unknown node counts as down.
     pub fn status(&self, node: NodeId) -> Status {
         match self.nodes.get(node.index()) {
             Some(slot) if slot.node.is_some() => {
@@ -172,7 +174,7 @@ impl<N: Node> World<N> {
         self.nodes.get(node.index()).map(|slot| &slot.disk)
     }
 
-    /// Returns the running timers of a node.
+    /// Returns the running timers of a node, each with when it was set and when it is due.
     pub fn timers(&self, node: NodeId) -> impl Iterator<Item = (N::Timer, Armed)> {
         let timers = self.nodes.get(node.index()).map_or(&[][..], |slot| &slot.timers);
         timers.iter().filter_map(|timer| timer.armed.map(|armed| (timer.which, armed)))
@@ -198,12 +200,12 @@ impl<N: Node> World<N> {
         self.network.in_order(&|_| true).into_iter().filter_map(|slot| self.network.seen(slot))
     }
 
-    /// Returns whether one direction of a link is open, cut or held.
+    /// Returns the state of the link from `from` to `to`: open, cut or holding its messages.
     pub fn gate(&self, from: NodeId, to: NodeId) -> Gate {
         self.network.gate(from, to)
     }
 
-    /// Returns the quality of one direction of a link.
+    /// Returns the latency of the link from `from` to `to`, and how often it loses, copies or reorders messages.
     pub fn quality(&self, from: NodeId, to: NodeId) -> Quality {
         self.network.quality(from, to)
     }

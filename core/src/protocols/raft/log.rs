@@ -231,7 +231,7 @@ impl<C> Log<C> {
         self.find(index).map(|link| &**link)
     }
 
-    /// Returns the entry at an index; none where [`Log::link`] has none.
+    /// Returns the entry at an index; none if a snapshot has replaced it, or beyond the end.
     pub fn entry(&self, index: Index) -> Option<&Entry<C>> {
         self.link(index).map(|link| &link.entry)
     }
@@ -415,6 +415,7 @@ impl<C: Command> Log<C> {
 fn far_ancestor<C>(before: &Rc<Link<C>>, root: Index) -> Option<Rc<Link<C>>> {
     let over = before.jump.as_ref();
     let over_twice = over.and_then(|over| over.jump.as_ref());
+    // Returns the log index that a jump pointer leads to.
     let place = |link: Option<&Rc<Link<C>>>| link.map_or(root, |link| link.index);
     if before.index - place(over) == place(over) - place(over_twice) {
         over_twice.cloned()

@@ -57,7 +57,7 @@ impl Members {
     }
 }
 
-/// Inserts `more` into the sorted `list`, without duplicates. A general sort is avoided because it would enlarge the page's download.
+/// Returns the sorted `list` with the servers of `more` inserted, without duplicates. A general sort would enlarge the page's download.
 pub(super) fn merged(mut list: Vec<NodeId>, more: impl IntoIterator<Item = NodeId>) -> Vec<NodeId> {
     for server in more {
         if let Err(place) = list.binary_search(&server) {

@@ -1,5 +1,7 @@
 //! The Raft server: its state (Figure 2), and the dispatch of each input to the rule that answers it. The rules
 //! themselves are in the neighbouring modules, such as `election` and `replication`.
+//!
+//! The *host* is the program that runs the server and its state machine. A *guest* is a user's own Raft program.
 
 use super::host::{Config, File, HardState, Output, Request, Timer};
 use super::log::{Command, Index, Term};
@@ -122,6 +124,7 @@ impl<C: Command> Node for Raft<C> {
 
     /// Returns a copy of the state that the checkers and the page may see.
     fn view(&self) -> View<C> {
+        // Sums up a partly received snapshot for the view: its index and the number of bytes so far.
         let receiving =
             |incoming: &Incoming| Receiving { index: incoming.index, bytes: incoming.data.len() as u64 };
         View {
@@ -190,7 +193,8 @@ impl<C: Command> Raft<C> {
 }
 
 impl<C: Command> Raft<C> {
-    /// Handles the first input after a boot: starts the election timer and, with leases, assumes that a leader was just heard.
+    /// Handles the first input after a boot: starts the election timer and, with leases, assumes that a leader was just heard. While the
+    /// rule `snapshot-with-state` is off, it also saves the snapshot in its own file.
     fn start(&mut self, out: &mut impl Outbox<Self>) {
         self.reset_election_timer(out);
         if self.config.lease_drift.is_some() {
@@ -358,7 +362,7 @@ impl<C: Command> Raft<C> {
         if self.is_alone() { self.members.all() } else { self.others() }
     }
 
-    /// The other members.
+    /// Returns all members of the cluster except this server.
     pub(super) fn others(&self) -> Vec<NodeId> {
         let mut others = self.members.all();
         others.retain(|&server| server != self.config.id);
@@ -374,7 +378,7 @@ impl<C: Command> Raft<C> {
         }
     }
 
-    /// Returns true if this server and these others, each named once, are a majority.
+    /// Returns true if this server together with `others`, which has no duplicates, is a majority of the cluster's members.
     pub(super) fn agree(&self, others: impl Iterator<Item = NodeId>) -> bool {
         self.members.decide(&mut once(self.config.id).chain(others))
     }

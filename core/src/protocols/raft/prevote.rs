@@ -4,6 +4,8 @@
 //! it comes back, its higher term would depose a leader that works well for all other servers. A pre-vote prevents
 //! this. It costs one more round of messages and changes no server's term or vote. The other servers agree only if they
 //! hear no leader themselves.
+//!
+//! The field `canvassed` holds the servers that were asked in the running pre-vote, with their answers; none if no pre-vote runs.
 
 use super::log::{Command, Index, Term};
 use super::message::Message;

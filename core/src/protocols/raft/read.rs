@@ -11,6 +11,8 @@
 //! The leader must also know which entries are committed. A new leader does not know this until it has committed an
 //! entry of its own term (§5.4.2). This Raft adds no empty entry for that purpose: reads wait for the first command, or
 //! the host sends the first read through the log as a command ([`Raft::can_read`]).
+//!
+//! The leader's *standing* is its evidence that it still leads. `turn_to_all` sends a new round, and `keeps` says if a rule is on.
 
 use super::host::{Output, Timer};
 use super::log::{Command, Index};
@@ -115,10 +117,11 @@ impl<C: Command> Raft<C> {
         }
     }
 
-    /// Finds the latest round that a majority has answered, this server included. Then renews the lease and answers the
-    /// reads that waited for that round.
+    /// Finds the latest round that a majority has answered, this server included. Then renews the lease and answers the reads that waited
+    /// for that round. Sends a new round if reads wait for one and no round is under way.
     fn round_answered(&mut self, out: &mut impl Outbox<Self>) {
         let answered = &self.standing.answered;
+        // Returns the followers that have answered this round or a later one.
         let heard =
             |round: u64| answered.iter().filter(move |(_, last, _)| *last >= round).map(|&(peer, ..)| peer);
         let rounds = answered.iter().map(|&(_, round, _)| round);
@@ -211,7 +214,9 @@ impl<C: Command> Raft<C> {
     /// may not know of its removal, and a new one may not know that its change was never committed. Both keep starting elections, which
     /// must not depose a leader that a majority hears (§6).
     fn is_guarded(&self, candidate: NodeId) -> bool {
+        // True if `at` is less than the shortest election time-out ago.
         let recently = |at: Time| self.now.since(at) < self.config.election_timeout.0;
+        // True if the cluster has a working leader: this server has recently heard one, or leads and is heard by a majority.
         let is_led = || match self.role {
             // The followers have not had time to answer a new leader.
             Role::Leader { .. } if recently(self.standing.since) => true,

@@ -8,6 +8,7 @@
 //! the consistency check, and the leader then sends the missing entries.
 //!
 //! A parameter `place` is the index of a follower in the leader's `progress` list.
+//! A *round* is one numbered heartbeat to all followers. `keeps` says if a rule of Raft is on; users switch rules off to see what breaks.
 
 use super::host::{Output, Timer};
 use super::log::{Command, Entry, Index, Log, Term};
@@ -21,8 +22,8 @@ use alloc::rc::Rc;
 
 /// The leader's side of log replication.
 impl<C: Command> Raft<C> {
-    /// "If command received from client: append entry to local log" (Figure 2). The leader also sends the entry at
-    /// once.
+    /// Handles a command from the host: a leader appends it to its log (Figure 2), answers `Accepted`, and sends the entry at once. A
+    /// server that does not lead, or is handing over leadership, answers `NotLeader`.
     pub(super) fn propose(&mut self, command: C, out: &mut impl Outbox<Self>) {
         let Role::Leader { .. } = self.role else {
             out.note(Note::ProposalWithoutLeading);
@@ -38,7 +39,7 @@ impl<C: Command> Raft<C> {
         self.replicate(out);
     }
 
-    /// Saves the entry that the leader has just added to its log, and sends it.
+    /// Saves the entry that the leader has just added to its log, sends it to the followers, and commits what a majority holds.
     pub(super) fn replicate(&mut self, out: &mut impl Outbox<Self>) {
         self.persist_entries(out);
         let Role::Leader { progress } = &self.role else { return };
@@ -55,8 +56,9 @@ impl<C: Command> Raft<C> {
         }
     }
 
-    /// Sends a heartbeat to every follower, so that an idle leader keeps its leadership (§5.2). The heartbeat also
-    /// repeats what may have been lost (§5.3): an unanswered probe, or the entries from `next_index` on.
+    /// Sends a heartbeat to every follower, so that an idle leader keeps its leadership (§5.2). The heartbeat also repeats what may have
+    /// been lost (§5.3): an unanswered probe, or the entries from `next_index` on. A change of the cluster's members that is under way also
+    /// takes its next step here.
     pub(super) fn heartbeat_due(&mut self, out: &mut impl Outbox<Self>) {
         let Role::Leader { .. } = &self.role else {
             return out.note(Note::TimerOutOfPlace);
@@ -248,9 +250,9 @@ fn acknowledge_self<C: Command>(
     }
 }
 
-/// Returns the next index to try after a refusal (§5.3, with the details that the course adds). If the follower's log
-/// is too short, try just after its end. If the leader has the conflicting term too, try just after the leader's own
-/// last entry of that term. Otherwise try the follower's first entry of that term.
+/// Returns the next index to try after a follower has refused the request whose `prev_log_index` was `prev` (§5.3). If the follower's log
+/// is too short, try just after its end. If the leader's `log` has the conflicting term too, try just after its last entry of that term.
+/// Otherwise try the follower's first entry of that term.
 fn backed_up<C: Command>(log: &Log<C>, prev: Index, outcome: &Appended) -> Index {
     match *outcome {
         Appended::TooShort { last_index } => last_index.saturating_add(1),
@@ -356,8 +358,8 @@ impl<C: Command> Raft<C> {
         }
     }
 
-    /// "If an existing entry conflicts with a new one, delete the existing entry and all that follow it. Append any new
-    /// entries not already in the log" (Figure 2). Returns true if the log changed.
+    /// Adds the request's entries to the follower's log, and returns true if the log changed. "If an existing entry conflicts with a new
+    /// one, delete the existing entry and all that follow it. Append any new entries not already in the log" (Figure 2).
     fn append(&mut self, request: &Entries<C>) -> bool {
         let only_on_conflict = self.keeps(Rule::TruncateOnlyOnConflict);
         let (log, new) = (&mut self.hard.log, &request.entries);

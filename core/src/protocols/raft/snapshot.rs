@@ -6,6 +6,7 @@
 //! chunk only after the answer to the one before.
 //!
 //! A parameter `place` is the index of a follower in the leader's `progress` list.
+//! The *host* is the program that runs the server and its state machine. A *chain hash* is a hash of all log entries up to an index.
 
 use super::host::Output;
 use super::log::{Command, Index, LONGEST, Log, Term};
@@ -245,11 +246,11 @@ impl<C: Command> Raft<C> {
         );
     }
 
-    /// "Create new snapshot file if first chunk (offset is 0); write data into snapshot file at given offset" (Figure
-    /// 13). Returns true if the chunk was added. If it does not start where the received bytes end, it is dropped, and
-    /// the reply tells the leader where to continue.
+    /// Adds a chunk from the leader `from` to the snapshot that is arriving, or begins a new snapshot (Figure 13). Returns true if the
+    /// chunk was added. If it does not start where the received bytes end, it is dropped, and the reply tells the leader where to continue.
     fn put_chunk(&mut self, from: NodeId, chunk: &Chunk, out: &mut impl Outbox<Self>) -> bool {
         let (index, chain) = (chunk.last_included_index, chunk.last_included_chain);
+        // True if the chunks received so far belong to the same snapshot from the same leader.
         let same = |known: &Incoming| (known.from, known.index, known.chain) == (from, index, chain);
         let incoming = match &mut self.incoming {
             Some(known) if same(known) => known,
@@ -263,9 +264,9 @@ impl<C: Command> Raft<C> {
         true
     }
 
-    /// "If existing log entry has same index and term as snapshot's last included entry, retain log entries following
-    /// it and reply. Discard the entire log" otherwise (Figure 13). The later entries must stay because the follower
-    /// may have acknowledged them, and the leader may have counted them towards a majority.
+    /// Makes a fully received snapshot this follower's own, and saves it. If the log holds the snapshot's last entry, the entries after it
+    /// stay; otherwise the whole log is discarded (Figure 13). They must stay because the follower may have acknowledged them, and the
+    /// leader may have counted them towards a majority.
     fn install(&mut self, snapshot: Snapshot, out: &mut impl Outbox<Self>) {
         let keeps_members = self.keeps(Rule::MembersInSnapshot);
         let log = &mut self.hard.log;

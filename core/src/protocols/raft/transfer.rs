@@ -5,6 +5,7 @@
 //! again.
 //!
 //! A parameter `place` is the index of a follower in the leader's `progress` list.
+//! `standing.transfer` is the chosen server; none if no transfer is under way.
 
 use super::host::{Output, Timer};
 use super::log::{Command, Term};
@@ -16,7 +17,8 @@ use super::view::Role;
 use crate::node::{NodeId, Outbox};
 
 impl<C: Command> Raft<C> {
-    /// Handles the host's request to hand leadership to the server `to`.
+    /// Begins to hand leadership to the server `to`, at the host's request: sends it the missing entries, and limits the time for this. A
+    /// server that does not lead answers `NotLeader`.
     pub(super) fn transfer(&mut self, to: NodeId, out: &mut impl Outbox<Self>) {
         let Role::Leader { progress } = &self.role else {
             out.note(Note::TransferWithoutLeading);

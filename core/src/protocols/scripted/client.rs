@@ -1,4 +1,7 @@
 //! The client of a protocol. It makes requests, asks the next node when no answer comes, and remembers everything for the claims.
+//!
+//! A *protocol* is a user's JavaScript program that the nodes run, and its *claims* are the conditions that it says must hold. Its *plan*
+//! lists the requests that the client makes by itself, each with a time.
 
 use super::data::{Data, Name};
 use super::message::{Message, Note};
@@ -52,7 +55,7 @@ pub struct Request {
 }
 
 impl Request {
-    /// Returns the request for a sentence, such as `propose "red"`. The value is cut off after about `bytes` bytes.
+    /// Formats the request for use in a sentence, such as `propose "red"`. The value is cut off after about `bytes` bytes.
     pub fn short(&self, bytes: usize) -> String {
         let value = Data::new(self.value.clone());
         if value.is_nothing() {
@@ -106,13 +109,14 @@ pub struct View {
 }
 
 impl PartialEq for View {
+    /// Compares the hash of the history instead of all requests, so that the comparison after each step is cheap.
     fn eq(&self, other: &View) -> bool {
         (self.history, self.planned) == (other.history, other.planned)
     }
 }
 
 impl View {
-    /// Writes the list that claims read as `asked`.
+    /// Returns all requests with their answers as the text of a JavaScript array. Claims read it under the name `asked`.
     pub fn list(&self) -> Rc<str> {
         let mut text = String::from("[");
         for (number, Asked { request: Request { node, name, value }, began, answer, .. }) in self.asked.iter()
@@ -136,7 +140,7 @@ impl View {
         (text + "]").into()
     }
 
-    /// Returns the place of the next request or answer in the order of all.
+    /// Returns the sequence number of the next request or answer, from 1. Claims use these numbers to tell what came first.
     fn next_place(&self) -> u32 {
         u32::from(self.requests + self.answers) + 1
     }
@@ -177,11 +181,13 @@ impl Node for Client {
     type View = View;
     type Note = Note;
 
+    /// Creates a client that has made no requests yet. The whole plan is still to come, unless the client is `quiet`.
     fn boot(Config { program, quiet }: &Config, _: &Files<Client>) -> Client {
         let planned = if *quiet { 0 } else { program.outline().plan.len() as u16 };
         Client { program: program.clone(), view: View { planned, ..View::default() }, waiting: Vec::new() }
     }
 
+    /// Makes planned requests and those that a user asks for, repeats unanswered ones, and records the answers.
     fn handle(&mut self, at: Time, input: Input<Client>, out: &mut impl Outbox<Client>) {
         let every_second = (Span::secs(1), Span::secs(1));
         match input {
@@ -225,7 +231,7 @@ impl Client {
         self.await_planned(next.at, out);
     }
 
-    /// Makes a new request.
+    /// Gives a new request its number, records it for the claims, and sends it to its first node.
     fn ask(&mut self, at: Time, request: Request, out: &mut impl Outbox<Client>) {
         let (view, node) = (&mut self.view, request.node);
         let began = view.next_place();

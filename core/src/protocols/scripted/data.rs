@@ -31,7 +31,7 @@ impl Data {
         matches!(&*self.text, "null" | "{}")
     }
 
-    /// Returns the text for a sentence: cut off after about `bytes` bytes.
+    /// Returns the value's text for use in a sentence, cut off with `…` after about `bytes` bytes.
     pub fn short(&self, bytes: usize) -> String {
         let end = self.text.floor_char_boundary(bytes);
         format!("{}{}", &self.text[..end], if end < self.text.len() { "…" } else { "" })
@@ -39,6 +39,7 @@ impl Data {
 }
 
 impl PartialEq for Data {
+    /// Compares hashes and lengths instead of the texts, which can be long.
     fn eq(&self, other: &Data) -> bool {
         self.hash == other.hash && self.text.len() == other.text.len()
     }
@@ -75,6 +76,7 @@ pub struct Name(pub &'static str);
 
 /// Only a loaded protocol has names, so none can be read. Scripts store acts, which name timers and requests by ordinary texts.
 impl<'de> Deserialize<'de> for Name {
+    /// Always fails. It exists only because timers and requests must implement `Deserialize`.
     fn deserialize<D: Deserializer<'de>>(_: D) -> Result<Name, D::Error> {
         Err(serde::de::Error::custom("a name of a protocol cannot be read without the protocol"))
     }

@@ -16,7 +16,8 @@ pub const ASKED: u64 = 1 << MOST_FIELDS;
 
 /// Runs protocols. The same task must always give the same answer.
 pub trait Interpreter {
-    /// Does a task with the protocol `code`, in a cluster of so many nodes.
+    /// Does `task` with the protocol whose JavaScript text is `code`, in a cluster of `nodes` nodes. Fails if the protocol has a mistake or
+    /// exceeds a limit.
     fn run(&self, code: &str, nodes: u16, task: &Task) -> Result<Answer, Mistake>;
 }
 
@@ -210,7 +211,7 @@ pub struct Mistake {
 }
 
 impl Mistake {
-    /// Creates a mistake that every machine finds.
+    /// Creates a mistake that does not depend on the machine's memory or stack. `line` is none if no line is to blame.
     pub fn new(line: Option<u32>, message: impl Into<String>) -> Mistake {
         Mistake { line, message: message.into(), is_portable: true }
     }

@@ -1,4 +1,6 @@
 //! A node that runs a protocol: it gives each input to a handler, and turns what the handler did into effects.
+//!
+//! A *protocol* is a user's JavaScript program. A *handler* is its function for one kind of event, identified by its index.
 
 use super::data::{Data, Name, State};
 use super::interpreter::{Call, Deed, Event, Mistake, Reaction};
@@ -78,12 +80,15 @@ impl Node for Scripted {
     type View = View;
     type Note = Note;
 
+    /// Creates the node with the state on its disk, or else the protocol's initial state. Each node gets its own random numbers.
     fn boot(Config { program, id, seed }: &Config, durable: &Files<Scripted>) -> Scripted {
         let state = durable.get(&()).unwrap_or(program.initial()).clone();
         let dice = Chance::new(*seed).key(id.0.into()).draw();
         Scripted { view: View { program: program.clone(), id: *id, state }, dice, sent: (Time::ZERO, 0) }
     }
 
+    /// Calls the protocol's handler for this input, if it has one, and carries out what the handler did. If the handler fails or sends too
+    /// many messages, the node reports the mistake and crashes.
     fn handle(&mut self, at: Time, input: Input<Scripted>, out: &mut impl Outbox<Scripted>) {
         let (event, name, value, from) = match &input {
             Input::Start => {
@@ -118,6 +123,7 @@ impl Node for Scripted {
         self.view.clone()
     }
 
+    /// Returns the name that the protocol gave the timer. Users fire or postpone the timer by that name.
     fn timer_name(timer: Name) -> alloc::string::String {
         timer.0.into()
     }

@@ -1,4 +1,7 @@
 //! A protocol as a run stores it, and the program that it becomes when an interpreter has loaded it.
+//!
+//! A *protocol* is a user's JavaScript text. Its *handlers* are its functions for events, and its *claims* are the conditions that must
+//! hold; both are identified by their indexes. `asked` is the list of the client's requests with their answers.
 
 use super::data::{Data, Name, State};
 use super::interpreter::{Answer, Call, Event, Interpreter, Mistake, Outline, Reaction, Task, Verdict};
@@ -73,12 +76,14 @@ type Load = dyn Fn(&Protocol) -> Result<Program, Mistake>;
 pub struct Runtime(Option<Rc<Load>>);
 
 impl Runtime {
-    /// Creates a runtime. It never frees the names of messages, timers and claims, and keeps each only once.
+    /// Creates a runtime that loads protocols with `interpreter`, and caches the last few programs. It never frees the names of messages,
+    /// timers and claims, and keeps each only once.
     pub fn new(interpreter: Rc<dyn Interpreter>) -> Runtime {
         IS_USED.store(true, Ordering::Relaxed);
         let (loaded, kinds) = (RefCell::new(Vec::<Program>::new()), RefCell::new(Vec::new()));
         Runtime(Some(Rc::new(move |protocol| {
             let mut loaded = loaded.borrow_mut();
+            // True if a cached program was loaded from this protocol.
             let is_it = |one: &&Program| one.0.nodes == protocol.nodes && one.0.code == protocol.script.code;
             if let Some(known) = loaded.iter().find(is_it) {
                 return Ok(known.clone());
@@ -90,7 +95,7 @@ impl Runtime {
         })))
     }
 
-    /// Loads a protocol, or returns its first mistake.
+    /// Loads a protocol, or returns its first mistake. Also fails if this runtime has no interpreter.
     pub fn load(&self, protocol: &Protocol) -> Result<Program, Mistake> {
         let refused =
             || Mistake::new(None, "the nodes of this run are a program, which was not allowed to run");
@@ -99,6 +104,7 @@ impl Runtime {
 }
 
 impl PartialEq for Runtime {
+    /// Always true, so that the runtime does not make two equal runs differ.
     fn eq(&self, _: &Runtime) -> bool {
         true
     }
@@ -195,29 +201,29 @@ impl Program {
         )
     }
 
-    /// Returns the words of each claim.
+    /// Returns the name of each claim, in the order of the claims' indexes.
     pub fn claims(&self) -> &[&'static str] {
         &self.0.claims
     }
 
-    /// Returns the kind of message that has the name of a handler.
+    /// Returns the kind of message that is named after the handler with this index. Timers and requests use only its name.
     pub fn kind(&self, handler: u8) -> &'static Kind {
         self.0.kinds[usize::from(handler)]
     }
 
-    /// Returns the handlers of one kind of event, each with its name.
+    /// Returns the index and the name of each handler for one kind of event.
     pub fn handlers(&self, event: Event) -> impl Iterator<Item = (u8, Name)> {
         let all =
             (0..=u8::MAX).zip(&self.0.outline.handlers).filter(move |(_, handler)| handler.event == event);
         all.map(|(handler, _)| (handler, Name(self.kind(handler).name)))
     }
 
-    /// Returns the handler of an event with this name.
+    /// Returns the index of the handler for the message, timer or request called `name`; none if the protocol has no such handler.
     pub fn handler(&self, event: Event, name: &str) -> Option<u8> {
         self.handlers(event).find(|(_, known)| known.0 == name).map(|(handler, _)| handler)
     }
 
-    /// Calls a handler.
+    /// Runs one handler in the interpreter, and returns what it changed and sent. Fails if the handler throws or exceeds a limit.
     pub(super) fn handle(&self, call: Call) -> Result<Reaction, Mistake> {
         if let Answer::Handled(reaction) = self.run(Task::Handle(call))? {
             Ok(reaction)
@@ -240,7 +246,7 @@ impl Program {
         if let Answer::Shown(label, number) = answer { Ok((label, number)) } else { Err(confused()) }
     }
 
-    /// Reads a value that a person has typed, and returns what is at `path` in it.
+    /// Parses a JavaScript value that a person has typed, and returns the part of it that the keys in `path` lead to.
     pub fn read(&self, text: &str, path: &[&str]) -> Result<Data, Mistake> {
         let task = Task::Read { text: text.into(), path: path.iter().map(|key| key.to_string()).collect() };
         if let Answer::Read(text) = self.run(task)? { Ok(Data::new(text)) } else { Err(confused()) }
@@ -254,6 +260,7 @@ impl Program {
         self.0.diary.replace(Some(Vec::new()));
         let result = work();
         let diary = self.0.diary.take().unwrap_or_default();
+        // Runs a recorded task again; true if its answer is a different one now.
         let differs = |(task, answer): &&(Task, Outcome)| self.run(task.clone()) != *answer;
         match diary.iter().rev().find(differs) {
             Some((task, _)) => Err(self.remembered(task)),
@@ -261,7 +268,7 @@ impl Program {
         }
     }
 
-    /// Returns the mistake of a task that gave two different answers.
+    /// Builds the error for a `task` that gave two different answers. It tells the user which function keeps state between calls.
     fn remembered(&self, task: &Task) -> Mistake {
         let Outline { handlers, claims, .. } = &self.0.outline;
         let (line, what) = match task {
@@ -323,7 +330,8 @@ pub(super) fn texts(state: &State) -> impl Iterator<Item = Rc<str>> {
     state.0.iter().map(|value| value.text().clone())
 }
 
-/// Returns the kind of message with this name from `kinds`, and adds it if it is new.
+/// Interns `name`: returns its kind of message from `kinds`, and adds one if the name is new. A new kind is leaked, because the simulator
+/// needs static names.
 fn keep(kinds: &mut Vec<&'static Kind>, name: &str) -> &'static Kind {
     kinds.iter().copied().find(|kind| kind.name == name).unwrap_or_else(|| {
         // The class follows from the name, so that a new handler does not change what becomes of other messages.

@@ -1,4 +1,6 @@
 //! What the search does to a cluster: the plain acts of a person, each with a random target.
+//!
+//! A `Play` is the run that is being extended. `Dice::happens(n)` is true `n` times in a thousand.
 
 use crate::base::time::Span;
 use crate::cluster::Member;
@@ -18,7 +20,9 @@ use alloc::vec::Vec;
 pub(super) fn draw(play: &Play, dice: &mut Dice, actor: Option<NodeId>, number: u32) -> Option<Act> {
     let (config, world) = (&play.plan.config, &play.world);
     let roster = config.roster();
+    // Returns the servers that have this status.
     let servers = |status| roster.servers().filter(move |&server| world.status(server) == status);
+    // Picks a random client; none if the cluster has no clients.
     let client = |dice: &mut Dice| dice.pick(&roster.clients().collect::<Vec<_>>());
     if config.spares > 0 && dice.happens(150) {
         return members(play, dice);

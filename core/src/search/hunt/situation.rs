@@ -8,7 +8,8 @@ use crate::protocols::raft::log::Term;
 use crate::sim::{Gate, World};
 use alloc::vec::Vec;
 
-/// Returns a hash of how the servers' Raft states differ. It ignores the order of the servers, and uses only the ranks of terms.
+/// Returns a hash of how the servers' Raft states differ. It ignores the order of the servers, and uses only the ranks of terms. The search
+/// treats moments with the same hash as alike, and keeps only one run for them.
 pub(super) fn situation(world: &World<Member>, config: &Config) -> u64 {
     let rafts: Vec<_> = config
         .roster()
@@ -18,9 +19,11 @@ pub(super) fn situation(world: &World<Member>, config: &Config) -> u64 {
             _ => None,
         })
         .collect();
+    // Returns the Raft states of the servers that are not down.
     let running = || rafts.iter().flatten().map(|(_, raft)| raft);
     let least = running().map(|raft| raft.commit_index).min().unwrap_or(0);
     // Only the order of the terms matters, and only what is not committed everywhere.
+    // Returns the indexes after a log's snapshot, which ends at `base`, that are not yet committed on all running servers.
     let open = |base| least.max(base) + 1..;
     let mut terms: Vec<Term> = running()
         .flat_map(|raft| {
@@ -30,6 +33,7 @@ pub(super) fn situation(world: &World<Member>, config: &Config) -> u64 {
         .collect();
     terms.sort_unstable();
     terms.dedup();
+    // Returns a term's position among all terms that occur, so that their actual numbers do not matter.
     let rank = |term| terms.binary_search(&term).unwrap_or(0) as u64;
     let mut rows: Vec<u64> = (rafts.iter())
         .map(|server| {

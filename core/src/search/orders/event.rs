@@ -66,7 +66,8 @@ impl Default for Limits {
 pub(super) struct Spent(pub(super) u32);
 
 impl Spent {
-    /// Adds one to the counter in byte number `place`; none if it has reached `most`. Without a limit, nothing is counted.
+    /// Returns these counts with one added to the counter in byte number `place`; none if that counter has reached its limit `most`. If
+    /// `most` is none, there is no limit, and nothing is counted.
     fn more(self, place: u32, most: Option<u8>) -> Option<Spent> {
         match most {
             None => Some(self),

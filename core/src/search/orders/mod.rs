@@ -12,6 +12,9 @@
 //!
 //! Two states are taken for equal if their 64-bit hashes are equal. Among ten million states, that is wrong with a
 //! probability of about one in four hundred thousand.
+//!
+//! In the code, a `local` is the number of one node's state, a `letter` is the number of a message, and a `Code` is an event in one word. A
+//! *turn* is one node's handling of one event.
 
 mod event;
 mod past;
@@ -97,7 +100,8 @@ pub struct Progress {
 }
 
 impl<N: Node, J: Judge<N>> Orders<N, J> {
-    /// Begins a search from the world's present moment, at which all writes must be durable. `part` says what can happen to each node.
+    /// Begins a search from the world's present moment, at which all writes must be durable. `judge` holds the checkers, and `part` says
+    /// what can happen to each node.
     pub fn new(world: &World<N>, limits: Limits, judge: J, part: impl Fn(NodeId) -> Part) -> Orders<N, J> {
         let mut turns = Turns::new(world);
         let locals: Vec<u32> = world.ids().map(|id| turns.local_in(world, id)).collect();

@@ -16,11 +16,11 @@ use alloc::vec::Vec;
 pub trait Judge<N: Node>: Clone {
     /// Updates the checkers with one node's change. Returns the first violation that the change causes; none if it breaks nothing.
     fn observe(&mut self, change: &Change<N>) -> Option<Violation>;
-    /// Judges that a node has ended its own process, with its reason.
+    /// Returns the violation, if any, that a node causes by ending its own process for the reason `_why`. By default there is none.
     fn halted(&self, _node: NodeId, _why: &str) -> Option<Violation> {
         None
     }
-    /// Returns a hash of all that later judgements depend on.
+    /// Returns a hash of all that the checkers remember. The search treats checkers with equal hashes as the same.
     fn memory(&self) -> u64;
 }
 

@@ -1,4 +1,6 @@
 //! Repeats an order of events in a real run, as acts.
+//!
+//! An *act* is a recorded fault or request. The functions here return an error if the run refuses one of their acts.
 
 use super::event::Event;
 use crate::base::time::{Span, Time};
@@ -53,6 +55,7 @@ pub(super) fn replay(run: &mut Timeline<Watch>, events: &[Event<Member>]) -> Res
 
 /// Returns the act that makes `event` happen in this run; none if the event's message is not in flight.
 fn act(run: &Timeline<Watch>, event: &Event<Member>) -> Option<Act> {
+    // Finds the oldest undamaged message in flight with this sender, receiver and body.
     let flight = |from: &NodeId, to: &NodeId, body| -> Option<FlightId> {
         let mut flights = run.world().flights_in_order().filter(|flight| !flight.corrupt);
         flights

@@ -1,4 +1,6 @@
 //! The search from a moment of a playground run, with the run's own checkers.
+//!
+//! A *user's protocol* is a JavaScript program that the nodes run, and its *claims* are the conditions that it says must hold.
 
 use super::event::{Event, Limits};
 use super::past::Judge;
@@ -49,6 +51,7 @@ impl Search {
         check(run.config())?;
         stand_still(&mut run)?;
         let (world, roster) = (run.world(), run.subject().roster());
+        // Says what can happen to a node in the search.
         let part = |node: NodeId| match roster.kind(node) {
             _ if world.status(node) == Status::Paused => Part::Still,
             Some(Kind::Server | Kind::Manager | Kind::Participant | Kind::Scripted) => Part::MayCrash,
@@ -58,6 +61,7 @@ impl Search {
         if world.ids().all(|node| part(node) == Part::Still) {
             return Err("no node of this cluster takes part: there must be servers or participants".into());
         }
+        // True if the node's disk reports writes as durable that a crash would lose.
         let lies = |node: &NodeId| world.disk(*node).is_some_and(|disk| disk.is_lying());
         if limits.crashes != Some(0)
             && let Some(node) = world.ids().find(lies)
@@ -125,6 +129,7 @@ enum Checkers {
 }
 
 impl Checkers {
+    /// Copies the checkers that the search needs from the run: the claims if it runs a user's protocol, else our safety checkers.
     fn of(run: &Timeline<Watch>) -> Checkers {
         match run.subject().claims() {
             Some(claims) => Checkers::Claims(claims.clone(), run.subject().verdicts().clone()),
@@ -133,7 +138,7 @@ impl Checkers {
     }
 }
 
-/// Returns the violation that `judge` adds to a copy of `known`.
+/// Runs the check `judge` on a copy of the verdicts `known`, and returns the first violation that it adds; none if it adds nothing.
 fn new_violation(known: &Verdicts, judge: impl FnOnce(&mut Verdicts)) -> Option<Violation> {
     let mut verdicts = known.clone();
     judge(&mut verdicts);
@@ -141,6 +146,7 @@ fn new_violation(known: &Verdicts, judge: impl FnOnce(&mut Verdicts)) -> Option<
 }
 
 impl Judge<Member> for Checkers {
+    /// Shows one node's change to the checkers, and returns the first new violation; none if the change breaks nothing.
     fn observe(&mut self, change: &Change<Member>) -> Option<Violation> {
         let (claims, known) = match self {
             Checkers::Ours(safety) => return safety.observe(change),
@@ -158,11 +164,13 @@ impl Judge<Member> for Checkers {
         new_violation(known, |verdicts| claims.judge_always(verdicts))
     }
 
+    /// Reports it as a violation that a node of a user's protocol has failed for the reason `why`. Gives none for our own protocols.
     fn halted(&self, node: NodeId, why: &str) -> Option<Violation> {
         let Checkers::Claims(_, known) = self else { return None };
         new_violation(known, |verdicts| Claims::report_failure(node, why, verdicts))
     }
 
+    /// Returns a hash of what the checkers remember, so that the search can tell apart states with different pasts.
     fn memory(&self) -> u64 {
         match self {
             Checkers::Ours(safety) => safety.memory(),

@@ -104,7 +104,7 @@ impl<T: PartialEq> Numbered<T> {
         &self.values[number as usize]
     }
 
-    /// Returns the number that identifies `value`, whose hash is `hash`. A new value is stored and gets the next number.
+    /// Interns `value`, whose hash is `hash`: returns the number of an equal stored value, or stores it under the next number.
     pub(super) fn number(&mut self, hash: u64, value: T) -> u32 {
         let hash = hash.max(1);
         let mut same_hash = self.last.get(hash);

@@ -105,6 +105,7 @@ pub(super) struct Turns<N: Node> {
 impl<N: Node> Turns<N> {
     /// Creates empty tables, and copies the time, the nodes' configurations and the cut links from `world`.
     pub(super) fn new(world: &World<N>) -> Turns<N> {
+        // Says for each receiver whether the link from `from` to it is cut.
         let cut = |from| world.ids().map(move |to| world.gate(from, to) == Gate::Cut);
         Turns {
             now: world.now(),
@@ -210,6 +211,7 @@ impl<N: Node> Turns<N> {
     pub(super) fn event(&self, code: Code) -> Event<N> {
         let rest = code.0 & ((1 << Code::KIND) - 1);
         let node = |number: u32| NodeId(number as u16);
+        // Returns the message of a delivery or a loss.
         let letter = || self.letters.of(rest).clone();
         match code.0 >> Code::KIND {
             1 => {
@@ -234,10 +236,10 @@ impl<N: Node> Turns<N> {
         self.locals.number(local.hash(), local)
     }
 
-    /// Lets a node in the state numbered `before` handle the event `code`, and returns the turn.
+    /// Computes a turn: lets a node in the state numbered `before` handle the event `code`, and stores its new state and its messages.
     ///
-    /// Its writes are durable at once. A crash between a write and the messages that wait for it is not left out: it leaves
-    /// what a loss of the event and then a crash leave. Only a crash between two writes of one turn is left out.
+    /// Its writes are durable at once. That still covers a crash between a write and the messages that wait for it, which is like a crash
+    /// and the loss of those messages. Only a crash between two writes of one turn is left out.
     fn take(&mut self, before: u32, code: Code) -> Turn {
         let mut local = self.locals.of(before).clone();
         let mut effects: Vec<Effect<N>> = Vec::new();

@@ -1,4 +1,7 @@
 //! One candidate: a cluster with the acts that are done to it, and the attempt to break the property with it.
+//!
+//! An *act* is a fault or a request from outside, and a *script* is a saved run. `watch` holds the checkers, and a cluster's *patience* is
+//! about how long a node waits before it gives up on another.
 
 use crate::base::time::Time;
 use crate::node::{Message as _, NodeId};
@@ -83,7 +86,8 @@ impl<S: Searchable> Live<S> {
         true
     }
 
-    /// Takes a step that comes before the act `next`, and not after `last`. If there is none, waits for the earlier of both and returns false.
+    /// Takes one step that is due before the act `next` (none if no act is left) and not after the time `last`, and returns true. If there
+    /// is no such step, moves time to the earlier of both and returns false.
     fn step_before(&mut self, next: Option<&Planned<S::Act>>, last: Time) -> bool {
         let until = next.map_or(last, |next| next.at.min(last));
         // Steps at the time of the act itself go first only if it is not their turn yet.
@@ -137,7 +141,7 @@ impl<S: Searchable> Live<S> {
             }
     }
 
-    /// How many steps have happened at this time.
+    /// Returns how many steps, not counting acts, the run has taken at exactly `time`; 0 unless that is the time of the latest one.
     fn turn_at(&self, time: Time) -> u32 {
         if self.turn.0 == time { self.turn.1 } else { 0 }
     }
@@ -149,8 +153,8 @@ impl<S: Searchable> Live<S> {
         Some(Aim { from: found.from, to: found.to, kind: found.body.kind().name })
     }
 
-    /// Finds a message in flight that matches `aim`: the one with the id `number`, or else the oldest.
-    /// If `fate` is a release, it must be held.
+    /// Finds a message in flight that matches `aim`: the one with the id `number`, or else the oldest; none if no message matches. `fate`
+    /// is what will be done to it: for a release, only held messages match.
     fn find(&self, aim: Aim, number: FlightId, fate: FlightAction) -> Option<FlightId> {
         let fits = |one: &&Flight<S::Node>| {
             (one.from, one.to, one.body.kind().name) == (aim.from, aim.to, aim.kind)
@@ -161,7 +165,8 @@ impl<S: Searchable> Live<S> {
 }
 
 impl<S: Searchable> Case<S> {
-    /// Reads a script: runs it once, to know at which moments its acts are done.
+    /// Converts a script into a case. Replays it once, to learn where each act falls among the steps and which message it targets. Fails if
+    /// the configuration is not valid.
     pub(super) fn read(script: &Script<S>) -> Result<Case<S>, String> {
         let mut live = Live::<S>::open(&script.config)?;
         let mut acts = Vec::new();
@@ -180,7 +185,9 @@ impl<S: Searchable> Case<S> {
     pub(super) fn play(&self) -> Result<(Script<S>, u32), String> {
         let mut live = Live::<S>::open(&self.config)?;
         let (before, after) = self.acts.split_at(self.acts.partition_point(|planned| planned.at <= self.end));
+        // Runs through these acts, and returns the records of those that were possible.
         let perform_all = |live: &mut Live<S>, acts: &[Planned<S::Act>]| -> Vec<_> {
+            // Runs up to the moment of one act, and does it.
             let perform = |planned| {
                 while live.step_before(Some(planned), planned.at) {}
                 live.perform(planned)
@@ -195,15 +202,17 @@ impl<S: Searchable> Case<S> {
         Ok((script, left_out))
     }
 
-    /// Runs until the property is broken. Returns none if it holds until somewhat later than expected, or if something else breaks it.
+    /// Runs this case until `property` breaks, and returns that run; none if it still holds somewhat after `end`.
     ///
-    /// `known` is an earlier run. The cause must be the same, and the part that both runs have in common is taken from there.
+    /// `known` is the best run so far, if there is one. The result is then also none if this run takes far more steps, or ends with another
+    /// kind of step. The beginning that both runs share is copied from `known` instead of being run again.
     pub(super) fn attempt(&self, property: &str, known: Option<&Broken<S>>) -> Option<Broken<S>> {
         let slack = S::patience(&self.config);
         let last = self.end + slack + slack;
         let most_steps = known.map_or(u64::MAX, |known| 2 * known.live.world.steps() + 1_000);
         let culprit = known.map(|known| &known.live);
         let known = known.filter(|known| known.case.config == self.config);
+        // Counts the acts at the beginning that this case shares with an earlier run.
         let same = |known: &Broken<S>| {
             known.case.acts.iter().zip(&self.acts).take_while(|(ours, theirs)| ours == theirs).count()
         };

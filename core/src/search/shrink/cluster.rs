@@ -1,4 +1,7 @@
 //! The ways to make a run smaller that only the playground's cluster has: fewer nodes, plainer settings, fewer planned requests.
+//!
+//! An *edit* takes the best run so far and a number `place`, and returns a candidate. The shrinker calls it with 0, 1, 2 and so on until it
+//! returns none, so an edit with a single candidate gives none unless `place` is 0. An *act* is a fault or a request from outside.
 
 use super::case::{Broken, Case, Planned};
 use super::edits::{Edit, pause};
@@ -55,7 +58,8 @@ fn fewer_clients(Broken { case, .. }: &Broken<Watch>, place: usize) -> Option<Ca
     Some(case.without(node, Config { clients: case.config.clients - 1, ..case.config.clone() }))
 }
 
-/// Leaves out a server, if three remain. A majority of two servers is both, and few people run such a cluster.
+/// Leaves out the server with the index `place`; none if there is no such server, or if fewer than three would remain. A majority of two
+/// servers is both, and few people run such a cluster.
 fn fewer_servers(Broken { case, .. }: &Broken<Watch>, place: usize) -> Option<Case<Watch>> {
     let node = case.config.roster().servers().nth(place).filter(|_| case.config.servers > 3)?;
     Some(case.without(node, Config { servers: case.config.servers - 1, ..case.config.clone() }))
@@ -66,6 +70,7 @@ fn fewer_servers(Broken { case, .. }: &Broken<Watch>, place: usize) -> Option<Ca
 fn pace(Broken { case, .. }: &Broken<Watch>, place: usize) -> Option<Case<Watch>> {
     let Config { latency, disk_latency, heartbeat, election_timeout, .. } = Config::default();
     let (now, before) = (election_timeout.0.0, case.config.election_timeout.0.0);
+    // Scales a time by the ratio of the usual election time-out to the old one. The result can also be earlier.
     let later = |at: Time| Time(at.0 * now / before.max(1));
     let config = Config { latency, disk_latency, heartbeat, election_timeout, ..case.config.clone() };
     let is_new = config != case.config;
@@ -73,7 +78,7 @@ fn pace(Broken { case, .. }: &Broken<Watch>, place: usize) -> Option<Case<Watch>
     (place == 0 && is_new).then(|| Case { acts: acts.collect(), config, end: later(case.end) })
 }
 
-/// Replaces the requests that a protocol plans by acts, so that they can be left out one by one.
+/// Replaces the requests that a user's protocol plans by acts, so that they can be left out one by one; none if that was done already.
 fn requests_as_acts(best: &Broken<Watch>, place: usize) -> Option<Case<Watch>> {
     let mut case = best.case.clone();
     case.config.protocol.as_mut().filter(|protocol| place == 0 && !protocol.quiet)?.quiet = true;
@@ -93,7 +98,7 @@ fn requests_as_acts(best: &Broken<Watch>, place: usize) -> Option<Case<Watch>> {
     Some(case)
 }
 
-/// Replaces a new seed at the beginning of the run by the same seed in its settings.
+/// Saves one act: moves the seed of a `Reseed` act at time zero into the configuration; none if the run does not begin with one.
 fn seed_as_setting(best: &Broken<Watch>, place: usize) -> Option<Case<Watch>> {
     let mut case = best.case.clone();
     let first = case.acts.first().filter(|first| place == 0 && first.at == Time::ZERO)?;
@@ -124,6 +129,7 @@ const SETTINGS: &[fn(&mut Config)] = &[
 impl Case<Watch> {
     /// Returns this case for the smaller cluster `config`, without the node `gone` and the acts on it. Higher node ids go down by one.
     fn without(&self, gone: NodeId, config: Config) -> Self {
+        // Returns a node's id in the smaller cluster; none for the node that is removed.
         let moved = |node: NodeId| match node {
             _ if node == gone => None,
             _ if node > gone => Some(NodeId(node.0 - 1)),
@@ -139,8 +145,8 @@ impl Case<Watch> {
         Case { acts: acts.collect(), config, end: self.end }
     }
 
-    /// Returns a copy with only the last `kept` acts and earlier client loads.
-    /// The time before those acts shrinks to what an election needs.
+    /// Returns a copy with only the last `kept` acts, and those earlier ones that start a client's load. The kept acts move back in
+    /// time, so that they begin right after the first election.
     fn only_end(&self, kept: usize) -> Self {
         let (before, end) = self.acts.split_at(self.acts.len() - kept);
         let election = Time::ZERO + self.config.election_timeout.1 + self.config.election_timeout.0;

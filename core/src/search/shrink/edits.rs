@@ -1,5 +1,7 @@
 //! The ways to make a run of any cluster smaller. Each has places at which it can be applied, and leaves the run as it is where it has
 //! nothing to do.
+//!
+//! An *act* is a fault or a request from outside. `best` is the smallest failing run so far, and a `Case` is a candidate to replace it.
 
 use super::case::{Broken, Case};
 use crate::base::time::{Span, Time};
@@ -33,12 +35,13 @@ fn part<S: Searchable, const PARTS: usize>(best: &Broken<S>, place: usize) -> Op
     (size > 1 && place * size < count).then(|| without_acts(&best.case, place * size, size))
 }
 
-/// Leaves out one act.
+/// Leaves out the act with the index `place`; none if there is no such act.
 fn act<S: Searchable>(best: &Broken<S>, place: usize) -> Option<Case<S>> {
     (place < best.case.acts.len()).then(|| without_acts(&best.case, place, 1))
 }
 
-/// Halves the pause before the act with the index `place`, if it is longer than 20 ms. All later acts move with that act.
+/// Halves the pause before the act with the index `place`, if it is longer than 20 ms. All later acts move with that act. Returns none if
+/// there is no such act.
 pub(super) fn pause<S: Searchable>(best: &Broken<S>, place: usize) -> Option<Case<S>> {
     let mut case = best.case.clone();
     let at = case.acts.get(place)?.at;

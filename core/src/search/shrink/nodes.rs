@@ -1,4 +1,4 @@
-//! Other numbers for the nodes that an act names.
+//! Renumbers the nodes in an act, which is a fault or a request, after the shrinker has removed a node from the cluster.
 
 use crate::base::tagged::Tagged as _;
 use crate::cluster::Act;
@@ -6,7 +6,8 @@ use crate::node::NodeId;
 use alloc::vec::Vec;
 use core::any::Any;
 
-/// Replaces each node id in `act` by the id that `moved` returns. Returns false if the act needs a node for which that is none.
+/// Replaces each node id in `act` by the id that `moved` returns, which is none for a removed node. Returns false if the act makes no sense
+/// without that node, and must be dropped.
 pub(super) fn renumber(act: &mut Act, moved: &dyn Fn(NodeId) -> Option<NodeId>) -> bool {
     act.fields().into_iter().all(|field| renumber_field(field, moved))
 }

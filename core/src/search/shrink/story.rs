@@ -1,4 +1,6 @@
 //! A short run in words: what was done, who was elected, what was committed and lost, and what broke in the end.
+//!
+//! A *claim* is a property that a user's JavaScript protocol declares. The `Caller` is the client of such a protocol.
 
 use crate::cluster::member::words::upper;
 use crate::cluster::member::{Timer, View};
@@ -45,7 +47,8 @@ pub(super) fn story(script: &Script<Watch>, name: &str, end: &Watch) -> Result<V
     Ok(said)
 }
 
-/// Returns true if a step of a user's protocol is a new request, or changes what a claim has read. `read` is that set of fields.
+/// Returns true if a step of a user's protocol makes a new request, or changes something that the broken claim reads. `read` has one bit
+/// for each field that the claim reads, and the bit `ASKED` for the list of requests.
 fn matters_to_claim(step: &Step<Member>, read: u64) -> bool {
     match step.change.as_ref().map(|change| change.views()) {
         Some((Some(View::Scripted(before)), Some(View::Scripted(after)))) => {
@@ -58,7 +61,8 @@ fn matters_to_claim(step: &Step<Member>, read: u64) -> bool {
     }
 }
 
-/// Returns true if the client of a user's protocol asks again in this step, for one of the first three times. `retries` counts them.
+/// Returns true if this step is one of the first three in which the `Caller` repeats a request; more would clutter the story. `retries`
+/// counts such steps, and this function updates it.
 fn is_early_retry(step: &Step<Member>, retries: &mut u32) -> bool {
     let is_retry = matches!(step.cause, Cause::Alarm { timer: Timer::Caller(client::Timer::Retry), .. });
     *retries += u32::from(is_retry);

@@ -1,4 +1,7 @@
 //! A branch of a run: one sequence of acts, and the place where it left its parent branch.
+//!
+//! An *act* is something that a user does to the cluster, and a *script* is a saved run. A *checkpoint* is a copy of the run at one step,
+//! and a *mark* is a note about a notable step. `expected` holds fingerprints of steps that a replay must give again.
 
 use super::live::Live;
 use super::{Place, Script, Subject, Target, Timeline, Track};
@@ -76,8 +79,8 @@ impl<S: Subject> Timeline<S> {
         Ok(())
     }
 
-    /// Starts a branch with the acts of `script`, and goes to the moment at which it begins to differ from the current branch:
-    /// seek from there. The script must have the same configuration as this run.
+    /// Adds `script` to this run as a new current branch, and goes to the moment at which it begins to differ from the old one:
+    /// the caller can seek from there. Fails if the script has another configuration than this run.
     pub fn branch(&mut self, script: Script<S>) -> Result<(), String>
     where
         S::Config: PartialEq,

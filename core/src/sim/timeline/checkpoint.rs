@@ -77,7 +77,7 @@ impl<L: Clone> Checkpoints<L> {
         later(even, recent).unwrap_or(&self.first)
     }
 
-    /// Returns the even set's checkpoint after exactly this step.
+    /// Returns the checkpoint of the even set that was made at exactly this step; none if there is no such checkpoint.
     pub(super) fn at(&self, step: u64) -> Option<&L> {
         // This is asked after every step, and most steps are new ones.
         self.even.last().filter(|&&(last, _)| step <= last)?;
@@ -94,7 +94,7 @@ impl<L: Clone> Checkpoints<L> {
     }
 }
 
-/// Returns the later of two checkpoints, and the first if both are of one step.
+/// Returns the checkpoint with the higher step number, or `first` if the numbers are equal; none if both are missing.
 fn later<'a, L>(first: Option<&'a (u64, L)>, second: Option<&'a (u64, L)>) -> Option<&'a L> {
     second.into_iter().chain(first).max_by_key(|(step, _)| step).map(|(_, live)| live)
 }

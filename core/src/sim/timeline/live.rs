@@ -1,4 +1,6 @@
 //! The current state of a timeline: the world, its checkers, and the number of acts that have been done.
+//!
+//! An *act* is something that a user does to the cluster. It consists of *actions* on the world, each of which is one step.
 
 use super::{Recorded, Subject};
 use crate::base::time::Time;
@@ -55,7 +57,8 @@ impl<S: Subject> Live<S> {
         true
     }
 
-    /// Predicts the world's step count after the next `advance`: one more for an ordinary step, or one more for each action of a due act.
+    /// Predicts the world's step count after the next `advance`: one more for an ordinary step, or one more for each action of a due act. A
+    /// seek uses it to stop before it would pass its target step.
     pub(super) fn next_step_end(&self, acts: &[Recorded<S::Act>]) -> u64 {
         let steps = self.world.steps();
         let act = acts.get(self.done).filter(|next| next.after <= steps);

@@ -65,7 +65,8 @@ pub trait Subject: Clone {
     fn name(&self, node: NodeId) -> String {
         alloc::format!("node {}", node.0)
     }
-    /// Returns true if the steps so far are the same on every platform. Otherwise a script of the run has no fingerprint.
+    /// Returns true if the steps so far are the same on every platform. Otherwise a script of the run is saved without a fingerprint, the
+    /// hash of all steps with which a replay is checked.
     fn is_portable(&self) -> bool {
         true
     }
@@ -317,7 +318,7 @@ impl<S: Subject> Timeline<S> {
         }
     }
 
-    /// Moves time to `at`, but not beyond the next act or step, which would otherwise happen late.
+    /// Ends a seek by moving time to `at`, but not beyond the next act or step, which would otherwise happen late.
     fn stand_at(&mut self, at: Time) {
         let track = &mut self.branches[self.current];
         let next_act = track.acts.get(self.live.done).map(|next| next.at);
@@ -341,6 +342,7 @@ impl<S: Subject> Timeline<S> {
     pub fn act(&mut self, act: impl Into<S::Act>) -> Result<(), String> {
         let act = act.into();
         for action in self.live.subject.translate(&act, &self.live.world)? {
+            // Words a refusal with the nodes' names.
             let told = |error: ActionError| error.told(&|node| self.live.subject.name(node));
             self.live.world.allows(&action).map_err(told)?;
         }
@@ -376,7 +378,8 @@ impl<S: Subject> Timeline<S> {
         Script::of(self.config.clone(), acts, &self.live.subject, &self.live.world)
     }
 
-    /// Goes to a checkpoint if the target is in the past, or if a checkpoint is nearer to the target than this moment.
+    /// Prepares a seek: restores the latest checkpoint at or before `target`, if the target is in the past or the checkpoint is ahead of
+    /// this moment.
     fn approach(&mut self, target: Target) {
         let now = self.now();
         let behind = target.at < now.at || target.step.is_some_and(|step| step < now.step);
@@ -393,6 +396,7 @@ impl<S: Subject> Timeline<S> {
 
     /// Replaces the trace of recent steps by their fingerprints, so that `verify` can compare a replay with them.
     fn expect_again(&mut self) {
+        // Returns a step's number with its hash.
         let fingerprints =
             |step: &Rc<Step<S::Node>>| (step.number, crate::base::fingerprint::fingerprint(&**step));
         self.expected = self.trace.take().iter().flatten().map(fingerprints).collect();

@@ -1,4 +1,6 @@
 //! Steps of the past, found again by a replay from a checkpoint on a copy of the run.
+//!
+//! A *checkpoint* is a stored copy of the run at one step. A *branch* is one of the run's alternative histories.
 
 use super::live::Live;
 use super::{Seen, Subject, Timeline};

@@ -1,4 +1,6 @@
 //! A run as versioned JSON: its configuration with the seed, its acts, and the moment at which it was saved.
+//!
+//! An *act* is something that a user does to the cluster. A *fingerprint* is a hash of all steps, with which a replay is checked.
 
 use super::{Subject, Timeline};
 use crate::base::bytes::Hash;
@@ -45,7 +47,8 @@ pub struct Script<S: Subject> {
 }
 
 impl<S: Subject> Script<S> {
-    /// Creates the script of a run, saved at the current moment of `world`. `subject` says whether the fingerprint is portable.
+    /// Creates the script of a run, saved at the current moment of `world`. It has a fingerprint only if `subject`, the run's checkers,
+    /// says that the steps are the same on every platform.
     pub fn of(
         config: S::Config,
         acts: Vec<Recorded<S::Act>>,

@@ -2,6 +2,8 @@
 //!
 //! A *flight* is a message on its way, and its *slot* is its index in the network's list. A link's *gate* is open, cut, or holds messages.
 //! A message's *lot* is the key from which its random delay, loss and duplication are drawn.
+//! A node's own *slot* is a different thing: its entry in `nodes`, with its disk and its timers. The *agenda* is the queue of future
+//! events, and a *ticket* orders events at the same time. `open` gives write access to the current step.
 
 use super::slot::{Armed, Leaving, TimerSlot, Waiting};
 use super::{World, open, purpose};
@@ -187,7 +189,8 @@ impl<N: Node> World<N> {
         self.arm(id, place, due);
     }
 
-    /// Makes the node's timer with the index `place` run out at `due`. Adds an event only if the timer has none by that time.
+    /// Makes the node's timer with the index `place` run out at `due`. If the agenda already has an event for this timer by then, no new
+    /// one is added, so timers that are often restarted do not fill the agenda.
     pub(super) fn arm(&mut self, id: NodeId, place: usize, due: Time) {
         let ticket = self.agenda.ticket();
         let timer = &mut self.nodes[id.index()].timers[place];

@@ -1,6 +1,8 @@
 //! Carries out actions that have passed the check in `allows`.
 //!
 //! A *flight* is a message on its way, and its *slot* is its index in the network's list. A link's *gate* is open, cut, or holds messages.
+//! A node's own *slot* is a different thing: its entry in `nodes`. The *agenda* is the queue of future events, and a *ticket* identifies an
+//! event on it. `open` gives write access to the current step.
 
 use super::fault::FlightAction;
 use super::slot::{Clock, TimerSlot};
@@ -13,7 +15,8 @@ use crate::sim::network::{Flight, FlightId, Gate, Leg, Quality};
 use crate::sim::step::{Change, Deed, Found};
 
 impl<N: Node> World<N> {
-    /// Carries out an action that has been checked.
+    /// Carries out a checked action: injects a fault, sets the quality of links, gives a node a request, or schedules its new
+    /// configuration.
     pub(super) fn enact(&mut self, action: Action<N>) {
         match action {
             Action::Fault(fault) => {
@@ -159,6 +162,7 @@ impl<N: Node> World<N> {
             let quality = change(self.network.quality(NodeId(0), NodeId(0)));
             return self.network.set_quality(None, quality);
         }
+        // True if `node` is the one that `which` selects; none selects all.
         let is_meant = |which: Option<NodeId>, node| which.is_none_or(|which| which == node);
         for one in self.ids().filter(|&node| is_meant(from, node)) {
             for other in self.ids().filter(|&node| node != one && is_meant(to, node)) {
@@ -236,8 +240,8 @@ impl<N: Node> World<N> {
         }
     }
 
-    /// Changes when the message in `slot` arrives, keeping its speed.
-    /// `arrives` maps the old time to the new one. Held messages are ignored.
+    /// Changes when the message in `slot` arrives: `arrives` maps the old time to the new one. Its drawn position jumps, so that its speed
+    /// stays the same. Held messages are ignored.
     fn retime_flight(&mut self, slot: u32, arrives: impl FnOnce(Time) -> Time) {
         let now = self.now;
         let Some(flight) = self.network.flight(slot) else { return };

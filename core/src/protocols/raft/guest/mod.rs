@@ -110,14 +110,14 @@ impl Saved {
         Bytes::new(&[&length, self.state.as_slice(), self.snapshot.as_slice()].concat())
     }
 
-    /// Decodes the result of [`Saved::file`].
+    /// Splits the file that [`Saved::file`] has made into the state and the snapshot.
     fn of(file: &Bytes) -> Saved {
         let length = file.as_slice().first_chunk().map_or(0, |bytes| u64::from_le_bytes(*bytes));
         let end = length.saturating_add(8);
         Saved { state: file.slice(8, end), snapshot: file.slice(end, file.len()) }
     }
 
-    /// Returns the snapshot as the host gave it to the guest.
+    /// Returns the saved snapshot as the host gave it to the guest; none if the guest has saved no snapshot.
     fn snapshot(&self) -> Option<Rc<Snapshot>> {
         decode_snapshot(&self.snapshot).map(Rc::new)
     }
@@ -135,7 +135,8 @@ fn decode_snapshot(bytes: &Bytes) -> Option<Snapshot> {
 }
 
 impl<C: Command> WasmGuest<C> {
-    /// Creates the instance from the state on its disk. The program begins to run at [`Input::Start`].
+    /// Creates the instance from `durable`, the state on its disk, which is none if it has saved nothing yet. `seed` is the seed of the
+    /// run. The program begins to run at [`Input::Start`].
     pub(crate) fn boot(
         config: &Config,
         program: &Program,
@@ -177,7 +178,7 @@ impl<C: Command> WasmGuest<C> {
         &self.view
     }
 
-    /// Returns a hash of the program and of all its inputs so far.
+    /// Returns a hash of the program and of all its inputs so far. The program is deterministic, so the hash identifies its state.
     pub(crate) fn chain(&self) -> u64 {
         self.process.chain()
     }
@@ -198,7 +199,7 @@ impl<C: Command> WasmGuest<C> {
         told
     }
 
-    /// Passes an input to the program, and turns the records of its answer into a new view and effects.
+    /// Passes an input to the program, and turns the records of its answer into a new view and effects. `at` is this server's clock.
     pub(crate) fn handle(&mut self, at: Time, input: Input<Raft<C>>, out: &mut impl Outbox<Raft<C>>) {
         let event = match input {
             Input::Start => self.start(at),

@@ -50,7 +50,8 @@ impl Process {
         self.past.last().map_or_else(|| self.program.origin(self.seed), |event| event.chain)
     }
 
-    /// Delivers an event to the process, and returns the records of its answer.
+    /// Runs the process on the event `bytes` at the time `at`, and adds the event to its past. Returns the program's answer: a record for
+    /// each thing that it did, such as a message or a write. No bytes mean that a timer is due.
     pub(super) fn feed(&mut self, at: Time, bytes: Bytes) -> Rc<Vec<Record>> {
         let mut chain = Fingerprint::default();
         chain.word(self.chain());
@@ -69,6 +70,7 @@ impl Process {
 }
 
 impl PartialEq for Process {
+    /// Compares the hashes: processes with the same program, seed and events are in the same state.
     fn eq(&self, other: &Process) -> bool {
         self.chain() == other.chain()
     }

@@ -88,7 +88,7 @@ pub(super) fn encode(op: u8, [a, b, c]: [i64; 3], data: &[&[u8]]) -> Bytes {
     Bytes::new(&bytes)
 }
 
-/// Decodes an answer: records, each after its length in four bytes. Whatever does not fit this form is left out.
+/// Decodes a guest's answer to an event: records, each after its length in four bytes. Malformed records are left out.
 pub(super) fn decode(mut bytes: &[u8]) -> Vec<Record> {
     let mut records = Vec::new();
     while let Some((len, rest)) = bytes.split_first_chunk() {

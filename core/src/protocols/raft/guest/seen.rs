@@ -1,6 +1,8 @@
 //! Builds a guest's view from its answers to `GetState`, from its messages, and from the fields of its memory.
 //!
 //! A *guest* is a user's own Raft program, which runs in place of our Raft.
+//! The *view* is its Raft state as the checkers and the page see it. `life` identifies the current boot of the server, and `tells_log` is
+//! true if the guest's log can be read from its memory.
 
 use super::WasmGuest;
 use super::call::{Call, Sort};
@@ -101,8 +103,8 @@ impl<C: Command> WasmGuest<C> {
         self.view.commit_index = self.view.commit_index.max(index);
     }
 
-    /// Records a snapshot that the host gives to the guest. Its commands stay in the view until the next snapshot, so that checkers
-    /// also see those that were delivered in the same step.
+    /// Puts a snapshot that the host gives to the guest into the view, and drops the delivered commands that the previous snapshot covers.
+    /// Later commands stay, so that checkers also see those that were delivered in the same step.
     pub(super) fn compact(&mut self, snapshot: Snapshot) {
         if let (Some(delivered), Some(last)) = (&mut self.view.delivered, &self.view.snapshot) {
             delivered.compact(last.index);
@@ -118,7 +120,9 @@ impl<C: Command> WasmGuest<C> {
             (self.view.role, self.view.voted_for, self.view.leader) = (Role::Follower, None, None);
         }
         let text = record.data.text();
+        // Returns the value in the record's line `name=value`; none if the guest has not reported that field.
         let value = |name: &str| text.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix('='));
+        // Returns a field that holds one log index for each server; empty if the guest has not reported it.
         let list = |name: &str| -> Vec<Index> {
             value(name)
                 .into_iter()
@@ -135,6 +139,7 @@ impl<C: Command> WasmGuest<C> {
         if leads {
             let (next, matched) = (list("next"), list("match"));
             let progress = self.peers.iter().map(|&peer| {
+                // Returns this peer's index from such a list; 0 if the list has none.
                 let at = |all: &[Index]| all.get(peer.index()).copied().unwrap_or_default();
                 let known = Progress {
                     next_index: at(&next),
@@ -150,7 +155,8 @@ impl<C: Command> WasmGuest<C> {
         }
     }
 
-    /// Updates the log in the view from a `LOG` record.
+    /// Updates the log in the view from a `LOG` record: replaces the entries from index `a` on, and drops those up to index `b`. If `a` is
+    /// 0, the guest's log cannot be read, and the view shows the delivered commands instead.
     fn see_log(&mut self, record: &Record) {
         let (first, base) = (record.a.unsigned_abs(), record.b.unsigned_abs());
         self.tells_log = first > 0;

@@ -7,6 +7,7 @@ export { connect } from "./embed/connect.js";
 export { SplitBrain, steer };
 
 if (customElements.get("split-brain") === SplitBrain) {
+  /** Makes the `data-splitbrain` commands in the author's text run on scrolling (`steer`), now and whenever a cluster joins the page. */
   const begin = () => {
     steer(document);
     // A host that changes its page without loading another one brings its text with its clusters.

@@ -34,11 +34,14 @@ function steered(model: Model): Steered {
 }
 
 export default {
+  /** Starts to listen for commands as soon as the widget exists, so that those sent before it is shown are not lost. */
   initialize({ model }) {
     steered(model);
   },
+  /** Shows a cluster in `el` that follows the widget's settings, and runs the waiting commands. Returns the clean-up function. */
   render({ model, el }) {
     const cluster = document.createElement("split-brain");
+    /** Copies one setting of the widget to the cluster: the height as a style, any other as an attribute. */
     const follow = (name: string) => {
       const value = String(model.get(name) ?? "");
       if (name === "height") cluster.style.height = value && `${Number.parseInt(value, 10)}px`;

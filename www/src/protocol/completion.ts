@@ -31,6 +31,10 @@ export const assistance = (known: () => Knowledge): Extension => [
   hoverTooltip((view, at) => explain(known(), view, at)),
 ];
 
+/**
+ * Returns the suggestions at the caret: inside quotes the program's message, timer or request names, after a dot the fields, else the
+ * built-in words. Returns null where nothing is to be suggested, as in a comment.
+ */
 function complete({ vocabulary, fields, aboutField }: Knowledge, context: CompletionContext): CompletionResult | null {
   const { state, pos } = context;
   const before = state.sliceDoc(state.doc.lineAt(pos).from, pos);
@@ -49,17 +53,20 @@ function complete({ vocabulary, fields, aboutField }: Knowledge, context: Comple
   return { from, options: isAsked ? vocabulary.asked.map(option) : options, validFor: WORD };
 }
 
+/** Turns a built-in word into an entry of the suggestion list, with its parameters and its explanation. */
 const option = ({ name, usage, about }: Word): Completion => ({
   label: name,
   detail: usage.slice(name.length),
   info: () => box(html`${withCode(about)}`),
 });
 
+/** Returns the tooltip for the field or built-in word at the character offset `at`; null for any other text. */
 function explain({ vocabulary, fields, aboutField }: Knowledge, { state }: EditorView, at: number): Tooltip | null {
   const range = state.wordAt(at);
   if (!range) return null;
   const { from, to } = range;
   const name = state.sliceDoc(from, to);
+  /** Builds a tooltip above the word, with `usage` in bold and the explanation below it. */
   const tooltip = (usage: string, about: unknown) => ({
     pos: from,
     end: to,
@@ -73,6 +80,7 @@ function explain({ vocabulary, fields, aboutField }: Knowledge, { state }: Edito
   return word ? tooltip(word.usage, withCode(word.about)) : null;
 }
 
+/** Renders an explanation into a new element, because CodeMirror's pop-ups take DOM nodes and no templates. */
 function box(content: TemplateResult): HTMLElement {
   const dom = document.createElement("div");
   dom.className = "about";

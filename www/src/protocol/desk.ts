@@ -110,6 +110,7 @@ export class Desk extends LitElement {
   #outcome: Outcome | null = null;
   #isDrawn = false;
 
+  /** Subscribes, once, to the workshop, which holds the text, its run and the search. Then starts to fetch the editor. */
   override connectedCallback() {
     if (!this.#isDrawn) this.bench.workshop.redraws(this);
     this.#isDrawn = true;
@@ -117,6 +118,7 @@ export class Desk extends LitElement {
     void this.#load();
   }
 
+  /** Fetches the editor's code and the built-in words of a protocol. Sets `hasFailed` if the editor cannot be fetched. */
   readonly #load = async () => {
     try {
       const [listed] = await Promise.all([shelf().catch(() => null), import("./editor.js")]);
@@ -126,7 +128,7 @@ export class Desk extends LitElement {
     }
   };
 
-  /** A run that was just found takes the place of the reference, and the visitor's change stays in sight above it. */
+  /** When a search has just found a failing run, closes the reference to make room for it, and scrolls to the visitor's first change. */
   protected override willUpdate() {
     const { search, source, text } = this.bench.workshop;
     const isNew = search.outcome !== this.#outcome;
@@ -151,12 +153,13 @@ export class Desk extends LitElement {
     this.wantsWords = !this.#showsWords;
   };
 
-  /** The reference is open at first where the visitor begins with almost nothing. */
+  /** Whether the reference is open. Until the visitor chooses, it is open only for the starter program, while no failing run is found. */
   get #showsWords(): boolean {
     const { source, outcome } = this.bench.workshop;
     return this.wantsWords ?? (source === STARTER && !outcome?.found);
   }
 
+  /** Draws the editor, the status line with its buttons, and below them the reference or the failing run that a search has found. */
   override render() {
     const { workshop, isLaboratory } = this.bench;
     const { source, text } = workshop;
@@ -212,7 +215,7 @@ export class Desk extends LitElement {
     workshop.open(STARTER).catch((error: unknown) => workshop.connection.tellError(error));
   };
 
-  /** Says what has become of the text. */
+  /** Draws the status line: a mistake in the text, a warning that the text is not stored or acts were left out, or whether it runs. */
   #status() {
     const { workshop } = this.bench;
     const { mistake, leftOut } = workshop;
@@ -247,8 +250,10 @@ export class Desk extends LitElement {
     return this.#problem;
   }
 
+  /** Returns what the editor needs for suggestions and tooltips: the built-in words, and the fields of a node's state. */
   #known(words: Vocabulary): Knowledge {
     const { fields, connection } = this.bench.workshop;
+    /** Says whether a field is on the disk or in memory, and its current value at up to seven nodes. */
     const aboutField = (name: string) => {
       const frame = connection.view?.frame;
       const values = (frame?.nodes ?? []).flatMap((node) => {

@@ -68,9 +68,10 @@ export function draftsUnder(prefix: string): (Draft & { readonly key: string })[
 
 /** The key of what this tab had in its editor last. After a reload it tells to which draft the run belongs. */
 export const lastKey = (): string | null => quietly(() => sessionStorage.getItem(LAST));
+/** Remembers, for this tab, the key of the text that is now in the editor. `lastKey` reads it back. */
 export const keepLastKey = (key: string): void => void quietly(() => sessionStorage.setItem(LAST, key));
 
-/** Uses the browser's storage. Returns null if that is forbidden. */
+/** Returns the result of `use`, which accesses the browser's storage; null if it throws, as it does when storage is forbidden. */
 function quietly<T>(use: () => T): T | null {
   try {
     return use();

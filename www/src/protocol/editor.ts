@@ -15,6 +15,7 @@ class Sentence extends WidgetType {
     super();
   }
 
+  /** Tells CodeMirror whether another widget shows the same text, so that its element can be reused. */
   override eq(other: Sentence): boolean {
     return other.text === this.text;
   }
@@ -25,6 +26,7 @@ class Sentence extends WidgetType {
 }
 
 const setMarks = StateEffect.define<DecorationSet>();
+/** The marked lines in the editor's state. They move with edits, until a `setMarks` effect replaces them. */
 const marks = StateField.define<DecorationSet>({
   create: () => Decoration.none,
   update: (old, { effects, changes }) => effects.find((effect) => effect.is(setMarks))?.value ?? old.map(changes),
@@ -131,6 +133,7 @@ export class ProtocolCode extends Code {
   /** The visitor may be typing somewhere else. */
   protected override readonly scrollsToProblem = false;
 
+  /** Returns the CodeMirror extensions that this editor adds to `Code`: marked lines, coloured built-in calls, suggestions, tooltips. */
   protected override more(): Extension {
     const words = new MatchDecorator({
       regexp: /\/\/.*|"[^"]*"|(?<![\w.])(\w+)(?=\()/g,
@@ -153,6 +156,7 @@ export class ProtocolCode extends Code {
     return [marks, colours, margin, EditorView.contentAttributes.of({ tabindex: "0" }), assistance(() => this.known)];
   }
 
+  /** Marks the lines anew when the code, its original, the running line or the mistake has changed. */
   protected override updated(changed: PropertyValues) {
     super.updated(changed);
     const { view } = this;
@@ -160,12 +164,16 @@ export class ProtocolCode extends Code {
     view.dispatch({ effects: setMarks.of(Decoration.set(this.#marks(view.state.doc), true)) });
   }
 
+  /** Returns the decorations for the edited lines, the running line, and the wrong line with its error message. */
   #marks(doc: Text): Range<Decoration>[] {
+    /** Whether the document has a line with this number. */
     const has = (line: number | null | undefined): line is number =>
       typeof line === "number" && line >= 1 && line <= doc.lines;
+    /** Returns decorations that give the CSS class `name` to those of the lines that exist. */
     const marked = (name: string, lines: readonly (number | null | undefined)[]) =>
       lines.filter(has).map((line) => Decoration.line({ class: name }).range(doc.line(line).from));
     const { problem, original } = this;
+    /** Returns a decoration that shows an error message below its line. */
     const sentence = (text: string) => Decoration.widget({ widget: new Sentence(text), block: true, side: 1 });
     return [
       ...marked("edited", original === null ? [] : changedLines(original, this.code)),

@@ -21,6 +21,7 @@ export interface Difference {
 /** Returns the stretch from the first to the last word in which two texts differ; null if they are equal. */
 export function difference(original: string, text: string): Difference | null {
   if (original === text) return null;
+  /** Splits a text into words and single other characters, so that joining them gives the text again. */
   const wordsOf = (one: string): string[] => one.match(/\w+|\W/gu) ?? [];
   const [was, is] = [wordsOf(original), wordsOf(text)];
   const most = Math.min(was.length, is.length);
@@ -28,6 +29,7 @@ export function difference(original: string, text: string): Difference | null {
   while (before < most && was[before] === is[before]) before++;
   let after = 0;
   while (before + after < most && was.at(-1 - after) === is.at(-1 - after)) after++;
+  /** Joins the words that lie between the common beginning and the common end of the two texts. */
   const middle = (words: string[]) => words.slice(before, words.length - after).join("");
   const line = lineAt(text, is.slice(0, before).join("").length);
   return { line, was: middle(was).trim(), is: middle(is).trim() };
@@ -40,13 +42,18 @@ export interface Toggled {
   readonly text: string;
 }
 
-/** Makes a change of `original` in `text`, or takes it back if it is made. Returns null if the visitor has rewritten its place. */
+/**
+ * Replaces `from` by `to` in `text`, or undoes that if it is already done. `original` is the example that `text` began as. Returns null if
+ * the visitor has rewritten that place.
+ */
 export function toggled(original: string, text: string, { from, to }: Pick<Change, "from" | "to">): Toggled | null {
+  /** Returns the result of replacing `old`, which is at index `at` of the text, by `next`. */
   const replaced = (at: number, old: string, next: string, isMade: boolean) => ({
     isMade,
     line: lineAt(text, at),
     text: text.slice(0, at) + next + text.slice(at + old.length),
   });
+  /** Returns the index of `part` in the text; -1 unless it occurs exactly once. */
   const placeOf = (part: string) => (text.indexOf(part) === text.lastIndexOf(part) ? text.indexOf(part) : -1);
   if (to.includes(from) && placeOf(to) >= 0) return replaced(placeOf(to), to, from, true);
   if (placeOf(from) >= 0) return replaced(placeOf(from), from, to, false);

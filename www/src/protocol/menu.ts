@@ -65,6 +65,7 @@ export class ProtocolMenu extends Dialog {
   /** The key of the draft whose button “Delete” was pressed once. */
   @state() private doomed: string | null = null;
 
+  /** Opens the dialog without the last error or a half-confirmed deletion, and fetches its entries. */
   override show() {
     this.problem = "";
     this.doomed = null;
@@ -74,9 +75,10 @@ export class ProtocolMenu extends Dialog {
     });
   }
 
-  /** No entry is the usual one. */
+  /** Ignores the Enter key, which in other dialogs clicks the primary button. This dialog has no default choice. */
   protected override enter() {}
 
+  /** Fetches the entries for the shelf (the example protocols) and for the challenges, with the visitor's progress in each challenge. */
   async #list() {
     const { protocols } = await shelf();
     this.shelved = protocols.map(({ name, title, about }) => ({ key: name, title, about }));
@@ -92,6 +94,7 @@ export class ProtocolMenu extends Dialog {
     });
   }
 
+  /** Draws the content of the dialog: the buttons for files, and the three groups of protocols. */
   protected body() {
     const starter = { ...STARTER, about: "Begin with a dozen lines that show the form." };
     const own = draftsUnder(OWN).map(({ key, title, at }) => ({
@@ -111,16 +114,19 @@ export class ProtocolMenu extends Dialog {
       <p class="fine">${this.credit} What you write in each of these is kept in this browser.</p>`;
   }
 
+  /** Draws a heading with its list of entries; nothing if there are none. */
   #group(heading: string, entries: readonly Entry[]) {
     if (entries.length === 0) return nothing;
     return html`<div><h3>${heading}</h3><ul>${entries.map((entry) => this.#entry(entry))}</ul></div>`;
   }
 
+  /** Draws the button that opens one protocol. A text of the visitor that is not open also gets a Delete button. */
   #entry({ key, title, about, note }: Entry) {
     const isOwn = key.startsWith(OWN);
     const isOpen = key === this.bench.workshop.source?.key;
     const draft = isOwn ? null : draftOf(key);
     const notes = [note, draft && draft.text !== draft.original && "edited"].filter(Boolean).join(", ");
+    /** Asks for confirmation at the first click, and deletes the draft at the second. */
     const forget = () => {
       if (this.doomed === key) forgetDraft(key);
       this.doomed = this.doomed === key ? null : key;
@@ -134,6 +140,7 @@ export class ProtocolMenu extends Dialog {
       }</li>`;
   }
 
+  /** Closes the dialog and opens the protocol with this key in the editor. A notice shows any error. */
   async #choose(key: string) {
     this.close();
     try {
@@ -143,6 +150,7 @@ export class ProtocolMenu extends Dialog {
     }
   }
 
+  /** Opens the chosen file in the editor. If that fails, the dialog stays open and says why. */
   async #openFile(event: Event) {
     const file = fileOf(event);
     if (!file) return;
@@ -158,12 +166,14 @@ export class ProtocolMenu extends Dialog {
     }
   }
 
+  /** Downloads the text in the editor as a `.js` file, named after the protocol's title. */
   #save() {
     const { source, text } = this.bench.workshop;
     const name = (source?.title ?? "").replace(/\.js$/, "").replace(/[^\p{L}\p{N}]+/gu, "-");
     download(`${name.toLowerCase() || "protocol"}.js`, [text], "text/javascript");
   }
 
+  /** Closes the dialog and leaves the editor for the Raft cluster. */
   #leave() {
     this.close();
     this.bench.leave();

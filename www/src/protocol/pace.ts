@@ -8,7 +8,10 @@ const FOLLOWED = 15_000;
 /** Only the latest messages are looked at. A protocol can have very many on their way. */
 const MOST_FLIGHTS = 200;
 
-/** Returns the time spans to play slowly. A timer or a write is a span without length, because messages may leave when it ends. */
+/**
+ * Returns the time spans to play slowly: the start and the end of each message's flight. The moment when a timer fires or a disk write ends
+ * is a span of length zero, because messages may leave then.
+ */
 export function busyStretches({ flights, nodes }: Pick<Frame, "flights" | "nodes">): SlowStretch[] {
   const ways = flights.slice(-MOST_FLIGHTS).flatMap(({ sentAt, arrivesAt }) =>
     arrivesAt === null

@@ -15,9 +15,11 @@ const HEADINGS: Readonly<Record<string, string>> = {
 /** Draws a text whose code stands between backquotes. */
 export const withCode = (text: string) => text.split("`").map((part, i) => (i % 2 ? html`<code>${part}</code>` : part));
 
+/** Draws a list of built-in words, each with how it is written and what it does. */
 const rows = (words: readonly Word[]) =>
   html`<dl>${words.map(({ usage, about }) => html`<dt>${usage}</dt><dd>${withCode(about)}</dd>`)}</dl>`;
 
+/** Draws the reference: an introduction, each group of built-in words, and the fields of a client's request (`asked`). */
 export function drawReference({ groups, asked }: Vocabulary) {
   return html`<p>Every node runs the same program. Its top level declares state, handlers, requests and claims; then the node does nothing but
       run one handler at a time. All that it remembers must be in <code>disk</code> or <code>memory</code>, as numbers, texts, lists and plain

@@ -17,6 +17,7 @@ export class RequestDialog extends Dialog {
   @state() private value = "";
   @state() private problem = "";
 
+  /** The nodes that run the protocol and so can be asked. The client is not among them. */
   get #nodes() {
     return this.connection.view?.frame.nodes.filter(({ kind }) => kind === "node") ?? [];
   }
@@ -27,6 +28,7 @@ export class RequestDialog extends Dialog {
     return [...new Set(all)];
   }
 
+  /** Opens the dialog with the last request and node, or with the first ones if those no longer exist. */
   override show() {
     if (!this.#names.includes(this.what)) this.#choose(this.#names[0] ?? "");
     if (this.node >= this.#nodes.length) this.node = 0;
@@ -34,11 +36,13 @@ export class RequestDialog extends Dialog {
     super.show();
   }
 
+  /** Selects the request named `what`, and fills in the value that the program's own `client(…)` call gives it, if there is one. */
   #choose(what: string) {
     this.what = what;
     this.value = plannedValue(this.bench.workshop.working.code, what);
   }
 
+  /** Draws the form for the node, the request and its value, or a hint if the protocol takes no requests. */
   protected body() {
     if (this.#names.length === 0)
       return html`<p>This protocol takes no requests yet. Write <span class="mono">ask("name", (value, request) => …)</span> for one.</p>`;

@@ -52,6 +52,7 @@ eventually("all nodes agree", () =>
 /** The code against which lines are marked as changed. */
 export const originalOf = ({ example, code }: Source): string => example ?? code;
 
+/** Turns an example protocol that comes with the page (the “shelf”) into a source, with its name as the key. */
 const ofShelf = (shelved: Shelved): Source => ({ ...shelved, key: shelved.name });
 
 /** Returns the source with this key, such as `paxos`, `new` or `challenge/echo`. Throws if there is none. */

@@ -12,7 +12,7 @@ const PATIENCE_MS = 60_000;
 
 const worker = new ExtrasWorker(PATIENCE_MS);
 
-/** Returns the extras of the worker for trials, ready to run protocols. */
+/** Lets the trial worker run users' programs, and returns its remote interface (`Extras`), through which protocols are tried and run. */
 export async function interpreter(): Promise<Extras> {
   await worker.extras.allowPrograms();
   return worker.extras;

@@ -17,8 +17,9 @@ export interface Vocabulary {
   readonly asked: readonly Word[];
 }
 
-/** Reads the text of types. Each declaration there is one line, after a comment of one line. */
+/** Parses the text of `protocol.d.ts` into the built-in words. Each declaration there is one line, after a comment of one line. */
 export function vocabulary(types: string): Vocabulary {
+  /** Returns a word for each match of `pattern`, whose groups are the comment, the name and, for a function, the parameters. */
   const words = (text: string, pattern: RegExp) =>
     [...text.matchAll(pattern)].map(([, about = "", name = "", parameters]) => ({
       name,

@@ -69,6 +69,7 @@ export class Workshop {
   /** The text that `replace` put into the editor last. It is not the visitor's work. */
   #given: string | null = null;
 
+  /** Tells the connection which time spans of a protocol's run to play slowly: those in which messages leave or arrive. */
   constructor(readonly connection: Connection) {
     connection.followed = ({ frame }) => (frame.protocol ? busyStretches(frame) : []);
   }
@@ -139,6 +140,10 @@ export class Workshop {
       this.#told(this.#inTurn(() => this.#adopt(view.opened, protocol.script.code, protocol.nodes)));
   }
 
+  /**
+   * Puts the protocol of run number `opened` into the editor, with the visitor's draft if that belongs to it. `whole` is the run's code,
+   * including a challenge's test code (its “exam”). Does nothing if another run is opened meanwhile.
+   */
   async #adopt(opened: number, whole: string, nodes: number): Promise<void> {
     const code = withoutExam(whole);
     const key = this.source?.key ?? lastKey();
@@ -157,7 +162,7 @@ export class Workshop {
     this.#tried(await tryProtocol(underSameExam(text, whole), this.nodes), text);
   }
 
-  /** Puts another source into the editor. */
+  /** Puts another source into the editor with this text, and drops the trial, the search and the saved runs of the previous one. */
   #take(source: Source, text: string, nodes: number): void {
     clearTimeout(this.#timer);
     this.search.forget();
@@ -197,6 +202,7 @@ export class Workshop {
     keepDraft(`${OWN}aside/${source.key}`, draft);
   }
 
+  /** Handles an edit: ends a running search, stores the draft, and runs the text after `pause` milliseconds without another edit. */
   #edited(pause: number): void {
     if (this.search.isRunning) this.search.forget();
     this.isPending = true;
@@ -210,6 +216,7 @@ export class Workshop {
   async #rerun(): Promise<void> {
     if (!this.isPending) return;
     const { text, nodes, connection } = this;
+    /** Whether the text and the number of nodes are still those that are being tried. */
     const isLatest = () => text === this.text && nodes === this.nodes;
     try {
       const code = underSameExam(text, this.working.whole);
@@ -236,12 +243,13 @@ export class Workshop {
     }
   }
 
-  /** Returns the run on the stage with all its acts, also those after the moment shown. */
+  /** Returns the script of the run on the stage with all its acts (faults and requests), also those after the moment shown. */
   async #acts(): Promise<string> {
     const { recorded, view } = this.connection;
     return this.#base?.recorded === recorded ? this.#base.script : this.connection.script(view?.frame.moment.branch);
   }
 
+  /** Records the result of the trial runs of `text`, and the names of the fields that they found, for the editor to show. */
   #tried(trial: ProtocolTrial, text: string): void {
     this.trial = { ...trial, text };
     if (trial.fields.length > 0) this.fields = trial.fields;
@@ -265,6 +273,7 @@ export class Workshop {
   /** Searches for a run that breaks a claim of the text, and shows the small run where the claim breaks. */
   readonly find = (): void => this.#told(this.#find());
 
+  /** Does the work of `find`. It first runs any pending edit, so that the search is about the text in the editor. */
   async #find(): Promise<void> {
     const { connection } = this;
     this.search.forget();
@@ -285,7 +294,7 @@ export class Workshop {
     this.#told(this.#inTurn(() => this.#visit(script, false)));
   }
 
-  /** Shows the run of a search or a challenge where it was saved. The visitor's own run waits meanwhile. */
+  /** Shows the run of a search (`isFound`) or of a challenge, at the moment saved in its script. The visitor's run is kept in `#own`. */
   async #visit(script: string, isFound: boolean): Promise<void> {
     if (!this.isVisiting) this.#own = await this.#acts();
     this.connection.pause();
@@ -294,7 +303,7 @@ export class Workshop {
     await this.#show(script, savedMoment(script) ?? { at: 0 });
   }
 
-  /** Whether the requests on the stage are not those that the protocol plans. */
+  /** Whether the stage shows the run of a search or a challenge, whose requests are not those that the protocol plans with `client(…)`. */
   get isVisiting(): boolean {
     return (
       this.isFound || this.working.whole !== this.working.code || Boolean(this.connection.view?.config.protocol?.quiet)
@@ -332,7 +341,7 @@ export class Workshop {
     );
   };
 
-  /** Opens a script on the stage. */
+  /** Opens a script on the stage at the moment `to`, and makes its protocol the `working` version. Throws if it cannot be opened. */
   async #show(script: string, to: { at: number; step?: number }): Promise<void> {
     const before = this.working;
     const protocol = protocolIn(script);
@@ -355,11 +364,13 @@ export class Workshop {
     this.#changed();
   }
 
+  /** Starts to play the run, or pauses it if the visitor prefers reduced motion. */
   #play(): void {
     if (matchMedia("(prefers-reduced-motion: reduce)").matches) this.connection.pause();
     else this.connection.play();
   }
 
+  /** Runs `work` after all earlier work has ended or failed, so that two changes of the run never overlap. */
   #inTurn(work: () => Promise<void>): Promise<void> {
     const turn = this.#turns.then(work);
     this.#turns = turn.catch(() => {});
@@ -371,6 +382,7 @@ export class Workshop {
     work.catch((error: unknown) => this.connection.tellError(error));
   }
 
+  /** Redraws the elements that have subscribed with `redraws`. */
   #changed(): void {
     for (const element of this.#elements) element.requestUpdate();
   }

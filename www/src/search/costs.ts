@@ -17,7 +17,7 @@ export interface Costs {
 /** Returns the median, or the upper one of two; null for an empty list. Sorts `all` in place. */
 const median = (all: number[]): number | null => all.sort((a, b) => a - b)[all.length >> 1] ?? null;
 
-/** Returns the costs of a typical future; null if these are no futures of a protocol, or if all of them broke a claim. */
+/** Returns the median costs of simulated continuations (“futures”) of a run; null if it has no user's protocol, or all broke a claim. */
 export function costsOf(futures: readonly Future[]): Costs | null {
   const all = futures.flatMap(({ costs, broken, answers }) => (costs && !broken ? { ...costs, answers } : []));
   const messages = median(all.map((one) => one.messages));

@@ -76,6 +76,7 @@ class Futures extends RunSearch {
     Object.assign(this, { from: { ...start, terms }, odds: [], broken: [], costs: null, givenUp: 0 });
     const futures: Future[] = [];
     let next = 1;
+    /** Lets one worker (`extras`) simulate batches of the remaining seeds until none is left, and updates the results after each batch. */
     const takeSeeds = async (extras: Extras) => {
       const run = await openRun(extras, start);
       while (next <= seeds) {
@@ -107,6 +108,7 @@ class Futures extends RunSearch {
     return this.workIn(saved.script, async (crew) => {
       const start = { ...saved, place: { at: 0, step: 0 } };
       const opened = await Promise.all(crew.map(async (extras) => ({ extras, run: await openRun(extras, start) })));
+      /** Samples futures from this step in all workers, and adds the share that breaks the property to `chances`. */
       const addChance = async (step: number) => {
         const place = { at: failure.at, step };
         const samples = opened.map(async ({ extras, run }, i) => {
@@ -144,6 +146,7 @@ class Futures extends RunSearch {
     Object.assign(this, { from: null, odds: [], broken: [], costs: null, chances: [], traced: null });
   }
 
+  /** Shows the progress of the search in the panel: `done` out of `of`. */
   #reportDone(done: number, of: number): void {
     this.report({ words: `${done} of ${count(of, "future")}`, done, of });
   }
@@ -230,6 +233,7 @@ export class FuturesView extends SearchPanel {
     super(futures);
   }
 
+  /** Draws the form of the search, its progress and its results, and the section about when a failure became likely. */
   override render() {
     const { isRunning } = futures;
     const isProtocol = !!this.view.frame.protocol;

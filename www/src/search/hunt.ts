@@ -78,10 +78,12 @@ export class HuntView extends SearchPanel {
   /** Whether only the button and what was found are shown. */
   @property({ type: Boolean, reflect: true }) brief = false;
 
+  /** Subscribes the panel to the search, and to the minimizing (`shrinking`) of the run that it finds. */
   constructor() {
     super(hunt, shrinking);
   }
 
+  /** Draws the button that starts the search, its progress, and the failing run or that nothing broke. */
   override render() {
     const { isRunning, tried, found, problem, start } = hunt;
     const { property } = wordsFor(this.view);

@@ -85,12 +85,14 @@ export class OrdersView extends SearchPanel {
     super(orders);
   }
 
+  /** Scrolls the result into view when the search has just ended. */
   protected override updated() {
     if (this.#wasRunning && !orders.isRunning)
       this.renderRoot.querySelector(".answer, .finding, .broken")?.scrollIntoView({ block: "nearest" });
     this.#wasRunning = orders.isRunning;
   }
 
+  /** Draws the form with the limits of the search, its progress and its result. */
   override render() {
     const { isRunning, reached, problem } = orders;
     return html`<section aria-label="Every order">

@@ -20,11 +20,12 @@ export abstract class SearchPanel extends Panel {
     for (const search of searches) search.redraws(this);
   }
 
+  /** Lets each search drop its results if the open run now has another protocol than the one that it searched. */
   protected override willUpdate() {
     for (const search of this.#searches) if (search instanceof RunSearch) search.follow(this.connection);
   }
 
-  /** Pauses the run, and returns it with the moment shown. */
+  /** Pauses the run, and returns the starting point for a search: the run's script, whether its programs may run, and the moment shown. */
   protected async startHere(): Promise<Start> {
     this.connection.pause();
     const script = await this.connection.script();

@@ -5,7 +5,7 @@ import type { Connection } from "../connection/connection.js";
 import { type Crew, Search } from "../connection/search.js";
 import { protocolIn } from "../view-model/saved.js";
 
-/** Returns a text that differs for another code and for another number of nodes; undefined without a protocol. */
+/** Returns a key made of a protocol's code and its number of nodes, to notice when either changes; undefined without a protocol. */
 const identity = (protocol: Config["protocol"] | null) =>
   protocol ? `${protocol.nodes} ${protocol.script.code}` : undefined;
 
@@ -26,7 +26,10 @@ export abstract class RunSearch extends Search {
   /** Drops the results. */
   protected abstract forget(): void;
 
-  /** Runs `task` like `work`, and remembers the protocol of the run in `script`, so that `follow` notices when it changes. */
+  /**
+   * Runs `task` with the search's web workers (`crew`), by `Search.work`. It remembers the protocol of the run in `script`, so that
+   * `follow` notices when that changes.
+   */
   protected workIn<T>(script: string, task: (crew: Crew) => Promise<T>): Promise<T | undefined> {
     this.#code = identity(protocolIn(script));
     return this.work(task);

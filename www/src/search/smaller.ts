@@ -99,10 +99,12 @@ export class SmallerRun extends LitElement {
     shrinking.redraws(this);
   }
 
+  /** Drops the minimized run if the open run now has another protocol. */
   protected override willUpdate() {
     shrinking.follow(this.connection);
   }
 
+  /** Draws the minimized run for the property `broken`, or the progress towards it, or else the button that starts minimizing. */
   override render() {
     const { property, found, isRunning, isStopping } = shrinking;
     const isMine = property === this.broken;
@@ -147,6 +149,7 @@ export class SmallerRun extends LitElement {
     if (small) void this.connection.openFound(small, protocolIn(small) ? "run" : null);
   }
 
+  /** Copies a link that opens the minimized run, or says why no link could be made. */
   async #copyLink() {
     const script = shrinking.found?.script ?? "";
     try {
@@ -156,6 +159,7 @@ export class SmallerRun extends LitElement {
     }
   }
 
+  /** Copies the minimized run as the text of a test scenario. */
   #copyTest() {
     void this.#copy(shrinking.found?.test ?? "");
   }

@@ -14,6 +14,7 @@ export class Announcer {
   #next: string | null = null;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
+  /** `changed` is called whenever `text` has a new sentence, so that the page can draw it for screen readers. */
   constructor(changed: () => void) {
     this.#changed = changed;
   }

@@ -21,8 +21,11 @@ export interface Bar {
   readonly doors: boolean;
   open(dialog: DialogName): void;
   showTab(tab: Tab): void;
+  /** Starts the full-screen view for a projector. */
   present(): void;
+  /** Opens the editor for protocols. */
   write(): void;
+  /** Switches to the simple view, or with false to the view with all details. */
   setSmall(small: boolean): void;
   setTheme(theme: ThemeChoice): void;
 }
@@ -134,6 +137,7 @@ export function wayBack(connection: Connection) {
     : nothing;
 }
 
+/** Draws the seed of the run and the size of its cluster. */
 const runSummary = ({ config }: View) =>
   html`<span class="shape"><span class="seed">seed <b class="mono">${config.seed}</b> · </span>${shape(config)}</span>`;
 
@@ -157,15 +161,18 @@ const newRunButton = ({ view, open }: Bar) =>
 export const shareButton = ({ view, open }: Bar) =>
   html`<button title="Share, save or open a run (s)" ?disabled=${!view} @click=${() => open("sb-share")}>Share <kbd aria-hidden="true">s</kbd></button>`;
 
+/** Draws the button that opens the list of keyboard shortcuts. */
 export const keysButton = ({ open }: Bar) =>
   html`<button class="icon" aria-label="Keys" title="All keys (?)" @click=${() => open("sb-keys")}>?</button>`;
 
+/** Draws the button that switches between the simple view (`small`) and the view with all details. */
 export const detailsButton = ({ parts: { small }, setSmall }: Bar) =>
   html`<button
     title=${small ? "Show the logs, the checks, the rules, the workers and every control (x)" : "Show only the cluster (x)"}
     @click=${() => setSmall(!small)}
   ><span>${small ? "All" : "Fewer"}<span class="rest"> details</span></span></button>`;
 
+/** Draws the button that shows the colour theme and changes to the next one. */
 function themeButton({ theme, setTheme }: Bar) {
   const next = themeAfter(theme);
   return html`<button

@@ -10,6 +10,7 @@ interface Around {
   /** Whether a story is open. It says what to try, and a hint could give away the answer to its question. */
   readonly told: boolean;
   showChecks(): void;
+  /** Shows the chain of causes of this step. */
   why(step: number): void;
 }
 
@@ -46,6 +47,7 @@ interface Ways {
 
 /** Draws the welcome screen with its choices: learn Raft, test your own Raft, write a protocol, or play. */
 export function drawFirstScreen(view: View | null, { learn, test, write, play }: Ways) {
+  /** Draws one choice of the welcome screen: a button with a name, and a line about `what` it leads to. */
   const door = (name: string, what: string, open: () => void) =>
     html`<button class="door" @click=${open}><b>${name}</b><span>${what}</span><i aria-hidden="true">→</i></button>`;
   return html`<div class="doors">

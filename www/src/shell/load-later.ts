@@ -5,7 +5,7 @@ import type { View } from "../view-model/view.js";
 /** Imports the panels, dialogs and menus. Resolves to null if they cannot be fetched. */
 export const loadLater = () => import("./later.js").catch(() => null);
 
-/** Imports what the page shows around a protocol. */
+/** Imports the page around the protocol editor (the “bench”). Rejects with a message for the user if it cannot be fetched. */
 export const loadBench = () => import("../protocol/bench.js").catch(() => Promise.reject(new Error(NOT_FETCHED)));
 
 /**

@@ -25,7 +25,7 @@ export function busy(connection: Connection) {
     <progress max="1" .value=${fraction} aria-label=${label}></progress></div>`;
 }
 
-/** The elements of all dialogs. Their code is loaded after the first picture. */
+/** Draws the elements of all dialogs, whose code is loaded later. A dialog opens a panel by `openTab`, the protocol editor by `write`. */
 export function dialogs(connection: Connection, view: View | null, openTab: (tab: Tab) => void, write: () => void) {
   const { foreign } = connection;
   return html`<sb-new-run .connection=${connection} .view=${view} @sb-write=${write}></sb-new-run>

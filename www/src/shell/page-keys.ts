@@ -13,8 +13,11 @@ interface Deeds {
   readonly connection: Connection;
   open(dialog: DialogName): void;
   show(tab: Tab): void;
+  /** Shows the chain of causes of this step. */
   why(step: number): void;
+  /** Starts the full-screen view for a projector. */
   present(): void;
+  /** Opens the editor for protocols. */
   write(): void;
   nextScene(): void;
   switchDetails(): void;
@@ -25,7 +28,9 @@ interface Deeds {
 /** Returns the keydown listener with the shortcuts of the full application. `deeds` has the callbacks that the keys trigger. */
 export function laboratoryKeys(deeds: Deeds) {
   const { connection } = deeds;
+  /** Returns a key handler that opens this dialog. */
   const opens = (dialog: DialogName) => (event: KeyboardEvent) => consume(event, () => deeds.open(dialog));
+  /** Returns a key handler that goes to the next (1) or the previous (-1) election, if there is one. */
   const toElection = (direction: 1 | -1) => () => {
     const { view } = connection;
     const mark = view && jump(view.marks, "election", view.frame.moment.step, direction);

@@ -12,9 +12,11 @@ const SCENES = [
 ] as const;
 export type Scene = (typeof SCENES)[number]["id"];
 
+/** Returns the next scene in the order of `SCENES`; after the last one, the first. */
 export const sceneAfter = (scene: Scene): Scene =>
   SCENES[(SCENES.findIndex(({ id }) => id === scene) + 1) % SCENES.length]?.id ?? "ring";
 
+/** Draws a button for each scene, with that of `shown` pressed. */
 export function sceneButtons(shown: Scene, choose: (scene: Scene) => void) {
   return html`<div class="scenes" role="group" aria-label="Picture">${SCENES.map(
     ({ id, name, title }) =>

@@ -17,6 +17,7 @@ interface Side {
   readonly inspector: TemplateResult | null;
   /** Whether there is room for one of the two only. */
   readonly one: boolean;
+  /** Opens the panel of a tab; in the simple view an open one closes. `byMouse` lets the key/value panel take the keyboard focus. */
   show(tab: Tab, byMouse: boolean): void;
 }
 
@@ -30,6 +31,7 @@ export function drawSide({ parts, tab, panel, inspector, one, show }: Side) {
   const tabs = tabsOf(parts, tab);
   if (inspector && (one || tab === null)) return side(all, inspector);
   if (tab === null) return nothing;
+  /** Handles a key in the row of tabs: opens and focuses the tab that the key leads to. */
   const move = (event: KeyboardEvent) => {
     const to = nextTab(event.key, tabs, tab);
     if (to === null) return;

@@ -17,8 +17,10 @@ export function themeAround(element: Element): Theme {
 
 const KEY = "splitbrain.theme";
 
+/** Returns the theme choice with this name; "system" for a missing or unknown name. */
 export const themeOf = (name: string | null): ThemeChoice => THEMES.find((theme) => theme === name) ?? "system";
 
+/** Returns the theme that the visitor chose earlier in this browser; null if none is stored. */
 export const storedTheme = (): ThemeChoice | null => THEMES.find((theme) => theme === stored(KEY)) ?? null;
 export const storeTheme = (theme: ThemeChoice): void => store(KEY, theme);
 

@@ -16,7 +16,10 @@ const HELD = 0.22;
 /** Where a message that will be lost disappears, as a part of its way. */
 export const GONE = 0.56;
 
-/** The part of its way that a message has travelled, 0 to 1. */
+/**
+ * Returns the part of its way that a message has travelled at `now`, 0 to 1. It moves evenly from `legFrom` (thousandths of the way) at the
+ * time `legSince` until it arrives. A message that its link holds has no `arrivesAt`, and stands still.
+ */
 export function travelled(flight: Pick<Flight, "legFrom" | "legSince" | "arrivesAt">, now: number): number {
   const from = flight.legFrom / 1000;
   if (flight.arrivesAt === null) return from || HELD;

@@ -57,6 +57,7 @@ export function groundBelow(place: Box, party: Party, narrow: boolean, put: PutC
   const rows = Math.ceil(workers.length / columns);
   // One or two rows stand in the middle of the height that the tiles need.
   const pitch = card.height + (narrow || rows > 2 ? CARD.gap : 2 * CARD.gap);
+  /** Returns the top of the first of `count` cards, `pitch` pixels apart, so that they are centred vertically in the workers' area. */
   const middle = (count: number, pitch: number) => top + (workersHeight - (count - 1) * pitch - card.height) / 2;
   // The coordinators and the store stand left of the workers, with room for messages between them.
   const headPitch = heads.length > 2 ? card.height + CARD.gap : pitch;
@@ -102,6 +103,10 @@ export function groundOnWholeStage(place: Box, { heads, workers, tasks }: Party,
   };
   const top = tiles.y + tiles.height + 24;
   const height = place.y + place.height - top;
+  /**
+   * Places the cards of `ids` in a centred column of `rows` rows, each at most `most` pixels high. Messages meet a card at its right edge
+   * if the column is the `left` one, else at its left edge.
+   */
   const column = (ids: readonly NodeId[], x: number, width: number, most: number, rows: number, left: boolean) => {
     const gap = Math.min(20, height / rows / 6);
     const size = { width, height: Math.min(most, (height - (rows - 1) * gap) / rows) };

@@ -70,7 +70,7 @@ const LABEL = 18;
 /** The least height of the ring on a narrow stage. A lower one is drawn smaller. */
 const LOWEST = 210;
 
-/** The layout for a cluster in `room` × `height` pixels. A narrow stage of no given height is as high as needed. */
+/** Places all nodes on a stage `room` pixels wide and `height` high. A narrow stage with a `height` of 0 becomes as high as needed. */
 export function layout(room: number, height: number, shape: Shape): Layout {
   const width = Math.max(room, NARROWEST);
   const narrow = width < NARROW;
@@ -167,6 +167,7 @@ export function emptyPlaces() {
  * Returns the ids of the MapReduce nodes, which follow those of the servers and clients. `heads` are the coordinators and the file store.
  */
 export function partyOf({ servers, clients, coordinators = 1, workers, tasks }: Shape) {
+  /** Returns `length` consecutive node ids, beginning `from` places after the last client. */
   const ids = (from: number, length: number) => Array.from({ length }, (_, i) => servers + clients + from + i);
   return { heads: ids(0, coordinators + 1), workers: ids(coordinators + 1, workers), tasks };
 }
@@ -194,6 +195,7 @@ function ring(width: number, height: number, servers: number, narrow: boolean) {
   // Labels stand beside the nodes on a wide stage, under them on a narrow one. With thousands of entries they are 165 pixels wide.
   const beside = narrow ? 8 : Math.min(165, Math.max(130, width / 2 - 210));
   const under = narrow ? 20 : 0;
+  /** Returns the largest radius of the ring that fits if each server has the radius `size`. */
   const room = (size: number) =>
     Math.min((height - 2 * (size + TIMER_GAP + 4) - label - under) / (1 + down), width / 2 - size - TIMER_GAP - beside);
   let r = Math.max(40, room(nodeR));

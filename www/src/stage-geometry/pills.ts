@@ -37,9 +37,11 @@ export function spread(
   return pills.map(({ at, width, height, first }) => {
     if (taken.length >= kept.length + MOST) return null;
     const x = Math.min(Math.max(at.x, width / 2 + 2), room.width - width / 2 - 2);
+    /** Whether this pill, centred at the height `y`, stays clear of the area `other`. */
     const isClear = (y: number, other: Area) =>
       Math.abs(other.at.y - y) >= (other.height + height) / 2 + 1 ||
       Math.abs(other.at.x - x) >= (other.width + width) / 2 + 2;
+    /** Whether this pill, centred at the height `y`, is inside the room and covers no area that is taken. */
     const isFree = (y: number) =>
       y > height / 2 && y < room.height - height / 2 && taken.every((other) => isClear(y, other));
     const free = ROWS.map((row) => at.y + row * first * (height + 2)).filter(isFree);

@@ -113,6 +113,7 @@ function ringOf(width: number, height: number, top: number, count: number, nodeR
 /** The place of the label of node `id`. It is as wide as it can be without touching the edge, a node, or another label. */
 export function labelOf({ at, cards, width, timerR, ring }: Layout, id: number): Label {
   const nodes = [...at].filter(([node]) => !cards.has(node)).map(([, place]) => place);
+  /** Returns where the label of the node at this point is anchored: below the node, or outside the ring if there are many nodes. */
   const anchorOf = ({ x, y }: Point): Omit<Label, "from" | "to"> => {
     const below = { x, y: y + timerR + LINE, anchor: "middle" as const };
     if (nodes.length <= FEW) return below;
@@ -122,6 +123,7 @@ export function labelOf({ at, cards, width, timerR, ring }: Layout, id: number):
   };
   const own = anchorOf(at.get(id) as Point);
   let [left, right] = [own.x - 4, width - own.x - 4];
+  /** Limits the label to `room` pixels on the side where an obstacle at `x` is. */
   const limit = (x: number, room: number) => {
     if (x < own.x) left = Math.min(left, room);
     else right = Math.min(right, room);
@@ -133,6 +135,7 @@ export function labelOf({ at, cards, width, timerR, ring }: Layout, id: number):
     if (Math.abs(label.y - own.y) < LINE - 5) limit(label.x, Math.abs(label.x - own.x) / 2 - 4);
   });
   const most = own.anchor === "middle" ? LONGEST / 2 : LONGEST;
+  /** Returns how far the label may reach to one side, if `room` pixels are free there. */
   const reach = (room: number) => Math.max(0, Math.min(most, room));
   return {
     ...own,

@@ -38,6 +38,7 @@ function layout(room: number, height: number, shape: Shape): Layout {
   // With an odd number of servers the ring reaches less far down than up.
   const down = onRing % 2 === 1 ? Math.cos(Math.PI / onRing) : 1;
   const beside = narrow ? 4 : BESIDE;
+  /** Returns the largest radius of the ring that fits if each server has the radius `size`. */
   const radius = (size: number) =>
     Math.min((high - LABEL - MARGIN - 2 * (size + TIMER_GAP)) / (1 + down), room / 2 - size - TIMER_GAP - beside);
   let nodeR = Math.min(LARGEST, high / 8);

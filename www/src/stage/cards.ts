@@ -106,9 +106,10 @@ function task(node: Node): string {
   return `${given.phase} ${given.number}${nth(given.attempt) > 1 ? ", again" : ""}`;
 }
 
+/** Returns `crashed` or `paused` for a node that does not run; empty for one that does. */
 const stateWord = (node: Node) => (node.status === "down" ? "crashed" : node.status === "paused" ? "paused" : "");
 
-/** While there is no job: a button that leads to the form for one. */
+/** Draws the MapReduce area while there is no job: its title, and a button that calls `start` to open the form for a job. */
 export function drawStart(context: Context, start: () => void): SVGTemplateResult | typeof nothing {
   const { ground } = context.layout;
   if (!ground) return nothing;

@@ -35,7 +35,9 @@ export interface Context {
   readonly still: boolean;
   /** The message that a pointer drags, and where it is. */
   readonly pulled: { readonly flight: Flight["id"] | null; readonly to: Point } | null;
+  /** Selects a node. */
   pick(node: NodeId): void;
+  /** Handles a key that is pressed while this node has the focus. */
   key(event: KeyboardEvent, node: NodeId): void;
 }
 

@@ -12,6 +12,7 @@ import type { Context } from "./context.js";
 /** Describes the partition or, if there is none, the number of link directions that are cut or held. */
 export function cutInWords(frame: Frame): string {
   const found = groups(frame);
+  /** Joins the names of the nodes of one group: `S1 S2`. */
   const names = (ids: readonly NodeId[]) => ids.map((id) => nameIn(frame, id)).join(" ");
   return found.length > 1
     ? `Partition: ${found.map(names).join(" | ")}`

@@ -49,6 +49,7 @@ function sign(state: Gate, at: Point) {
   return svg`<circle class="sign-back" cx=${n(at.x)} cy=${n(at.y)} r="6.5" /><path class=${`sign ${state}`} d=${d} />`;
 }
 
+/** Describes the state of a link for screen readers. `there` is the direction from the node named `a` to `b`, `back` the other one. */
 function linkInWords(there: Gate, back: Gate, a: string, b: string): string {
   const word = { open: "open", cut: "cut", hold: "holding messages" };
   if (there === back) return word[there];

@@ -116,6 +116,7 @@ function besideSender(context: Context, flight: Flight): Spot | null {
 /** Draws one pill or dot. A held message has a dashed outline, and a message to or from the client has corners. */
 function draw(ink: CanvasRenderingContext2D, pill: Pill, { frame, selected, still }: Context, theme: Theme): void {
   const { flight, at, width, height, text, heading } = pill;
+  /** Sets the canvas path to the pill's outline, `gap` pixels larger on each side. */
   const outline = (gap: number) => {
     ink.beginPath();
     ink.roundRect(

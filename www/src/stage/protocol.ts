@@ -25,6 +25,7 @@ export const PROTOCOL: Look = {
 
 export const PRESENTED_PROTOCOL: Look = {
   ...PROTOCOL,
+  /** Lays the nodes out in a smaller room, so that the drawing appears enlarged when it fills the presentation. */
   layout(width, height, shape) {
     const zoom = Math.max(1, Math.min(width / PRESENTED.width, height / PRESENTED.height));
     // A narrow drawing would set the height of the stage, and not fill it.

@@ -11,6 +11,7 @@ import { type Part, partOf } from "../view-model/members.js";
 import { nameIn, ringOf } from "../view-model/view.js";
 import { type Context, nodeButton } from "./context.js";
 
+/** Draws a Raft server in the detailed view: its circle with name, role and disk, and beside it its term and log. */
 export function drawServer(context: Context, node: Node): SVGTemplateResult {
   const server = stateOf(node);
   const at = context.layout.at.get(node.id) as Point;
@@ -137,6 +138,7 @@ function pips(context: Context, node: Node, way: OnItsWay | null, at: Point) {
   if (node.status !== "up" || (votes.length === 0 && way === null)) return nothing;
   // While the members change, those after the change have a second circle.
   const { voters, next } = context.frame.members;
+  /** Draws the dot of the voter `id`, `away` pixels outside the server's circle, with a tick for yes and a cross for a refused vote. */
   const pip = (id: NodeId, away: number) => {
     const name = nameIn(context.frame, id);
     const vote = way

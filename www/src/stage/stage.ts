@@ -84,6 +84,7 @@ export class Stage extends LitElement {
   /** The drawings that were asked for, each with the number of the run that needed it. */
   readonly #fetched = new Set<string>();
 
+  /** Keeps `width` and `height` equal to the element's size, so that the stage is laid out again when that changes. */
   constructor() {
     super();
     // On a wide screen the page gives the stage its height; on a narrow one the stage takes the height that it needs.
@@ -100,6 +101,7 @@ export class Stage extends LitElement {
     return this.look ?? (this.small ? CALM : PAGE);
   }
 
+  /** The functions that draw the messages and find the one under a pointer: those of the look, or else the usual ones. */
   get #flights(): typeof MARKS {
     return this.#look.flights ?? MARKS;
   }
@@ -164,11 +166,13 @@ export class Stage extends LitElement {
     return this.#layout ? this.width / this.#layout.value.width : 1;
   }
 
+  /** Tells the page that a node or a message is selected. A selected node also becomes the one that Tab reaches. */
   #select(selection: Selection) {
     if (selection && "node" in selection) this.focusNode = selection.node;
     send(this, "sb-select", selection);
   }
 
+  /** Draws the links, the partition, the nodes and the job as SVG, with the tooltip and the link menu. `updated` draws the messages. */
   override render() {
     const context = this.#context;
     if (!context) return html`<div class="box"></div>`;
@@ -223,6 +227,7 @@ export class Stage extends LitElement {
       : this.others?.drawOther(context, node);
   }
 
+  /** After each render, paints the messages on the canvas, places the tooltip, and sets the height of a narrow stage. */
   protected override updated() {
     const context = this.#context;
     if (!context) return;
@@ -260,6 +265,7 @@ export class Stage extends LitElement {
       <button title="Open all links (h)" @click=${() => void this.connection.act({ do: "heal" })}>Heal <kbd aria-hidden="true">h</kbd></button></div>`;
   }
 
+  /** Draws the menu of the link that was clicked, if one is open. */
   #linkMenu() {
     const { menu, view } = this;
     if (!menu || !view) return nothing;
@@ -272,6 +278,7 @@ export class Stage extends LitElement {
     ></sb-link-menu>`;
   }
 
+  /** Closes the link menu, and gives the keyboard focus back to the links. */
   #closeMenu() {
     this.menu = null;
     this.renderRoot.querySelector<SVGElement>(`[data-link="${this.focusLink}"]`)?.focus();
@@ -411,6 +418,7 @@ export class Stage extends LitElement {
     return html`<div class="tip" aria-hidden="true"><b>${ways}</b> ${flight.text}<span>${hint}</span></div>`;
   }
 
+  /** Adds the listeners that keep a drag of a message from scrolling the page, and that swallow the click after a gesture. */
   override firstUpdated() {
     // A finger on a message drags it, and does not scroll the page.
     this.addEventListener("touchstart", (event) => this.stroke?.flight != null && event.preventDefault(), {

@@ -87,6 +87,7 @@ function pullMessage(context: Context, stroke: Stroke, id: number): Meaning {
 /** Interprets a drag of the partition's line: it separates other servers or, if all are on one side of it, heals the network. */
 function movePartition(context: Context, { from, to }: Stroke, servers: readonly Placed[]): Meaning {
   const old = chord(context);
+  /** Moves a point by as much as the pointer was dragged. */
   const shift = (at: Point): Point => ({ x: at.x + to.x - from.x, y: at.y + to.y - from.y });
   const sides = old && split(shift(old.from), shift(old.to), servers);
   if (sides) return partition(context, sides);
@@ -107,6 +108,7 @@ function chord(context: Context): Line | null {
   const angles = cutAngles(context);
   if (angles.length !== 2) return null;
   const { centre, r } = context.layout.ring;
+  /** Returns the point of the drawn ring at this angle. */
   const at = (angle: number) => stretched(context, polar(centre, r, angle));
   return { from: at(angles[0] as number), to: at(angles[1] as number) };
 }

@@ -7,6 +7,7 @@ import { application, countDone, repetitions, taskInWords, tileClasses } from ".
 import { nameIn } from "../view-model/view.js";
 import type { Context } from "./context.js";
 
+/** Draws a job's summary and a tile for each of its tasks; nothing if the layout has no MapReduce area (`ground`). */
 export function drawTiles(context: Context, job: Job): SVGTemplateResult | typeof nothing {
   const { ground } = context.layout;
   if (!ground) return nothing;
@@ -72,5 +73,6 @@ function brief(job: Job): string {
 const tasksDone = ({ maps, reduces }: Job, of: string) =>
   `map ${countDone(maps)}${of}${maps.length} · reduce ${countDone(reduces)}${of}${reduces.length}`;
 
+/** Returns the line above the tiles: the job's application, its finished tasks, and any failure or repeated tasks. */
 const summary = (job: Job) =>
   `MapReduce · ${application(job.app).label} · ${tasksDone(job, " of ")}${troubleSuffix(job)}`;

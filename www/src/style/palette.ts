@@ -76,6 +76,7 @@ export const plain = (name: keyof typeof PLAIN, theme: Theme): string => pick(PL
 
 /** The colours as custom properties for a stylesheet, each following the colour scheme in force. */
 export function declarations(): string {
+  /** Returns the CSS declaration of one colour. */
   const one = (name: string, [light, dark]: Colour) => `--${name}:light-dark(${light},${dark});`;
   return [
     ...Object.entries(PLAIN).map(([name, pair]) => one(name, pair)),

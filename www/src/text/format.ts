@@ -31,6 +31,7 @@ export function list(names: readonly string[], word: "and" | "or" = "and"): stri
   return `${names.slice(0, -1).join(", ")} ${word} ${names.at(-1)}`;
 }
 
+/** Returns the text with its first letter in upper case. */
 const capital = (text: string) => `${text.charAt(0).toUpperCase()}${text.slice(1)}`;
 
 /** A name of the engine's in words: `leader-append-only` is `Leader append only`. */

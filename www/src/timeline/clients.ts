@@ -34,11 +34,13 @@ export class Clients extends LitElement {
   @property() theme: Theme = "light";
   @query("canvas") private canvas!: HTMLCanvasElement | null;
 
+  /** Stops asking the engine for the clients' response times (`service`), because only this chart needs them. */
   override disconnectedCallback() {
     super.disconnectedCallback();
     this.connection.service = false;
   }
 
+  /** Asks the engine to include the clients' response times (`service`) in each view, and fetches a view that has them. */
   protected override firstUpdated() {
     this.connection.service = true;
     void this.connection.refresh();
@@ -49,13 +51,16 @@ export class Clients extends LitElement {
     return html`<canvas role="img" aria-label="Answers to clients over time: ${service ? inWords(service) : "not known yet"}"></canvas>`;
   }
 
+  /** Paints the chart: for each period the longest and the average wait above, the rate of answers below, and a line at each fault. */
   protected override updated() {
     const { canvas, view, scale, theme } = this;
     const { width, height } = this.getBoundingClientRect();
     const ink = canvas && width > 0 ? blank(canvas, width, height) : null;
     const { service, now } = view;
     if (!ink || !service) return;
+    /** The x at which period number `i` begins. */
     const left = (i: number) => xOf(scale, i * service.period);
+    /** The x at which period number `i` ends, or that of now if it is not over. */
     const right = (i: number) => xOf(scale, Math.min((i + 1) * service.period, now));
 
     ink.fillStyle = plain("hold", theme);
@@ -65,6 +70,7 @@ export class Clients extends LitElement {
     }
 
     const slowest = Math.max(1, ...service.longest);
+    /** The y for a wait of this length; the longest wait is at the top. */
     const y = (waited: number) => WAITS - (WAITS - 3) * (waited / slowest);
     const rate = rates(service, now);
     const most = Math.max(1, ...rate);
@@ -91,6 +97,7 @@ export class Clients extends LitElement {
     ink.font = `11px ${FONT}`;
     ink.textAlign = "right";
     ink.textBaseline = "middle";
+    /** Writes a text left of the chart, at the height `at`. */
     const label = (text: string, at: number) => ink.fillText(text, scale.left - 12, at, scale.left - 14);
     label("wait", WAITS / 2 + 7);
     label("answers", floor - ANSWERS / 2 + 6);

@@ -30,6 +30,7 @@ const AXIS = 16;
 /** The height that the name of a server needs. */
 const NAME = 9;
 
+/** Clears the canvas and paints the whole timeline, with a vertical line at the time shown. */
 export function drawTimeline(canvas: HTMLCanvasElement, picture: Picture): void {
   const { width, height, theme } = picture;
   const ink = blank(canvas, width, height);

@@ -160,6 +160,7 @@ export class FaultTrack extends LitElement {
     return Math.max(this.view.frame.end.at, this.view.now);
   }
 
+  /** Draws a bar for each fault, and the tooltip or menu. `updated` gives the bars their positions. */
   override render() {
     const list = this.#periods;
     const rows = packed(list, this.scale, this.#end, widthOf);
@@ -203,6 +204,10 @@ export class FaultTrack extends LitElement {
       </div></div>`;
   }
 
+  /**
+   * Positions the bars in their rows, tells the timeline their height and times (`sb-track`) if those changed, and focuses a menu that has
+   * just opened.
+   */
   protected override updated(changed: PropertyValues) {
     const list = this.#periods;
     const rows = packed(list, this.scale, this.#end, widthOf);
@@ -266,6 +271,7 @@ export class FaultTrack extends LitElement {
     if (this.#dropped) this.#applyDraft();
   };
 
+  /** Abandons a move by pointer or by keys: the bar goes back, and the run stays as it is. */
   readonly #cancelDrag = () => {
     clearTimeout(this.#timer);
     this.drag = null;
@@ -305,6 +311,7 @@ export class FaultTrack extends LitElement {
     event.stopPropagation();
   }
 
+  /** Closes the menu on Escape, and keeps all keys pressed in it from the page's shortcuts. */
   readonly #menuKey = (event: KeyboardEvent) => {
     event.stopPropagation();
     if (event.key === "Escape") this.#close();
@@ -397,7 +404,7 @@ export class FaultTrack extends LitElement {
   }
 }
 
-/** When a fault began and ended. */
+/** Says when a fault began and ended: `from 1.000 s to 2.000 s`, or `since 1.000 s` if it has not ended. */
 const times = ({ at, until }: Pick<Period, "at" | "until">): string =>
   until === null ? `since ${seconds(at)}` : `from ${seconds(at)} to ${seconds(until)}`;
 

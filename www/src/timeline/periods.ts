@@ -36,6 +36,7 @@ const LAST = Number.MAX_SAFE_INTEGER;
 interface Effect {
   readonly text?: string;
   readonly breaks: readonly string[];
+  /** Whether the act repairs this part. */
   mends(part: string): boolean;
   readonly mend?: Action;
 }
@@ -105,6 +106,7 @@ export function moved(
   const isNew = ended.length === 0 && mend !== null && to !== null && to.until !== null;
   const all = changes.flatMap(([place, at]) => [script.acts[place]?.at ?? end, at ?? end]);
   const from = Math.min(...all, isNew ? (to.until ?? end) : end);
+  /** Whether an act concerns a single message, at or after the first difference between the two runs. */
   const isOnLaterMessage = ({ at, act }: Recorded) => act.do === "flight" && at >= from;
   const acts = script.acts.flatMap((one, place) => {
     const at = times.has(place) ? (times.get(place) ?? null) : one.at;
@@ -119,10 +121,12 @@ export function moved(
   };
 }
 
+/** The `mends` of an act that repairs no part of the cluster. */
 const NOTHING = () => false;
 
 /** Returns which parts of the cluster an action breaks and repairs, and the action that undoes it; null if it is not tracked. */
 function effectOf(act: Action, { config, nodes, name }: Cluster): Effect | null {
+  /** Returns a `mends` test that is true for exactly these parts of the cluster. */
   const is =
     (...parts: string[]) =>
     (part: string) =>
@@ -179,6 +183,7 @@ function effectOf(act: Action, { config, nodes, name }: Cluster): Effect | null 
       return { text, breaks: [part], mends: NOTHING, mend: { ...act, state: "open" } };
     }
     case "partition": {
+      /** Returns the links between different groups if `apart` is true, else the links within each group. */
       const pairs = (apart: boolean) =>
         act.groups.flatMap((one) =>
           act.groups.flatMap((other) =>
@@ -214,6 +219,7 @@ function quality(act: Extract<Action, { do: "quality" }>, config: Config, name: 
   const given = (Object.keys(MEASURES) as (keyof typeof MEASURES)[]).filter(
     (measure) => (act[measure] ?? null) !== null,
   );
+  /** Returns the value that the run's configuration gives this measure. */
   const usual = (measure: keyof typeof MEASURES) => config[measure] ?? 0;
   const worse = given.filter((measure) => String(act[measure]) !== String(usual(measure)));
   const links =
@@ -224,6 +230,7 @@ function quality(act: Extract<Action, { do: "quality" }>, config: Config, name: 
       : to === null
         ? `Links of ${name(from)}`
         : `${name(from)} → ${name(to)}`;
+  /** Whether the act sets the measure and the link of this part, such as `loss 0>3`, and so ends an earlier fault there. */
   const covers = (part: string) => {
     const [measure, ends = ""] = part.split(" ");
     const [a, b] = ends.split(">");

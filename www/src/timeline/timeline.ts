@@ -145,6 +145,7 @@ export class Timeline extends LitElement {
   @query("canvas") private canvas!: HTMLCanvasElement | null;
   @query("input") private slider!: HTMLInputElement | null;
 
+  /** Redraws the timeline whenever its size changes. */
   constructor() {
     super();
     new Resized(this, () => this.requestUpdate());
@@ -168,6 +169,7 @@ export class Timeline extends LitElement {
     return view && story?.isFollowed(view) && !isReached(view.frame.end, story.end) ? story : null;
   }
 
+  /** Draws the slider and, as far as `shows` allows, the toolbar, the canvas and the fault track. `updated` paints the canvas. */
   override render() {
     const view = this.view;
     if (!view) return nothing;
@@ -300,6 +302,7 @@ export class Timeline extends LitElement {
     this.connection.goTo(Math.round(Math.min(known, Math.max(0, view.now + (way * this.#end) / 100))));
   }
 
+  /** Moves the slider's thumb to the time shown and paints the canvas. The code that paints is imported at the first need. */
   protected override updated() {
     const view = this.view;
     const canvas = this.canvas;

@@ -29,6 +29,7 @@ export function deedsTo(frame: Frame, node: Node): Deed[] {
   const isDown = status === "down";
   const timers = timersOf(node);
   const whyNoTimer = whyNothing(frame, id, "fire");
+  /** Returns the button that fires the timer with this name at once. `key` is its keyboard shortcut, if it has one. */
   const fire = (timer: string, key?: string): Deed => ({
     name: `Let its ${timer} timer run out`,
     title:
@@ -103,6 +104,7 @@ export function moreDeedsTo(node: Node): Deed[] {
 /** Returns the buttons for a message in flight, such as deliver, drop and delay. `now` is the time shown, in microseconds. */
 export function deedsToFlight(frame: Frame, now: number, flight: Flight): Deed[] {
   type Fate = Extract<Action, { do: "flight" }>["fate"];
+  /** Returns a button that does each of `fates` to the message, in order. */
   const deed = (name: string, title: string, ...fates: Fate[]): Deed => ({
     name,
     title,

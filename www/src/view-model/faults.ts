@@ -95,6 +95,7 @@ export const driftName = (ppm: number): string =>
 
 /** The nodes that a node exchanges messages with. */
 export function peersOf(frame: Pick<Frame, "nodes">, node: Node): Node[] {
+  /** Returns the other nodes of these kinds. */
   const of = (...kinds: Node["kind"][]) => frame.nodes.filter((one) => one !== node && kinds.includes(one.kind));
   switch (node.kind) {
     case "server":

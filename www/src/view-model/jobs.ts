@@ -109,7 +109,7 @@ const DIFFERENTLY: Record<NonNullable<Job["failure"]>["kind"], string> = {
   unavailable: "The program was not run. Submit the job again; if that fails too, reload the page.",
 };
 
-/** Advice after a job has failed. `refused`: the run was opened without running its code. */
+/** Returns advice on what to change after a job has failed. `refused` is true if the run was opened without running its code. */
 export function whatNext({ code, failure }: Job, refused: boolean): string {
   if (code === null || failure === null) return "Change the job below and run it again.";
   if (failure.kind === "unavailable" && refused)

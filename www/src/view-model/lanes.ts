@@ -48,6 +48,7 @@ export type Goal = "election" | "commit" | "fault" | "violation" | "feat";
 
 /** Returns the nearest mark of the kind `goal` after `step` (direction 1) or before it (-1), if any. `marks` must be sorted by step. */
 export function jump(marks: readonly Mark[], goal: Goal, step: number, direction: 1 | -1): Mark | undefined {
+  /** Whether a mark is of the wanted kind, and on the wanted side of `step`. */
   const fits = (mark: Mark) => mark.kind === goal && (direction > 0 ? mark.step > step : mark.step < step);
   return direction > 0 ? marks.find(fits) : marks.findLast(fits);
 }

@@ -5,7 +5,7 @@ import type { Action, Config, Frame, NodeId } from "splitbrain";
 /** A server's part in the cluster. */
 export type Part = "member" | "joining" | "leaving" | "spare";
 
-/** Returns whether a server is a member, is joining or leaving in a membership change, or is a spare. */
+/** Returns a server's part: member, joining, leaving or spare. `next` lists the voters after a change that is under way. */
 export function partOf({ members: { voters, next } }: Pick<Frame, "members">, server: NodeId): Part {
   const [now, then] = [voters.includes(server), (next ?? voters).includes(server)];
   return now ? (then ? "member" : "leaving") : then ? "joining" : "spare";

@@ -81,6 +81,7 @@ const tally = (all: readonly { readonly seed: number }[]) => ({
   seed: Math.min(...all.map(({ seed }) => seed)),
 });
 
+/** Groups items by the key that `by` gives them. Returns each key with its items, in the order in which the keys first occur. */
 function grouped<T, K>(all: readonly T[], by: (one: T) => K): [K, T[]][] {
   const groups = new Map<K, T[]>();
   for (const one of all) {

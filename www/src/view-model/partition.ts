@@ -20,6 +20,7 @@ export function split(from: Point, to: Point, servers: readonly Placed[]): [Node
 export function groups(frame: Pick<Frame, "nodes" | "links">): NodeId[][] {
   const servers = frame.nodes.filter((node) => node.kind === "server" || node.kind === "node").map((node) => node.id);
   const cut = new Set(frame.links.filter((link) => link.state === "cut").map((link) => `${link.from}>${link.to}`));
+  /** Whether the link between two servers is cut in both directions. */
   const apart = (a: NodeId, b: NodeId) => cut.has(`${a}>${b}`) && cut.has(`${b}>${a}`);
   const left = new Set(servers);
   const found: NodeId[][] = [];

@@ -31,6 +31,7 @@ export interface Pull {
  * microseconds, and `receiver` is the name of the message's receiver.
  */
 export function pull(flight: Flight, now: number, line: Line, by: { from: Point; to: Point }, receiver: string): Pull {
+  /** Returns the result that does each of `fates` to the message, described by `words`. */
   const does = (words: string, ...fates: Extract<Action, { do: "flight" }>["fate"][]): Pull => ({
     words,
     actions: fates.map((fate) => ({ do: "flight", flight: flight.id, fate })),

@@ -17,6 +17,7 @@ export const rowName = (tag: string): string =>
  */
 export function rowsOf(notes: readonly TestNote[]): string[] {
   const known = Object.keys(ROWS);
+  /** Returns the sort position of a tag: the tester's rows in their order, then all of the student's. */
   const rank = (tag: string) => (known.includes(tag) ? known.indexOf(tag) : known.length);
   return [...new Set(notes.map((note) => note.tag))].sort(
     (one, other) => rank(one) - rank(other) || one.localeCompare(other, "en", { numeric: true }),

@@ -47,11 +47,13 @@ const TIMES_TOLD = 3;
  */
 export function programsIn(json: string): Program[] {
   const found = new Map<string, number[]>();
+  /** Records a program and, unless `when` is null, a time at which it is submitted. */
   const note = (code: string, when: number | null) => {
     const times = found.get(code) ?? [];
     if (when !== null) times.push(when);
     found.set(code, times);
   };
+  /** Searches a JSON value recursively for programs. `at` is the time of the nearest enclosing object that has one. */
   const visit = (value: unknown, at: number | null) => {
     if (typeof value !== "object" || value === null) return;
     const when = "at" in value && typeof value.at === "number" ? value.at : at;

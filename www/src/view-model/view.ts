@@ -77,6 +77,7 @@ export const shape = ({ servers, spares = 0, clients, workers }: Config) =>
     .filter(Boolean)
     .join(" · ");
 
+/** Returns the node with this id; undefined if there is no id or no such node. */
 export const nodeOf = (frame: Frame, id: number | null | undefined): Node | undefined =>
   id === null || id === undefined ? undefined : frame.nodes.find((node) => node.id === id);
 
@@ -103,6 +104,7 @@ export const seatOf = ({ coordinator }: Node): string => {
 
 /** Returns true if a coordinator still waits for the number of a submitted job. A coordinator that was replaced is ignored. */
 export const isClaiming = ({ nodes }: Frame): boolean => {
+  /** Whether a coordinator of a later epoch is in charge, and so has replaced the one of `epoch`. */
   const later = (epoch: number) =>
     nodes.some(({ coordinator: other }) => other?.seat === "in-charge" && other.epoch > epoch);
   return nodes.some(({ coordinator }) => coordinator?.claiming && !later(coordinator.epoch));

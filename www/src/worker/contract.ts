@@ -82,6 +82,7 @@ export interface Handle {
   readonly wasmObject: number;
 }
 
+/** Whether a value in a message is a handle, which stands for an object that stays in the worker. */
 export const isHandle = (value: unknown): value is Handle => typeof (value as Handle | null)?.wasmObject === "number";
 
 /** A call of the extras. */

@@ -13,8 +13,8 @@ export const additions = { loadGuest, guestAbilities, runGuestTest, allowProgram
 const objects = new Map<number, WasmObject>();
 
 /**
- * Calls the function at `path` of the object `target`, or of the extras (the second WebAssembly module). Handles among the
- * values stand for objects in this worker. A returned WebAssembly object stays here, and the page gets the handle `result`.
+ * Calls the function at `path` of the object `target`, or of the extras (the second WebAssembly module), with the arguments `values`.
+ * Handles among them stand for objects in this worker. A returned WebAssembly object stays here, and the page gets the handle `result`.
  */
 export async function callExtras(
   { target, path, isConstructor, result }: Call,

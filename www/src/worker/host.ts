@@ -22,7 +22,7 @@ const SNAPSHOT_NEAR = 1_500;
 export class Host {
   #playground: Playground | undefined;
 
-  /** The run itself. An error that poisons the engine is marked as such. */
+  /** Lets the page call any method of the open run. An error after which the engine is unusable gets the name `TRAP`. */
   readonly run = new Proxy({} as Playground & ProxyMarked, {
     get:
       (_, method) =>
@@ -36,6 +36,7 @@ export class Host {
     return { ...Playground.defaultConfig(), maxRaftState: SNAPSHOT_NEAR };
   }
 
+  /** Returns a random seed for a new run. */
   async freshSeed(): Promise<number> {
     await loadEngine();
     return guarded(freshSeed);
@@ -141,8 +142,8 @@ export class Host {
 }
 
 /**
- * Loads the WebAssembly module for a configuration. Only the larger module, the extras, can run a user's own Raft or protocol. `programs`
- * is true if user programs may run.
+ * Loads the WebAssembly module for a configuration. Only the larger module, the extras, can run a user's own Raft (`config.program`, which
+ * `loadGuest` registers) or a user's JavaScript protocol (`config.protocol`). `programs` is true if users' JavaScript may run.
  */
 async function engineFor(config: Partial<Config>, programs: boolean): Promise<{ Playground: typeof Playground }> {
   await Promise.all([loadEngine(), config.protocol && programs && allowPrograms()]);

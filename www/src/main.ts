@@ -35,7 +35,8 @@ document.body.addEventListener("keydown", (event) => {
 // shown. While developing, a kept file would only mislead.
 if (import.meta.env.PROD && "serviceWorker" in navigator) {
   void page.started.then(() => navigator.serviceWorker.register("./offline.js")).catch(() => {});
-  // The editor is cached at the first click or key, so that a visit without any costs less.
+  /** Tells the service worker to cache the files that the first load did not need, such as the editor, for use offline. */
   const keep = async () => (await navigator.serviceWorker.ready).active?.postMessage("keep the rest");
+  // The editor is cached at the first click or key, so that a visit without any costs less.
   for (const touch of ["pointerdown", "keydown"]) window.addEventListener(touch, () => void keep(), { once: true });
 }

@@ -1,5 +1,7 @@
 // What <split-brain> shows once it has started: the laboratory, or the parts of it that an author has chosen. It holds the connection to
 // the engine, gives the current view to the stage, the panels and the timeline, and handles the keys, the theme and the selection.
+// The laboratory is the full application (`parts.all`), as opposed to a cluster embedded in an author's page. The bench is the editor and
+// the claims around a protocol that the user writes. `loadLater` fetches the code that the first picture does not need.
 
 import { html, LitElement, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
@@ -92,6 +94,7 @@ export class Page extends LitElement {
   #shownLater = 0;
   readonly #loadLogs = logsLoader();
   #started = false;
+  /** Resolves `started`. */
   #begun: () => void = () => {};
   /** Resolves when the first run is shown. */
   readonly started = new Promise<void>((begun) => {
@@ -101,6 +104,7 @@ export class Page extends LitElement {
   #follower: { changed(): void } | null = null;
   readonly #dark = matchMedia(DARK);
 
+  /** Starts listening to keys, clicks, full screen, the system's theme and the page's closing. The first time, opens the first run. */
   override connectedCallback() {
     super.connectedCallback();
     if (!this.hasAttribute("tabindex")) this.tabIndex = -1;
@@ -116,6 +120,7 @@ export class Page extends LitElement {
     }
   }
 
+  /** Pauses the run and stops listening. The engine stays, because the element may be inserted again. */
   override disconnectedCallback() {
     super.disconnectedCallback();
     this.#connection.pause();
@@ -270,10 +275,12 @@ export class Page extends LitElement {
     if (this.tab === "steps") this.tab = this.#story.panel ?? this.parts.panels[0] ?? null;
   }
 
+  /** The theme to draw in, light or dark: the chosen one, or for `system` that of the surrounding page. */
   get #shownTheme(): Theme {
     return this.theme === "system" ? this.around : this.theme;
   }
 
+  /** Sets the attributes that the styles depend on, and fetches the remaining code when something opens that needs it, such as a panel. */
   protected override willUpdate() {
     this.toggleAttribute("embedded", !this.parts.all);
     this.toggleAttribute("small", this.parts.small);
@@ -286,6 +293,10 @@ export class Page extends LitElement {
 
   // ── Drawing ────────────────────────────────────────────────────────────────────────────────────────────────────
 
+  /**
+   * Draws the whole page: header, stage, lesson card, side column, timeline and dialogs, as far as `parts` includes them. It also handles
+   * the `sb-…` events by which these parts ask the page for something.
+   */
   override render() {
     const { view, playing } = this.#connection;
     // In the page of an author nothing here is a landmark.
@@ -411,6 +422,7 @@ export class Page extends LitElement {
 
   // ── Doing ──────────────────────────────────────────────────────────────────────────────────────────────────────
 
+  /** Opens the dialog with this tag name, after fetching its code. A notice says so if the code could not be fetched. */
   async #openDialog(name: DialogName) {
     await loadLater();
     const dialog = this.renderRoot.querySelector<Dialog | BreakMenu>(name);
@@ -490,7 +502,7 @@ export class Page extends LitElement {
     this.#leaveFirstScreen("labs");
   };
 
-  /** Opens Paxos in the editor. */
+  /** Handles the wish to write a protocol: opens the protocol editor, with Paxos as the example to begin with. */
   readonly #write = () => void this.open(`${PROTOCOL}paxos`);
 
   /** Opens the first lesson that is not done. */
@@ -503,11 +515,15 @@ export class Page extends LitElement {
     }
   };
 
+  /** Hides the offer of the next lesson to a returning visitor. */
   readonly #declineLesson = () => {
     this.offered = null;
   };
 
-  /** Shows only the cluster, or all details. A choice of the visitor is kept for the next visit. */
+  /**
+   * Switches to the plain view of only the cluster (`small`) or to all details, and closes the welcome screen. With `isChoice` the visitor
+   * chose this, and it is saved for the next visit.
+   */
   #setSmall(small: boolean, isChoice = true) {
     this.#leaveFirstScreen();
     if (isChoice) keepDetails(!small);
@@ -516,11 +532,13 @@ export class Page extends LitElement {
     if (small) this.scene = "ring";
   }
 
+  /** Switches the theme, and saves the choice for the next visit. */
   #setTheme(theme: ThemeChoice) {
     this.theme = theme;
     storeTheme(theme);
   }
 
+  /** Switches how the cluster is pictured, after fetching that picture's code. A notice says so if it could not be fetched. */
   async #setScene(scene: Scene) {
     if (await loadScene(scene)) this.scene = scene;
     else this.#connection.say(NOT_FETCHED, "error");
@@ -564,11 +582,13 @@ export class Page extends LitElement {
     else if (isForControl(event)) event.stopPropagation();
   };
 
+  /** Handles the keys that an embedded cluster has too: Space plays or pauses, and Escape closes. */
   readonly #ownKeys = keys({
     " ": (event) => consume(event, () => this.#connection.toggle()),
     Escape: () => this.#escape(),
   });
 
+  /** Handles the shortcuts that only the full application has. */
   readonly #laboratoryKeys = laboratoryKeys({
     connection: this.#connection,
     open: (dialog) => void this.#openDialog(dialog),

@@ -28,7 +28,7 @@ const KINDS: readonly (readonly [readonly number[], string])[] = [
 const startsWith = (bytes: Uint8Array, start: readonly number[]): boolean =>
   start.every((byte, i) => bytes[i] === byte);
 
-/** Throws `NotAProgram`, with advice, unless the file begins with the header of a WebAssembly module of version 1. */
+/** Refuses files that are not WebAssembly: throws `NotAProgram`, with advice, unless `bytes` begin with the header of version 1. */
 export function refuseOthers(bytes: Uint8Array): void {
   if (bytes.length === 0) throw new NotAProgram(`This file is empty. ${BUILD_IT}.`);
   if (startsWith(bytes, WASM)) {
@@ -51,7 +51,7 @@ function describeText(bytes: Uint8Array): string | undefined {
   return `a text, not a program. ${BUILD_IT}.`;
 }
 
-/** The error for a file that is damaged or incomplete. */
+/** Creates the error for a file that is damaged or incomplete. The caller throws it. */
 export const cutShort = (): NotAProgram =>
   new NotAProgram("This file is damaged or incomplete. Build it again, or copy it again.");
 

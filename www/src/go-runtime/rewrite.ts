@@ -3,6 +3,7 @@
 // - it counts its work (see `code.ts`), and the memory has an upper limit;
 // - it sees a memory size of its own. A WebAssembly memory cannot shrink, so a memory that served another process before may be larger than a
 //   new one. The program must not notice, since Go's behaviour depends on the size.
+// “Work” is the program's measure of executed code, by which an endless loop is stopped. A “place” is a code position where it can stop.
 
 import { Damaged, Reader, SECTION, type Section, sectionsOf, Writer } from "./binary.js";
 import { type Additions, rewriteBody, signed } from "./code.js";
@@ -37,7 +38,7 @@ const exportName = (global: number): string => `global ${global}`;
 /** Encodes a number as unsigned LEB128. */
 const written = (value: number): Uint8Array => new Writer().number(value).written;
 
-/** What the module imports. */
+/** Lists the module's imports, each with the name of the module that it comes from. The list ends at the first that is no function. */
 export function importsOf(sections: readonly Section[]): Import[] {
   const imports: Import[] = [];
   const reader = new Reader(sections.find(({ id }) => id === SECTION.import)?.body ?? new Uint8Array([0]));
@@ -53,6 +54,7 @@ export function importsOf(sections: readonly Section[]): Import[] {
 /** Returns the module with the changes listed at the top of this file, and the names of its new exports. */
 export function rewrite(bytes: Uint8Array): Rewritten {
   const sections = sectionsOf(bytes);
+  /** Returns a new reader at the start of the section `id`. Throws `Damaged` unless there is exactly one such section. */
   const body = (id: number): Reader => {
     const found = sections.filter((section) => section.id === id);
     if (found.length !== 1 || found[0] === undefined) throw new Damaged(`there must be one section ${id}`);
@@ -114,7 +116,7 @@ function extended(section: Reader, more: number, items: Uint8Array | readonly nu
     .append(items).written;
 }
 
-/** The export section, with these globals added. */
+/** Returns a copy of the export section that also exports the globals with these numbers, so that the host can read and set them. */
 function exportAll(section: Reader, globals: readonly number[]): Uint8Array {
   const items = new Writer();
   for (const global of globals)
@@ -166,6 +168,7 @@ function rewriteCode(section: Reader, additions: Additions, more: readonly (read
  * if `GRACE` more work is used up too. That is because a user's endless loop spends most of its time in Go's own loops.
  */
 function stopsFunction(work: number, from: number, places: number, at: number): readonly number[] {
+  /** Encodes the instruction that reads the global with this number. */
   const get = (global: number) => [OP.globalGet, ...written(global)];
   return [
     ...[0, OP.localGet, 0, OP.globalSet, ...written(at)],

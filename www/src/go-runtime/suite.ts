@@ -1,5 +1,7 @@
 // Runs the tests in a student's program in virtual time: MIT's own tests, as they are. Each test gets a process of its own, so its result
 // depends on the seed only, and not on the tests before it. A test that crashes does not end the others.
+// A `Program` is the compiled test file, a machine is one WebAssembly instance of it, and a `Process` runs on a machine with a virtual
+// clock.
 
 import { crashOf } from "./crash.js";
 import { type Listener, Process } from "./process.js";
@@ -58,12 +60,12 @@ export class Suite {
     this.#options = options;
   }
 
-  /** The test that runs now or next; null after the last one. */
+  /** The name of the test that runs now or next; null after the last one. */
   get current(): string | null {
     return this.#options.tests[this.results.length] ?? null;
   }
 
-  /** The virtual time of the current test. */
+  /** The virtual seconds that the current test has taken so far; 0 if none is running. */
   get seconds(): number {
     return this.#run?.seconds ?? 0;
   }
@@ -108,7 +110,7 @@ export class Suite {
   }
 }
 
-/** One process with tests. */
+/** One process of the test program, from its start to its exit. Its output is passed on line by line. */
 class Run implements Listener {
   readonly #process: Process;
   readonly #program: Program;
@@ -119,6 +121,10 @@ class Run implements Listener {
   #line = "";
   #hasStarted = false;
 
+  /**
+   * Prepares a process on a machine that is reset to the state before any code ran (`program.birth`); the first `step` starts it.
+   * `values` are its command-line arguments.
+   */
   constructor(
     program: Program,
     seed: number,
@@ -134,15 +140,17 @@ class Run implements Listener {
     this.#onLine = onLine;
   }
 
+  /** The process's exit code; null if it has not exited. */
   get exitCode(): number | null {
     return this.#process.exitCode;
   }
 
+  /** The virtual seconds since the process started. */
   get seconds(): number {
     return this.#process.now / 1_000_000;
   }
 
-  /** Skips ahead to the process's time-out, and runs it until it waits again. Returns true if it has exited or crashed. */
+  /** Runs the process until it waits again: from its start, or from its next timer. Returns true if it has exited or crashed. */
   step(): boolean {
     const process = this.#process;
     process.workLeft = MOST_WORK;
@@ -158,7 +166,7 @@ class Run implements Listener {
     return true;
   }
 
-  /** Starts the process, or skips ahead to its time-out, or tells it of the deadlock if it has no time-out. */
+  /** Starts the process, or moves its clock to its next timer and wakes it. A process without a timer is told that it is deadlocked. */
   #advance(): void {
     const process = this.#process;
     if (!this.#hasStarted) {
@@ -186,7 +194,7 @@ class Run implements Listener {
     this.#program.giveBack(this.#process.machine);
   }
 
-  /** Passes on the unfinished last line of the output, and then these lines. */
+  /** Ends the output: passes its unfinished last line to `onLine`, and then the lines in `more`. */
   #end(more: readonly string[]): void {
     if (this.#line !== "") this.#onLine(this.#line);
     this.#line = "";

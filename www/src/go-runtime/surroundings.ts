@@ -1,4 +1,5 @@
 // The JavaScript world that Go's standard library asks for: files, a process, a time zone. Everything is answered at once and in memory.
+// `Thing` is our stand-in for a JavaScript object. A parameter `values` holds the arguments that Go passes to a function.
 
 import { type Files, OPEN, resolve, type Status } from "./files.js";
 import { GoFunction, HostError, HostFunction, Thing, type Value } from "./values.js";
@@ -8,21 +9,26 @@ export interface Caller {
   readonly files: Files;
   /** Text for the standard output or the standard error. */
   print(bytes: Uint8Array): void;
+  /** Fills `bytes` with random bytes from the process's seeded generator. */
   fillWithChance(bytes: Uint8Array): void;
+  /** Calls a function of the Go program with the arguments `values`, and returns its result. */
   callGo(called: GoFunction, values: readonly Value[]): Value;
 }
 
 type Call = (caller: Caller, values: readonly Value[]) => Value;
 
-/** An object that programs cannot change. */
+/** Creates an object with these members that Go programs cannot change, so that all of them can share it. */
 const fixed = (members: Readonly<Record<string, Value>>): Thing => new Thing(members, true);
-/** A function that Go can call. */
+/** Wraps `call` as a function that Go can call. */
 const does = (call: Call): HostFunction => new HostFunction(call);
-/** A function that always returns this value. */
+/** Creates a function for Go that always returns `value`. */
 const gives = (value: Value): HostFunction => does(() => value);
 
+/** Reads an argument from Go as a string; empty if it has another type. */
 const text = (value: Value): string => (typeof value === "string" ? value : "");
+/** Reads an argument from Go as a number; 0 if it has another type. */
 const number = (value: Value): number => (typeof value === "number" ? value : 0);
+/** Reads an argument from Go that identifies a file: a file descriptor if it is a number, else a path. */
 const nameOrHandle = (value: Value): string | number => (typeof value === "number" ? value : text(value));
 
 /**
@@ -77,14 +83,18 @@ const statusOf = ({ isDirectory, size }: Status): Thing =>
     blksize: 4096,
   });
 
+/** `fs.stat`, `fs.lstat` and `fs.fstat`: answers with the status of a file, given by path or descriptor. */
 const status = answers(({ files }, [file]) => statusOf(files.status(nameOrHandle(file))));
 const truncate = acts(({ files }, [file, length]) => files.truncate(nameOrHandle(file), number(length)));
 const remove = acts(({ files }, [path]) => files.remove(text(path)));
+/** An `fs` function that succeeds without doing anything, for calls such as `fsync` and `chmod`. */
 const done = acts(() => {});
+/** An `fs` function that always fails with “not implemented”, for the calls about links. */
 const isMissing = answers(() => {
   throw new HostError("ENOSYS");
 });
 
+/** The highest file descriptor of the standard streams: input, output and error. */
 const STREAMS = 2;
 
 const fs = fixed({
@@ -151,6 +161,7 @@ export const surroundings = (): Thing =>
     console: CONSOLE,
   });
 
+/** This and the next three are the constructors that Go calls as `new Object`, `new Array`, `new Uint8Array` and `new Date`. */
 const OBJECT = does(() => new Thing());
 const ARRAY = does(() => []);
 const BYTES = does((_, [length]) => new Uint8Array(number(length)));

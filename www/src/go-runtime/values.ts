@@ -3,7 +3,7 @@
 
 import type { Caller } from "./surroundings.js";
 
-/** An object with members. */
+/** Our stand-in for a JavaScript object: named members that a Go program can read and, unless it is fixed, set. */
 export class Thing {
   readonly members: Map<string, Value>;
   /** A fixed thing is the same for all programs, so a program cannot change it. */
@@ -15,7 +15,7 @@ export class Thing {
   }
 }
 
-/** A function or constructor of the host. */
+/** A function or constructor of ours that Go can call. `call` gets the calling process and the arguments. */
 export class HostFunction {
   readonly call: (caller: Caller, values: readonly Value[]) => Value;
 
@@ -49,13 +49,14 @@ export type Value =
 export class HostError extends Error {
   readonly value: Thing;
 
+  /** Also builds `value`, the error object that is handed to Go. */
   constructor(code: string, message = code) {
     super(message);
     this.value = new Thing({ code, message });
   }
 }
 
-/** Reads `value[name]` for a Go program: a member of an object, or the length of a text or a list. */
+/** Reads `value[name]` for a Go program: a member of an object, or the length of a text or a list. Anything else is undefined. */
 export function memberOf(value: Value, name: string): Value {
   if (value instanceof Thing) return value.members.get(name);
   const hasLength = typeof value === "string" || value instanceof Uint8Array || Array.isArray(value);
@@ -68,6 +69,7 @@ export function memberOf(value: Value, name: string): Value {
  */
 export function copyValues(values: readonly Value[]): Value[] {
   const copies = new Map<Value, Value>();
+  /** Copies one value deeply, or returns the copy that was already made of it. */
   const copy = (value: Value): Value => {
     if (typeof value !== "object" || value === null) return value;
     if (value instanceof HostFunction || value instanceof GoFunction) return value;

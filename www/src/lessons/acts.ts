@@ -1,4 +1,6 @@
 // The acts that a task allows: what they are called, what the visitor clicks for them, and how many are left.
+// An act is something that the visitor does to the cluster, named by a keyword such as `crash`. A task's allowance lists the keywords, each
+// with how often it may be used.
 
 import type { Action } from "splitbrain";
 import type { Goal } from "splitbrain/extras";
@@ -114,6 +116,7 @@ export class Allowed {
 
   /** Returns the index of the allowance item for the act `word`, or else of the item `anything`; -1 if there is neither. */
   #indexOf(word: string): number {
+    /** Returns the index of the allowance item with exactly this keyword; -1 if there is none. */
     const named = (name: string) => this.#allowance.findIndex(({ what }) => what === name);
     const own = named(word);
     return own >= 0 ? own : named("anything");
@@ -168,4 +171,5 @@ export class Allowed {
   }
 }
 
+/** Says how often in words: “once”, “3 times”. */
 const times = (n: number) => (n === 1 ? "once" : count(n, "time"));

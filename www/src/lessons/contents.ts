@@ -1,4 +1,5 @@
 // The lessons as a table of contents: which story comes where, which one is next, and how one is opened.
+// `Listed` is a story's entry in the list of stories, with its text. `Listing` is that whole list with the course's chapters.
 
 import type { Connection } from "../connection/connection.js";
 import { type Chapter, type Listed, type Listing, listing } from "../connection/stories.js";
@@ -46,8 +47,8 @@ export function minutes({ text, questions, goal }: Pick<Listed, "text" | "questi
 }
 
 /**
- * Opens a story as a run, at its beginning or where its task begins. If the story is a lesson, saves it as the last one opened.
- * A stranger's code in it runs only after the user agrees.
+ * Opens a story as a run, at its beginning or where its task begins. If the story is a lesson, saves it as the last one opened. A
+ * stranger's code in it runs only after the user agrees; `listed.program` is set for code that needs no such question.
  */
 export async function openStory(
   connection: Connection,

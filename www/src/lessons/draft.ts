@@ -46,12 +46,15 @@ class Draft {
     });
   }
 
-  /** Opens the text as a story and runs it. An error is stored in `problem`. */
+  /** Opens the text as a story and runs it. Code in it runs without a question, as it is the user's own. An error goes to `problem`. */
   async run(connection: Connection): Promise<void> {
     await this.working(() => openStory(connection, { ...listedAs(this.text), program: {} }));
   }
 
-  /** Runs `work` with `busy` set, and stores its error in `problem`. Does nothing if other work is under way. */
+  /**
+   * Runs `work` with `busy` set, and stores its error in `problem`, unless the user was already told of it (`Handled`). Does nothing if
+   * other work is under way.
+   */
   async working(work: () => Promise<void>): Promise<void> {
     if (this.busy) return;
     this.busy = true;

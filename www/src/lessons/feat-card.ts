@@ -1,4 +1,5 @@
 // The card that tells in free play what the visitor has just managed, and where to read more.
+// A feat is such an achievement, for example a split vote.
 
 import { css, html } from "lit";
 import { customElement, property } from "lit/decorators.js";
@@ -36,8 +37,10 @@ export class FeatCard extends Panel {
 
   /** What was managed and is not dismissed, the last one first. */
   @property({ attribute: false }) done: readonly Done[] = [];
+  /** The name of the feat that was announced last. */
   #told = "";
 
+  /** When a new feat is shown, saves the feats in this browser and has the page announce the new one (`sb-told`). */
   protected override updated() {
     const [last] = this.done;
     if (!last || this.#told === last.name) return;
@@ -46,6 +49,7 @@ export class FeatCard extends Panel {
     send(this, "sb-told", `${last.sentence} ${last.managed.text}`);
   }
 
+  /** Draws the latest feat, with links to its causes and to more ideas. Dismissing it hides all feats up to its step. */
   override render() {
     const [last] = this.done;
     if (!last) return html``;

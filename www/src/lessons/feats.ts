@@ -34,7 +34,7 @@ export function parse(text: string | null): ReadonlySet<string> {
 
 export type Done = Feat & { readonly managed: Managed };
 
-/** The feats that happened after a step, the last one first. */
+/** Returns the feats that were achieved later than the simulation step with the number `step`, the last one first. */
 export const doneAfter = (feats: readonly Feat[], step: number): Done[] =>
   feats
     .filter((feat): feat is Done => feat.managed !== null && feat.managed.step > step)

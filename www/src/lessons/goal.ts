@@ -1,4 +1,6 @@
 // The card of a task: what to bring about, with which acts, and how far the run has come.
+// An act is something that the visitor does to the cluster. `judged` is the latest verdict on the run, and `story.shown` is true while our
+// solution is shown instead of the visitor's attempt.
 
 import { css, html, LitElement, nothing, type TemplateResult } from "lit";
 import { customElement, property } from "lit/decorators.js";
@@ -69,6 +71,7 @@ export class Goal extends LitElement {
   @property({ attribute: false }) judged: Judged | null = null;
   @property({ type: Number }) hints = 0;
 
+  /** Draws the task as open, failed or solved, or the steps of our solution, with the hints so far and the buttons that fit that state. */
   override render() {
     const { goal, story, judged } = this;
     const state = story.shown ? "open" : (judged?.state ?? "open");
@@ -150,6 +153,7 @@ export class Goal extends LitElement {
   /** Draws the name of the allowed action `what`. If the action has a dialog, a panel or a shortcut, the name is a link to it. */
   #act(what: string): TemplateResult | string {
     const { name, at } = kindOf(what);
+    /** Draws the act's name as a link that has the tooltip `title` and calls `go`. */
     const link = (title: string, go: () => void) =>
       html`<button class="link" title=${title} @click=${go}>${name}</button>`;
     switch (at) {

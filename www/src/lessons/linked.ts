@@ -11,6 +11,7 @@ import { openStory } from "./contents.js";
 
 /** Builds an entry like those in the list of stories, from the text of a user's own story. */
 export function listedAs(text: string): Listed {
+  /** Returns the rest of the story's first line that begins with the keyword `word`; empty if there is none. */
   const field = (word: string) => new RegExp(`^\\s*${word} (.+)$`, "m").exec(text)?.[1] ?? "";
   const questions = text.match(/^\s*question /gm)?.length ?? 0;
   // No story of the page has this name.
@@ -25,10 +26,14 @@ export function listedAs(text: string): Listed {
   };
 }
 
-/** Opens the story that a URL fragment `#story=…` names or contains. Throws if it is missing or has an error. */
+/**
+ * Opens the story that a URL fragment `#story=…` names or contains. Throws if it is missing or has an error. `program` can replace the code
+ * and the node count of the story's protocol; if it is given, the code runs without a question to the user.
+ */
 export async function openLinked(connection: Connection, hash: string, program?: Listed["program"]): Promise<void> {
   const named = hash.slice(STORY.length);
   const text = await textOf(named);
+  /** Opens this story, with the caller's `program` if there is one. */
   const open = (listed: Listed) => openStory(connection, program ? { ...listed, program } : listed);
   if (text === null) return open(await listedOf(named));
   await open(listedAs(text)).catch((error: unknown) => {
@@ -36,7 +41,7 @@ export async function openLinked(connection: Connection, hash: string, program?:
   });
 }
 
-/** Returns the text of the story of an address. Throws if there is none. */
+/** Returns the text of the story that a URL fragment `#story=…` names or contains. Throws if there is none. */
 export async function linkedText(hash: string): Promise<string> {
   const named = hash.slice(STORY.length);
   return (await textOf(named)) ?? (await listedOf(named)).text;

@@ -138,6 +138,7 @@ export class Narrator extends Panel {
   #shown: string | null = null;
   #wasOver = false;
 
+  /** Listens to the keys of the whole page around the card, so that the story's keys work wherever the focus is. */
   override connectedCallback() {
     super.connectedCallback();
     this.#host = (this.getRootNode() as ShadowRoot).host as HTMLElement;
@@ -149,12 +150,14 @@ export class Narrator extends Panel {
     this.#host?.removeEventListener("keydown", this.#keys, { capture: true });
   }
 
+  /** Subscribes to a newly opened story, so that the card is redrawn when the story's state changes. */
   protected override willUpdate() {
     const { story } = this.connection;
     if (story && story !== this.#story) story.changed = () => this.requestUpdate();
     this.#story = story;
   }
 
+  /** Scrolls new content into view, has the story's task judged, and saves a lesson as finished once its end is reached. */
   protected override updated() {
     const { story } = this.connection;
     this.#bringIntoSight();
@@ -194,6 +197,10 @@ export class Narrator extends Panel {
     });
   }
 
+  /**
+   * Draws the story at the moment shown: the last answer, the scene's text, an open question or task, and the buttons to go on. Also sets
+   * the attributes `asks` and `task`, which the layout depends on.
+   */
   override render() {
     const { story, playing } = this.connection;
     const { view } = this;
@@ -398,4 +405,5 @@ export function nextTry(frame: Frame): Try | null {
   return other ? { text: `Crash ${other.name} and see what the others do`, actions: [crash(other.id)] } : null;
 }
 
+/** Builds the action that crashes the node with this id. */
 const crash = (node: number): Action => ({ do: "crash", node });

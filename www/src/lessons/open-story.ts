@@ -1,5 +1,7 @@
 // An open story: what it has told and asked so far, and how its run plays on. What a moment shows follows from the moment itself, so that a
 // user can go back and forth.
+// A scene (a “beat” to the user) is the text that is told at one moment. A `Place` is a moment of the run: a time and a step number.
+// `isReached(a, b)` is true if the moment `a` is at or after `b`.
 
 import type { Goal, Judged, Question, Story } from "splitbrain/extras";
 import type { Connection } from "../connection/connection.js";
@@ -119,6 +121,7 @@ export class OpenStory {
     return quiz;
   }
 
+  /** True if this is a single question in free play, made by `quiz`, and no written story. */
   get isQuiz(): boolean {
     return this.context.listed === null;
   }
@@ -138,6 +141,7 @@ export class OpenStory {
   /** Returns the question that waits for an answer at the moment shown; null if there is none. */
   asked(view: View): Question | null {
     const { moment } = view.frame;
+    /** Returns true if the question is unanswered, the run follows the story, and the moment lies between asking and revealing it. */
     const isOpen = (question: Question) =>
       !this.#answers.has(question) &&
       this.isFollowed(view) &&
@@ -162,7 +166,7 @@ export class OpenStory {
     return this.goal !== null && isReached(view.frame.moment, this.goal) && this.asked(view) === null;
   }
 
-  /** Whether time has passed since the task began, or something was done. */
+  /** Returns true if the user has begun the task: the moment shown is later than the task's start, in time or in steps. */
   hasBegun({ frame: { moment } }: View): boolean {
     return this.goal !== null && (moment.step > this.goal.step || moment.at > this.goal.at);
   }

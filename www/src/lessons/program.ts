@@ -8,17 +8,23 @@ import type { Listed } from "../connection/stories.js";
 export const programOf = ({ text, program }: Listed): Promise<StoryProgram | null> =>
   extras.storyProgram(text, program?.code, program?.nodes);
 
-/** Runs a story. Its protocol runs without a question, so ask the user first if it may be a stranger's. */
+/**
+ * Simulates a story's text, and returns its run with the scenes, questions and task. Its protocol's code runs without a question, so ask
+ * the user first if it may be a stranger's.
+ */
 export async function run(listed: Listed): Promise<Story> {
   return extras.story(listed.text, ...(await prepared(listed)));
 }
 
-/** Judges how far the run in `script` has come with the task of a story that is open. */
+/** Judges whether the user's run, saved as `script`, has solved or failed the task of the story `listed`, or is still open. */
 export async function judge(listed: Listed, script: string): Promise<Judged> {
   return extras.judge(listed.text, script, ...(await prepared(listed)));
 }
 
-/** Loads the interpreter if a story has a protocol. Returns whether it has one, and the code and node count given from outside, if any. */
+/**
+ * Loads the interpreter if the story has a protocol. Returns the last arguments for `extras.story` and `extras.judge`: whether it has one,
+ * and the code and node count that replace the story's own, if any.
+ */
 async function prepared(listed: Listed) {
   const hasProgram = Boolean(await programOf(listed));
   if (hasProgram) await extras.allowPrograms();

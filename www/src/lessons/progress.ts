@@ -25,6 +25,7 @@ export function progress(): Progress {
 /** Returns true if this page is the full application. A cluster that is embedded in an author's page stores no progress. */
 export const isLaboratory = () => document.querySelector('split-brain[controls="all"]') !== null;
 
+/** Merges `change` into the progress. Only the full application also writes it to local storage. */
 export function saveProgress(change: Partial<Progress>): void {
   known = { ...progress(), ...change };
   if (isLaboratory()) store(LESSONS_KEY, JSON.stringify({ ...known, done: [...known.done] }));
@@ -48,6 +49,7 @@ export function parse(text: string | null): Progress {
   }
   if (typeof read !== "object" || read === null) return NONE;
   const { done, last, quiz } = read as Record<keyof Progress, unknown>;
+  /** Returns true for a valid entry of `done`: a story's name with a number of acts or null. */
   const isEntry = (entry: unknown): entry is [string, number | null] =>
     Array.isArray(entry) && typeof entry[0] === "string" && (entry[1] === null || Number.isFinite(entry[1]));
   return {

@@ -62,6 +62,7 @@ export class Question extends LitElement {
   @property({ attribute: false }) question!: Asked;
   @property({ attribute: false }) picked: number | null = null;
 
+  /** Draws the question with its choices, and the buttons that play on with or without an answer. */
   override render() {
     const { question, picked, story } = this;
     return html`<div class="card" role="group" aria-label="Question">
@@ -108,13 +109,16 @@ export class Answer extends LitElement {
   @state() private decided: ToldStep | null = null;
   /** Whether the user has gone to that step. The panel below then shows why, and needs the room. */
   @state() private isLed = false;
+  /** The question for which `decided` was last fetched. */
   #looked: Asked | null = null;
 
+  /** True if the user chose a wrong answer; false for a right one or a skipped question. */
   get #isWrong() {
     const { question, answer } = this.given;
     return answer !== null && !question.choices[answer]?.right;
   }
 
+  /** Once an answer turns out wrong, fetches the step that decided the question, for “Show me where and why”. */
   protected override willUpdate() {
     const { question, isKnown } = this.given;
     if (this.#looked === question || !isKnown || !this.#isWrong) return;
@@ -129,6 +133,7 @@ export class Answer extends LitElement {
     );
   }
 
+  /** Draws the user's answer. Once the run has revealed the right one (`isKnown`), says whether it was right, and why. */
   override render() {
     const { question, answer, isKnown } = this.given;
     const said = answer === null ? null : question.choices[answer];
@@ -153,6 +158,7 @@ export class Answer extends LitElement {
       <button title="Go back to the step that decided it, with its causes" ?disabled=${!decided} @click=${this.#goToDecision}>Show me where and why</button>`;
   }
 
+  /** Moves the run to the step that decided the question, and asks the page to show that step's causes. */
   readonly #goToDecision = () => {
     const { decided } = this;
     if (!decided) return;

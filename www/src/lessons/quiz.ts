@@ -37,8 +37,8 @@ export function watch(connection: Connection): void {
 }
 
 /**
- * Pauses after the user's actions, simulates ahead to find the answer, and opens a quiz question. To ask whether the cluster can commit, it
- * first lets a client write a key. Does nothing with fewer than three servers.
+ * Pauses after the user's actions, simulates ahead to find the answer, and opens a quiz question: who will lead, or whether the cluster can
+ * commit. For the latter it first lets a client write a key. Does nothing with fewer than three servers.
  */
 async function ask(connection: Connection, occasion: Occasion, actions: readonly Action[]): Promise<void> {
   const { view } = connection;

@@ -37,7 +37,7 @@ export function drawAttempts(canvas: HTMLCanvasElement, picture: Picture): void 
   });
 }
 
-/** The term whose colour an end has; the others are drawn as outlines. */
+/** The fill colours of committed and running attempts, as numbers in the palette of Raft's terms. Other attempts are outlines. */
 const TERM: Partial<Record<Attempt["end"], number>> = { committed: 2, running: 4 };
 
 /** Draws one attempt with its top edge at pixel `y`: filled if it is running or committed, else as an outline. */
@@ -84,7 +84,7 @@ function drawBar(ink: CanvasRenderingContext2D, picture: Picture, bar: Bar, y: n
 
 /**
  * Writes the task's number and the symbols of the attempt with the index `place`, centred at `x` and `y`, as far as they fit in `width`
- * pixels. `term` selects the bar's colour; undefined for an outlined bar.
+ * pixels. `term` is the bar's colour from `TERM`; undefined for an outlined bar.
  */
 function drawSigns(
   ink: CanvasRenderingContext2D,

@@ -60,8 +60,10 @@ export class JobChart extends BarChart {
   @state() private listed = false;
 
   #ordinals: readonly number[] = [];
+  /** The attempts to draw, as they were at the time `until`. `of` identifies their job. */
   #known: { of: string; attempts: readonly Attempt[]; until: number } | null = null;
 
+  /** Computes the chart's attempts, lanes and time range from a new view. Another job also resets the selection and the zoom. */
   protected override willUpdate(changed: PropertyValues) {
     if (!changed.has("view") && !changed.has("job")) return;
     const { frame, now } = this.view;
@@ -75,10 +77,12 @@ export class JobChart extends BarChart {
     this.end = now;
   }
 
+  /** The attempts that are drawn. After a seek back they include those that begin later than the moment shown. */
   get #attempts(): readonly Attempt[] {
     return this.#known?.attempts ?? [];
   }
 
+  /** Returns the display name of the worker with this node id. */
   readonly #name = (worker: number) => nameIn(this.view.frame, worker);
 
   /** The crashes of workers and coordinators since the job was submitted. */
@@ -92,6 +96,7 @@ export class JobChart extends BarChart {
       });
   }
 
+  /** Paints the attempts and crashes on the canvas. The base class calls it with the size and the time range to show. */
   protected override draw(canvas: HTMLCanvasElement, scale: Scale) {
     drawAttempts(canvas, {
       ...scale,
@@ -107,6 +112,7 @@ export class JobChart extends BarChart {
     });
   }
 
+  /** Draws the chart with what surrounds it: a sentence on the attempt pointed at or chosen, the buttons, the legend and the table. */
   override render() {
     const place = this.over ?? this.chosen ?? -1;
     const shown = this.#attempts[place];

@@ -40,10 +40,12 @@ export class JobFiles extends LitElement {
   @state() private chosen: StoredFile | null = null;
   @state() private text = "";
   @state() private read = 0;
-  /** The job to which the files belong, and whether the list is open. */
+  /** Identifies the job to which the files belong. */
   #of = "";
+  /** Whether the section “Files” is unfolded. */
   #looking = false;
 
+  /** When another job is shown, forgets the old job's files, and fetches the new list if the section is unfolded. */
   protected override willUpdate() {
     const of = keyOf(this.view);
     if (of === this.#of) return;
@@ -52,6 +54,7 @@ export class JobFiles extends LitElement {
     if (this.#looking) void this.#list();
   }
 
+  /** Draws the folding section “Files”. The list is fetched only when the user unfolds it. */
   override render() {
     return html`<details @toggle=${(event: Event) => {
       this.#looking = (event.target as HTMLDetailsElement).open;

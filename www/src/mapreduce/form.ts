@@ -1,4 +1,5 @@
 // The form for a new job: the application or a program, the text, and the options.
+// The fields' values are in `draft`, which outlives the form. A program is the user's own map and reduce in JavaScript.
 
 import { css, html, LitElement, nothing, type PropertyValues } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
@@ -75,7 +76,7 @@ export class JobForm extends LitElement {
   @state() private editor: "none" | "coming" | "here" | "missing" = hasEditor() ? "here" : "none";
   @query("sb-code") private code!: Code | null;
 
-  /** Opens a program in the editor, with the caret at its error. */
+  /** Puts `code` into the form as the user's program, loads the editor if needed, and focuses it with the caret at the program's error. */
   async edit(code: string): Promise<void> {
     if (draft.code !== code || draft.app !== "script") this.#set({ app: "script", code });
     await this.#fetchEditor();
@@ -92,20 +93,23 @@ export class JobForm extends LitElement {
     this.dispatchEvent(new Event("submitted"));
   }
 
+  /** Starts loading the code editor once the user has chosen to write a program. */
   protected override willUpdate(_changed: PropertyValues) {
     if (draft.app === "script") void this.#fetchEditor();
   }
 
-  /** The known error of the program in the editor. */
+  /** The error of the program in the editor, from the last check or from a failed job with the same code; null if none is known. */
   get #problem(): ScriptProblem | null {
     if (this.found?.code === draft.code) return this.found.problem;
     const { job } = this;
     return job?.failure && job.code === draft.code ? job.failure : null;
   }
 
+  /** Draws the form with the fields that the chosen application and text need. “Run” is disabled while a job is under way. */
   override render() {
     const { job } = this;
     const running = this.claiming || !isOver(job);
+    /** Draws one application as an entry of the drop-down list. */
     const option = (app: Application) =>
       html`<option value=${app.name} ?selected=${draft.app === app.name}>${app.label}</option>`;
     const { about } = application(draft.app);
@@ -246,12 +250,14 @@ export class JobForm extends LitElement {
     ></textarea>`;
   }
 
+  /** Downloads the code editor at the first call, and records in `editor` whether that worked. */
   async #fetchEditor() {
     if (this.editor !== "none") return;
     this.editor = "coming";
     this.editor = (await loadEditor(this.connection)) ? "here" : "missing";
   }
 
+  /** Replaces the program with the example that the user chose in the drop-down list. */
   #takeExample(event: Event) {
     const example = EXAMPLES[Number(textOf(event) || -1)];
     if (example) this.#set({ code: example.code });
@@ -266,6 +272,7 @@ export class JobForm extends LitElement {
     this.requestUpdate();
   }
 
+  /** Takes the number of reduce tasks from its input field, rounded and limited to between 1 and 100. */
   #setReduces(event: Event) {
     const wanted = Math.round(Number(textOf(event))) || 1;
     this.#set({ reduceTasks: Math.min(100, Math.max(1, wanted)) });

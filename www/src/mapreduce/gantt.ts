@@ -12,8 +12,8 @@ export function lanesByWorker(attempts: readonly Attempt[], workers: readonly nu
 }
 
 /**
- * The time that the chart covers. It begins at the submission, or at the first attempt if that is earlier: a coordinator that took over
- * knows the job only since then.
+ * Returns the start and the end of the time that the chart covers, in microseconds. It begins at the submission, or at the first attempt if
+ * that is earlier: a coordinator that took over knows the job only since then.
  */
 export function extentOf(attempts: readonly Attempt[], submittedAt: number, now: number): [number, number] {
   let begin = submittedAt;

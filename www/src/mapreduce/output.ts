@@ -52,5 +52,6 @@ function matching(lines: readonly string[], sought: string): readonly string[] {
   return found.sort((a, b) => Number(startsWithWord(b, wanted)) - Number(startsWithWord(a, wanted)));
 }
 
+/** Returns true if the line, in lower case, begins with `word` and then a space or a tab. */
 const startsWithWord = (line: string, word: string) =>
   line.toLowerCase().startsWith(`${word} `) || line.toLowerCase().startsWith(`${word}\t`);

@@ -10,8 +10,11 @@ import { positionText } from "./form.js";
 export interface JobActions {
   /** Whether this run may run no programs. */
   readonly refused: boolean;
+  /** Simulates as fast as possible until the job is over. */
   runToEnd(): void;
+  /** Opens the job's program in the editor. */
   edit(code: string): void;
+  /** Submits the same job again; null if that is not possible. */
   resubmit: (() => void) | null;
 }
 
@@ -26,6 +29,7 @@ const LEGEND = [
   ["failed", "failed"],
 ];
 
+/** Draws a job's progress: a bar for each phase, a tile for each task, the repeated work, and its failure or the check of its output. */
 export function progressView(view: View, job: Job, actions: JobActions): TemplateResult {
   const name = (node: number) => nameIn(view.frame, node);
   const repeated = repetitions(job);
@@ -55,6 +59,7 @@ export function progressView(view: View, job: Job, actions: JobActions): Templat
 const runToEndButton = (actions: JobActions) =>
   html`<div class="row"><button title="As fast as this machine can; it can be cancelled at any time" @click=${actions.runToEnd}>Run to the end</button></div>`;
 
+/** Returns the end of the job's heading: how long it has been running, or how long it took to finish or fail. */
 function durationText(view: View, job: Job): string {
   const took = span((job.doneAt ?? view.now) - job.submittedAt);
   if (job.phase === "failed") return `, failed after ${took}`;
@@ -69,6 +74,7 @@ const loading = (job: Job) =>
 const phase = (name: string, tasks: readonly Task[]) =>
   progressBar(name, `${name} tasks done`, countDone(tasks), tasks.length);
 
+/** Draws a bar that shows `done` of `all`. `name` is written before it, and `label` is for screen readers. */
 function progressBar(name: string, label: string, done: number, all: number) {
   return html`<div class="phase">
     <span>${name}</span>

@@ -34,6 +34,7 @@ export async function inputsOf({ text, pasted, files }: Draft): Promise<Input[]>
   return inputs;
 }
 
+/** Returns the total length of the inputs' texts in characters, which stands in for their size in bytes. */
 const sizeOf = (inputs: readonly Input[]) => inputs.reduce((sum, one) => sum + one.text.length, 0);
 
 /** Throws an error for the user if `size` bytes are more input than a job accepts. */
@@ -61,6 +62,7 @@ export function ownText(
   change: (change: Partial<Draft>) => void,
   tell: (wrong: string) => void,
 ): TemplateResult {
+  /** Reads chosen or dropped files into the form. If they are too large or one is unreadable, adds none and shows the error. */
   const add = async (files: readonly File[]) => {
     try {
       limit(files.reduce((sum, file) => sum + file.size, sizeOf(draft.files)));

@@ -15,6 +15,7 @@ const SPEEDS: readonly (readonly [percent: number, words: string])[] = [
   [10, "a tenth"],
 ];
 
+/** Draws the table with a row for each coordinator and worker, from which the user can slow a worker down or crash a node. */
 export function workersView(view: View, connection: Connection): TemplateResult {
   const nodes = view.frame.nodes.filter(({ kind }) => kind === "coordinator" || kind === "worker");
   return html`<section><h2>Workers</h2>
@@ -59,6 +60,7 @@ function speedChoice(node: Node, connection: Connection) {
     ${offered.map(([percent, words]) => html`<option value=${percent} .selected=${percent === now}>${words}</option>`)}</select>`;
 }
 
+/** Draws the button that crashes the node, or restarts it if it is down. */
 function crashButton(node: Node, connection: Connection) {
   const down = node.status === "down";
   return html`<button

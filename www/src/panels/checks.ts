@@ -59,11 +59,13 @@ export class Checks extends Panel {
   /** Whether the search through the futures is shown, and not the properties of the run. */
   @state() private searches = shown.searches;
 
+  /** Draws two buttons and the view that they choose: the checks of this run, or the searches for a future that breaks one. */
   override render() {
     const { checks } = this.view;
     if (checks.length === 0)
       return html`<section><div class="empty"><p>Checks start with the first step. Press Play.</p></div></section>`;
     const { property, properties } = wordsFor(this.view);
+    /** Draws the button `name`, which switches to the searches if `searches` is true, and else to this run's checks. */
     const choose = (searches: boolean, name: string, title: string) =>
       html`<button aria-pressed=${this.searches === searches} title=${title} @click=${() => {
         this.searches = searches;
@@ -103,6 +105,7 @@ export class Checks extends Panel {
 
   /** Draws the claims of a user's protocol. One that must come true eventually says whether it is true now. */
   #claims() {
+    /** Draws one claim: whether it holds, is broken or is not true yet, with its line in the code and any violation. */
     const row = (check: Check) => {
       const { name, holds, citation, sentence, claim } = check;
       const isOpen = holds && claim?.soNow === false;

@@ -62,6 +62,7 @@ export class Console extends LitElement {
     this.line?.focus();
   }
 
+  /** Draws the input line, with examples below it while it is empty and completions while the user types, and any remark. */
   override render() {
     const choices = choicesFor(this.typed, this.keys, this.service);
     const isComplete = choices.length === 1 && this.typed.endsWith(choices[0] ?? "");
@@ -105,6 +106,7 @@ export class Console extends LitElement {
       )}</div>`;
   }
 
+  /** Takes over what the user has typed, clears the remark, and ends browsing through the history. */
   #input(event: Event) {
     this.typed = textOf(event);
     this.remark = "";

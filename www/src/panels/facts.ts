@@ -55,6 +55,7 @@ export class Facts extends Panel {
   @property({ attribute: false }) node!: Node;
   @property({ type: Boolean }) playing = false;
 
+  /** Draws the node's state: the tables of Figure 2 for a running Raft server, and a list of the fields that apply for any other node. */
   override render() {
     const { node } = this;
     if (node.server) return this.#server(node, node.server);
@@ -80,8 +81,13 @@ export class Facts extends Panel {
     const { view } = this;
     const { frame } = view;
     const old = view.before?.find((one) => one.id === node.id)?.server;
+    /** Draws the row `name` with the value that `read` takes from the server, and its value before the step if that differs. */
     const fact = (name: string, read: (server: Server) => string) =>
       html`<dt>${name}</dt><dd>${this.#fact(old, server, read)}</dd>`;
+    /**
+     * Draws a persistent field as a table row: its value in memory (`volatile`) and on disk (`durable`), marked if they differ. The disk of
+     * a user's own Raft cannot be read (`known` is false).
+     */
     const kept = (name: string, volatile: (server: Server) => string, durable: (disk: Durable) => string) => {
       if (!server.durable.known)
         return html`<tr><th scope="row">${name}</th><td>${this.#fact(old, server, volatile)}</td><td
@@ -95,8 +101,10 @@ export class Facts extends Panel {
           title=${behind ? "A crash now would lose the difference" : nothing}
         >${this.#fact(old, server, (one) => durable(one.durable))}</td></tr>`;
     };
+    /** Describes a log by its range of indexes and its last term, if known. `base` is the last index in the snapshot; 0 without one. */
     const log = (base: number, last: number, term: number | null) =>
       last === 0 ? "empty" : `${base > 0 ? `${base + 1} ` : ""}to ${last}${term === null ? "" : `, term ${term}`}`;
+    /** Describes a snapshot by the last index that it covers; 0 means that there is none. */
     const base = (index: number) => (index === 0 ? "none" : `to ${index}`);
     return html`
       <table class="state" aria-label="Persistent state of ${node.name}">
@@ -209,6 +217,7 @@ export class Facts extends Panel {
   #progress(node: Node, server: Server) {
     const { frame } = this.view;
     const before = this.view.before?.find((one) => one.id === node.id)?.server?.progress;
+    /** Draws the table row `name`, with the number that `read` takes from each follower's progress. */
     const row = (name: string, read: (one: (typeof server.progress)[number]) => number) =>
       html`<tr><th scope="row">${name}</th>${server.progress.map(
         (one) =>

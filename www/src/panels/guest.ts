@@ -1,4 +1,6 @@
 // The guest, a user's own Raft, in the panel Labs: open the program, run it as the servers, and test it.
+// `guest.raft` is the open program file, and `guest.can` says what it is able to do. `guestTests` runs tasks, each of which is one test on
+// one seed, and collects the failures as findings.
 
 import { address } from "virtual:files";
 import { css, html, LitElement, nothing } from "lit";
@@ -160,11 +162,16 @@ export class GuestView extends LitElement {
   /** A failure that was opened before its program. */
   #waiting: string | null = null;
 
+  /** Has this element redrawn whenever the tests make progress. */
   constructor() {
     super();
     guestTests.redraws(this);
   }
 
+  /**
+   * Opens files that are dropped on the page, also those dropped before this panel was shown. Restores the program of an earlier visit, and
+   * fetches the list of the course's tests and the addresses of the two downloads.
+   */
   override connectedCallback() {
     super.connectedCallback();
     dropped.arrived = () => {
@@ -179,11 +186,13 @@ export class GuestView extends LitElement {
     });
   }
 
+  /** Stops taking the files that are dropped on the page. */
   override disconnectedCallback() {
     super.disconnectedCallback();
     dropped.arrived = () => {};
   }
 
+  /** Draws the instructions while no program is open, and otherwise the open program's tests and results. */
   override render() {
     // A program that is being read is shown when its servers run.
     if (!guest.raft) return this.#empty();
@@ -267,6 +276,7 @@ export class GuestView extends LitElement {
     await this.#read(file.name, () => file.arrayBuffer());
   }
 
+  /** Downloads our example Raft, which has a bug, and opens it as if it were the user's program. */
   readonly #tryExample = () =>
     this.#read("raft.wasm", async () => {
       const response = await fetch(this.example ?? "");
@@ -371,6 +381,7 @@ export class GuestView extends LitElement {
     return inYears(name, this.years);
   }
 
+  /** Draws the choice of the number of servers, and the button that starts a run with the user's program on them. */
   #serversChoice() {
     return html`<label class="row">Servers <select aria-label="Number of servers" @change=${(event: Event) => {
       this.servers = Number(textOf(event));
@@ -395,6 +406,7 @@ export class GuestView extends LitElement {
   #results(tests: readonly LabTest[]) {
     if (guestTests.tallies.size === 0) return nothing;
     const { findings } = guestTests;
+    /** Returns the name to show for a test: a course test gets the lab number of the visitor's year, and others stay as they are. */
     const title = (name: string) => (tests.some((test) => test.name === name) ? this.#named(name) : name);
     const runs = [...guestTests.tallies.values()].reduce((sum, tally) => sum + tally.passed, 0);
     return html`

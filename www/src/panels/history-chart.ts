@@ -53,6 +53,7 @@ export class HistoryChart extends BarChart {
     this.reveal(place);
   }
 
+  /** Recomputes the time range and the lanes when the operations or notes change, and the line's points when the order does. */
   protected override willUpdate(changed: PropertyValues) {
     if (changed.has("operations") || changed.has("notes")) {
       const [first, last] = extentOf([
@@ -77,8 +78,10 @@ export class HistoryChart extends BarChart {
     this.dispatchEvent(new CustomEvent("choose", { detail: place }));
   }
 
+  /** Paints the history on the canvas. The base class calls it with the size and the time range to show. */
   protected override draw(canvas: HTMLCanvasElement, scale: Scale) {
     const { operations, notes, lanes, standings, chosen, now, tick, theme, order } = this;
+    /** Returns a lane's label. Lanes of notes have negative process numbers; the others belong to clients. */
     const name = (process: number) =>
       process < 0 ? rowName(this.#rows[process + this.#rows.length] ?? "") : this.name(process);
     const line = { order, points: this.#points, laneOf: this.#laneOf };

@@ -1,4 +1,6 @@
 // How the bars of a history look, and the line through the order that the judge found.
+// A history is a list of client operations. The judge is the linearizability check: it looks for an order of them that explains all
+// answers. `standings` says for each operation whether it has a position in that order.
 
 import type { HistoryOperation, TestNote } from "splitbrain/extras";
 import type { Bar } from "../bar-chart/bars.js";
@@ -26,6 +28,7 @@ export interface Picture extends Chart {
   readonly chosen: number | null;
 }
 
+/** Paints the chart of a history: a bar for each operation and note, and the line of the linearization order. */
 export function drawHistory(canvas: HTMLCanvasElement, picture: Picture): void {
   drawChart(canvas, picture, {
     bar: (ink, bar, y) => drawBar(ink, picture, bar, y),

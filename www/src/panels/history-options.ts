@@ -28,7 +28,9 @@ export function optionsOf(
   picked: (event: Event) => void,
 ) {
   const { initial = "", key = "", nilIsUnknown = false, memory = USUAL_MEMORY } = options;
+  /** Returns the handler of the text field for the option `name`. An empty field unsets the option. */
   const typed = (name: "initial" | "key") => (event: Event) => change({ [name]: textOf(event).trim() || undefined });
+  /** Opens the folder chooser, by clicking the hidden file input that follows the clicked button. */
   const browse = (event: Event) => ((event.target as Element).nextElementSibling as HTMLElement).click();
   // They stay for the next file, so they must show while the list is closed.
   const set = [
@@ -62,6 +64,7 @@ export function remarksOn(
   source: Source,
   open: (source: Source) => void,
 ) {
+  /** Draws a link that checks the history again with the options in `change`. Only a file or pasted text has options. */
   const offer = (label: string, change: HistoryOptions) =>
     source.kind === "text"
       ? html`<button class="link" title="Judge the history again with this option"

@@ -14,6 +14,7 @@ import { ourTests } from "../view-model/record.js";
 export function headOf(record: TestRecord, tests: readonly LabTest[], operations: number, from: EventTarget) {
   const ours = record.test === null ? [] : ourTests(tests, record.test);
   const failed = record.notes.findLast((note) => note.kind === "failed");
+  /** Starts our own version of the recorded test, and opens the Labs panel, which shows it. */
   const run = () => {
     mit.wanted = ours[0]?.name ?? null;
     void mit.run(ours, 1, []);
@@ -90,16 +91,19 @@ export class HistoryNotes extends LitElement {
   @property({ attribute: false }) chosen: number | null = null;
   @state() private page = 0;
 
+  /** Turns to the first page for new notes, and to the page of a newly selected note. */
   protected override willUpdate(changed: Map<string, unknown>) {
     if (changed.has("notes")) this.page = 0;
     // The chart can choose a note on another page.
     if (changed.has("chosen") && this.chosen !== null && this.chosen >= 0) this.page = Math.floor(this.chosen / ROWS);
   }
 
+  /** Draws one page of the table of notes, with buttons that turn the page, and hints on estimated times and on writing notes. */
   override render() {
     const { notes, page } = this;
     const first = page * ROWS;
     const last = Math.max(0, Math.ceil(notes.length / ROWS) - 1);
+    /** Goes to the next page (1) or to the previous one (-1). */
     const turn = (by: number) => {
       this.page += by;
     };

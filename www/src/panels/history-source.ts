@@ -1,4 +1,5 @@
 // Where a history comes from: this run, a sample, a file, or what is pasted.
+// A history is a list of client operations to check for linearizability. A model is the kind of object that they act on, such as a queue.
 
 import { css, html, LitElement, nothing, type PropertyValues } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
@@ -68,16 +69,19 @@ export class HistorySource extends LitElement {
     this.#listening = new AbortController();
     const { signal } = this.#listening;
     const panel = (this.getRootNode() as ShadowRoot).host as HTMLElement;
+    /** Returns the element that is highlighted while a file is dragged over the panel. */
     const box = () => this.renderRoot.querySelector(".drop");
     const zone = dropZone((files) => this.#openFiles(files), box);
     for (const name of DROP_EVENTS) panel.addEventListener(name, zone, { signal });
   }
 
+  /** Stops the History panel from accepting dropped files. */
   override disconnectedCallback() {
     super.disconnectedCallback();
     this.#listening.abort();
   }
 
+  /** When another file or text is opened, sets the controls to the model, options and code with which it is checked. */
   protected override willUpdate(changed: PropertyValues) {
     const { source } = this;
     if (!changed.has("source") || source?.kind !== "text") return;
@@ -86,9 +90,11 @@ export class HistorySource extends LitElement {
     this.code = source.code ?? this.code;
   }
 
+  /** Draws the ways to choose a history (this run, a sample, a file or pasted text), with the model and the options for checking it. */
   override render() {
     const { source, record } = this;
     const name = source?.kind === "text" ? source.name : null;
+    /** Draws the button `label`, which opens the sample history `text`. */
     const sample = (text: string, label: string, title: string) =>
       html`<button aria-pressed=${name === label} title=${title} @click=${() => this.#openSample(label, text)}>${label}</button>`;
     return html`<section>
@@ -155,6 +161,7 @@ export class HistorySource extends LitElement {
     this.dispatchEvent(new CustomEvent("text", { detail: source }));
   }
 
+  /** Opens a sample history. The model and the options are reset first, since those of an earlier file may not fit it. */
   #openSample(name: string, text: string) {
     [this.model, this.options] = ["any", {}];
     this.#open(name, [text]);

@@ -55,6 +55,7 @@ export function detailsOf({ operations, place, judged, standings, name, when, le
   if (!operation) return nothing;
   const { origin, called, returned } = operation;
   const took = length && returned !== null ? `, after ${length(returned - called)}` : "";
+  /** Draws the time of the call or the answer (`what`). If it belongs to a step of the run, it is a link to that step. */
   const at = (time: number, step: number | null | undefined, what: string): TemplateResult =>
     step === null || step === undefined
       ? html`${when(time)}`

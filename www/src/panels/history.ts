@@ -1,4 +1,6 @@
 // The history panel: the operations of this run's clients, or of a file, as bars over time, and whether they are linearizable.
+// An operation's “way” is its path through the cluster: its attempts, its log entry and its commit. A `record` is the file that a failed
+// test of MIT's course writes; it has notes, such as faults and checks, besides the operations.
 
 import { css, html, nothing, type PropertyValues } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
@@ -129,17 +131,20 @@ export class HistoryPanel extends Panel {
   /** The operation that is highlighted on the stage. */
   #highlight: Way | undefined;
 
+  /** Finds out whether the panel is embedded in an author's page. */
   override connectedCallback() {
     super.connectedCallback();
     this.#isEmbedded = (this.getRootNode() as ShadowRoot).host.hasAttribute("embedded");
   }
 
+  /** Stops asking the engine for the operations' ways. An embedded panel also shuts down its checker's worker. */
   override disconnectedCallback() {
     super.disconnectedCallback();
     if (this.#isEmbedded) this.#histories.rest();
     this.connection.operations = 0;
   }
 
+  /** Keeps an embedded panel's verdict up to date with the run, and highlights the selected operation's way on the stage. */
   protected override updated() {
     if (this.#isEmbedded) void this.#follow();
     const way = this.#chosenWay;
@@ -148,10 +153,17 @@ export class HistoryPanel extends Panel {
     send(this, "sb-highlight", way ? highlightOf(way) : null);
   }
 
+  /**
+   * Checks this run's history when the panel opens, if it has operations and no other history is open. An embedded panel uses `#follow`.
+   */
   protected override firstUpdated() {
     if (!this.#isEmbedded && this.#histories.source === null && this.#hasOperations) void this.#openRun();
   }
 
+  /**
+   * Subscribes to the checker, and asks the engine for the ways of the run's operations. For a new history or verdict, computes each
+   * operation's position in the order, and chooses the key whose order is drawn: the first that failed, or the only one.
+   */
   protected override willUpdate(changed: PropertyValues) {
     // The panel may be in the page before its code is there, and has its properties only from now on.
     if (changed.has("connection")) this.#histories.redraws(this);
@@ -226,6 +238,7 @@ export class HistoryPanel extends Panel {
   /** Formats a time for the chart's axis. */
   readonly #tick = (at: number) => (this.#isTimed ? `${trim(at / 1e6, 4)} s` : String(at));
 
+  /** Draws the choice of a history, the verdict and the chart. An embedded panel has only the chart and the verdict. */
   override render() {
     const { operations, record, tests } = this.#histories;
     const picture = operations.length > 0 || record ? this.#picture() : nothing;
@@ -301,6 +314,7 @@ export class HistoryPanel extends Panel {
   /** Draws the placeholder of an embedded panel before the first operation, with a button that starts the clients. */
   #unasked() {
     const clients = this.view.frame.nodes.filter((node) => node.client);
+    /** Toggles the usual steady load on every client, which starts it on an idle one, and plays the run. */
     const work = () => {
       void this.connection.act(...clients.map((node) => toggled(node, USUAL)));
       this.connection.play();

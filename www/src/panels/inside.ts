@@ -56,6 +56,9 @@ export class InsideView extends LitElement {
   @state() private printed: readonly Printed[] = [];
   @state() private open = false;
 
+  /**
+   * While the run is paused, fetches the data again after a change of the server, the step or the folding, and when playing has stopped.
+   */
   protected override updated(changed: PropertyValues<this>) {
     const asked: ReadonlySet<PropertyKey> = new Set(["node", "step", "playing", "open"]);
     const isElsewhere = [...changed.keys()].some((name) => asked.has(name));
@@ -71,6 +74,7 @@ export class InsideView extends LitElement {
     if (node === this.node && step === this.step) Object.assign(this, { inside, printed });
   }
 
+  /** Draws two folding sections: the server's output, which is unfolded for a crashed server, and its goroutines. */
   override render() {
     return html`<details ?open=${this.down}>
       <summary>What it printed</summary>
@@ -81,6 +85,7 @@ export class InsideView extends LitElement {
   /** Draws the server's output, the newest first, with links to the steps that printed it. */
   #prints() {
     if (this.printed.length === 0) return html`<p class="soft">Nothing until this step.</p>`;
+    /** Draws one piece of output, with a link to the step that printed it. */
     const one = ({ at, step, text }: Printed) =>
       html`<li><button class="link" title="Go to this step"
         @click=${() => void this.connection.seek(at, step)}>step ${step}, ${seconds(at)}</button><pre>${text.trimEnd()}</pre></li>`;

@@ -1,4 +1,6 @@
 // The inspector: what can be done to the selected node or message, and below that its state.
+// A flight is a message on its way. A deed is what one button does: a name and its actions. A task is a lesson's exercise, which allows
+// only some kinds of action. A protocol is a program that the user wrote for the nodes, in place of Raft.
 
 import { css, html, nothing, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
@@ -28,6 +30,7 @@ const ROOM = 800;
 const isLinkChanged = (frame: Frame, from: NodeId, to: NodeId) =>
   stateOf(frame, from, to) !== "open" || frame.qualities.some((link) => link.from === from && link.to === to);
 
+/** Returns true for the nodes that store nothing: a key/value client, and the client of a protocol (`caller`). */
 const hasNoDisk = ({ kind }: Node) => kind === "client" || kind === "caller";
 
 @customElement("sb-inspector")
@@ -79,6 +82,7 @@ export class Inspector extends Panel {
 
   #fetching: Promise<unknown> | null = null;
 
+  /** Draws the inspector of the selected node or message, or says that the selected message is no longer on its way. */
   override render() {
     const { frame } = this.view;
     if (this.selected === null) return nothing;
@@ -102,10 +106,12 @@ export class Inspector extends Panel {
       <button aria-label="Close the inspector" title="Deselect (Escape)" @click=${() => this.#select(null)}>✕</button></div>${body}</section>`;
   }
 
+  /** Asks the page to select a node or a message; null closes the inspector. */
   #select(selection: Selection) {
     send(this, "sb-select", selection);
   }
 
+  /** Applies the actions to the run, without waiting for the engine's answer. */
   #act(...actions: readonly Action[]) {
     void this.connection.act(...actions);
   }
@@ -118,6 +124,7 @@ export class Inspector extends Panel {
   /** Draws the button for an action. If the action is impossible or the lesson forbids it, the button is disabled and says why. */
   #deedButton({ name, title, key, actions, why }: Deed) {
     const no = why ?? this.#allowed?.refusal(actions) ?? null;
+    /** Applies the button's actions. During a task in a narrow window, also closes the inspector. */
     const act = () => {
       this.#act(...actions);
       // On a phone the inspector covers the task, which says how to go on.
@@ -157,6 +164,7 @@ export class Inspector extends Panel {
       ? `${node.name}, ${state ?? `${node.server.role} in term ${node.server.term}`}`
       : [...new Set([node.name, !protocol && node.kind, state])].filter(Boolean).join(", ");
     const allowed = this.#allowed;
+    /** Returns true if no task is open, or if it allows one of the kinds of action with these keywords. */
     const may = (...words: string[]) => !allowed || allowed.some(...words);
     const hasRoom = allowed === null && !isNarrow() && innerHeight >= ROOM;
     return this.#frame(
@@ -172,11 +180,15 @@ export class Inspector extends Panel {
     );
   }
 
+  /** Draws the node's state, such as its term, log and timers. */
   #facts(node: Node) {
     return html`<sb-facts .connection=${this.connection} .view=${this.view} .node=${node} ?playing=${this.playing}></sb-facts>`;
   }
 
-  /** Draws the requests, the state and the timers of a node of a user's protocol. Their code is imported now. */
+  /**
+   * Draws the state and the timers of a node of a user's protocol and, with `asks`, the form for a request. The first call imports that
+   * element's code.
+   */
   #ofProtocol(node: Node, asks: boolean) {
     this.#fetching ??= import("./protocol-node.js").catch(() => this.connection.say(NOT_FETCHED, "error"));
     return html`<sb-protocol-node .connection=${this.connection} .view=${this.view} .node=${node} ?playing=${this.playing} ?asks=${asks}></sb-protocol-node>
@@ -228,6 +240,7 @@ export class Inspector extends Panel {
     const { config } = this.view;
     const { id, name } = node;
     const usualDisk = String(node.disk) === String(config.diskLatency);
+    /** Returns true if no task is open, or if it allows the kind of action with this keyword. */
     const may = (word: string) => !allowed || allowed.some(word);
     if (!(may("disk") || may("slow") || may("drift"))) return nothing;
     const disk = choiceList(

@@ -1,4 +1,5 @@
 // The key/value panel: a console for each client, its operations with their replies, and the store and the sessions of every server.
+// A `Way` is an operation with its path through the cluster. The engine reports only the latest `connection.operations` of them.
 
 import { css, html, nothing, type PropertyValues } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
@@ -99,11 +100,13 @@ export class KeyValue extends Panel {
   /** The operation that was last scrolled into view. */
   #shown: OperationRef | null = null;
 
+  /** Stops asking the engine for operations, since this panel no longer shows them. */
   override disconnectedCallback() {
     super.disconnectedCallback();
     this.connection.operations = 0;
   }
 
+  /** Asks the engine for as many operations as the panel lists, and switches to the client of a newly followed operation. */
   protected override willUpdate(changed: PropertyValues) {
     if (this.connection.operations !== this.#operationsWanted) {
       this.connection.operations = this.#operationsWanted;
@@ -115,6 +118,7 @@ export class KeyValue extends Panel {
     if (way && this.followed !== this.#shown) this.chosen = way.client;
   }
 
+  /** Highlights a newly followed operation on the stage, and scrolls its path into view. */
   protected override updated() {
     if (!this.#followedWay || this.followed === this.#shown) return;
     this.#shown = this.followed;
@@ -127,6 +131,7 @@ export class KeyValue extends Panel {
     void this.updateComplete.then(() => this.renderRoot.querySelector<Console>("sb-console")?.focus());
   }
 
+  /** How many recent operations, of all clients together, the engine is to report. */
   get #operationsWanted(): number {
     return this.all ? FURTHER : FOLLOWED;
   }
@@ -137,6 +142,7 @@ export class KeyValue extends Panel {
     return meant ? this.view.operations.find((one) => isOperation(one, meant)) : undefined;
   }
 
+  /** Asks the page to highlight these nodes and log entries; null clears the highlight. */
   #setHighlight(highlight: Highlight | null) {
     send(this, "sb-highlight", highlight);
   }
@@ -150,6 +156,7 @@ export class KeyValue extends Panel {
     return this.#clients.find((node) => node.id === this.chosen) ?? this.#clients[0];
   }
 
+  /** Draws the selected client's console and operations, and then the store of every server. */
   override render() {
     if (this.view.frame.protocol) return onlyRaft("Raft's key/value service");
     const node = this.#client;
@@ -260,7 +267,9 @@ export class KeyValue extends Panel {
     const open = this.followed !== null && isOperation(way, this.followed);
     const reply = way.returned?.reply;
     const index = (way.logged.find((one) => one.node === way.committed?.node) ?? way.logged[0])?.index;
+    /** Highlights this operation's nodes and entries while its row has the mouse or the focus. */
     const light = () => this.#setHighlight(highlightOf(way));
+    /** Goes back to the highlight of the selected operation, or to none. */
     const dim = () => this.#setHighlight(this.#highlight);
     return html`<tr class=${open ? "open" : ""} @pointerenter=${light} @pointerleave=${dim} @focusin=${light} @focusout=${dim}>
         <td class="mono soft" title="called at ${seconds(way.called.at)}">${way.number}</td>

@@ -1,4 +1,5 @@
 // The sliders of the steady load: how many clients are under load, and what they do. Releasing a slider is an action of the run.
+// A client under load sends one operation after another by itself. A `Mix` is the load's settings: the pause, the keys and the shares.
 
 import { css, html, LitElement } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
@@ -74,6 +75,7 @@ export class LoadSliders extends LitElement {
     return this.clients.filter((node) => node.client?.load).length;
   }
 
+  /** Draws the folding section with a summary of the load, a slider for the number of clients under load, and one for each setting. */
   override render() {
     const { mix } = this;
     const sliders: Slider[] = [
@@ -153,4 +155,5 @@ export class LoadSliders extends LitElement {
   }
 }
 
+/** Returns the value of the slider that sent the event. */
 const numberOf = (event: Event): number => Number(textOf(event));

@@ -208,6 +208,7 @@ export class Logs extends Panel {
   @state() private cursor: Cursor | null = null;
   @state() private width = 480;
 
+  /** Keeps `width`, the drawing's width in pixels, in step with the panel's width less its padding. */
   constructor() {
     super();
     new Resized(this, (width) => {
@@ -215,6 +216,9 @@ export class Logs extends Panel {
     });
   }
 
+  /**
+   * Draws the logs with the buttons that scroll them and a sentence on lost entries, and below them the last steps that are not routine.
+   */
   override render() {
     if (this.view.frame.protocol) return onlyRaft("the logs of Raft's servers");
     const { frame, logs, now, steps } = this.view;
@@ -285,6 +289,7 @@ export class Logs extends Panel {
     const height = TOP + logs.rows.length * ROW;
     const differing = divergent(logs.rows);
     const commit = this.#commit;
+    /** Returns the left edge of the column of a log index, in pixels. */
     const x = (index: number) => LABEL + (index - first) * pitch;
     const line = commit >= first && commit < first + columns ? x(commit + 1) - 1.5 : null;
     return html`
@@ -340,15 +345,17 @@ export class Logs extends Panel {
     const width = pitch - 3;
     const lost =
       lostBy(row, this.view.now)?.entries.filter(({ index }) => index >= first && index < first + columns) ?? [];
-    /** The room that an entry leaves to the one that it has replaced. */
+    /** Returns the pixels that the entry at `index` leaves free for the crossed-out entry that it has replaced; 0 if there is none. */
     const ghost = (index: number) => (lost.some((one) => one.index === index) ? LOST + 2 : 0);
     const down = nodeOf(frame, row.server)?.status === "down";
+    /** Returns the left edge of the column of a log index, in pixels. */
     const x = (index: number) => LABEL + (index - first) * pitch;
     const last = Math.min(row.lastIndex, first + columns - 1);
     const applied = Math.min(row.lastApplied, last);
     const missingFrom = Math.max(first, row.lastIndex + 1);
     const missingTo = Math.min(at.commit, first + columns - 1);
     const progress = nodeOf(frame, frame.leader)?.server?.progress.find((one) => one.peer === row.server);
+    /** Returns true if this log index is among the visible columns. */
     const shown = (index: number) => index >= first && index < first + columns;
     return svg`<g class=${down ? "down" : ""}>
       <text class="server" x="0" y=${y + 10}>${nameIn(frame, row.server)}</text>
@@ -420,6 +427,7 @@ export class Logs extends Panel {
 
   // ── Entries: their text, and the arrow keys ────────────────────────────────────────────────────────────────────────
 
+  /** Describes an entry for its tooltip and for screen readers: its index, term and command, and the client's operation if it has one. */
   #entryText(entry: Entry): string {
     const { client, number } = entry;
     const asked = client === null ? "" : `, operation ${number ?? "?"} of ${nameIn(this.view.frame, client)}`;

@@ -78,17 +78,20 @@ export class MapReduce extends Panel {
   /** Whether a job was submitted that is not in view yet. */
   #submitted = false;
 
+  /** Stops asking the engine for the attempts at the job's tasks, since the chart is no longer shown. */
   override disconnectedCallback() {
     super.disconnectedCallback();
     this.connection.attempts = false;
   }
 
+  /** Asks the engine to include the attempts at the job's tasks in each view, because the chart needs them. */
   protected override willUpdate() {
     if (this.connection.attempts) return;
     this.connection.attempts = true;
     void this.connection.refresh();
   }
 
+  /** Draws the job, or what it waits for, or why it was lost, and then the form for a new job. */
   override render() {
     if (this.view.frame.protocol) return onlyRaft("MapReduce jobs");
     const { connection, view } = this;
@@ -145,6 +148,7 @@ export class MapReduce extends Panel {
     await this.form?.submit(last).catch(() => {});
   }
 
+  /** Notes that the form has submitted a job, so that `updated` scrolls to its progress. */
   readonly #onSubmitted = () => {
     this.#submitted = true;
     this.requestUpdate();

@@ -1,4 +1,6 @@
 // The panel Labs: runs MIT's tests and compares their figures with the handout's. Each test opens as a run.
+// `mit` is the shared runner that holds the list of tests and their outcomes. `mit.wanted` names a test that another panel wants shown. The
+// handout is the course's description of a lab, which prints the figures of a sample run.
 
 import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
@@ -139,16 +141,19 @@ export class MitPanel extends Panel {
   @state() private found: string | null = null;
   #isLed = false;
 
+  /** Has this panel redrawn whenever the tests make progress. */
   constructor() {
     super();
     mit.redraws(this);
   }
 
+  /** Fetches the list of tests when the panel is shown. */
   override connectedCallback() {
     super.connectedCallback();
     void mit.list();
   }
 
+  /** Brings the panel into view once, and scrolls to the row of a test that another panel has asked for. */
   protected override updated() {
     this.#lead();
     const row = mit.wanted === null ? null : this.renderRoot.querySelector<HTMLElement>("tr[aria-current]");
@@ -168,6 +173,7 @@ export class MitPanel extends Panel {
     if (!isEmbedded && guest && guest.getBoundingClientRect().top > innerHeight / 2) guest.scrollIntoView();
   }
 
+  /** Draws the section for the user's own Raft, and below it the tests on the built-in Raft. */
   override render() {
     return html`<sb-own-raft .connection=${this.connection} .years=${mit.years ?? "since-2025"}></sb-own-raft>${this.#ours()}`;
   }
@@ -269,6 +275,7 @@ export class MitPanel extends Panel {
   #test(test: LabTest) {
     const outcome = mit.outcomes.get(test.name);
     const figures = outcome?.report.figures;
+    /** Draws one cell: the figure that `read` takes from our run, above the same figure of the handout if it has one. */
     const figure = (read: (one: Figures) => string | null) => {
       const printed = test.handout && read(test.handout);
       return html`<td class="number">${figures ? read(figures) : html`<span>–</span>`}${
@@ -298,6 +305,7 @@ export class MitPanel extends Panel {
     section?.focus({ preventScroll: true });
   }
 
+  /** Switches to the labs as they were numbered in these years of the course, and saves the choice in this browser. */
   #setYears(years: Years) {
     storeYears(years);
     mit.years = years;

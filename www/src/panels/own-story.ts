@@ -1,4 +1,5 @@
 // Stories that a visitor writes: made of the run on the stage, or opened from a file; edited, and run beside the text.
+// `draft` holds the story's text and its error, and saves the text in this browser.
 
 import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
@@ -50,17 +51,20 @@ export class OwnStory extends Panel {
   @state() private forms: readonly Forms[] | null = null;
   @state() private editor: "none" | "coming" | "here" | "missing" = "none";
 
+  /** Has this element redrawn whenever the draft changes. */
   override connectedCallback() {
     super.connectedCallback();
     draft.changed = () => this.requestUpdate();
   }
 
+  /** Scrolls to the editor once after a story has been made from the run. */
   protected override updated() {
     if (!draft.isNew) return;
     draft.isNew = false;
     this.scrollIntoView({ block: "start" });
   }
 
+  /** Draws the buttons that begin a story, its editor once there is a text, and any error. A text also starts loading the editor. */
   override render() {
     const { problem, busy } = draft;
     if (draft.text) void this.#fetchEditor();
@@ -131,6 +135,7 @@ export class OwnStory extends Panel {
       @keydown=${(event: KeyboardEvent) => event.stopPropagation()}></textarea>`;
   }
 
+  /** Fetches the code editor and the story language's reference (`forms`) at the first call. `editor` records whether both arrived. */
   async #fetchEditor() {
     if (this.editor !== "none") return;
     this.editor = "coming";

@@ -64,6 +64,7 @@ export class ProtocolNode extends Panel {
   /** Whether the user may make requests. A task can forbid it. */
   @property({ type: Boolean }) asks = false;
 
+  /** Draws the request form if it is allowed, and then the client's (`caller`) requests or another node's state. */
   override render() {
     return html`${this.asks ? this.#form() : nothing}${this.node.kind === "caller" ? this.#requests() : this.#state()}`;
   }
@@ -99,6 +100,7 @@ export class ProtocolNode extends Panel {
   #state() {
     const { name, status, shown } = this.node;
     const onDisk = new Set(this.view.frame.protocol?.onDisk);
+    /** Returns the node's fields that are kept on disk, or with false those that are only in memory. */
     const fields = (isOnDisk: boolean) => shown?.fields.filter(([field]) => onDisk.has(field) === isOnDisk) ?? [];
     const isDown = status === "down";
     const memory = isDown ? [] : fields(false);
@@ -117,6 +119,7 @@ export class ProtocolNode extends Panel {
   /** Draws a list of fields under a heading, or the sentence `none`. After a step, a field that has changed says what it was. */
   #fields(heading: string, remark: string, fields: readonly Field[], none: string) {
     const before = new Map(this.playing ? [] : this.view.before?.[this.node.id]?.shown?.fields);
+    /** Draws a field, with its value before the last step if that differs. */
     const row = ([name, value]: Field) => {
       const was = before.get(name) ?? value;
       return html`<dt>${name}</dt><dd>${value}${was === value ? nothing : html` <span class="was">was ${cut(was, WAS)}</span>`}</dd>`;

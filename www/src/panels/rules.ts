@@ -77,6 +77,7 @@ export class Rules extends Panel {
   @state() private sought = "";
   @state() private kind: Rule["kind"] | null = null;
 
+  /** Draws how many rules are off, the search for a run that breaks, the filters, and the matching rules by protocol and kind. */
   override render() {
     if (this.view.frame.protocol) return onlyRaft("the rules of Raft and MapReduce");
     const { rules, frame } = this.view;
@@ -162,6 +163,7 @@ export class Rules extends Panel {
     hunt?.scrollIntoView({ block: "center" });
   };
 
+  /** Switches every rule that is off back on, in the current run. */
   #allOn() {
     const off = this.view.rules.filter((rule) => !rule.on);
     void this.connection.act(...off.map((rule) => ({ do: "rule" as const, rule: rule.name, on: true })));

@@ -63,6 +63,7 @@ export class Steps extends Panel {
     this.renderRoot.querySelector<HTMLElement>(".why")?.scrollIntoView({ block: "nearest" });
   }
 
+  /** Draws the chain of causes if the user asked for one, the buttons that filter by kind, and the latest steps of those kinds. */
   override render() {
     const { steps, frame } = this.view;
     const told = steps.filter((step) => !this.unlisted.has(step.kind) || (isNoted(step) && frame.protocol));

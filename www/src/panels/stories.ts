@@ -22,8 +22,10 @@ const HEADINGS = new Map([
   ["mapreduce", "MapReduce"],
 ]);
 
+/** Returns the folder in a story's name: `raft` for `raft/election`. */
 const folderOf = ({ name }: Pick<Listed, "name">) => name.slice(0, name.indexOf("/"));
 
+/** Returns the heading under which the stories of a folder are listed. */
 const heading = (folder: string) => HEADINGS.get(folder) ?? inWords(folder);
 
 /** Normalizes a text for the search: lower case, with one space for each run of hyphens and spaces. */
@@ -188,6 +190,7 @@ export class Stories extends Panel {
     void this.#load();
   }
 
+  /** Fetches the list of stories and chapters. An error is stored in `problem`, and shown with a button to try again. */
   async #load() {
     this.problem = null;
     try {
@@ -197,6 +200,7 @@ export class Stories extends Panel {
     }
   }
 
+  /** Draws the course, the ideas for free play, the quiz switch, the user's own story and the other stories, once their list is fetched. */
   override render() {
     if (this.problem)
       return html`<section><div class="empty"><p>${this.problem}</p>

@@ -36,7 +36,9 @@ export function drawWay(way: Way, connection: Connection, view: View): TemplateR
           : part.stops.map((stop) => {
               const mine = { nodes: [stop.node], entries: all.entries.filter((one) => one.node === stop.node) };
               const later = stop.at - way.called.at;
+              /** Highlights only this stop's node and its log entries. */
               const light = (event: Event) => send(event.currentTarget, "sb-highlight", mine);
+              /** Goes back to highlighting the whole path. */
               const dim = (event: Event) => send(event.currentTarget, "sb-highlight", all);
               return html`<button class=${stop.step === view.frame.moment.step ? "now" : ""} title="${stop.said}, at ${seconds(stop.at)}: go there"
               @click=${() => connection.goTo(stop.at, stop.step)} @pointerenter=${light} @pointerleave=${dim} @focus=${light} @blur=${dim}>${name(stop.node)}${

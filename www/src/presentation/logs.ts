@@ -16,6 +16,7 @@ const LETTERS = 4;
 export const haveNews = ({ logs: { rows } }: View): boolean =>
   rows.some((row) => row.lastIndex > row.commitIndex) || divergent(rows).size > 0;
 
+/** Draws a table with a row for each server and the last `COLUMNS` indexes of the longest log, and sentences on lost entries. */
 export function drawLogs({ logs, frame, now }: View) {
   const last = Math.max(COLUMNS, logs.longest);
   const indexes = Array.from({ length: COLUMNS }, (_, i) => last - COLUMNS + 1 + i);

@@ -33,6 +33,7 @@ export function drawLargeServer(context: Context, node: Node, withLog = true): S
           : `${leads ? "leads, " : ""}term ${server.term}`;
   // Without the log there is room for a second line.
   const [first, second] = withLog ? [state] : state.split(/, (?:of an )?/);
+  /** Draws a line of the server's status, `down` pixels below the first line; nothing without a text. */
   const line = (text: string | undefined, down: number) =>
     text ? svg`<text class="role" x=${n(at.x)} y=${n(at.y + r * 0.18 + down)} font-size="10">${text}</text>` : nothing;
   const face = svg`

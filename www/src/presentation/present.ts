@@ -181,6 +181,7 @@ export class Present extends LitElement {
   #logsOf = 0;
   @query("sb-qr") private qr!: Qr | null;
 
+  /** Takes the keys before the page gets them, and keeps the page's dialogs enlarged to fit the window's size. */
   override connectedCallback() {
     super.connectedCallback();
     window.addEventListener("keydown", this.#keys, { capture: true });
@@ -188,11 +189,13 @@ export class Present extends LitElement {
     this.#enlarge();
   }
 
+  /** Makes the view follow the end of the logs, because the presentation shows the last entries. */
   protected override firstUpdated() {
     // The servers show the end of their logs.
     if (this.connection.logsFrom !== "latest") this.connection.showLogs("latest");
   }
 
+  /** Gives the keys back to the page, returns its dialogs to their usual size, and cancels the making of a link. */
   override disconnectedCallback() {
     super.disconnectedCallback();
     window.removeEventListener("keydown", this.#keys, { capture: true });
@@ -253,6 +256,7 @@ export class Present extends LitElement {
     return this.#logsOf === view.opened;
   }
 
+  /** Draws the stage, the logs if they matter, and the subtitle with its buttons and the QR code of this moment. */
   override render() {
     const { frame } = this.view;
     const showsLogs = this.#showsLogs;
@@ -303,6 +307,7 @@ export class Present extends LitElement {
     return "";
   }
 
+  /** Goes back to the first slide whenever the run has moved to another moment. */
   protected override willUpdate() {
     const { at, step } = this.view.frame.moment;
     const moment = `${at} ${step}`;

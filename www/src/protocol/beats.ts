@@ -2,6 +2,7 @@
 
 import { css, html } from "lit";
 
+/** Draws the events of the run, one sentence (“beat”) each, as a numbered list. */
 export const drawBeats = (beats: readonly string[]) =>
   html`<ol class="beats" aria-label="What happens">${beats.map((beat) => html`<li>${beat}</li>`)}</ol>`;
 

@@ -1,5 +1,8 @@
 // What the page shows around the stage while its nodes run a protocol: the bar, the editor, the claims, a challenge, their dialogs and keys.
 // The page loads this file with the first such run.
+// A protocol is a program that the user edits and the nodes run, and its claims are the properties that it says must hold. The workshop
+// holds the editor's text and runs it. Its `source` is what was opened: an example from the shelf (the built-in protocols), a challenge, or
+// the user's own text.
 
 import { html, type LitElement, nothing } from "lit";
 import type { Connection } from "../connection/connection.js";
@@ -49,6 +52,7 @@ export class Bench {
   /** The protocol that is shown beside this one. */
   #rival: Shelved | null = null;
 
+  /** Attaches the bench to the page: adds its styles, and follows the run at each redraw. Also fetches the shelf, for `rivals`. */
   constructor(page: Host, connection: Connection) {
     this.#page = page;
     this.workshop = workshopOf(connection);
@@ -65,6 +69,7 @@ export class Bench {
     );
   }
 
+  /** True in the full application; false for a cluster that is embedded in an author's page. */
   get isLaboratory(): boolean {
     return this.#page.parts.all;
   }
@@ -106,15 +111,18 @@ export class Bench {
       ${shareButton(bar)} ${detailsButton(bar)} ${keysButton(bar)}</header>`;
   }
 
+  /** Draws the button that opens the dialog of prepared edits that break the protocol. */
   changeButton() {
     return html`<button aria-haspopup="dialog" title=${this.withKey("Edits that break this protocol", "o")} @click=${this.#change}>Change one thing…</button>`;
   }
 
+  /** Draws the button that opens the dialog in which the client sends a request to a node. */
   requestButton() {
     const title = this.withKey("Let the client ask a node for something", "q");
     return html`<button class="request" aria-haspopup="dialog" title=${title} @click=${this.#request}>Request…</button>`;
   }
 
+  /** Draws the button that searches for a run in which a claim breaks. A challenge has none. */
   findButton() {
     const { search, find, source } = this.workshop;
     // A challenge has its judge. Its exams make claims that hold only under their own faults.
@@ -195,12 +203,16 @@ export class Bench {
 
   // ── Doing ──────────────────────────────────────────────────────────────────────────────────────────────────────
 
+  /** Returns the page's element with this tag name; null if it is not drawn. */
   #element<T extends Element>(name: string): T | null {
     return this.#page.renderRoot.querySelector<T>(name);
   }
 
+  /** Opens the menu of protocols and challenges. */
   readonly #choose = () => this.#element<Dialog>("sb-protocol-menu")?.show();
+  /** Opens the dialog for a client's request. */
   readonly #request = () => this.#element<Dialog>("sb-protocol-request")?.show();
+  /** Opens the dialog “Change one thing”, if the open protocol has prepared edits. */
   readonly #change = () => {
     if (this.workshop.source?.changes.length) this.#element<Dialog>("sb-protocol-changes")?.show();
   };
@@ -210,7 +222,7 @@ export class Bench {
     this.#element<Desk>("sb-desk")?.editor?.reveal(line);
   }
 
-  /** Has a challenge judged, or searches for a run that breaks any other protocol. The card of claims shows the search. */
+  /** Tests the code: has it judged if a challenge is open, and else searches for a run that breaks a claim, if the claims are shown. */
   readonly test = () => {
     const challenge = this.#element<ChallengeView>("sb-challenge");
     if (challenge) void challenge.judge();

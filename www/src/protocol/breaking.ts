@@ -32,7 +32,10 @@ export class Breaking extends Search {
   protected override readonly mostWorkers = 4;
   #isShrinking = false;
 
-  /** Searches, in place of any search that is running. Returns undefined if it was cancelled or has failed. */
+  /**
+   * Searches for a run of the protocol `code` on `nodes` nodes that breaks a claim, in place of any running search. The `crew` of web
+   * workers searches in parallel. Returns undefined if the search was cancelled or has failed.
+   */
   begin(code: string, nodes: number): Promise<Outcome | undefined> {
     this.forget();
     const began = performance.now();
@@ -64,7 +67,10 @@ export class Breaking extends Search {
     super.cancel();
   }
 
-  /** Tries runs in one worker until one breaks a claim, or the search is over. */
+  /**
+   * Tries runs in one worker (`extras`), and adds their number to `hunting`. Returns a run that breaks a claim; null if the search ends
+   * without one from this worker.
+   */
   async #hunt(extras: Extras, hunting: Hunting, seed: number): Promise<HuntFind | null> {
     await extras.allowPrograms();
     const hunt = await new extras.Hunt(await extras.Playground.open(configOf(hunting.code, hunting.nodes)), seed);
@@ -83,6 +89,7 @@ export class Breaking extends Search {
     }
   }
 
+  /** Reduces a found run to fewer actions that still break its claim. Ends early after `SHRINK_MS`, or when the visitor stops it. */
   async #shrink(extras: Extras, { property: claim, script }: HuntFind): Promise<Outcome["found"]> {
     this.#isShrinking = true;
     this.report({ words: `“${claim}” can break. Making the run small…` });

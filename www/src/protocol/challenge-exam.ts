@@ -1,4 +1,5 @@
 // Joins a visitor's code and the exam of a challenge into one protocol, and parts them again. The visitor's lines keep their numbers.
+// The exam is our code that sends the challenge's requests and checks the answers.
 
 /** Stands before the first line. It switches off the visitor's own requests and claims, which would disturb the exam. */
 const BEFORE = "const client = () => {}, always = client, eventually = client; ";

@@ -1,4 +1,6 @@
 // Judges a visitor's code by the levels of a challenge. It needs no page: it calls the extras, in a worker or directly.
+// The extras are the part of the engine that runs searches. The exam is code that is added to the visitor's: it sends the requests and
+// checks the answers. A `Future` is the result of one run on one seed, and a figure is a measurement, such as the median wait.
 
 import type { Future, Terms } from "splitbrain/extras";
 import type { Extras } from "../worker/contract.js";

@@ -12,6 +12,7 @@ export const hasPassed = (challenge: Challenge, level: Level): boolean => passed
 export const levelsPassed = (challenge: Challenge): number =>
   challenge.levels.filter((level) => hasPassed(challenge, level)).length;
 
+/** Records that the level is passed, both in memory and in local storage. */
 export function rememberPass(challenge: Challenge, level: Level): void {
   passedHere.add(idOf(challenge, level));
   store(KEY, [...passed()].join("\n"));
@@ -20,4 +21,5 @@ export function rememberPass(challenge: Challenge, level: Level): void {
 /** Returns the ids of all passed levels. It reads the storage (one id on each line) each time, because another tab may have added some. */
 const passed = () => new Set([...(stored(KEY)?.split("\n") ?? []), ...passedHere]);
 
+/** Returns the id under which a passed level is stored. */
 const idOf = (challenge: Challenge, level: Level) => `${challenge.name}/${level.name}`;

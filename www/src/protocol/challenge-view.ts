@@ -21,6 +21,7 @@ export interface ChallengeEvents {
   "sb-challenge-passed": null;
 }
 
+/** Formats a duration that is given in milliseconds. */
 const milliseconds = (value: number) => span(Math.round(value) * 1000);
 
 const FIGURES: Record<Figure, { name: string; title: string; shown: (value: number) => string }> = {
@@ -51,6 +52,7 @@ const TROUBLES: Record<NonNullable<Level["troubles"]>[number], string> = {
   disks: "slow disks",
 };
 
+/** Runs the visitor's code under a challenge's levels in a web worker, and keeps the verdicts. */
 class Judge extends Search {
   /** What was judged last. */
   judged: { readonly challenge: Challenge; readonly code: string } | null = null;
@@ -67,6 +69,7 @@ class Judge extends Search {
       const of = challenge.levels.length;
       for (const [place, level] of challenge.levels.entries()) {
         let runs = 0;
+        /** Updates the progress bar, and counts one more run of this level. */
         const report = () =>
           this.report({ words: `Level ${place + 1} of ${of}: ${level.name}`, done: place + runs++ / level.runs, of });
         report();
@@ -159,6 +162,7 @@ export class ChallengeView extends LitElement {
   /** The number of hints that are shown. */
   @state() private hints = 0;
 
+  /** Has this element redrawn whenever the judging makes progress. */
   constructor() {
     super();
     judge.redraws(this);
@@ -168,6 +172,7 @@ export class ChallengeView extends LitElement {
   readonly judge = (): Promise<void> =>
     judge.begin(this.challenge, this.code, () => this.#send("sb-challenge-passed", null));
 
+  /** Starts listening for Ctrl+Enter in the whole window. */
   override connectedCallback() {
     super.connectedCallback();
     // The editor keeps its keys to itself, so this listens before it.
@@ -186,6 +191,7 @@ export class ChallengeView extends LitElement {
     if (judge.isRunning && !this.#isJudged) judge.cancel();
   }
 
+  /** Draws the task with its requests, the button “Judge” with each level's result, and the hints. */
   override render() {
     const { title, task, requests, levels, hints, starter, solution } = this.challenge;
     return html`<section aria-label="Task">
@@ -280,6 +286,7 @@ export class ChallengeView extends LitElement {
     showStage(this);
   }
 
+  /** Sends one of the `ChallengeEvents` up to the page. */
   #send<E extends keyof ChallengeEvents>(name: E, detail: ChallengeEvents[E]) {
     this.dispatchEvent(new CustomEvent(name, { detail, bubbles: true, composed: true }));
   }

@@ -1,4 +1,5 @@
 // The six challenges, as core/shelf/challenges has them: each with its task, its levels, a starter, a solution and an exam.
+// The exam is code that sends the requests and checks the answers; `proctor.js` is the part that runs any exam.
 
 import type { Terms } from "splitbrain/extras";
 import list from "../../../core/shelf/challenges/challenges.json";
@@ -57,6 +58,7 @@ export const challengeNamed = (name: string): Challenge | undefined => CHALLENGE
 
 /** Joins `code` and the exam of a level into one protocol. With `isWatched` its run can stop at the first wrong answer, but is slower. */
 export function examined(code: string, challenge: Challenge, level: Level, isWatched: boolean): string {
+  /** Returns a bundled file's code without its last semicolon, so that it can stand inside an expression. */
   const expression = (path: string) => file(path).trimEnd().replace(/;$/, "");
   const terms = JSON.stringify({ lasts: level.lasts, loss: level.loss ?? 0, isWatched });
   return withExam(code, `(\n${expression("proctor.js")})(${terms},\n${expression(`${challenge.name}/exam.js`)});\n`);

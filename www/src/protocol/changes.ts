@@ -40,18 +40,21 @@ export class Changes extends Dialog {
   protected readonly heading = "Change one thing";
   @property({ attribute: false }) bench!: Bench;
 
-  /** No change is the usual one. */
+  /** Does nothing on Enter, because none of the edits is a default choice. */
   protected override enter() {}
 
+  /** Draws the dialog's content: the list of the open example's prepared edits. */
   protected body() {
     const changes = this.bench.workshop.source?.changes ?? [];
     return html`<p>Each of these edits looks harmless, and breaks a claim. Make one, and then press “Find a run that breaks it”.</p>
       <ul>${changes.map((change) => this.#change(change))}</ul>`;
   }
 
+  /** Draws one edit as a diff, with a button that makes or undoes it. The button is disabled if the visitor has rewritten that code. */
   #change(change: Change) {
     const { workshop } = this.bench;
     const next = toggled(workshop.source ? originalOf(workshop.source) : "", workshop.text, change);
+    /** Closes the dialog, makes or undoes the edit in the editor, and scrolls to its line. */
     const make = () => {
       if (!next) return;
       this.close();

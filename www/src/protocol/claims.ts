@@ -1,4 +1,6 @@
 // The card below the stage: what the protocol claims and whether it holds, and what the search for a breaking run has found.
+// A claim is a property that the protocol's code says must hold. `bench.workshop` holds that code and the search. An act is a fault or a
+// request in the run that was found.
 
 import { css, html, LitElement, nothing, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
@@ -85,14 +87,17 @@ export class Claims extends LitElement {
   /** What has become of the last copying. */
   @state() private said: string | TemplateResult = "";
 
+  /** Whether this card is already registered for the workshop's redraws. */
   #isDrawn = false;
 
+  /** Registers this card, once, to be redrawn whenever the workshop or its search changes. */
   override connectedCallback() {
     if (!this.#isDrawn) this.bench.workshop.redraws(this);
     this.#isDrawn = true;
     super.connectedCallback();
   }
 
+  /** Draws the claims, the search's progress or result, and the buttons that replay or share the run. */
   override render() {
     const { bench } = this;
     const { search, outcome, isVisiting, plan, replay } = bench.workshop;
@@ -123,6 +128,7 @@ export class Claims extends LitElement {
       </div>`;
   }
 
+  /** Draws one claim: broken, with the reason and links to that step, or else holding or not true yet. */
   #claim({ name, holds, violation, claim }: Check) {
     const { connection } = this.bench.workshop;
     if (violation)
@@ -141,6 +147,7 @@ export class Claims extends LitElement {
       ${soNow === null ? nothing : html`<span class="fine" title=${when}>· eventually, ${soNow ? "true now" : "not true yet"}</span>`}</p></li>`;
   }
 
+  /** Draws the result of a search: the small run that breaks a claim, or how many runs broke nothing and how much that says. */
   #outcome({ tried, givenUp, seconds, found }: Outcome, hasNoClaims: boolean) {
     const time = `${Math.max(1, Math.round(seconds))} s`;
     const meaning = hasNoClaims
@@ -165,6 +172,7 @@ export class Claims extends LitElement {
     return html`Line ${line} says <code>${is}</code>${was === "" ? "" : html` where <code>${was}</code> stood`}.`;
   }
 
+  /** If edited code still runs under the acts that a search found, draws a reminder to search again. */
   #afterFix() {
     const { isFound, search } = this.bench.workshop;
     return isFound && !search.isRunning
@@ -172,10 +180,11 @@ export class Claims extends LitElement {
       : nothing;
   }
 
-  /** Draws the buttons for the run that was found. */
+  /** Draws the buttons for the run that was found: go to its breaking step, copy its link, and copy it as a test. */
   #keepsakes({ script, test }: NonNullable<Outcome["found"]>) {
     const { connection } = this.bench.workshop;
     const end = this.view?.checks.every(({ holds }) => holds) ? savedMoment(script) : null;
+    /** Copies a link to the found run, or shows it if copying fails. The result or the error appears beside the buttons. */
     const copyLink = async () => {
       try {
         this.said = await copyOrShow(
@@ -186,6 +195,7 @@ export class Claims extends LitElement {
         this.said = errorText(error);
       }
     };
+    /** Copies the found run as a test scenario, or shows it if copying fails. */
     const copyTest = async () => {
       this.said = await copyOrShow(test, "Test to copy");
     };

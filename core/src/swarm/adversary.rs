@@ -2,6 +2,9 @@
 //!
 //! An *act* is something done to the cluster. A client's *load* is the stream of operations that it sends.
 //! The *agenda* is the adversary's list of what it will do, by time.
+//!
+//! A *strike* is one fault. A *moment* is a kind of event, such as an election, after which a fault is likely to find a bug. The *calm* is
+//! the time after all faults.
 
 use super::dice::Dice;
 use super::kind::Kind;
@@ -32,6 +35,7 @@ pub struct Adversary {
     /// The moment for which the next fault waits, and until when.
     waits: Option<(Moment, Time)>,
     jobs: u32,
+    /// True while the submission of a job is on the agenda.
     submits: bool,
     calm: bool,
 }
@@ -51,7 +55,8 @@ enum Planned {
 }
 
 impl Adversary {
-    /// Creates the adversary for a plan that begins now.
+    /// Creates the adversary for a plan that begins at `now`. Schedules its first fault, its first transaction and the calm, if the plan
+    /// has them.
     pub fn new(plan: &Plan, now: Time) -> Adversary {
         let mut adversary = Adversary {
             dice: Dice::new(plan.seed, purpose::ADVERSARY),
@@ -83,8 +88,8 @@ impl Adversary {
         self.waits.map_or(planned, |(_, until)| planned.min(until))
     }
 
-    /// Reacts to the step just taken: starts the load of a client that has booted, submits a job if none runs, and plans
-    /// the waiting fault if its moment has come.
+    /// Reacts to the step just taken: starts the load of a client that has booted, submits a job if none runs, and plans the waiting fault
+    /// if its moment has come. Also plans to crash a spare server that has booted although the plan keeps it away.
     pub fn see(&mut self, plan: &Plan, world: &World<Member>) {
         let step = world.last_step();
         if let Cause::Start { node, .. } = step.cause {
@@ -138,13 +143,14 @@ impl Adversary {
         None
     }
 
-    /// Puts something on the agenda, after all that is already planned for this time.
+    /// Puts `planned` on the agenda for the time `at`, after all that is already planned for that time.
     fn at(&mut self, at: Time, planned: Planned) {
         self.tickets += 1;
         self.agenda.insert((at, self.tickets), planned);
     }
 
-    /// Plans the acts that begin a transaction now and make each participant refuse in 1 of 20 cases. Also plans the next transaction.
+    /// Gives two-phase commit its load: plans that a transaction begins now, and that each participant refuses in 1 of 20 cases. Also plans
+    /// the next transaction.
     fn transact(&mut self, plan: &Plan, now: Time) {
         for (kind, what, per_mille) in
             [(NodeKind::Participant, "refuse", 50), (NodeKind::Manager, "begin", 1_000)]

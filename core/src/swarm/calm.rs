@@ -23,8 +23,11 @@ use alloc::rc::Rc;
 /// The checker of progress, for a cluster whose faults have stopped.
 #[derive(Clone, Debug)]
 pub struct Calm {
+    /// Checks that a leader, answers and jobs come in time.
     liveness: Liveness,
+    /// Checks that no later term begins once all reachable members follow the same leader.
     together: Together,
+    /// Checks that a change of the members ends in time.
     changes: Changes,
     /// The first step after the faults, and the time when no timer is left that a fault has postponed.
     from: (u64, Time),
@@ -64,6 +67,7 @@ pub fn bounds(plan: &Plan) -> Bounds {
 /// is set now, and disks have completed the writes that they got while they were slow or stalled.
 fn settled(plan: &Plan, world: &World<Member>) -> Time {
     let longest = plan.config.election_timeout.1;
+    // Returns when the after-effects at this server are over; none if it has no timer and no write with a known end.
     let late = |server: NodeId| {
         let timers = world.timers(server).map(|(_, armed)| Time(armed.due.0.saturating_sub(longest.0)));
         let writes = world.disk(server).and_then(|disk| disk.pending.back()).and_then(|write| write.done_at);
@@ -78,6 +82,7 @@ impl Calm {
         let since = settled(plan, world);
         let quorum = Quorum::of(world, plan.config.roster());
         let members = quorum.members().all();
+        // True for a server that the plan does not keep down or cut off in the calm.
         let reached = |server: &NodeId| !plan.absent.contains(server);
         let mut calm = Calm {
             liveness: Liveness::new(since, bounds(plan)),
@@ -127,13 +132,14 @@ impl Calm {
     fn follow(&mut self, members: Option<&Rc<Members>>) {
         if self.members.as_ref() != members {
             self.members = members.cloned();
+            // True for a server that is still a member.
             let contain = |server: NodeId| members.is_none_or(|members| members.contain(server));
             self.together.keep(contain);
             self.liveness.keep(contain);
         }
     }
 
-    /// Passes a node's current view to the checkers of progress.
+    /// Passes a node's current view to the checkers of progress, so that they learn of leaders, answers and finished jobs.
     fn look(&mut self, world: &World<Member>, node: NodeId, view: &View, verdicts: &mut Verdicts) {
         match view {
             View::Server(view) => {
@@ -146,10 +152,12 @@ impl Calm {
                 }
                 self.liveness.server(world.now(), node, &view.raft);
                 let (first, mended) = self.from;
+                // True for a leader that is still a member. A removed leader is about to step down, so it does not count.
                 let stays =
                     |&leader: &NodeId| self.members.as_ref().is_none_or(|members| members.contain(leader));
                 let follows = (view.raft.current_term, view.raft.leader.filter(stays));
                 let told = is_told_to(&world.last_step().cause);
+                // True if no timer or message from the time of the faults can disturb the leader any more.
                 let is_quiet = || {
                     // A message that was held by hand is never released after the faults.
                     let mut old = world.flights().filter(|flight| flight.sent_in <= first);
@@ -171,6 +179,7 @@ impl Calm {
 /// candidates only in the calm.
 #[derive(Clone, Debug)]
 pub struct Standing {
+    /// Records which servers hear from the leader, and reports a server that stands for election although a majority does.
     stays: Stays,
 }
 
@@ -223,7 +232,7 @@ impl Standing {
         self.hears(world);
     }
 
-    /// Reports to the checker if a follower has heard from the leader of its term in this step.
+    /// Records in `stays` that a follower has heard from the leader of its term, if the last step delivered such a message.
     fn hears(&mut self, world: &World<Member>) {
         if let Cause::Arrival { to, body: Message::Kv(kv::Message::Raft(body)), .. } =
             &world.last_step().cause
@@ -242,7 +251,7 @@ fn server(view: Option<&View>) -> Option<&raft::View<kv::Command>> {
     if let Some(View::Server(view)) = view { Some(&view.raft) } else { None }
 }
 
-/// Returns true if the cause is the leader's order to stand for election.
+/// Returns true if the step's cause is the arrival of `TimeoutNow`, by which a leader tells a server to stand for election.
 fn is_told_to(cause: &Cause<Member>) -> bool {
     let body = if let Cause::Arrival { body: Message::Kv(kv::Message::Raft(body)), .. } = cause {
         body

@@ -16,7 +16,7 @@ impl Dice {
         Dice { chance: Chance::new(seed).key(purpose), drawn: 0 }
     }
 
-    /// Returns the source for the next draw.
+    /// Counts one more draw and returns its random source, which depends only on the seed, the purpose and the draw's number.
     fn next(&mut self) -> Chance {
         self.drawn += 1;
         self.chance.key(self.drawn)
@@ -59,7 +59,7 @@ impl Dice {
         })
     }
 
-    /// Returns a random span: short or medium in 4 of 10 cases each, long in the other 2.
+    /// Draws a duration from one of the three ranges in `of`: short or medium in 4 of 10 cases each, long in the other 2.
     pub fn span(&mut self, of: &Spans) -> Span {
         let range = self.weighted(&[(of.short, 4), (of.medium, 4), (of.long, 2)]).unwrap_or(of.medium);
         self.within(range.0, range.1)

@@ -1,5 +1,7 @@
 //! Counts the faults that changed an outcome. A fault without consequences is not counted, such as dropping a message
 //! that was lost anyway, or a partition during which no message crossed it.
+//!
+//! An *act* is something done to the cluster; a fault consists of acts. A *flight* is a message on its way.
 
 use super::kind::Kind;
 use super::plan::Plan;
@@ -31,7 +33,7 @@ impl Default for Counts {
 }
 
 impl Counts {
-    /// Returns the count of one kind.
+    /// Returns how many faults of this kind changed an outcome.
     pub fn of(&self, kind: Kind) -> u64 {
         self.0[kind as usize]
     }
@@ -104,6 +106,7 @@ impl Effects {
     }
 
     /// Counts a fault if its effect is already certain, or records what to watch for in later steps. Call it just before `act` is done.
+    /// `kind` is the kind of fault that the act belongs to.
     pub fn before(&mut self, act: &Act, kind: Kind, world: &World<Member>) {
         let Act::Fault(fault) = act else { return };
         match fault {
@@ -149,7 +152,8 @@ impl Effects {
         }
     }
 
-    /// Notes which completed maps lose their output with this disk.
+    /// Records in `wiped` the completed maps whose output is on the disk of `node`, which is about to be emptied. `jobs` counts the fault
+    /// when such a map runs again.
     fn before_wipe(&mut self, node: NodeId) {
         let Some(job) = &self.job else { return };
         for (&map, task) in job.maps.iter() {
@@ -161,7 +165,8 @@ impl Effects {
         }
     }
 
-    /// Counts the drop of a message that would have arrived, or marks a message whose time of arrival is about to change.
+    /// Handles a fault that is about to do `fate` to the message `id`. Counts the drop of a message that would have arrived. Records in
+    /// `touched` a message whose time of arrival changes, to be counted when it arrives.
     fn before_flight(&mut self, id: FlightId, fate: FlightAction, kind: Kind, world: &World<Member>) {
         let Some(flight) = world.flights().find(|flight| flight.id == id) else { return };
         let heard =
@@ -216,6 +221,7 @@ impl Effects {
                 }
             }
             Cause::Durable { node, .. } => {
+                // True if a fault has changed the latency of this node's disk.
                 let slow = |world: &World<Member>| {
                     world.disk(*node).is_some_and(|disk| disk.latency != self.config.disk_latency)
                 };
@@ -250,7 +256,8 @@ impl Effects {
         }
     }
 
-    /// Counts the faults of workers: a map that runs again after a wipe, and a computation that begins at reduced speed.
+    /// Counts the faults of workers: a map that runs again after a wipe, and a computation that begins at reduced speed. Also keeps `job`
+    /// up to date.
     fn jobs(&mut self, step: &Step<Member>) {
         let Some(change) = &step.change else { return };
         match change.views() {
@@ -333,7 +340,8 @@ impl Effects {
         }
     }
 
-    /// Counts a crash if the node lost something by it, or if no server is left.
+    /// Counts the crash of `node` in `step` if the node lost something: applied commands, a role other than follower, a pending operation,
+    /// an attempt or a job. Also counts it if no server is left.
     fn crashed(&mut self, node: NodeId, step: &Step<Member>, world: &World<Member>) {
         let lost = step.change.as_ref().and_then(|change| change.before.as_deref());
         match lost {

@@ -34,7 +34,8 @@ impl Changes {
         Changes { calm, limit, term: Term(0), open: None }
     }
 
-    /// Records whether a leader still has a change of the members to finish.
+    /// Records whether `leader` still has a change of the members to finish, so that `judge` can time it. A change is open while it is
+    /// joint or not committed, or while the removed leader still leads. Ignores a leader of an old term.
     pub(super) fn see(&mut self, now: Time, leader: NodeId, view: &View<Command>) {
         if view.current_term < self.term {
             return;
@@ -74,7 +75,7 @@ impl HandOvers {
         HandOvers { most, beats: BTreeMap::new(), roster: config.roster() }
     }
 
-    /// Counts a leader's heartbeats during its hand-over, and reports a hand-over that takes too many.
+    /// Counts a leader's heartbeats during its hand-over, and reports a hand-over that takes too many. Call it after every step.
     pub(super) fn see(&mut self, world: &World<Member>, verdicts: &mut Verdicts) {
         match &world.last_step().cause {
             // A request that is refused while an earlier hand-over goes on does not start the timer again.

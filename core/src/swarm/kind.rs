@@ -42,7 +42,7 @@ macro_rules! kinds {
                 match self { $(Kind::$kind => $name),+ }
             }
 
-            /// Returns the condition under which such a fault is counted.
+            /// Returns the sentence for reports that says when a fault of this kind counts as having changed an outcome.
             pub fn counts(self) -> &'static str {
                 match self { $(Kind::$kind => $counts),+ }
             }
@@ -229,8 +229,8 @@ impl Kind {
         matches!(self, Kind::AddMember | Kind::RemoveMember | Kind::ReplaceMembers)
     }
 
-    /// Returns true for a wiped, slow or lying worker. These kinds are drawn from a random source of their own, so that
-    /// they do not affect seeds without MapReduce.
+    /// Returns true if the fault wipes a worker's disk, slows a worker, or makes its disk report writes as durable that are not. These
+    /// kinds are drawn from a random source of their own, so that they do not affect seeds without MapReduce.
     pub fn is_of_workers(self) -> bool {
         matches!(self, Kind::WipeWorker | Kind::SlowWorker | Kind::LyingDisk)
     }

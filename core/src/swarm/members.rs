@@ -54,7 +54,7 @@ impl Strike<'_> {
     }
 }
 
-/// Returns whether members were added, removed or replaced, if a leader committed the end of such a change in this step.
+/// Returns the way in which the members changed, if a leader committed the end of such a change in this step; otherwise none.
 pub(super) fn changed(step: &Step<Member>, world: &World<Member>) -> Option<Way> {
     let change = step.change.as_ref()?;
     let (Some(View::Server(before)), Some(View::Server(after))) = change.views() else { return None };

@@ -38,8 +38,8 @@ pub use plan::Plan;
 pub use profile::Profile;
 pub use run::{Outcome, Run};
 
-/// Returns the fingerprint of all steps of a seed's run of `seconds` simulated seconds. The number is the same on every
-/// target and with every compiler.
+/// Runs a seed for `seconds` simulated seconds and returns a hash of all its steps. The hash is the same on every target and with every
+/// compiler, so comparing it shows that runs are deterministic.
 pub fn fingerprint(seed: u64, seconds: u32) -> u64 {
     Run::new(Plan::draw(seed, &profile::SWARM, seconds)).to_the_end().fingerprint
 }

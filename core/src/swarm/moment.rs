@@ -36,17 +36,19 @@ pub enum Moment {
     Stored,
 }
 
-/// Returns the event of a step and its node; none if the step is of no interest.
+/// Returns the interesting event that happened in `step`, and its node, so that a fault can follow it; none if there was no such event.
 pub fn after(step: &Step<Member>) -> Option<(Moment, NodeId)> {
     let change = step.change.as_ref()?;
     let (before, after) = change.views();
     let moment = match (before?, after?) {
         (View::Server(before), View::Server(after)) => at_server(before, after)?,
         (View::Client(before), View::Client(after)) => {
+            // Returns how often the client has sent its pending operation; none if it has none.
             let attempt = |view: &kv::ClerkView| view.pending.as_ref().map(|pending| pending.attempt);
             (attempt(before) < attempt(after) && attempt(after) > Some(1)).then_some(Moment::Retried)?
         }
         (View::Worker(before), View::Worker(after)) => {
+            // Numbers the stages of a worker's task, so that progress within one stage is no event.
             let stage = |doing| match doing {
                 Doing::Asking | Doing::Waiting | Doing::Resting | Doing::Gone => 0,
                 Doing::Reading { .. } => 1,
@@ -64,7 +66,7 @@ pub fn after(step: &Step<Member>) -> Option<(Moment, NodeId)> {
     Some((moment, change.node))
 }
 
-/// Returns the event that a change of a server's view shows; of several, the most interesting.
+/// Returns the event that a change of a server's view shows; of several, the most interesting. Returns none if it shows none.
 fn at_server(before: &kv::ServerView, after: &kv::ServerView) -> Option<Moment> {
     let (before, after) = (&before.raft, &after.raft);
     let leads = matches!(after.role, Role::Leader { .. });

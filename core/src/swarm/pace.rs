@@ -37,6 +37,7 @@ mod tests {
 
     #[test]
     fn a_second_has_a_limited_number_of_steps() {
+        // True if so many steps, each `micros` microseconds after the last, pass the limit.
         let is_broken = |micros: u64, steps: u64| {
             let (mut pace, mut verdicts) = (Pace::default(), Verdicts::new());
             for step in 1..=steps {

@@ -76,7 +76,8 @@ impl Plain {
         })
     }
 
-    /// Executes one operation as the documentation of [`Op`] says.
+    /// Executes one operation on this store and returns the reply. A `PutAt` succeeds only if it names the key's current version, and then
+    /// raises that version.
     fn execute(&mut self, op: &Op) -> Reply {
         let Op::PutAt { key, value, version } = op else { return execute(&mut self.texts, op) };
         let changes = self.versions.entry(key.as_str().into()).or_default();
@@ -89,7 +90,8 @@ impl Plain {
     }
 }
 
-/// Executes an operation that names no version.
+/// Executes an operation on the map `texts` without looking at versions, and returns the reply. Refuses a key over 1 KiB and a value over 1
+/// MiB.
 fn execute(texts: &mut BTreeMap<String, String>, op: &Op) -> Reply {
     let key = op.key().as_str();
     if key.len() > 1 << 10 {

@@ -131,7 +131,10 @@ impl Plan {
         config.election_timeout = (Span(shortest), Span(shortest * tenths / 10));
         config.heartbeat =
             Span(shortest / u64::from(dice.between(profile.heartbeats.0, profile.heartbeats.1)));
+        // True if this kind of fault is on in the plan.
         let has = |kind| kinds.iter().any(|&(on, _)| on == kind);
+        // Draws a rate per thousand messages that holds from the start of the run: up to `most` in 4 of 10 plans that have this kind of
+        // fault, otherwise 0.
         let always = |dice: &mut Dice, kind, most: u32| {
             if has(kind) && dice.happens(400) { dice.between(1, most) } else { 0 }
         };
@@ -176,6 +179,7 @@ impl Plan {
             loads: (0..config.clients)
                 .map(|_| {
                     let think = dice.within(Span(profile.think.0), Span(profile.think.1));
+                    // Draws a number from one of the profile's ranges.
                     let mut within = |(least, most)| dice.between(least, most);
                     let (keys, writes) = (within(profile.keys), within(profile.writes));
                     let (hot, cas, deletes) =
@@ -194,9 +198,9 @@ impl Plan {
         }
     }
 
-    /// Adapts the plan to servers that run a user's Raft program, and switches off the features that such a program lacks.
-    /// The program's election time-outs are in its code, and much longer than the ones that are drawn here. So latencies and pauses are
-    /// stretched by the same factor, because what a plan finds depends on the ratios of its times.
+    /// Adapts the plan to servers that run a user's Raft program, and switches off the features that such a program lacks. The program's
+    /// election time-outs are in its code, and much longer than the ones that are drawn here. So latencies and pauses are stretched by the
+    /// same factor, because what a plan finds depends on the ratios of its times. `program` names the program, and `guests` runs it.
     #[must_use]
     pub fn with_program(mut self, program: Program, guests: Guests) -> Plan {
         const TIMEOUT: (Span, Span) = (Span::millis(300), Span::millis(600));
@@ -233,6 +237,7 @@ impl Plan {
     /// writes are. No jobs are submitted, and the faults never stop. The plan's own `config` is not replaced.
     #[must_use]
     pub fn onto(mut self, config: &Config) -> Plan {
+        // Returns the longest time of a round of votes, two messages and a write, in microseconds.
         let round = |config: &Config| 2 * config.latency.1.0 + config.disk_latency.1.0;
         let (theirs, ours) = (round(config), round(&self.config).max(1));
         let scale = |span: &mut Span| span.0 = (span.0 * theirs / ours).max(1);

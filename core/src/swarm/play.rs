@@ -65,7 +65,8 @@ impl Play {
         }
     }
 
-    /// Takes the next step of the world, or does the adversary's next act.
+    /// Advances the run by one turn: takes the world's next step, or does the adversary's next act if that comes first. Returns which
+    /// happened. `on` observes the steps.
     pub fn turn(&mut self, on: &mut impl Onlooker) -> Turn {
         let until = self.adversary.due().min(self.plan.end);
         if self.world.step_until(until).is_some() {
@@ -82,7 +83,8 @@ impl Play {
         }
     }
 
-    /// Does and records an act if it is possible now. `kind` is the kind of fault that it belongs to, and `on` observes its steps.
+    /// Does and records an act; does nothing if it is not possible now. `kind` is the kind of fault that it belongs to, or none if it is no
+    /// fault, such as a client's load. `on` observes its steps.
     pub fn act(&mut self, act: Act, kind: Option<Kind>, on: &mut impl Onlooker) {
         let Ok(actions) = self.watch.translate(&act, &self.world) else { return };
         if actions.iter().any(|action| self.world.allows(action).is_err()) {
@@ -99,7 +101,7 @@ impl Play {
         }
     }
 
-    /// Returns everything that was done to the cluster, as a script that opens at this moment.
+    /// Returns everything that was done to the cluster as a script, from which the run can be replayed up to this moment.
     pub fn script(&self) -> Script<Watch> {
         Script::of(self.plan.config.clone(), self.acts.clone(), &self.watch, &self.world)
     }

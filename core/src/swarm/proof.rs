@@ -28,7 +28,7 @@ pub struct Budget {
 }
 
 impl Budget {
-    /// Returns the budget of a rule, if it is a cost rule.
+    /// Returns the budget of a cost rule, which is a rule that only saves messages, time or space; none for any other rule.
     pub fn of(rule: AnyRule) -> Option<Budget> {
         Some(match rule {
             // With fast back-up each step skips a whole term (§5.3), and logs seldom differ in many terms.
@@ -143,7 +143,7 @@ impl Proof {
         Proof { rule, profile, seconds, restated_by }
     }
 
-    /// Returns true if the violation of this property is evidence that the rule is needed.
+    /// Returns true if a violation of `property` is evidence that the rule is needed. Never for a cost rule, whose evidence is its budget.
     pub fn counts(&self, property: Property) -> bool {
         match self.rule.about().promise {
             Promise::Safety => property.is_consequence() && !self.restated_by.contains(&property),
@@ -171,7 +171,8 @@ impl Proof {
         (outcome, notice)
     }
 
-    /// Runs a seed with the rule on. Fails with a description of the first violation, or of the exceeded budget.
+    /// Runs a seed with the rule on, to show that the seed then passes. Fails with a description of the first violation, or of the exceeded
+    /// budget.
     pub fn with(&self, seed: u64) -> Result<Outcome, String> {
         let outcome = Run::new(Plan::draw(seed, self.profile, self.seconds)).until(|_| true);
         match outcome.violations.first() {

@@ -1,4 +1,7 @@
 //! One run: it carries out a plan, with every checker and counter.
+//!
+//! The *plan* has the cluster and the faults that a seed has drawn, and the *adversary* causes these faults. A *script* is the record from
+//! which a run can be replayed.
 
 use super::calm::{Calm, Standing};
 use super::effect::{Counts, Effects};
@@ -65,7 +68,7 @@ pub struct Outcome {
 }
 
 impl Run {
-    /// Creates the run of a plan.
+    /// Creates the run of a plan, with its cluster and all checkers, before the first step.
     ///
     /// # Panics
     /// If the plan's cluster is not valid. A drawn plan always is.
@@ -134,7 +137,8 @@ impl Run {
         found.map(|violation| &**violation)
     }
 
-    /// Ends the run and returns its summary, with the violations in the order in which they happened.
+    /// Ends the run and returns its summary, with the violations in the order in which they happened. If the servers ran a user's program
+    /// and a property broke, adds what they printed and where they are stuck.
     fn outcome(self) -> Outcome {
         let mut violations: Vec<Violation> = self.violations().cloned().collect();
         violations.sort_by_key(|violation| violation.moment);

@@ -2,6 +2,8 @@
 //!
 //! An *act* is something done to the cluster, such as a crash. A function that returns `Acts` only plans the fault that it
 //! describes: the caller does the acts. It returns no acts if there is nothing now to which the fault could be done.
+//!
+//! The *last interesting event* is the one that the fault has waited for, such as a vote or an election. Its node is `actor`.
 
 use super::dice::Dice;
 use super::kind::Kind;
@@ -105,6 +107,7 @@ impl Strike<'_> {
 
     /// Crashes a node in the middle of a write. If `large` is true, the write must be large enough to be torn.
     pub(super) fn crash_writing(&mut self, large: bool) -> Acts {
+        // True if the node's disk is in the middle of a write that suits this fault.
         let writes = |node: &NodeId| {
             let pending = self.world.disk(*node).and_then(|disk| disk.pending.front());
             pending.is_some_and(|write| {
@@ -130,7 +133,8 @@ impl Strike<'_> {
         vec![(Span::ZERO, begin.into()), (self.span(), end.into())]
     }
 
-    /// Returns a range of latencies whose upper end is 2 to 12 times as long. The lower end grows by half that factor.
+    /// Draws a slower range of latencies from the given one: its upper end is 2 to 12 times as long, and its lower end grows by half that
+    /// factor.
     pub(super) fn slower(&mut self, (shortest, longest): (Span, Span)) -> (Span, Span) {
         let times = u64::from(self.dice.between(2, 12));
         (Span(shortest.0 * times / 2), Span(longest.0 * times))
@@ -222,6 +226,7 @@ impl Strike<'_> {
         let back = if hears { until.max(heard) + config.latency.1 } else { Span::ZERO };
         let mut acts = Acts::new();
         for other in others {
+            // Plans to open, hold or cut one direction of a link after a delay.
             let mut gate =
                 |after, from, to, state| acts.push((after, Fault::Link { from, to, state }.into()));
             if hears && queues {
@@ -252,6 +257,7 @@ impl Strike<'_> {
         let late = answered + self.dice.within(longest + longest, Span(6 * longest.0));
         let mut acts = Acts::new();
         for other in self.nodes_of(Some(NodeKind::Server)).into_iter().filter(|&node| node != leader) {
+            // Plans to open, hold or cut one direction of a link after a delay.
             let mut gate =
                 |after, from, to, state| acts.push((after, Fault::Link { from, to, state }.into()));
             gate(Span::ZERO, other, leader, Gate::Hold);
@@ -301,7 +307,7 @@ impl Strike<'_> {
         Some(if self.dice.happens(500) { (one, other) } else { (other, one) })
     }
 
-    /// Cuts or holds one direction of a random link, and opens it again after a while.
+    /// Cuts one direction of a random link or holds its messages, as `state` says, and opens it again after a while.
     pub(super) fn link(&mut self, state: Gate) -> Acts {
         let Some((from, to)) = self.pair() else { return Acts::new() };
         vec![
@@ -320,6 +326,7 @@ impl Strike<'_> {
             _ => self.pair().map_or((None, None), |(from, to)| (Some(from), Some(to))),
         };
         let config = &self.plan.config;
+        // Builds the fault that sets the quality of the chosen links, for the worse or back. `None` leaves a setting as it is.
         let worse = |latency, loss, duplication, reordering| Fault::Quality {
             from,
             to,
@@ -355,7 +362,9 @@ impl Strike<'_> {
         &mut self,
         fate: impl FnOnce(&mut Self) -> (FlightAction, Option<(Span, FlightAction)>),
     ) -> Acts {
+        // Returns the messages in flight from or to this node.
         let close = |node: NodeId| {
+            // True for a message from or to the node.
             let about = move |flight: &&_| -> bool {
                 let flight: &crate::sim::Flight<Member> = flight;
                 flight.from == node || flight.to == node

@@ -1,4 +1,6 @@
 //! Counts of what the cluster did in a run. A swarm in which little happens would prove nothing.
+//!
+//! A *view* is a node's visible state; `before` and `after` are its views around one step. A *clerk* is a client of the key/value service.
 
 use crate::base::time::{Span, Time};
 use crate::cluster::member::{Message, View};
@@ -140,6 +142,7 @@ impl Counter {
 
     /// Counts what has happened to a job between two views, and measures its duration when it is done.
     fn job(&mut self, before: &JobView, after: &JobView) {
+        // Returns by how much one of the job's counters has grown in this step.
         let more = |count: fn(&JobView) -> u32| u64::from(count(after).saturating_sub(count(before)));
         self.tally.reissues += more(|job| job.reissued);
         self.tally.backups += more(|job| job.backups);
@@ -193,7 +196,8 @@ impl Counter {
         }
     }
 
-    /// Counts the steps back in the search for the place where two logs agree (§5.3). Each is a round trip.
+    /// Counts how often a leader steps back in a follower's log to find where their logs agree (§5.3), and keeps the highest count as the
+    /// cost `steps_back`. Each step back is a round trip.
     fn searches(
         &mut self,
         leader: NodeId,
@@ -245,7 +249,8 @@ impl Counter {
         }
     }
 
-    /// Counts a client's answers and retries between two views, and measures its rounds of requests per pause.
+    /// Counts a client's answers and retries between two views. Also updates the cost `rounds`, which shows whether the client pauses after
+    /// it has asked all servers.
     fn client(&mut self, now: Time, before: &kv::ClerkView, after: &kv::ClerkView) {
         self.tally.answers += after.history.count().saturating_sub(before.history.count());
         if let (Some(before), Some(after)) = (&before.pending, &after.pending)

@@ -58,7 +58,7 @@ const ADDRESSES: [&str; 4] = [
     "https://sea.example/deep",
 ];
 
-/// Draws a job over a few random texts of at most `longest` bytes each. The programs of lab 1 that only spend time are
+/// Draws a MapReduce job over a few random texts of up to about `longest` bytes each. The programs of MIT's lab 1 that only spend time are
 /// left out: their results are trivial, they take longer than tasks may take here, and the tests of lab 1 run them.
 pub(super) fn job(dice: &mut Dice, longest: u32) -> Job {
     let app = match dice.below(9) {
@@ -84,7 +84,7 @@ pub(super) fn job(dice: &mut Dice, longest: u32) -> Job {
     Job::from(Spec { records, combine: dice.happens(500), skip_bad_records, ..job.spec().clone() })
 }
 
-/// Draws a text of about `bytes` bytes. With `is_bad`, one or two of its lines are invalid records.
+/// Draws a text of about `bytes` bytes. With `is_bad`, one or two of its lines end in U+FFFD, which makes them invalid records.
 fn text(dice: &mut Dice, bytes: usize, is_bad: bool) -> String {
     let mut text = String::with_capacity(bytes + 32);
     // Some inputs have few different words, so some reduce tasks get none.

@@ -9,7 +9,8 @@ use crate::base::time::Time;
 use crate::node::Node;
 
 impl<N: Node> World<N> {
-    /// Handles the silent events that are due by `limit`, up to the first event that makes a step.
+    /// Handles the silent events that are due by `limit`, up to the first event that makes a step. That event goes back on the agenda
+    /// unhandled: with `true`, `enter` only reports that it would make a step.
     pub(super) fn settle(&mut self, limit: Time) {
         while let Some(event) = self.agenda.next(limit) {
             let before = self.now;

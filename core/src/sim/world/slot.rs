@@ -69,7 +69,9 @@ pub(super) enum Leaving<N: Node> {
 /// A clock that may run fast or slow.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Clock {
+    /// How much too fast it runs, in parts per million; negative if it is too slow.
     pub(super) ppm: i32,
+    /// What it showed at the virtual time `at`.
     pub(super) read: Time,
     pub(super) at: Time,
 }

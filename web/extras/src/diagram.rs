@@ -1,4 +1,6 @@
 //! The space-time diagram of a run for the page. The events cross as columns of numbers: there can be two hundred thousand of them.
+//!
+//! A *script* is a recorded run as JSON. `give` converts a Rust value to a JavaScript value.
 
 use crate::give;
 use js_sys::{Array, Float64Array, Object, Uint8Array, Uint16Array, Uint32Array};
@@ -93,8 +95,8 @@ struct DiagramOutage {
 
 #[wasm_bindgen]
 impl Diagram {
-    /// Opens the diagram of a run from its script, with no events yet. `texts` are those that the script names by their hashes. Programs
-    /// that users have written run only if `programs` is true.
+    /// Opens the diagram of a run from its script, with no events yet: `goOn` adds them. `texts` are the job inputs that the script names
+    /// by their hashes. Programs that users have written run only if `programs` is true.
     ///
     /// # Errors
     /// If the text is not a script.
@@ -175,7 +177,7 @@ impl Diagram {
         words(Core::kinds())
     }
 
-    /// The same with the messages of this run's protocol, if a user has written it.
+    /// Like `words`, but the kinds of message also include those of this run's protocol, if a user has written it.
     ///
     /// # Errors
     /// None that a caller could cause.
@@ -185,7 +187,7 @@ impl Diagram {
     }
 }
 
-/// Returns what the numbers in the columns mean, with these kinds of message.
+/// Builds the `DiagramWords` for the page: the names of all kinds of event, and of these kinds of message.
 fn words(kinds: Vec<&'static splitbrain::node::Kind>) -> Result<JsValue, JsError> {
     let kinds = kinds.into_iter().map(|kind| DiagramKind {
         name: kind.name,
@@ -197,7 +199,9 @@ fn words(kinds: Vec<&'static splitbrain::node::Kind>) -> Result<JsValue, JsError
 
 /// Converts events to a JavaScript object with one typed array for each field. A missing value is -1, or the largest unsigned value.
 fn columns(events: &[Event]) -> Result<Object, JsValue> {
+    // Returns the event's message, with its other end and its times; none if the event has no message.
     let way = |event: &Event| event.message;
+    // Each of these three builds one column, from a function that picks the value of an event.
     let floats = |value: &dyn Fn(&Event) -> Option<u64>| -> JsValue {
         let column: Vec<f64> = events.iter().map(|event| value(event).map_or(-1.0, |it| it as f64)).collect();
         Float64Array::from(column.as_slice()).into()

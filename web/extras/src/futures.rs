@@ -117,7 +117,7 @@ pub fn futures(
     give(&futures.collect::<Vec<_>>())
 }
 
-/// Returns the future of a seed as a script, which opens where the future ended.
+/// Runs the future of one seed and returns it as a JSON script, a recorded run that the page can open at the future's end.
 ///
 /// # Errors
 /// If the terms are malformed, or the seed is not a whole number from 0 to 2^53 - 1.

@@ -87,7 +87,8 @@ pub(crate) fn guests(rewinds: bool) -> Option<Guests> {
     set.map(|(hash, program)| Guests::new(Rc::new(Program::new(&hash, Rc::new(Page(program)), rewinds))))
 }
 
-/// Returns the registered program's entry for a configuration, called `name`, and a runner for runs that only go forward.
+/// Returns what a new run needs to use the registered program: its entry for the configuration (`name` and the file's hash), and a runner
+/// for runs that only go forward.
 ///
 /// # Errors
 /// If no program is set.

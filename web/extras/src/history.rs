@@ -1,5 +1,9 @@
 //! Histories of operations, read from a file or taken from a run. They can be checked for linearizability and written in
 //! several formats.
+//!
+//! A history is *linearizable* if its operations can be put in one order that respects their times and explains every answer. The *model*
+//! says how the object behaves, such as a register or a queue. A *step* is one step of the search for that order, except in the origin of
+//! an operation, where it is a step of the run.
 
 use crate::give;
 use crate::own_model::{OwnModel, Scripted};
@@ -165,8 +169,8 @@ struct HistoryReport {
 
 #[wasm_bindgen]
 impl History {
-    /// Reads a history in Jepsen's EDN format, as lines of JSON with one operation each, or from the page that the course's
-    /// tester writes. Such a page tells its model itself.
+    /// Reads a history of a `model` in Jepsen's EDN format, as lines of JSON with one operation each, or from the HTML page that the tester
+    /// of MIT's course writes. Such a page tells its model itself.
     ///
     /// # Errors
     /// If the text is not a history. The error gives line, column, what was expected and what was found.
@@ -181,7 +185,8 @@ impl History {
         )
     }
 
-    /// Reads the bytes of a history file in any known form and encoding. With `own`, it is judged by that model.
+    /// Reads the bytes of a history file in any known form and encoding. With `own`, a user's model in JavaScript, it is judged by that
+    /// model.
     ///
     /// # Errors
     /// If the file is not a history, or an option does not fit it.
@@ -209,7 +214,8 @@ impl History {
         give(&self.file.history.operations.iter().enumerate().map(drawn).collect::<Vec<_>>())
     }
 
-    /// Returns what a test's record has besides its operations: the test's name, its clients and its notes. Null for any other history.
+    /// If the history was read from the page of one of MIT's tests, returns what that has besides its operations: the test's name, its
+    /// clients and its notes. Null for any other history.
     ///
     /// # Errors
     /// None that a caller could cause.
@@ -219,7 +225,8 @@ impl History {
         give(&drawn_record(record, self.file.model))
     }
 
-    /// Checks if the history is linearizable, in at most `steps` steps.
+    /// Checks if the history is linearizable, in at most `steps` steps, and returns the verdict on the whole and on each key. Calls
+    /// `progress` now and then.
     ///
     /// # Errors
     /// If an operation of a test is not understood, or any exception that `progress` throws.
@@ -370,7 +377,7 @@ fn model_named(name: &str) -> Result<Model, JsError> {
     history::model_named(name).ok_or_else(unknown)
 }
 
-/// Returns whether the history is linearizable, as the word that the page expects.
+/// Returns the judge's verdict as the word that the page expects: `yes` (linearizable), `no` or `undecided`.
 fn verdict(judge: &Judge<'_>) -> &'static str {
     match judge.is_linearizable() {
         Some(true) => "yes",
@@ -413,6 +420,7 @@ fn key(judge: &Judge<'_>, part: &splitbrain::check::linearizable::Part) -> Judge
 
 /// Formats the values that the checked object (a register, a queue and so on) holds, separated by spaces and shortened for display.
 fn told(held: &[Value]) -> String {
+    // Formats one value, so that a missing value and an empty text can be seen.
     let one = |value: &Value| match value {
         None => "nil".to_owned(),
         Some(text) if text.is_empty() => "\"\"".to_owned(),

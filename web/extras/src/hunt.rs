@@ -1,4 +1,6 @@
 //! The search for a run that breaks a property, from the moment at which a run stands.
+//!
+//! A *property* is something that must always hold, such as one leader per term. A *script* is a recorded run that the page can open.
 
 use crate::{give, seed_of, work_for};
 use serde::Serialize;
@@ -38,7 +40,8 @@ pub struct Hunt(hunt::Hunt);
 
 #[wasm_bindgen]
 impl Hunt {
-    /// Creates a search that starts from the run's current moment. `seed` determines which runs it tries.
+    /// Creates a search for a run that breaks a property, which starts from the current moment of `run`. `seed` determines which runs it
+    /// tries.
     ///
     /// # Errors
     /// If the seed is not a whole number from 0 to 2^53 - 1.

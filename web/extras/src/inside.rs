@@ -46,7 +46,8 @@ pub fn inside(run: &Playground, node: u16) -> Result<JsValue, JsError> {
     }))
 }
 
-/// Returns what the program of a server printed last up to this moment, oldest first, also if the server is down.
+/// Returns the latest texts that the user's program on the server `node` has printed up to this moment, oldest first, also if the server is
+/// down.
 ///
 /// # Errors
 /// None that a caller could cause.

@@ -70,6 +70,7 @@ struct LabOutcome {
 /// None that a caller could cause.
 #[wasm_bindgen(unchecked_return_type = "LabTest[]")]
 pub fn tests() -> Result<JsValue, JsError> {
+    // Converts a test to its entry in the page's list.
     let known = |test: &'static mit::Test| LabTest {
         suite: test.suite,
         name: test.name,
@@ -79,8 +80,9 @@ pub fn tests() -> Result<JsValue, JsError> {
     give(&mit::all().map(known).collect::<Vec<_>>())
 }
 
-/// Runs the test with this name and seed, with the rules in `without` switched off. Only the tests of lab 1 need `chapters`. With
-/// the name of a program, the servers run the user's program that was passed to `setGuestProgram`.
+/// Runs the test called `name` with this seed, and returns its report and the recorded run. The rules of the protocols that `without` names
+/// are switched off. `chapters` are the input texts of MapReduce, which only the tests of lab 1 need. If `program` gives a name, the
+/// servers run the user's Raft that was passed to `setGuestProgram`; otherwise they run ours.
 ///
 /// # Errors
 /// If the test or a rule does not exist, if a test of lab 1 has no chapters, or if the seed is not a whole number from 0 to

@@ -1,4 +1,6 @@
 //! The search through every order of events from a moment of a run.
+//!
+//! A *script* is a recorded run as JSON.
 
 use crate::run::read;
 use crate::{give, work_for};
@@ -91,6 +93,7 @@ impl Orders {
         run.seek(saved, &mut || true);
         if quiet {
             let latest = run.now().at + QUIET_WITHIN;
+            // True if a message is on its way. A held message does not count, because it has no time of arrival.
             let is_flying =
                 |run: &Timeline<Watch>| run.world().flights().any(|flight| flight.arrives_at.is_some());
             while is_flying(&run) && run.step(latest) {}

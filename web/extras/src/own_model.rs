@@ -1,4 +1,7 @@
 //! A user's model in JavaScript, as the judge of histories calls it.
+//!
+//! A *model* says how an object such as a queue behaves: which answers are possible in a state, and which state follows. The judge uses it
+//! to check that a history of operations is linearizable.
 
 use crate::history::cut;
 use splitbrain::check::linearizable::{Call, Operation, Reply, Specification};
@@ -63,8 +66,9 @@ impl Scripted {
         self.error.borrow().clone().map_or(Ok(()), Err)
     }
 
-    /// Calls `ask` with the operation as JSON and caches its answer, or returns the cached answer for this state and operation. An
-    /// exception is stored for `check`; this call and all later ones then return none. A call of a built-in model also gives none.
+    /// Asks the user's model about `operation` in `state`, through a cache: the argument `ask` makes the real call, with the operation as
+    /// JSON. If the model throws, the exception is stored for `check`, and this call and all later ones return none. Also returns none for
+    /// an operation that belongs to a built-in model.
     fn ask(
         &self,
         state: &str,

@@ -20,11 +20,14 @@ extern "C" {
     /// The function `runProtocol` of `splitbrain/script`. If it throws, its module has trapped, and the caller must discard both modules.
     type RunProtocol;
 
+    /// JavaScript's `Function.prototype.call`: runs the interpreter on an encoded request, and returns its encoded answer.
     #[wasm_bindgen(method)]
     fn call(function: &RunProtocol, this: &JsValue, request: &[u8]) -> Vec<u8>;
 }
 
 impl Interpreter for RunProtocol {
+    /// Has the interpreter's module do `task` for the protocol `code` on so many nodes. Request and answer cross as postcard bytes; an
+    /// answer that cannot be decoded means that the two modules are of different releases.
     fn run(&self, code: &str, nodes: u16, task: &Task) -> Result<Answer, Mistake> {
         let request = postcard::to_allocvec(&(code, nodes, task));
         let answer = request.and_then(|request| postcard::from_bytes(&self.call(&JsValue::NULL, &request)));
@@ -60,7 +63,8 @@ struct ProtocolTrial {
     planned: u64,
 }
 
-/// Loads a protocol for so many nodes, and tries it in a few short runs. Do this before you open a run with it.
+/// Loads the protocol `code` for so many nodes, and tries it in a few short runs. Returns whether it can run, its first mistake and its
+/// fields. Do this before you open a run with it.
 ///
 /// # Errors
 /// None that a caller could cause.
@@ -90,7 +94,8 @@ struct Rerun {
     left_out: u32,
 }
 
-/// Returns the run of a script with another protocol or another number of nodes: the same seed, and the same acts at the same times.
+/// Repeats the recorded run in `script` with the protocol `code` on so many nodes, to show what an edit changes. The seed is the same, and
+/// so are the acts (faults and requests) and their times.
 ///
 /// # Errors
 /// If the text is not the script of a protocol, or the new protocol does not load.

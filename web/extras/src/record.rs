@@ -1,4 +1,6 @@
 //! The record of a test for the page: its operations with their times, and what the tester and the student wrote into it.
+//!
+//! The *record* is what the tester of MIT's course writes about one test. A *bar* is one operation in it.
 
 use crate::history::{HistoryOperation, cut};
 use serde::Serialize;
@@ -50,6 +52,7 @@ fn unit(record: &Record) -> u64 {
 /// Converts a test's name, clients and notes to the form that the page draws.
 pub(crate) fn drawn_record(record: &Record, model: Model) -> TestRecord<'_> {
     let unit = unit(record);
+    // Converts a note's times to the page's unit, and shortens the name of its row.
     let note = |note: &Note| Note {
         tag: cut(&note.tag),
         from: note.from / unit,
@@ -69,6 +72,7 @@ pub(crate) fn drawn_record(record: &Record, model: Model) -> TestRecord<'_> {
 /// shows the test's own description.
 pub(crate) fn operations(record: &Record, understood: &[Operation]) -> Vec<HistoryOperation> {
     let unit = unit(record);
+    // Converts the operation at the index `place` for the page.
     let drawn = |(place, bar): (usize, &splitbrain::check::history::record::Bar)| {
         let operation = understood.get(place);
         HistoryOperation {

@@ -1,5 +1,7 @@
 //! The history of a run. A run keeps only its latest operations, so the run is repeated from its beginning and all operations
 //! are recorded.
+//!
+//! A *script* is a recorded run as JSON. It may name the input texts of MapReduce jobs by their hashes.
 
 use crate::history::{History, Origin};
 use js_sys::Function;

@@ -1,4 +1,7 @@
 //! A run that breaks a property, made as small as it can be.
+//!
+//! A *script* is a recorded run as JSON. An *act* is something done to the cluster in it, such as a crash. A *claim* is a property that a
+//! user's protocol states itself.
 
 use crate::{give, work_for};
 use serde::Serialize;
@@ -70,7 +73,7 @@ impl Smaller {
         self.0.tried()
     }
 
-    /// The smallest run so far.
+    /// Returns the smallest run so far: its size, its script, its story in words, and a test that repeats it.
     ///
     /// # Errors
     /// If the run cannot be written as a script or as a scenario.

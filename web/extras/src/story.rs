@@ -1,5 +1,9 @@
 //! A story: a scenario that was run, with its texts and questions and the moment of each. If it ends with a goal, the person goes on
 //! from there, and the judge says how far that run has come.
+//!
+//! A *scenario* is a text that says line by line what is done to a cluster and what is expected; its *head* is the settings at its top. A
+//! *script* is a recorded run as JSON, and an *act* is something done to the cluster in it. The *shelf* is the set of protocols in
+//! JavaScript that come with Splitbrain; these are *ours*.
 
 use crate::give;
 use serde::Serialize;
@@ -163,12 +167,13 @@ pub fn story_program(text: &str, code: Option<String>, nodes: Option<u16>) -> Re
     }))
 }
 
-/// Returns the protocol that a caller gives to a story from outside.
+/// Builds the protocol that a caller supplies for a story, on `nodes` nodes or the usual number; none if the caller gave no `code`.
 fn given(code: Option<String>, nodes: Option<u16>) -> Option<Protocol> {
     code.map(|code| Protocol::new(&code, nodes.unwrap_or(Source::USUAL_NODES)))
 }
 
-/// Parses a scenario and tries its protocol. A protocol that is not ours is refused unless `programs` is true.
+/// Parses a scenario, and checks in short trial runs that its protocol hides no state. `given` is a protocol that the caller supplies. A
+/// protocol that is not ours is refused unless `programs` is true.
 fn parse(text: &str, programs: Option<bool>, given: Option<&Protocol>) -> Result<Scenario, JsError> {
     if programs != Some(true) && Source::read(text, given)?.is_some_and(|source| !source.is_ours()) {
         return Err(JsError::new("this story has a program of its own, which was not allowed to run"));
@@ -178,14 +183,15 @@ fn parse(text: &str, programs: Option<bool>, given: Option<&Protocol>) -> Result
     Ok(scenario)
 }
 
-/// Parses the script of an open run. If it has a protocol, that was allowed to run when the run was opened.
+/// Parses the script of a run that the page already has open, and attaches the interpreter of protocols. It asks for no permission: a
+/// protocol was allowed to run when the run was opened.
 fn open_run(script: &str) -> Result<Script<Watch>, JsError> {
     let mut script = Script::<Watch>::from_json(script)?;
     script.config.runtime = runtime();
     Ok(script)
 }
 
-/// Reads a scenario and runs it.
+/// Runs the scenario in `text`, and returns the story for the page: its texts, questions and goal, and the recorded run.
 ///
 /// A story whose nodes run a protocol needs `setProtocolInterpreter` first. Unless that protocol is on the shelf as it is, it runs only
 /// if `programs` is true. `code` is a program from outside: for a story without one, or in the place of the story's own with its changes.
@@ -204,6 +210,7 @@ pub fn story(
     let scenario = parse(text, programs, given(code, nodes).as_ref())?;
     let telling = scenario.run()?;
     let Moment { at, step, .. } = telling.timeline.now();
+    // Converts one text of the story, with the moment at which it is said, for the page.
     let beat = |(moment, text): (Moment, String)| Beat { at: moment.at.0, step: moment.step, text };
     let take = scenario.take.map(|take| telling.told(&take));
     let goal = scenario.goal.map(|goal| Asked {
@@ -246,7 +253,7 @@ pub fn acts(script: &str, line: &str) -> Result<JsValue, JsError> {
     give(&scenario::acts(open_run(script)?, line).map_err(|why| JsError::new(&why))?)
 }
 
-/// Returns every form of line that a scenario can have.
+/// Returns every form of line that a scenario can have, with examples, as a reference for authors.
 #[wasm_bindgen(unchecked_return_type = "Forms[]")]
 pub fn language() -> Result<JsValue, JsError> {
     give(&scenario::language())

@@ -23,7 +23,7 @@ const LANGUAGE: &str = "there are no languages or regions here: their rules diff
 
 const CODE: &str = "a program is one text: nothing is made of another text here";
 
-/// Returns why a name is not available.
+/// Returns why a global name of browsers or Node.js, such as `fetch`, is missing here; none for any other name.
 pub(crate) fn reason(name: &str) -> Option<&'static str> {
     Some(match name {
         "Date" | "performance" | "Temporal" => CLOCK,
@@ -53,13 +53,14 @@ pub(crate) fn reason(name: &str) -> Option<&'static str> {
     })
 }
 
-/// Explains an error for an undefined name, if the reason is known.
+/// Returns the error message `text` with the reason added, if it says that a name which `reason` knows is not defined; otherwise none.
 pub(crate) fn explain(text: &str) -> Option<String> {
     let name = text.strip_prefix("ReferenceError: ")?.strip_suffix(" is not defined")?;
     reason(name).map(|reason| format!("{text}: {reason}"))
 }
 
-/// Explains a syntax error that was caused by an `import` or `export`.
+/// Returns the syntax error `text` with the remark that there are no modules, if the source `line` that it blames begins with `import` or
+/// `export`; otherwise none.
 pub(crate) fn explain_syntax(text: &str, line: &str) -> Option<String> {
     let line = line.trim_start();
     (line.starts_with("import") || line.starts_with("export")).then(|| format!("{text}: {MODULE}"))

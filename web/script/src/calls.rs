@@ -3,6 +3,10 @@
 //! At the end of a call, the first record or group is processed a second time in the same engine. A program that keeps state
 //! between its functions' calls then gives a different answer, and gets an error that explains the problem. Otherwise the
 //! output of the job could differ from run to run.
+//!
+//! A *call* is one request of MapReduce, such as to map a list of records. A *record* is a key and a value of the input, and a *group* is a
+//! key with all its values. The *ledger* collects the pairs and counts that the program gives out, and its *meter* enforces the limits.
+//! `Judged` is a result whose error is a failure of the program.
 
 use std::rc::Rc;
 
@@ -17,7 +21,7 @@ use crate::meter::{Limit, Meter};
 use crate::program::{Functions, Judged, Program};
 use crate::world::engine;
 
-/// Makes one call with a new engine.
+/// Loads the program `code` into a new JavaScript engine, and answers `call` with it, within limits that grow with the input.
 pub(crate) fn run(code: &str, call: &Call<'_>) -> Result<Answer, Failure> {
     let meter = Rc::new(Meter::new(Limits::of(code, call)));
     let engine = engine(&meter).map_err(|_| of_limit(Limit::Memory))?;
@@ -70,6 +74,7 @@ impl<'js> Session<'_, 'js> {
         answer: &mut Answer,
     ) -> Judged<()> {
         let emit = self.program.emit()?;
+        // Maps one record. If that fails, removes what it has emitted and counted.
         let one = |&(key, value): &(&str, &str)| {
             let from = self.ledger.pairs();
             self.call("map", map, (key, value, emit.clone()), |returned| {
@@ -97,7 +102,8 @@ impl<'js> Session<'_, 'js> {
         })
     }
 
-    /// Calls `partition` for each key, and puts the numbers into `answer`. Each must be below `reduces`.
+    /// Calls the program's `partition` for each key to learn which reduce task gets it, and puts the tasks' numbers into `answer`. Each
+    /// must be below `reduces`, the number of reduce tasks.
     fn partition(
         &self,
         partition: &Function<'js>,
@@ -105,6 +111,7 @@ impl<'js> Session<'_, 'js> {
         reduces: u32,
         answer: &mut Answer,
     ) -> Judged<()> {
+        // Returns the number of the reduce task for one key.
         let one = |key: &&str| {
             self.call("partition", partition, (*key, reduces), |returned| {
                 let number = returned
@@ -130,7 +137,8 @@ impl<'js> Session<'_, 'js> {
         })
     }
 
-    /// Calls `combine` or `reduce`, as `name` says, for each group, and puts the results into `answer`.
+    /// Calls `combine` or `reduce`, as `name` says, for each group, and puts the results into `answer`. With `skipping`, a group that fails
+    /// is left out.
     fn fold(
         &self,
         name: &str,
@@ -139,6 +147,7 @@ impl<'js> Session<'_, 'js> {
         skipping: bool,
         answer: &mut Answer,
     ) -> Judged<()> {
+        // Returns the result for one group as text, and charges it to the limit on output.
         let one = |(key, values): &(&str, Vec<&str>)| {
             let values = self.program.list(values)?;
             let text = self.call(name, function, (*key, values), |returned| match name {
@@ -158,7 +167,8 @@ impl<'js> Session<'_, 'js> {
         self.again(name, first.0, answer, one(first), |text, answer| answer.texts.first() == Some(&text))
     }
 
-    /// Calls a function of the program, and converts what it returned.
+    /// Calls a function of the program with the arguments `given`, and lets `made` check and convert what it returned. `name` is what
+    /// errors call the function.
     fn call<A: IntoArgs<'js>, T>(
         &self,
         name: &str,
@@ -169,7 +179,8 @@ impl<'js> Session<'_, 'js> {
         self.program.call(name, function, given).and_then(|returned| made(&returned))
     }
 
-    /// Keeps the result for a record. If the function failed, leaves the record out or returns the failure.
+    /// Finishes the record or group at the index `place`: adds its counts to the counters and returns its result. If the program failed on
+    /// it, returns that failure; with `skipping`, a failure that this record alone caused is listed in `answer` and gives none.
     fn keep<T>(
         &self,
         outcome: Judged<T>,
@@ -194,7 +205,8 @@ impl<'js> Session<'_, 'js> {
         }
     }
 
-    /// Compares the result of the second run of the first record or group with the result of the first run.
+    /// Fails if the function `name` keeps state between its calls. `outcome` is its second result for the first record or group, which has
+    /// this `key`, and `is_same` compares that with the first result in `answer`.
     fn again<T>(
         &self,
         name: &str,

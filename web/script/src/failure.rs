@@ -10,6 +10,7 @@ use crate::meter::Limit;
 /// The file name of the program in the engine. It appears in every stack trace.
 pub(crate) const PROGRAM: &str = "program";
 
+/// Creates a failure that names no place in the program and no record.
 pub(crate) fn failure(kind: FailureKind, message: impl Into<String>) -> Failure {
     Failure { kind, message: message.into(), line: None, column: None, record: None }
 }
@@ -41,7 +42,8 @@ pub(crate) fn of_limit(limit: Limit) -> Failure {
     }
 }
 
-/// Returns the failure for an exception, from its text and its stack trace.
+/// Returns the failure for an exception in the program `code`, with its line and column, from the exception's text and stack trace.
+/// `ledger` tells whether this crate threw it, because a function such as `emit` was used wrongly.
 pub(crate) fn of_thrown(code: &str, ledger: &Ledger, text: &str, stack: &str) -> Failure {
     let place = place(stack).map(|(line, column)| (line, in_characters(code, line, column)));
     let ours =
@@ -63,8 +65,8 @@ pub(crate) fn of_thrown(code: &str, ledger: &Ledger, text: &str, stack: &str) ->
     }
 }
 
-/// Finds the first position in a stack trace that is in the program. Such a line looks like `at f (program:3:14)` or `at
-/// program:3:14`.
+/// Returns the line and the column of the first position in a stack trace that is in the user's program; none if there is none. Such a
+/// position looks like `at f (program:3:14)` or `at program:3:14`.
 pub(crate) fn place(stack: &str) -> Option<(u32, u32)> {
     stack.lines().find_map(|line| {
         let line = line.trim().trim_end_matches(')');
@@ -76,7 +78,8 @@ pub(crate) fn place(stack: &str) -> Option<(u32, u32)> {
     })
 }
 
-/// Converts a column. The engine counts columns in bytes; an editor counts UTF-16 units, as JavaScript does.
+/// Converts a column in this line of `code` from bytes, which the engine counts, to UTF-16 units, which an editor counts. Lines and columns
+/// begin at 1.
 fn in_characters(code: &str, line: u32, column: u32) -> u32 {
     let line = code.lines().nth(line as usize - 1).unwrap_or_default();
     let before = line.get(..(column as usize).saturating_sub(1));

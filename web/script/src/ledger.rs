@@ -2,6 +2,8 @@
 //!
 //! The output for the current record is kept apart until the record is done. If the record is then left out, its output can be
 //! removed.
+//!
+//! A *record* is one item of input for the program. The *meter* counts what the program uses, and remembers if it has exceeded a limit.
 
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
@@ -19,6 +21,7 @@ pub(crate) struct Ledger {
     /// True while a function of the program is running. At other times the program cannot emit or count.
     running: Cell<bool>,
     pairs: RefCell<Vec<(String, String)>>,
+    /// What the current record has counted.
     counts: RefCell<BTreeMap<String, u64>>,
     /// The counters of the finished records.
     counters: RefCell<BTreeMap<String, u64>>,
@@ -38,17 +41,18 @@ impl Ledger {
         }
     }
 
-    /// Marks the start of a call of the program's function, which may now emit and count.
+    /// Marks the start of a call of the program's function, which may now emit and count. Forgets the last complaint.
     pub(crate) fn begin(&self) {
         self.running.set(true);
         self.complaint.take();
     }
 
-    /// Marks the end of that call.
+    /// Marks the end of a call of the program's function. The program cannot emit or count until the next `begin`.
     pub(crate) fn end(&self) {
         self.running.set(false);
     }
 
+    /// Returns true between `begin` and `end`, when the program may emit and count.
     pub(crate) fn is_running(&self) -> bool {
         self.running.get()
     }
@@ -58,7 +62,7 @@ impl Ledger {
         self.pairs.borrow().len()
     }
 
-    /// Adds a pair. Returns false if the limit on output was passed.
+    /// Adds a pair to the output. Returns false, and adds nothing, if the program has exceeded a limit.
     pub(crate) fn emit(&self, key: String, value: String) -> bool {
         let room = self.meter.put_out(weight(&key, &value));
         if room {
@@ -72,7 +76,8 @@ impl Ledger {
         self.pairs.borrow_mut().split_off(from)
     }
 
-    /// Adds to a counter. Returns false if a limit was passed.
+    /// Adds `by` to the current record's count called `name`. Returns false if a limit is exceeded, such as that on the number of counters
+    /// or on the length of their names.
     pub(crate) fn count(&self, name: &str, by: u64) -> bool {
         let mut counts = self.counts.borrow_mut();
         let full = counts.len() == COUNTERS;
@@ -86,7 +91,8 @@ impl Ledger {
         self.meter.passed().is_none()
     }
 
-    /// Ends a record: its counts are added to the counters.
+    /// Accepts the current record's counts: moves them into the counters of the finished records. Tells the meter if there are then too
+    /// many counters.
     pub(crate) fn keep(&self) {
         let mut counters = self.counters.borrow_mut();
         for (name, by) in mem::take(&mut *self.counts.borrow_mut()) {
@@ -106,11 +112,13 @@ impl Ledger {
         }
     }
 
+    /// Removes and returns the counters of the finished records, sorted by name.
     pub(crate) fn take_counters(&self) -> Vec<(String, u64)> {
         self.counters.take().into_iter().collect()
     }
 
-    /// Remembers a message that is about to be thrown to the program, and returns it.
+    /// Remembers a message that this crate is about to throw to the program, and returns it. `is_complaint` can then tell it from the
+    /// program's own errors.
     pub(crate) fn complain(&self, message: String) -> String {
         self.complaint.replace(Some(message.clone()));
         message

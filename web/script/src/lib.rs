@@ -44,6 +44,7 @@ pub use web::{Model as WebModel, run, run_protocol};
 pub struct QuickJs;
 
 impl Interpreter for QuickJs {
+    /// Loads the MapReduce program `code` into a new engine, and makes one call of it, such as to map a list of records.
     fn run(&self, code: &str, call: &Call<'_>) -> Result<Answer, Failure> {
         calls::run(code, call)
     }

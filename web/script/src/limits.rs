@@ -2,6 +2,8 @@
 //!
 //! The limits on steps and output have exactly the same effect on every target. The limits on memory and stack do not, because
 //! pointers and stack frames differ in size.
+//!
+//! A *call* is one request to a MapReduce program, such as to map a list of records or to reduce a list of groups.
 
 use splitbrain::protocols::mapreduce::script::Call;
 
@@ -101,6 +103,7 @@ impl Limits {
 
 /// Returns the size of the input in bytes. The first record or group counts twice, because it is processed twice.
 fn weight(call: &Call<'_>) -> usize {
+    // These three return the bytes that a text, a record and a group count for.
     let text = |text: &str| text.len() + WEIGHT_OF_A_TEXT;
     let record = |(key, value): &(&str, &str)| text(key) + text(value);
     let group =

@@ -6,6 +6,7 @@
 //! Functions that IEEE 754 defines exactly (`sqrt`, `floor`, `fmod`) are not replaced.
 #![allow(unsafe_code)] // C finds a function by its name: it must be `no_mangle`.
 
+/// Defines C functions of one argument with these names, each of which calls its portable version in the crate `libm`.
 macro_rules! of_one {
     ($($name:ident)*) => { $(
         #[unsafe(no_mangle)]
@@ -15,6 +16,7 @@ macro_rules! of_one {
     )* };
 }
 
+/// Like `of_one`, for functions of two arguments.
 macro_rules! of_two {
     ($($name:ident)*) => { $(
         #[unsafe(no_mangle)]
@@ -27,8 +29,8 @@ macro_rules! of_two {
 of_one! { sin cos tan asin acos atan sinh cosh tanh asinh acosh atanh exp expm1 log log2 log10 log1p cbrt }
 of_two! { pow atan2 hypot }
 
-/// Refers to all functions of this module. Some linkers include only what was already requested, and without this call they
-/// would take the C library's functions for the engine.
+/// Makes the linker include this module's functions, by referring to them; it computes nothing. Some linkers include only what was already
+/// requested, and without this call they would take the C library's functions for the engine.
 pub(crate) fn link() {
     let one: [extern "C" fn(f64) -> f64; 19] = [
         sin, cos, tan, asin, acos, atan, sinh, cosh, tanh, asinh, acosh, atanh, exp, expm1, log, log2, log10,

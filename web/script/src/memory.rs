@@ -2,6 +2,8 @@
 //!
 //! The engine has a memory limit of its own, but a program can catch its error and continue with an answer that depends on the
 //! target. This allocator records in the meter that memory ran out, so that the call fails.
+//!
+//! The *meter* keeps the bytes that a program may still allocate, and remembers if it has exceeded a limit.
 #![allow(unsafe_code)] // QuickJS is written in C, and its allocator returns raw pointers.
 
 use std::rc::Rc;
@@ -18,12 +20,13 @@ const TOO_MUCH: usize = (isize::MAX as usize) / 2;
 pub(crate) struct Counted(pub(crate) Rc<Meter>);
 
 impl Counted {
-    /// Returns the size of an allocation, rounded up and with its header.
+    /// Returns the bytes that an allocation of `size` really takes: rounded up to 8, with an 8-byte header. None from `TOO_MUCH` on.
     fn whole(size: usize) -> Option<usize> {
         (size < TOO_MUCH).then(|| size.next_multiple_of(8) + 8)
     }
 
-    /// Makes an allocation if the meter allows it.
+    /// Charges the meter for `size` bytes and calls `make` to allocate them. Returns null if the meter refuses or `make` fails; the memory
+    /// limit then counts as exceeded.
     fn counted(&mut self, size: usize, make: impl FnOnce() -> *mut u8) -> *mut u8 {
         let whole = Self::whole(size).unwrap_or(usize::MAX);
         if !self.0.allocate(whole) {
@@ -46,12 +49,14 @@ unsafe impl Allocator for Counted {
         self.counted(size, || RustAllocator.alloc(size))
     }
 
+    /// Allocates zeroed memory for `count` items of `size` bytes, and charges the meter for it.
     fn calloc(&mut self, count: usize, size: usize) -> *mut u8 {
         // The allocator below returns null for an allocation of zero bytes, which would look like a failure.
         let whole = count.saturating_mul(size).max(1);
         self.counted(whole, || RustAllocator.calloc(1, whole))
     }
 
+    /// Frees an allocation, and gives its bytes and its header back to the meter.
     unsafe fn dealloc(&mut self, ptr: *mut u8) {
         unsafe {
             self.0.free(RustAllocator::usable_size(ptr) + 8);
@@ -59,6 +64,7 @@ unsafe impl Allocator for Counted {
         }
     }
 
+    /// Resizes an allocation. The meter must have room for the new size before it gets the old size back.
     unsafe fn realloc(&mut self, ptr: *mut u8, new_size: usize) -> *mut u8 {
         if ptr.is_null() {
             return self.alloc(new_size);

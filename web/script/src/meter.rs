@@ -2,6 +2,9 @@
 //!
 //! A passed limit stays passed. A program may catch the error that reports it, but the next tick ends the program anyway, and
 //! the call fails.
+//!
+//! To *pass* a limit is to exceed it. A *call* is one use of a user's program in the JavaScript engine. A *step* is the engine's unit of
+//! work, and a *tick* is its interrupt after every `STEPS_A_TICK` steps.
 
 use std::cell::Cell;
 
@@ -17,6 +20,7 @@ pub(crate) enum Limit {
     Counters,
 }
 
+/// The steps, and the bytes of memory and output, that a call has left.
 #[derive(Debug)]
 pub(crate) struct Meter {
     passed: Cell<Option<Limit>>,
@@ -28,6 +32,7 @@ pub(crate) struct Meter {
 }
 
 impl Meter {
+    /// Creates a meter with all of `limits` left. The depth of the stack is measured from here.
     pub(crate) fn new(limits: Limits) -> Self {
         Meter {
             passed: Cell::new(None),
@@ -38,7 +43,7 @@ impl Meter {
         }
     }
 
-    /// Returns the limit that was passed first.
+    /// Returns the limit that was exceeded first; none if the program has kept all limits.
     pub(crate) fn passed(&self) -> Option<Limit> {
         self.passed.get()
     }
@@ -55,7 +60,8 @@ impl Meter {
         self.steps.set(steps);
     }
 
-    /// Begins another call in the same engine, which may come from another depth of the stack.
+    /// Begins another call in the same engine, with so many steps. The depth of the stack is measured anew from here, because the caller
+    /// may be at another depth.
     pub(crate) fn begin(&self, steps: u64) {
         self.refuel(steps);
         self.bottom.set(here());
@@ -101,7 +107,8 @@ impl Meter {
         true
     }
 
-    /// Runs a function that recurses inside the engine, with only the part of the stack that is reserved for that.
+    /// Runs `act` with at most `STACK_WITHIN` bytes of the engine's stack left. It is for work that recurses inside the engine, such as
+    /// parsing, which could otherwise overflow the browser's own stack.
     pub(crate) fn within<R>(&self, act: impl FnOnce() -> R) -> R {
         let mut act = Some(act);
         let mut done = None;
@@ -121,7 +128,8 @@ impl Meter {
         std::hint::black_box(&room);
     }
 
-    /// Checks the stack when a promise is created, and records the limit as passed if too little is left.
+    /// Records the stack limit as exceeded if less than `STACK_TO_PROMISE` bytes are left. Call it when a promise is created, because an
+    /// overflow in an asynchronous function would vanish in its promise.
     pub(crate) fn look_down(&self) {
         if self.depth() > STACK - STACK_TO_PROMISE {
             self.pass(Limit::Stack);

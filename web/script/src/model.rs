@@ -1,5 +1,8 @@
 //! A user's model for the judge of histories. A search calls it millions of times, so it keeps one engine. Each call has the full
 //! limit of steps.
+//!
+//! A *model* is JavaScript that says how an object such as a queue behaves: which answers are possible in a state, and which state follows.
+//! The judge uses it to check that a history of operations is linearizable.
 
 use std::rc::Rc;
 
@@ -27,6 +30,7 @@ pub struct Model {
 impl Model {
     /// Loads a model, and runs the code outside of its functions.
     pub fn new(code: &str) -> Result<Model, String> {
+        // Setting up an engine can fail only for lack of memory, so any error there is reported as that.
         let full = |_| sentence(&of_limit(Limit::Memory));
         let meter = Rc::new(Meter::new(Limits::of(code, &Call::Check)));
         let engine = engine(&meter).map_err(full)?;
@@ -59,7 +63,8 @@ impl Model {
         self.call("reads", "", operation).map(|yes| yes.is_some())
     }
 
-    /// Calls the function `name` of model.js with a fresh limit of steps. Returns its text, or none for `undefined`.
+    /// Calls the function `name` of model.js, the wrapper around the user's model, with a fresh limit of steps. Returns its text, or none
+    /// for `undefined`.
     fn call(&self, name: &str, state: &str, operation: &str) -> Result<Option<String>, String> {
         let input = Call::Map { records: &[(state, operation)], skipping: false };
         self.ledger.meter.refuel(Limits::of(&self.code, &input).steps);
@@ -72,7 +77,8 @@ impl Model {
     }
 }
 
-/// Converts an exception, or a limit that was passed, into a sentence.
+/// Returns the value of a call into the model, or a sentence for its author if it threw or exceeded a limit. `tell` is a JavaScript
+/// function that gives an exception's text and stack trace, and `code` is the model's source.
 fn settled<'js, T>(
     ctx: &Ctx<'js>,
     result: rquickjs::Result<T>,

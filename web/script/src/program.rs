@@ -1,4 +1,7 @@
 //! A program that was loaded, and the calls of its functions. Arguments and results are texts.
+//!
+//! The *program* is a user's MapReduce program in JavaScript. The *ledger* collects the pairs and counts that it gives out, and the
+//! ledger's *meter* enforces the limits; to *pass* a limit is to exceed it. An *intermediate file* carries a map's output to a reduce.
 
 use std::rc::Rc;
 
@@ -33,6 +36,7 @@ pub(crate) struct Program<'a, 'js> {
     ctx: Ctx<'js>,
     code: &'a str,
     ledger: Rc<Ledger>,
+    /// JavaScript helpers that were set up before the program ran, so that it cannot replace them. `write` makes JSON of plain data.
     asked: Asked<'js>,
 }
 
@@ -45,7 +49,7 @@ pub(crate) struct Functions<'js> {
 }
 
 impl<'a, 'js> Program<'a, 'js> {
-    /// Loads a program, and runs the code outside of its functions.
+    /// Sets up the environment in `ctx`, and runs the top-level code of the program `code`. Returns the program and its functions.
     pub(crate) fn read(ctx: &Ctx<'js>, code: &'a str, ledger: &Rc<Ledger>) -> Judged<(Self, Functions<'js>)> {
         let asked = furnish(ctx, ledger).map_err(|_| of_limit(Limit::Memory))?;
         let read = Program { ctx: ctx.clone(), code, ledger: Rc::clone(ledger), asked };
@@ -71,6 +75,7 @@ impl<'a, 'js> Program<'a, 'js> {
         self.nothing_waits("the program")?;
         let names: Result<Object> = self.ctx.eval_with_options(FUNCTIONS, script("splitbrain", true));
         let names = self.settle(names)?;
+        // Returns the function at this index of `FUNCTIONS`; none if it is not defined. Fails if the name is defined as something else.
         let function = |place: u32, name: &str| {
             let found: Value = self.settle(names.get(place))?;
             match found.is_null() {
@@ -78,6 +83,7 @@ impl<'a, 'js> Program<'a, 'js> {
                 false => Ok(found.into_function()),
             }
         };
+        // Returns the failure that a required function is missing.
         let lacks =
             |name: &str| failure(FailureKind::Program, format!("the function {name} is missing: {SHAPE}"));
         Ok(Functions {
@@ -88,9 +94,10 @@ impl<'a, 'js> Program<'a, 'js> {
         })
     }
 
-    /// Returns the function `emit` for the calls of map.
+    /// Creates the JavaScript function `emit(key, value)` that the program's `map` gets. It adds pairs to the ledger.
     pub(crate) fn emit(&self) -> Judged<Function<'js>> {
         let ledger = Rc::clone(&self.ledger);
+        // The Rust side of `emit`. `emitter` wraps it, and supplies the argument `write`.
         let give = move |ctx: Ctx<'js>, key: Value<'js>, value: Value<'js>, write: Function<'js>| {
             emit(&ctx, &ledger, &key, &value, &write)
         };
@@ -98,7 +105,8 @@ impl<'a, 'js> Program<'a, 'js> {
         self.settle(made)
     }
 
-    /// Calls a function of the program.
+    /// Calls a function of the program with the arguments `given`, and returns its value. Fails if it throws, exceeds a limit, or uses
+    /// promises. `name` is what errors call the function.
     pub(crate) fn call<A: IntoArgs<'js>>(
         &self,
         name: &str,
@@ -163,7 +171,8 @@ impl<'a, 'js> Program<'a, 'js> {
         self.settle(self.ledger.meter.within(|| self.asked.parse.call((json,))))
     }
 
-    /// Checks that the program has left no work for later, because nothing would run it.
+    /// Fails if the program has left promise jobs for later, because a function must do all its work before it returns. It finds the jobs
+    /// by running them. `name` is what the error blames.
     fn nothing_waits(&self, name: &str) -> Judged<()> {
         let mut waited = false;
         while self.ctx.execute_pending_job() {
@@ -184,8 +193,8 @@ impl<'a, 'js> Program<'a, 'js> {
         }
     }
 
-    /// Converts an error of the engine into a failure. If a limit was passed, the failure names that limit, even if the engine
-    /// reports no error.
+    /// Returns the value of a call into the engine, or converts its error into a failure. If a limit was exceeded, the failure names that
+    /// limit, even if the engine reports no error.
     pub(crate) fn settle<T>(&self, result: Result<T>) -> Judged<T> {
         let error = match result {
             Ok(value) if self.ledger.meter.passed().is_none() => return Ok(value),
@@ -261,9 +270,9 @@ fn text_of<'js>(ctx: &Ctx<'js>, value: &Value<'js>) -> Result<std::result::Resul
 /// What a value may be.
 const VALUES: &str = "a text, a finite number, true, false, or a list or a plain object of such";
 
-/// Encodes a value for an intermediate file. If the value is not allowed there, the inner error says what it is. A text
-/// stays as it is and everything else becomes JSON, so that people can read the files of a job. A text that could be taken
-/// for JSON becomes JSON, too.
+/// Encodes a value for an intermediate file. If the value is not allowed there, the inner error says what it is. A text stays as it is and
+/// everything else becomes JSON, so that people can read the files of a job. A text that could be taken for JSON becomes JSON, too. `write`
+/// is the JavaScript function that makes JSON of plain data.
 fn encode<'js>(
     ctx: &Ctx<'js>,
     ledger: &Ledger,
@@ -293,6 +302,7 @@ fn looks_like_json(text: &str) -> bool {
         || matches!(text, "true" | "false")
 }
 
+/// Returns a text as a JSON string, with quotes and escapes.
 fn quoted(text: &str) -> String {
     serde_json::to_string(text).expect("a text is always JSON")
 }

@@ -33,8 +33,8 @@ enum Response {
     Failed(Failure),
 }
 
-/// Answers a request. `{"code": …, "call": …}` with a [`Call`] gives `{"ok": …}` with an [`Answer`], or `{"failed": …}` with a
-/// [`Failure`]. An invalid request also gives a failure.
+/// Runs one call of a user's MapReduce program, with request and response as JSON. `{"code": …, "call": …}` with a [`Call`] gives `{"ok":
+/// …}` with an [`Answer`], or `{"failed": …}` with a [`Failure`]. An invalid request also gives a failure.
 pub fn answer(request: &str) -> String {
     let response = match serde_json::from_str(request) {
         Ok(request) => run(&request),
@@ -46,6 +46,7 @@ pub fn answer(request: &str) -> String {
 
 /// Converts a request into a [`Call`] that borrows its texts, and runs it.
 fn run(Request { code, call }: &Request) -> Result<Answer, Failure> {
+    /// Borrows each key and its values, in the form that a `Call` takes.
     fn groups(groups: &[(String, Vec<String>)]) -> Vec<(&str, Vec<&str>)> {
         groups
             .iter()

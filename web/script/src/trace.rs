@@ -20,9 +20,11 @@ use crate::world::script;
 
 const TRACE: &str = include_str!("trace.js");
 
-/// Starts recording errors. Returns the function that gives the trace of an error as a text.
+/// Installs the hook that the engine calls for each new error, which reports to the meter of `ledger`, the counter of a program's limits.
+/// Returns the JavaScript function that gives the stack trace of an error as a text.
 pub(crate) fn note<'js>(ctx: &Ctx<'js>, ledger: &Rc<Ledger>) -> Result<Function<'js>> {
     let noting = Rc::clone(ledger);
+    // The hook: charges steps for the error, and records an overflow of the stack. The stack frames in `sites` pass unchanged.
     let noted = move |hook: FuncArg<Object<'js>>, error: Value<'js>, sites: Value<'js>| {
         let meter = &noting.meter;
         meter.charge(STEPS_AN_ERROR);
@@ -42,7 +44,8 @@ pub(crate) fn note<'js>(ctx: &Ctx<'js>, ledger: &Rc<Ledger>) -> Result<Function<
     trace.call((Function::new(ctx.clone(), noted)?,))
 }
 
-/// Calls a function of trace.js. Returns false if the call fails, which happens only after a limit was passed.
+/// Calls the method `name` that trace.js has put on the hook, and returns its answer: `ranOut` tells whether `error` is an overflow of the
+/// stack, and `forget` removes the hook. Returns false if the call fails, which happens only after a limit was exceeded.
 fn ask<'js>(hook: &Object<'js>, name: &str, error: &Value<'js>) -> bool {
     let answer = hook.get(name).and_then(|ask: Function<'js>| ask.call((error,)));
     answer.unwrap_or_else(|_| {
@@ -51,8 +54,9 @@ fn ask<'js>(hook: &Object<'js>, name: &str, error: &Value<'js>) -> bool {
     })
 }
 
-/// Runs a function of this crate with a slightly larger stack than the program has.
+/// Runs `act` with a slightly higher stack limit than the program has, so that it works even after the program's stack ran out.
 fn with_room(ctx: &Ctx<'_>, act: impl FnOnce()) {
+    // Sets the engine's stack limit.
     // SAFETY: the runtime is the one that is running on this thread, and the call only sets two numbers in it.
     let limit = |bytes: usize| unsafe {
         qjs::JS_SetMaxStackSize(qjs::JS_GetRuntime(ctx.as_raw().as_ptr()), bytes as _);

@@ -1,5 +1,8 @@
 //! The environment of a program: the parts of the language that it can use, the function `count`, and functions that Rust
 //! calls.
+//!
+//! The *program* is a user's JavaScript. The *meter* counts its steps and memory; to *pass* a limit is to exceed it, and a *tick* is the
+//! engine's regular interrupt, at which the meter can end the program. The *ledger* holds the meter and collects the program's output.
 
 use std::rc::Rc;
 
@@ -31,7 +34,7 @@ type Language = (
     intrinsic::Promise,
 );
 
-/// Creates a new engine with its limits.
+/// Creates a JavaScript engine whose steps, memory and stack are limited by `meter`.
 pub(crate) fn engine(meter: &Rc<Meter>) -> Result<Context> {
     math::link();
     let runtime = Runtime::new_with_alloc(Counted(Rc::clone(meter)))?;
@@ -59,9 +62,11 @@ pub(crate) struct Asked<'js> {
     pub(crate) emitter: Function<'js>,
 }
 
-/// Sets up the environment of a program in a context.
+/// Prepares a new context for a program: adds `count`, makes `Math.random` throw, and makes errors and built-in functions cost steps.
+/// Returns the JavaScript helpers that Rust calls later.
 pub(crate) fn furnish<'js>(ctx: &Ctx<'js>, ledger: &Rc<Ledger>) -> Result<Asked<'js>> {
     let paying = Rc::clone(ledger);
+    // fuel.js calls this to charge for the work of built-in functions.
     let pay = Function::new(ctx.clone(), move |ctx: Ctx<'js>, steps: f64| {
         match paying.meter.charge(steps as u64) {
             true => Ok(()),
@@ -69,6 +74,7 @@ pub(crate) fn furnish<'js>(ctx: &Ctx<'js>, ledger: &Rc<Ledger>) -> Result<Asked<
         }
     })?;
     let deep = Rc::clone(ledger);
+    // fuel.js calls this to run a built-in function that recurses with a smaller stack.
     let within = Function::new(ctx.clone(), move |act: Function<'js>| -> Result<Value<'js>> {
         deep.meter.within(|| act.call(()))
     })?;
@@ -98,7 +104,7 @@ pub(crate) fn furnish<'js>(ctx: &Ctx<'js>, ledger: &Rc<Ledger>) -> Result<Asked<
     })
 }
 
-/// Returns the options for evaluating a script.
+/// Returns the options for evaluating a script, in strict mode if `strict`. `name` is its file name in stack traces.
 pub(crate) fn script(name: &str, strict: bool) -> EvalOptions {
     let mut options = EvalOptions::default();
     options.strict = strict;
@@ -123,7 +129,8 @@ pub(crate) fn complain(ctx: &Ctx<'_>, ledger: &Ledger, message: String) -> Error
     Exception::throw_type(ctx, &ledger.complain(message))
 }
 
-/// Charges for a call into Rust, and checks that a function of the program is running. If not, throws `otherwise`.
+/// Begins a call from the program into Rust, such as `emit` or `count`: charges steps for it. Throws the message `otherwise` if none of the
+/// program's functions is running, as in its top-level code.
 pub(crate) fn called(ctx: &Ctx<'_>, ledger: &Ledger, otherwise: &str) -> Result<()> {
     if !ledger.meter.charge(STEPS_A_CALL) {
         return Err(stop(ctx));

@@ -1,6 +1,12 @@
 //! The functions in Rust behind the words of a protocol, and the desk on which they find the task and leave its result.
 //!
 //! words.js has checked their arguments. They convert values to texts at once, because a handler may change a value after it was sent.
+//!
+//! The *words* are the functions that a user's protocol calls, such as `send`. A *task* is one request to the interpreter, such as to call
+//! a handler. The *outline* lists what the protocol has declared, and `handler` and `field` are indexes into it. A *deed* is a message, an
+//! answer, a timer or a note of a handler. A *claim* is a condition that must hold always or eventually. A value's *text* is the value
+//! written as in JavaScript, and `class_of` is a JavaScript function that names an object's class, so that what is no plain data can be
+//! refused.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -101,7 +107,7 @@ impl Host {
         self.refuse(ctx, message)
     }
 
-    /// Returns the text of a value. `name` is what an error calls the value.
+    /// Converts a JavaScript value to its text, or throws if it is no plain data. `name` is what the error calls the value.
     fn text<'js>(
         &self,
         ctx: &Ctx<'js>,
@@ -112,13 +118,13 @@ impl Host {
         Ok(self.write(ctx, class_of, &value, || name)?.to_string())
     }
 
-    /// Returns the value that has this text.
+    /// Parses a text back into a new JavaScript value, and charges steps for it.
     fn value<'js>(&self, ctx: &Ctx<'js>, text: String) -> Result<Value<'js>> {
         self.pay(ctx, text.len())?;
         read(ctx, &text)
     }
 
-    /// Adds a field to the outline. `initial` is the text of its first value.
+    /// Adds a field of the nodes' state to the outline. With `is_on_disk` it survives a crash. `initial` is the text of its first value.
     fn field(&self, _: &Ctx<'_>, name: String, is_on_disk: bool, initial: String) -> Result<()> {
         self.desk.borrow_mut().outline.fields.push(Field { name, is_on_disk, initial: initial.into() });
         Ok(())
@@ -131,13 +137,14 @@ impl Host {
         Ok(())
     }
 
-    /// Adds a claim to the outline.
+    /// Adds the claim in this line of the protocol to the outline. It must hold always if `is_always`, and otherwise eventually.
     fn claim(&self, _: &Ctx<'_>, name: String, is_always: bool, line: u32) -> Result<()> {
         self.desk.borrow_mut().outline.claims.push(Claim { name, is_always, line });
         Ok(())
     }
 
-    /// Adds a planned request to the outline, which keeps them sorted by their time `at`, in milliseconds.
+    /// Adds a planned request to the outline: at `at` milliseconds, `node` gets a request for `handler` with the text `value`. The plan
+    /// stays sorted by time.
     fn plan(&self, _: &Ctx<'_>, at: u32, node: u16, handler: u8, value: String) -> Result<()> {
         let plan = &mut self.desk.borrow_mut().outline.plan;
         plan.insert(
@@ -161,7 +168,7 @@ impl Host {
         read(ctx, &text)
     }
 
-    /// Builds the list `asked` from its text, and marks it as read.
+    /// Builds `asked`, the list of the requests made so far, for a claim to read. Marks the list as read.
     fn asked<'js>(&self, ctx: &Ctx<'js>) -> Result<Value<'js>> {
         self.desk.borrow_mut().read |= ASKED;
         let text = self.desk.borrow().asked.clone();
@@ -169,7 +176,7 @@ impl Host {
         read(ctx, &text)
     }
 
-    /// Sends a message to a set of nodes: bit `n` stands for node `n`.
+    /// Records that the message `body` is sent to `handler` at each node in the set `to`, in which bit `n` stands for node `n`.
     fn send<'js>(
         &self,
         ctx: &Ctx<'js>,

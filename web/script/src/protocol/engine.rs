@@ -1,4 +1,9 @@
 //! An engine with one protocol loaded, and the tasks that it does.
+//!
+//! A *protocol* is a user's JavaScript that all nodes run. A *task* is one request to it, such as to call a handler or to judge a *claim*,
+//! a condition that must hold. A node's state is its *fields*, each stored as text. The *desk* holds a task's input and its *deeds*: the
+//! messages, answers, timers and notes. *Steps* measure the engine's work, and to *pass* a limit is to exceed it. words.js defines the
+//! functions that a protocol can call.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -58,8 +63,10 @@ impl From<rquickjs::Error> for Stopped {
 }
 
 impl Engine {
-    /// Runs the code outside of a protocol's handlers within so many steps, and makes constant all that it has declared.
+    /// Creates an engine for the protocol `code` on so many nodes. Runs the code outside of its handlers within `steps`, and then freezes
+    /// all that it has declared, so that handlers cannot hide state there.
     pub(super) fn load(code: &str, nodes: u16, steps: u64) -> Result<Engine, Mistake> {
+        // Setting up an engine can fail only for lack of memory, so any error there is reported as that.
         let full = |_| of_limit(Limit::Memory, None);
         let meter = Rc::new(Meter::new(Limits { steps: u64::MAX, memory: MEMORY, output: 0 }));
         let context = engine(&meter).map_err(full)?;
@@ -72,6 +79,7 @@ impl Engine {
         let (ledger, desk) = (Rc::new(Ledger::new(meter)), Rc::<RefCell<Desk>>::default());
         let (driver, handle, class_of, tell) = context.with(|ctx| {
             let tell = furnish(&ctx, &ledger).map_err(full)?.tell;
+            // Evaluates a script of this crate whose value is a function.
             let ours = |text: &str| ctx.eval_with_options::<Function, _>(text, script("splitbrain", true));
             let loaded = ledger.meter.within(|| {
                 let host = functions(&ctx, &desk, &ledger)?;
@@ -84,6 +92,7 @@ impl Engine {
                 seal.call::<_, ()>((constants, code))?;
                 let shows = driver.get::<_, Function>("finish")?.call(())?;
                 desk.borrow_mut().outline.shows = shows;
+                // Keeps a function of words.js for later tasks.
                 let save =
                     |name| driver.get::<_, Function>(name).map(|function| Persistent::save(&ctx, function));
                 Ok((
@@ -103,7 +112,7 @@ impl Engine {
         Ok(engine)
     }
 
-    /// Returns true if this engine has loaded that protocol.
+    /// Returns true if this engine has loaded exactly this `code` for this number of nodes, so that it can be used again.
     pub(super) fn runs(&self, code: &str, nodes: u16) -> bool {
         // In WebAssembly `==` compares texts byte by byte, which would take a twentieth of a call.
         let ((ours, our_rest), (theirs, their_rest)) =
@@ -115,12 +124,13 @@ impl Engine {
                 .all(|(&one, &other)| u64::from_ne_bytes(one) == u64::from_ne_bytes(other))
     }
 
-    /// Returns true if the engine must not be used again, because a task has passed a limit or left something behind.
+    /// Returns true if the engine must not be used again, because a task has exceeded a limit or left a promise behind.
     pub(super) fn is_spent(&self) -> bool {
         self.ledger.meter.passed().is_some() || self.has_waited.get()
     }
 
-    /// Does a task within so many steps.
+    /// Does a task within so many steps: returns what the protocol declares, calls a handler, judges claims, labels a node, or looks up a
+    /// part of a value. The error is the protocol's mistake, with its line if that is known.
     pub(super) fn run(&self, task: &Task, steps: u64) -> Result<Answer, Mistake> {
         let line = if let Task::Handle(call) = task { self.line_of(call.handler) } else { None };
         let answer = self.context.with(|ctx| {
@@ -146,6 +156,7 @@ impl Engine {
                 Task::Read { text, path } => {
                     let text = read(&ctx, text)
                         .and_then(|value| self.call::<String>(&ctx, "at", (value, path.clone())));
+                    // The value is typed by a person and is no part of the protocol, so the mistake gets no line and no `SyntaxError:`.
                     let without_class = |mistake: Mistake| {
                         Mistake::new(None, mistake.message.trim_start_matches("SyntaxError: "))
                     };
@@ -157,7 +168,8 @@ impl Engine {
         answer.map_err(|mistake| Mistake { line: mistake.line.or(line), ..mistake })
     }
 
-    /// Calls a handler. If a field cannot be stored as text, the call is repeated to learn the last line that touched the field.
+    /// Calls a handler, and returns its changed fields and its deeds, or its mistake. If a field cannot be stored as text, the call is
+    /// repeated to learn the last line that touched the field.
     fn handle(&self, ctx: &Ctx<'_>, call: &Call, steps: u64) -> Result<Reaction, Mistake> {
         match self.react(ctx, call, false) {
             Ok(reaction) => self.settled(ctx, Ok(reaction)),
@@ -173,7 +185,8 @@ impl Engine {
         }
     }
 
-    /// Calls a handler, and converts the fields that it has read or set to texts. With `traces`, the line of each access is remembered.
+    /// Calls a handler once, for `handle`, and converts the fields that it has read or set to texts, to find those that changed. With
+    /// `traces`, the line of each access is remembered.
     fn react(&self, ctx: &Ctx<'_>, call: &Call, traces: bool) -> Result<Reaction, Stopped> {
         self.lay_out(&call.state).dice = call.dice;
         let value = call.value.as_ref().map(|text| read(ctx, text)).transpose()?;
@@ -182,6 +195,7 @@ impl Engine {
         let touched: Array = self.handle.clone().restore(ctx)?.call(arguments)?;
         let mut writer = Writer::new(self.class_of.clone().restore(ctx)?);
         let name = |field: u8| self.desk.borrow().outline.fields[usize::from(field)].name.clone();
+        // Converts the reason why a field has no text into the error of this call.
         let refused = |field, refusal: Refusal| match refusal.sentence(&name(field), name) {
             Ok(sentence) => Stopped::Field(field, sentence),
             Err(error) => Stopped::Threw(error),
@@ -207,7 +221,8 @@ impl Engine {
         Ok(Reaction { changed, deeds: std::mem::take(&mut desk.deeds), dice: desk.dice })
     }
 
-    /// Judges a claim. One that throws does not hold. One that passes a limit ends the task, because the engine is then spent.
+    /// Evaluates the claim with this index on the states on the desk, and returns whether it holds and which fields it read. A claim that
+    /// throws does not hold. One that exceeds a limit ends the task, because the engine is then spent.
     fn judge(&self, ctx: &Ctx<'_>, claim: u8, steps: u64) -> Result<Verdict, Mistake> {
         self.ledger.meter.refuel(steps);
         let line = self.desk.borrow().outline.claims.get(usize::from(claim)).map(|claim| claim.line);
@@ -224,7 +239,8 @@ impl Engine {
         }
     }
 
-    /// Puts the fields of these nodes on the desk, clears the last task's reads and deeds, and returns the desk.
+    /// Prepares the desk for a task and returns it: puts `states`, the texts of the nodes' fields, on it, and clears the last task's reads
+    /// and deeds.
     fn lay_out(&self, states: &[Rc<str>]) -> std::cell::RefMut<'_, Desk> {
         let mut desk = self.desk.borrow_mut();
         states.clone_into(&mut desk.states);
@@ -273,7 +289,8 @@ impl Engine {
     }
 }
 
-/// Converts an exception, or a limit that was passed, into a mistake.
+/// Returns the value of a call into the protocol, or a mistake if it threw or exceeded a limit. `tell` is a JavaScript function that gives
+/// an exception's text and stack trace, and `code` is the protocol's source.
 fn settled<'js, T>(
     ctx: &Ctx<'js>,
     result: rquickjs::Result<T>,
@@ -301,6 +318,7 @@ fn constants(code: &str) -> String {
     const RESERVED: &str = "__proto__ arguments await break case catch class const continue debugger default delete do else enum eval export \
         extends false finally for function if implements import in instanceof interface let new null package private protected public \
         return static super switch this throw true try typeof var void while with yield";
+    // True for a character that can be part of a name.
     let is_part = |letter: char| letter.is_alphanumeric() || matches!(letter, '_' | '$');
     let mut names: Vec<&str> = code.split(|letter| !is_part(letter)).collect();
     names.retain(|name| {

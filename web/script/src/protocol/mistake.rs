@@ -8,7 +8,8 @@ use crate::ledger::Ledger;
 use crate::limits::MESSAGE;
 use crate::meter::Limit;
 
-/// Returns the mistake of a task that passed a limit in this line.
+/// Returns the mistake of a protocol that exceeded a limit in this line, if the line is known. It is *portable* if it happens on every
+/// machine, which is not so for memory and stack.
 pub(super) fn of_limit(limit: Limit, line: Option<u32>) -> Mistake {
     let (message, is_portable) = match limit {
         Limit::Memory => ("it used too much memory: keep less at once", false),
@@ -23,10 +24,12 @@ pub(super) fn of_limit(limit: Limit, line: Option<u32>) -> Mistake {
     Mistake { line, message: message.into(), is_portable }
 }
 
-/// Returns the line of the first loop such as `while (true) {}` or `for (;;);`, from the line `from` on.
+/// Returns the line of the first empty loop, such as `while (true) {}` or `for (;;);`, from the line `from` on or, without `from`, in all
+/// of `code`; none if there is none. It is the line to blame when a protocol runs for too long.
 ///
 /// The engine knows lines only for calls and operators. It blames a loop without any on the statement before.
 pub(super) fn empty_loop(code: &str, from: Option<u32>) -> Option<u32> {
+    // `Some(true)` if the text after `while` or `for` is a head without calls or operators other than `!`, and then an empty body.
     let is_empty_loop = |rest: &str| {
         let (head, body) = rest.trim_start().strip_prefix('(')?.split_once(')')?;
         let is_plain = head.chars().all(|letter| letter.is_alphanumeric() || " ;!".contains(letter));
@@ -38,7 +41,8 @@ pub(super) fn empty_loop(code: &str, from: Option<u32>) -> Option<u32> {
     loops.map(|(at, _)| code[..at].matches('\n').count() as u32 + 1).filter(|&line| Some(line) >= from).min()
 }
 
-/// Returns the mistake for an exception, from its text and its stack trace.
+/// Returns the mistake for an exception, from its text and its stack trace. `ledger` tells whether this crate threw it; such a message
+/// needs no further explanation.
 pub(super) fn of_thrown(ledger: &Ledger, text: &str, stack: &str) -> Mistake {
     let ours =
         text.split_once(": ").map(|(_, message)| message).filter(|message| ledger.is_complaint(message));
@@ -50,7 +54,8 @@ pub(super) fn of_thrown(ledger: &Ledger, text: &str, stack: &str) -> Mistake {
     Mistake::new(place(stack).map(|(line, _)| line), shortened(&message, MESSAGE))
 }
 
-/// Says what to do about an error of the language, if it comes from a rule of protocols.
+/// Returns advice for the JavaScript error `text`, if the protocol tried to change a constant or used something that is missing here, such
+/// as `Date`; otherwise none.
 fn explain(text: &str) -> Option<&'static str> {
     let is_frozen = ["is read-only", "not extensible", "not configurable", "could not delete"];
     if text.starts_with("TypeError: ") && is_frozen.iter().any(|words| text.contains(words)) {

@@ -34,6 +34,8 @@ const STEPS_WHEN_USED: u64 = 900_000;
 pub struct Protocols(RefCell<Vec<Engine>>);
 
 impl Interpreter for Protocols {
+    /// Does `task` for the protocol `code` on so many nodes, in the engine that is kept for it. Uses a new engine if there is none, if the
+    /// task is `Load`, or if the kept one exceeds a limit or is left with a promise.
     fn run(&self, code: &str, nodes: u16, task: &Task) -> Result<Answer, Mistake> {
         let mut engines = self.0.borrow_mut();
         if let Some(place) = engines.iter().position(|engine| engine.runs(code, nodes)) {

@@ -51,7 +51,8 @@ impl<'a, 'js> Reader<'a, 'js> {
         })
     }
 
-    /// Reads a list after its opening bracket. A comma without an element before it is a hole.
+    /// Reads a list after its opening bracket. A comma without an element before it is a hole, as in `[1, , 3]`. `depth` is the nesting
+    /// left for its elements.
     fn list(&mut self, depth: u32) -> Result<Value<'js>> {
         let list = Array::new(self.ctx.clone())?;
         let (mut length, mut ends_with_hole) = (0, false);
@@ -69,7 +70,7 @@ impl<'a, 'js> Reader<'a, 'js> {
         Ok(list.into_value())
     }
 
-    /// Reads an object after its opening brace.
+    /// Reads an object after its opening brace. `depth` is the nesting left for its values.
     fn object(&mut self, depth: u32) -> Result<Value<'js>> {
         let object = Object::new(self.ctx.clone())?;
         while !self.takes('}') {
@@ -132,7 +133,7 @@ impl<'a, 'js> Reader<'a, 'js> {
         word
     }
 
-    /// Skips white space. Then reads this ASCII character and returns true, if it is the next one.
+    /// Skips white space, and then consumes the ASCII character `letter` if it comes next. Returns true if it did.
     fn takes(&mut self, letter: char) -> bool {
         self.rest = self.rest.trim_ascii_start();
         let is_next = self.rest.bytes().next().map(char::from) == Some(letter);
@@ -153,7 +154,7 @@ impl<'a, 'js> Reader<'a, 'js> {
     }
 }
 
-/// Returns false for words such as `inf`, which Rust reads as numbers and JavaScript does not.
+/// Returns true if a word that Rust parses as a float is a number in JavaScript too. Words such as `inf` are not.
 fn is_number(word: &str) -> bool {
     matches!(word, "NaN" | "Infinity" | "-Infinity") || word.ends_with(|last: char| last.is_ascii_digit())
 }

@@ -1,6 +1,8 @@
 //! Writes a value as text, as a program would write it, and refuses what a text cannot hold.
 //!
 //! Unlike JSON the text keeps `undefined`, `NaN`, `Infinity`, `-0` and the holes of a list, so `read` gives the same value back.
+//!
+//! A *field* is one variable of a node's state in a user's protocol, known by its number. Fields are stored as text between steps.
 
 use std::collections::HashMap;
 use std::fmt::Write as _;
@@ -27,6 +29,7 @@ pub(super) enum Refusal {
 }
 
 impl From<rquickjs::Error> for Refusal {
+    /// Treats a text that is no valid Unicode as a value that cannot be written, and any other error as the program's exception.
     fn from(error: rquickjs::Error) -> Refusal {
         match error {
             rquickjs::Error::Utf8(_) => {
@@ -49,6 +52,7 @@ pub(super) struct Writer<'js> {
 }
 
 impl<'js> Writer<'js> {
+    /// Creates a writer. `class_of` names the class of an object that is not plain; its prototypes also lead to `Object.prototype`.
     pub(super) fn new(class_of: Function<'js>) -> Writer<'js> {
         let plain = class_of.get_prototype().and_then(|function| function.get_prototype());
         Writer { class_of, plain, text: String::new(), fields: None }
@@ -61,7 +65,8 @@ impl<'js> Writer<'js> {
         Ok(self.text.as_str().into())
     }
 
-    /// Returns the text of a field. A list that stands in two places would be two lists after the step, so it is refused.
+    /// Returns the text of `value`, which the field numbered `field` holds. Refuses a list or an object that this writer has already seen
+    /// in a field, unless it is frozen: read back from text, it would be two separate ones.
     pub(super) fn field(&mut self, field: u8, value: &Value<'js>) -> Result<Rc<str>, Refusal> {
         self.fields.get_or_insert_default().0 = field;
         self.text(value)
@@ -69,6 +74,7 @@ impl<'js> Writer<'js> {
 
     /// Writes a value in which lists and objects are nested at most `depth` deep.
     fn value(&mut self, value: &Value<'js>, depth: u32) -> Result<(), Refusal> {
+        // Refuses the value because it holds `what`, which is no plain data.
         let not_plain = |what: &str| Err(Refusal::NotPlain(format!("holds {what}")));
         match (value.type_of(), value.as_object()) {
             (Type::Int, _) => _ = write!(self.text, "{}", value.as_int().unwrap_or(0)),
@@ -171,8 +177,8 @@ impl<'js> Writer<'js> {
         Ok(())
     }
 
-    /// Records that the current field holds this list or object, and refuses one that was seen before, unless it is frozen.
-    /// Does nothing for a value that is no field, such as a message.
+    /// Records that the current field holds this list or object, and refuses one that was seen before, unless it is frozen. Does nothing
+    /// for a value that is no field, such as a message. `what` is `list` or `object`, for the error.
     fn note_seen(&mut self, object: &Object<'js>, what: &'static str) -> Result<(), Refusal> {
         let Some((field, seen)) = &mut self.fields else { return Ok(()) };
         let Some(first) = seen.insert(object.clone(), *field) else { return Ok(()) };
@@ -182,7 +188,8 @@ impl<'js> Writer<'js> {
 }
 
 impl Refusal {
-    /// Returns the sentence about a value called `name`, or the error that the program threw. `field` gives the name of a field.
+    /// Explains to the author why the value called `name` cannot be written. `field` gives the name of a field from its number. If the
+    /// program threw, returns that error instead.
     pub(super) fn sentence(
         self,
         name: &str,

@@ -49,10 +49,12 @@ pub struct Violation {
     pub why: String,
 }
 
-/// Returns all properties that are checked, or the claims of a user's protocol.
+/// Returns each property that is checked in this run, with its first violation so far. If the nodes run a user's protocol, returns its
+/// claims instead, which are the properties that it states itself, and the check that no handler fails.
 pub(crate) fn checks(run: &Run) -> Vec<Check> {
     let watch = run.timeline().subject();
     let roster = watch.roster();
+    // Builds the entry of one property or claim, and looks up its violation by its name.
     let check = |name, sentence, citation, claim| {
         let violation = watch.verdicts().named(name).map(|violation| {
             let names: Vec<String> = violation.nodes.iter().map(|&node| roster.name(node)).collect();

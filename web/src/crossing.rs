@@ -26,6 +26,7 @@ const SAFE: f64 = 9_007_199_254_740_991.0;
 
 #[wasm_bindgen]
 extern "C" {
+    /// JavaScript's deep copy. Fails if the value cannot be copied, or if one of its getters throws.
     #[wasm_bindgen(catch, js_name = structuredClone)]
     fn structured_clone(value: &JsValue) -> Result<JsValue, JsValue>;
 }
@@ -77,7 +78,7 @@ pub(crate) fn whole_if_any(what: &str, value: &JsValue) -> Result<Option<u64>, M
     if value.is_undefined() || value.is_null() { Ok(None) } else { whole(what, value).map(Some) }
 }
 
-/// Reads a budget in milliseconds of real time, at most ten minutes.
+/// Reads how long a call may work, in milliseconds of real time. Fails unless it is a number from 0 to ten minutes.
 pub(crate) fn budget(value: &JsValue) -> Result<f64, Mistake> {
     match value.as_f64() {
         Some(ms) if (0.0..=600_000.0).contains(&ms) => Ok(ms),

@@ -16,7 +16,8 @@ thread_local! {
     static INTERPRETER: RefCell<Option<Function>> = const { RefCell::new(None) };
 }
 
-/// Returns a new engine for a run, with its own cache of answers.
+/// Creates the engine through which a run calls users' MapReduce programs. It uses the page's interpreter, and has its own cache of
+/// answers.
 #[must_use]
 pub fn engine() -> Engine {
     Engine::new(Rc::new(JsInterpreter))

@@ -19,15 +19,18 @@ impl From<&str> for Mistake {
 }
 
 impl From<Mistake> for JsError {
+    /// Converts a mistake to the `Error` that JavaScript gets, with its sentence shortened.
     fn from(mistake: Mistake) -> JsError {
         JsError::new(&short(&mistake.0))
     }
 }
 
-/// Shortens a sentence that quotes a long input. The page shows the sentence, and the input may have several megabytes.
+/// Cuts the middle out of a sentence of more than 400 characters. The page shows the sentence, and it may quote an input of several
+/// megabytes.
 fn short(sentence: &str) -> String {
     const FIRST: usize = 300;
     const LAST: usize = 100;
+    // Returns the byte offset of each character.
     let starts = || sentence.char_indices().map(|(place, _)| place);
     match (starts().nth(FIRST), starts().rev().nth(LAST - 1)) {
         (Some(end), Some(start)) if end < start => format!("{}…{}", &sentence[..end], &sentence[start..]),

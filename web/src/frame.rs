@@ -1,4 +1,6 @@
 //! The state of the cluster at one moment, as the page draws it. With a frame, the page can draw any time until the next step.
+//!
+//! The *world* is the simulated cluster, and the *watch* holds the checkers that observe it.
 
 use crate::flight::{self, Flight};
 use crate::job::{self, Job};
@@ -118,7 +120,7 @@ pub struct Verdict {
     pub broken: u32,
 }
 
-/// Returns the frame of the present moment.
+/// Collects everything that the page draws of the run's present moment.
 pub(crate) fn frame(run: &Run) -> Frame {
     let timeline = run.timeline();
     let (world, watch) = (timeline.world(), timeline.subject());
@@ -178,6 +180,7 @@ fn qualities(world: &World<Member>, config: &Config) -> Vec<LinkQuality> {
         .collect()
 }
 
+/// Converts a ratio to thousandths, rounded down.
 fn per_mille(ratio: Ratio) -> u32 {
     (u64::from(ratio.of) * 1_000 / u64::from(ratio.out_of.max(1))) as u32
 }

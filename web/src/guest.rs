@@ -8,12 +8,12 @@ thread_local! {
     static GUEST: RefCell<Option<Guests>> = const { RefCell::new(None) };
 }
 
-/// Sets the guest for the runs that are opened from now on.
+/// Sets the runner of the user's Raft program for the runs that are opened from now on; none removes it.
 pub fn set_guest(guests: Option<Guests>) {
     GUEST.set(guests);
 }
 
-/// Returns the guest that was set last.
+/// Returns the runner of the user's Raft program that was set last; none if no program is set.
 pub(crate) fn current_guest() -> Option<Guests> {
     GUEST.with_borrow(Option::clone)
 }

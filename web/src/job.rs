@@ -169,7 +169,7 @@ pub struct Assignment {
 }
 
 impl JobInput {
-    /// Converts the job for the core crate.
+    /// Converts the page's description of a job to the job that the simulator runs.
     pub(crate) fn job(&self) -> mapreduce::Job {
         let inputs = self.inputs.iter().map(|input| Input::new(&input.name, &input.text)).collect();
         let JobInput { app, reduce_tasks, records, combine, skip_bad_records, .. } = self;
@@ -183,7 +183,7 @@ impl JobInput {
         })
     }
 
-    /// Returns the hashes of the texts that are bundled with the page.
+    /// Returns the hashes of this job's inputs that are bundled with the page. A saved run needs only the hash of such a text.
     pub(crate) fn bundled(&self) -> impl Iterator<Item = Hash> {
         let bundled = self.inputs.iter().filter(|input| input.bundled);
         bundled.map(|input| mapreduce::Bytes::from(input.text.as_str()).hash())
@@ -193,6 +193,7 @@ impl JobInput {
 /// Returns the job that is running, or the last job that ran; none if the coordinator has no job or is down.
 pub(crate) fn job(world: &World<Member>, watch: &Watch) -> Option<Job> {
     let view = latest_job(world, watch.roster())?;
+    // Returns the name of the input of the map task with this number.
     let input = |map: u32| view.job.input(map).map_or_else(String::new, |input| input.name.to_string());
     let spec = view.job.spec();
     Some(Job {

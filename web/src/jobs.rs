@@ -21,7 +21,8 @@ use wasm_bindgen::{JsError, JsValue};
 
 #[wasm_bindgen]
 impl Playground {
-    /// Checks a program that the user wrote. Returns the problem, or undefined if there is none.
+    /// Checks that a user's MapReduce program in JavaScript loads and has its functions, without running a job. Returns the problem, or
+    /// undefined if there is none.
     #[wasm_bindgen(js_name = checkScript, unchecked_return_type = "ScriptProblem | undefined")]
     pub fn check_script(&self, #[wasm_bindgen(unchecked_param_type = "string")] code: &JsValue) -> Answer {
         let code = mapreduce::Bytes::from(text("a program", code)?.as_str());
@@ -31,8 +32,9 @@ impl Playground {
         }
     }
 
-    /// Runs a job sequentially, without a cluster. Returns the problem of its program, or undefined if there is none. A failure on a
-    /// single record is not reported if the job skips bad records.
+    /// Tries a job sequentially, without a cluster, to find mistakes before it is submitted. Returns the problem of its program, or
+    /// undefined if there is none. A failure on a single record is not reported if the job skips bad records. Throws if the job's size is
+    /// not allowed.
     #[wasm_bindgen(js_name = tryJob, unchecked_return_type = "ScriptProblem | undefined")]
     pub fn try_job(&self, #[wasm_bindgen(unchecked_param_type = "JobInput")] job: &JsValue) -> Answer {
         let input: job::JobInput = take("a job", job)?;
@@ -90,8 +92,8 @@ impl Playground {
         Ok(give(&files(&self.run))?)
     }
 
-    /// Returns up to `count` bytes of a file on a node's disk as text, starting with byte `from`. Returns an empty text if the
-    /// file does not exist.
+    /// Returns up to `count` bytes of the file `name` on the disk of the node `at` as text, starting with byte `from`. Returns an empty
+    /// text if the file does not exist.
     pub fn file(
         &self,
         #[wasm_bindgen(unchecked_param_type = "NodeId")] at: &JsValue,
@@ -196,6 +198,7 @@ fn attempts(run: &Run) -> Vec<Attempt> {
 /// Returns all files in the shared file system and on the workers' disks, except for the inputs.
 fn files(run: &Run) -> Vec<StoredFile> {
     let world = run.timeline().world();
+    // Yields the node with its disk, or nothing if it has no files to show.
     let on = |at: NodeId| disk(world, at).into_iter().map(move |store| (at, store));
     let all = world
         .ids()
@@ -206,16 +209,18 @@ fn files(run: &Run) -> Vec<StoredFile> {
         .collect()
 }
 
-/// Returns up to `count` bytes of a file as text, starting with byte `from`; empty if the file does not exist.
+/// Returns up to `count` bytes of a file of the node `at` as text, starting with byte `from`; empty if the file does not exist.
 fn file(run: &Run, at: NodeId, name: &str, from: u64, count: u64) -> String {
     let files = disk(run.timeline().world(), at).map(|store| &store.files);
     let found = files.and_then(|files| files.iter().find(|(known, _)| known.to_string() == name));
     let text = found.map(|(_, file)| file.text()).unwrap_or_default();
+    // Moves a byte offset back into the text and to the start of a character.
     let place = |at: u64| text.floor_char_boundary(usize::try_from(at).unwrap_or(usize::MAX).min(text.len()));
     text[place(from)..place(from.saturating_add(count))].to_owned()
 }
 
-/// Returns the files of the store or of a worker; none for other nodes, and while the node is down.
+/// Returns the files of the node `at` if it is a worker or the store, which is the shared file system; none for other nodes, and while the
+/// node is down.
 fn disk(world: &World<Member>, at: NodeId) -> Option<&StoreView> {
     match world.view(at)? {
         View::Store(store) => Some(store),

@@ -67,7 +67,7 @@ pub struct Entry {
     pub number: Option<u64>,
 }
 
-/// Returns up to `count` entries of each server's log, starting with index `from`.
+/// Returns up to `count` entries of each server's log, starting with index `from`. `count` is limited to `MOST`.
 pub(crate) fn logs(run: &Run, from: u64, count: u64) -> Vec<LogRow> {
     let (world, roster) = (run.timeline().world(), run.timeline().subject().roster());
     let after = from.saturating_sub(1);
@@ -76,6 +76,8 @@ pub(crate) fn logs(run: &Run, from: u64, count: u64) -> Vec<LogRow> {
     let none = Log::new();
     let name = |node| roster.name(node);
     let names = Names(&name);
+    // Builds one server's row: from its memory if it is up, otherwise from its disk. A guest is a user's own Raft program. Only it can read
+    // what it has saved, so its whole log is shown as durable.
     let row = |server: NodeId| {
         let state = durable(world, server);
         let (disk, is_guest) =
@@ -106,7 +108,7 @@ pub(crate) fn logs(run: &Run, from: u64, count: u64) -> Vec<LogRow> {
     roster.servers().map(row).collect()
 }
 
-/// Converts a log entry for the page.
+/// Converts a log entry for the page. `link` is the entry with its index, and `names` names the servers in a change of the members.
 fn entry(link: &Link<Command>, names: Names<'_>) -> Entry {
     let command = link.entry.command();
     Entry {

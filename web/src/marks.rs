@@ -51,7 +51,7 @@ pub(crate) fn ahead(run: &Run, at: Time, mut keep_going: impl FnMut() -> bool) -
     Ahead { until: until.0, marks: marks.iter().map(|seen| mark(seen, roster)).collect() }
 }
 
-/// Returns the marks of the current branch, starting with number `since`.
+/// Returns the timeline's marks on the current branch of the run, without the first `since`, so that the page can fetch only new ones.
 pub(crate) fn marks(run: &Run, since: u64) -> Vec<Mark> {
     let roster = run.timeline().subject().roster();
     let since = usize::try_from(since).unwrap_or(usize::MAX);
@@ -61,6 +61,7 @@ pub(crate) fn marks(run: &Run, since: u64) -> Vec<Mark> {
 /// Converts a mark for the page, and adds its text.
 fn mark(seen: &Seen, roster: Roster) -> Mark {
     let name = seen.node.map_or_else(String::new, |node| roster.name(node));
+    // Builds this event's mark without a term and a role.
     let plain = |kind, text| Mark {
         at: seen.at.0,
         step: seen.step,

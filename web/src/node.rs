@@ -142,9 +142,11 @@ pub struct Write {
     pub what: String,
 }
 
-/// Returns all nodes, in order.
+/// Converts the state of every node for the page, in the order of their numbers. `watch` has the nodes' names and kinds and, in `claims`,
+/// what is known of a user's protocol.
 pub(crate) fn nodes(world: &World<Member>, watch: &Watch) -> Vec<Node> {
     let roster = watch.roster();
+    // Converts one node; none if the cluster has no node with this number.
     let node = |id: NodeId| {
         let (view, kind) = (world.view(id), roster.kind(id)?);
         let claims = watch.claims().filter(|_| kind == Kind::Scripted);
@@ -219,7 +221,7 @@ fn writes(world: &World<Member>, id: NodeId, names: Names<'_>) -> Vec<Write> {
         .collect()
 }
 
-/// Describes a batch of writes: the first one, and the number of the others.
+/// Describes a batch of disk writes in a few words: the first one, and the number of the others. `names` gives the names of nodes.
 fn describe_batch(batch: &Batch<Member>, names: Names<'_>) -> String {
     let first = batch.first().map_or_else(|| "nothing".to_owned(), |first| written(first, names));
     match batch.len().saturating_sub(1) {

@@ -128,6 +128,7 @@ pub(crate) fn operations(run: &Run, count: u64) -> Vec<Way> {
 
 /// Converts an operation and its path through the cluster for the page.
 fn way(operation: &operations::Operation) -> Way {
+    // These three convert a node on the path, an entry in a log and a server's reply for the page.
     let station = |&operations::Station { node, moment }: &operations::Station| Station {
         node,
         at: moment.at.0,

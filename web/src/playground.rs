@@ -3,6 +3,9 @@
 //!
 //! No argument can make the engine trap or damage the instance. Arguments of any type are accepted and checked here. A wrong
 //! one causes an `Error`, and the playground stays as it was.
+//!
+//! A *step* is one event of the simulation. A *script* is a recorded run as JSON, and its `saved` is the moment at which it was recorded. A
+//! *branch* is one course of the run; acting in the past begins a new one.
 
 use crate::clock::Deadline;
 use crate::crossing::{budget, give, take, text, whole, whole_if_any};
@@ -28,7 +31,7 @@ pub struct Playground {
 }
 
 impl Playground {
-    /// Returns the run.
+    /// Returns the run inside, for Rust code such as the extras module. JavaScript cannot call this.
     #[must_use]
     pub fn run(&self) -> &Run {
         &self.run
@@ -41,7 +44,7 @@ struct KnownText {
     text: String,
 }
 
-/// Reads the optional list of texts that a script may refer to by their hashes.
+/// Reads the list of job inputs that a script may refer to by their hashes; `undefined` gives an empty list.
 fn known_texts(texts: &JsValue) -> Result<Vec<String>, JsError> {
     if texts.is_undefined() {
         return Ok(Vec::new());
@@ -124,7 +127,7 @@ impl Playground {
         Ok(give(&self.run.seek(to, || deadline.is_ahead())?)?)
     }
 
-    /// Does an action at the present moment. In the past, this creates a new branch and switches to it.
+    /// Does an action, such as a crash or a client's put, at the present moment. In the past, this creates a new branch and switches to it.
     #[wasm_bindgen(unchecked_return_type = "Moment")]
     pub fn act(&mut self, #[wasm_bindgen(unchecked_param_type = "Action")] action: &JsValue) -> Answer {
         let act = take("an action", action)?;
@@ -232,7 +235,8 @@ impl Playground {
         Ok(give(&marks::marks(&self.run, since))?)
     }
 
-    /// Returns the marks that will follow up to a time if the user does not act before. The run stays where it is.
+    /// Returns the timeline marks that will follow up to the time `at` if the user does not act before. Looks less far if the budget in
+    /// real milliseconds is used up. The run stays where it is.
     #[wasm_bindgen(unchecked_return_type = "Ahead")]
     pub fn ahead(
         &self,
@@ -244,7 +248,7 @@ impl Playground {
         Ok(give(&marks::ahead(&self.run, at, || deadline.is_ahead()))?)
     }
 
-    /// Returns all rules, and whether each is on.
+    /// Returns all rules of the protocols that a user can switch off, and whether each is on.
     #[wasm_bindgen(unchecked_return_type = "Rule[]")]
     pub fn rules(&self) -> Answer {
         Ok(give(&rules::rules(&self.run))?)
@@ -261,7 +265,7 @@ impl Playground {
         Ok(self.run.script_of(branch)?)
     }
 
-    /// Returns the fingerprint of all steps up to the present moment, as 16 hexadecimal digits.
+    /// Returns a hash of all steps up to the present moment, as 16 hexadecimal digits. It shows whether two runs took the same steps.
     #[must_use]
     pub fn fingerprint(&self) -> String {
         format!("{:016x}", self.run.timeline().world().fingerprint())

@@ -14,12 +14,12 @@ thread_local! {
     static RUNTIME: RefCell<Runtime> = RefCell::default();
 }
 
-/// Sets the runtime for the runs that are opened from now on.
+/// Sets the runtime, which gives a run the interpreter of users' protocols, for the runs that are opened from now on.
 pub fn set_runtime(runtime: Runtime) {
     RUNTIME.set(runtime);
 }
 
-/// Returns the runtime that was set last.
+/// Returns the runtime that was set last; before that, one without an interpreter.
 #[must_use]
 pub fn runtime() -> Runtime {
     RUNTIME.with_borrow(Runtime::clone)
@@ -56,7 +56,8 @@ impl From<scripted::Mistake> for ProtocolMistake {
     }
 }
 
-/// Returns what a frame says of the run's protocol; none if it has none.
+/// Returns what the page shows of a user's protocol at this moment; none if the nodes run none. `watch.claims()` is the checker that
+/// follows such a protocol.
 pub(crate) fn frame(world: &World<Member>, watch: &Watch) -> Option<ProtocolFrame> {
     let claims = watch.claims()?;
     let on_disk = claims.program().outline().fields.iter().filter(|field| field.is_on_disk);

@@ -4,7 +4,7 @@ import { spawnSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "vitest";
-import { errorText } from "../../www/src/text/format.js";
+import { errorText } from "../../www/src/parse-and-format/format.js";
 
 export const ROOT = join(import.meta.dirname, "../..");
 

@@ -8,7 +8,7 @@ import initLabs, * as labs from "splitbrain/labs";
 import { expect } from "vitest";
 import { guestFile } from "../../www/src/connection/guest.js";
 import { Program } from "../../www/src/go-runtime/program.js";
-import { errorText } from "../../www/src/text/format.js";
+import { errorText } from "../../www/src/parse-and-format/format.js";
 import { decode, PREFIX, STORY } from "../../www/src/view-model/share.js";
 import { ROOT, stillOpens } from "./promise.js";
 

@@ -13,7 +13,7 @@ import { consume, isForControl, keys, takeFocusBack } from "./dom/focus.js";
 import type { OpenStory } from "./lessons/open-story.js";
 import type { KeyValue } from "./panels/key-value.js";
 import type { Steps } from "./panels/steps.js";
-import type { Bench } from "./protocol/bench.js";
+import type { Bench } from "./protocol-workshop/bench.js";
 import { isLink, linkIn, linkOf, OWN_RAFT, openLink, PROTOCOL } from "./shell/address.js";
 import { Announcer } from "./shell/announcer.js";
 import { card } from "./shell/card.js";

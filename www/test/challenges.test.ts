@@ -4,9 +4,15 @@ import { readFile } from "node:fs/promises";
 import initExtras, * as wasm from "splitbrain/extras";
 import initScript, { runProtocol } from "splitbrain/script";
 import { beforeAll, describe, expect, test } from "vitest";
-import { underSameExam, withoutExam } from "../src/protocol/challenge-exam.js";
-import { goalsOf, judgeLevel, passes, refusal, scriptOf } from "../src/protocol/challenge-judge.js";
-import { CHALLENGES, type Challenge, challengeNamed, examined, type Level } from "../src/protocol/challenges.js";
+import { underSameExam, withoutExam } from "../src/protocol-workshop/challenge-exam.js";
+import { goalsOf, judgeLevel, passes, refusal, scriptOf } from "../src/protocol-workshop/challenge-judge.js";
+import {
+  CHALLENGES,
+  type Challenge,
+  challengeNamed,
+  examined,
+  type Level,
+} from "../src/protocol-workshop/challenges.js";
 import type { Extras } from "../src/worker/contract.js";
 
 const extras = wasm as unknown as Extras;

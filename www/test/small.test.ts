@@ -1,10 +1,10 @@
 import type { LogRow, Mark } from "splitbrain";
 import { describe, expect, test } from "vitest";
-import { markInvisible } from "../src/editor/load.js";
+import { markInvisible } from "../src/code-editor/load.js";
+import { choicesFor, completed, parseOperation, warning } from "../src/parse-and-format/command.js";
+import { bytes, cut, list, seconds, span, tickLabel, ticks } from "../src/parse-and-format/format.js";
 import { arc, segment, side } from "../src/stage-geometry/geometry.js";
 import { type Colour, declarations, EDGE, FILL, hue, ON_FILL, PLAIN } from "../src/style/palette.js";
-import { choicesFor, completed, parseOperation, warning } from "../src/text/command.js";
-import { bytes, cut, list, seconds, span, tickLabel, ticks } from "../src/text/format.js";
 import { jump, lanes } from "../src/view-model/lanes.js";
 import { divergent, latest, shorthand } from "../src/view-model/log-window.js";
 import { FASTEST, SLOWEST, speedLabel, speedOf, virtualFor } from "../src/view-model/speed.js";

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import shelf from "../../core/shelf/shelf.json";
 import types from "../../web/pkg/protocol.d.ts?raw";
-import { changedLines, difference, toggled } from "../src/protocol/edits.js";
-import { namesAfter, plannedValue, vocabulary } from "../src/protocol/words.js";
+import { changedLines, difference, toggled } from "../src/protocol-workshop/edits.js";
+import { namesAfter, plannedValue, vocabulary } from "../src/protocol-workshop/words.js";
 
 const programs = import.meta.glob<string>("../../core/shelf/*.js", { query: "?raw", import: "default", eager: true });
 

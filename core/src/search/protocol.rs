@@ -7,9 +7,8 @@ use super::attack::Attack;
 use super::futures::Trouble;
 use crate::base::time::Span;
 use crate::cluster::protocol::failure;
-use crate::cluster::scenario::{Scenario, ScenarioError};
 use crate::cluster::{Config, Watch};
-use crate::protocols::scripted::{Mistake, Protocol};
+use crate::protocols::scripted::Mistake;
 use crate::sim::timeline::{Script, Target, Timeline};
 use crate::swarm::dice::Dice;
 use alloc::string::String;
@@ -63,16 +62,6 @@ pub fn trial(config: &Config) -> Result<Option<Mistake>, Mistake> {
             failure(run.world.last_step()).cloned().or_else(of_claim)
         })
     })
-}
-
-/// Checks with the [`trial`] that the protocol of a story, which is a scenario file, hides no state. Built-in protocols are not tried.
-///
-/// # Errors
-/// If the protocol keeps state where the engine cannot see it. The error has the line of the story.
-pub fn trial_of_story(story: &Scenario) -> Result<(), ScenarioError> {
-    let Some(source) = story.source.as_ref().filter(|source| !source.is_ours()) else { return Ok(()) };
-    let protocol = Some(Protocol { quiet: false, ..source.protocol.clone() });
-    trial(&Config { protocol, ..story.config.clone() }).map(drop).map_err(|mistake| source.blame(&mistake))
 }
 
 /// Replays a run that a search has found, to check that its protocol hides no state there. Otherwise the finding could not be repeated.

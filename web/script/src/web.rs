@@ -31,7 +31,7 @@ extern "C" fn __rquickjs_host_now_us() -> f64 {
     0.0
 }
 
-/// A user's model of an object, for `History.open` in `splitbrain/labs`. States and operations are JSON.
+/// A user's model of an object, for `History.open` in `splitbrain/extras`. States and operations are JSON.
 #[wasm_bindgen]
 pub struct Model(crate::Model);
 

@@ -2,8 +2,8 @@
 // Bars that fall on the same pixel are drawn once, so the cost depends on the size of the picture and not on the number of bars.
 
 import { blank, FONT } from "../dom/canvas.js";
+import { ticks } from "../parse-and-format/format.js";
 import { plain, type Theme } from "../style/palette.js";
-import { ticks } from "../text/format.js";
 import { type Bar, firstUntil, type Lane } from "./bars.js";
 
 export const LANE = 28;

@@ -3,7 +3,7 @@
 import { html, nothing } from "lit";
 import type { Branch, Entry, Frame, LogRow, Node, NodeId } from "splitbrain";
 import type { Difference, DifferentStep } from "splitbrain/extras";
-import { count, seconds } from "../text/format.js";
+import { count, seconds } from "../parse-and-format/format.js";
 import { nodeOf } from "../view-model/view.js";
 
 /** Returns the number of the last step that the branches with the ids `a` and `b` share; infinity if they are the same branch. */

@@ -1,8 +1,8 @@
 // The logs of both runs, entry by entry: for each server a line of this run above one of the other.
 
 import { css, html } from "lit";
+import { cut } from "../parse-and-format/format.js";
 import { hue } from "../style/palette.js";
-import { cut } from "../text/format.js";
 import { shorthand, WINDOW } from "../view-model/log-window.js";
 import { nameIn, type View } from "../view-model/view.js";
 import { type Cell, compareLogs } from "./differences.js";

@@ -14,7 +14,7 @@ import type {
 } from "splitbrain";
 import type { Inside, Printed } from "splitbrain/extras";
 import type { OpenStory } from "../lessons/open-story.js";
-import { errorText, sentence, span } from "../text/format.js";
+import { errorText, sentence, span } from "../parse-and-format/format.js";
 import type { Place } from "../view-model/narration.js";
 import { failureIn, type Program, programsIn, protocolIn, savedMoment } from "../view-model/saved.js";
 import type { View } from "../view-model/view.js";

@@ -2,7 +2,7 @@
 // here, so that a reload of the page does not ask for its file again.
 
 import { del, get, set } from "idb-keyval";
-import { count } from "../text/format.js";
+import { count } from "../parse-and-format/format.js";
 import { refusalIn } from "../view-model/unsuitable.js";
 import { inYears } from "../view-model/years.js";
 import type { Extras } from "../worker/contract.js";

@@ -1,7 +1,7 @@
 // The history in the history panel: its source, its operations and the verdict.
 
 import type { History, HistoryOperation, HistoryOptions, JudgedHistory, LabTest, TestRecord } from "splitbrain/extras";
-import { count } from "../text/format.js";
+import { count } from "../parse-and-format/format.js";
 import type { Extras, Remote } from "../worker/contract.js";
 import type { Connection } from "./connection.js";
 import { prepare } from "./extras.js";

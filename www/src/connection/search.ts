@@ -1,7 +1,7 @@
 // Long work in workers of its own, with progress, cancelling and errors. It goes on while another panel is shown.
 
 import type { ReactiveControllerHost } from "lit";
-import { errorText, sentence } from "../text/format.js";
+import { errorText, sentence } from "../parse-and-format/format.js";
 import type { Extras } from "../worker/contract.js";
 import { ExtrasWorker } from "./extras.js";
 import { EngineLost } from "./watchdog.js";

@@ -1,6 +1,6 @@
 // The base of `Connection`: it makes calls into the engine one after another, and turns each answer into the next view.
 
-import { errorText, sentence } from "../text/format.js";
+import { errorText, sentence } from "../parse-and-format/format.js";
 import { joinMarks, joinSteps, MOST } from "../view-model/join.js";
 import { WINDOW } from "../view-model/log-window.js";
 import type { Busy, Notice, View } from "../view-model/view.js";

@@ -1,8 +1,8 @@
 // Draws the space-time diagram: lanes, what is on them, the messages between them, and the time.
 
 import { FONT } from "../dom/canvas.js";
+import { ticks, trim } from "../parse-and-format/format.js";
 import { plain } from "../style/palette.js";
-import { ticks, trim } from "../text/format.js";
 import { drawCounts, drawDensity } from "./density.js";
 import type { Ink } from "./ink.js";
 import { drawLanes, drawMarks } from "./lanes.js";

@@ -1,9 +1,9 @@
 // Draws messages as arrows from the moment of sending to the moment of arrival, and what else happened on the lanes.
 
 import { FONT } from "../dom/canvas.js";
+import { cut } from "../parse-and-format/format.js";
 import { GONE } from "../stage-geometry/flight.js";
 import { edge, fill, onFill, plain } from "../style/palette.js";
-import { cut } from "../text/format.js";
 import type { Event, Events } from "./events.js";
 import type { Ink } from "./ink.js";
 import { across, along, gap, laneAt, type Picture, point } from "./picture.js";

@@ -5,7 +5,7 @@ import type { TimeWindow } from "../bar-chart/window.js";
 import type { Connection } from "../connection/connection.js";
 import { DiagramWorker } from "../connection/diagram.js";
 import { GivenUp } from "../connection/watchdog.js";
-import { errorText, sentence } from "../text/format.js";
+import { errorText, sentence } from "../parse-and-format/format.js";
 import type { View } from "../view-model/view.js";
 import { Events } from "./events.js";
 

@@ -2,9 +2,9 @@
 
 import { css, html, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
+import { hasEditor, loadEditor, markInvisible } from "../code-editor/load.js";
 import type { Connection } from "../connection/connection.js";
-import { hasEditor, loadEditor, markInvisible } from "../editor/load.js";
-import { count } from "../text/format.js";
+import { count } from "../parse-and-format/format.js";
 import { protocolIn, submissions } from "../view-model/saved.js";
 import { Dialog } from "./dialog.js";
 
@@ -102,7 +102,7 @@ export class ConsentDialog extends Dialog {
       const protocol = how === "run" && protocolIn(json);
       if (protocol) {
         connection.say("Trying the protocol…");
-        await (await import("../protocol/trial.js")).admit(protocol);
+        await (await import("../protocol-workshop/trial.js")).admit(protocol);
       }
       await (open ? open() : connection.openScript(json, how));
     } catch (error) {

@@ -5,7 +5,7 @@ import { customElement, state } from "lit/decorators.js";
 import { copyOrShow, snippet } from "../dom/copy.js";
 import { download, fileOf, send } from "../dom/dom.js";
 import { draft } from "../lessons/draft.js";
-import { bytes, inWords, seconds } from "../text/format.js";
+import { bytes, inWords, seconds } from "../parse-and-format/format.js";
 import { encode, isReachable, LARGEST_FILE, LONGEST_ADDRESS, PREFIX, ShareError } from "../view-model/share.js";
 import { Dialog } from "./dialog.js";
 

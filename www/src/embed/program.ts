@@ -1,11 +1,11 @@
 // The commands of an author's text that are about the program of a protocol: `change "disk" to "memory"`, `find`.
 
 import type { ReactiveController } from "lit";
-import type { Desk } from "../protocol/desk.js";
-import { lineAt, toggled } from "../protocol/edits.js";
-import { refusal } from "../protocol/trial.js";
-import { type Workshop, workshopOf } from "../protocol/workshop.js";
-import { cut } from "../text/format.js";
+import { cut } from "../parse-and-format/format.js";
+import type { Desk } from "../protocol-workshop/desk.js";
+import { lineAt, toggled } from "../protocol-workshop/edits.js";
+import { refusal } from "../protocol-workshop/trial.js";
+import { type Workshop, workshopOf } from "../protocol-workshop/workshop.js";
 import { type Host, needsConsent } from "./opening.js";
 
 /** A text in quotes, as in the line `change` of a story: as in JSON, or as it is between single quotes. */

@@ -2,12 +2,12 @@
 
 import { extras } from "../connection/extras.js";
 import { authorsFile, linkedText, openLinked } from "../lessons/linked.js";
-import { draftOf } from "../protocol/drafts.js";
-import { shelf } from "../protocol/shelf.js";
-import type { Source } from "../protocol/sources.js";
-import { configOf } from "../protocol/trial.js";
-import { workshopOf } from "../protocol/workshop.js";
-import { cut, errorText } from "../text/format.js";
+import { cut, errorText } from "../parse-and-format/format.js";
+import { draftOf } from "../protocol-workshop/drafts.js";
+import { shelf } from "../protocol-workshop/shelf.js";
+import type { Source } from "../protocol-workshop/sources.js";
+import { configOf } from "../protocol-workshop/trial.js";
+import { workshopOf } from "../protocol-workshop/workshop.js";
 import { type Host, needsConsent, protocolOf } from "./opening.js";
 import { protocolStyle } from "./protocol-style.js";
 import type { SplitBrain } from "./split-brain.js";

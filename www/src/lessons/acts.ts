@@ -4,7 +4,7 @@
 
 import type { Action } from "splitbrain";
 import type { Goal } from "splitbrain/extras";
-import { count, inWords, list } from "../text/format.js";
+import { count, inWords, list } from "../parse-and-format/format.js";
 import { wordOf } from "../view-model/deeds.js";
 
 /** What an act is done to, or with which part of the page. */

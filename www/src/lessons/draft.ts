@@ -4,7 +4,7 @@ import type { ScriptProblem } from "splitbrain";
 import { type Connection, Handled } from "../connection/connection.js";
 import { extras } from "../connection/extras.js";
 import { store, stored } from "../dom/storage.js";
-import { errorText, sentence } from "../text/format.js";
+import { errorText, sentence } from "../parse-and-format/format.js";
 import { openStory } from "./contents.js";
 import { listedAs } from "./linked.js";
 

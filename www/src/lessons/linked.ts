@@ -5,7 +5,7 @@ import type { Connection } from "../connection/connection.js";
 import { restoreGuest } from "../connection/guest-tests.js";
 import type { Kept } from "../connection/kept.js";
 import { type Listed, listing } from "../connection/stories.js";
-import { errorText, sentence } from "../text/format.js";
+import { errorText, sentence } from "../parse-and-format/format.js";
 import { decode, LARGEST_SCRIPT, STORY } from "../view-model/share.js";
 import { openStory } from "./contents.js";
 

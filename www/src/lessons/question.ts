@@ -6,8 +6,8 @@ import type { ToldStep } from "splitbrain";
 import type { Question as Asked } from "splitbrain/extras";
 import type { Connection } from "../connection/connection.js";
 import { send } from "../dom/dom.js";
+import { seconds } from "../parse-and-format/format.js";
 import { controls } from "../style/controls.js";
-import { seconds } from "../text/format.js";
 import type { Answered, OpenStory } from "./open-story.js";
 import { cardStyle } from "./style.js";
 

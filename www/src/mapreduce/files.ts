@@ -5,8 +5,8 @@ import { customElement, property, state } from "lit/decorators.js";
 import type { StoredFile } from "splitbrain";
 import type { Connection } from "../connection/connection.js";
 import { textOf } from "../dom/dom.js";
+import { bytes, count } from "../parse-and-format/format.js";
 import { controls } from "../style/controls.js";
-import { bytes, count } from "../text/format.js";
 import { keyOf } from "../view-model/jobs.js";
 import { nameIn, type View } from "../view-model/view.js";
 

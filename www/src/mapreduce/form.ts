@@ -4,12 +4,12 @@
 import { css, html, LitElement, nothing, type PropertyValues } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import type { Job, JobInput, ScriptProblem } from "splitbrain";
+import type { Code } from "../code-editor/code.js";
+import { hasEditor, loadEditor } from "../code-editor/load.js";
 import { type Connection, Handled } from "../connection/connection.js";
 import { isChecked, textOf } from "../dom/dom.js";
-import type { Code } from "../editor/code.js";
-import { hasEditor, loadEditor } from "../editor/load.js";
+import { errorText } from "../parse-and-format/format.js";
 import { controls } from "../style/controls.js";
-import { errorText } from "../text/format.js";
 import { type Application, type AppName, application, GROUPS, isOver } from "../view-model/jobs.js";
 import { appOf, type Draft, draft, EXAMPLES, type Input } from "./draft.js";
 import { inputsOf, ownText, TEXTS } from "./text.js";

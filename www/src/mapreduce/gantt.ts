@@ -2,7 +2,7 @@
 
 import type { Attempt } from "splitbrain";
 import { type Lane, lanesOf } from "../bar-chart/bars.js";
-import { seconds, sentence, span } from "../text/format.js";
+import { seconds, sentence, span } from "../parse-and-format/format.js";
 
 /** The lanes of all workers, in their order. A worker without attempts has an empty lane. */
 export function lanesByWorker(attempts: readonly Attempt[], workers: readonly number[]): Lane[] {

@@ -3,7 +3,7 @@
 import { html, type TemplateResult } from "lit";
 import type { JobOutput } from "splitbrain";
 import { download, textOf } from "../dom/dom.js";
-import { count } from "../text/format.js";
+import { count } from "../parse-and-format/format.js";
 
 /** The number of lines shown. */
 const SHOWN = 200;

@@ -2,7 +2,7 @@
 
 import { css, html, nothing, type TemplateResult } from "lit";
 import type { Job, Task } from "splitbrain";
-import { inWords, seconds, span } from "../text/format.js";
+import { inWords, seconds, span } from "../parse-and-format/format.js";
 import { application, countDone, isOver, repetitions, taskInWords, tileClasses, whatNext } from "../view-model/jobs.js";
 import { nameIn, type View } from "../view-model/view.js";
 import { positionText } from "./form.js";

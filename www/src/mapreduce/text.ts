@@ -3,9 +3,9 @@
 import { html, type TemplateResult } from "lit";
 import { bundledTexts } from "../connection/texts.js";
 import { textOf } from "../dom/dom.js";
+import { decodeUnicode } from "../parse-and-format/decode.js";
+import { bytes, count, errorText } from "../parse-and-format/format.js";
 import { chosenFiles, dropZone } from "../shell/drops.js";
-import { decodeUnicode } from "../text/decode.js";
-import { bytes, count, errorText } from "../text/format.js";
 import type { Draft, Input } from "./draft.js";
 
 /** The most text in bytes. The engine needs seconds to read more. */

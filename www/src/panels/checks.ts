@@ -4,7 +4,7 @@ import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import type { Check } from "splitbrain";
 import { send } from "../dom/dom.js";
-import { inWords, seconds } from "../text/format.js";
+import { inWords, seconds } from "../parse-and-format/format.js";
 import "../search/hunt.js";
 import "../search/futures.js";
 import "../search/orders.js";

@@ -5,9 +5,16 @@ import { customElement, property, query, state } from "lit/decorators.js";
 import type { Node } from "splitbrain";
 import type { Connection } from "../connection/connection.js";
 import { textOf } from "../dom/dom.js";
+import {
+  choicesFor,
+  completed,
+  examplesOf,
+  parseOperation,
+  type Service,
+  warning,
+} from "../parse-and-format/command.js";
+import { cut } from "../parse-and-format/format.js";
 import { controls } from "../style/controls.js";
-import { choicesFor, completed, examplesOf, parseOperation, type Service, warning } from "../text/command.js";
-import { cut } from "../text/format.js";
 
 /** The last lines, refused ones too, oldest first. They are kept for other runs. */
 const sent: string[] = [];

@@ -6,8 +6,8 @@ import type { HistoryOperation, TestNote } from "splitbrain/extras";
 import type { Bar } from "../bar-chart/bars.js";
 import { BAR, type Chart, drawChart, LABELS, outline, xOf, yOf } from "../bar-chart/draw.js";
 import { FONT } from "../dom/canvas.js";
+import { cut } from "../parse-and-format/format.js";
 import { plain, type Theme } from "../style/palette.js";
-import { cut } from "../text/format.js";
 import { isBad, type Standings } from "../view-model/history.js";
 
 /** What the chart of a history shows. An operation's place is its index in `operations`. */

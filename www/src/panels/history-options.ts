@@ -4,7 +4,7 @@ import { css, html, nothing } from "lit";
 import type { HistoryOptions, JudgedHistory } from "splitbrain/extras";
 import type { Source } from "../connection/histories.js";
 import { textOf } from "../dom/dom.js";
-import { cut } from "../text/format.js";
+import { cut } from "../parse-and-format/format.js";
 
 /** The limits of memory that are offered, in MiB. */
 const MEMORIES = [256, 1024, 3072];

@@ -6,8 +6,8 @@ import { customElement, property, state } from "lit/decorators.js";
 import type { LabTest, TestNote, TestRecord } from "splitbrain/extras";
 import { mit } from "../connection/mit.js";
 import { send } from "../dom/dom.js";
+import { cut } from "../parse-and-format/format.js";
 import { controls } from "../style/controls.js";
-import { cut } from "../text/format.js";
 import { ourTests } from "../view-model/record.js";
 
 /** Draws the name and the last failure of a recorded MIT test. `operations` counts its client operations; `from` sends events. */

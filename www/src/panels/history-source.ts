@@ -6,9 +6,9 @@ import { customElement, property, query, state } from "lit/decorators.js";
 import type { HistoryModel, HistoryOptions, TestRecord } from "splitbrain/extras";
 import { LONGEST, type Source } from "../connection/histories.js";
 import { textOf } from "../dom/dom.js";
+import { bytes, count, cut } from "../parse-and-format/format.js";
 import { chosenFiles, DROP_EVENTS, dropZone } from "../shell/drops.js";
 import { controls } from "../style/controls.js";
-import { bytes, count, cut } from "../text/format.js";
 import { COUNTER, HEALTHY, STALE } from "../view-model/samples.js";
 import { optionsOf, optionsStyle } from "./history-options.js";
 

@@ -2,7 +2,7 @@
 
 import { html, nothing, type TemplateResult } from "lit";
 import type { HistoryOperation, JudgedHistory } from "splitbrain/extras";
-import { count } from "../text/format.js";
+import { count } from "../parse-and-format/format.js";
 import type { Standings } from "../view-model/history.js";
 
 type Named = (process: number) => string;

@@ -5,8 +5,8 @@ import { customElement, property, state } from "lit/decorators.js";
 import type { NodeId } from "splitbrain";
 import type { Inside, Printed } from "splitbrain/extras";
 import type { Connection } from "../connection/connection.js";
+import { seconds } from "../parse-and-format/format.js";
 import { controls } from "../style/controls.js";
-import { seconds } from "../text/format.js";
 
 @customElement("sb-inside")
 export class InsideView extends LitElement {

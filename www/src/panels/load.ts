@@ -6,9 +6,9 @@ import { customElement, property, state } from "lit/decorators.js";
 import type { Node } from "splitbrain";
 import type { Connection } from "../connection/connection.js";
 import { textOf } from "../dom/dom.js";
+import type { Service } from "../parse-and-format/command.js";
+import { count, span } from "../parse-and-format/format.js";
 import { controls } from "../style/controls.js";
-import type { Service } from "../text/command.js";
-import { count, span } from "../text/format.js";
 import { changed, inBrief, loaded, type Mix, mixOf, notchOf, PAUSES, percent, renewed } from "../view-model/load.js";
 
 interface Slider {

@@ -4,13 +4,13 @@
 import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import type { Forms } from "splitbrain/extras";
+import { loadEditor } from "../code-editor/load.js";
 import { cancelExtras, extras } from "../connection/extras.js";
 import { snippet } from "../dom/copy.js";
 import { download, fileOf, textOf } from "../dom/dom.js";
-import { loadEditor } from "../editor/load.js";
 import { draft } from "../lessons/draft.js";
+import { decodeText } from "../parse-and-format/decode.js";
 import { controls } from "../style/controls.js";
-import { decodeText } from "../text/decode.js";
 import { encode, LARGEST_SCRIPT, STORY } from "../view-model/share.js";
 import { Panel } from "./panel.js";
 

@@ -4,8 +4,8 @@ import { css, html, nothing } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import type { Node } from "splitbrain";
 import { isNarrow, send } from "../dom/dom.js";
+import { cut } from "../parse-and-format/format.js";
 import { controls } from "../style/controls.js";
-import { cut } from "../text/format.js";
 import { ringOf } from "../view-model/view.js";
 import { Panel } from "./panel.js";
 

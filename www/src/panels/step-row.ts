@@ -2,7 +2,7 @@
 
 import { css, html, nothing, type TemplateResult } from "lit";
 import type { ToldStep } from "splitbrain";
-import { seconds } from "../text/format.js";
+import { seconds } from "../parse-and-format/format.js";
 
 export const stepStyle = css`
   .steps li {

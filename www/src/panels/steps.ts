@@ -3,8 +3,8 @@
 import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import type { ToldStep } from "splitbrain";
+import { count } from "../parse-and-format/format.js";
 import { controls } from "../style/controls.js";
-import { count } from "../text/format.js";
 import { Panel } from "./panel.js";
 import { stepRow, stepStyle } from "./step-row.js";
 

@@ -10,8 +10,8 @@ import { firstUnfinished, isChallenge, type Lesson, lessons, minutes, openStory 
 import { managed } from "../lessons/feats.js";
 import { progress, saveProgress } from "../lessons/progress.js";
 import { watch } from "../lessons/quiz.js";
+import { count, errorText, inWords } from "../parse-and-format/format.js";
 import { controls } from "../style/controls.js";
-import { count, errorText, inWords } from "../text/format.js";
 import "./own-story.js";
 import { Panel } from "./panel.js";
 

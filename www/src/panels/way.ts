@@ -4,7 +4,7 @@ import { css, html, nothing, type TemplateResult } from "lit";
 import type { Way } from "splitbrain";
 import type { Connection } from "../connection/connection.js";
 import { send } from "../dom/dom.js";
-import { seconds, span } from "../text/format.js";
+import { seconds, span } from "../parse-and-format/format.js";
 import { nameIn, type View } from "../view-model/view.js";
 import { highlightOf, partsOf } from "../view-model/way.js";
 

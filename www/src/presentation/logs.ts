@@ -2,8 +2,8 @@
 
 import { css, html, nothing } from "lit";
 import type { LogRow } from "splitbrain";
+import { cut } from "../parse-and-format/format.js";
 import { hue } from "../style/palette.js";
-import { cut } from "../text/format.js";
 import { divergent, shorthand } from "../view-model/log-window.js";
 import { lostBy, tellLosses } from "../view-model/lost.js";
 import { nameIn, type View } from "../view-model/view.js";

@@ -2,13 +2,13 @@
 
 import { nothing, type SVGTemplateResult, svg } from "lit";
 import type { Node } from "splitbrain";
+import { cut } from "../parse-and-format/format.js";
 import { drawClient } from "../stage/cards.js";
 import { type Context, nodeButton } from "../stage/context.js";
 import { drawServer, serverButton, stateOf } from "../stage/server.js";
 import { n, type Point } from "../stage-geometry/geometry.js";
 import type { Box } from "../stage-geometry/layout.js";
 import { hue } from "../style/palette.js";
-import { cut } from "../text/format.js";
 import { inWords, onItsWay } from "../view-model/commitment.js";
 
 const TILE = 15;

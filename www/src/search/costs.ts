@@ -2,7 +2,7 @@
 
 import { html, nothing } from "lit";
 import type { Future } from "splitbrain/extras";
-import { span, trim } from "../text/format.js";
+import { span, trim } from "../parse-and-format/format.js";
 
 /** The figures of a typical future. Each is the median of the futures in which no claim broke. */
 export interface Costs {

@@ -5,8 +5,8 @@ import { customElement } from "lit/decorators.js";
 import type { WaitProgress } from "splitbrain/extras";
 import { openRun, type Start } from "../connection/extras.js";
 import { Search, SLICE_MS } from "../connection/search.js";
+import { count } from "../parse-and-format/format.js";
 import { controls } from "../style/controls.js";
-import { count } from "../text/format.js";
 import { findingStyle, SearchPanel, searchPanels, statusOf } from "./panel.js";
 
 /** The number of runs that a search tries. */

@@ -1,6 +1,6 @@
 // The words of the searches. Raft has properties; a user's protocol has claims, whose names are shown as their author wrote them.
 
-import { count, inWords } from "../text/format.js";
+import { count, inWords } from "../parse-and-format/format.js";
 import type { View } from "../view-model/view.js";
 
 interface Words {

@@ -1,6 +1,6 @@
 // What screen readers are told: new leaders, broken properties, and what a gesture did; at most one sentence in two seconds.
 
-import { inWords } from "../text/format.js";
+import { inWords } from "../parse-and-format/format.js";
 import type { View } from "../view-model/view.js";
 import { nameIn } from "../view-model/view.js";
 

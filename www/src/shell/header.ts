@@ -3,7 +3,7 @@
 
 import { html, nothing } from "lit";
 import type { Connection } from "../connection/connection.js";
-import { seconds } from "../text/format.js";
+import { seconds } from "../parse-and-format/format.js";
 import type { Parts, Tab } from "../view-model/parts.js";
 import { shape, type View } from "../view-model/view.js";
 import { type ThemeChoice, themeAfter } from "./theme.js";

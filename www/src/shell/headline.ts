@@ -1,7 +1,7 @@
 // The words above the stage: what matters at the moment and what to try, or on the first screen the ways in.
 
 import { html, nothing } from "lit";
-import { inWords } from "../text/format.js";
+import { inWords } from "../parse-and-format/format.js";
 import { headline, type View } from "../view-model/view.js";
 
 interface Around {

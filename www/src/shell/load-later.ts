@@ -6,7 +6,8 @@ import type { View } from "../view-model/view.js";
 export const loadLater = () => import("./later.js").catch(() => null);
 
 /** Imports the page around the protocol editor (the “bench”). Rejects with a message for the user if it cannot be fetched. */
-export const loadBench = () => import("../protocol/bench.js").catch(() => Promise.reject(new Error(NOT_FETCHED)));
+export const loadBench = () =>
+  import("../protocol-workshop/bench.js").catch(() => Promise.reject(new Error(NOT_FETCHED)));
 
 /**
  * Returns a function to call with each view, which imports the logs panel once. In the full application (`all`) it waits for

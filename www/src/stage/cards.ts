@@ -3,9 +3,9 @@
 import { nothing, type SVGTemplateResult, svg } from "lit";
 import type { Node } from "splitbrain";
 import { consume } from "../dom/focus.js";
+import { cut } from "../parse-and-format/format.js";
 import { between, distance, n } from "../stage-geometry/geometry.js";
 import type { Box } from "../stage-geometry/layout.js";
-import { cut } from "../text/format.js";
 import { isClaiming, nth, seatOf, shortName } from "../view-model/view.js";
 import { type Context, nodeButton } from "./context.js";
 import { serverInWords } from "./server.js";

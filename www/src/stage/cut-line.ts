@@ -3,8 +3,8 @@
 
 import { nothing, type SVGTemplateResult, svg } from "lit";
 import type { Frame, NodeId } from "splitbrain";
+import { count } from "../parse-and-format/format.js";
 import { n, type Point, polar } from "../stage-geometry/geometry.js";
-import { count } from "../text/format.js";
 import { bend, gaps, groups } from "../view-model/partition.js";
 import { nameIn, ringOf } from "../view-model/view.js";
 import type { Context } from "./context.js";

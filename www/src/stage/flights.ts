@@ -2,10 +2,10 @@
 
 import type { Flight } from "splitbrain";
 import { blank, FONT } from "../dom/canvas.js";
+import { span } from "../parse-and-format/format.js";
 import { type Spot, spotOf } from "../stage-geometry/flight.js";
 import { distance, type Point } from "../stage-geometry/geometry.js";
 import { edge, fill, onFill, plain, type Theme } from "../style/palette.js";
-import { span } from "../text/format.js";
 import type { Context } from "./context.js";
 
 /** A mouse this near to a message takes it, in pixels. A finger covers more. */

@@ -3,9 +3,9 @@
 import type { Node } from "splitbrain";
 import { FONT } from "../dom/canvas.js";
 import { textWidth } from "../dom/measure.js";
+import { cut } from "../parse-and-format/format.js";
 import type { Layout } from "../stage-geometry/layout.js";
 import { labelOf } from "../stage-geometry/protocol.js";
-import { cut } from "../text/format.js";
 
 /** A node with a smaller radius has room only for its name. */
 export const ROOMY = 26;

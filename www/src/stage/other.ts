@@ -3,9 +3,9 @@
 
 import { type SVGTemplateResult, svg } from "lit";
 import type { Node } from "splitbrain";
+import { cut } from "../parse-and-format/format.js";
 import { n, type Point } from "../stage-geometry/geometry.js";
 import { hue } from "../style/palette.js";
-import { cut } from "../text/format.js";
 import { type Context, nodeButton } from "./context.js";
 
 export { PRESENTED_PROTOCOL, PROTOCOL } from "./protocol.js";

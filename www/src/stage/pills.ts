@@ -3,13 +3,13 @@
 import type { Flight } from "splitbrain";
 import { blank, FONT } from "../dom/canvas.js";
 import { textWidth } from "../dom/measure.js";
+import { cut } from "../parse-and-format/format.js";
 import { type Spot, travelled } from "../stage-geometry/flight.js";
 import { distance, type Point, polar } from "../stage-geometry/geometry.js";
 import type { Layout } from "../stage-geometry/layout.js";
 import { type Area, PILL_HEIGHT, spread } from "../stage-geometry/pills.js";
 import { nearestIn } from "../stage-geometry/protocol.js";
 import { edge, plain, type Theme } from "../style/palette.js";
-import { cut } from "../text/format.js";
 import { ringOf } from "../view-model/view.js";
 import type { Context } from "./context.js";
 import { arrow, place } from "./flights.js";

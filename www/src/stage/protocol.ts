@@ -2,11 +2,11 @@
 
 import { nothing, type SVGTemplateResult, svg } from "lit";
 import type { Node } from "splitbrain";
+import { list } from "../parse-and-format/format.js";
 import { arc, n, type Point } from "../stage-geometry/geometry.js";
 import type { Box } from "../stage-geometry/layout.js";
 import { protocolLayout } from "../stage-geometry/protocol.js";
 import { hue } from "../style/palette.js";
-import { list } from "../text/format.js";
 import { type Context, type Look, nodeButton } from "./context.js";
 import { fitted, labelFor, ROOMY, troubleOf, widthOf } from "./label.js";
 import { drawPills, pillAt } from "./pills.js";

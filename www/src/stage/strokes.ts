@@ -2,9 +2,9 @@
 // partition is put elsewhere. This code is loaded when a pointer first enters the stage.
 
 import type { Action, NodeId } from "splitbrain";
+import { list } from "../parse-and-format/format.js";
 import { spotOf } from "../stage-geometry/flight.js";
 import { distance, type Line, n, type Point, polar } from "../stage-geometry/geometry.js";
-import { list } from "../text/format.js";
 import { type Placed, split } from "../view-model/partition.js";
 import { isAside, pull } from "../view-model/pull.js";
 import { nameIn } from "../view-model/view.js";

@@ -2,8 +2,8 @@
 
 import type { Branch, Mark } from "splitbrain";
 import { blank, FONT } from "../dom/canvas.js";
+import { seconds, tickLabel, ticks } from "../parse-and-format/format.js";
 import { edge, fill, type PLAIN, plain, type Theme } from "../style/palette.js";
-import { seconds, tickLabel, ticks } from "../text/format.js";
 import { lanesOf, shortMark } from "../view-model/lanes.js";
 import { type Scale, type Track, xOf } from "./scale.js";
 

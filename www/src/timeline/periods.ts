@@ -2,7 +2,7 @@
 // or removed gives the script of another run.
 
 import type { Action, Config, Micros, NodeId } from "splitbrain";
-import { count } from "../text/format.js";
+import { count } from "../parse-and-format/format.js";
 
 /** An act as a script records it: when it was done, and after which step. */
 export interface Recorded {

@@ -1,7 +1,7 @@
 // How fast clients are served, in figures and in words.
 
 import type { Service } from "splitbrain";
-import { count, span } from "../text/format.js";
+import { count, span } from "../parse-and-format/format.js";
 
 /** The rate of answers in each period, in answers a second. The last period may not be over yet. */
 export const rates = ({ answers, period }: Service, now: number): number[] =>

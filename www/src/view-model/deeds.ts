@@ -1,8 +1,8 @@
 // What can be done to a node or a message, as a list of buttons: the common ones first, then the rare ones.
 
 import type { Action, Flight, Frame, Node } from "splitbrain";
+import { span } from "../parse-and-format/format.js";
 import { travelled } from "../stage-geometry/flight.js";
-import { span } from "../text/format.js";
 import { DOOR_PART, retimed } from "./pull.js";
 import { isolated, timersOf, toggles, whyNothing } from "./toggles.js";
 import { nameIn } from "./view.js";

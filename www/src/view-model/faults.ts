@@ -1,7 +1,7 @@
 // The values offered for latency, loss, disks and clocks, each with its name. `null` stands for the value of the run's configuration.
 
 import type { Config, Frame, LinkQuality, Node, NodeId } from "splitbrain";
-import { span } from "../text/format.js";
+import { span } from "../parse-and-format/format.js";
 
 type Range = readonly [number, number];
 

@@ -1,7 +1,7 @@
 // MapReduce jobs in words: the applications, the state of a task, the progress of a job.
 
 import type { Job, JobInput, Task } from "splitbrain";
-import { count } from "../text/format.js";
+import { count } from "../parse-and-format/format.js";
 import { nth, type View } from "./view.js";
 
 /** An application's name as a job has it. */

@@ -1,7 +1,7 @@
 // The steady load that clients can be put under: its settings, and the actions that start, change and end it.
 
 import type { Action, Load, Node } from "splitbrain";
-import { count, span } from "../text/format.js";
+import { count, span } from "../parse-and-format/format.js";
 
 export type Mix = Pick<Load, "every" | "keys" | "hot" | "writes" | "cas" | "deletes" | "locks">;
 

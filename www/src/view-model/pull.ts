@@ -1,9 +1,9 @@
 // What happens to a message that is pulled to another point: on its line it arrives sooner or later, on its receiver now, and off the line never.
 
 import type { Action, Flight } from "splitbrain";
+import { span } from "../parse-and-format/format.js";
 import { ends, travelled } from "../stage-geometry/flight.js";
 import { distance, type Point, side } from "../stage-geometry/geometry.js";
-import { span } from "../text/format.js";
 
 /** The line of a message between two nodes, and how far from them it leaves and arrives. */
 export interface Line {

@@ -3,7 +3,7 @@
 import type { LabTest, TestNote } from "splitbrain/extras";
 import type { Lane } from "../bar-chart/bars.js";
 import { lanesOf } from "../bar-chart/bars.js";
-import { cut } from "../text/format.js";
+import { cut } from "../parse-and-format/format.js";
 
 /** The rows that the tester writes, by their tags. Any other row is the student's. */
 const ROWS: Readonly<Record<string, string>> = { "$ Failure": "faults", "$ Checker": "checks", "$ Test Info": "test" };

@@ -1,7 +1,7 @@
 // What the page must know about a script before the engine opens it: the moment to show, the user programs, and the texts.
 
 import type { Config } from "splitbrain";
-import { count, list, seconds } from "../text/format.js";
+import { count, list, seconds } from "../parse-and-format/format.js";
 
 /** Parses a script's JSON. Returns an empty object if it is invalid; the engine reports that error later. */
 function fieldsOf(json: string): Record<string, Record<string, unknown> | null | undefined> {

@@ -16,7 +16,7 @@ import type {
   ToldStep,
   Way,
 } from "splitbrain";
-import { count } from "../text/format.js";
+import { count } from "../parse-and-format/format.js";
 
 export interface View {
   /** The number of the run: 1 for the first one that this page has opened. */

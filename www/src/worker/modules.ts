@@ -2,7 +2,7 @@
 // needed.
 
 import init from "splitbrain";
-import { errorText } from "../text/format.js";
+import { errorText } from "../parse-and-format/format.js";
 import { once } from "../view-model/once.js";
 import { isTrap, TRAP } from "./contract.js";
 

@@ -87,7 +87,7 @@ pub(in crate::cluster::scenario) const FORMS: &[FactForm] = &[
         let candidate = if candidate == "nobody" { Ok(None) } else { word(candidate).map(Some) };
         Some(word(node).and_then(|node| Ok(Fact::VotedFor { node, candidate: candidate? })))
     }),
-    form("4 maps are done", "at least so many map tasks", |text| {
+    form("4 maps are done", "exactly so many map tasks", |text| {
         text.strip_suffix(" maps are done").map(|count| number(count).map(Fact::MapsDone))
     }),
     form("the job counted 4 map-input-records", "a counter of the job", |text| {

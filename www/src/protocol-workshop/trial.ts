@@ -4,7 +4,7 @@ import type { Config } from "splitbrain";
 import type { ProtocolMistake, ProtocolTrial } from "splitbrain/extras";
 import { ExtrasWorker } from "../connection/extras.js";
 import { EngineLost } from "../connection/watchdog.js";
-import { sentence } from "../text/format.js";
+import { sentence } from "../parse-and-format/format.js";
 import type { Extras } from "../worker/contract.js";
 
 /** The time-out of a trial in milliseconds. The fuel of the interpreter ends a program's endless loop long before. */

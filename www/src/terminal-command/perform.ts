@@ -3,7 +3,7 @@
 import { run, trial } from "splitbrain/extras";
 import type { Program } from "../go-runtime/program.js";
 import { Suite } from "../go-runtime/suite.js";
-import { inWords } from "../text/format.js";
+import { inWords } from "../parse-and-format/format.js";
 import type { Run, Test } from "./tests.js";
 
 export interface Failure {

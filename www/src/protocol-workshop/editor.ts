@@ -5,7 +5,7 @@ import { type Extension, type Range, StateEffect, StateField, type Text } from "
 import { Decoration, type DecorationSet, EditorView, MatchDecorator, ViewPlugin, WidgetType } from "@codemirror/view";
 import { css, type PropertyValues } from "lit";
 import { customElement, property } from "lit/decorators.js";
-import { Code } from "../editor/code.js";
+import { Code } from "../code-editor/code.js";
 import { assistance, type Knowledge } from "./completion.js";
 import { changedLines } from "./edits.js";
 

@@ -1,6 +1,6 @@
 // How far a command is, on the standard error.
 
-import { count } from "../text/format.js";
+import { count } from "../parse-and-format/format.js";
 
 const CLEAR = "\r\x1b[K";
 /** The milliseconds between two lines in a file, a pipe or the log of a CI system. */

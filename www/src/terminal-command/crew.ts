@@ -2,7 +2,7 @@
 
 import { once } from "node:events";
 import type { Worker } from "node:worker_threads";
-import { errorText } from "../text/format.js";
+import { errorText } from "../parse-and-format/format.js";
 import type { Result } from "./perform.js";
 import type { Run } from "./tests.js";
 

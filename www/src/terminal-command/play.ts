@@ -2,7 +2,7 @@
 
 import { fileURLToPath } from "node:url";
 import { announce } from "../../../tools/serve.mjs";
-import { errorText } from "../text/format.js";
+import { errorText } from "../parse-and-format/format.js";
 import { interruption, Misuse, type Outcome, parsed, text } from "./command.js";
 
 const PAGE = fileURLToPath(new URL("../page", import.meta.url));

@@ -1,7 +1,7 @@
 // What the words behind `splitbrain test` ask for.
 
 import { availableParallelism } from "node:os";
-import { errorText } from "../text/format.js";
+import { errorText } from "../parse-and-format/format.js";
 import { inYears } from "../view-model/years.js";
 import { flag, Misuse, oneFile, parsed, text } from "./command.js";
 

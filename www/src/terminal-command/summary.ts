@@ -1,6 +1,6 @@
 // The summary at the end, in the form in which the course's tester prints its own.
 
-import { count } from "../text/format.js";
+import { count } from "../parse-and-format/format.js";
 import type { Reported, Tally } from "./tally.js";
 
 /** So many failures of a test are told in full, and so many more seeds are named. */

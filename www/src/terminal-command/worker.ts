@@ -3,7 +3,7 @@
 import { parentPort, workerData } from "node:worker_threads";
 import init, { setGuestProgram } from "splitbrain/extras";
 import { Program } from "../go-runtime/program.js";
-import { errorText } from "../text/format.js";
+import { errorText } from "../parse-and-format/format.js";
 import type { GuestFile } from "../worker/contract.js";
 import { perform } from "./perform.js";
 import type { Run } from "./tests.js";

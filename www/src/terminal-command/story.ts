@@ -2,8 +2,8 @@
 
 import { watchFile } from "node:fs";
 import init, { type Story, setProtocolInterpreter, story, storyProgram } from "splitbrain/extras";
-import { decodeText } from "../text/decode.js";
-import { count, errorText, seconds } from "../text/format.js";
+import { decodeText } from "../parse-and-format/decode.js";
+import { count, errorText, seconds } from "../parse-and-format/format.js";
 import { encode, STORY } from "../view-model/share.js";
 import { bytesOf, flag, interruption, Misuse, type Outcome, oneFile, parsed, text } from "./command.js";
 

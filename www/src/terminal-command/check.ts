@@ -4,7 +4,7 @@ import { existsSync, readdirSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { Worker } from "node:worker_threads";
 import type { HistoryModel, HistoryReport } from "splitbrain/extras";
-import { count, errorText } from "../text/format.js";
+import { count, errorText } from "../parse-and-format/format.js";
 import type { News, Task } from "./check-worker.js";
 import { bytesOf, interruption, Misuse, type Outcome, oneFile, parsed, text } from "./command.js";
 import { Progress } from "./progress.js";

@@ -2,7 +2,7 @@
 
 import type { HuntFind, SmallRun } from "splitbrain/extras";
 import { Search, SLICE_MS } from "../connection/search.js";
-import { count } from "../text/format.js";
+import { count } from "../parse-and-format/format.js";
 import type { Extras } from "../worker/contract.js";
 import { configOf } from "./trial.js";
 

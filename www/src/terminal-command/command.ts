@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { constants } from "node:os";
 import { type ParseArgsConfig, parseArgs } from "node:util";
-import { errorText } from "../text/format.js";
+import { errorText } from "../parse-and-format/format.js";
 
 /** What a command prints at its end, and the code with which it ends. */
 export interface Outcome {

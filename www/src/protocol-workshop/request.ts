@@ -4,7 +4,7 @@ import { html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { Dialog } from "../dialogs/dialog.js";
 import { textOf } from "../dom/dom.js";
-import { errorText, sentence } from "../text/format.js";
+import { errorText, sentence } from "../parse-and-format/format.js";
 import type { Bench } from "./bench.js";
 import { plannedValue } from "./words.js";
 

@@ -1,6 +1,6 @@
 // What the editor can begin with: a protocol of the shelf, the starter, a challenge, a file, or the code of a run that came with a link.
 
-import { cut } from "../text/format.js";
+import { cut } from "../parse-and-format/format.js";
 import type { Challenge } from "./challenges.js";
 import { draftOf } from "./drafts.js";
 import { type Change, type Shelved, shelf } from "./shelf.js";

@@ -4,7 +4,7 @@ import { type CSSResultGroup, css, html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { Dialog } from "../dialogs/dialog.js";
 import { download, fileOf } from "../dom/dom.js";
-import { bytes, errorText } from "../text/format.js";
+import { bytes, errorText } from "../parse-and-format/format.js";
 import type { Bench } from "./bench.js";
 import { draftOf, draftsUnder, forgetDraft } from "./drafts.js";
 import { shelf } from "./shelf.js";

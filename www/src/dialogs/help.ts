@@ -32,7 +32,7 @@ const KEYS: readonly (readonly [string, string])[] = [
   ["?", "This list"],
 ];
 
-/** The keys beside a protocol. What they do is in protocol/bench.ts. */
+/** The keys beside a protocol. What they do is in protocol-workshop/bench.ts. */
 const PROTOCOL_KEYS: typeof KEYS = [
   ["g", "Into the editor. Escape, then Tab, leaves it"],
   ["k", "Reference of protocols"],

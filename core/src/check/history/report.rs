@@ -98,8 +98,8 @@ impl File {
         }
     }
 
-    /// Describes a failure in lines of text: the blamed operation, others that could not be placed, and the last five operations of the
-    /// longest partial linearization.
+    /// Describes a failure in lines of text: the blamed operation, the others that fit into no order either, and the last five of the
+    /// longest order that explains its answers. One of the others that was answered before the blamed one may be the real mistake.
     fn explain(&self, part: &Part, failure: &Failure) -> String {
         let mut text = format!("nothing explains {}\n", self.operation(failure.blamed));
         // The time at which an operation was answered.

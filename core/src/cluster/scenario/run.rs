@@ -138,7 +138,7 @@ fn play(scenario: &Scenario) -> Result<Telling, Failure> {
 pub(super) fn up_to_the_goal(scenario: &Scenario) -> Result<Stage, Failure> {
     let mut runner = Runner::open(scenario)?;
     runner.run(&scenario.lines, scenario)?;
-    Ok(runner.begin())
+    Ok(runner.goal_stage())
 }
 
 impl Scenario {
@@ -179,6 +179,7 @@ impl Runner {
     }
 
     /// Runs lines in order. Fails if a property breaks that the scenario does not list in `breaks`, unless a rule was off.
+    /// Also remembers the first `until` that version 0.1.0 would wrongly have passed at once, so that the reader of an old story is told.
     fn run(&mut self, lines: &[Line], scenario: &Scenario) -> Result<(), Failure> {
         for line in lines {
             let failed = |why| Failure { line: line.number, why };
@@ -199,9 +200,9 @@ impl Runner {
         Ok(())
     }
 
-    /// Clears the counts of notes, because earlier notes do not count for the goal. Returns a copy of the stage, from which the goal
-    /// begins.
-    fn begin(&mut self) -> Stage {
+    /// Returns a copy of the stage after the story's last line, from which its goal begins. The counts that facts such as `S3 noted …`
+    /// read are cleared first, so that what the story has done cannot reach the goal.
+    fn goal_stage(&mut self) -> Stage {
         self.stage.noted.clear();
         self.stage.clone()
     }
@@ -210,7 +211,7 @@ impl Runner {
     fn solve(&mut self, goal: &Goal, scenario: &Scenario) -> Result<Played, Failure> {
         self.text.push_str(&format!("\nTask: {}\n", self.stage.told(&goal.task)));
         self.saying = false;
-        let begin = self.begin();
+        let begin = self.goal_stage();
         self.run(&goal.solution, scenario)?;
         let timeline = self.stage.timeline.clone();
         let judged = Judge::at(goal.clone(), begin).judge(&timeline.script());
@@ -222,7 +223,8 @@ impl Runner {
         Ok(Played { timeline, judged })
     }
 
-    /// Returns true if the line `beat` would do exactly this act at this moment. The line is not run, but a `submit` line empties `texts`.
+    /// Returns true if the line `beat` would do exactly this act at this moment. A run is written as a story by trying lines with
+    /// this. The line is not run, but a `submit` line takes its inputs out of `texts`, as running it would.
     pub(super) fn means(&mut self, beat: &Beat, act: &Act) -> bool {
         match beat {
             Beat::Do(Deed::Flight(flights, fate)) => {

@@ -77,7 +77,8 @@ impl<L: Clone> Checkpoints<L> {
         later(even, recent).unwrap_or(&self.first)
     }
 
-    /// Returns the checkpoint of the even set that was made at exactly this step; none if there is no such checkpoint.
+    /// Returns the checkpoint of the even set that was made at exactly this step; none if there is no such checkpoint. A replay
+    /// compares its fingerprint with that one's, to notice that it differs from the first run.
     pub(super) fn at(&self, step: u64) -> Option<&L> {
         // This is asked after every step, and most steps are new ones.
         self.even.last().filter(|&&(last, _)| step <= last)?;

@@ -52,7 +52,6 @@ export async function steerProgram(host: Host, word: string, rest: string): Prom
       return connection.play();
     }
     case "restore":
-      workshop.setAside();
       await run(workshop, source.code);
   }
   // `restore` ends as `rerun` does.

@@ -190,8 +190,8 @@ export class Desk extends LitElement {
         ${
           text === source.code
             ? nothing
-            : html`<button title="Put back the code that this began as. Yours is set aside in the menu, and Ctrl Z brings it back"
-                @click=${() => workshop.replace(source.code)}>Restore the original</button>`
+            : html`<button title=${`Put back the code that this began as. Ctrl Z brings yours back${isLaboratory ? ", and so does the menu" : ""}`}
+                @click=${() => (isLaboratory ? workshop.replace(source.code) : workshop.set({ text: source.code }))}>Restore the original</button>`
         }
         <button aria-expanded=${this.#showsWords} title=${this.bench.withKey("Every word that a protocol can use", "k")} @click=${this.toggleWords}
           >Reference <span aria-hidden="true">${this.#showsWords ? "▾" : "▴"}</span></button>

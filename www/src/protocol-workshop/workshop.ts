@@ -189,13 +189,13 @@ export class Workshop {
 
   /** Replaces the text by the original or a solution. What the visitor had written stays in the menu. */
   replace(text: string): void {
-    this.setAside();
+    this.#setAside();
     this.#given = text;
     this.set({ text });
   }
 
   /** Keeps the visitor's changed text as a draft of its own, in place of the one that was set aside for this source before. */
-  setAside(): void {
+  #setAside(): void {
     const { source, text, nodes, working } = this;
     if (!source || text === source.code || text === this.#given) return;
     const draft = { title: `${source.title}, set aside`, original: text, text, nodes, working, at: Date.now() };

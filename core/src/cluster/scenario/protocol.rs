@@ -45,16 +45,16 @@ pub enum ProtocolFact {
     Answered {
         /// Its number, from 1; none for the latest request.
         request: Option<u16>,
-        /// The answer; none for any.
-        with: Option<Data>,
+        /// The answer as text; none for any.
+        with: Option<String>,
     },
 }
 
 /// The values that a fact accepts.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Expected {
-    /// This value. The order of the keys in an object does not count.
-    Exactly(Data),
+    /// The value with this text. The order of the keys in an object does not count.
+    Exactly(String),
     /// This number or a larger one.
     AtLeast(i64),
     /// This number or a smaller one.
@@ -85,7 +85,7 @@ impl ProtocolFact {
         match self {
             ProtocolFact::Field { node, field, path, is } => {
                 let value = match is {
-                    Expected::Exactly(value) => value.short(IN_A_SENTENCE),
+                    Expected::Exactly(value) => in_a_sentence(value),
                     Expected::AtLeast(least) => format!("at least {least}"),
                     Expected::AtMost(most) => format!("at most {most}"),
                 };
@@ -98,7 +98,7 @@ impl ProtocolFact {
                 (request(number), "get an answer".into())
             }
             ProtocolFact::Answered { request: number, with: Some(value) } => {
-                (request(number), format!("get the answer {}", value.short(IN_A_SENTENCE)))
+                (request(number), format!("get the answer {}", in_a_sentence(value)))
             }
         }
     }
@@ -221,8 +221,14 @@ fn doubled(number: &str) -> Option<i128> {
 }
 
 /// Returns true if two values are equal, in whatever order their objects have got their keys.
-fn is_same(one: &Data, other: &Data) -> bool {
-    one == other || one.text().len() == other.text().len() && sorted(one.text()) == sorted(other.text())
+fn is_same(expected: &str, value: &Data) -> bool {
+    let text = &**value.text();
+    expected == text || expected.len() == text.len() && sorted(expected) == sorted(text)
+}
+
+/// Returns the text of a value, cut off for use in a sentence.
+fn in_a_sentence(value: &str) -> String {
+    Data::new(value.into()).short(IN_A_SENTENCE)
 }
 
 /// Returns the text of a value with the keys of each object in alphabetical order.

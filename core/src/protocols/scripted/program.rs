@@ -122,6 +122,11 @@ impl fmt::Debug for Runtime {
 #[derive(Clone)]
 pub struct Program(Rc<Loaded>);
 
+// The views of all nodes are one type, which callers pass to `catch_unwind`. Each call of a handler is given the node's whole state, so a
+// panic leaves no half-changed node in the program.
+impl core::panic::UnwindSafe for Program {}
+impl core::panic::RefUnwindSafe for Program {}
+
 /// What comes of a task.
 type Outcome = Result<Answer, Mistake>;
 

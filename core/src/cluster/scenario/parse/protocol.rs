@@ -9,7 +9,7 @@ use super::words::{nodes, number, word};
 use crate::check::claims::NO_NODE_FAILS;
 use crate::cluster::scenario::quotes::split_outside;
 use crate::cluster::scenario::{Expected, Fact, ProtocolFact};
-use crate::protocols::scripted::{Data, Program};
+use crate::protocols::scripted::Program;
 use alloc::boxed::Box;
 use alloc::format;
 use alloc::string::String;
@@ -180,7 +180,7 @@ fn field(text: &str, program: &Program) -> Read<(String, Vec<String>)> {
     }
 }
 
-/// Parses a JavaScript value.
-fn value(text: &str, program: &Program) -> Read<Data> {
-    program.read(text, &[]).map_err(|mistake| mistake.message)
+/// Parses a JavaScript value, and returns it as the interpreter writes it.
+fn value(text: &str, program: &Program) -> Read<String> {
+    program.read(text, &[]).map(|value| String::from(&**value.text())).map_err(|mistake| mistake.message)
 }

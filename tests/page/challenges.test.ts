@@ -17,7 +17,8 @@ test("a starter fails with a reason and a run to look at, a solution passes, and
   await levels.getByText("0 of 3 levels passed.").waitFor();
   expect(await first.innerText()).toMatch(/no id is given twice[\s\S]*N\d gave \d+ to r\d+, and N\d gave it to/);
   await first.getByRole("button", { name: "Open this run" }).click();
-  await page.getByRole("heading", { level: 1, name: /gave it to/ }).waitFor();
+  await page.getByRole("heading", { level: 1, name: "This breaks “no id is given twice”." }).waitFor();
+  await page.getByText(/At \d+ ms: N\d gave \d+ to r\d+, and N\d gave it to/).waitFor();
   expect(await editor.innerText()).not.toContain("always = client");
   expect(await barriers(page)).toEqual([]);
 

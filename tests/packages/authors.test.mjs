@@ -70,7 +70,8 @@ test("a cluster fills its column, and what is opened in it stays inside, in a tr
     await inspector.getByRole("button", { name: "Close the inspector" }).click();
 
     await cluster.getByRole("button", { name: /^Break/ }).click();
-    isInside(await box(cluster.getByRole("menu")), around, "the menu");
+    // The clicks may have scrolled the page, so the element is measured again.
+    isInside(await box(cluster.getByRole("menu")), await box(cluster), "the menu");
     await tab.keyboard.press("Escape");
   }
   assert.deepEqual(wrong, []);

@@ -6,7 +6,7 @@ import type { SplitBrain } from "./embed/split-brain.js";
 import "./embed/split-brain.js";
 
 const cluster = document.querySelector("split-brain") as SplitBrain;
-// Anybody can write an address, so a program that comes with one waits for the reader's click.
+// A stranger may have made this page's URL and chosen the code in it, so that code runs only after the reader's click.
 cluster.toggleAttribute("confirm", true);
 
 /** Copies the options in the URL fragment to the element: story or run, protocol, nodes, controls, panel, theme and height. */

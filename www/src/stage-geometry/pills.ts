@@ -3,7 +3,7 @@
 import type { Point } from "./geometry.js";
 
 export const PILL_HEIGHT = 20;
-/** With more pills than this nobody reads them, and the later messages are dots. */
+/** The most messages that are drawn with a label (a pill). More labels would cover each other, so further messages are drawn as dots. */
 const MOST = 40;
 /** The rows in which a pill looks for room, counted from its own place. */
 const ROWS = [0, 1, -1, 2, -2];

@@ -8,12 +8,12 @@ export { SplitBrain, steer };
 
 if (customElements.get("split-brain") === SplitBrain) {
   /** Makes the `data-splitbrain` commands in the author's text run on scrolling (`steer`), now and whenever a cluster joins the page. */
-  const begin = () => {
+  const bindScrollCommands = () => {
     steer(document);
     // A host that changes its page without loading another one brings its text with its clusters.
     SplitBrain.joined = () => queueMicrotask(() => steer(document));
   };
   listen();
-  if (document.readyState === "loading") document.addEventListener("DOMContentLoaded", begin);
-  else begin();
+  if (document.readyState === "loading") document.addEventListener("DOMContentLoaded", bindScrollCommands);
+  else bindScrollCommands();
 }

@@ -6,58 +6,58 @@ import type { AnyWidget, Model } from "splitbrain/widget";
 
 const ATTRIBUTES = ["story", "protocol", "nodes", "controls", "panel", "theme"];
 
-interface Steered {
+interface WidgetState {
   /** Where the widget is shown: nowhere yet, or in several places. */
-  readonly shown: Set<SplitBrain>;
+  readonly clusters: Set<SplitBrain>;
   /** Commands that came before it was shown anywhere. */
-  readonly early: string[];
+  readonly waitingCommands: string[];
 }
-const known = new WeakMap<Model, Steered>();
+const states = new WeakMap<Model, WidgetState>();
 
 /** Runs a command such as `crash leader` on a cluster. A failure is logged to the console. */
-const give = (cluster: SplitBrain, command: string) =>
+const runCommand = (cluster: SplitBrain, command: string) =>
   cluster.do(command).catch((error: unknown) => {
     console.warn(`splitbrain: “${command}” was not done: ${error instanceof Error ? error.message : error}`);
   });
 
 /** Returns a widget's clusters and waiting commands. The first call also starts to listen for the widget's commands. */
-function steered(model: Model): Steered {
-  const before = known.get(model);
-  if (before) return before;
-  const one: Steered = { shown: new Set(), early: [] };
-  known.set(model, one);
+function stateOf(model: Model): WidgetState {
+  const existing = states.get(model);
+  if (existing) return existing;
+  const state: WidgetState = { clusters: new Set(), waitingCommands: [] };
+  states.set(model, state);
   model.on?.("msg:custom", (command) => {
-    if (one.shown.size === 0) one.early.push(String(command));
-    for (const cluster of one.shown) void give(cluster, String(command));
+    if (state.clusters.size === 0) state.waitingCommands.push(String(command));
+    for (const cluster of state.clusters) void runCommand(cluster, String(command));
   });
-  return one;
+  return state;
 }
 
 export default {
   /** Starts to listen for commands as soon as the widget exists, so that those sent before it is shown are not lost. */
   initialize({ model }) {
-    steered(model);
+    stateOf(model);
   },
   /** Shows a cluster in `el` that follows the widget's settings, and runs the waiting commands. Returns the clean-up function. */
   render({ model, el }) {
     const cluster = document.createElement("split-brain");
     /** Copies one setting of the widget to the cluster: the height as a style, any other as an attribute. */
-    const follow = (name: string) => {
+    const copySetting = (name: string) => {
       const value = String(model.get(name) ?? "");
       if (name === "height") cluster.style.height = value && `${Number.parseInt(value, 10)}px`;
       else if (value) cluster.setAttribute(name, value);
       else cluster.removeAttribute(name);
     };
     for (const name of [...ATTRIBUTES, "height"]) {
-      follow(name);
-      model.on?.(`change:${name}`, () => follow(name));
+      copySetting(name);
+      model.on?.(`change:${name}`, () => copySetting(name));
     }
     // In JupyterLab a key pressed in the cluster would otherwise also delete or insert cells.
     el.dataset.lmSuppressShortcuts = "true";
     el.append(cluster);
-    const { shown, early } = steered(model);
-    shown.add(cluster);
-    for (const command of early.splice(0)) void give(cluster, command);
-    return () => shown.delete(cluster);
+    const { clusters, waitingCommands } = stateOf(model);
+    clusters.add(cluster);
+    for (const command of waitingCommands.splice(0)) void runCommand(cluster, command);
+    return () => clusters.delete(cluster);
   },
 } satisfies AnyWidget;

@@ -1,4 +1,5 @@
-// Tries a protocol before it runs on the stage, in a worker of its own, so that the run there goes on meanwhile.
+// Tries a protocol, which is a user's JavaScript program for the nodes, before the page shows it. The trial runs in a worker of its own,
+// so that the run on the page goes on meanwhile.
 
 import type { Config } from "splitbrain";
 import type { ProtocolMistake, ProtocolTrial } from "splitbrain/extras";
@@ -8,9 +9,9 @@ import { sentence } from "../parse-and-format/format.js";
 import type { Extras } from "../worker/contract.js";
 
 /** The time-out of a trial in milliseconds. The fuel of the interpreter ends a program's endless loop long before. */
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 
-const worker = new ExtrasWorker(PATIENCE_MS);
+const worker = new ExtrasWorker(TIMEOUT_MS);
 
 /** Lets the trial worker run users' programs, and returns its remote interface (`Extras`), through which protocols are tried and run. */
 export async function interpreter(): Promise<Extras> {
@@ -44,7 +45,7 @@ export const refusal = (mistake: ProtocolMistake | null): Error =>
 export const told = ({ line, message }: ProtocolMistake): string =>
   sentence(line === null ? message : `line ${line}: ${message}`);
 
-/** The configuration of a run of a protocol with the requests that it plans. */
+/** Returns the configuration of a run in which `nodes` nodes run the protocol `code`, without Raft servers, clients or workers. */
 export const configOf = (code: string, nodes: number): Partial<Config> => ({
   servers: 0,
   clients: 0,
@@ -53,7 +54,7 @@ export const configOf = (code: string, nodes: number): Partial<Config> => ({
   protocol: { nodes, script: { code } },
 });
 
-/** Returns the script of a new run of a protocol. */
+/** Returns the script (the saved form, as JSON) of a new run of a protocol, without any faults. */
 export async function freshRun(code: string, nodes: number): Promise<string> {
   const run = await (await interpreter()).Playground.open(configOf(code, nodes));
   const script = await run.script();

@@ -42,21 +42,26 @@ function withoutTypes(parameters: string): string {
   );
 }
 
-/** The word that declares the names which each word takes. */
-const NAMES = { send: "on", reply: "on", after: "timer", stop: "timer", client: "ask" } as const;
+/** For each built-in that takes a name, the built-in that declares such names: `send(to, "ping")` needs `on("ping", …)`. */
+const DECLARED_BY = { send: "on", reply: "on", after: "timer", stop: "timer", client: "ask" } as const;
 
-/** Returns the names that fit into the quotes which are open at the end of `before`: those of the program's messages, timers or requests. */
+/**
+ * Returns the completions for a string that is being typed, as in `send(to, "pi`: the names of the messages, timers or requests that
+ * `program` declares. `before` is the text before the cursor.
+ */
 export function namesAfter(before: string, program: string): string[] {
-  const open = /\b(?:(reply|stop)\(|(send|after)\((?:\[[^\]]*\]|[^,]+), *|(client)\([^,]+,[^,]+, *)["'][\w-]*$/.exec(
-    before,
-  );
-  const word = open?.slice(1).find(Boolean) as keyof typeof NAMES | undefined;
-  if (!word) return [];
-  const declared = program.matchAll(new RegExp(`\\b${NAMES[word]}\\(\\s*["']([^"'\\s]+)["']`, "g"));
+  const unfinishedCall =
+    /\b(?:(reply|stop)\(|(send|after)\((?:\[[^\]]*\]|[^,]+), *|(client)\([^,]+,[^,]+, *)["'][\w-]*$/.exec(before);
+  const callee = unfinishedCall?.slice(1).find(Boolean) as keyof typeof DECLARED_BY | undefined;
+  if (!callee) return [];
+  const declared = program.matchAll(new RegExp(`\\b${DECLARED_BY[callee]}\\(\\s*["']([^"'\\s]+)["']`, "g"));
   return [...new Set([...declared].map(([, name = ""]) => name))];
 }
 
-/** Returns the value of the first request with this name that a program plans, as it is written there; empty if there is none. */
+/**
+ * Returns the source text of `value` in the program's first line `client(time, node, name, value)` with this name; empty if there is
+ * none.
+ */
 export function plannedValue(program: string, name: string): string {
   const planned = program.matchAll(/^client\(\d+, "\w+", "([^"]+)", (.+?)\);/gm);
   return [...planned].find(([, asked]) => asked === name)?.[2] ?? "";

@@ -1,4 +1,10 @@
-// The protocol that the visitor writes: its text, the last version that worked, and the run of that version on the stage. It draws nothing.
+// The state of the protocol editor (the “workshop”): the JavaScript protocol that the visitor writes, its last version that worked, and
+// the run of that version. This file draws nothing.
+//
+// The *stage* is the picture of the run. A run is saved as a *script*, which lists its *acts*: the faults and requests. A *trial* is a
+// few short runs that check a text before it goes on the stage. A *claim* is a property that the protocol asserts. A *challenge* is an
+// exercise whose test code, the *exam*, is added to the visitor's code; `whole` is the code with the exam. A *draft* is an edited text in
+// the browser's storage.
 
 import type { ReactiveControllerHost } from "lit";
 import type { ProtocolMistake, ProtocolTrial } from "splitbrain/extras";
@@ -43,7 +49,7 @@ export class Workshop {
   trial: (ProtocolTrial & { readonly text: string }) | null = null;
   /** The names of a node's fields in the last version that loaded, such as `acceptor.promised`. */
   fields: readonly string[] = [];
-  /** The number of acts that the version on the stage has no place for. */
+  /** The number of acts that were dropped because they do not apply to the version on the stage. */
   leftOut = 0;
   /** Whether the text will be tried soon, or is being tried. */
   isPending = false;
@@ -55,19 +61,22 @@ export class Workshop {
 
   readonly #elements = new Set<ReactiveControllerHost>();
   /** Ends when all earlier work on the run is done. */
-  #turns: Promise<unknown> = Promise.resolve();
+  #queue: Promise<unknown> = Promise.resolve();
   #timer: ReturnType<typeof setTimeout> | undefined;
   /** The number of the run that `follow` saw last. */
-  #seen = 0;
+  #lastSeenRun = 0;
   /** Whether the run that is being opened is the workshop's own. */
   #isOpening = false;
-  /** The run whose acts each new version gets while the visitor adds none. An act that one version leaves out can so come back in the next. */
+  /**
+   * The script whose acts each new version replays, so that an act which one version must drop can return in the next. It is valid while
+   * the connection's script is still `recorded`, that is until the visitor adds an act.
+   */
   #base: { readonly script: string; readonly recorded: string | null } | null = null;
   /** The visitor's own run, while that of a search or of a challenge is on the stage. */
-  #own: string | null = null;
+  #visitorsScript: string | null = null;
 
   /** The text that `replace` put into the editor last. It is not the visitor's work. */
-  #given: string | null = null;
+  #replacementText: string | null = null;
 
   /** Tells the connection which time spans of a protocol's run to play slowly: those in which messages leave or arrive. */
   constructor(readonly connection: Connection) {
@@ -88,13 +97,16 @@ export class Workshop {
     return this.text === this.working.code && this.nodes === this.working.nodes;
   }
 
-  /** How the last search has ended, if it was about the version on the stage. */
+  /** The result of the last search for a broken claim; null if there is none for the version on the stage. */
   get outcome(): Outcome | null {
     const { outcome } = this.search;
     return outcome?.code === this.working.code && outcome.nodes === this.working.nodes ? outcome : null;
   }
 
-  /** The mistake in the text: why it cannot run, or with what a node has crashed on the stage or in the trial. */
+  /**
+   * The error in the editor's text, or null. `where` says how it showed: the text does not load, a node crashed on the stage, or a node
+   * crashed in the trial.
+   */
   get mistake(): (ProtocolMistake & { readonly where: "loading" | "stage" | "trial" }) | null {
     const trial = this.trial?.text === this.text ? this.trial : null;
     if (trial?.mistake && !trial.runs) return { ...trial.mistake, where: "loading" };
@@ -110,66 +122,69 @@ export class Workshop {
    * last working version, or else `otherwise`. Throws if nothing can run.
    */
   open(source: Source, otherwise?: Source): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       const draft = draftOf(source.key);
       const { text, nodes } = draft ?? { text: source.code, nodes: source.nodes };
       const trial = await tryProtocol(text, nodes);
-      const others = [draft?.working, draft ? source : undefined, otherwise];
-      const version = trial.runs ? { code: text, nodes } : await firstThatRuns(others);
+      const fallbacks = [draft?.working, draft ? source : undefined, otherwise];
+      const version = trial.runs ? { code: text, nodes } : await firstThatRuns(fallbacks);
       if (!version) throw refusal(trial.mistake);
       const script = await freshRun(version.code, version.nodes);
       this.isChosen = true;
-      this.#take(source, text, nodes);
-      this.#tried(trial, text);
+      this.#setSource(source, text, nodes);
+      this.#recordTrial(trial, text);
       await this.#show(script, { at: 0 });
-      this.#play();
+      this.#autoplay();
     });
   }
 
-  /** Takes over the protocol of a run that something else has opened: a link, a story or a reload. Call it after each change of the view. */
+  /**
+   * Loads the protocol of the open run into the editor, if a link, a lesson or a reload has opened that run. Call it after each change of
+   * the view.
+   */
   follow(): void {
     const { view } = this.connection;
     const protocol = view?.config.protocol;
-    if (!view || view.opened === this.#seen) return;
-    this.#seen = view.opened;
+    if (!view || view.opened === this.#lastSeenRun) return;
+    this.#lastSeenRun = view.opened;
     const { whole, nodes } = this.working;
     if (this.#isOpening) return;
     this.isFound = false;
     this.search.forget();
     if (protocol && (protocol.script.code !== whole || protocol.nodes !== nodes))
-      this.#told(this.#inTurn(() => this.#adopt(view.opened, protocol.script.code, protocol.nodes)));
+      this.#reportErrors(this.#enqueue(() => this.#adoptProtocol(view.opened, protocol.script.code, protocol.nodes)));
   }
 
   /**
    * Puts the protocol of run number `opened` into the editor, with the visitor's draft if that belongs to it. `whole` is the run's code,
    * including a challenge's test code (its “exam”). Does nothing if another run is opened meanwhile.
    */
-  async #adopt(opened: number, whole: string, nodes: number): Promise<void> {
+  async #adoptProtocol(opened: number, whole: string, nodes: number): Promise<void> {
     const code = withoutExam(whole);
     const key = this.source?.key ?? lastKey();
-    const last = this.source ?? (key === null ? null : await sourceNamed(key).catch(() => null));
-    const draft = last && draftOf(last.key);
-    const isDraft = draft?.working.code === code;
+    const lastSource = this.source ?? (key === null ? null : await sourceNamed(key).catch(() => null));
+    const draft = lastSource && draftOf(lastSource.key);
+    const runsDraft = draft?.working.code === code;
     // A story of the open protocol runs the original, and the visitor's changes stay in the editor.
-    const isLast = isDraft || (last?.code === code && (!draft || this.connection.story !== null));
-    const source = last && isLast ? last : await ownSource(code, nodes);
+    const isFromLastSource = runsDraft || (lastSource?.code === code && (!draft || this.connection.story !== null));
+    const source = lastSource && isFromLastSource ? lastSource : await ownSource(code, nodes);
     if (this.connection.view?.opened !== opened) return;
-    const kept = isLast ? draft : null;
+    const keptDraft = isFromLastSource ? draft : null;
     this.working = { code, whole, nodes };
-    const text = kept?.text ?? code;
+    const text = keptDraft?.text ?? code;
     this.isChosen = false;
-    this.#take(source, text, kept && text !== this.working.code ? kept.nodes : nodes);
-    this.#tried(await tryProtocol(underSameExam(text, whole), this.nodes), text);
+    this.#setSource(source, text, keptDraft && text !== this.working.code ? keptDraft.nodes : nodes);
+    this.#recordTrial(await tryProtocol(underSameExam(text, whole), this.nodes), text);
   }
 
   /** Puts another source into the editor with this text, and drops the trial, the search and the saved runs of the previous one. */
-  #take(source: Source, text: string, nodes: number): void {
+  #setSource(source: Source, text: string, nodes: number): void {
     clearTimeout(this.#timer);
     this.search.forget();
     Object.assign(this, { source, text, nodes, trial: null, leftOut: 0, isPending: false, isFound: false });
-    this.#own = this.#base = null;
+    this.#visitorsScript = this.#base = null;
     keepLastKey(source.key);
-    this.#changed();
+    this.#redraw();
   }
 
   // ── Writing ────────────────────────────────────────────────────────────────────────────────────────────────────
@@ -178,38 +193,38 @@ export class Workshop {
   type(text: string): void {
     if (text === this.text) return;
     this.text = text;
-    this.#edited(PAUSE_MS);
+    this.#onEdit(PAUSE_MS);
   }
 
   /** Replaces the text or the number of nodes, and runs that at once. */
   set({ text = this.text, nodes = this.nodes }: { text?: string; nodes?: number }): void {
     Object.assign(this, { text, nodes });
-    this.#edited(0);
+    this.#onEdit(0);
   }
 
-  /** Replaces the text by the original or a solution. What the visitor had written stays in the menu. */
+  /** Replaces the text by the original or a solution. The visitor's own text is first saved as a separate draft. */
   replace(text: string): void {
-    this.#setAside();
-    this.#given = text;
+    this.#backUpText();
+    this.#replacementText = text;
     this.set({ text });
   }
 
   /** Keeps the visitor's changed text as a draft of its own, in place of the one that was set aside for this source before. */
-  #setAside(): void {
+  #backUpText(): void {
     const { source, text, nodes, working } = this;
-    if (!source || text === source.code || text === this.#given) return;
+    if (!source || text === source.code || text === this.#replacementText) return;
     const draft = { title: `${source.title}, set aside`, original: text, text, nodes, working, at: Date.now() };
     keepDraft(`${OWN}aside/${source.key}`, draft);
   }
 
   /** Handles an edit: ends a running search, stores the draft, and runs the text after `pause` milliseconds without another edit. */
-  #edited(pause: number): void {
+  #onEdit(pause: number): void {
     if (this.search.isRunning) this.search.forget();
     this.isPending = true;
-    this.#keep();
+    this.#storeDraft();
     clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => this.#told(this.#inTurn(() => this.#rerun())), pause);
-    this.#changed();
+    this.#timer = setTimeout(() => this.#reportErrors(this.#enqueue(() => this.#rerun())), pause);
+    this.#redraw();
   }
 
   /** Tries the text and, if it runs, shows it at the same moment and with the same acts as the version before. */
@@ -222,47 +237,49 @@ export class Workshop {
       const code = underSameExam(text, this.working.whole);
       const trial = await tryProtocol(code, nodes);
       if (!isLatest()) return;
-      this.#tried(trial, text);
+      this.#recordTrial(trial, text);
       if (!trial.runs || this.isCurrent || !connection.view?.config.protocol) return;
       const { opened } = connection.view;
-      // A small run has requests of its own, so new planned ones would never be made in it.
-      const replans = this.isFound && plannedIn(text) !== plannedIn(this.working.code);
-      const base = replans ? (this.#own ?? (await freshRun(code, nodes))) : await this.#acts();
+      // The minimized run of a search has its own requests, and would ignore new `client(…)` lines. So it is left when those change.
+      const requestsChanged = this.isFound && requestLines(text) !== requestLines(this.working.code);
+      const base = requestsChanged
+        ? (this.#visitorsScript ?? (await freshRun(code, nodes)))
+        : await this.#currentScript();
       const { script, leftOut } = await (await interpreter()).withProtocol(base, code, nodes);
       // Another run may have been opened meanwhile.
       if (connection.view?.opened !== opened) return;
-      if (replans) this.isFound = false;
+      if (requestsChanged) this.isFound = false;
       await this.#show(script, { at: connection.view.now });
-      if (replans)
+      if (requestsChanged)
         connection.say("The planned requests have changed, so the stage shows them in place of the small run.");
       this.#base = { script: base, recorded: connection.recorded };
       this.leftOut = leftOut;
     } finally {
       if (isLatest()) this.isPending = false;
-      this.#changed();
+      this.#redraw();
     }
   }
 
   /** Returns the script of the run on the stage with all its acts (faults and requests), also those after the moment shown. */
-  async #acts(): Promise<string> {
+  async #currentScript(): Promise<string> {
     const { recorded, view } = this.connection;
     return this.#base?.recorded === recorded ? this.#base.script : this.connection.script(view?.frame.moment.branch);
   }
 
   /** Records the result of the trial runs of `text`, and the names of the fields that they found, for the editor to show. */
-  #tried(trial: ProtocolTrial, text: string): void {
+  #recordTrial(trial: ProtocolTrial, text: string): void {
     this.trial = { ...trial, text };
     if (trial.fields.length > 0) this.fields = trial.fields;
-    this.#changed();
+    this.#redraw();
   }
 
-  /** Stores the text. An example or a link without changes needs no draft, but a file does. */
-  #keep(): void {
+  /** Stores the text as a draft. An unchanged example or link needs none, but a file (whose key begins with `OWN`) does. */
+  #storeDraft(): void {
     const { source, text, nodes, working } = this;
     if (!source) return;
-    const isPlain = text === source.code && nodes === source.nodes;
-    if (isPlain && !source.key.startsWith(OWN)) forgetDraft(source.key);
-    else if (!isPlain || this.isChosen || draftOf(source.key)) {
+    const isUnchanged = text === source.code && nodes === source.nodes;
+    if (isUnchanged && !source.key.startsWith(OWN)) forgetDraft(source.key);
+    else if (!isUnchanged || this.isChosen || draftOf(source.key)) {
       const { key, title, code: original } = source;
       this.isKept = keepDraft(key, { title, original, text, nodes, working, at: Date.now() });
     }
@@ -270,33 +287,33 @@ export class Workshop {
 
   // ── The run on the stage ───────────────────────────────────────────────────────────────────────────────────────
 
-  /** Searches for a run that breaks a claim of the text, and shows the small run where the claim breaks. */
-  readonly find = (): void => this.#told(this.#find());
+  /** Searches for a run that breaks a claim of the text, and shows that run, minimized, at the moment when the claim breaks. */
+  readonly find = (): void => this.#reportErrors(this.#find());
 
   /** Does the work of `find`. It first runs any pending edit, so that the search is about the text in the editor. */
   async #find(): Promise<void> {
     const { connection } = this;
     this.search.forget();
     this.isPending ||= !this.isCurrent;
-    await this.#inTurn(() => this.#rerun());
+    await this.#enqueue(() => this.#rerun());
     if (this.mistake?.where === "loading") {
       connection.say("The search needs a program that runs. Correct the mistake that the editor shows first.");
       return;
     }
     connection.pause();
     const found = (await this.search.begin(this.working.code, this.working.nodes))?.found;
-    if (found) await this.#inTurn(() => this.#visit(found.script, true));
+    if (found) await this.#enqueue(() => this.#showForeignRun(found.script, true));
   }
 
-  /** Shows a run that the judge of a challenge has made. */
+  /** Shows one of a challenge's test runs on the stage, and drops the results of any search. */
   examine(script: string): void {
     this.search.forget();
-    this.#told(this.#inTurn(() => this.#visit(script, false)));
+    this.#reportErrors(this.#enqueue(() => this.#showForeignRun(script, false)));
   }
 
-  /** Shows the run of a search (`isFound`) or of a challenge, at the moment saved in its script. The visitor's run is kept in `#own`. */
-  async #visit(script: string, isFound: boolean): Promise<void> {
-    if (!this.isVisiting) this.#own = await this.#acts();
+  /** Shows the run of a search (`isFound`) or of a challenge, at the moment saved in its script. The visitor's run is kept in `#visitorsScript`. */
+  async #showForeignRun(script: string, isFound: boolean): Promise<void> {
+    if (!this.isVisiting) this.#visitorsScript = await this.#currentScript();
     this.connection.pause();
     if (this.nodes === this.working.nodes) this.nodes = protocolIn(script)?.nodes ?? this.nodes;
     this.isFound = isFound;
@@ -310,22 +327,26 @@ export class Workshop {
     );
   }
 
-  /** Plays the planned requests from the start: with the visitor's faults after a search or a challenge, and else without any. */
+  /**
+   * Plays the requests of the protocol's `client(…)` lines from the start. After a search or a challenge the visitor's earlier faults are
+   * restored; otherwise the run has no faults.
+   */
   readonly plan = (): void =>
-    this.#told(
-      this.#inTurn(async () => {
+    this.#reportErrors(
+      this.#enqueue(async () => {
         const { code, whole } = this.working;
-        const own = this.isVisiting ? this.#own : null;
-        // An exam has its own number of nodes.
-        const beforeExam = (own ? protocolIn(own)?.nodes : null) ?? this.source?.nodes;
-        const nodes = (whole === code ? null : beforeExam) ?? this.working.nodes;
-        const script = own
-          ? (await (await interpreter()).withProtocol(own, code, nodes)).script
+        const visitorsScript = this.isVisiting ? this.#visitorsScript : null;
+        // An exam sets its own number of nodes, so the earlier number is restored.
+        const hasExam = whole !== code;
+        const nodesBeforeExam = (visitorsScript ? protocolIn(visitorsScript)?.nodes : null) ?? this.source?.nodes;
+        const nodes = (hasExam ? nodesBeforeExam : null) ?? this.working.nodes;
+        const script = visitorsScript
+          ? (await (await interpreter()).withProtocol(visitorsScript, code, nodes)).script
           : await freshRun(code, nodes);
         this.search.forget();
         if (this.nodes === this.working.nodes) this.nodes = nodes;
         this.isFound = false;
-        this.#own = null;
+        this.#visitorsScript = null;
         await this.#show(script, { at: 0 });
         this.connection.play();
       }),
@@ -336,7 +357,7 @@ export class Workshop {
     const { connection } = this;
     const broken = this.isFound ? connection.view?.checks.find(({ violation }) => violation)?.violation : null;
     connection.pause();
-    this.#told(
+    this.#reportErrors(
       connection.seek(0, 0).then(() => (broken ? connection.playTo(broken.at, broken.step) : connection.play())),
     );
   };
@@ -357,39 +378,40 @@ export class Workshop {
       throw error;
     } finally {
       this.#isOpening = false;
-      this.#seen = this.connection.view?.opened ?? 0;
+      this.#lastSeenRun = this.connection.view?.opened ?? 0;
     }
     // Another tab may have stored a newer text, which only an edit may replace.
-    if ((draftOf(this.source?.key ?? "")?.text ?? this.text) === this.text) this.#keep();
-    this.#changed();
+    const storedText = draftOf(this.source?.key ?? "")?.text ?? this.text;
+    if (storedText === this.text) this.#storeDraft();
+    this.#redraw();
   }
 
   /** Starts to play the run, or pauses it if the visitor prefers reduced motion. */
-  #play(): void {
+  #autoplay(): void {
     if (matchMedia("(prefers-reduced-motion: reduce)").matches) this.connection.pause();
     else this.connection.play();
   }
 
   /** Runs `work` after all earlier work has ended or failed, so that two changes of the run never overlap. */
-  #inTurn(work: () => Promise<void>): Promise<void> {
-    const turn = this.#turns.then(work);
-    this.#turns = turn.catch(() => {});
+  #enqueue(work: () => Promise<void>): Promise<void> {
+    const turn = this.#queue.then(work);
+    this.#queue = turn.catch(() => {});
     return turn;
   }
 
   /** Shows the error of some work in a notice. */
-  #told(work: Promise<void>): void {
+  #reportErrors(work: Promise<void>): void {
     work.catch((error: unknown) => this.connection.tellError(error));
   }
 
   /** Redraws the elements that have subscribed with `redraws`. */
-  #changed(): void {
+  #redraw(): void {
     for (const element of this.#elements) element.requestUpdate();
   }
 }
 
 /** Returns the lines of a protocol that plan requests. */
-const plannedIn = (code: string): string => code.match(/^.*\bclient\s*\(.*$/gm)?.join("\n") ?? "";
+const requestLines = (code: string): string => code.match(/^.*\bclient\s*\(.*$/gm)?.join("\n") ?? "";
 
 /** Returns the first of some versions that can run. */
 async function firstThatRuns(versions: readonly ({ code: string; nodes: number } | undefined)[]) {

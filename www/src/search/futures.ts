@@ -1,4 +1,9 @@
-// The search through the futures of the moment shown: what may go wrong, how far it is, and how the futures end.
+// A Monte Carlo search and its panel. It simulates many *futures*, which are random continuations of the run from the moment shown, and
+// reports how they end.
+//
+// `Terms` are the settings of a future: its length and the kinds of fault (*troubles*). A `Share` is an estimated fraction of the futures
+// with its confidence interval, in thousandths. The futures run in web workers: `crew` is all of them, and `extras` is the remote
+// interface of one. A *script* is a saved run.
 
 import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
@@ -30,12 +35,12 @@ const LENGTHS = [1, 5, 20];
 const COUNTS = [200, 2_000, 10_000];
 
 /** How many futures a worker runs between two reports. */
-const AT_ONCE = 10;
+const BATCH_SIZE = 10;
 
-/** For the way to a failure: the moments at first, the futures that each worker runs from one, and how long they last in microseconds. */
-const POINTS = 9;
-const SAMPLE = 30;
-const AFTER = 5_000_000;
+/** For `trace`: the steps sampled before it bisects, the futures that each worker runs from a step, and their length in microseconds. */
+const FIRST_SAMPLED_STEPS = 9;
+const FUTURES_PER_WORKER = 30;
+const SAMPLE_DURATION = 5_000_000;
 
 /** An outcome, and its share of all futures. */
 interface Odds extends Outcome {
@@ -81,16 +86,16 @@ class Futures extends RunSearch {
       const run = await openRun(extras, start);
       while (next <= seeds) {
         const first = next;
-        next += AT_ONCE;
-        futures.push(...(await extras.futures(run, terms, first, Math.min(AT_ONCE, seeds - first + 1))));
-        await this.#count(extras, futures);
+        next += BATCH_SIZE;
+        futures.push(...(await extras.futures(run, terms, first, Math.min(BATCH_SIZE, seeds - first + 1))));
+        await this.#updateResults(extras, futures);
         this.#reportDone(futures.length, seeds);
       }
     };
     await this.workIn(start.script, async (crew) => {
       await Promise.all(crew.map(takeSeeds));
       // The counts of two workers can overtake each other.
-      await this.#count(crew[0], futures);
+      await this.#updateResults(crew[0], futures);
     });
   }
 
@@ -101,10 +106,12 @@ class Futures extends RunSearch {
   trace(saved: SavedRun, failure: Failure): Promise<void> {
     this.chances = [];
     this.traced = failure;
-    const terms: Terms = { lasts: AFTER, troubles: TROUBLES.map(({ id }) => id), busy: true };
-    const last = failure.step - 1;
-    const spread = Array.from({ length: POINTS }, (_, i) => Math.round((last * i) / (POINTS - 1)));
-    const moments = POINTS + Math.ceil(Math.log2(last / (POINTS - 1) + 1));
+    const terms: Terms = { lasts: SAMPLE_DURATION, troubles: TROUBLES.map(({ id }) => id), busy: true };
+    const lastStep = failure.step - 1;
+    const firstSteps = Array.from({ length: FIRST_SAMPLED_STEPS }, (_, i) =>
+      Math.round((lastStep * i) / (FIRST_SAMPLED_STEPS - 1)),
+    );
+    const expectedSamples = FIRST_SAMPLED_STEPS + Math.ceil(Math.log2(lastStep / (FIRST_SAMPLED_STEPS - 1) + 1));
     return this.workIn(saved.script, async (crew) => {
       const start = { ...saved, place: { at: 0, step: 0 } };
       const opened = await Promise.all(crew.map(async (extras) => ({ extras, run: await openRun(extras, start) })));
@@ -113,15 +120,15 @@ class Futures extends RunSearch {
         const place = { at: failure.at, step };
         const samples = opened.map(async ({ extras, run }, i) => {
           await seek(run, place);
-          return extras.futures(run, terms, 1 + i * SAMPLE, SAMPLE);
+          return extras.futures(run, terms, 1 + i * FUTURES_PER_WORKER, FUTURES_PER_WORKER);
         });
         const all = (await Promise.all(samples)).flat();
         const hits = all.filter(({ broken }) => broken?.property === failure.property).length;
         const added = await withShares(crew[0], [{ ...place, hits }], all.length);
         this.chances = [...this.chances, ...added].sort((a, b) => a.step - b.step);
-        this.#reportDone(Math.min(this.chances.length, moments), moments);
+        this.#reportDone(Math.min(this.chances.length, expectedSamples), expectedSamples);
       };
-      for (const step of new Set(spread)) await addChance(step);
+      for (const step of new Set(firstSteps)) await addChance(step);
       for (let gap = turningPoint(this.chances); gap; gap = turningPoint(this.chances))
         await addChance(Math.floor((gap[0] + gap[1]) / 2));
     });
@@ -142,6 +149,7 @@ class Futures extends RunSearch {
     }
   }
 
+  /** Drops the results. The base class calls this when the user's protocol has changed. */
   protected forget(): void {
     Object.assign(this, { from: null, odds: [], broken: [], costs: null, chances: [], traced: null });
   }
@@ -152,7 +160,7 @@ class Futures extends RunSearch {
   }
 
   /** Sets `odds`, `broken` and `costs` from the futures so far. */
-  async #count(extras: Extras, futures: readonly Future[]): Promise<void> {
+  async #updateResults(extras: Extras, futures: readonly Future[]): Promise<void> {
     this.costs = costsOf(futures);
     this.givenUp = futures.filter(({ costs }) => costs?.givenUp).length;
     [this.odds, this.broken] = await Promise.all([
@@ -224,10 +232,10 @@ export class FuturesView extends SearchPanel {
 
   @state() private troubles: ReadonlySet<Trouble> = new Set(TROUBLES.map(({ id }) => id));
   @state() private lasts = 5;
-  @state() private many = 2_000;
+  @state() private futureCount = 2_000;
   @state() private busy = true;
   /** What happened in the step that made the failure likely. */
-  @state() private decided: string | null = null;
+  @state() private decisiveStepText: string | null = null;
 
   constructor() {
     super(futures);
@@ -246,7 +254,7 @@ export class FuturesView extends SearchPanel {
         ${TROUBLES.map(
           ({ id, name, title }) =>
             html`<label title=${title}><input type="checkbox" .checked=${this.troubles.has(id)}
-              @change=${(event: Event) => this.#allow(id, isChecked(event))} />${name}</label>`,
+              @change=${(event: Event) => this.#setTrouble(id, isChecked(event))} />${name}</label>`,
         )}
         <label title="Every client sends one operation after another. Otherwise clients go on as they do now"
           ?hidden=${isProtocol}><input type="checkbox" .checked=${this.busy}
@@ -255,10 +263,10 @@ export class FuturesView extends SearchPanel {
           }} />busy clients</label>
       </fieldset>
       <div class="row">
-        ${this.#choice("futures", COUNTS, this.many, (many) => {
-          this.many = many;
+        ${this.#dropDown("futures", COUNTS, this.futureCount, (futureCount) => {
+          this.futureCount = futureCount;
         })}
-        ${this.#choice("seconds each", LENGTHS, this.lasts, (lasts) => {
+        ${this.#dropDown("seconds each", LENGTHS, this.lasts, (lasts) => {
           this.lasts = lasts;
         })}
         <button class="primary" ?disabled=${isRunning} title="Run these futures in the background; the run shown stays as it is"
@@ -267,24 +275,28 @@ export class FuturesView extends SearchPanel {
       ${statusOf(futures, { label: "Searching", bar: "Futures run" })}
       ${this.#results()}
     </section>
-    ${this.#likely()}`;
+    ${this.#turningPointSection()}`;
   }
 
   /** If the run broke a property, draws the share of futures that break it from each sampled earlier step. */
-  #likely() {
+  #turningPointSection() {
     const { isRunning, chances, traced } = futures;
     const broken = this.view.checks.find((check) => check.violation !== null);
-    const now = broken?.violation && { ...broken.violation, property: broken.name, opened: this.view.opened };
+    const currentFailure = broken?.violation && {
+      ...broken.violation,
+      property: broken.name,
+      opened: this.view.opened,
+    };
     // The table stays when the user goes back to a moment before the failure.
-    const failure = traced?.opened === this.view.opened ? traced : now;
+    const failure = traced?.opened === this.view.opened ? traced : currentFailure;
     if (!failure) return nothing;
     const { at } = failure;
     return html`<section aria-label="When did it become likely?">
       <h2>When did it become likely?</h2>
       <p>${wordsFor(this.view).named(failure.property)} broke at ${seconds(at)}. Futures of earlier moments show after which step that was hard to avoid.</p>
       <div class="row"><button ?disabled=${isRunning} title="Run some futures of moments before the failure"
-        @click=${() => void this.#trace(now ?? failure)}>Find the step</button></div>
-      ${isRunning || chances.length === 0 ? nothing : html`<p role="status">${this.#verdict(decisive(chances)?.step)}</p>`}
+        @click=${() => void this.#trace(currentFailure ?? failure)}>Find the step</button></div>
+      ${isRunning || chances.length === 0 ? nothing : html`<p role="status">${this.#turningPointInWords(decisive(chances)?.step)}</p>`}
       ${
         chances.length === 0
           ? nothing
@@ -299,35 +311,35 @@ export class FuturesView extends SearchPanel {
   }
 
   /** Says after which step most futures failed. `step` is undefined if there is no such step. */
-  #verdict(step: number | undefined) {
+  #turningPointInWords(step: number | undefined) {
     if (step === undefined) return "Most futures avoided it until the very last step.";
     if (step === 0) return "It was likely from the beginning.";
     return html`After <button class="link" title="Go to this step" @click=${() => void this.#goTo(step)}>step ${step}</button>
-      most futures broke it${this.decided ? html`: ${this.decided}` : "."}`;
+      most futures broke it${this.decisiveStepText ? html`: ${this.decisiveStepText}` : "."}`;
   }
 
   /** Looks up the time of a step, and moves the run there. */
   async #goTo(step: number) {
-    const [told] = step > 0 ? await this.connection.why(step) : [];
-    this.connection.goTo(told?.at ?? 0, step);
+    const [described] = step > 0 ? await this.connection.why(step) : [];
+    this.connection.goTo(described?.at ?? 0, step);
   }
 
-  /** Searches for the step that made a failure likely, and stores that step's description in `decided`. */
+  /** Searches for the step that made a failure likely, and stores that step's description in `decisiveStepText`. */
   async #trace(failure: Failure) {
-    this.decided = null;
+    this.decisiveStepText = null;
     await futures.trace(await this.startHere(), failure);
     const gap = decisive(futures.chances);
-    if (gap && gap.step > 0) this.decided = (await this.connection.why(gap.step))[0]?.text ?? null;
+    if (gap && gap.step > 0) this.decisiveStepText = (await this.connection.why(gap.step))[0]?.text ?? null;
   }
 
   /** Draws a drop-down list of the numbers `all`, followed by the label `name`. */
-  #choice(name: string, all: readonly number[], chosen: number, choose: (one: number) => void) {
+  #dropDown(name: string, all: readonly number[], chosen: number, choose: (one: number) => void) {
     return html`<label class="row"><select aria-label=${name} @change=${(event: Event) => choose(Number(textOf(event)))}>
       ${all.map((one) => html`<option value=${one} ?selected=${one === chosen}>${one.toLocaleString("en")}</option>`)}</select> ${name}</label>`;
   }
 
   /** Switches a kind of fault on or off for the next search. */
-  #allow(trouble: Trouble, on: boolean) {
+  #setTrouble(trouble: Trouble, on: boolean) {
     const troubles = new Set(this.troubles);
     if (on) troubles.add(trouble);
     else troubles.delete(trouble);
@@ -337,7 +349,7 @@ export class FuturesView extends SearchPanel {
   /** Starts the search from the moment shown, with the settings in the form. */
   readonly #search = async () => {
     const terms = { lasts: this.lasts * 1_000_000, troubles: [...this.troubles], busy: this.busy };
-    await futures.begin(await this.startHere(), terms, this.many);
+    await futures.begin(await this.startHere(), terms, this.futureCount);
   };
 
   /** Draws how the futures ended: the broken properties, the final leaders or a protocol's costs, and the clients' longest waits. */
@@ -354,14 +366,14 @@ export class FuturesView extends SearchPanel {
           ? html`<p role="status">${isRunning ? "Nothing so far." : `No future broke a ${words.property}. That is a good sign, and no proof.`}</p>`
           : html`<ul aria-label="Broken ${words.properties}">${broken.map(
               ({ property, why, share, seed }) =>
-                html`<li class="bad"><strong>${words.named(property)}</strong>${this.#share(share, seed)}<span class="why">${why}</span></li>`,
+                html`<li class="bad"><strong>${words.named(property)}</strong>${this.#shareWithExample(share, seed)}<span class="why">${why}</span></li>`,
             )}</ul>`
       }
       ${
         leaders.length === 0
           ? nothing
           : html`<h3>Who leads after ${after}</h3>
-            ${this.#ends("Leaders", leaders, ({ which }) => (which === null ? "nobody" : nameIn(this.view.frame, which)))}`
+            ${this.#outcomeList("Leaders", leaders, ({ which }) => (which === null ? "nobody" : nameIn(this.view.frame, which)))}`
       }
       ${futures.givenUp > 0 ? html`<p class="hold">${givenUpInWords(futures.givenUp)}</p>` : nothing}
       ${costs ? drawCosts(costs) : nothing}
@@ -369,19 +381,19 @@ export class FuturesView extends SearchPanel {
         waits.length === 0
           ? nothing
           : html`<h3>The longest wait ${costs ? "for an answer" : "of a client"}</h3>
-        ${this.#ends("Waits", waits, ({ which }) => WAITS[which ?? 0]?.name ?? "")}`
+        ${this.#outcomeList("Waits", waits, ({ which }) => WAITS[which ?? 0]?.name ?? "")}`
       }`;
   }
 
   /** Draws a list of outcomes, each with its share of all futures. */
-  #ends(label: string, ends: readonly Odds[], name: (one: Odds) => string) {
-    return html`<ul aria-label=${label}>${ends.map((one) => html`<li>${name(one)}${this.#share(one.share, one.seed)}</li>`)}</ul>`;
+  #outcomeList(label: string, items: readonly Odds[], name: (one: Odds) => string) {
+    return html`<ul aria-label=${label}>${items.map((one) => html`<li>${name(one)}${this.#shareWithExample(one.share, one.seed)}</li>`)}</ul>`;
   }
 
   /** Draws a share with its confidence interval, and a button that opens the future with this seed as an example. */
-  #share(share: Share, seed: number) {
+  #shareWithExample(share: Share, seed: number) {
     return html`${this.#percent(share)}
-      <button class="link" title="Open such a future as a branch of this run" @click=${() => void this.#open(seed)}>Open one</button>
+      <button class="link" title="Open such a future as a branch of this run" @click=${() => void this.#openFuture(seed)}>Open one</button>
       <progress max="1000" .value=${share.seen} aria-hidden="true"></progress>`;
   }
 
@@ -393,7 +405,7 @@ export class FuturesView extends SearchPanel {
   }
 
   /** Opens the future with this seed as a branch of the run. */
-  #open(seed: number) {
+  #openFuture(seed: number) {
     return this.openBranch(futures.script(seed), `Future ${seed} from ${seconds(futures.from?.place.at ?? 0)}`);
   }
 }

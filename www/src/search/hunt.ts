@@ -1,4 +1,5 @@
-// Looks for a run that breaks a property, from the moment shown, and makes it small.
+// Searches from the moment shown for a run that breaks a safety property, and minimizes that run. The search runs in web workers: `crew`
+// is all of them, and `extras` is the remote interface of one.
 
 import { css, html, nothing } from "lit";
 import { customElement, property } from "lit/decorators.js";
@@ -14,7 +15,7 @@ import { shrinking } from "./smaller.js";
 import { givenUpInWords, wordsFor } from "./words.js";
 
 /** The search ends after so many runs if nothing breaks. */
-const ENOUGH = 1_000_000;
+const MAX_RUNS = 1_000_000;
 
 class Hunt extends RunSearch {
   /** Where the last search started; null before the first one. */
@@ -41,18 +42,18 @@ class Hunt extends RunSearch {
     Object.assign(this, { start: null, tried: 0, givenUp: 0, found: null });
   }
 
-  /** Searches in the worker `extras`, until its search is done or all workers together have tried `ENOUGH` runs. */
+  /** Searches in the worker `extras`, until its search is done or all workers together have tried `MAX_RUNS` runs. */
   async #search(extras: Extras, start: Start, seed: number): Promise<void> {
     const hunt = await new extras.Hunt(await openRun(extras, start), seed);
-    let counted = { tried: 0, givenUp: 0 };
-    while (this.tried < ENOUGH) {
+    let alreadyCounted = { tried: 0, givenUp: 0 };
+    while (this.tried < MAX_RUNS) {
       const { tried, givenUp, found, done } = await hunt.advance(SLICE_MS);
-      this.tried += tried - counted.tried;
-      this.givenUp += givenUp - counted.givenUp;
-      counted = { tried, givenUp };
+      this.tried += tried - alreadyCounted.tried;
+      this.givenUp += givenUp - alreadyCounted.givenUp;
+      alreadyCounted = { tried, givenUp };
       if (done || !this.found) this.found = found;
       if (done) return;
-      this.report({ words: count(this.tried, "run"), done: this.tried, of: ENOUGH });
+      this.report({ words: count(this.tried, "run"), done: this.tried, of: MAX_RUNS });
     }
   }
 }
@@ -103,7 +104,7 @@ export class HuntView extends SearchPanel {
             @click=${this.begin}>Find a run that breaks it</button></div>`
       }
       ${statusOf(hunt, { label: "Trying to break it", bar: "Runs tried", cancel: "Stop here; what was found is kept" })}
-      ${found ? this.#found(found) : nothing}
+      ${found ? this.#drawFinding(found) : nothing}
       ${
         start && !found && !isRunning && !problem
           ? html`<p role="status">Nothing broke in ${count(tried, "run")} from ${seconds(start.place.at)}.
@@ -115,7 +116,7 @@ export class HuntView extends SearchPanel {
   }
 
   /** Draws the broken property that was found and, after the search, the minimized run. */
-  #found({ property, why, script }: HuntFind) {
+  #drawFinding({ property, why, script }: HuntFind) {
     const isSmall = shrinking.property === property && shrinking.found !== null;
     return html`<div class="finding">
       <p role="status"><strong>${wordsFor(this.view).named(property)}</strong>

@@ -1,4 +1,5 @@
-// “Every order” in the panel Checks: tries everything that can happen next, and says whether anything of that breaks a property.
+// “Every order” in the panel Checks: a bounded model checker. It tries every order of the events that can happen next, in a web worker,
+// and says whether one breaks a property.
 
 import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
@@ -102,10 +103,10 @@ export class OrdersView extends SearchPanel {
       <div class="fields">
         <label title="How many things happen one after the other: a message arrives, a timer runs out">Events in a row
           <input type="number" min="1" max=${DEEPEST} step="1" .value=${String(this.limits.depth)} ?disabled=${isRunning}
-            @change=${(event: Event) => this.#limit("depth", Math.max(1, Math.min(DEEPEST, Math.round(Number(textOf(event))) || 1)))} /></label>
+            @change=${(event: Event) => this.#setLimit("depth", Math.max(1, Math.min(DEEPEST, Math.round(Number(textOf(event))) || 1)))} /></label>
         ${KINDS.map(
           ({ key, label, title }) => html`<label title=${title}>${label}
-          <select ?disabled=${isRunning} @change=${(event: Event) => this.#limit(key, textOf(event) === "" ? null : Number(textOf(event)))}>
+          <select ?disabled=${isRunning} @change=${(event: Event) => this.#setLimit(key, textOf(event) === "" ? null : Number(textOf(event)))}>
             ${[0, 1, 2, 3, null].map(
               (most) =>
                 html`<option value=${most ?? ""} ?selected=${this.limits[key] === most}>${
@@ -123,12 +124,12 @@ export class OrdersView extends SearchPanel {
         <button class="primary" title="Search from the moment shown. The run itself does not change" @click=${this.#start}>Try every order</button>
       </div>
       ${statusOf(orders, { label: "Trying every order", cancel: "Stop here; the count so far is kept" })}
-      ${!isRunning && !problem && reached ? this.#answer(reached.limits, reached) : nothing}
+      ${!isRunning && !problem && reached ? this.#drawResult(reached.limits, reached) : nothing}
     </section>`;
   }
 
   /** Sets one limit of the next search; null means no limit. */
-  #limit(key: keyof OrderLimits, value: number | null) {
+  #setLimit(key: keyof OrderLimits, value: number | null) {
     this.limits = { ...this.limits, [key]: value };
   }
 
@@ -138,7 +139,7 @@ export class OrdersView extends SearchPanel {
   };
 
   /** Draws the result of the search: a property broke, it was cancelled, it reached its limit of states, or all states are safe. */
-  #answer(limits: OrderLimits, progress: OrdersProgress) {
+  #drawResult(limits: OrderLimits, progress: OrdersProgress) {
     const { from, states, depth, done, complete, found } = progress;
     const all = count(states, "state");
     const { property, named } = wordsFor(this.view);

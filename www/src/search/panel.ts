@@ -33,7 +33,7 @@ export abstract class SearchPanel extends Panel {
     return { script, programs: this.connection.programs === "run", place: { at, step } };
   }
 
-  /** Opens a run that was found as a branch of the run shown. A notice shows any error. */
+  /** Opens a found run (its saved JSON, `script`) as an alternative branch of the run shown, called `name`. A notice shows any error. */
   protected async openBranch(script: string | Promise<string>, name: string): Promise<void> {
     try {
       await this.connection.branchAs(await script, name);

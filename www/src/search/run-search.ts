@@ -6,18 +6,18 @@ import { type Crew, Search } from "../connection/search.js";
 import { protocolIn } from "../view-model/saved.js";
 
 /** Returns a key made of a protocol's code and its number of nodes, to notice when either changes; undefined without a protocol. */
-const identity = (protocol: Config["protocol"] | null) =>
+const protocolKey = (protocol: Config["protocol"] | null) =>
   protocol ? `${protocol.nodes} ${protocol.script.code}` : undefined;
 
 export abstract class RunSearch extends Search {
   /** The protocol of the run that was searched last; undefined if it had none. */
-  #code: string | undefined;
+  #searchedKey: string | undefined;
 
   /** Ends the search and drops its results, if the open run has another protocol than the one that was searched. */
   follow({ view }: Connection): void {
-    const code = identity(view?.config.protocol);
-    if (!view || code === this.#code) return;
-    this.#code = code;
+    const key = protocolKey(view?.config.protocol);
+    if (!view || key === this.#searchedKey) return;
+    this.#searchedKey = key;
     this.problem = null;
     this.forget();
     super.cancel();
@@ -31,7 +31,7 @@ export abstract class RunSearch extends Search {
    * `follow` notices when that changes.
    */
   protected workIn<T>(script: string, task: (crew: Crew) => Promise<T>): Promise<T | undefined> {
-    this.#code = identity(protocolIn(script));
+    this.#searchedKey = protocolKey(protocolIn(script));
     return this.work(task);
   }
 }

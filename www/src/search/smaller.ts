@@ -1,4 +1,5 @@
-// Makes a run that breaks a property small, so that its story is short: progress, the result, and what can be done with it.
+// Minimizes a run that breaks a property, and draws the progress, the result and its buttons. A *script* is a saved run, its *acts* are
+// its faults and requests, and *beats* are the sentences that describe what happens in it.
 
 import { css, html, LitElement, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
@@ -90,9 +91,9 @@ export class SmallerRun extends LitElement {
   @property() broken = "";
   /** The run; null for the one that is shown. */
   @property({ attribute: false }) script: string | null = null;
-  @state() private said = "";
-  /** What the browser did not let the page copy. */
-  @state() private refused = "";
+  @state() private statusText = "";
+  /** The text that the browser refused to put on the clipboard; empty if there is none. */
+  @state() private textToCopyByHand = "";
 
   constructor() {
     super();
@@ -107,18 +108,18 @@ export class SmallerRun extends LitElement {
   /** Draws the minimized run for the property `broken`, or the progress towards it, or else the button that starts minimizing. */
   override render() {
     const { property, found, isRunning, isStopping } = shrinking;
-    const isMine = property === this.broken;
-    if (isMine && found) return this.#found(found, found.before);
+    const isSameProperty = property === this.broken;
+    if (isSameProperty && found) return this.#drawResult(found, found.before);
     const cancel = "Keeps the smallest run so far";
     const status = statusOf(shrinking, { label: "Making this run small", cancel, isStopping, isAnnounced: true });
-    if (isMine && isRunning) return status;
+    if (isSameProperty && isRunning) return status;
     return html`<button title="Looks for the fewest acts that break the same ${wordsFor(this.connection.view).property}"
         ?disabled=${isRunning} @click=${this.#begin}>Make this run small</button>
-      ${isMine ? status : nothing}`;
+      ${isSameProperty ? status : nothing}`;
   }
 
   /** Draws the minimized run: its size, its events and its buttons. `before` is the number of actions in the original run. */
-  #found({ acts, servers, clients, beats, script }: SmallRun, before: number) {
+  #drawResult({ acts, servers, clients, beats, script }: SmallRun, before: number) {
     const { property } = wordsFor(this.connection.view);
     const nodes = protocolIn(script)?.nodes;
     const cluster = nodes ? count(nodes, "node") : `${count(servers, "server")} and ${count(clients, "client")}`;
@@ -131,14 +132,14 @@ export class SmallerRun extends LitElement {
         <button title="A scenario that fails when the ${property} holds" @click=${this.#copyTest}>Copy as a test</button>
         <button title="Looks again, in the run that is open now" @click=${this.#begin}>Again</button>
       </div>
-      <p class="soft" role="status">${this.said}</p>
-      ${this.refused ? html`<textarea readonly rows="3" aria-label="To copy" .value=${this.refused}></textarea>` : nothing}`;
+      <p class="soft" role="status">${this.statusText}</p>
+      ${this.textToCopyByHand ? html`<textarea readonly rows="3" aria-label="To copy" .value=${this.textToCopyByHand}></textarea>` : nothing}`;
   }
 
   /** Pauses, and starts to minimize the run in `script`, or else the run that is shown. */
   async #begin() {
-    this.said = "";
-    this.refused = "";
+    this.statusText = "";
+    this.textToCopyByHand = "";
     this.connection.pause();
     await shrinking.begin(this.script ?? (await this.connection.script()), this.broken);
   }
@@ -155,7 +156,7 @@ export class SmallerRun extends LitElement {
     try {
       await this.#copy(`${location.origin}${location.pathname}${PREFIX}${await encode(script)}`);
     } catch (error) {
-      this.said = error instanceof ShareError ? error.message : "The link could not be made.";
+      this.statusText = error instanceof ShareError ? error.message : "The link could not be made.";
     }
   }
 
@@ -166,13 +167,13 @@ export class SmallerRun extends LitElement {
 
   /** Copies text to the clipboard. If the browser refuses, shows the text selected in a field. */
   async #copy(text: string) {
-    this.refused = "";
+    this.textToCopyByHand = "";
     try {
       await navigator.clipboard.writeText(text);
-      this.said = "Copied.";
+      this.statusText = "Copied.";
     } catch {
-      this.said = "The browser did not let this page copy. Press Ctrl C (⌘ C) to copy the selected text.";
-      this.refused = text;
+      this.statusText = "The browser did not let this page copy. Press Ctrl C (⌘ C) to copy the selected text.";
+      this.textToCopyByHand = text;
       await this.updateComplete;
       const field = this.renderRoot.querySelector("textarea");
       field?.focus();

@@ -1,4 +1,5 @@
-// The run, the story or the protocol that an address names or holds in its fragment.
+// Reads the URL fragment, which can hold a saved run (`PREFIX`), a story (`STORY`: a narrated run, written as text) or the name of a
+// protocol.
 
 import type { Connection } from "../connection/connection.js";
 import { decode, PREFIX, STORY } from "../view-model/share.js";
@@ -33,6 +34,7 @@ export function linkIn(element: Element): string {
 export async function openLink(connection: Connection, hash: string): Promise<void> {
   if (hash.startsWith(PREFIX)) return connection.openScript(await decode(hash.slice(PREFIX.length)));
   if (hash.startsWith(PROTOCOL)) return (await loadBench()).openNamed(connection, hash.slice(PROTOCOL.length));
+  // The code for stories is in the part of the page that is imported on demand.
   const later = await loadLater();
   if (!later) throw new Error(NOT_FETCHED);
   await later.openLinked(connection, hash);

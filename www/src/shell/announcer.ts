@@ -9,9 +9,9 @@ const QUIET_MS = 2000;
 export class Announcer {
   text = "";
   readonly #changed: () => void;
-  #leader: string | null = null;
-  #broken = 0;
-  #next: string | null = null;
+  #leaderSentence: string | null = null;
+  #brokenCount = 0;
+  #waitingSentence: string | null = null;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   /** `changed` is called whenever `text` has a new sentence, so that the page can draw it for screen readers. */
@@ -26,30 +26,31 @@ export class Announcer {
       frame.leader === null
         ? ""
         : `${nameIn(frame, frame.leader)} leads term ${frame.nodes[frame.leader]?.server?.term ?? 0}`;
-    if (this.#leader !== null && leader !== this.#leader && leader !== "") this.say(leader);
-    this.#leader = leader;
-    if (frame.verdict.broken > this.#broken) {
+    if (this.#leaderSentence !== null && leader !== this.#leaderSentence && leader !== "") this.say(leader);
+    this.#leaderSentence = leader;
+    if (frame.verdict.broken > this.#brokenCount) {
       const check = view.checks.find((one) => !one.holds);
       this.say(check ? `Broken: ${inWords(check.name)}` : "A property is broken");
-    } else if (this.#broken > 0 && frame.verdict.broken === 0 && frame.protocol) this.say("No claim is broken now");
-    this.#broken = frame.verdict.broken;
+    } else if (this.#brokenCount > 0 && frame.verdict.broken === 0 && frame.protocol)
+      this.say("No claim is broken now");
+    this.#brokenCount = frame.verdict.broken;
   }
 
   /** Announces a sentence, at the earliest two seconds after the last one. It replaces a sentence that still waits. */
   say(sentence: string): void {
-    this.#next = sentence;
-    if (this.#timer === undefined) this.#speak();
+    this.#waitingSentence = sentence;
+    if (this.#timer === undefined) this.#publishWaiting();
   }
 
   /** Publishes the waiting sentence, if there is one, and checks for the next after `QUIET_MS`. */
-  #speak(): void {
-    if (this.#next === null) {
+  #publishWaiting(): void {
+    if (this.#waitingSentence === null) {
       this.#timer = undefined;
       return;
     }
-    this.text = this.#next;
-    this.#next = null;
+    this.text = this.#waitingSentence;
+    this.#waitingSentence = null;
     this.#changed();
-    this.#timer = setTimeout(() => this.#speak(), QUIET_MS);
+    this.#timer = setTimeout(() => this.#publishWaiting(), QUIET_MS);
   }
 }

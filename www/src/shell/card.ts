@@ -1,5 +1,5 @@
-// What stands beside the stage without being asked for: the card of an open story, or in free play what the visitor has managed, or the way
-// back into the lessons.
+// Chooses the card beside the picture of the cluster: the open story (a narrated run), a new achievement (“feat”), or an offer of the
+// next lesson.
 
 import { html, nothing } from "lit";
 import type { Connection } from "../connection/connection.js";
@@ -14,16 +14,16 @@ import type { View } from "../view-model/view.js";
 export function card(
   connection: Connection,
   view: View,
-  { all }: Parts,
+  { all: isFullApp }: Parts,
   lesson: string | null,
   open: () => void,
   decline: () => void,
 ) {
   if (connection.story)
-    return html`<sb-narrator part="story" .connection=${connection} .view=${view} ?embedded=${!all}></sb-narrator>`;
-  if (!all) return nothing;
-  const done = doneAfter(view.feats, connection.featsAfter);
-  if (done.length > 0) return html`<sb-feat .connection=${connection} .view=${view} .done=${done}></sb-feat>`;
+    return html`<sb-narrator part="story" .connection=${connection} .view=${view} ?embedded=${!isFullApp}></sb-narrator>`;
+  if (!isFullApp) return nothing;
+  const newFeats = doneAfter(view.feats, connection.featsAfter);
+  if (newFeats.length > 0) return html`<sb-feat .connection=${connection} .view=${view} .done=${newFeats}></sb-feat>`;
   if (lesson === null) return nothing;
   return html`<p class="offer">Go on with the course: <button class="link" title="The first lesson that you have not done" @click=${open}>${lesson}</button>
     <button class="icon" aria-label="Dismiss the offer" title="The course stays under Learn" @click=${decline}>✕</button></p>`;

@@ -1,5 +1,7 @@
-// The bar above the stage: what can be done to the cluster, and what belongs to the page. With all details it also has the controls of time,
-// which else stand below the stage.
+// The top bar: the buttons that act on the cluster, and those of the page.
+//
+// `parts` says what is shown. `parts.all` is true in the full application, and false when it is embedded in another page. `parts.small`
+// is true in the simple view, which has the time controls below the cluster and not in this bar. A *story* is a narrated run.
 
 import { html, nothing } from "lit";
 import type { Connection } from "../connection/connection.js";
@@ -17,7 +19,7 @@ export interface Bar {
   readonly view: View | null;
   readonly parts: Parts;
   readonly theme: ThemeChoice;
-  /** Whether the first screen is shown, with its ways in. */
+  /** Whether the welcome screen is shown. */
   readonly doors: boolean;
   open(dialog: DialogName): void;
   showTab(tab: Tab): void;
@@ -34,14 +36,14 @@ export interface Bar {
 export function header(bar: Bar) {
   const { connection, view } = bar;
   const { all, controls } = bar.parts;
-  if (bar.parts.small) return smallHeader(bar);
+  if (bar.parts.small) return simpleHeader(bar);
   return html`<header part="controls" role=${all ? nothing : "group"} aria-label=${all ? nothing : "Controls"}>
     ${all ? LOGO : nothing}
     ${timeControls(connection, bar.parts)}
     ${controls.has("crash") && view ? crashButtons(connection, view) : nothing}
     <span class="space"></span>
     ${all ? wayBack(connection) : nothing}
-    <span class="facts">${all && view ? runSummary(view) : nothing} ${controls.has("checks") && view ? verdict(bar, view) : nothing}</span>
+    <span class="facts">${all && view ? runSummary(view) : nothing} ${controls.has("checks") && view ? verdictButton(bar, view) : nothing}</span>
     ${controls.has("break") ? breakSomething(bar) : nothing}
     ${
       all
@@ -65,10 +67,11 @@ const PRESENT_ICON = html`<svg viewBox="0 0 14 14" width="14" aria-hidden="true"
 export const LOGO = html`<span class="logo">split<b>/</b>brain</span>`;
 
 /** Draws the top bar of the simple view. It has fewer buttons on the welcome screen and while a story is open. */
-function smallHeader(bar: Bar) {
-  const { connection, view, doors } = bar;
-  if (doors) return html`<header>${LOGO}<span class="space"></span>${shareButton(bar)} ${keysButton(bar)}</header>`;
-  const deeds = html`${view ? crashButtons(connection, view) : nothing}
+function simpleHeader(bar: Bar) {
+  const { connection, view, doors: isWelcomeScreen } = bar;
+  if (isWelcomeScreen)
+    return html`<header>${LOGO}<span class="space"></span>${shareButton(bar)} ${keysButton(bar)}</header>`;
+  const clusterButtons = html`${view ? crashButtons(connection, view) : nothing}
     <button title="Let a client write a key, and follow it to every server (2)" ?disabled=${!view} @click=${() => bar.showTab("kv")}>Put a key</button>
     <button
       class="job"
@@ -76,7 +79,7 @@ function smallHeader(bar: Bar) {
       ?disabled=${!view}
       @click=${() => bar.showTab("mapreduce")}
     >Run a job</button>`;
-  return html`<header>${LOGO} ${connection.story ? nothing : deeds} ${breakSomething(bar)}
+  return html`<header>${LOGO} ${connection.story ? nothing : clusterButtons} ${breakSomething(bar)}
     <span class="space"></span>
     ${wayBack(connection)}
     ${
@@ -127,6 +130,7 @@ export const breakSomething = ({ connection, view, parts, open }: Bar) =>
 
 /** Draws the button that returns to the visitor's own run, if a story or another run has replaced that run. */
 export function wayBack(connection: Connection) {
+  // `left` lists the runs that the visitor has left, the latest last.
   const run = connection.left.at(-1);
   return run
     ? html`<button
@@ -142,7 +146,7 @@ const runSummary = ({ config }: View) =>
   html`<span class="shape"><span class="seed">seed <b class="mono">${config.seed}</b> · </span>${shape(config)}</span>`;
 
 /** Draws the button that says how many properties hold or are broken, and opens the Checks panel. */
-function verdict(bar: Bar, { frame }: View) {
+function verdictButton(bar: Bar, { frame }: View) {
   const { holds, broken } = frame.verdict;
   const bad = broken > 0;
   const n = bad ? broken : holds;

@@ -1,13 +1,13 @@
-// The words above the stage: what matters at the moment and what to try, or on the first screen the ways in.
+// The text above the picture of the cluster: the latest important event with a hint, or the welcome screen.
 
 import { html, nothing } from "lit";
 import { inWords } from "../parse-and-format/format.js";
 import { headline, type View } from "../view-model/view.js";
 
-interface Around {
-  /** Whether this is the laboratory, and not a part of another page with headings of its own. */
+interface HeadlineOptions {
+  /** Whether this is the full application, and not embedded in a page with headings of its own. */
   readonly all: boolean;
-  /** Whether a story is open. It says what to try, and a hint could give away the answer to its question. */
+  /** Whether a story (a narrated lesson) is open. The hint is then hidden, because it could give away the answer to a question. */
   readonly told: boolean;
   showChecks(): void;
   /** Shows the chain of causes of this step. */
@@ -15,13 +15,13 @@ interface Around {
 }
 
 /** Draws the sentence about the latest important event, with a hint, and a warning if rules are switched off. */
-export function drawHeadline(view: View | null, { all, told, showChecks, why }: Around) {
+export function drawHeadline(view: View | null, { all, told, showChecks, why }: HeadlineOptions) {
   if (!view)
     return html`<div class="say"><h1 role=${all ? nothing : "presentation"}>A cluster is starting</h1>
       <p>In a moment its servers will elect a leader.</p></div>`;
   const { frame } = view;
   const { text, step, section } = headline(view);
-  const off = frame.rulesOff.map((rule) => inWords(rule).toLowerCase()).join(", ");
+  const rulesOffText = frame.rulesOff.map((rule) => inWords(rule).toLowerCase()).join(", ");
   const broken = frame.verdict.broken > 0;
   return html`<div class="say ${told ? "told" : ""}">
     <h1 role=${all ? nothing : "presentation"}>${text}</h1>
@@ -31,14 +31,14 @@ export function drawHeadline(view: View | null, { all, told, showChecks, why }: 
       ${section === null ? nothing : html`<span class="soft"> · ${section}</span>`}
       ${
         frame.rulesOff.length > 0
-          ? html`<span class="brand" role="note">⚠ ${off} switched off: not the real protocol</span>`
+          ? html`<span class="brand" role="note">⚠ ${rulesOffText} switched off: not the real protocol</span>`
           : nothing
       }</p>
   </div>`;
 }
 
-/** What the ways in open. */
-interface Ways {
+/** The callbacks of the welcome screen's choices. */
+interface WelcomeActions {
   learn(): void;
   test(): void;
   write(): void;
@@ -46,9 +46,9 @@ interface Ways {
 }
 
 /** Draws the welcome screen with its choices: learn Raft, test your own Raft, write a protocol, or play. */
-export function drawFirstScreen(view: View | null, { learn, test, write, play }: Ways) {
+export function drawFirstScreen(view: View | null, { learn, test, write, play }: WelcomeActions) {
   /** Draws one choice of the welcome screen: a button with a name, and a line about `what` it leads to. */
-  const door = (name: string, what: string, open: () => void) =>
+  const choice = (name: string, what: string, open: () => void) =>
     html`<button class="door" @click=${open}><b>${name}</b><span>${what}</span><i aria-hidden="true">→</i></button>`;
   return html`<div class="doors">
     <h1>Break a real Raft cluster, and see why it survives.</h1>
@@ -57,9 +57,9 @@ export function drawFirstScreen(view: View | null, { learn, test, write, play }:
         ? `${view.config.servers} of them run in this tab. ${view.frame.headline}`
         : "A cluster is starting in this tab."
     }</p>
-    ${door("Learn Raft", "short lessons: see, predict, do", learn)}
-    ${door("Test my own Raft", "the one from your MIT 6.5840 lab, in Go", test)}
-    ${door("Write a protocol", "Paxos, gossip or your own, in JavaScript", write)}
-    ${door("Just play", "crash a server, or cut the network", play)}
+    ${choice("Learn Raft", "short lessons: see, predict, do", learn)}
+    ${choice("Test my own Raft", "the one from your MIT 6.5840 lab, in Go", test)}
+    ${choice("Write a protocol", "Paxos, gossip or your own, in JavaScript", write)}
+    ${choice("Just play", "crash a server, or cut the network", play)}
   </div>`;
 }

@@ -10,15 +10,15 @@ export const loadBench = () =>
   import("../protocol-workshop/bench.js").catch(() => Promise.reject(new Error(NOT_FETCHED)));
 
 /**
- * Returns a function to call with each view, which imports the logs panel once. In the full application (`all`) it waits for
+ * Returns a function to call with each view, which imports the logs panel once. In the full application (`isFullApp`) it waits for
  * the first log entry, or until a second after the first leader, so that the cluster is drawn first.
  */
 export function logsLoader() {
-  let begun = false;
-  return ({ frame, logs }: View, all: boolean) => {
-    const isNeeded = logs.longest > 0 || !all;
-    if (begun || (!isNeeded && frame.leader === null)) return;
-    begun = true;
+  let hasStarted = false;
+  return ({ frame, logs }: View, isFullApp: boolean) => {
+    const isNeeded = logs.longest > 0 || !isFullApp;
+    if (hasStarted || (!isNeeded && frame.leader === null)) return;
+    hasStarted = true;
     setTimeout(() => void import("../panels/logs.js").catch(() => null), isNeeded ? 0 : 1_000);
   };
 }

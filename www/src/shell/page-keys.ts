@@ -1,4 +1,4 @@
-// The keys of the laboratory. dialogs/help.ts lists them.
+// The keyboard shortcuts of the full application (the “laboratory”). dialogs/help.ts lists them.
 
 import type { Connection } from "../connection/connection.js";
 import { consume, keys } from "../dom/focus.js";
@@ -8,8 +8,8 @@ import { FASTEST, SLOWEST } from "../view-model/speed.js";
 import { headline } from "../view-model/view.js";
 import type { DialogName } from "./header.js";
 
-/** What the page does for its keys. */
-interface Deeds {
+/** The callbacks that the shortcuts trigger. */
+interface KeyActions {
   readonly connection: Connection;
   open(dialog: DialogName): void;
   show(tab: Tab): void;
@@ -22,14 +22,14 @@ interface Deeds {
   nextScene(): void;
   switchDetails(): void;
   /** Crashes or restarts the selected node, isolates or reconnects it, or fires its timer. A notice says why if that is not possible. */
-  toSelected(deed: "crash" | "isolate" | "fire"): void;
+  toSelected(action: "crash" | "isolate" | "fire"): void;
 }
 
-/** Returns the keydown listener with the shortcuts of the full application. `deeds` has the callbacks that the keys trigger. */
-export function laboratoryKeys(deeds: Deeds) {
-  const { connection } = deeds;
+/** Returns the keydown listener with the shortcuts of the full application. `actions` has the callbacks that the keys trigger. */
+export function laboratoryKeys(actions: KeyActions) {
+  const { connection } = actions;
   /** Returns a key handler that opens this dialog. */
-  const opens = (dialog: DialogName) => (event: KeyboardEvent) => consume(event, () => deeds.open(dialog));
+  const opens = (dialog: DialogName) => (event: KeyboardEvent) => consume(event, () => actions.open(dialog));
   /** Returns a key handler that goes to the next (1) or the previous (-1) election, if there is one. */
   const toElection = (direction: 1 | -1) => () => {
     const { view } = connection;
@@ -50,18 +50,18 @@ export function laboratoryKeys(deeds: Deeds) {
     n: opens("sb-new-run"),
     s: opens("sb-share"),
     "?": opens("sb-keys"),
-    e: () => deeds.present(),
-    l: () => deeds.write(),
-    d: () => deeds.nextScene(),
-    x: () => deeds.switchDetails(),
+    e: () => actions.present(),
+    l: () => actions.write(),
+    d: () => actions.nextScene(),
+    x: () => actions.switchDetails(),
     h: () => void connection.act({ do: "heal" }),
-    c: () => deeds.toSelected("crash"),
-    i: () => deeds.toSelected("isolate"),
-    t: () => deeds.toSelected("fire"),
+    c: () => actions.toSelected("crash"),
+    i: () => actions.toSelected("isolate"),
+    t: () => actions.toSelected("fire"),
     w: () => {
       const step = connection.view && headline(connection.view).step;
-      if (step !== null) deeds.why(step);
+      if (step !== null) actions.why(step);
     },
-    ...Object.fromEntries(TABS.map(({ id }, i) => [i + 1, () => deeds.show(id)])),
+    ...Object.fromEntries(TABS.map(({ id }, i) => [i + 1, () => actions.show(id)])),
   });
 }

@@ -22,19 +22,20 @@ export function keepRun(connection: Connection, hash: string): void {
  * then says why.
  */
 export async function bringBack(connection: Connection): Promise<boolean> {
-  const last = kept(location.hash);
-  if (last === "too large")
+  const saved = kept(location.hash);
+  if (saved === "too large")
     connection.say("Your last run was too large for the browser to keep. Share can save such a run as a file.");
-  if (last === null || last === "too large") return false;
+  if (saved === null || saved === "too large") return false;
   try {
-    // A story and a guest need code that the first picture does not.
-    if (last.story === null && !last.run.script.includes('"program":{')) await connection.restore(last.run);
+    // A story (a narrated run) and a user's own Raft (`program`) need code that is imported on demand.
+    const isPlainRun = saved.story === null && !saved.run.script.includes('"program":{');
+    if (isPlainRun) await connection.restore(saved.run);
     else {
       const later = await loadLater();
       if (!later) throw new Error(NOT_FETCHED);
-      await later.reopen(connection, last);
+      await later.reopen(connection, saved);
     }
-    connection.restoreLeft(last.left);
+    connection.restoreLeft(saved.left);
     return true;
   } catch (error) {
     connection.tellError(error);

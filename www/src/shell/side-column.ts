@@ -1,4 +1,6 @@
 // The column beside the stage: a panel under its tabs, and the inspector of what is selected.
+//
+// `parts.all` is true in the full application, and false when it is embedded in another page. `parts.small` is true in the simple view.
 
 import { html, nothing, type TemplateResult } from "lit";
 import { keyed } from "lit/directives/keyed.js";
@@ -29,10 +31,10 @@ export const tabsOf = ({ panels }: Parts, tab: Tab | null) =>
 export function drawSide({ parts, tab, panel, inspector, one, show }: Side) {
   const { all, small } = parts;
   const tabs = tabsOf(parts, tab);
-  if (inspector && (one || tab === null)) return side(all, inspector);
+  if (inspector && (one || tab === null)) return sideColumn(all, inspector);
   if (tab === null) return nothing;
   /** Handles a key in the row of tabs: opens and focuses the tab that the key leads to. */
-  const move = (event: KeyboardEvent) => {
+  const onTabKey = (event: KeyboardEvent) => {
     const to = nextTab(event.key, tabs, tab);
     if (to === null) return;
     consume(event);
@@ -41,9 +43,9 @@ export function drawSide({ parts, tab, panel, inspector, one, show }: Side) {
     const list = event.currentTarget as HTMLElement;
     requestAnimationFrame(() => list.querySelector<HTMLElement>(`#tab-${to}`)?.focus());
   };
-  return side(
+  return sideColumn(
     all,
-    html`<div class="tabs" ?hidden=${tabs.length < 2 && !all} role="tablist" aria-label="Panels" @keydown=${move}>
+    html`<div class="tabs" ?hidden=${tabs.length < 2 && !all} role="tablist" aria-label="Panels" @keydown=${onTabKey}>
         ${tabs.map(
           ({ id, name }) => html`<button
             role="tab"
@@ -53,7 +55,7 @@ export function drawSide({ parts, tab, panel, inspector, one, show }: Side) {
             tabindex=${tab === id ? 0 : -1}
             title=${all && !small ? `${name} (${ALL.panels.indexOf(id) + 1})` : name}
             @click=${(event: PointerEvent) => show(id, event.pointerType === "mouse")}
-          >${(small && SMALL_NAMES[id]) || name}</button>`,
+          >${(small && SIMPLE_VIEW_NAMES[id]) || name}</button>`,
         )}
         ${
           small
@@ -73,7 +75,7 @@ export function drawSide({ parts, tab, panel, inspector, one, show }: Side) {
 }
 
 /** What the panels are called where a button of another name leads to them. */
-const SMALL_NAMES: Partial<Record<Tab, string>> = {
+const SIMPLE_VIEW_NAMES: Partial<Record<Tab, string>> = {
   kv: "Put a key",
   mapreduce: "Run a job",
   stories: "Learn",
@@ -81,7 +83,7 @@ const SMALL_NAMES: Partial<Record<Tab, string>> = {
 };
 
 /** Wraps content in the side column. Only in the full application (`all`) is the column an ARIA landmark. */
-const side = (all: boolean, content: TemplateResult) =>
+const sideColumn = (all: boolean, content: TemplateResult) =>
   html`<div class="side" part="panel" role=${all ? "complementary" : "group"} aria-label="Panels">${content}</div>`;
 
 /** The tab that a key moves to; null for other keys. */

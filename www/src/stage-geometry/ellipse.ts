@@ -30,12 +30,12 @@ interface Ellipse {
 }
 
 /**
- * Places `count` servers on an ellipse. Their radius shrinks from `largest` until they are `GAP` apart or reach `SMALLEST`. `side` is the
+ * Places `count` servers on an ellipse. Their radius shrinks from `largest` until they are `GAP` apart or reach `SMALLEST`. `sideMargin` is the
  * free space left and right. All sizes are in pixels.
  */
-export function ellipse(count: number, largest: number, room: Room, side: number): Ellipse {
-  let ring = ellipseOf(count, largest, room, side);
-  while (ring.gap < GAP && ring.nodeR > SMALLEST) ring = ellipseOf(count, ring.nodeR - 1, room, side);
+export function ellipse(count: number, largest: number, room: Room, sideMargin: number): Ellipse {
+  let ring = ellipseForRadius(count, largest, room, sideMargin);
+  while (ring.gap < GAP && ring.nodeR > SMALLEST) ring = ellipseForRadius(count, ring.nodeR - 1, room, sideMargin);
   return ring;
 }
 
@@ -43,18 +43,18 @@ export function ellipse(count: number, largest: number, room: Room, side: number
  * Places `count` servers of radius `nodeR` on the largest ellipse that fits. `gap` in the result is the space between the nearest two, in
  * pixels.
  */
-function ellipseOf(count: number, nodeR: number, { width, height }: Room, side: number) {
+function ellipseForRadius(count: number, nodeR: number, { width, height }: Room, sideMargin: number) {
   const timerR = nodeR + TIMER_GAP;
   // With an odd number of servers the ring reaches less far down than up.
-  const down = count % 2 === 1 ? Math.cos(Math.PI / count) : 1;
-  const r = count > 1 ? (height - 2 * timerR - MARGIN) / (1 + down) : 0;
-  const wide = r > 0 ? Math.min(WIDEST, (width / 2 - timerR - side) / r) : 1;
+  const depthBelowCentre = count % 2 === 1 ? Math.cos(Math.PI / count) : 1;
+  const r = count > 1 ? (height - 2 * timerR - MARGIN) / (1 + depthBelowCentre) : 0;
+  const wide = r > 0 ? Math.min(WIDEST, (width / 2 - timerR - sideMargin) / r) : 1;
   const centre = { x: width / 2, y: count > 1 ? MARGIN / 2 + timerR + r : height / 2 };
   const places = Array.from({ length: count }, (_, i) => {
     const { x, y } = polar({ x: 0, y: 0 }, r, angleOf(i, count));
     return { x: centre.x + x * wide, y: centre.y + y };
   });
-  const next = places.map((place, i) => distance(place, places[(i + 1) % count] ?? place));
-  const gap = count > 1 ? Math.min(...next) - 2 * timerR : GAP;
+  const neighbourDistances = places.map((place, i) => distance(place, places[(i + 1) % count] ?? place));
+  const gap = count > 1 ? Math.min(...neighbourDistances) - 2 * timerR : GAP;
   return { centre, r, wide, nodeR, timerR, places, gap };
 }

@@ -23,8 +23,8 @@ export const GONE = 0.56;
 export function travelled(flight: Pick<Flight, "legFrom" | "legSince" | "arrivesAt">, now: number): number {
   const from = flight.legFrom / 1000;
   if (flight.arrivesAt === null) return from || HELD;
-  const whole = flight.arrivesAt - flight.legSince;
-  return whole <= 0 ? 1 : from + (1 - from) * Math.min(1, Math.max(0, (now - flight.legSince) / whole));
+  const duration = flight.arrivesAt - flight.legSince;
+  return duration <= 0 ? 1 : from + (1 - from) * Math.min(1, Math.max(0, (now - flight.legSince) / duration));
 }
 
 /** Returns where a message starts and ends, as fractions of the line between two nodes. `insets` are the gaps there, in pixels. */
@@ -49,11 +49,11 @@ export function spotOf(
   const length = distance(from, to) || 1;
   const [start, end] = ends(from, to, insets);
   // Each direction keeps to its own side of the line, so that messages that meet do not cover each other.
-  const aside = 5;
-  const off = { x: (-(to.y - from.y) / length) * aside, y: ((to.x - from.x) / length) * aside };
-  const on = between(from, to, start + (end - start) * part);
+  const sideGap = 5;
+  const offset = { x: (-(to.y - from.y) / length) * sideGap, y: ((to.x - from.x) / length) * sideGap };
+  const onLine = between(from, to, start + (end - start) * part);
   return {
-    at: { x: on.x + off.x, y: on.y + off.y },
+    at: { x: onLine.x + offset.x, y: onLine.y + offset.y },
     opacity: flight.lost ? Math.max(0, 1 - part / GONE) : 1,
     heading: bearing(from, to),
   };

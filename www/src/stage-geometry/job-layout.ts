@@ -1,4 +1,5 @@
-// The place of MapReduce on the stage: a tile for each task, the coordinators and the store, and the workers.
+// Lays out the MapReduce area (the “ground”) of the picture (the “stage”): a tile for each task, and a card for each node. The *heads*
+// are the coordinators and the file store. All sizes are in pixels, and a *pitch* is the distance from one item to the next.
 
 import type { NodeId } from "splitbrain";
 import type { Point } from "./geometry.js";
@@ -58,14 +59,14 @@ export function groundBelow(place: Box, party: Party, narrow: boolean, put: PutC
   // One or two rows stand in the middle of the height that the tiles need.
   const pitch = card.height + (narrow || rows > 2 ? CARD.gap : 2 * CARD.gap);
   /** Returns the top of the first of `count` cards, `pitch` pixels apart, so that they are centred vertically in the workers' area. */
-  const middle = (count: number, pitch: number) => top + (workersHeight - (count - 1) * pitch - card.height) / 2;
+  const centredTop = (count: number, pitch: number) => top + (workersHeight - (count - 1) * pitch - card.height) / 2;
   // The coordinators and the store stand left of the workers, with room for messages between them.
   const headPitch = heads.length > 2 ? card.height + CARD.gap : pitch;
   heads.forEach((id, i) => {
     const x = narrow ? left + (i % 2) * (card.width + CARD.gap) : left;
     const y = narrow
       ? top + Math.floor(i / 2) * (card.height + CARD.gap)
-      : middle(Math.max(2, heads.length), headPitch) + i * headPitch;
+      : centredTop(Math.max(2, heads.length), headPitch) + i * headPitch;
     const anchor = narrow
       ? { x: x + card.width / 2, y: y + card.height }
       : { x: x + card.width, y: y + card.height / 2 };
@@ -73,7 +74,7 @@ export function groundBelow(place: Box, party: Party, narrow: boolean, put: PutC
   });
   workers.forEach((id, i) => {
     const x = (narrow ? left : left + card.width + LANE.wide) + (i % columns) * (card.width + CARD.gap);
-    const y = (narrow ? top + headsHeight + LANE.narrow : middle(rows, pitch)) + Math.floor(i / columns) * pitch;
+    const y = (narrow ? top + headsHeight + LANE.narrow : centredTop(rows, pitch)) + Math.floor(i / columns) * pitch;
     put(id, { x, y, ...card }, narrow ? { x: x + card.width / 2, y } : { x, y: y + card.height / 2 });
   });
   const tiles = {
@@ -85,47 +86,54 @@ export function groundBelow(place: Box, party: Party, narrow: boolean, put: PutC
   return { title: { x: place.x, y: place.y + 12 }, tiles, ...tiling(tiles, party.tasks) };
 }
 
-/** The size of a tile that has room for words, and the most that it takes. */
-const WORDED = { width: 84, most: 150, height: 50 };
+/** A tile with text: its least width, its greatest width (`most`) and its height. */
+const LABELLED_TILE = { width: 84, most: 150, height: 50 };
 
 /**
  * Lays out MapReduce on the whole stage. Calls `put` for each node's card, and returns the layout of the task tiles, which are wide enough
  * for text if there are few.
  */
 export function groundOnWholeStage(place: Box, { heads, workers, tasks }: Party, put: PutCard): Ground {
-  const wide = Math.min(WORDED.most, place.width / Math.max(1, tasks));
-  const isWorded = wide >= WORDED.width;
+  const tileWidth = Math.min(LABELLED_TILE.most, place.width / Math.max(1, tasks));
+  const hasLabels = tileWidth >= LABELLED_TILE.width;
   const tiles = {
     x: place.x,
     y: place.y + TITLE,
     width: place.width,
-    height: isWorded ? WORDED.height : Math.max(WORDED.height, place.height * 0.25),
+    height: hasLabels ? LABELLED_TILE.height : Math.max(LABELLED_TILE.height, place.height * 0.25),
   };
   const top = tiles.y + tiles.height + 24;
   const height = place.y + place.height - top;
   /**
-   * Places the cards of `ids` in a centred column of `rows` rows, each at most `most` pixels high. Messages meet a card at its right edge
-   * if the column is the `left` one, else at its left edge.
+   * Places the cards of `ids` in a centred column of `rows` rows, each at most `maxHeight` pixels high. Messages meet a card at its right
+   * edge if `isLeftColumn`, else at its left edge.
    */
-  const column = (ids: readonly NodeId[], x: number, width: number, most: number, rows: number, left: boolean) => {
+  const placeColumn = (
+    ids: readonly NodeId[],
+    x: number,
+    width: number,
+    maxHeight: number,
+    rows: number,
+    isLeftColumn: boolean,
+  ) => {
     const gap = Math.min(20, height / rows / 6);
-    const size = { width, height: Math.min(most, (height - (rows - 1) * gap) / rows) };
+    const size = { width, height: Math.min(maxHeight, (height - (rows - 1) * gap) / rows) };
     const start = top + (height - rows * size.height - (rows - 1) * gap) / 2;
     ids.forEach((id, i) => {
       const y = start + i * (size.height + gap);
-      put(id, { x, y, ...size }, { x: left ? x + width : x, y: y + size.height / 2 });
+      put(id, { x, y, ...size }, { x: isLeftColumn ? x + width : x, y: y + size.height / 2 });
     });
   };
-  column(heads, place.x, Math.min(170, place.width * 0.22), 60, heads.length, true);
+  placeColumn(heads, place.x, Math.min(170, place.width * 0.22), 60, heads.length, true);
   const columns = Math.ceil(workers.length / 4);
   const rows = Math.ceil(workers.length / columns);
   const width = Math.min(300, (place.width * 0.55) / columns - 14);
   for (let i = 0; i < columns; i++) {
     const x = place.x + place.width - (columns - i) * width - (columns - 1 - i) * 14;
-    column(workers.slice(i * rows, (i + 1) * rows), x, width, 100, rows, false);
+    placeColumn(workers.slice(i * rows, (i + 1) * rows), x, width, 100, rows, false);
   }
-  const pitch = { columns: Math.max(1, tasks), pitch: { x: wide, y: WORDED.height } };
-  return { title: { x: place.x, y: place.y + 12 }, tiles, ...(isWorded ? pitch : tiling(tiles, tasks)) };
+  const oneRow = { columns: Math.max(1, tasks), pitch: { x: tileWidth, y: LABELLED_TILE.height } };
+  return { title: { x: place.x, y: place.y + 12 }, tiles, ...(hasLabels ? oneRow : tiling(tiles, tasks)) };
 }
 
 /**

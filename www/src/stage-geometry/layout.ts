@@ -1,5 +1,9 @@
 // The place of every node on the stage. It depends on the numbers of nodes and on the size of the stage, and never on what happens, so
 // that a node is always found where it was.
+//
+// The *stage* is the picture of the cluster. Servers stand on a ring, and other nodes are rectangular *cards*. The *ground* is the
+// MapReduce area, and the *party* is its nodes. Node ids run through the servers, the clients, the MapReduce nodes, and then all others.
+// Sizes are in pixels.
 
 import type { NodeId } from "splitbrain";
 import { angleOf, ellipse } from "./ellipse.js";
@@ -70,20 +74,23 @@ const LABEL = 18;
 /** The least height of the ring on a narrow stage. A lower one is drawn smaller. */
 const LOWEST = 210;
 
-/** Places all nodes on a stage `room` pixels wide and `height` high. A narrow stage with a `height` of 0 becomes as high as needed. */
+/**
+ * Places all nodes on a stage `room` pixels wide and `height` high. A narrow stage with a `height` of 0 becomes as high as needed. If the
+ * nodes do not fit, the result is a layout for a larger stage of the same proportions, which is then drawn scaled down.
+ */
 export function layout(room: number, height: number, shape: Shape): Layout {
   const width = Math.max(room, NARROWEST);
   const narrow = width < NARROW;
   const margin = narrow ? 14 : 24;
   const { servers, clients } = shape;
-  const onRing = servers + (shape.others ?? 0);
+  const ringCount = servers + (shape.others ?? 0);
   const { at, inset, cards, put } = emptyPlaces();
   const party = partyOf(shape);
   const heads = party.heads.length;
   // A run about a job alone has one server, which no client and no coordinator asks. The job then has the whole stage.
-  const alone = onRing === 1 && clients === 0 && heads === 2 && shape.workers > 0;
-  if (alone) party.heads.push(0);
-  if (alone && (!narrow || height > 0)) {
+  const isJobOnly = ringCount === 1 && clients === 0 && heads === 2 && shape.workers > 0;
+  if (isJobOnly) party.heads.push(0);
+  if (isJobOnly && (!narrow || height > 0)) {
     const zoom = Math.max(SMALLEST_JOB.width / width, SMALLEST_JOB.height / height);
     if (zoom > 1.01) return layout(width * zoom, height * zoom, shape);
     return jobAlone(
@@ -93,35 +100,69 @@ export function layout(room: number, height: number, shape: Shape): Layout {
     );
   }
 
-  const below = shape.workers > 0 ? groundHeight(party, narrow, margin) : 0;
+  const jobHeight = shape.workers > 0 ? groundHeight(party, narrow, margin) : 0;
   const columns = narrow ? Math.min(2, Math.max(1, clients)) : 1;
   const rows = Math.ceil(clients / columns);
   const clientWidth = narrow ? (width - 2 * margin - (columns - 1) * GAP) / columns : CLIENT.width;
   const clientsHeight = rows * CLIENT.height + Math.max(0, rows - 1) * (narrow ? GAP : CLIENT.gap);
 
-  const beside = clientsHeight + (clients ? 18 : 0) + below;
-  if (narrow && height > 0 && !alone && height < LOWEST + beside) {
-    const zoom = (LOWEST + beside) / height;
+  const heightBelowRing = clientsHeight + (clients ? 18 : 0) + jobHeight;
+  if (narrow && height > 0 && !isJobOnly && height < LOWEST + heightBelowRing) {
+    const zoom = (LOWEST + heightBelowRing) / height;
     return layout(width * zoom, height * zoom, shape);
   }
-  const free = narrow && height > 0 ? height - beside : 380;
-  const ringHeight = alone ? 0 : narrow ? Math.min(width - 30, free) : Math.max(240, height - below - 6);
+  const ringRoom = narrow && height > 0 ? height - heightBelowRing : 380;
+  const ringHeight = isJobOnly ? 0 : narrow ? Math.min(width - 30, ringRoom) : Math.max(240, height - jobHeight - 6);
   const ringWidth = narrow || clients === 0 ? width : width - CLIENT.width - margin;
   const { centre, r, wide, nodeR, timerR } =
-    narrow && height > 0 ? flatRing(width, ringHeight, onRing) : ring(ringWidth, ringHeight, onRing, narrow);
-  const total = narrow ? Math.max(height, ringHeight + beside) : Math.max(height, ringHeight + below);
+    narrow && height > 0 ? flatRing(width, ringHeight, ringCount) : ring(ringWidth, ringHeight, ringCount, narrow);
+  const totalHeight = narrow
+    ? Math.max(height, ringHeight + heightBelowRing)
+    : Math.max(height, ringHeight + jobHeight);
 
   const firstOther = servers + clients + (shape.workers > 0 ? heads + shape.workers : 0);
-  for (let i = 0; i < onRing && !alone; i++) {
+  for (let i = 0; i < ringCount && !isJobOnly; i++) {
     const id = i < servers ? i : firstOther + i - servers;
-    const { x, y } = polar(centre, r, angleOf(i, onRing));
+    const { x, y } = polar(centre, r, angleOf(i, ringCount));
     at.set(id, { x: centre.x + (x - centre.x) * wide, y });
     inset.set(id, timerR);
   }
-  // From card to card. Many clients have lower cards, so that all are in sight.
+  placeClients(shape, { width, narrow, margin, columns, clientWidth, ringHeight, ringY: centre.y }, put);
+  const place = { x: margin, y: totalHeight - jobHeight, width: width - 2 * margin, height: jobHeight };
+  const ground = shape.workers > 0 ? groundBelow(place, party, narrow, put) : null;
+  return {
+    width,
+    height: totalHeight,
+    narrow,
+    ring: { centre, r, wide },
+    nodeR,
+    timerR,
+    at,
+    inset,
+    cards,
+    ground,
+  };
+}
+
+/** The sizes that decide where the clients' cards go. */
+interface ClientArea {
+  readonly width: number;
+  readonly narrow: boolean;
+  readonly margin: number;
+  readonly columns: number;
+  readonly clientWidth: number;
+  readonly ringHeight: number;
+  /** The y of the ring's centre. */
+  readonly ringY: number;
+}
+
+/** Calls `put` for each client's card: in rows below the ring on a narrow stage, else in a column at the right edge. */
+function placeClients({ servers, clients }: Shape, area: ClientArea, put: PutCard): void {
+  const { width, narrow, margin, columns, clientWidth, ringHeight, ringY } = area;
+  // The distance from one card to the next. With many clients the cards get lower, so that all fit.
   const pitch = Math.min(CLIENT.height + CLIENT.gap, (ringHeight - VIEWS) / Math.max(1, clients));
-  const column = clients * pitch;
-  const top = Math.min(Math.max(centre.y - column / 2, VIEWS), ringHeight - column);
+  const columnHeight = clients * pitch;
+  const top = Math.min(Math.max(ringY - columnHeight / 2, VIEWS), ringHeight - columnHeight);
   for (let i = 0; i < clients; i++) {
     const size = { width: clientWidth, height: narrow ? CLIENT.height : Math.min(CLIENT.height, pitch - 4) };
     if (narrow) {
@@ -134,20 +175,6 @@ export function layout(room: number, height: number, shape: Shape): Layout {
       put(servers + i, { x, y, ...size }, { x, y: y + size.height / 2 });
     }
   }
-  const place = { x: margin, y: total - below, width: width - 2 * margin, height: below };
-  const ground = shape.workers > 0 ? groundBelow(place, party, narrow, put) : null;
-  return {
-    width,
-    height: total,
-    narrow,
-    ring: { centre, r, wide },
-    nodeR,
-    timerR,
-    at,
-    inset,
-    cards,
-    ground,
-  };
 }
 
 /** The maps of a layout without any node, and a function that adds a card to them. */
@@ -189,23 +216,26 @@ export function jobAlone(stage: Pick<Layout, "width" | "height" | "narrow">, pla
 /** The centre and the radius of the largest ring that fits with its labels, and the size of its servers. */
 function ring(width: number, height: number, servers: number, narrow: boolean) {
   // With an odd number of servers the ring reaches less far down than up. What is centred is the ring as it is drawn, not its circle.
-  const down = servers > 1 && servers % 2 === 1 ? Math.cos(Math.PI / servers) : 1;
-  const label = narrow ? 24 : 26;
+  const depthBelowCentre = servers > 1 && servers % 2 === 1 ? Math.cos(Math.PI / servers) : 1;
+  const labelAbove = narrow ? 24 : 26;
   let nodeR = Math.min(narrow ? 33 : 42, height / 9);
   // Labels stand beside the nodes on a wide stage, under them on a narrow one. With thousands of entries they are 165 pixels wide.
-  const beside = narrow ? 8 : Math.min(165, Math.max(130, width / 2 - 210));
-  const under = narrow ? 20 : 0;
+  const labelBeside = narrow ? 8 : Math.min(165, Math.max(130, width / 2 - 210));
+  const labelBelow = narrow ? 20 : 0;
   /** Returns the largest radius of the ring that fits if each server has the radius `size`. */
-  const room = (size: number) =>
-    Math.min((height - 2 * (size + TIMER_GAP + 4) - label - under) / (1 + down), width / 2 - size - TIMER_GAP - beside);
-  let r = Math.max(40, room(nodeR));
+  const radiusFor = (size: number) =>
+    Math.min(
+      (height - 2 * (size + TIMER_GAP + 4) - labelAbove - labelBelow) / (1 + depthBelowCentre),
+      width / 2 - size - TIMER_GAP - labelBeside,
+    );
+  let r = Math.max(40, radiusFor(nodeR));
   if (servers > 2) {
     // Neighbours need room between them for their messages and labels, but a server must stay large enough to be drawn.
-    nodeR = Math.max(SMALLEST, Math.min(nodeR, r * Math.sin(Math.PI / servers) - TIMER_GAP - 6 - under / 2));
-    r = Math.max(40, room(nodeR));
+    nodeR = Math.max(SMALLEST, Math.min(nodeR, r * Math.sin(Math.PI / servers) - TIMER_GAP - 6 - labelBelow / 2));
+    r = Math.max(40, radiusFor(nodeR));
   }
-  const used = r * (1 + down) + 2 * (nodeR + TIMER_GAP) + label + under;
-  const centre = { x: width / 2, y: (height - used) / 2 + label + nodeR + TIMER_GAP + r };
+  const drawnHeight = r * (1 + depthBelowCentre) + 2 * (nodeR + TIMER_GAP) + labelAbove + labelBelow;
+  const centre = { x: width / 2, y: (height - drawnHeight) / 2 + labelAbove + nodeR + TIMER_GAP + r };
   return { centre, r, wide: 1, nodeR, timerR: nodeR + TIMER_GAP };
 }
 

@@ -4,7 +4,7 @@ import type { Point } from "./geometry.js";
 
 export const PILL_HEIGHT = 20;
 /** The most messages that are drawn with a label (a pill). More labels would cover each other, so further messages are drawn as dots. */
-const MOST = 40;
+const MAX_PILLS = 40;
 /** The rows in which a pill looks for room, counted from its own place. */
 const ROWS = [0, 1, -1, 2, -2];
 
@@ -24,18 +24,18 @@ export interface Wanted extends Area {
 }
 
 /**
- * Returns the centre of each pill, within `room`; null for a pill that finds no place. No pill covers another one or an area in `kept`.
- * A pill covers an area in `spared` only if it has no other place. Earlier pills choose first.
+ * Returns the centre of each pill, within `room`; null for a pill that finds no place. No pill covers another one or an area in `forbidden`.
+ * A pill covers an area in `avoided` only if it has no other place. Earlier pills choose first.
  */
 export function spread(
   pills: readonly Wanted[],
   room: Size,
-  kept: readonly Area[],
-  spared: readonly Area[] = [],
+  forbidden: readonly Area[],
+  avoided: readonly Area[] = [],
 ): (Point | null)[] {
-  const taken = [...kept];
+  const taken = [...forbidden];
   return pills.map(({ at, width, height, first }) => {
-    if (taken.length >= kept.length + MOST) return null;
+    if (taken.length >= forbidden.length + MAX_PILLS) return null;
     const x = Math.min(Math.max(at.x, width / 2 + 2), room.width - width / 2 - 2);
     /** Whether this pill, centred at the height `y`, stays clear of the area `other`. */
     const isClear = (y: number, other: Area) =>
@@ -45,7 +45,7 @@ export function spread(
     const isFree = (y: number) =>
       y > height / 2 && y < room.height - height / 2 && taken.every((other) => isClear(y, other));
     const free = ROWS.map((row) => at.y + row * first * (height + 2)).filter(isFree);
-    const y = free.find((y) => spared.every((other) => isClear(y, other))) ?? free[0];
+    const y = free.find((y) => avoided.every((other) => isClear(y, other))) ?? free[0];
     if (y === undefined) return null;
     taken.push({ at: { x, y }, width, height });
     return { x, y };

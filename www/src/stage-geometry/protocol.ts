@@ -1,4 +1,7 @@
 // The places of a protocol's nodes, of their labels and of their client. They depend on the number of nodes and the size of the stage.
+//
+// A *protocol* is a user's program for the nodes, and the *stage* is the picture of them. Sizes are in pixels: `nodeR` is a node's
+// radius, `timerR` that of the timer arc around it, and `wide` the ring's width divided by its height.
 
 import { angleOf } from "./ellipse.js";
 import { distance, type Point, polar } from "./geometry.js";
@@ -11,7 +14,7 @@ const SMALLEST = 5;
 /** The height of a label. */
 export const LINE = 18;
 /** Up to this number of nodes each has its label below it. With more, the labels stand outside the ring. */
-const FEW = 8;
+const FEW_NODES = 8;
 /** The most that the ring is stretched. */
 const WIDEST = 1.6;
 /** The widest label. */
@@ -28,14 +31,15 @@ export interface Label extends Point {
 }
 
 /**
- * Places `count` nodes on a ring, and their client at the top left. `given` is the height; if 0, it follows the width (less if `isLow`).
+ * Places `count` nodes on a ring, and their client at the top left. `fixedHeight` is the height; if 0, it follows the width (less if `isLow`).
  */
-export function protocolLayout(width: number, given: number, count: number, isLow = false): Layout {
-  const height = given || Math.min(width * (isLow ? 0.85 : 1.05), 460);
+export function protocolLayout(width: number, fixedHeight: number, count: number, isLow = false): Layout {
+  const height = fixedHeight || Math.min(width * (isLow ? 0.85 : 1.05), 460);
   const client = { x: MARGIN + (width < NARROW ? 2 : 12), y: 4, ...CLIENT };
   let ring = largestRing(width, height, 0, count);
-  const clear = ring.timerR + (count > FEW ? 2 * LINE : height > ROOMY ? 60 : 4);
-  if (ring.places.some((place) => distance(place, nearestIn(client, place)) < clear))
+  const clientClearance = ring.timerR + (count > FEW_NODES ? 2 * LINE : height > ROOMY ? 60 : 4);
+  // If a node comes too near to the client's card, the ring moves below the card.
+  if (ring.places.some((place) => distance(place, nearestIn(client, place)) < clientClearance))
     ring = largestRing(width, height, client.y + client.height, count);
   const { centre, r, wide, nodeR, timerR, places } = ring;
 
@@ -43,7 +47,7 @@ export function protocolLayout(width: number, given: number, count: number, isLo
   places.forEach((place, id) => {
     at.set(id, place);
     // A message is a wide mark, and must not cover the name of its sender.
-    inset.set(id, timerR + (count > FEW ? 0 : nodeR / 3));
+    inset.set(id, timerR + (count > FEW_NODES ? 0 : nodeR / 3));
   });
   put(count, client, { x: client.x + client.width / 2, y: client.y + client.height + 8 });
   return {
@@ -68,37 +72,32 @@ export const nearestIn = ({ x, y, width, height }: Box, to: Point): Point => ({
 
 /** The ring with the largest nodes that leave room for messages and labels between them. It begins `top` pixels below the edge. */
 function largestRing(width: number, height: number, top: number, count: number) {
-  const least = count > FEW ? 4 : 2.5 * LINE;
-  let ring = ringOf(
-    width,
-    height,
-    top,
-    count,
-    Math.max(SMALLEST, Math.min(LARGEST, Math.round(Math.min(width / 12, height / 9)))),
-  );
-  while (ring.gap < least && ring.nodeR > (count > FEW ? SMALLEST : 13))
-    ring = ringOf(width, height, top, count, ring.nodeR - 1);
+  const minGap = count > FEW_NODES ? 4 : 2.5 * LINE;
+  const minNodeR = count > FEW_NODES ? SMALLEST : 13;
+  const maxNodeR = Math.max(SMALLEST, Math.min(LARGEST, Math.round(Math.min(width / 12, height / 9))));
+  let ring = ringOf(width, height, top, count, maxNodeR);
+  while (ring.gap < minGap && ring.nodeR > minNodeR) ring = ringOf(width, height, top, count, ring.nodeR - 1);
   return ring;
 }
 
 /** Returns the ring of `count` nodes of radius `nodeR`, below `top`. Its `gap` is the least distance between two nodes' timer arcs. */
 function ringOf(width: number, height: number, top: number, count: number, nodeR: number) {
   const timerR = nodeR + Math.min(7, nodeR / 4);
-  const above = top + MARGIN + timerR + (count > FEW ? LINE : 0);
-  const free = Math.max(0, height - above - timerR - LINE - MARGIN);
-  const side = MARGIN + (count > FEW ? timerR + width * 0.13 : Math.max(timerR, width * 0.15));
+  const topmostY = top + MARGIN + timerR + (count > FEW_NODES ? LINE : 0);
+  const freeHeight = Math.max(0, height - topmostY - timerR - LINE - MARGIN);
+  const sideMargin = MARGIN + (count > FEW_NODES ? timerR + width * 0.13 : Math.max(timerR, width * 0.15));
   // With an odd number of nodes the ring reaches less far down than up, and with few it reaches less far to the sides.
-  const down = count % 2 === 1 ? Math.cos(Math.PI / count) : 1;
-  const across = Math.max(0.01, ...Array.from({ length: count }, (_, i) => Math.sin(angleOf(i, count))));
-  const half = (width / 2 - side) / across;
-  const r = count > 1 ? Math.min(free / (1 + down), half * 1.25) : 0;
-  const wide = r > 0 ? Math.min(count === 3 && r > 200 ? 1 : WIDEST, half / r) : 1;
-  const centre = { x: width / 2, y: above + (free - r * (1 + down)) / 2 + r };
+  const depthBelowCentre = count % 2 === 1 ? Math.cos(Math.PI / count) : 1;
+  const reachSideways = Math.max(0.01, ...Array.from({ length: count }, (_, i) => Math.sin(angleOf(i, count))));
+  const maxHalfWidth = (width / 2 - sideMargin) / reachSideways;
+  const r = count > 1 ? Math.min(freeHeight / (1 + depthBelowCentre), maxHalfWidth * 1.25) : 0;
+  const wide = r > 0 ? Math.min(count === 3 && r > 200 ? 1 : WIDEST, maxHalfWidth / r) : 1;
+  const centre = { x: width / 2, y: topmostY + (freeHeight - r * (1 + depthBelowCentre)) / 2 + r };
   const places = Array.from({ length: count }, (_, i) => {
     const { x, y } = polar({ x: 0, y: 0 }, r, angleOf(i, count));
     return { x: centre.x + x * wide, y: centre.y + y };
   });
-  const next = places.map((place, i) => distance(place, places[(i + 1) % count] ?? place));
+  const neighbourDistances = places.map((place, i) => distance(place, places[(i + 1) % count] ?? place));
   return {
     centre,
     r,
@@ -106,7 +105,7 @@ function ringOf(width: number, height: number, top: number, count: number, nodeR
     nodeR,
     timerR,
     places,
-    gap: count > 1 ? Math.min(...next) - 2 * timerR : Number.POSITIVE_INFINITY,
+    gap: count > 1 ? Math.min(...neighbourDistances) - 2 * timerR : Number.POSITIVE_INFINITY,
   };
 }
 
@@ -116,27 +115,30 @@ export function labelOf({ at, cards, width, timerR, ring }: Layout, id: number):
   /** Returns where the label of the node at this point is anchored: below the node, or outside the ring if there are many nodes. */
   const anchorOf = ({ x, y }: Point): Omit<Label, "from" | "to"> => {
     const below = { x, y: y + timerR + LINE, anchor: "middle" as const };
-    if (nodes.length <= FEW) return below;
+    if (nodes.length <= FEW_NODES) return below;
     if (Math.abs(x - ring.centre.x) < 1) return y > ring.centre.y ? below : { ...below, y: y - timerR - 6 };
-    const out = polar({ x, y }, timerR + 6, Math.atan2((x - ring.centre.x) / (ring.wide ?? 1) ** 2, ring.centre.y - y));
+    // The direction at a right angle to the ellipse.
+    const outward = Math.atan2((x - ring.centre.x) / (ring.wide ?? 1) ** 2, ring.centre.y - y);
+    const out = polar({ x, y }, timerR + 6, outward);
     return { x: out.x, y: out.y + 4 + (out.y - y) / 6, anchor: x > ring.centre.x ? "start" : "end" };
   };
   const own = anchorOf(at.get(id) as Point);
+  // The free pixels on each side of the anchor.
   let [left, right] = [own.x - 4, width - own.x - 4];
   /** Limits the label to `room` pixels on the side where an obstacle at `x` is. */
-  const limit = (x: number, room: number) => {
+  const avoidObstacle = (x: number, room: number) => {
     if (x < own.x) left = Math.min(left, room);
     else right = Math.min(right, room);
   };
   nodes.forEach((place, other) => {
     if (other === id) return;
-    if (Math.abs(place.y - (own.y - 4)) < timerR + 6) limit(place.x, Math.abs(place.x - own.x) - timerR - 4);
+    if (Math.abs(place.y - (own.y - 4)) < timerR + 6) avoidObstacle(place.x, Math.abs(place.x - own.x) - timerR - 4);
     const label = anchorOf(place);
-    if (Math.abs(label.y - own.y) < LINE - 5) limit(label.x, Math.abs(label.x - own.x) / 2 - 4);
+    if (Math.abs(label.y - own.y) < LINE - 5) avoidObstacle(label.x, Math.abs(label.x - own.x) / 2 - 4);
   });
-  const most = own.anchor === "middle" ? LONGEST / 2 : LONGEST;
+  const maxReach = own.anchor === "middle" ? LONGEST / 2 : LONGEST;
   /** Returns how far the label may reach to one side, if `room` pixels are free there. */
-  const reach = (room: number) => Math.max(0, Math.min(most, room));
+  const reach = (room: number) => Math.max(0, Math.min(maxReach, room));
   return {
     ...own,
     from: own.x - (own.anchor === "start" ? 0 : reach(left)),

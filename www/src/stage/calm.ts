@@ -1,4 +1,5 @@
-// The stage while only the cluster is shown: large servers with the ends of their logs, and no idle clients or workers.
+// Draws the cluster in the simple view: large servers with the ends of their logs, and no idle clients or workers. `n` formats a number
+// for SVG.
 
 import { nothing, type SVGTemplateResult, svg } from "lit";
 import type { Node } from "splitbrain";
@@ -31,22 +32,25 @@ const ENTRY = 19;
 function layout(room: number, height: number, shape: Shape): Layout {
   const onRing = shape.servers + (shape.others ?? 0);
   const narrow = room < NARROW;
-  // A job has a ground of its own, and other kinds of node have fields beside them.
+  // MapReduce, other kinds of node, a single server and many clients need the layout of the detailed view.
   if (shape.workers > 0 || shape.others || onRing < 2 || (shape.clients > 4 && !narrow))
     return fullLayout(room, height, shape);
-  const high = narrow && height === 0 ? room * (shape.low ? 0.7 : 0.96) : height;
+  const ringHeight = narrow && height === 0 ? room * (shape.low ? 0.7 : 0.96) : height;
   // With an odd number of servers the ring reaches less far down than up.
-  const down = onRing % 2 === 1 ? Math.cos(Math.PI / onRing) : 1;
+  const depthBelowCentre = onRing % 2 === 1 ? Math.cos(Math.PI / onRing) : 1;
   const beside = narrow ? 4 : BESIDE;
   /** Returns the largest radius of the ring that fits if each server has the radius `size`. */
-  const radius = (size: number) =>
-    Math.min((high - LABEL - MARGIN - 2 * (size + TIMER_GAP)) / (1 + down), room / 2 - size - TIMER_GAP - beside);
-  let nodeR = Math.min(LARGEST, high / 8);
-  while (nodeR > SMALLEST && radius(nodeR) * Math.sin(Math.PI / onRing) < nodeR + TIMER_GAP + 12) nodeR--;
+  const radiusFor = (size: number) =>
+    Math.min(
+      (ringHeight - LABEL - MARGIN - 2 * (size + TIMER_GAP)) / (1 + depthBelowCentre),
+      room / 2 - size - TIMER_GAP - beside,
+    );
+  let nodeR = Math.min(LARGEST, ringHeight / 8);
+  while (nodeR > SMALLEST && radiusFor(nodeR) * Math.sin(Math.PI / onRing) < nodeR + TIMER_GAP + 12) nodeR--;
   const timerR = nodeR + TIMER_GAP;
-  const r = radius(nodeR);
-  const used = LABEL + 2 * timerR + r * (1 + down);
-  const centre = { x: room / 2, y: (high - used) / 2 + LABEL + timerR + r };
+  const r = radiusFor(nodeR);
+  const used = LABEL + 2 * timerR + r * (1 + depthBelowCentre);
+  const centre = { x: room / 2, y: (ringHeight - used) / 2 + LABEL + timerR + r };
 
   const { at, inset, cards, put } = emptyPlaces();
   for (let id = 0; id < onRing; id++) {
@@ -59,40 +63,42 @@ function layout(room: number, height: number, shape: Shape): Layout {
     // From right to left on a wide page, where the first two stand above one another.
     const isRight = narrow ? i % 2 === 1 : i < 2;
     const x = isRight ? room - MARGIN - width : MARGIN;
-    const y = narrow ? high + Math.floor(i / 2) * pitch : i % 2 === 0 ? 8 : high - CLIENT.height - MARGIN;
+    const y = narrow ? ringHeight + Math.floor(i / 2) * pitch : i % 2 === 0 ? 8 : ringHeight - CLIENT.height - MARGIN;
     const anchor = narrow ? { x: x + width / 2, y } : { x: isRight ? x : x + width, y: y + CLIENT.height / 2 };
     put(shape.servers + i, { x, y, width, height: CLIENT.height }, anchor);
   }
-  const total = narrow ? Math.max(height, high + Math.ceil(shape.clients / 2) * pitch) : high;
+  const total = narrow ? Math.max(height, ringHeight + Math.ceil(shape.clients / 2) * pitch) : ringHeight;
   return { width: room, height: total, narrow, ring: { centre, r }, nodeR, timerR, at, inset, cards, ground: null };
 }
 
 /** Draws a large server with its name, its role and its last log entries, and its term beside it. */
-function server(context: Context, node: Node): SVGTemplateResult {
+function drawServer(context: Context, node: Node): SVGTemplateResult {
   const state = stateOf(node);
   const at = context.layout.at.get(node.id) as Point;
   const r = context.layout.nodeR;
   const isUp = node.status === "up";
-  const part = partOf(context.frame, node.id);
-  const way = onItsWay(node, context.logs, context.frame.members);
-  const entries = tail(context, node, at);
+  const membership = partOf(context.frame, node.id);
+  const uncommitted = onItsWay(node, context.logs, context.frame.members);
+  const entries = drawLogTail(context, node, at);
   // What stands in the circle is centred in it, with or without a log.
   const lift = entries === nothing ? 0 : r * 0.2;
   const face = svg`
         <text class="name" x=${n(at.x)} y=${n(at.y + r * 0.06 - lift)} font-size=${n(Math.max(13, r * 0.44))}>${node.name}</text>
-        <text class="role" x=${n(at.x)} y=${n(at.y + r * 0.4 - lift)} font-size=${n(Math.max(10, r * 0.25))}>${roleOf(node, state, part)}</text>
+        <text class="role" x=${n(at.x)} y=${n(at.y + r * 0.4 - lift)} font-size=${n(Math.max(10, r * 0.25))}>${roleOf(node, state, membership)}</text>
         ${entries}`;
-  const counted =
-    way && (context.asks ? way.groups.map(({ held, of }) => `${held} of ${of}`).join(", ") : inWords(way));
-  return svg`${serverButton(context, node, part, way, face)}
-    <g class=${isUp ? "beside" : "beside down"} aria-hidden="true">${label(context, node, `term ${state.term}`, counted)}</g>`;
+  // While a lesson asks a question (`asks`), the text leaves out how many copies are needed.
+  const copiesText =
+    uncommitted &&
+    (context.asks ? uncommitted.groups.map(({ held, of }) => `${held} of ${of}`).join(", ") : inWords(uncommitted));
+  return svg`${serverButton(context, node, membership, uncommitted, face)}
+    <g class=${isUp ? "beside" : "beside down"} aria-hidden="true">${drawTerm(context, node, `term ${state.term}`, copiesText)}</g>`;
 }
 
 /**
  * Draws the last entries of a server's log, each with its term, if there is room. An entry that the server does not know to be committed is
  * dashed.
  */
-function tail(context: Context, node: Node, at: Point) {
+function drawLogTail(context: Context, node: Node, at: Point) {
   const row = context.logs.find((one) => one.server === node.id);
   const entries = row?.entries.slice(-ENTRIES) ?? [];
   if (entries.length === 0 || context.layout.nodeR < 36) return nothing;
@@ -105,33 +111,34 @@ function tail(context: Context, node: Node, at: Point) {
   )}`;
 }
 
-/** Draws a server's term outside the ring. `counted` says how many servers hold a leader's first uncommitted entry. */
-function label(
+/** Draws a server's term outside the ring. `copiesText` says how many servers hold a leader's first uncommitted entry. */
+function drawTerm(
   { layout: { at, timerR, narrow, width }, frame }: Context,
   node: Node,
   term: string,
-  counted: string | null,
+  copiesText: string | null,
 ) {
   const { x, y } = at.get(node.id) as Point;
   const angle = angleOf(node.id, ringOf(frame).length);
-  const away = timerR + 9;
-  if (Math.cos(angle) > 0.9)
-    return svg`<text class="term" x=${n(x)} y=${n(y - away)} text-anchor="middle">${term}${counted ? ` · ${counted}` : ""}</text>`;
+  const labelDistance = timerR + 9;
+  const isTopmost = Math.cos(angle) > 0.9;
+  if (isTopmost)
+    return svg`<text class="term" x=${n(x)} y=${n(y - labelDistance)} text-anchor="middle">${term}${copiesText ? ` · ${copiesText}` : ""}</text>`;
   if (narrow && Math.min(x, width - x) < timerR + BESIDE)
-    return svg`<text class="term" x=${n(x)} y=${n(y + away + 8)} text-anchor="middle">${counted ?? term}</text>`;
+    return svg`<text class="term" x=${n(x)} y=${n(y + labelDistance + 8)} text-anchor="middle">${copiesText ?? term}</text>`;
   const isRight = Math.sin(angle) > -1e-9;
-  return svg`<text class="term" x=${n(x + (isRight ? away : -away))} y=${n(y)} text-anchor=${isRight ? "start" : "end"}>${term}</text>
-    ${counted ? svg`<text class="term counted" x=${n(x)} y=${n(y + timerR + 13)} text-anchor="middle">${counted}</text>` : nothing}`;
+  return svg`<text class="term" x=${n(x + (isRight ? labelDistance : -labelDistance))} y=${n(y)} text-anchor=${isRight ? "start" : "end"}>${term}</text>
+    ${copiesText ? svg`<text class="term counted" x=${n(x)} y=${n(y + timerR + 13)} text-anchor="middle">${copiesText}</text>` : nothing}`;
 }
 
 /** Draws a client's card, or nothing before the client's first operation. */
-const client = (context: Context, node: Node): SVGTemplateResult =>
-  takesPart(node) ? drawClient(context, node) : svg``;
+const drawActiveClient = (context: Context, node: Node): SVGTemplateResult =>
+  isActive(node) ? drawClient(context, node) : svg``;
 
 /** Returns true if a client has sent an operation, is under load, or holds or awaits a lock. */
-const takesPart = ({ client }: Node): boolean =>
+const isActive = ({ client }: Node): boolean =>
   client !== undefined &&
   client !== null &&
   (client.next > 1 || client.pending !== null || !!client.load || client.locks.length > 0);
 
-export const CALM: Look = { layout, server, client };
+export const CALM: Look = { layout, server: drawServer, client: drawActiveClient };

@@ -1,4 +1,7 @@
 // The cards on the stage: the clients beside the ring of servers, and the coordinators, the store and the workers of MapReduce.
+//
+// The *stage* is the picture of the cluster, and its *ground* is the MapReduce area. `n` formats a number for SVG, and `cut` shortens a
+// text to a number of characters.
 
 import { nothing, type SVGTemplateResult, svg } from "lit";
 import type { Node } from "splitbrain";
@@ -6,7 +9,7 @@ import { consume } from "../dom/focus.js";
 import { cut } from "../parse-and-format/format.js";
 import { between, distance, n } from "../stage-geometry/geometry.js";
 import type { Box } from "../stage-geometry/layout.js";
-import { isClaiming, nth, seatOf, shortName } from "../view-model/view.js";
+import { seatOf as coordinatorRole, isClaiming, nth, shortName } from "../view-model/view.js";
 import { type Context, nodeButton } from "./context.js";
 import { serverInWords } from "./server.js";
 
@@ -15,34 +18,34 @@ export function drawClient(context: Context, node: Node): SVGTemplateResult {
   const client = node.client;
   const box = context.layout.cards.get(node.id) as Box;
   const pending = client?.pending ?? null;
-  const room = Math.floor((box.width - 32 - 9 * node.name.length) / 7.4);
+  const maxChars = Math.floor((box.width - 32 - 9 * node.name.length) / 7.4);
   const lock = client?.locks.find((lock) => lock.held) ?? client?.locks[0];
-  const doing = pending
-    ? cut(pending.text, room)
+  const activity = pending
+    ? cut(pending.text, maxChars)
     : lock
-      ? cut(`${lock.held ? "has" : "awaits"} lock ${lock.key}`, room)
+      ? cut(`${lock.held ? "has" : "awaits"} lock ${lock.key}`, maxChars)
       : client?.load
         ? "steady load"
         : "idle";
-  const more = client && client.queued > 0 ? ` (+${client.queued})` : "";
-  const under =
+  const queuedText = client && client.queued > 0 ? ` (+${client.queued})` : "";
+  const secondLine =
     node.status !== "up"
       ? stateWord(node)
       : pending
-        ? `${pending.attempt === 1 ? "sent once" : `sent ${pending.attempt} times`}${more}`
+        ? `${pending.attempt === 1 ? "sent once" : `sent ${pending.attempt} times`}${queuedText}`
         : "";
   // Where many clients share the column, there is one line for each.
   const isLow = box.height < 50;
-  const first = isLow && node.status !== "up" ? under : doing;
-  const y = isLow || !under ? box.y + box.height / 2 + 4.5 : box.y + 23;
-  const title = `${node.name}, client, ${[node.status === "up" && pending ? pending.text : doing, under].filter(Boolean).join(", ")}`;
+  const firstLine = isLow && node.status !== "up" ? secondLine : activity;
+  const y = isLow || !secondLine ? box.y + box.height / 2 + 4.5 : box.y + 23;
+  const title = `${node.name}, client, ${[node.status === "up" && pending ? pending.text : activity, secondLine].filter(Boolean).join(", ")}`;
   const drawing = svg`<rect class="card" x=${n(box.x)} y=${n(box.y)} width=${n(box.width)} height=${n(box.height)} rx="10" />
       <text class="bold" x=${n(box.x + 13)} y=${n(y)} font-size="13">${node.name}</text>
-      <text class=${pending && first === doing ? "mono" : "mono soft"} x=${n(box.x + 22 + 9 * node.name.length)} y=${n(y)} font-size="12">${first}</text>
+      <text class=${pending && firstLine === activity ? "mono" : "mono soft"} x=${n(box.x + 22 + 9 * node.name.length)} y=${n(y)} font-size="12">${firstLine}</text>
       ${
         isLow
           ? nothing
-          : svg`<text class="soft" x=${n(box.x + 13)} y=${n(box.y + 43)} font-size="11.5">${cut(under, Math.floor((box.width - 26) / 6))}</text>`
+          : svg`<text class="soft" x=${n(box.x + 13)} y=${n(box.y + 43)} font-size="11.5">${cut(secondLine, Math.floor((box.width - 26) / 6))}</text>`
       }`;
   return nodeButton(context, node, "client", title, drawing);
 }
@@ -62,45 +65,45 @@ export function drawWaiting(context: Context, node: Node): SVGTemplateResult | t
 /** Draws the card of a MapReduce coordinator, the file store, a worker or an unused server: its name, and its role or task. */
 export function drawCard(context: Context, node: Node): SVGTemplateResult {
   const box = context.layout.cards.get(node.id) as Box;
-  const doing =
+  const activity =
     node.status !== "up"
       ? stateWord(node)
       : node.kind === "store"
         ? "shared store"
         : node.kind === "coordinator"
-          ? seatOf(node)
-          : (node.server?.role ?? task(node));
+          ? coordinatorRole(node)
+          : (node.server?.role ?? taskInWords(node));
   // A large card has larger text, and a second line for what a worker does.
-  const size = Math.min(20, Math.max(12, box.height * 0.24));
-  const more = size > 15 && node.status === "up" ? (node.worker?.doing ?? "") : "";
-  const y = box.y + box.height / 2 + (more ? -size * 0.3 : size / 3);
-  const x = box.x + size * 0.85;
+  const fontSize = Math.min(20, Math.max(12, box.height * 0.24));
+  const secondLine = fontSize > 15 && node.status === "up" ? (node.worker?.doing ?? "") : "";
+  const y = box.y + box.height / 2 + (secondLine ? -fontSize * 0.3 : fontSize / 3);
+  const x = box.x + fontSize * 0.85;
   // Only a large card has room for the whole name of a coordinator or a store, which says what it does.
-  const isNamed = size > 13 && doing.endsWith(node.name);
-  const title = node.server ? serverInWords(node) : [...new Set([node.name, node.kind, doing])].join(", ");
+  const showsFullName = fontSize > 13 && activity.endsWith(node.name);
+  const title = node.server ? serverInWords(node) : [...new Set([node.name, node.kind, activity])].join(", ");
   const drawing = svg`<rect class="card" x=${n(box.x)} y=${n(box.y)} width=${n(box.width)} height=${n(box.height)} rx="7" />
-      <text class="bold" x=${n(x)} y=${n(y)} font-size=${n(size)}>${isNamed ? doing : shortName(node)}</text>
+      <text class="bold" x=${n(x)} y=${n(y)} font-size=${n(fontSize)}>${showsFullName ? activity : shortName(node)}</text>
       <text
         class="soft"
-        x=${n(x + size * 2.3)}
+        x=${n(x + fontSize * 2.3)}
         y=${n(y)}
-        font-size=${n(size * 0.96)}
-      >${isNamed ? "" : cut(doing, Math.floor((box.width - size * 3.7) / size / 0.49))}</text>
+        font-size=${n(fontSize * 0.96)}
+      >${showsFullName ? "" : cut(activity, Math.floor((box.width - fontSize * 3.7) / fontSize / 0.49))}</text>
       ${
-        more
+        secondLine
           ? svg`<text
               class="soft"
               x=${n(x)}
-              y=${n(y + size * 1.35)}
-              font-size=${n(size * 0.75)}
-            >${cut(more, Math.floor((box.width - size * 1.7) / size / 0.4))}</text>`
+              y=${n(y + fontSize * 1.35)}
+              font-size=${n(fontSize * 0.75)}
+            >${cut(secondLine, Math.floor((box.width - fontSize * 1.7) / fontSize / 0.4))}</text>`
           : nothing
       }`;
   return nodeButton(context, node, node.worker?.task ? "worker busy" : "worker", title, drawing);
 }
 
 /** Describes a worker's task: `map 3`, `map 3, again` for a later attempt, or `idle`. */
-function task(node: Node): string {
+function taskInWords(node: Node): string {
   const given = node.worker?.task;
   if (!given) return "idle";
   return `${given.phase} ${given.number}${nth(given.attempt) > 1 ? ", again" : ""}`;

@@ -1,4 +1,4 @@
-// Draws the messages on their way, on a canvas over the stage.
+// Draws the messages in flight (“flights”) on a canvas over the picture of the cluster. `ink` is the canvas's 2D context.
 
 import type { Flight } from "splitbrain";
 import { blank, FONT } from "../dom/canvas.js";
@@ -23,8 +23,8 @@ function drawFlights(canvas: HTMLCanvasElement, context: Context, theme: Theme, 
   ink.textAlign = "center";
   ink.textBaseline = "middle";
   for (const flight of context.frame.flights) {
-    const mark = place(context, flight);
-    if (mark) draw(ink, flight, mark, context, theme);
+    const spot = place(context, flight);
+    if (spot) draw(ink, flight, spot, context, theme);
   }
   ink.globalAlpha = 1;
 }
@@ -33,8 +33,8 @@ function drawFlights(canvas: HTMLCanvasElement, context: Context, theme: Theme, 
 function flightAt(context: Context, at: Point, reach = REACH): Flight | undefined {
   let found: Flight | undefined;
   for (const flight of context.frame.flights) {
-    const mark = place(context, flight);
-    const away = mark ? distance(mark.at, at) : reach + 1;
+    const spot = place(context, flight);
+    const away = spot ? distance(spot.at, at) : reach + 1;
     if (away > reach) continue;
     reach = away;
     found = flight;
@@ -59,15 +59,15 @@ export function place(context: Context, flight: Flight): Spot | null {
   return spot && context.pulled?.flight === flight.id ? { ...spot, at: context.pulled.to, opacity: 1 } : spot;
 }
 
-/** Draws one message at `mark`, in its term's colour: a dot for a heartbeat, else a shape with a letter. A reply is hollow. */
-function draw(ink: CanvasRenderingContext2D, flight: Flight, mark: Spot, context: Context, theme: Theme): void {
+/** Draws one message at `spot`, in its term's colour: a dot for a heartbeat, else a shape with a letter. A reply is hollow. */
+function draw(ink: CanvasRenderingContext2D, flight: Flight, spot: Spot, context: Context, theme: Theme): void {
   const { term } = flight;
-  const inside = term === null ? plain("ink", theme) : fill(term, theme);
+  const fillColour = term === null ? plain("ink", theme) : fill(term, theme);
   const outline = term === null ? plain("soft", theme) : edge(term, theme);
-  const upon = term === null ? plain("ground", theme) : onFill(term, theme);
-  const { x, y } = mark.at;
-  const beat = flight.letter === "";
-  ink.globalAlpha = mark.opacity * (beat ? 0.6 : 1);
+  const letterColour = term === null ? plain("ground", theme) : onFill(term, theme);
+  const { x, y } = spot.at;
+  const isHeartbeat = flight.letter === "";
+  ink.globalAlpha = spot.opacity * (isHeartbeat ? 0.6 : 1);
   ink.lineWidth = 1.8;
   if (context.selected !== null && "flight" in context.selected && context.selected.flight === flight.id) {
     ink.strokeStyle = plain("accent", theme);
@@ -75,8 +75,8 @@ function draw(ink: CanvasRenderingContext2D, flight: Flight, mark: Spot, context
     ink.arc(x, y, 15, 0, 2 * Math.PI);
     ink.stroke();
   }
-  if (context.still) arrow(ink, mark, beat ? 6 : 12, outline);
-  if (beat) {
+  if (context.still) arrow(ink, spot, isHeartbeat ? 6 : 12, outline);
+  if (isHeartbeat) {
     ink.beginPath();
     ink.arc(x, y, flight.reply ? 3 : 3.4, 0, 2 * Math.PI);
     if (flight.reply) {
@@ -91,20 +91,20 @@ function draw(ink: CanvasRenderingContext2D, flight: Flight, mark: Spot, context
     }
     return;
   }
-  shape(ink, flight, x, y);
-  ink.fillStyle = flight.reply ? plain("ground", theme) : inside;
+  traceOutline(ink, flight, x, y);
+  ink.fillStyle = flight.reply ? plain("ground", theme) : fillColour;
   ink.strokeStyle = outline;
   if (flight.arrivesAt === null) ink.setLineDash([3, 2]);
   ink.fill();
   ink.stroke();
   ink.setLineDash([]);
   ink.font = `700 ${flight.reply ? 13 : 10}px ${FONT}`;
-  ink.fillStyle = flight.reply ? outline : upon;
+  ink.fillStyle = flight.reply ? outline : letterColour;
   ink.fillText(flight.letter, x, y + 0.5);
 }
 
 /** Sets the canvas path to a message's outline, centred at `x`, `y`. The caller fills and strokes it. */
-function shape(ink: CanvasRenderingContext2D, flight: Flight, x: number, y: number): void {
+function traceOutline(ink: CanvasRenderingContext2D, flight: Flight, x: number, y: number): void {
   ink.beginPath();
   switch (flight.shape) {
     case "disc":
@@ -124,11 +124,11 @@ function shape(ink: CanvasRenderingContext2D, flight: Flight, x: number, y: numb
 }
 
 /** Draws an arrowhead `away` pixels ahead of a message, to show its direction while the run is paused. */
-export function arrow(ink: CanvasRenderingContext2D, mark: Spot, away: number, colour: string): void {
-  const dx = Math.sin(mark.heading);
-  const dy = -Math.cos(mark.heading);
-  const tip = { x: mark.at.x + dx * (away + 6), y: mark.at.y + dy * (away + 6) };
-  const base = { x: mark.at.x + dx * away, y: mark.at.y + dy * away };
+export function arrow(ink: CanvasRenderingContext2D, spot: Spot, away: number, colour: string): void {
+  const dx = Math.sin(spot.heading);
+  const dy = -Math.cos(spot.heading);
+  const tip = { x: spot.at.x + dx * (away + 6), y: spot.at.y + dy * (away + 6) };
+  const base = { x: spot.at.x + dx * away, y: spot.at.y + dy * away };
   ink.fillStyle = colour;
   ink.beginPath();
   ink.moveTo(tip.x, tip.y);

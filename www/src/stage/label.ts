@@ -33,7 +33,7 @@ export const widthOf = (text: string, size: number) => textWidth(text, `${size}p
 export function fitted(text: string, width: number, size: number): string {
   // No letter is narrower than a quarter of its size.
   let shown = cut(text, Math.ceil((4 * width) / size));
-  for (let wide = widthOf(shown, size); wide > width && shown.length > 1; wide = widthOf(shown, size))
-    shown = cut(shown, Math.min(shown.length - 1, Math.ceil((shown.length * width) / wide)));
+  for (let shownWidth = widthOf(shown, size); shownWidth > width && shown.length > 1; shownWidth = widthOf(shown, size))
+    shown = cut(shown, Math.min(shown.length - 1, Math.ceil((shown.length * width) / shownWidth)));
   return shown !== text && shown.length < 4 ? "" : shown;
 }

@@ -20,11 +20,11 @@ export function drawLinks(
     if (!a || !b) return svg``;
     const middle = between(a, b, 0.5);
     // The sign stands on the sender's half, clear of its circle.
-    const near = Math.min(0.45, Math.max(0.32, (context.layout.timerR + 10) / Math.max(1, distance(a, b))));
-    const there = stateOf(context.frame, pair.a, pair.b);
+    const signPosition = Math.min(0.45, Math.max(0.32, (context.layout.timerR + 10) / Math.max(1, distance(a, b))));
+    const forward = stateOf(context.frame, pair.a, pair.b);
     const back = stateOf(context.frame, pair.b, pair.a);
     const [one, other] = [nameIn(context.frame, pair.a), nameIn(context.frame, pair.b)];
-    const name = `Link ${one} – ${other}, ${linkInWords(there, back, one, other)}`;
+    const name = `Link ${one} – ${other}, ${linkInWords(forward, back, one, other)}`;
     return svg`
       <g class="link" role="button" aria-haspopup="dialog" tabindex=${focus === index ? 0 : -1} data-link=${index}
         @click=${() => open(pair, middle)}
@@ -34,24 +34,24 @@ export function drawLinks(
         }}>
         <title>${name}</title>
         <line class="reach" x1=${n(a.x)} y1=${n(a.y)} x2=${n(b.x)} y2=${n(b.y)} />
-        <line class=${`half ${there}`} x1=${n(a.x)} y1=${n(a.y)} x2=${n(middle.x)} y2=${n(middle.y)} />
+        <line class=${`half ${forward}`} x1=${n(a.x)} y1=${n(a.y)} x2=${n(middle.x)} y2=${n(middle.y)} />
         <line class=${`half ${back}`} x1=${n(b.x)} y1=${n(b.y)} x2=${n(middle.x)} y2=${n(middle.y)} />
-        ${sign(there, between(a, b, near))}${sign(back, between(b, a, near))}
+        ${drawSign(forward, between(a, b, signPosition))}${drawSign(back, between(b, a, signPosition))}
       </g>`;
   });
 }
 
 /** Draws a cross for a cut direction of a link, or a pause symbol for one that holds messages. */
-function sign(state: Gate, at: Point) {
+function drawSign(state: Gate, at: Point) {
   if (state === "open") return nothing;
   const d =
     state === "cut" ? `M${n(at.x - 3.5)} ${n(at.y - 3.5)}l7 7m0-7l-7 7` : `M${n(at.x - 2.5)} ${n(at.y - 4)}v8m5-8v8`;
   return svg`<circle class="sign-back" cx=${n(at.x)} cy=${n(at.y)} r="6.5" /><path class=${`sign ${state}`} d=${d} />`;
 }
 
-/** Describes the state of a link for screen readers. `there` is the direction from the node named `a` to `b`, `back` the other one. */
-function linkInWords(there: Gate, back: Gate, a: string, b: string): string {
+/** Describes the state of a link for screen readers. `forward` is the direction from the node named `a` to `b`, `back` the other one. */
+function linkInWords(forward: Gate, back: Gate, a: string, b: string): string {
   const word = { open: "open", cut: "cut", hold: "holding messages" };
-  if (there === back) return word[there];
-  return `${a} to ${b} ${word[there]}, ${b} to ${a} ${word[back]}`;
+  if (forward === back) return word[forward];
+  return `${a} to ${b} ${word[forward]}, ${b} to ${a} ${word[back]}`;
 }

@@ -1,4 +1,6 @@
 // The messages of a protocol on the stage: pills with their names, in the colour of their senders. One without room is a dot.
+//
+// A *pill* is a rounded label, the *stage* is the picture of the nodes, and `ink` is the canvas's 2D context.
 
 import type { Flight } from "splitbrain";
 import { blank, FONT } from "../dom/canvas.js";
@@ -59,9 +61,10 @@ export function pillAt(context: Context, point: Point, reach = REACH): Flight | 
 /** Returns the place and size of each visible message: a pill with its name, or a dot if there is no room for one. */
 function pillsOf(context: Context): Pill[] {
   const wanted = context.frame.flights.flatMap((flight) => {
-    const spot = flight.from === flight.to ? besideSender(context, flight) : place(context, flight);
+    const spot = flight.from === flight.to ? spotOnSelfLoop(context, flight) : place(context, flight);
     if (!spot) return [];
     const text = cut(flight.label ?? flight.kind, LONGEST);
+    // A pill that flies to the right steps down first if its place is taken, and one that flies to the left steps up.
     const first = Math.sin(spot.heading) >= 0 ? (1 as const) : (-1 as const);
     return {
       ...spot,
@@ -72,7 +75,12 @@ function pillsOf(context: Context): Pill[] {
       height: PILL_HEIGHT,
     };
   });
-  const places = spread(wanted, context.layout, namesOf(context.layout), wanted.length > 0 ? labelsOf(context) : []);
+  const places = spread(
+    wanted,
+    context.layout,
+    nameAreas(context.layout),
+    wanted.length > 0 ? labelAreas(context) : [],
+  );
   return wanted.map((pill, i) => {
     const at = context.pulled?.flight === pill.flight.id ? context.pulled.to : places[i];
     return at ? { ...pill, at } : { ...pill, text: "", width: DOT, height: DOT };
@@ -80,7 +88,7 @@ function pillsOf(context: Context): Pill[] {
 }
 
 /** The areas that no pill covers: the name of each node, and the text of the client's card. */
-function namesOf({ at, cards, nodeR }: Layout): Area[] {
+function nameAreas({ at, cards, nodeR }: Layout): Area[] {
   return [...at].map(([id, place]) => {
     const card = cards.get(id);
     if (!card) return { at: place, width: nodeR * 1.2, height: nodeR * 0.8 };
@@ -93,7 +101,7 @@ function namesOf({ at, cards, nodeR }: Layout): Area[] {
 }
 
 /** The areas of the nodes' labels. A pill covers one only if it has no other place. */
-function labelsOf({ frame, layout }: Context): Area[] {
+function labelAreas({ frame, layout }: Context): Area[] {
   return ringOf(frame).map((node) => {
     const { x, y, width, size } = labelFor(layout, node);
     return { at: { x, y: y - size / 3 }, width, height: size };
@@ -101,7 +109,7 @@ function labelsOf({ frame, layout }: Context): Area[] {
 }
 
 /** Returns where a node's message to itself is drawn now, on a loop at the node's outer side; null if it is not visible. */
-function besideSender(context: Context, flight: Flight): Spot | null {
+function spotOnSelfLoop(context: Context, flight: Flight): Spot | null {
   const spot = place(context, flight);
   const { at, ring, timerR } = context.layout;
   const node = at.get(flight.from);
@@ -117,7 +125,7 @@ function besideSender(context: Context, flight: Flight): Spot | null {
 function draw(ink: CanvasRenderingContext2D, pill: Pill, { frame, selected, still }: Context, theme: Theme): void {
   const { flight, at, width, height, text, heading } = pill;
   /** Sets the canvas path to the pill's outline, `gap` pixels larger on each side. */
-  const outline = (gap: number) => {
+  const traceOutline = (gap: number) => {
     ink.beginPath();
     ink.roundRect(
       at.x - width / 2 - gap,
@@ -132,17 +140,15 @@ function draw(ink: CanvasRenderingContext2D, pill: Pill, { frame, selected, stil
   ink.lineWidth = 1.6;
   if (selected && "flight" in selected && selected.flight === flight.id) {
     ink.strokeStyle = plain("accent", theme);
-    outline(4);
+    traceOutline(4);
     ink.stroke();
   }
-  if (still && flight.from !== flight.to)
-    arrow(
-      ink,
-      pill,
-      1 + Math.min(width / 2 / Math.abs(Math.sin(heading)), height / 2 / Math.abs(Math.cos(heading))),
-      colour,
-    );
-  outline(0);
+  // While the run is paused (`still`), an arrowhead at the pill's edge shows its direction.
+  if (still && flight.from !== flight.to) {
+    const toEdge = Math.min(width / 2 / Math.abs(Math.sin(heading)), height / 2 / Math.abs(Math.cos(heading)));
+    arrow(ink, pill, 1 + toEdge, colour);
+  }
+  traceOutline(0);
   ink.fillStyle = text ? plain("card", theme) : colour;
   ink.strokeStyle = colour;
   ink.setLineDash(flight.arrivesAt === null ? [3, 2] : []);

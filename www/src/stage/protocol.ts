@@ -14,12 +14,12 @@ import { drawPills, pillAt } from "./pills.js";
 /** The size of the drawing in a presentation. It is enlarged to fill its room. */
 const PRESENTED = { width: 480, height: 300 };
 /** The size of the word below the name. */
-const WORD = 10.5;
+const CAPTION_SIZE = 10.5;
 
 export const PROTOCOL: Look = {
   layout: (width, height, { others = 0, low }) => protocolLayout(width, height, others, low),
   server: drawNode,
-  client: drawCaller,
+  client: drawClient,
   flights: { draw: drawPills, at: pillAt },
 };
 
@@ -41,8 +41,12 @@ function drawNode(context: Context, node: Node): SVGTemplateResult {
   const { role = "", number = 0 } = node.shown ?? {};
   const trouble = troubleOf(node);
   const [timer] = node.timers;
-  const word =
-    r < ROOMY ? "" : fitted(trouble, r * 1.8, WORD) || (timer && widthOf(timer.name, WORD) < r * 1.7 ? timer.name : "");
+  // The word below the name, if it fits: why the node does not work, or else the name of its first timer.
+  const caption =
+    r < ROOMY
+      ? ""
+      : fitted(trouble, r * 1.8, CAPTION_SIZE) ||
+        (timer && widthOf(timer.name, CAPTION_SIZE) < r * 1.7 ? timer.name : "");
   const size = Math.max(7, Math.min(20, r * (r < 18 ? 0.8 : 0.55)));
   const timers = list(node.timers.map(({ name }) => `“${name}”`));
   const title = [node.name, trouble, role, timers && `timer ${timers}`].filter(Boolean).join(", ");
@@ -50,8 +54,8 @@ function drawNode(context: Context, node: Node): SVGTemplateResult {
     <circle class="halo" cx=${n(at.x)} cy=${n(at.y)} r=${n(timerR + 5)} />
     ${node.timers.slice(0, 2).map((one, i) => drawTimer(context, one, at, i))}
     <circle class="body" cx=${n(at.x)} cy=${n(at.y)} r=${n(r)} />
-    <text class="name" x=${n(at.x)} y=${n(at.y + size * (word ? 0.1 : 0.35))} font-size=${n(size)}>${node.name}</text>
-    ${word ? svg`<text class="role" x=${n(at.x)} y=${n(at.y + r * 0.45)} font-size=${WORD}>${word}</text>` : nothing}`;
+    <text class="name" x=${n(at.x)} y=${n(at.y + size * (caption ? 0.1 : 0.35))} font-size=${n(size)}>${node.name}</text>
+    ${caption ? svg`<text class="role" x=${n(at.x)} y=${n(at.y + r * 0.45)} font-size=${CAPTION_SIZE}>${caption}</text>` : nothing}`;
 
   const label = labelFor(layout, node);
   return svg`${nodeButton(context, node, `server h${hue(number)}`, title, drawing)}
@@ -67,17 +71,17 @@ function drawTimer(
   at: Point,
   index: number,
 ) {
-  const left = firesAt > armedAt ? (firesAt - now) / (firesAt - armedAt) : 0;
+  const fractionLeft = firesAt > armedAt ? (firesAt - now) / (firesAt - armedAt) : 0;
   const kind = index > 0 || nodeR < 16 ? "timer heartbeat" : "timer";
-  return svg`<path class=${kind} d=${arc(at, timerR + 5 * index, left)} />`;
+  return svg`<path class=${kind} d=${arc(at, timerR + 5 * index, fractionLeft)} />`;
 }
 
 /** Draws the card of the client, with the number of its requests that are answered. */
-function drawCaller(context: Context, node: Node): SVGTemplateResult {
+function drawClient(context: Context, node: Node): SVGTemplateResult {
   const { x, y, width, height } = context.layout.cards.get(node.id) as Box;
-  const said = troubleOf(node) || (node.shown?.fields.length ? node.shown.role : "no request yet");
+  const statusText = troubleOf(node) || (node.shown?.fields.length ? node.shown.role : "no request yet");
   const drawing = svg`<rect class="card" x=${n(x)} y=${n(y)} width=${width} height=${height} rx="10" />
     <text class="bold" x=${n(x + 10)} y=${n(y + 18)} font-size="12.5">${node.name}</text>
-    <text class="soft" x=${n(x + 10)} y=${n(y + 34)} font-size="11.5">${fitted(said, width - 16, 11.5)}</text>`;
-  return nodeButton(context, node, "client", `${node.name}, ${said}`, drawing);
+    <text class="soft" x=${n(x + 10)} y=${n(y + 34)} font-size="11.5">${fitted(statusText, width - 16, 11.5)}</text>`;
+  return nodeButton(context, node, "client", `${node.name}, ${statusText}`, drawing);
 }

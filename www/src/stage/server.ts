@@ -17,11 +17,11 @@ export function drawServer(context: Context, node: Node): SVGTemplateResult {
   const at = context.layout.at.get(node.id) as Point;
   const r = context.layout.nodeR;
   const down = node.status === "down";
-  const part = partOf(context.frame, node.id);
+  const membership = partOf(context.frame, node.id);
   const small = r < 36;
   // Its outline and crown show the role of a server that has no room for the word.
   const tiny = r < 25;
-  const way = onItsWay(node, context.logs, context.frame.members);
+  const uncommitted = onItsWay(node, context.logs, context.frame.members);
   const nameY = at.y + (tiny ? 6 : -r * (server.role === "leader" && !down ? 0.14 : 0.2));
   const roleY = at.y + r * 0.2 + (r < 30 ? 5 : small ? -1 : 0);
   const disk = server.durable.known
@@ -29,23 +29,23 @@ export function drawServer(context: Context, node: Node): SVGTemplateResult {
     : "disk";
   const face = svg`
       <path class="durable" d=${segment(at, r, r * 0.3)} />
-      ${writes(context, node, at)}
+      ${drawDiskWrite(context, node, at)}
       <text class="name" x=${n(at.x)} y=${n(nameY)} font-size=${small ? 15 : 19}>${node.name}</text>
-      ${tiny ? nothing : svg`<text class="role" x=${n(at.x)} y=${n(roleY)} font-size=${r < 30 ? 9.5 : small ? 10 : 11}>${roleOf(node, server, part)}</text>`}
+      ${tiny ? nothing : svg`<text class="role" x=${n(at.x)} y=${n(roleY)} font-size=${r < 30 ? 9.5 : small ? 10 : 11}>${roleOf(node, server, membership)}</text>`}
       ${r < 30 ? nothing : svg`<text class="disk" x=${n(at.x)} y=${n(at.y + r * 0.64)} font-size=${small ? 9.5 : 10.5}>${disk}</text>`}`;
-  return svg`${serverButton(context, node, part, way, face)}
-    <g class=${down ? "beside down" : "beside"} aria-hidden="true">${label(context, node, server, way, at)}</g>`;
+  return svg`${serverButton(context, node, membership, uncommitted, face)}
+    <g class=${down ? "beside down" : "beside"} aria-hidden="true">${drawLabel(context, node, server, uncommitted, at)}</g>`;
 }
 
 /**
- * Draws the parts that all styles of a server share: circle, timer, crown and votes, with `face` inside the circle. `part` is
- * its membership, `way` a leader's first uncommitted entry, and `haloGap` the pixels between the timer and the selection ring.
+ * Draws the parts that all styles of a server share: circle, timer, crown and votes, with `face` inside the circle. `membership` is
+ * its membership, `uncommitted` a leader's first uncommitted entry, and `haloGap` the pixels between the timer and the selection ring.
  */
 export function serverButton(
   context: Context,
   node: Node,
-  part: Part,
-  way: OnItsWay | null,
+  membership: Part,
+  uncommitted: OnItsWay | null,
   face: unknown,
   haloGap = 6,
 ) {
@@ -53,15 +53,15 @@ export function serverButton(
   const at = context.layout.at.get(node.id) as Point;
   const { nodeR: r, timerR } = context.layout;
   const down = node.status === "down";
-  const classes = `server h${hue(term)} ${down ? "" : role} ${part === "member" ? "" : part}`;
+  const classes = `server h${hue(term)} ${down ? "" : role} ${membership === "member" ? "" : membership}`;
   const drawing = svg`
     <circle class="halo" cx=${n(at.x)} cy=${n(at.y)} r=${n(timerR + haloGap)} />
-    ${down ? nothing : timer(context, node, at)}
+    ${down ? nothing : drawTimer(context, node, at)}
     <circle class="body" cx=${n(at.x)} cy=${n(at.y)} r=${n(r)} />
-    ${node.status === "up" && role === "leader" ? crown(at, r) : nothing}
+    ${node.status === "up" && role === "leader" ? drawCrown(at, r) : nothing}
     ${face}
-    ${pips(context, node, way, at)}`;
-  return nodeButton(context, node, classes, serverInWords(node, part), drawing);
+    ${drawVoterDots(context, node, uncommitted, at)}`;
+  return nodeButton(context, node, classes, serverInWords(node, membership), drawing);
 }
 
 /** The state that is drawn: the server's own, or while it is down what is on its disk. */
@@ -74,53 +74,53 @@ export function stateOf(node: Node): Shown {
   return { role: "follower", term: durable.term, lastIndex: durable.lastIndex, commitIndex: 0, durable };
 }
 
-/** Describes a server for screen readers: its name, role, term and log. `part` is its membership. */
-export function serverInWords(node: Node, part: Part = "member"): string {
+/** Describes a server for screen readers: its name, role, term and log. `membership` is its membership. */
+export function serverInWords(node: Node, membership: Part = "member"): string {
   const server = stateOf(node);
-  const held = `term ${server.term}, log ${server.lastIndex}, committed ${server.commitIndex}`;
-  return `${node.name}, ${roleOf(node, server, part)}, ${held}`;
+  const state = `term ${server.term}, log ${server.lastIndex}, committed ${server.commitIndex}`;
+  return `${node.name}, ${roleOf(node, server, membership)}, ${state}`;
 }
 
-const PARTS = { joining: "joins", leaving: "leaves", spare: "stands by" } as const;
+const MEMBERSHIP_WORDS = { joining: "joins", leaving: "leaves", spare: "stands by" } as const;
 
 /** Returns the word for a server's state: crashed, paused or its Raft role. A follower that joins, leaves or is a spare says that. */
-export function roleOf(node: Node, server: Shown, part: Part) {
+export function roleOf(node: Node, server: Shown, membership: Part) {
   if (node.status !== "up") return node.status === "down" ? "crashed" : "paused";
-  return part !== "member" && server.role === "follower" ? PARTS[part] : server.role;
+  return membership !== "member" && server.role === "follower" ? MEMBERSHIP_WORDS[membership] : server.role;
 }
 
 /** Draws the time left on a server's election or heartbeat timer: an arc that shrinks from a full circle until the timer fires. */
-function timer(context: Context, node: Node, at: Point) {
+function drawTimer(context: Context, node: Node, at: Point) {
   const ring = svg`<circle class="track" cx=${n(at.x)} cy=${n(at.y)} r=${n(context.layout.timerR)} />`;
   const next =
     node.timers.find((timer) => timer.name === "election") ?? node.timers.find((timer) => timer.name === "heartbeat");
   if (!next) return ring;
-  const whole = next.firesAt - next.armedAt;
-  const left = whole <= 0 ? 0 : (next.firesAt - context.now) / whole;
-  return svg`${ring}<path class=${`timer ${next.name}`} d=${arc(at, context.layout.timerR, left)} />`;
+  const duration = next.firesAt - next.armedAt;
+  const fractionLeft = duration <= 0 ? 0 : (next.firesAt - context.now) / duration;
+  return svg`${ring}<path class=${`timer ${next.name}`} d=${arc(at, context.layout.timerR, fractionLeft)} />`;
 }
 
 /** Draws a progress bar for the server's current disk write, if there is one. If the disk is stalled, the bar is dashed. */
-function writes(context: Context, node: Node, at: Point) {
+function drawDiskWrite(context: Context, node: Node, at: Point) {
   if (node.writes.length === 0) return nothing;
   const r = context.layout.nodeR;
-  const half = Math.sqrt(r * r - (r * 0.3) ** 2) - 5;
+  const halfWidth = Math.sqrt(r * r - (r * 0.3) ** 2) - 5;
   const y = at.y + r * 0.3;
   const first = node.writes[0] as Node["writes"][number];
   const stalled = first.doneAt === null;
-  const part =
+  const fractionDone =
     first.doneAt === null
       ? 1
       : Math.min(1, Math.max(0, (context.now - first.startedAt) / Math.max(1, first.doneAt - first.startedAt)));
   return svg`
-    <line class="chord" x1=${n(at.x - half)} x2=${n(at.x + half)} y1=${n(y)} y2=${n(y)} />
-    <line class=${stalled ? "write stalled" : "write"} x1=${n(at.x - half)} x2=${n(at.x - half + 2 * half * part)} y1=${n(y)} y2=${n(y)}>
+    <line class="chord" x1=${n(at.x - halfWidth)} x2=${n(at.x + halfWidth)} y1=${n(y)} y2=${n(y)} />
+    <line class=${stalled ? "write stalled" : "write"} x1=${n(at.x - halfWidth)} x2=${n(at.x - halfWidth + 2 * halfWidth * fractionDone)} y1=${n(y)} y2=${n(y)}>
       <title>Writing ${first.what}${stalled ? ": the disk is stalled" : ""}${node.writes.length > 1 ? `, and ${node.writes.length - 1} more` : ""}</title>
     </line>`;
 }
 
 /** Draws the leader's crown, so that its outline is not the only sign of its role. */
-function crown(at: Point, r: number) {
+function drawCrown(at: Point, r: number) {
   const k = r / 46;
   return svg`<path
     class="crown"
@@ -131,31 +131,31 @@ function crown(at: Point, r: number) {
 
 /**
  * Draws a dot for each voter around a candidate or a leader. It shows that voter's vote, or whether it holds the leader's first uncommitted
- * entry (`way`). Each dot is at the voter's own angle on the ring.
+ * entry (`uncommitted`). Each dot is at the voter's own angle on the ring.
  */
-function pips(context: Context, node: Node, way: OnItsWay | null, at: Point) {
+function drawVoterDots(context: Context, node: Node, uncommitted: OnItsWay | null, at: Point) {
   const votes = node.server?.votes ?? [];
-  if (node.status !== "up" || (votes.length === 0 && way === null)) return nothing;
+  if (node.status !== "up" || (votes.length === 0 && uncommitted === null)) return nothing;
   // While the members change, those after the change have a second circle.
   const { voters, next } = context.frame.members;
   /** Draws the dot of the voter `id`, `away` pixels outside the server's circle, with a tick for yes and a cross for a refused vote. */
-  const pip = (id: NodeId, away: number) => {
+  const drawDot = (id: NodeId, away: number) => {
     const name = nameIn(context.frame, id);
-    const vote = way
-      ? way.held.includes(id)
+    const vote = uncommitted
+      ? uncommitted.held.includes(id)
         ? "granted"
         : "lacking"
       : (votes.find((one) => one.voter === id)?.vote ?? "asked");
     const p = polar(at, context.layout.nodeR + away, angleOf(id, ringOf(context.frame).length));
-    const told = way
+    const tooltip = uncommitted
       ? vote === "granted"
-        ? `has entry ${way.index}`
-        : `not known to have entry ${way.index}`
+        ? `has entry ${uncommitted.index}`
+        : `not known to have entry ${uncommitted.index}`
       : vote === "asked"
         ? "its vote is on the way"
         : `vote ${vote}`;
     return svg`<g class=${`pip ${vote}`}>
-      <title>${name}: ${told}</title>
+      <title>${name}: ${tooltip}</title>
       <circle cx=${n(p.x)} cy=${n(p.y)} r="5" />
       ${
         vote === "granted"
@@ -166,45 +166,45 @@ function pips(context: Context, node: Node, way: OnItsWay | null, at: Point) {
       }
     </g>`;
   };
-  return [...voters.map((id) => pip(id, 6)), ...(next ?? []).map((id) => pip(id, 18))];
+  return [...voters.map((id) => drawDot(id, 6)), ...(next ?? []).map((id) => drawDot(id, 18))];
 }
 
-/** Draws the text beside the server at `at`: term, log length, and how many servers hold a leader's uncommitted entry (`way`). */
-function label(context: Context, node: Node, server: Shown, way: OnItsWay | null, at: Point) {
+/** Draws the text beside the server at `at`: term, log length, and how many servers hold a leader's uncommitted entry (`uncommitted`). */
+function drawLabel(context: Context, node: Node, server: Shown, uncommitted: OnItsWay | null, at: Point) {
   const { layout } = context;
   const angle = angleOf(node.id, ringOf(context.frame).length);
   const across = Math.sin(angle);
   const away = layout.timerR + 10;
-  const top = Math.cos(angle) > 0.9;
+  const isTopmost = Math.cos(angle) > 0.9;
   // A small server has no room for this word.
-  const part = layout.nodeR < 25 ? partOf(context.frame, node.id) : "member";
-  const term = `${part === "member" ? "" : `${PARTS[part]} · `}term ${server.term}`;
-  const counted = way && inWords(way);
-  if (top) {
+  const membership = layout.nodeR < 25 ? partOf(context.frame, node.id) : "member";
+  const term = `${membership === "member" ? "" : `${MEMBERSHIP_WORDS[membership]} · `}term ${server.term}`;
+  const copiesText = uncommitted && inWords(uncommitted);
+  if (isTopmost) {
     return svg`<text
       class="term"
       x=${n(at.x)}
       y=${n(at.y - away - 3)}
       text-anchor="middle"
-    >${term}${layout.narrow ? (counted ? ` · ${counted}` : nothing) : logSuffix(server, counted)}</text>`;
+    >${term}${layout.narrow ? (copiesText ? ` · ${copiesText}` : nothing) : logSuffix(server, copiesText)}</text>`;
   }
   // On the outer side, where there are no links.
-  const right = across > -1e-9;
-  const anchor = right ? "start" : "end";
+  const isRight = across > -1e-9;
+  const anchor = isRight ? "start" : "end";
   if (layout.narrow) {
-    return svg`<text class="term" x=${n(at.x)} y=${n(at.y + away + 7)} text-anchor="middle">${counted ?? term}</text>`;
+    return svg`<text class="term" x=${n(at.x)} y=${n(at.y + away + 7)} text-anchor="middle">${copiesText ?? term}</text>`;
   }
-  const x = n(at.x + (right ? away : -away));
+  const x = n(at.x + (isRight ? away : -away));
   // The server at the very bottom has a neighbour above its label.
   const y = at.y + (Math.cos(angle) < -0.9 ? 6 : -2);
   return svg`<text class="term" x=${x} y=${n(y)} text-anchor=${anchor}>${term}</text>
-    <text class="term held" x=${x} y=${n(y + 15)} text-anchor=${anchor}>${log(server)}</text>
-    ${counted ? svg`<text class="term counted" x=${x} y=${n(y + 30)} text-anchor=${anchor}>${counted}</text>` : nothing}`;
+    <text class="term held" x=${x} y=${n(y + 15)} text-anchor=${anchor}>${logInWords(server)}</text>
+    ${copiesText ? svg`<text class="term counted" x=${x} y=${n(y + 30)} text-anchor=${anchor}>${copiesText}</text>` : nothing}`;
 }
 
 /** The length of the log and its commit index. It is one string, because the background of a text node would cover the end of the node before it. */
-const log = (server: Shown) => `log ${server.lastIndex}, committed ${server.commitIndex}`;
+const logInWords = (server: Shown) => `log ${server.lastIndex}, committed ${server.commitIndex}`;
 
 /** Draws the log's length and commit index, then `more`, as the continuation of a one-line label. */
 const logSuffix = (server: Shown, more: string | null) =>
-  svg`<tspan class="held">${` · ${log(server)}${more ? ` · ${more}` : ""}`}</tspan>`;
+  svg`<tspan class="held">${` · ${logInWords(server)}${more ? ` · ${more}` : ""}`}</tspan>`;

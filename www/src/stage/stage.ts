@@ -1,5 +1,6 @@
-// The stage: the cluster at the moment shown. Nodes and links are SVG, with the messages on a canvas above them. Clicks select; what a
-// stroke means is in strokes.ts.
+// The stage: the picture of the cluster at the moment shown. Nodes and links are SVG, with the messages (“flights”) on a canvas above
+// them. A click selects. A *stroke* is a drag of the pointer, which strokes.ts interprets. A *look* is a set of functions that place and
+// draw the nodes.
 
 import { html, LitElement, nothing, svg } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
@@ -82,7 +83,7 @@ export class Stage extends LitElement {
 
   #layout: { key: string; value: Layout } | null = null;
   /** The drawings that were asked for, each with the number of the run that needed it. */
-  readonly #fetched = new Set<string>();
+  readonly #requestedImports = new Set<string>();
 
   /** Keeps `width` and `height` equal to the element's size, so that the stage is laid out again when that changes. */
   constructor() {
@@ -102,7 +103,7 @@ export class Stage extends LitElement {
   }
 
   /** The functions that draw the messages and find the one under a pointer: those of the look, or else the usual ones. */
-  get #flights(): typeof MARKS {
+  get #messagePainter(): typeof MARKS {
     return this.#look.flights ?? MARKS;
   }
 
@@ -110,30 +111,14 @@ export class Stage extends LitElement {
   get #context(): Context | null {
     const view = this.view;
     if (!view || this.width === 0) return null;
-    const { config, frame } = view;
-    const tasks = frame.job ? frame.job.maps.length + frame.job.reduces.length : 0;
+    const { frame } = view;
     const height = this.width < NARROW && !this.fits ? 0 : this.height;
-    const { clients, workers } = config;
-    const servers = config.servers + (config.spares ?? 0);
-    const coordinators = config.coordinator === "replicated" ? 2 : 1;
-    const others = ringOf(frame).length - servers;
-    if (frame.job && !this.tiles) void this.#fetch("tiles", () => import("./tiles.js"));
-    if (others > 0 && !this.others) {
-      void this.#fetch("others", () => import("./other.js"));
+    const shape = this.#shapeOf(view);
+    if (frame.job && !this.tiles) void this.#importDrawings("tiles", () => import("./tiles.js"));
+    if (shape.others > 0 && !this.others) {
+      void this.#importDrawings("others", () => import("./other.js"));
       return null;
     }
-    // A small picture about a cluster has no room for workers without a job.
-    const isIdle = (this.small || (this.fits && clients > 0)) && frame.job === null && !isClaiming(frame);
-    const shape: Shape = {
-      servers,
-      clients,
-      workers: isIdle ? 0 : workers,
-      coordinators,
-      others,
-      tasks,
-      working: !isOver(frame.job),
-      low: this.connection.story !== null,
-    };
     const key = [this.width, height, this.small, !frame.protocol, ...Object.values(shape)].join();
     if (this.#layout?.key !== key) this.#layout = { key, value: this.#look.layout(this.width, height, shape) };
     return {
@@ -148,15 +133,33 @@ export class Stage extends LitElement {
       still: !this.playing,
       pulled: this.stroke && !isClick(this.stroke) ? this.stroke : null,
       pick: (node) => this.#select({ node }),
-      key: (event, node) => this.#nodeKey(event, node),
+      key: (event, node) => this.#onNodeKey(event, node),
     };
   }
 
-  /** Imports drawings that the first picture does not need. After a failure, the next run that needs them tries again. */
-  async #fetch(name: "others" | "tiles", load: () => Promise<object>) {
+  /** Counts the nodes of each kind and the tasks that the layout must place. `others` are nodes that are not Raft's or MapReduce's. */
+  #shapeOf({ config, frame }: View): Shape & { readonly others: number } {
+    const { clients, workers } = config;
+    const servers = config.servers + (config.spares ?? 0);
+    // A small picture leaves the workers out until a job is submitted.
+    const hidesWorkers = (this.small || (this.fits && clients > 0)) && frame.job === null && !isClaiming(frame);
+    return {
+      servers,
+      clients,
+      workers: hidesWorkers ? 0 : workers,
+      coordinators: config.coordinator === "replicated" ? 2 : 1,
+      others: ringOf(frame).length - servers,
+      tasks: frame.job ? frame.job.maps.length + frame.job.reduces.length : 0,
+      working: !isOver(frame.job),
+      low: this.connection.story !== null,
+    };
+  }
+
+  /** Imports drawing code on demand into the field `name`. It tries once for each run; a failure is shown in a notice. */
+  async #importDrawings(name: "others" | "tiles", load: () => Promise<object>) {
     const key = `${name} ${this.view?.opened}`;
-    if (this.#fetched.has(key)) return;
-    this.#fetched.add(key);
+    if (this.#requestedImports.has(key)) return;
+    this.#requestedImports.add(key);
     const drawings = await load().catch(() => this.connection.say(NOT_FETCHED, "error"));
     if (drawings) Object.assign(this, { [name]: drawings });
   }
@@ -181,15 +184,15 @@ export class Stage extends LitElement {
     const moved = stroke?.line ? { x: stroke.to.x - stroke.from.x, y: stroke.to.y - stroke.from.y } : null;
     const meaning = stroke && !isClick(stroke) ? this.#strokes?.meaning(context, stroke) : null;
     return html`
-      ${this.#healChip()}
+      ${this.#drawHealBanner()}
       <div
         class="box"
         @pointerenter=${this.#loadStrokes}
-        @pointerdown=${this.#down}
-        @pointermove=${this.#move}
-        @pointerup=${this.#up}
+        @pointerdown=${this.#onPointerDown}
+        @pointermove=${this.#onPointerMove}
+        @pointerup=${this.#onPointerUp}
         @pointercancel=${this.#cancelStroke}
-        @pointerleave=${this.#leave}
+        @pointerleave=${this.#onPointerLeave}
       >
         <svg viewBox="0 0 ${place.width} ${place.height}" role="group" aria-label="The cluster">
           <g role="group" aria-label="Links">
@@ -201,23 +204,23 @@ export class Stage extends LitElement {
                 void import("../dialogs/link-menu.js").catch(() => {});
                 this.menu = { pair, at: { x: x * this.#zoom, y: y * this.#zoom } };
               },
-              (event, index) => this.#linkKey(event, index),
+              (event, index) => this.#onLinkKey(event, index),
             )}
           </g>
           ${frame.nodes.map((node) => drawWaiting(context, node))} ${drawPartition(context, moved)}
-          <g role="group" aria-label="Nodes">${frame.nodes.map((node) => this.#node(context, node))}</g>
+          <g role="group" aria-label="Nodes">${frame.nodes.map((node) => this.#drawNode(context, node))}</g>
           ${frame.job ? this.tiles?.drawTiles(context, frame.job) : drawStart(context, () => send(this, "sb-tab", "mapreduce"))}
           ${meaning?.drawn ? svg`<path class="drawing" d=${meaning.drawn} />` : nothing}
         </svg>
         <canvas aria-hidden="true"></canvas>
-        ${meaning ? html`<div class="tip" aria-hidden="true">${meaning.told}</div>` : this.#tip(context)}
+        ${meaning ? html`<div class="tip" aria-hidden="true">${meaning.told}</div>` : this.#drawTooltip(context)}
       </div>
       ${this.#linkMenu()}
     `;
   }
 
   /** Draws a node in the style of its kind. Draws nothing if the layout has no position for it. */
-  #node(context: Context, node: Node) {
+  #drawNode(context: Context, node: Node) {
     const { at, cards } = context.layout;
     if (!at.has(node.id)) return nothing;
     if (node.kind === "client" || node.kind === "caller") return this.#look.client(context, node);
@@ -231,7 +234,7 @@ export class Stage extends LitElement {
   protected override updated() {
     const context = this.#context;
     if (!context) return;
-    if (this.canvas) this.#flights.draw(this.canvas, context, this.theme, this.#zoom);
+    if (this.canvas) this.#messagePainter.draw(this.canvas, context, this.theme, this.#zoom);
     this.#placeTip();
     this.toggleAttribute("large", this.look !== null);
     this.#setHeight(context.layout.narrow && !this.fits ? context.layout.height : null);
@@ -258,7 +261,7 @@ export class Stage extends LitElement {
   // ── Links ──────────────────────────────────────────────────────────────────────────────────────────────────────
 
   /** While links are cut or hold messages, draws a summary of that and the button that opens all links. */
-  #healChip() {
+  #drawHealBanner() {
     const frame = this.view?.frame;
     if (!frame || frame.links.length === 0) return nothing;
     return html`<div class="chip ${frame.protocol ? "right" : ""}"><span>${cutInWords(frame)}</span>
@@ -287,7 +290,7 @@ export class Stage extends LitElement {
   // ── Keys ───────────────────────────────────────────────────────────────────────────────────────────────────────
 
   /** Handles a key on a focused node: Enter or Space selects it, and the arrows move to another node. */
-  #nodeKey(event: KeyboardEvent, node: NodeId) {
+  #onNodeKey(event: KeyboardEvent, node: NodeId) {
     const ids = [...this.renderRoot.querySelectorAll<SVGElement>("[data-node]")].map((drawn) =>
       Number(drawn.dataset.node),
     );
@@ -304,7 +307,7 @@ export class Stage extends LitElement {
   }
 
   /** Handles a key on the focused link number `index`: the arrows, Home and End move to another link. */
-  #linkKey(event: KeyboardEvent, index: number) {
+  #onLinkKey(event: KeyboardEvent, index: number) {
     if (!this.view) return;
     const next = indexAfterKey(event.key, index, pairs(this.view.frame).length, ARROWS);
     if (next === null) return;
@@ -316,7 +319,7 @@ export class Stage extends LitElement {
   // ── The mouse and fingers ──────────────────────────────────────────────────────────────────────────────────────────
 
   /** Converts a pointer's position to the coordinates of the drawing. */
-  #point(event: PointerEvent): Point {
+  #pointerPosition(event: PointerEvent): Point {
     const box = this.drawing?.getBoundingClientRect();
     // An author's page may scale the whole element, as slides do.
     const zoom = (this.#zoom * this.getBoundingClientRect().width) / this.width;
@@ -324,19 +327,20 @@ export class Stage extends LitElement {
   }
 
   /** Starts a drag gesture (“stroke”), unless the pointer is pressed on a node. Pressing a message pauses the run. */
-  #down(event: PointerEvent) {
+  #onPointerDown(event: PointerEvent) {
     if (event.button !== 0) return;
     this.pointer = null;
-    const on = event.composedPath().filter((target) => target instanceof Element);
-    if (this.menu && !on.some((target) => target.localName === "sb-link-menu")) this.menu = null;
+    const targets = event.composedPath().filter((target) => target instanceof Element);
+    if (this.menu && !targets.some((target) => target.localName === "sb-link-menu")) this.menu = null;
     const context = this.#context;
-    const at = this.#point(event);
+    const at = this.#pointerPosition(event);
     const flight = context
-      ? this.#flights.at(context, at, event.pointerType === "mouse" ? undefined : FINGER)
+      ? this.#messagePainter.at(context, at, event.pointerType === "mouse" ? undefined : FINGER)
       : undefined;
-    const onNode = on.some((target) => target.hasAttribute("data-node") || target.classList.contains("start"));
+    const onNode = targets.some((target) => target.hasAttribute("data-node") || target.classList.contains("start"));
     if (onNode) return;
-    const line = on.some((target) => target.classList.contains("grip"));
+    // Whether the press is on the line of a partition.
+    const line = targets.some((target) => target.classList.contains("grip"));
     this.stroke = {
       from: at,
       to: at,
@@ -359,8 +363,8 @@ export class Stage extends LitElement {
   };
 
   /** Extends the drag gesture that is under way, or tracks the mouse for the tooltip. */
-  #move(event: PointerEvent) {
-    const at = this.#point(event);
+  #onPointerMove(event: PointerEvent) {
+    const at = this.#pointerPosition(event);
     if (this.stroke) {
       this.stroke = { ...this.stroke, to: at, path: [...this.stroke.path, at] };
       this.pointer = at;
@@ -372,8 +376,8 @@ export class Stage extends LitElement {
   }
 
   /** Ends a gesture. A click selects the message under it; a drag moves a message or changes the partition. */
-  async #up(event: PointerEvent) {
-    const to = this.#point(event);
+  async #onPointerUp(event: PointerEvent) {
+    const to = this.#pointerPosition(event);
     const stroke = this.stroke && { ...this.stroke, to };
     const context = this.#context;
     this.stroke = null;
@@ -404,18 +408,18 @@ export class Stage extends LitElement {
   }
 
   /** Hides the tooltip when the pointer leaves the stage. */
-  #leave() {
+  #onPointerLeave() {
     this.pointer = null;
   }
 
   /** Draws the tooltip of the message under the mouse, if there is one. */
-  #tip(context: Context) {
+  #drawTooltip(context: Context) {
     const at = this.pointer;
-    const flight = at && !this.stroke ? this.#flights.at(context, at) : undefined;
+    const flight = at && !this.stroke ? this.#messagePainter.at(context, at) : undefined;
     if (!at || !flight) return nothing;
-    const ways = `${nameIn(context.frame, flight.from)} → ${nameIn(context.frame, flight.to)}`;
+    const route = `${nameIn(context.frame, flight.from)} → ${nameIn(context.frame, flight.to)}`;
     const hint = `${fate(flight, context.now)} · drag it along its way or off it, or click it`;
-    return html`<div class="tip" aria-hidden="true"><b>${ways}</b> ${flight.text}<span>${hint}</span></div>`;
+    return html`<div class="tip" aria-hidden="true"><b>${route}</b> ${flight.text}<span>${hint}</span></div>`;
   }
 
   /** Adds the listeners that keep a drag of a message from scrolling the page, and that swallow the click after a gesture. */

@@ -1,5 +1,6 @@
-// What a stroke across the stage means. A message is pulled along its way or thrown away; a lasso or a line separates servers; the line of a
-// partition is put elsewhere. This code is loaded when a pointer first enters the stage.
+// Interprets a stroke, which is a drag of the pointer across the picture of the cluster. A stroke can move or drop a message (a
+// “flight”), separate servers by a line or a loop (a “lasso”), or move the line of a partition. This code is loaded when a pointer first
+// enters the picture.
 
 import type { Action, NodeId } from "splitbrain";
 import { list } from "../parse-and-format/format.js";
@@ -36,7 +37,8 @@ export function meaning(context: Context, stroke: Stroke): Meaning {
   const servers = context.frame.nodes
     .filter((node) => (node.kind === "server" || node.kind === "node") && context.layout.at.has(node.id))
     .map((node) => ({ id: node.id, at: context.layout.at.get(node.id) as Point }));
-  if (stroke.flight !== null && !isAcross(context, stroke, servers)) return pullMessage(context, stroke, stroke.flight);
+  if (stroke.flight !== null && !isPartitionLine(context, stroke, servers))
+    return pullMessage(context, stroke, stroke.flight);
   if (stroke.line) return movePartition(context, stroke, servers);
   const lasso = isLasso(stroke.path);
   const sides = lasso ? caught(stroke.path, servers) : split(stroke.from, stroke.to, servers);
@@ -54,7 +56,11 @@ export function meaning(context: Context, stroke: Stroke): Meaning {
  * Returns true if a drag that began on a message is meant as a partition line: it is long, leaves the message's path, and has servers on
  * both sides.
  */
-function isAcross({ frame, layout }: Context, { from, to, flight }: Stroke, servers: readonly Placed[]): boolean {
+function isPartitionLine(
+  { frame, layout }: Context,
+  { from, to, flight }: Stroke,
+  servers: readonly Placed[],
+): boolean {
   const message = frame.flights.find(({ id }) => id === flight);
   const ends = message && [layout.at.get(message.from), layout.at.get(message.to)];
   if (!ends?.[0] || !ends[1] || distance(from, to) < layout.ring.r) return false;
@@ -75,18 +81,18 @@ function pullMessage(context: Context, stroke: Stroke, id: number): Meaning {
   // A message of a node to itself has no line along which it could be moved.
   if (flight.from === flight.to && !isOnReceiver)
     return { actions: [{ do: "flight", flight: id, fate: "drop" }], told: `${message} is lost` };
-  // A pill can be taken far from the line, at its end or where it has stepped aside. So only the distance of the drag counts.
+  // A user's protocol draws messages as wide labels, which can be grabbed far from their path. So the drag is shifted to begin on the path.
   const spot = frame.protocol && !isOnReceiver ? spotOf(flight, now, from, to, insets)?.at : undefined;
-  const by = spot
+  const drag = spot
     ? { from: spot, to: { x: spot.x + stroke.to.x - stroke.from.x, y: spot.y + stroke.to.y - stroke.from.y } }
     : stroke;
-  const { actions, words } = pull(flight, now, { from, to, insets }, by, name(flight.to));
+  const { actions, words } = pull(flight, now, { from, to, insets }, drag, name(flight.to));
   return { actions, told: `${message} ${words}` };
 }
 
 /** Interprets a drag of the partition's line: it separates other servers or, if all are on one side of it, heals the network. */
 function movePartition(context: Context, { from, to }: Stroke, servers: readonly Placed[]): Meaning {
-  const old = chord(context);
+  const old = currentPartitionLine(context);
   /** Moves a point by as much as the pointer was dragged. */
   const shift = (at: Point): Point => ({ x: at.x + to.x - from.x, y: at.y + to.y - from.y });
   const sides = old && split(shift(old.from), shift(old.to), servers);
@@ -104,7 +110,7 @@ function partition(context: Context, groups: [NodeId[], NodeId[]]): Meaning {
  * Returns the straight line between the two sides of the current partition; null unless the partition splits the ring into exactly two
  * arcs.
  */
-function chord(context: Context): Line | null {
+function currentPartitionLine(context: Context): Line | null {
   const angles = cutAngles(context);
   if (angles.length !== 2) return null;
   const { centre, r } = context.layout.ring;

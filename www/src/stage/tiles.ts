@@ -15,25 +15,25 @@ export function drawTiles(context: Context, job: Job): SVGTemplateResult | typeo
     ...job.maps.map((task, i) => ({ task, phase: "map", i })),
     ...job.reduces.map((task, i) => ({ task, phase: "reduce", i })),
   ];
-  const { x: wide, y: high } = ground.pitch;
-  const gap = high > 20 ? 8 : high > 8 ? 2.5 : 1.5;
-  const size = { width: wide - gap, height: high - gap };
+  const { x: pitchX, y: pitchY } = ground.pitch;
+  const gap = pitchY > 20 ? 8 : pitchY > 8 ? 2.5 : 1.5;
+  const size = { width: pitchX - gap, height: pitchY - gap };
   return svg`
-    <text class="soft" x=${n(ground.title.x)} y=${n(ground.title.y)} font-size="12">${ground.tiles.width < 440 ? brief(job) : summary(job)}</text>
+    <text class="soft" x=${n(ground.title.x)} y=${n(ground.title.y)} font-size="12">${ground.tiles.width < 440 ? shortSummary(job) : summary(job)}</text>
     <g role="img" aria-label=${summary(job)}>
       ${tasks.map(({ task, phase, i }, at) => {
-        const x = ground.tiles.x + (at % ground.columns) * wide;
-        const y = ground.tiles.y + Math.floor(at / ground.columns) * high;
+        const x = ground.tiles.x + (at % ground.columns) * pitchX;
+        const y = ground.tiles.y + Math.floor(at / ground.columns) * pitchY;
         const state = tileClasses(task);
         return svg`<g class=${`tile ${state} ${phase}`}><title>${phase} ${i}, ${task.input}: ${taskInWords(task, (node) => nameIn(context.frame, node))}</title>
-          <rect x=${n(x)} y=${n(y)} width=${n(size.width)} height=${n(size.height)} rx=${high > 20 ? 8 : 2.5} />
-          ${high > 20 ? words(`${phase} ${i}`, task, context, x, y) : sign(state, x, y, size.width)}</g>`;
+          <rect x=${n(x)} y=${n(y)} width=${n(size.width)} height=${n(size.height)} rx=${pitchY > 20 ? 8 : 2.5} />
+          ${pitchY > 20 ? drawTileText(`${phase} ${i}`, task, context, x, y) : drawStateSymbol(state, x, y, size.width)}</g>`;
       })}
     </g>`;
 }
 
 /** Draws the text of a large tile with its corner at `x`, `y`: the task's name, its state and its worker. */
-function words(name: string, task: Task, context: Context, x: number, y: number): SVGTemplateResult {
+function drawTileText(name: string, task: Task, context: Context, x: number, y: number): SVGTemplateResult {
   const by =
     task.state === "idle"
       ? "waits"
@@ -46,7 +46,7 @@ function words(name: string, task: Task, context: Context, x: number, y: number)
  * Draws a symbol for a small tile's `state` (its CSS classes), so that colour is not the only sign: a gap at the top for a running task, a
  * split for a backup, a cross for a failure.
  */
-function sign(state: string, x: number, y: number, size: number): SVGTemplateResult | typeof nothing {
+function drawStateSymbol(state: string, x: number, y: number, size: number): SVGTemplateResult | typeof nothing {
   if (state.includes("backup"))
     return svg`<rect class="sign" x=${n(x + size * 0.4)} y=${n(y)} width=${n(size * 0.2)} height=${n(size)} />`;
   if (state.includes("running"))
@@ -64,14 +64,14 @@ const troubleSuffix = (job: Job) =>
     .join("");
 
 /** A shorter summary for a narrow stage. */
-function brief(job: Job): string {
+function shortSummary(job: Job): string {
   const trouble = job.phase === "failed" ? " · failed" : job.reissued > 0 ? ` · ${job.reissued} again` : "";
   return `${application(job.app).label} · ${tasksDone(job, "/")}${trouble}`;
 }
 
-/** Formats the finished tasks, as in `map 3 of 8 · reduce 0 of 2`. `of` is the text between the two numbers. */
-const tasksDone = ({ maps, reduces }: Job, of: string) =>
-  `map ${countDone(maps)}${of}${maps.length} · reduce ${countDone(reduces)}${of}${reduces.length}`;
+/** Formats the finished tasks, as in `map 3 of 8 · reduce 0 of 2`. `separator` is the text between the two numbers. */
+const tasksDone = ({ maps, reduces }: Job, separator: string) =>
+  `map ${countDone(maps)}${separator}${maps.length} · reduce ${countDone(reduces)}${separator}${reduces.length}`;
 
 /** Returns the line above the tiles: the job's application, its finished tasks, and any failure or repeated tasks. */
 const summary = (job: Job) =>

@@ -16,7 +16,7 @@ export interface Task {
 export type News = { readonly steps: number; readonly decided: number; readonly of: number } | HistoryReport;
 
 /** Sends the progress or the result to the main thread. */
-const tell = (news: News) => parentPort?.postMessage(news);
+const postToMain = (news: News) => parentPort?.postMessage(news);
 const task: Task = workerData;
 
 /** Compiles the user's JavaScript model with the same interpreter as the page, so that both give the same verdict. */
@@ -28,4 +28,4 @@ async function modelOf(code: string) {
 
 await init();
 const history = History.open(task.bytes, task.options, task.code === undefined ? undefined : await modelOf(task.code));
-tell(history.report(task.steps, task.draws, (steps, decided, of) => tell({ steps, decided, of })));
+postToMain(history.report(task.steps, task.draws, (steps, decided, of) => postToMain({ steps, decided, of })));

@@ -12,9 +12,9 @@ import { Progress } from "./progress.js";
 const WORKER = new URL("./check-worker.js", import.meta.url);
 const EXIT_CODES = { yes: 0, no: 1, undecided: 2 };
 
-/** Checks the history that the command-line arguments `words` name. Exit code: 0 linearizable, 1 not linearizable, 2 undecided. */
-export async function run(words: readonly string[]): Promise<Outcome> {
-  const { values, positionals } = parsed(words, {
+/** Checks the history that the command-line arguments `args` name. Exit code: 0 linearizable, 1 not linearizable, 2 undecided. */
+export async function run(args: readonly string[]): Promise<Outcome> {
+  const { values, positionals } = parsed(args, {
     model: text,
     initial: text,
     nil: text,
@@ -32,33 +32,34 @@ export async function run(words: readonly string[]): Promise<Outcome> {
       initial,
       nilIsUnknown: nil === "unknown",
       key,
-      memory: Math.min(whole("memory", memory), 2 ** 32),
+      memory: Math.min(wholeNumber("memory", memory), 2 ** 32),
     },
     code: model && /\.[cm]?js$/.test(model) ? new TextDecoder().decode(bytesOf(model)) : undefined,
-    steps: whole("steps", steps),
+    steps: wholeNumber("steps", steps),
     draws: porcupine !== undefined,
-    bytes: historyIn(file),
+    bytes: readHistory(file),
   };
 
   const progress = new Progress(`reading ${file}`);
-  const ended = await Promise.race([judge(task, progress), interruption()])
+  const reportOrExitCode = await Promise.race([checkInWorker(task, progress), interruption()])
     .catch((error: unknown) => {
       throw new Misuse(`${file}: ${errorText(error)}`);
     })
     .finally(() => progress.end());
-  if (typeof ended === "number") return { text: `undecided: interrupted (${progress.line})`, exitCode: ended };
-  if (porcupine !== undefined) save(porcupine, ended);
-  return { text: ended.text.trimEnd(), exitCode: EXIT_CODES[ended.verdict] };
+  if (typeof reportOrExitCode === "number")
+    return { text: `undecided: interrupted (${progress.line})`, exitCode: reportOrExitCode };
+  if (porcupine !== undefined) writeDrawing(porcupine, reportOrExitCode);
+  return { text: reportOrExitCode.text.trimEnd(), exitCode: EXIT_CODES[reportOrExitCode.verdict] };
 }
 
 /** Parses the value of `--option` as a whole number. Throws a usage error if it is not one. */
-function whole(option: string, value: string): number {
+function wholeNumber(option: string, value: string): number {
   if (!/^\d+$/.test(value)) throw new Misuse(`--${option} is a whole number, not “${value}”.`);
   return Number(value);
 }
 
 /** Reads a file, or joins the files of all clients in the folder of a report of etcd. */
-function historyIn(path: string): Uint8Array<ArrayBuffer> {
+function readHistory(path: string): Uint8Array<ArrayBuffer> {
   if (!existsSync(path) || !statSync(path).isDirectory()) return bytesOf(path);
   const files = readdirSync(path)
     .sort()
@@ -70,7 +71,7 @@ function historyIn(path: string): Uint8Array<ArrayBuffer> {
 }
 
 /** Checks the history in a worker thread, shows the progress, and resolves to the final report. */
-const judge = (task: Task, progress: Progress): Promise<HistoryReport> =>
+const checkInWorker = (task: Task, progress: Progress): Promise<HistoryReport> =>
   new Promise((resolve, reject) => {
     const worker = new Worker(WORKER, { workerData: task, transferList: [task.bytes.buffer] });
     worker.on("error", reject).on("message", (news: News) => {
@@ -80,7 +81,7 @@ const judge = (task: Task, progress: Progress): Promise<HistoryReport> =>
   });
 
 /** Writes the report's data for the Porcupine visualizer to a file. If that fails, the error still includes the verdict's text. */
-function save(file: string, { drawing, text }: HistoryReport): void {
+function writeDrawing(file: string, { drawing, text }: HistoryReport): void {
   try {
     writeFileSync(file, drawing ?? "");
   } catch (error) {

@@ -1,4 +1,4 @@
-// What all commands share: how their words are read, and how they end.
+// What all commands share: parsing their arguments, reading files, and the result with which they end.
 
 import { readFileSync } from "node:fs";
 import { constants } from "node:os";
@@ -17,10 +17,10 @@ export class Misuse extends Error {}
 export const text = { type: "string" } as const;
 export const flag = { type: "boolean", default: false } as const;
 
-/** Parses the command-line arguments `words`. Throws `Misuse` for an unknown option or a missing value. */
-export function parsed<Known extends ParseArgsConfig["options"]>(words: readonly string[], options: Known) {
+/** Parses the command-line arguments `args`. Throws `Misuse` for an unknown option or a missing value. */
+export function parsed<Known extends ParseArgsConfig["options"]>(args: readonly string[], options: Known) {
   try {
-    return parseArgs({ args: [...words], options, allowPositionals: true });
+    return parseArgs({ args: [...args], options, allowPositionals: true });
   } catch (error) {
     // Node's first sentence says what is wrong. The others are about its own rules.
     throw new Misuse(`${errorText(error).split(". ")[0]}.`);

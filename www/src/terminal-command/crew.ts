@@ -1,4 +1,4 @@
-// Workers that share the runs among them.
+// A pool of worker threads (a “crew”) that share the test runs. A run is one test with one seed.
 
 import { once } from "node:events";
 import type { Worker } from "node:worker_threads";
@@ -26,11 +26,11 @@ export async function performAll(
   // Each worker that is free takes the next run from here.
   const queue = runs[Symbol.iterator]();
   // Keeps one worker busy until the queue is empty, and replaces it after a crash or a time-out.
-  const employ = async () => {
+  const keepWorkerBusy = async () => {
     let worker: Worker | null = null;
     for (let next = queue.next(); !next.done; next = queue.next()) {
       worker ??= hire();
-      const result = await ask(worker, next.value, timeout);
+      const result = await runInWorker(worker, next.value, timeout);
       if (typeof result === "string") {
         await worker.terminate();
         worker = null;
@@ -39,11 +39,11 @@ export async function performAll(
     }
     await worker?.terminate();
   };
-  await Promise.all(Array.from({ length: size }, employ));
+  await Promise.all(Array.from({ length: size }, keepWorkerBusy));
 }
 
 /** Sends a run to a worker and waits at most `timeout` seconds. Returns the result, or an error message. */
-async function ask(worker: Worker, run: Run, timeout: number): Promise<Result | string> {
+async function runInWorker(worker: Worker, run: Run, timeout: number): Promise<Result | string> {
   const signal = AbortSignal.timeout(timeout * 1000);
   try {
     worker.postMessage(run);

@@ -9,7 +9,7 @@ import { HELP, OVERVIEW } from "./help.js";
 type Name = keyof typeof HELP;
 
 /** Each command is loaded when it is used. */
-const COMMANDS: Record<Name, () => Promise<{ run: (words: readonly string[]) => Outcome | Promise<Outcome> }>> = {
+const COMMANDS: Record<Name, () => Promise<{ run: (args: readonly string[]) => Outcome | Promise<Outcome> }>> = {
   play: () => import("./play.js"),
   test: () => import("./test.js"),
   file: () => import("./file.js"),
@@ -19,31 +19,31 @@ const COMMANDS: Record<Name, () => Promise<{ run: (words: readonly string[]) => 
 
 const isCommand = (word = ""): word is Name => Object.hasOwn(COMMANDS, word);
 /** A successful outcome that prints `text`. */
-const says = (text: string): Outcome => ({ text, exitCode: 0 });
+const success = (text: string): Outcome => ({ text, exitCode: 0 });
 /** Reads the version number from the npm package's package.json. */
 const version = (): string => JSON.parse(readFileSync(new URL("../package.json", import.meta.url), "utf8")).version;
 
-/** Runs the command that the command-line arguments `all` name, or returns the help or the version. */
-async function run(all: readonly string[]): Promise<Outcome> {
-  const [command, ...words] = all;
-  if (command === undefined || command === "help" || all.includes("--help") || all.includes("-h")) {
-    const about = command === "help" ? words[0] : command;
-    return says(isCommand(about) ? HELP[about] : OVERVIEW);
+/** Runs the command that the command-line arguments `argv` name, or returns the help or the version. */
+async function run(argv: readonly string[]): Promise<Outcome> {
+  const [command, ...args] = argv;
+  if (command === undefined || command === "help" || argv.includes("--help") || argv.includes("-h")) {
+    const about = command === "help" ? args[0] : command;
+    return success(isCommand(about) ? HELP[about] : OVERVIEW);
   }
-  if (command === "--version" || command === "-v") return says(version());
+  if (command === "--version" || command === "-v") return success(version());
   if (!isCommand(command)) throw new Misuse(`There is no command “${command}”. “splitbrain” alone lists the commands.`);
-  return (await COMMANDS[command]()).run(words);
+  return (await COMMANDS[command]()).run(args);
 }
 
 /** Writes the outcome's text to `stream`, then ends the process and all workers with the outcome's exit code. */
-const end = (stream: NodeJS.WriteStream, { text, exitCode }: Outcome) =>
+const printAndExit = (stream: NodeJS.WriteStream, { text, exitCode }: Outcome) =>
   stream.write(`${text}\n`, () => process.exit(exitCode));
 
-const words = process.argv.slice(2);
+const args = process.argv.slice(2);
 try {
-  end(process.stdout, await run(words));
+  printAndExit(process.stdout, await run(args));
 } catch (error) {
   if (!(error instanceof Misuse || error instanceof NotAProgram)) throw error;
   // For a history, 2 means “undecided”.
-  end(process.stderr, { text: error.message, exitCode: words[0] === "check" ? 3 : 2 });
+  printAndExit(process.stderr, { text: error.message, exitCode: args[0] === "check" ? 3 : 2 });
 }

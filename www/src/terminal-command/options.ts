@@ -1,4 +1,4 @@
-// What the words behind `splitbrain test` ask for.
+// Parses the command-line arguments of `splitbrain test`. A *lab* is a part of the Raft assignment in MIT's course 6.5840.
 
 import { availableParallelism } from "node:os";
 import { errorText } from "../parse-and-format/format.js";
@@ -52,10 +52,10 @@ const KNOWN = {
 } as const;
 
 /** Parses and checks the command-line arguments of `splitbrain test`. Throws a usage error for a wrong one. */
-export function optionsOf(words: readonly string[]): Options {
-  const { values, positionals } = parsed(words, KNOWN);
+export function optionsOf(args: readonly string[]): Options {
+  const { values, positionals } = parsed(args, KNOWN);
   const file = oneFile(positionals, "program", "test raft.wasm");
-  const year = whole("year", values.year);
+  const year = positiveInteger("year", values.year);
   return {
     file,
     own: values.own,
@@ -64,15 +64,15 @@ export function optionsOf(words: readonly string[]): Options {
     run: pattern(values.run),
     seeds: seedsOf(values.seeds),
     adversary: !values["no-adversary"],
-    jobs: values.jobs === undefined ? availableParallelism() : whole("jobs", values.jobs),
-    timeout: whole("timeout", values.timeout),
+    jobs: values.jobs === undefined ? availableParallelism() : positiveInteger("jobs", values.jobs),
+    timeout: positiveInteger("timeout", values.timeout),
     out: values.out,
     json: values.json,
   };
 }
 
 /** Parses the value of `--option` as a whole number from 1 to 9,999,999. Throws a usage error otherwise. */
-function whole(option: string, given: string): number {
+function positiveInteger(option: string, given: string): number {
   if (!/^[1-9]\d{0,6}$/.test(given)) throw new Misuse(`--${option} is a whole number from 1 on, not “${given}”.`);
   return Number(given);
 }

@@ -1,4 +1,4 @@
-// Performs one run, and says what came of it.
+// Runs one test with one seed on a student's Raft, and returns the result. A *script* is a saved run, as JSON.
 
 import { run, trial } from "splitbrain/extras";
 import type { Program } from "../go-runtime/program.js";
@@ -28,16 +28,16 @@ const SECOND = 1_000_000;
 
 /** Runs one test with one seed on the student's program. `file` is the program's file name. */
 export function perform({ test, seed }: Run, program: Program, file: string): Result {
-  const does: Record<Test["kind"], () => Result> = {
-    course: () => course(test.name, seed, file),
-    faults: () => faults(seed, file),
-    own: () => own(test.name, seed, program),
+  const runners: Record<Test["kind"], () => Result> = {
+    course: () => runCourseTest(test.name, seed, file),
+    faults: () => runUnderFaults(seed, file),
+    own: () => runOwnTest(test.name, seed, program),
   };
-  return does[test.kind]();
+  return runners[test.kind]();
 }
 
 /** Runs our version of the MIT test `name` on the program whose file name is `file`. */
-function course(name: string, seed: number, file: string): Result {
+function runCourseTest(name: string, seed: number, file: string): Result {
   const { report, script } = run(name, seed, [], [], file);
   const { took, rpcs, bytes, commits } = report.figures;
   const { servers } = JSON.parse(script).config;
@@ -49,7 +49,7 @@ function course(name: string, seed: number, file: string): Result {
 }
 
 /** Runs the program whose file name is `file` under random faults. The run fails if a check breaks. */
-function faults(seed: number, file: string): Result {
+function runUnderFaults(seed: number, file: string): Result {
   const { broken, took, script } = trial(seed, file, UNDER_FAULTS);
   const figures = [took / SECOND];
   if (broken === null) return { verdict: "passed", figures, failure: null };
@@ -63,7 +63,7 @@ function faults(seed: number, file: string): Result {
 }
 
 /** Runs the Go test `name` that is compiled into the student's program. */
-function own(name: string, seed: number, program: Program): Result {
+function runOwnTest(name: string, seed: number, program: Program): Result {
   const suite = new Suite(program, { seed, tests: [name] });
   while (!suite.step(1000));
   const [result] = suite.results;

@@ -1,4 +1,5 @@
-// `splitbrain story`: runs a story, and prints what its reader is told and its link.
+// `splitbrain story`: runs a story, and prints its narration and its link. A *story* is a text file that scripts a run and narrates it.
+// Its *beats* are the paragraphs of the narration. A story *holds* if it has no mistake and the run goes as it says.
 
 import { watchFile } from "node:fs";
 import init, { type Story, setProtocolInterpreter, story, storyProgram } from "splitbrain/extras";
@@ -7,13 +8,13 @@ import { count, errorText, seconds } from "../parse-and-format/format.js";
 import { encode, STORY } from "../view-model/share.js";
 import { bytesOf, flag, interruption, Misuse, type Outcome, oneFile, parsed, text } from "./command.js";
 
-/** Runs the story file that the command-line arguments `words` name; with `--watch`, again after each change. */
-export async function run(words: readonly string[]): Promise<Outcome> {
-  const { values, positionals } = parsed(words, { base: text, protocol: text, watch: flag });
+/** Runs the story file that the command-line arguments `args` name; with `--watch`, again after each change. */
+export async function run(args: readonly string[]): Promise<Outcome> {
+  const { values, positionals } = parsed(args, { base: text, protocol: text, watch: flag });
   const file = oneFile(positionals, "story", "story lost-leader.txt");
-  const base = values.base === undefined ? "" : address(values.base);
+  const base = values.base === undefined ? "" : parseBaseUrl(values.base);
   await init();
-  const first = await judge(file, base, values.protocol);
+  const first = await runStory(file, base, values.protocol);
   if (!values.watch) return first;
 
   const files = values.protocol === undefined ? [file] : [file, values.protocol];
@@ -21,15 +22,15 @@ export async function run(words: readonly string[]): Promise<Outcome> {
   const show = (text: string) =>
     console.log(`${text}\n\nWaiting for ${files.join(" or ")} to change. Ctrl+C ends it.\n`);
   // Runs the story again after a change, and prints its result or error.
-  const again = async () => show(await judge(file, base, values.protocol).then(({ text }) => text, errorText));
+  const rerun = async () => show(await runStory(file, base, values.protocol).then(({ text }) => text, errorText));
   // The path is watched, not the file, because many editors save by putting a new file in the place of the old one.
-  for (const path of files) watchFile(path, { interval: 200 }, again);
+  for (const path of files) watchFile(path, { interval: 200 }, rerun);
   show(first.text);
   return { text: "", exitCode: await interruption() };
 }
 
 /** Checks that the value of `--base` is an HTTP or HTTPS URL, and returns it without its fragment. */
-function address(given: string): string {
+function parseBaseUrl(given: string): string {
   if (!/^https?:\/\//i.test(given) || !URL.canParse(given))
     throw new Misuse(`--base is the address of the page, such as http://127.0.0.1:8080/, not “${given}”.`);
   return new URL(given).href.replace(/#.*/, "");
@@ -46,14 +47,14 @@ async function loadInterpreter(): Promise<void> {
  * Runs a story file, with the program in the file `protocol` if one is named. Returns its narration and its link to the
  * page at `base`, or its error with exit code 1.
  */
-async function judge(file: string, base: string, protocol: string | undefined): Promise<Outcome> {
+async function runStory(file: string, base: string, protocol: string | undefined): Promise<Outcome> {
   const bytes = bytesOf(file);
   const program = protocol === undefined ? undefined : bytesOf(protocol);
   try {
     const text = decodeText(bytes);
     const code = program && decodeText(program);
     if (storyProgram(text, code)) await loadInterpreter();
-    const lines = told(story(text, true, code));
+    const lines = narrationLines(story(text, true, code));
     // A link has only the story, so it would show another program, or none.
     if (program) return { text: [...lines, "", `The story holds with ${protocol}.`].join("\n"), exitCode: 0 };
     const link = await encode(text).then(
@@ -67,7 +68,7 @@ async function judge(file: string, base: string, protocol: string | undefined): 
 }
 
 /** Returns the lines to print for a story: the title, the paragraphs and questions in order of time, then the task. */
-function told({ title, beats, questions, take, goal, corrected }: Story): string[] {
+function narrationLines({ title, beats, questions, take, goal, corrected }: Story): string[] {
   // Formats a line with a right-aligned label, such as a time, before its text.
   const row = (label: string, text: string) => `${label.padStart(10)}  ${text}`;
   const asked = questions.map(({ at, step, text, choices }) => ({

@@ -4,7 +4,7 @@ import { count } from "../parse-and-format/format.js";
 import type { Reported, Tally } from "./tally.js";
 
 /** So many failures of a test are told in full, and so many more seeds are named. */
-const MOST_TOLD = 3;
+const MOST_IN_FULL = 3;
 const MOST_NAMED = 20;
 
 /** The widths of the figures, and their digits after the point. */
@@ -24,7 +24,7 @@ export function summary(tallies: readonly Tally[], program: string, isInterrupte
   const runs = sum((tally) => tally.runs);
   const failed = sum(({ failures }) => failures.length);
   const lines = [
-    ...begun.flatMap(told),
+    ...begun.flatMap(linesOfTest),
     "",
     `${isInterrupted ? "Interrupted. " : ""}${count(runs, "run")}, ${failed.toLocaleString("en")} failed.`,
   ];
@@ -38,39 +38,39 @@ export function summary(tallies: readonly Tally[], program: string, isInterrupte
 }
 
 /** Returns the summary lines of one test: its title, then its verdict or its first failures. */
-function told(tally: Tally): string[] {
+function linesOfTest(tally: Tally): string[] {
   const { test, runs, failures } = tally;
   const title = `${test.title} ...`;
-  if (failures.length === 0) return [title, `  ... ${verdict(tally)}`];
-  const others = failures.slice(MOST_TOLD).map(({ seed }) => seed);
+  if (failures.length === 0) return [title, `  ... ${verdictLine(tally)}`];
+  const others = failures.slice(MOST_IN_FULL).map(({ seed }) => seed);
   return [
     title,
     `  ... FAILED${runs > 1 ? ` with ${failures.length} of ${runs} seeds` : ""}`,
-    ...failures.slice(0, MOST_TOLD).flatMap(failure),
-    ...(others.length > 0 ? [`      and with ${named(others)}`] : []),
+    ...failures.slice(0, MOST_IN_FULL).flatMap(failureLines),
+    ...(others.length > 0 ? [`      and with ${listSeeds(others)}`] : []),
   ];
 }
 
 /** Formats the result of a test without failures: “Passed” with the average figures, “Skipped” or “Unlucky”. */
-function verdict({ passed, skipped, unlucky, figures }: Tally): string {
-  if (passed === 0) return unlucky.length > 0 ? `Unlucky with ${named(unlucky)}` : "Skipped";
+function verdictLine({ passed, skipped, unlucky, figures }: Tally): string {
+  if (passed === 0) return unlucky.length > 0 ? `Unlucky with ${listSeeds(unlucky)}` : "Skipped";
   const columns = figures.map((figure, i) => {
     const [width, digits] = COLUMNS[i] ?? [0, 0];
     return figure.toFixed(digits).padStart(width);
   });
   const notes = [
     ...(skipped > 0 ? [`skipped with ${count(skipped, "seed")}`] : []),
-    ...(unlucky.length > 0 ? [`unlucky with ${named(unlucky)}`] : []),
+    ...(unlucky.length > 0 ? [`unlucky with ${listSeeds(unlucky)}`] : []),
   ];
   return `Passed -- ${columns.join(" ")}${notes.map((note) => `, ${note}`).join("")}`;
 }
 
 /** Lists seeds as text, at most `MOST_NAMED` of them: `seed 7`, `seeds 7, 9`. */
-const named = (seeds: readonly number[]): string =>
+const listSeeds = (seeds: readonly number[]): string =>
   `seed${seeds.length > 1 ? "s" : ""} ${seeds.slice(0, MOST_NAMED).join(", ")}${seeds.length > MOST_NAMED ? ", …" : ""}`;
 
 /** Returns the lines for one failed run: its seed, time and reason, then the file in which it was saved. */
-const failure = ({ seed, at, why, file }: Reported): string[] => [
+const failureLines = ({ seed, at, why, file }: Reported): string[] => [
   `      seed ${seed}${at === null ? "" : `, at ${at.toFixed(3)} s`}: ${why}`,
   ...(file === null ? [] : [`        ${file}`]),
 ];

@@ -1,4 +1,4 @@
-// `splitbrain test`: judges a student's program.
+// `splitbrain test`: tests a student's Raft from MIT's course, a Go program compiled to WebAssembly. A *run* is one test with one seed.
 
 import { basename } from "node:path";
 import { Worker } from "node:worker_threads";
@@ -22,12 +22,12 @@ const WORKER = new URL("./worker.js", import.meta.url);
 const PASSED = 0;
 const FAILED = 1;
 
-/** Runs the tests that the command-line arguments `words` select, on every seed, in worker threads. Returns the summary. */
-export async function run(words: readonly string[]): Promise<Outcome> {
-  const options = optionsOf(words);
+/** Runs the tests that the command-line arguments `args` select, on every seed, in worker threads. Returns the summary. */
+export async function run(args: readonly string[]): Promise<Outcome> {
+  const options = optionsOf(args);
   const { file, seeds, json, out, jobs, timeout } = options;
   const raft = await guestFile(basename(file), bytesOf(file));
-  const tests = await chosen(raft.bytes, options);
+  const tests = await selectTests(raft.bytes, options);
   const tallies = new Map(tests.map((test) => [test, new Tally(test)]));
   const total = tests.length * (seeds.to - seeds.from + 1);
   const progress = new Progress(line(0, total, 0, 0));
@@ -35,7 +35,8 @@ export async function run(words: readonly string[]): Promise<Outcome> {
 
   const start = performance.now();
   let [done, failed] = [0, 0];
-  const all = performAll(runsOf(tests, seeds), crew, (run, result) => {
+  const allDone = performAll(runsOf(tests, seeds), crew, (run, result) => {
+    // If the program cannot run here at all, every other run would fail in the same way.
     const refusal = refusalIn(result.failure?.why ?? "");
     if (refusal) throw new Misuse(refusal);
     const isFailure = result.verdict === "failed";
@@ -46,25 +47,27 @@ export async function run(words: readonly string[]): Promise<Outcome> {
       progress.note(`${run.test.title} fails with seed ${run.seed}: ${result.failure?.why}`);
     progress.show(line(++done, total, failed, performance.now() - start));
   });
-  const interrupted = await Promise.race([all.then(() => null), interruption()]).finally(() => progress.end());
+  const signalExitCode = await Promise.race([allDone.then(() => null), interruption()]).finally(() => progress.end());
 
   const results = [...tallies.values()];
   return {
-    text: json ? asJson(results, raft.hash, options) : summary(results, raft.name, interrupted !== null),
-    exitCode: interrupted ?? (failed > 0 ? FAILED : PASSED),
+    text: json ? asJson(results, raft.hash, options) : summary(results, raft.name, signalExitCode !== null),
+    exitCode: signalExitCode ?? (failed > 0 ? FAILED : PASSED),
   };
 }
 
 /** Returns the tests that the options select for the compiled Go program in `bytes`. Throws if there are none. */
-async function chosen(bytes: Uint8Array, options: Options): Promise<Test[]> {
+async function selectTests(bytes: Uint8Array, options: Options): Promise<Test[]> {
   const program = Program.read(bytes);
-  const tests = options.own ? ownTests(namesIn(program), options) : courseTests(await known(program), options);
+  const tests = options.own
+    ? ownTests(goTestNames(program), options)
+    : courseTests(await applicableCourseTests(program), options);
   if (tests.length === 0) throw new Misuse("No test has such a name in these labs.");
   return tests;
 }
 
 /** Returns the names of the Go tests in the program. Throws if it has no tests, or if they cannot run here. */
-function namesIn(program: Program): string[] {
+function goTestNames(program: Program): string[] {
   if (!program.tests) throw new Misuse("This program has no Go tests. Build it with “go test -c”.");
   if (program.startsProcesses)
     throw new Misuse(
@@ -74,7 +77,7 @@ function namesIn(program: Program): string[] {
 }
 
 /** Returns our versions of MIT's tests, without those of snapshots if the program lacks them. Throws if it cannot be a server. */
-async function known(program: Program): Promise<LabTest[]> {
+async function applicableCourseTests(program: Program): Promise<LabTest[]> {
   if (!program.serves)
     throw new Misuse(
       "This program cannot be a server, because the file “splitbrain_test.go” is not in it. " +

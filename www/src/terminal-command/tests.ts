@@ -19,8 +19,8 @@ export interface Run {
 
 const FAULTS: Test = { kind: "faults", name: "faults", title: "Faults at the worst moments" };
 
-/** The lab from which on a server keeps its promises when it crashes. Without that, faults would only tell that the lab is not done. */
-const SURVIVES = "2C";
+/** The lab that adds persistence. Before it a server cannot survive a crash, so random faults would always fail. */
+const PERSISTENCE_LAB = "2C";
 
 /** Returns the tests among `known` that the options select, followed by the run under random faults if that is selected too. */
 export function courseTests(known: readonly LabTest[], { labs, run, year, adversary }: Options): Test[] {
@@ -29,8 +29,8 @@ export function courseTests(known: readonly LabTest[], { labs, run, year, advers
     .map(({ name, function: code }) => ({ name, title: named(name, year), code: named(code, year) }))
     .filter(({ title, code }) => run.test(title) || run.test(code))
     .map(({ name, title }): Test => ({ kind: "course", name, title }));
-  const isFaulty = adversary && labs.includes(SURVIVES) && run.test(FAULTS.title);
-  return isFaulty ? [...tests, FAULTS] : tests;
+  const includesFaults = adversary && labs.includes(PERSISTENCE_LAB) && run.test(FAULTS.title);
+  return includesFaults ? [...tests, FAULTS] : tests;
 }
 
 /**
@@ -51,10 +51,10 @@ export function ownTests(names: readonly string[], { labs, run }: Options): Test
  * runs under faults find the most bugs for their time, so one follows each other run until their seeds are used up.
  */
 export function* runsOf(tests: readonly Test[], { from, to }: Seeds): Generator<Run, undefined> {
-  let faulty = tests.includes(FAULTS) ? from : to + 1;
+  let nextFaultSeed = tests.includes(FAULTS) ? from : to + 1;
   for (let seed = from; seed <= to; seed++)
     for (const test of tests) {
       if (test !== FAULTS) yield { test, seed };
-      if (faulty <= to) yield { test: FAULTS, seed: faulty++ };
+      if (nextFaultSeed <= to) yield { test: FAULTS, seed: nextFaultSeed++ };
     }
 }

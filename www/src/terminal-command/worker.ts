@@ -11,9 +11,9 @@ import type { Run } from "./tests.js";
 const { name, hash, bytes }: GuestFile = workerData;
 
 // If the engine fails, it says where on the console, and then traps without a reason.
-let said: string | null = null;
+let firstConsoleError: string | null = null;
 console.error = (line: unknown) => {
-  said ??= String(line);
+  firstConsoleError ??= String(line);
 };
 
 await init();
@@ -26,6 +26,6 @@ parentPort?.on("message", (run: Run) => {
     parentPort?.postMessage(perform(run, program, name));
   } catch (error) {
     // The engine cannot go on after that, so the worker ends with this error.
-    throw new Error(said ?? errorText(error));
+    throw new Error(firstConsoleError ?? errorText(error));
   }
 });

@@ -69,30 +69,30 @@ export class Clients extends LitElement {
       if (mark.kind === "fault" && mark.at <= now) ink.fillRect(xOf(scale, mark.at) - 0.5, 0, 1, height);
     }
 
-    const slowest = Math.max(1, ...service.longest);
+    const longestWait = Math.max(1, ...service.longest);
     /** The y for a wait of this length; the longest wait is at the top. */
-    const y = (waited: number) => WAITS - (WAITS - 3) * (waited / slowest);
+    const y = (waited: number) => WAITS - (WAITS - 3) * (waited / longestWait);
     const rate = rates(service, now);
-    const most = Math.max(1, ...rate);
-    const floor = WAITS + GAP + ANSWERS;
+    const highestRate = Math.max(1, ...rate);
+    const bottom = WAITS + GAP + ANSWERS;
     service.answers.forEach((answers, i) => {
       if (answers === 0) return;
-      const wide = Math.max(1, right(i) - left(i) - 0.7);
+      const barWidth = Math.max(1, right(i) - left(i) - 0.7);
       // The longest wait is pale, the average a line in it.
       ink.fillStyle = plain("accent", theme);
       ink.globalAlpha = 0.25;
-      ink.fillRect(left(i), y(service.longest[i] ?? 0), wide, WAITS - y(service.longest[i] ?? 0));
+      ink.fillRect(left(i), y(service.longest[i] ?? 0), barWidth, WAITS - y(service.longest[i] ?? 0));
       ink.globalAlpha = 1;
-      ink.fillRect(left(i), y(service.average[i] ?? 0) - 1, wide, 2);
+      ink.fillRect(left(i), y(service.average[i] ?? 0) - 1, barWidth, 2);
       ink.fillStyle = plain("soft", theme);
-      const high = (ANSWERS * (rate[i] ?? 0)) / most;
-      ink.fillRect(left(i), floor - high, wide, high);
+      const barHeight = (ANSWERS * (rate[i] ?? 0)) / highestRate;
+      ink.fillRect(left(i), bottom - barHeight, barWidth, barHeight);
     });
 
     ink.globalAlpha = 1;
     ink.fillStyle = plain("line", theme);
     ink.fillRect(scale.left, WAITS, scale.right - scale.left, 1);
-    ink.fillRect(scale.left, floor, scale.right - scale.left, 1);
+    ink.fillRect(scale.left, bottom, scale.right - scale.left, 1);
     ink.fillStyle = plain("soft", theme);
     ink.font = `11px ${FONT}`;
     ink.textAlign = "right";
@@ -100,8 +100,8 @@ export class Clients extends LitElement {
     /** Writes a text left of the chart, at the height `at`. */
     const label = (text: string, at: number) => ink.fillText(text, scale.left - 12, at, scale.left - 14);
     label("wait", WAITS / 2 + 7);
-    label("answers", floor - ANSWERS / 2 + 6);
-    label(service.answers.length > 0 ? `≤ ${span(slowest)}` : "", WAITS / 2 - 7);
-    label(service.answers.length > 0 ? `≤ ${Math.round(most)}/s` : "", floor - ANSWERS / 2 - 7);
+    label("answers", bottom - ANSWERS / 2 + 6);
+    label(service.answers.length > 0 ? `≤ ${span(longestWait)}` : "", WAITS / 2 - 7);
+    label(service.answers.length > 0 ? `≤ ${Math.round(highestRate)}/s` : "", bottom - ANSWERS / 2 - 7);
   }
 }

@@ -1,4 +1,7 @@
 // Draws the timeline: the role and term of each server, commits, faults, violations, branches, and the time that the page shows.
+//
+// A *lane* is the row of one server, a *mark* is a notable event, and a *feat* is an achievement of the visitor. A *branch* is an
+// alternative course of the run. `ink` is the canvas's 2D context.
 
 import type { Branch, Mark } from "splitbrain";
 import { blank, FONT } from "../dom/canvas.js";
@@ -25,8 +28,8 @@ export interface Picture {
   readonly theme: Theme;
 }
 
-const FAULTS = 13;
-const AXIS = 16;
+const MARKS_HEIGHT = 13;
+const AXIS_HEIGHT = 16;
 /** The height that the name of a server needs. */
 const NAME = 9;
 
@@ -38,32 +41,32 @@ export function drawTimeline(canvas: HTMLCanvasElement, picture: Picture): void 
   ink.font = `11px ${FONT}`;
   ink.textBaseline = "middle";
 
-  const marks = aboveLanes(picture);
-  const top = picture.track.height + (marks.length > 0 || picture.track.height === 0 ? FAULTS : 0) + 4;
-  const laneHeight = Math.max(2, Math.min(17, (height - top - AXIS) / Math.max(1, picture.servers.length)));
+  const marks = marksAboveLanes(picture);
+  const top = picture.track.height + (marks.length > 0 || picture.track.height === 0 ? MARKS_HEIGHT : 0) + 4;
+  const laneHeight = Math.max(2, Math.min(17, (height - top - AXIS_HEIGHT) / Math.max(1, picture.servers.length)));
   drawLanes(ink, picture, top, laneHeight);
   drawCommits(ink, picture, top, laneHeight);
   drawMarks(ink, picture, marks, top - 6);
   drawBranches(ink, picture, top + laneHeight * picture.servers.length - 6);
-  if (picture.hidden) drawHidden(ink, picture, height - AXIS);
-  drawAxis(ink, picture, height - AXIS / 2);
+  if (picture.hidden) drawHidden(ink, picture, height - AXIS_HEIGHT);
+  drawAxis(ink, picture, height - AXIS_HEIGHT / 2);
 
   const x = xOf(picture.scale, picture.now);
   ink.fillStyle = plain("accent", theme);
-  ink.fillRect(x - 1, 2, 2, height - AXIS - 2);
+  ink.fillRect(x - 1, 2, 2, height - AXIS_HEIGHT - 2);
 }
 
 /** Draws a lane for each server from pixel `top` down. The thickness shows its Raft role, the colour its term, and dots a crash. */
 function drawLanes(ink: CanvasRenderingContext2D, picture: Picture, top: number, laneHeight: number): void {
   const { scale, theme } = picture;
   // In lower lanes only every second or third server is named.
-  const named = Math.ceil(NAME / laneHeight);
+  const nameEvery = Math.ceil(NAME / laneHeight);
   lanesOf(picture.marks, picture.servers.length).forEach((lane, i) => {
     const y = top + laneHeight * (i + 0.5);
     ink.globalAlpha = 1;
     ink.textAlign = "right";
     ink.fillStyle = plain("soft", theme);
-    if (i % named === 0) ink.fillText(picture.servers[i] ?? "", scale.left - 12, y);
+    if (i % nameEvery === 0) ink.fillText(picture.servers[i] ?? "", scale.left - 12, y);
     for (const stretch of lane) {
       const from = xOf(scale, stretch.from);
       const to = xOf(scale, stretch.to ?? picture.known);
@@ -74,7 +77,7 @@ function drawLanes(ink: CanvasRenderingContext2D, picture: Picture, top: number,
         for (let x = from; x < to; x += 6) ink.fillRect(x, y - 0.5, Math.min(2, to - x), 1);
         continue;
       }
-      const thick =
+      const thickness =
         stretch.role === "leader"
           ? laneHeight * 0.6
           : stretch.role === "candidate"
@@ -83,7 +86,7 @@ function drawLanes(ink: CanvasRenderingContext2D, picture: Picture, top: number,
       ink.globalAlpha = stretch.role === "follower" ? 0.55 : 1;
       ink.fillStyle = (stretch.role === "leader" ? fill : edge)(stretch.term, theme);
       ink.beginPath();
-      ink.roundRect(from, y - thick / 2, size, thick, Math.min(2, size / 2));
+      ink.roundRect(from, y - thickness / 2, size, thickness, Math.min(2, size / 2));
       ink.fill();
     }
   });
@@ -114,7 +117,7 @@ const COLOURS: Partial<Record<Mark["kind"], keyof typeof PLAIN>> = {
 };
 
 /** Returns the events to mark above the lanes. Faults that have a bar in the fault track are left out. */
-const aboveLanes = ({ marks, feats, track }: Picture): Mark[] =>
+const marksAboveLanes = ({ marks, feats, track }: Picture): Mark[] =>
   marks.filter(
     ({ kind, at }) => kind in COLOURS && (kind !== "feat" || feats) && (kind !== "fault" || !track.times.includes(at)),
   );

@@ -1,5 +1,9 @@
 // The faults of the run as bars above the timeline. A bar can be moved, ended at another time or removed; then the run goes another way from
 // there, as a new branch.
+//
+// A `Period` is one fault from `at` to `until` (null while it lasts). It is read from the *acts* (actions) in the run's *script* (its
+// saved JSON): `begun` and `ended` are the indexes of the acts that began and ended it, and `mend` is the act that would end it. A
+// *draft* is the preview of a moved bar.
 
 import { css, html, LitElement, nothing, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
@@ -20,14 +24,15 @@ const FINGER = 20;
 /** A shorter drag is a click, in pixels. */
 const CLICK = 4;
 /** After the last arrow key the run changes, in milliseconds. */
-const REST = 700;
+const KEY_PAUSE_MS = 700;
 
 /** What is dragged: the whole bar or its end. */
-type Hold = "bar" | "end";
+type Grabbed = "bar" | "end";
 
 interface Drag {
   readonly period: Period;
-  readonly hold: Hold;
+  readonly grabbed: Grabbed;
+  /** Where the pointer was pressed, and how far it has moved to the right since, in pixels. */
   readonly x: number;
   readonly by: number;
 }
@@ -133,26 +138,26 @@ export class FaultTrack extends LitElement {
   @state() private focused = 0;
   @state() private menu = false;
 
-  #acts: { readonly script: string; readonly list: readonly Recorded[] } = { script: "", list: [] };
-  #found: { of: readonly Recorded[]; happened: number; list: Period[] } = { of: [], happened: 0, list: [] };
-  #told = "";
+  #actCache: { readonly script: string; readonly list: readonly Recorded[] } = { script: "", list: [] };
+  #periodCache: { acts: readonly Recorded[]; happened: number; list: Period[] } = { acts: [], happened: 0, list: [] };
+  #lastTrackJson = "";
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  /** The faults up to the furthest moment of the branch. What a story has not told yet is not among them. */
+  /** The faults that have begun by the furthest moment of this branch. The list is cached until the script or that moment changes it. */
   get #periods(): Period[] {
     const { frame, config } = this.view;
     const script = this.connection.recorded;
-    if (script !== null && script !== this.#acts.script) this.#acts = { script, list: JSON.parse(script).acts };
-    const { list: of } = this.#acts;
-    // At the last moment a story may still have something to do.
+    if (script !== null && script !== this.#actCache.script) this.#actCache = { script, list: JSON.parse(script).acts };
+    const { list: acts } = this.#actCache;
+    // A scripted lesson (a story) has acts that have not happened yet, even at the time of the last step.
     const { at: end, step } = frame.end;
-    const happened = of.filter(({ at, after }) => at < end || (at === end && after < step)).length;
-    if (of !== this.#found.of || happened !== this.#found.happened) {
+    const happened = acts.filter(({ at, after }) => at < end || (at === end && after < step)).length;
+    if (acts !== this.#periodCache.acts || happened !== this.#periodCache.happened) {
       const nodes = frame.nodes.map(({ id }) => id);
-      const list = periods(of.slice(0, happened), { config, nodes, name: (id) => nameIn(frame, id) });
-      this.#found = { of, happened, list };
+      const list = periods(acts.slice(0, happened), { config, nodes, name: (id) => nameIn(frame, id) });
+      this.#periodCache = { acts, happened, list };
     }
-    return this.#found.list;
+    return this.#periodCache.list;
   }
 
   /** The furthest time that this branch of the run has reached. */
@@ -164,29 +169,29 @@ export class FaultTrack extends LitElement {
   override render() {
     const list = this.#periods;
     const rows = packed(list, this.scale, this.#end, widthOf);
-    return html`<div role="group" aria-label="Faults">${list.map((one, i) => this.#bar(one, i, rows[i]?.name ?? null))}</div>${this.#tipOrMenu()}`;
+    return html`<div role="group" aria-label="Faults">${list.map((one, i) => this.#drawBar(one, i, rows[i]?.name ?? null))}</div>${this.#tipOrMenu()}`;
   }
 
-  /** Draws the bar of the fault with the index `place`. `name` says where its label goes; null for no label. */
-  #bar(period: Period, place: number, name: Row["name"]) {
+  /** Draws the bar of the fault with the index `index`. `name` says where its label goes; null for no label. */
+  #drawBar(period: Period, index: number, name: Row["name"]) {
     const draft = this.draft?.period === period ? this.draft.to : null;
     const { at, until } = draft ?? period;
     const canEnd = period.mend !== null;
     return html`<div role="button" class="fault ${until === null ? "open" : ""} ${draft ? "drafted" : ""} ${name ?? ""}" data-act=${period.begun[0] ?? 0}
-      tabindex=${place === this.#focused ? 0 : -1}
-      aria-label="${period.text}, ${times({ at, until })}" aria-haspopup="dialog" aria-expanded=${this.menu && place === this.#focused}
+      tabindex=${index === this.#focused ? 0 : -1}
+      aria-label="${period.text}, ${times({ at, until })}" aria-haspopup="dialog" aria-expanded=${this.menu && index === this.#focused}
       aria-keyshortcuts="ArrowLeft ArrowRight Delete"
       title="${period.text}, ${times({ at, until })}. Drag it to another time${canEnd ? ", or its end" : ""}; Delete removes it"
-      @pointerdown=${(event: PointerEvent) => this.#grab(event, period, place)} @pointermove=${this.#pull} @pointerup=${this.#drop}
-      @pointercancel=${this.#cancelDrag} @click=${(event: MouseEvent) => this.#click(event, place)} @focus=${() => {
-        this.focused = place;
-      }} @keydown=${(event: KeyboardEvent) => this.#key(event, period, place)}>
+      @pointerdown=${(event: PointerEvent) => this.#onPointerDown(event, period, index)} @pointermove=${this.#onPointerMove} @pointerup=${this.#onPointerUp}
+      @pointercancel=${this.#cancelDrag} @click=${(event: MouseEvent) => this.#onClick(event, index)} @focus=${() => {
+        this.focused = index;
+      }} @keydown=${(event: KeyboardEvent) => this.#onKey(event, period, index)}>
       ${name ? html`<b>${period.text}</b>` : nothing}${canEnd ? html`<span class="grip"></span>` : nothing}</div>`;
   }
 
   /** The index of the bar that Tab reaches, limited to the bars that exist. */
   get #focused(): number {
-    return Math.min(this.focused, this.#found.list.length - 1);
+    return Math.min(this.focused, this.#periodCache.list.length - 1);
   }
 
   /** Draws a tooltip that says what moving the dragged bar would change, or else the open menu of the focused bar. */
@@ -199,8 +204,8 @@ export class FaultTrack extends LitElement {
       <p>${chosen.text}, ${times(chosen)}</p>
       <div class="row">
         <button title="Show the moment at which it began" @click=${() => this.connection.goTo(chosen.at)}>Go there</button>
-        <button title="The same run without it, as a new branch (Delete)" @click=${() => this.#apply(chosen, null)}>Remove</button>
-        <button title="Close (Escape)" @click=${() => this.#close()}>Done</button>
+        <button title="The same run without it, as a new branch (Delete)" @click=${() => this.#branchWithChange(chosen, null)}>Remove</button>
+        <button title="Close (Escape)" @click=${() => this.#closeMenu()}>Done</button>
       </div></div>`;
   }
 
@@ -212,20 +217,20 @@ export class FaultTrack extends LitElement {
     const list = this.#periods;
     const rows = packed(list, this.scale, this.#end, widthOf);
     const bars = this.renderRoot.querySelectorAll<HTMLElement>(".fault");
-    const high = (bars[0]?.offsetHeight ?? 0) + 1;
+    const rowHeight = (bars[0]?.offsetHeight ?? 0) + 1;
     bars.forEach((bar, i) => {
       const period = list[i];
       const { at, until } = (this.draft?.period === period && this.draft?.to) || (period ?? { at: 0, until: 0 });
       const left = xOf(this.scale, at);
       bar.style.left = `${left}px`;
       bar.style.width = `${xOf(this.scale, until ?? Math.max(this.#end, at)) - left}px`;
-      bar.style.top = `${(rows[i]?.row ?? 0) * high}px`;
+      bar.style.top = `${(rows[i]?.row ?? 0) * rowHeight}px`;
     });
-    const height = high * Math.max(0, ...rows.map(({ row }) => row + 1));
-    const told = { height, times: list.flatMap(({ at, until }) => [at, until]) };
-    if (JSON.stringify(told) !== this.#told) {
-      this.#told = JSON.stringify(told);
-      this.dispatchEvent(new CustomEvent<Track>("sb-track", { detail: told }));
+    const height = rowHeight * Math.max(0, ...rows.map(({ row }) => row + 1));
+    const track = { height, times: list.flatMap(({ at, until }) => [at, until]) };
+    if (JSON.stringify(track) !== this.#lastTrackJson) {
+      this.#lastTrackJson = JSON.stringify(track);
+      this.dispatchEvent(new CustomEvent<Track>("sb-track", { detail: track }));
     }
     this.#placeTipOrMenu();
     if (changed.has("menu") && this.menu) this.renderRoot.querySelector<HTMLElement>(".menu button")?.focus();
@@ -233,42 +238,42 @@ export class FaultTrack extends LitElement {
 
   /** Puts the tip or the menu above its bar, within the timeline. */
   #placeTipOrMenu() {
-    const words = this.renderRoot.querySelector<HTMLElement>(".tip, .menu");
+    const popup = this.renderRoot.querySelector<HTMLElement>(".tip, .menu");
     const bar = this.draft?.to ?? this.#periods[this.#focused];
-    if (!words || !bar) return;
-    words.style.left = `${Math.max(0, Math.min(xOf(this.scale, bar.at), this.offsetWidth - words.offsetWidth))}px`;
+    if (!popup || !bar) return;
+    popup.style.left = `${Math.max(0, Math.min(xOf(this.scale, bar.at), this.offsetWidth - popup.offsetWidth))}px`;
   }
 
   // ── The mouse and fingers ──────────────────────────────────────────────────────────────────────────────────────────
 
-  /** Starts to drag the bar with the index `place`, or only its end if the pointer is near that end. */
-  #grab(event: PointerEvent, period: Period, place: number) {
-    this.#dropped = false;
+  /** Starts to drag the bar with the index `index`, or only its end if the pointer is near that end. */
+  #onPointerDown(event: PointerEvent, period: Period, index: number) {
+    this.#wasDragged = false;
     if (event.button !== 0 || this.#isChanging) return;
     const bar = event.currentTarget as HTMLElement;
     bar.setPointerCapture(event.pointerId);
     const { right, width } = bar.getBoundingClientRect();
     const grip = Math.min(width / 2, event.pointerType === "mouse" ? GRIP : FINGER);
     const isEnd = period.mend !== null && right - event.clientX < grip;
-    this.focused = place;
-    this.drag = { period, hold: isEnd ? "end" : "bar", x: event.clientX, by: 0 };
+    this.focused = index;
+    this.drag = { period, grabbed: isEnd ? "end" : "bar", x: event.clientX, by: 0 };
   }
 
   /** Moves the preview of the dragged bar with the pointer. */
-  readonly #pull = (event: PointerEvent) => {
+  readonly #onPointerMove = (event: PointerEvent) => {
     if (!this.drag) return;
     this.drag = { ...this.drag, by: event.clientX - this.drag.x };
-    const { period, hold, by } = this.drag;
+    const { period, grabbed, by } = this.drag;
     if (Math.abs(by) < CLICK && !this.draft) return;
     this.menu = false;
-    this.#draft(period, hold, (by * this.scale.end) / (this.scale.right - this.scale.left));
+    this.#previewMove(period, grabbed, (by * this.scale.end) / (this.scale.right - this.scale.left));
   };
 
   /** Ends a drag, and changes the run if the bar was moved. */
-  readonly #drop = () => {
-    this.#dropped = this.drag !== null && this.draft !== null;
+  readonly #onPointerUp = () => {
+    this.#wasDragged = this.drag !== null && this.draft !== null;
     this.drag = null;
-    if (this.#dropped) this.#applyDraft();
+    if (this.#wasDragged) this.#applyDraft();
   };
 
   /** Abandons a move by pointer or by keys: the bar goes back, and the run stays as it is. */
@@ -279,30 +284,35 @@ export class FaultTrack extends LitElement {
   };
 
   /** Handles a click, unless it is the end of a drag. A screen reader clicks without a pointer, and `detail` is then 0. */
-  #click(event: MouseEvent, place: number) {
-    if (!this.#dropped || event.detail === 0) this.#choose(place);
+  #onClick(event: MouseEvent, index: number) {
+    if (!this.#wasDragged || event.detail === 0) this.#toggleMenu(index);
   }
 
-  /** Opens or closes the menu of the bar with the index `place`. */
-  #choose(place: number) {
-    this.focused = place;
+  /** Opens or closes the menu of the bar with the index `index`. */
+  #toggleMenu(index: number) {
+    this.focused = index;
     this.menu = !this.menu;
   }
 
   // ── Keys ───────────────────────────────────────────────────────────────────────────────────────────────────────
 
-  /** Handles keys on bar `place`: ← → move it (with Shift, its end), ↑ ↓ go to another bar, Enter opens its menu, Delete removes it. */
-  #key(event: KeyboardEvent, period: Period, place: number) {
-    const way = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
-    const next = { ArrowUp: place - 1, ArrowDown: place + 1 }[event.key];
-    if (way) {
+  /** Handles keys on bar `index`: ← → move it (with Shift, its end), ↑ ↓ go to another bar, Enter opens its menu, Delete removes it. */
+  #onKey(event: KeyboardEvent, period: Period, index: number) {
+    const direction = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
+    const next = { ArrowUp: index - 1, ArrowDown: index + 1 }[event.key];
+    if (direction) {
       const from = this.draft?.period === period ? this.draft.to : period;
-      this.#draft({ ...period, ...from }, event.shiftKey ? "end" : "bar", (way * this.scale.end) / 200, period);
+      this.#previewMove(
+        { ...period, ...from },
+        event.shiftKey ? "end" : "bar",
+        (direction * this.scale.end) / 200,
+        period,
+      );
       clearTimeout(this.#timer);
-      this.#timer = setTimeout(() => this.#applyDraft(), REST);
-    } else if (next !== undefined) this.#focus(Math.max(0, Math.min(next, this.#periods.length - 1)));
-    else if (event.key === "Enter" || event.key === " ") this.#choose(place);
-    else if (event.key === "Delete" || event.key === "Backspace") this.#apply(period, null);
+      this.#timer = setTimeout(() => this.#applyDraft(), KEY_PAUSE_MS);
+    } else if (next !== undefined) this.#focusBar(Math.max(0, Math.min(next, this.#periods.length - 1)));
+    else if (event.key === "Enter" || event.key === " ") this.#toggleMenu(index);
+    else if (event.key === "Delete" || event.key === "Backspace") this.#branchWithChange(period, null);
     else if (event.key === "Escape" && (this.draft || this.menu)) {
       this.#cancelDrag();
       this.menu = false;
@@ -314,7 +324,7 @@ export class FaultTrack extends LitElement {
   /** Closes the menu on Escape, and keeps all keys pressed in it from the page's shortcuts. */
   readonly #menuKey = (event: KeyboardEvent) => {
     event.stopPropagation();
-    if (event.key === "Escape") this.#close();
+    if (event.key === "Escape") this.#closeMenu();
   };
 
   /** Closes the menu when the focus leaves it. */
@@ -323,84 +333,81 @@ export class FaultTrack extends LitElement {
   };
 
   /** Closes the menu, and returns the focus to its bar. */
-  #close() {
+  #closeMenu() {
     this.menu = false;
-    this.#focus(this.#focused);
+    this.#focusBar(this.#focused);
   }
 
-  /** Moves the keyboard focus to the bar with the index `place`, unless a menu is open. */
-  #focus(place: number) {
+  /** Moves the keyboard focus to the bar with the index `index`, unless a menu is open. */
+  #focusBar(index: number) {
     // The run may have taken a while to change. A menu that was opened meanwhile keeps the focus, without which it would close.
     if (this.menu) return;
-    this.focused = place;
+    this.focused = index;
     void this.updateComplete.then(() => {
-      if (!this.menu) this.renderRoot.querySelectorAll<HTMLElement>(".fault")[place]?.focus();
+      if (!this.menu) this.renderRoot.querySelectorAll<HTMLElement>(".fault")[index]?.focus();
     });
   }
 
   // ── Changing the run ───────────────────────────────────────────────────────────────────────────────────────────
 
   /** Whether the pointer last dragged a bar. The click that follows is then ignored; that of a finger may come much later. */
-  #dropped = false;
+  #wasDragged = false;
   /** Whether the run is being changed. The bar's draft is still shown, and must not be applied again. */
   #isChanging = false;
 
   /**
-   * Sets the preview of the bar `period`: the times `from`, with the whole bar or only its end (`hold`) moved by `by`. The run does not
-   * change yet.
+   * Sets `draft`, the preview of the bar `period`. It takes the times of `from`, and shifts the whole bar or only its end by `by`, within
+   * the run. `from` differs from `period` when keys move a preview further. The run does not change yet.
    */
-  #draft(from: Period, hold: Hold, by: Micros, period = from) {
-    const least = this.scale.end / 500;
+  #previewMove(from: Period, grabbed: Grabbed, by: Micros, period = from) {
+    const minDuration = this.scale.end / 500;
     const { at, until } = from;
     const end = this.#end;
-    if (hold === "end") {
+    if (grabbed === "end") {
       if (period.mend === null) return;
-      const to = Math.round(Math.max(at + least, (until ?? end) + by));
+      const to = Math.round(Math.max(at + minDuration, (until ?? end) + by));
       this.draft = { period, to: { at, until: to < end ? to : until === null ? null : end } };
       return;
     }
     // A fault that another one replaced ends where that one begins.
-    const isFixed = period.until !== null && period.ended.length === 0;
-    const latest = isFixed ? (until ?? end) - least : end - (until === null ? 0 : until - at);
-    const to = Math.round(Math.max(0, Math.min(latest, at + by)));
-    this.draft = { period, to: { at: to, until: until === null || isFixed ? until : until + to - at } };
+    const hasFixedEnd = period.until !== null && period.ended.length === 0;
+    const latestStart = hasFixedEnd ? (until ?? end) - minDuration : end - (until === null ? 0 : until - at);
+    const to = Math.round(Math.max(0, Math.min(latestStart, at + by)));
+    this.draft = { period, to: { at: to, until: until === null || hasFixedEnd ? until : until + to - at } };
   }
 
   /** Changes the run, so that the fault happens where its bar was moved to. */
   #applyDraft() {
     clearTimeout(this.#timer);
     const { draft } = this;
-    if (draft) this.#apply(draft.period, draft.to);
+    if (draft) this.#branchWithChange(draft.period, draft.to);
   }
 
   /** Starts a branch in which a fault has the times `to`, or is removed if `to` is null. Then goes to the moment that changed. */
-  async #apply(period: Period, to: Place) {
+  async #branchWithChange(period: Period, to: Place) {
     this.menu = false;
     this.#isChanging = true;
-    const told = changeInWords(period, to);
+    const description = changeInWords(period, to);
+    // The new end if only the end has moved, else the new start, or the old start of a removed fault.
     const moment = (to?.at === period.at ? to.until : to?.at) ?? period.at;
     try {
-      const { json, from, left } = moved(await this.connection.script(), period, to, this.#end);
-      await this.connection.branchAs(json, told);
+      const { json, from, left: droppedActs } = moved(await this.connection.script(), period, to, this.#end);
+      await this.connection.branchAs(json, description);
       await this.connection.seek(moment);
-      if (left > 0)
+      if (droppedActs > 0)
         this.connection.say(
-          `What you did to ${count(left, "message")} after ${seconds(from)} is left out: other messages are on their way now. ` +
+          `What you did to ${count(droppedActs, "message")} after ${seconds(from)} is left out: other messages are on their way now. ` +
             "The run as it was is still among the branches.",
         );
-      send(this, "sb-told", `${told}. The run goes another way from ${seconds(from)}, as a new branch`);
+      send(this, "sb-told", `${description}. The run goes another way from ${seconds(from)}, as a new branch`);
     } catch {
       // A notice has shown the error.
     }
     this.#isChanging = false;
     this.draft = null;
     const at = to?.at;
-    this.#focus(
-      Math.max(
-        0,
-        this.#periods.findIndex((one) => one.at === at && one.text === period.text),
-      ),
-    );
+    const movedIndex = this.#periods.findIndex((one) => one.at === at && one.text === period.text);
+    this.#focusBar(Math.max(0, movedIndex));
   }
 }
 

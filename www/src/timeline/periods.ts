@@ -1,5 +1,7 @@
 // The faults of a run as periods, such as a crash until the restart. They are read from the run's script. A period that is moved
 // or removed gives the script of another run.
+//
+// A *script* is a saved run as JSON, and its *acts* are the actions that were done to the cluster. To *mend* is to repair.
 
 import type { Action, Config, Micros, NodeId } from "splitbrain";
 import { count } from "../parse-and-format/format.js";
@@ -30,7 +32,7 @@ export interface Period {
 export type Place = Pick<Period, "at" | "until"> | null;
 
 /** An act with this number follows every step at its time, whatever the steps are numbered there. */
-const LAST = Number.MAX_SAFE_INTEGER;
+const AFTER_ALL_STEPS = Number.MAX_SAFE_INTEGER;
 
 /** What an act breaks and mends. A part of the cluster is written as `crash 2` or `link 0>3`. */
 interface Effect {
@@ -51,24 +53,25 @@ export interface Cluster {
 /** Finds the faults among the acts of a script, each with the acts that began and ended it. */
 export function periods(acts: readonly Recorded[], cluster: Cluster): Period[] {
   const found: (Omit<Period, "isAlone"> & { begun: number[]; ended: number[]; parts: Set<string> })[] = [];
-  acts.forEach(({ at, act }, place) => {
+  acts.forEach(({ at, act }, index) => {
     const effect = effectOf(act, cluster);
     if (!effect) return;
     const { breaks, mend } = effect;
-    for (const one of found) {
-      const size = one.parts.size;
-      for (const part of one.parts) if (effect.mends(part) || breaks.includes(part)) one.parts.delete(part);
-      if (one.parts.size === size) continue;
-      one.ended = one.ended.filter((before) => acts[before]?.at === at).concat(place);
-      if (one.parts.size > 0) continue;
-      Object.assign(one, { until: at }, breaks.length > 0 && { ended: [], mend: null });
+    // A fault ends when all its `parts` are repaired, or are broken anew by this act, which then replaces it.
+    for (const fault of found) {
+      const brokenBefore = fault.parts.size;
+      for (const part of fault.parts) if (effect.mends(part) || breaks.includes(part)) fault.parts.delete(part);
+      if (fault.parts.size === brokenBefore) continue;
+      fault.ended = fault.ended.filter((before) => acts[before]?.at === at).concat(index);
+      if (fault.parts.size > 0) continue;
+      Object.assign(fault, { until: at }, breaks.length > 0 && { ended: [], mend: null });
     }
     if (breaks.length === 0 || !mend) return;
     // Links that are cut at once are one fault.
     const last = found.at(-1);
     const first = acts[last?.begun[0] ?? 0]?.act;
     if (act.do === "link" && last?.at === at && first?.do === "link" && first.state === act.state) {
-      last.begun.push(place);
+      last.begun.push(index);
       for (const part of breaks) last.parts.add(part);
       Object.assign(last, {
         text: `${count(last.parts.size, "way")} ${act.state === "cut" ? "cut" : "held"}`,
@@ -77,12 +80,12 @@ export function periods(acts: readonly Recorded[], cluster: Cluster): Period[] {
       return;
     }
     const text = effect.text ?? act.do;
-    found.push({ begun: [place], ended: [], at, until: null, text, mend, parts: new Set(breaks) });
+    found.push({ begun: [index], ended: [], at, until: null, text, mend, parts: new Set(breaks) });
   });
-  const ends = found.flatMap(({ until, ended }) => (until === null ? [] : ended));
+  const endingActs = found.flatMap(({ until, ended }) => (until === null ? [] : ended));
   return found.map(({ parts, ...period }) => {
     const ended = period.until === null ? [] : period.ended;
-    const isAlone = ended.every((place) => ends.indexOf(place) === ends.lastIndexOf(place));
+    const isAlone = ended.every((index) => endingActs.indexOf(index) === endingActs.lastIndexOf(index));
     return { ...period, ended, isAlone };
   });
 }
@@ -100,34 +103,38 @@ export function moved(
 ): { json: string; from: Micros; left: number } {
   const { fingerprint, ...script } = JSON.parse(json) as { acts: Recorded[]; fingerprint?: unknown };
   const { begun, ended, isAlone, mend } = period;
-  const times = new Map<number, Micros | null>(begun.map((place) => [place, to?.at ?? null]));
-  for (const place of ended) if (to || isAlone) times.set(place, to?.until ?? null);
-  const changes = [...times].filter(([place, at]) => script.acts[place]?.at !== at);
-  const isNew = ended.length === 0 && mend !== null && to !== null && to.until !== null;
-  const all = changes.flatMap(([place, at]) => [script.acts[place]?.at ?? end, at ?? end]);
-  const from = Math.min(...all, isNew ? (to.until ?? end) : end);
+  // The new time of each act of this fault, by its index; null removes the act. An ending act that other faults share is not removed.
+  const newTimes = new Map<number, Micros | null>(begun.map((index) => [index, to?.at ?? null]));
+  for (const index of ended) if (to || isAlone) newTimes.set(index, to?.until ?? null);
+  const changes = [...newTimes].filter(([index, at]) => script.acts[index]?.at !== at);
+  const needsEndingAct = ended.length === 0 && mend !== null && to !== null && to.until !== null;
+  const changedTimes = changes.flatMap(([index, at]) => [script.acts[index]?.at ?? end, at ?? end]);
+  const from = Math.min(...changedTimes, needsEndingAct ? (to.until ?? end) : end);
   /** Whether an act concerns a single message, at or after the first difference between the two runs. */
   const isOnLaterMessage = ({ at, act }: Recorded) => act.do === "flight" && at >= from;
-  const acts = script.acts.flatMap((one, place) => {
-    const at = times.has(place) ? (times.get(place) ?? null) : one.at;
+  const acts = script.acts.flatMap((one, index) => {
+    const at = newTimes.has(index) ? (newTimes.get(index) ?? null) : one.at;
     return at === null || isOnLaterMessage(one) ? [] : [{ ...one, at }];
   });
-  if (isNew) acts.push({ at: to.until ?? end, after: LAST, act: mend });
-  const sorted = acts.sort((a, b) => a.at - b.at).map((one) => (one.at < from ? one : { ...one, after: LAST }));
+  if (needsEndingAct) acts.push({ at: to.until ?? end, after: AFTER_ALL_STEPS, act: mend });
+  // From the first difference on, the steps have other numbers, so acts are placed by their time alone.
+  const sorted = acts
+    .sort((a, b) => a.at - b.at)
+    .map((one) => (one.at < from ? one : { ...one, after: AFTER_ALL_STEPS }));
   return {
-    json: JSON.stringify({ ...script, acts: sorted, saved: { at: end, step: LAST } }),
+    json: JSON.stringify({ ...script, acts: sorted, saved: { at: end, step: AFTER_ALL_STEPS } }),
     from,
     left: script.acts.filter(isOnLaterMessage).length,
   };
 }
 
 /** The `mends` of an act that repairs no part of the cluster. */
-const NOTHING = () => false;
+const REPAIRS_NOTHING = () => false;
 
 /** Returns which parts of the cluster an action breaks and repairs, and the action that undoes it; null if it is not tracked. */
 function effectOf(act: Action, { config, nodes, name }: Cluster): Effect | null {
   /** Returns a `mends` test that is true for exactly these parts of the cluster. */
-  const is =
+  const repairsOnly =
     (...parts: string[]) =>
     (part: string) =>
       parts.includes(part);
@@ -137,36 +144,36 @@ function effectOf(act: Action, { config, nodes, name }: Cluster): Effect | null 
       return {
         text: `${name(act.node)} ${act.do === "crash" ? "crashed" : "lost its disk"}`,
         breaks: [`crash ${act.node}`],
-        mends: is(`pause ${act.node}`),
+        mends: repairsOnly(`pause ${act.node}`),
         mend: { do: "restart", node: act.node },
       };
     case "restart":
-      return { breaks: [], mends: is(`crash ${act.node}`) };
+      return { breaks: [], mends: repairsOnly(`crash ${act.node}`) };
     case "pause":
       return {
         text: `${name(act.node)} paused`,
         breaks: [`pause ${act.node}`],
-        mends: NOTHING,
+        mends: REPAIRS_NOTHING,
         mend: { do: "resume", node: act.node },
       };
     case "resume":
-      return { breaks: [], mends: is(`pause ${act.node}`) };
+      return { breaks: [], mends: repairsOnly(`pause ${act.node}`) };
     case "stall":
       return {
         text: `${name(act.node)}'s disk stalled`,
         breaks: [`stall ${act.node}`],
-        mends: NOTHING,
+        mends: REPAIRS_NOTHING,
         mend: { do: "unstall", node: act.node },
       };
     case "unstall":
-      return { breaks: [], mends: is(`stall ${act.node}`) };
+      return { breaks: [], mends: repairsOnly(`stall ${act.node}`) };
     case "slow":
     case "drift":
     case "disk": {
       const part = `${act.do} ${act.node}`;
       const usual = { slow: 0, drift: 0, disk: config.diskLatency }[act.do];
       const value = act.do === "slow" ? act.by : act.do === "drift" ? act.ppm : act.latency;
-      if (String(value) === String(usual)) return { breaks: [], mends: is(part) };
+      if (String(value) === String(usual)) return { breaks: [], mends: repairsOnly(part) };
       const mend: Action =
         act.do === "slow"
           ? { ...act, by: 0 }
@@ -174,38 +181,38 @@ function effectOf(act: Action, { config, nodes, name }: Cluster): Effect | null 
             ? { ...act, ppm: 0 }
             : { ...act, latency: config.diskLatency };
       const what = { slow: " slow", drift: "'s clock wrong", disk: "'s disk slow" }[act.do];
-      return { text: `${name(act.node)}${what}`, breaks: [part], mends: NOTHING, mend };
+      return { text: `${name(act.node)}${what}`, breaks: [part], mends: REPAIRS_NOTHING, mend };
     }
     case "link": {
       const part = `link ${act.from}>${act.to}`;
-      if (act.state === "open") return { breaks: [], mends: is(part) };
+      if (act.state === "open") return { breaks: [], mends: repairsOnly(part) };
       const text = `${name(act.from)} → ${name(act.to)} ${act.state === "cut" ? "cut" : "held"}`;
-      return { text, breaks: [part], mends: NOTHING, mend: { ...act, state: "open" } };
+      return { text, breaks: [part], mends: REPAIRS_NOTHING, mend: { ...act, state: "open" } };
     }
     case "partition": {
       /** Returns the links between different groups if `apart` is true, else the links within each group. */
-      const pairs = (apart: boolean) =>
+      const linksOf = (apart: boolean) =>
         act.groups.flatMap((one) =>
           act.groups.flatMap((other) =>
             (one !== other) === apart ? one.flatMap((from) => other.map((to) => `link ${from}>${to}`)) : [],
           ),
         );
       const text = act.groups.map((group) => group.map(name).join(" ")).join(" | ");
-      return { text, breaks: pairs(true), mends: is(...pairs(false)), mend: { do: "heal" } };
+      return { text, breaks: linksOf(true), mends: repairsOnly(...linksOf(false)), mend: { do: "heal" } };
     }
     case "isolate": {
       const others = nodes.filter((other) => other !== act.node);
       return {
         text: `${name(act.node)} cut off`,
         breaks: others.flatMap((other) => [`link ${act.node}>${other}`, `link ${other}>${act.node}`]),
-        mends: NOTHING,
+        mends: REPAIRS_NOTHING,
         mend: { do: "heal" },
       };
     }
     case "heal":
       return { breaks: [], mends: (part) => part.startsWith("link ") };
     case "quality":
-      return quality(act, config, name);
+      return qualityEffect(act, config, name);
     default:
       return null;
   }
@@ -214,14 +221,14 @@ function effectOf(act: Action, { config, nodes, name }: Cluster): Effect | null 
 const MEASURES = { latency: "slow", loss: "lossy", duplication: "doubling", reordering: "out of order" } as const;
 
 /** Returns the effect of a change of link quality. A value that differs from the run's configuration counts as a fault. */
-function quality(act: Extract<Action, { do: "quality" }>, config: Config, name: Cluster["name"]): Effect {
+function qualityEffect(act: Extract<Action, { do: "quality" }>, config: Config, name: Cluster["name"]): Effect {
   const { from = null, to = null } = act;
-  const given = (Object.keys(MEASURES) as (keyof typeof MEASURES)[]).filter(
+  const measuresSet = (Object.keys(MEASURES) as (keyof typeof MEASURES)[]).filter(
     (measure) => (act[measure] ?? null) !== null,
   );
   /** Returns the value that the run's configuration gives this measure. */
-  const usual = (measure: keyof typeof MEASURES) => config[measure] ?? 0;
-  const worse = given.filter((measure) => String(act[measure]) !== String(usual(measure)));
+  const configured = (measure: keyof typeof MEASURES) => config[measure] ?? 0;
+  const faulty = measuresSet.filter((measure) => String(act[measure]) !== String(configured(measure)));
   const links =
     from === null
       ? to === null
@@ -235,13 +242,15 @@ function quality(act: Extract<Action, { do: "quality" }>, config: Config, name: 
     const [measure, ends = ""] = part.split(" ");
     const [a, b] = ends.split(">");
     return (
-      given.some((one) => one === measure) && (from === null || a === String(from)) && (to === null || b === String(to))
+      measuresSet.some((one) => one === measure) &&
+      (from === null || a === String(from)) &&
+      (to === null || b === String(to))
     );
   };
   return {
-    text: `${links} ${worse.map((measure) => MEASURES[measure]).join(", ")}`,
-    breaks: worse.map((measure) => `${measure} ${from ?? "*"}>${to ?? "*"}`),
+    text: `${links} ${faulty.map((measure) => MEASURES[measure]).join(", ")}`,
+    breaks: faulty.map((measure) => `${measure} ${from ?? "*"}>${to ?? "*"}`),
     mends: covers,
-    mend: { do: "quality", from, to, ...Object.fromEntries(worse.map((measure) => [measure, usual(measure)])) },
+    mend: { do: "quality", from, to, ...Object.fromEntries(faulty.map((measure) => [measure, configured(measure)])) },
   };
 }

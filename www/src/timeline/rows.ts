@@ -7,7 +7,7 @@ import { type Scale, xOf } from "./scale.js";
 /** The most rows of bars. */
 const MOST_ROWS = 3;
 /** The width of the shortest bar, in pixels. */
-const LEAST = 9;
+const MIN_BAR_WIDTH = 9;
 
 export interface Row {
   readonly row: number;
@@ -30,19 +30,20 @@ export function packed(
   const placed: { row: number; name: Row["name"] }[] = [];
   list.forEach(({ at, until, text }, i) => {
     const left = xOf(scale, at);
-    const right = Math.max(left + LEAST, xOf(scale, until ?? end));
-    const wide = widthOf(text) + 12;
-    const name = right - left >= wide ? "within" : right + wide <= scale.edge ? "beside" : null;
+    const right = Math.max(left + MIN_BAR_WIDTH, xOf(scale, until ?? end));
+    const labelWidth = widthOf(text) + 12;
+    const name = right - left >= labelWidth ? "within" : right + labelWidth <= scale.edge ? "beside" : null;
+    // Take the first row that is free here, else a new row, else the row whose bars end first.
     let row = rows.findIndex(({ bar, text }) => Math.max(bar, text) <= left);
     if (row < 0 && rows.length < MOST_ROWS) row = rows.push({ bar: 0, text: 0, last: i }) - 1;
     if (row < 0) row = rows.findIndex(({ bar }) => bar === Math.min(...rows.map((one) => one.bar)));
-    const before = rows[row];
-    const covered = placed[before?.last ?? i];
-    if (before && covered && before.text > left) covered.name = null;
+    const chosenRow = rows[row];
+    const previousBar = placed[chosenRow?.last ?? i];
+    if (chosenRow && previousBar && chosenRow.text > left) previousBar.name = null;
     placed.push({ row, name });
     rows[row] = {
-      bar: Math.max(before?.bar ?? 0, right),
-      text: name === null ? 0 : (name === "within" ? left : right) + wide,
+      bar: Math.max(chosenRow?.bar ?? 0, right),
+      text: name === null ? 0 : (name === "within" ? left : right) + labelWidth,
       last: i,
     };
   });

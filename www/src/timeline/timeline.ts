@@ -1,4 +1,7 @@
 // The timeline: a picture of the run over a range input that seeks, and buttons that jump to elections, commits, faults, violations and feats.
+//
+// A *feat* is an achievement of the visitor, a *story* is a narrated run, and a *branch* is an alternative course of the run. Times are
+// in microseconds.
 
 import { css, html, LitElement, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
@@ -156,14 +159,14 @@ export class Timeline extends LitElement {
     const view = this.view;
     if (!view) return SHORTEST;
     // The end of the axis grows in large steps, so that the marks seldom move while playing. A story's axis has room for all of it.
-    const known = Math.max(view.frame.end.at, view.now, this.#untold?.end.at ?? 0);
-    let stride = SHORTEST;
-    while (known > stride * 0.98) stride *= stride < 2 * SHORTEST ? 2 : 1.5;
-    return Math.max(SHORTEST, Math.ceil(stride));
+    const known = Math.max(view.frame.end.at, view.now, this.#unfinishedStory?.end.at ?? 0);
+    let axisEnd = SHORTEST;
+    while (known > axisEnd * 0.98) axisEnd *= axisEnd < 2 * SHORTEST ? 2 : 1.5;
+    return Math.max(SHORTEST, Math.ceil(axisEnd));
   }
 
-  /** The open story, if a part of it is still to come. */
-  get #untold(): OpenStory | null {
+  /** The open story, if the run follows it and has not reached its end; else null. */
+  get #unfinishedStory(): OpenStory | null {
     const { story } = this.connection;
     const { view } = this;
     return view && story?.isFollowed(view) && !isReached(view.frame.end, story.end) ? story : null;
@@ -175,11 +178,11 @@ export class Timeline extends LitElement {
     if (!view) return nothing;
     const known = Math.max(view.frame.end.at, view.now);
     return html`
-      ${this.shows === "all" ? this.#bar(view) : nothing}
+      ${this.shows === "all" ? this.#drawToolbar(view) : nothing}
       ${
         this.shows === "slider"
           ? nothing
-          : html`<div class="picture"><canvas aria-hidden="true"></canvas>${this.shows === "all" ? this.#faults(view) : nothing}</div>`
+          : html`<div class="picture"><canvas aria-hidden="true"></canvas>${this.shows === "all" ? this.#drawFaultTrack(view) : nothing}</div>`
       }
       ${
         this.clients && this.canvas && !view.frame.protocol
@@ -188,20 +191,20 @@ export class Timeline extends LitElement {
       }
       <input type="range" min="0" max=${this.#end} step="1"
         aria-label="Time" aria-valuetext=${`${seconds(this.dragging ?? view.now)} of ${seconds(known)}`} title="Drag to any moment of this run"
-        @input=${this.#drag} @change=${this.#drop} @keydown=${this.#keys} />
+        @input=${this.#onSliderInput} @change=${this.#onSliderRelease} @keydown=${this.#onSliderKey} />
       ${this.shows === "slider" ? html`<output aria-hidden="true">${seconds(this.dragging ?? view.now)}</output>` : nothing}
     `;
   }
 
   /** Draws the toolbar: the jump buttons, the switch for the clients' chart, and the choice of branch. */
-  #bar(view: View) {
+  #drawToolbar(view: View) {
     return html`<div class="bar" role="group" aria-label="Jump">
-        ${GOALS.map((goal) => this.#jump(goal))}
+        ${GOALS.map((goal) => this.#drawJumpButtons(goal))}
         <button
           ?hidden=${!!view.frame.protocol}
           aria-expanded=${this.clients}
           title="How long clients wait for answers, over time"
-          @click=${this.#unfold}
+          @click=${this.#toggleClientsChart}
         >${this.clients ? "▾" : "▸"} clients</button>
         ${this.clients && view.service && !view.frame.protocol ? html`<span>${inWords(view.service)}</span>` : nothing}
         <span class="space"></span>
@@ -219,13 +222,13 @@ export class Timeline extends LitElement {
       </div>`;
   }
 
-  #loading: Promise<unknown> | null = null;
-  #drawing: Promise<unknown> | null = null;
+  #faultTrackImport: Promise<unknown> | null = null;
+  #painterImport: Promise<unknown> | null = null;
 
   /** Draws the track of draggable fault bars. Its code is imported when the run has its first fault. */
-  #faults(view: View) {
-    if (!this.canvas || !(this.#loading || view.marks.some(({ kind }) => kind === "fault"))) return nothing;
-    this.#loading ??= import("./fault-track.js").catch(() => {});
+  #drawFaultTrack(view: View) {
+    if (!this.canvas || !(this.#faultTrackImport || view.marks.some(({ kind }) => kind === "fault"))) return nothing;
+    this.#faultTrackImport ??= import("./fault-track.js").catch(() => {});
     return html`<sb-fault-track .connection=${this.connection} .view=${view} .scale=${this.#scale(this.canvas.clientWidth)} @sb-track=${(
       event: CustomEvent<Track>,
     ) => {
@@ -235,7 +238,7 @@ export class Timeline extends LitElement {
   }
 
   /** Shows or hides the chart of the clients' response times, and imports its code. */
-  readonly #unfold = () => {
+  readonly #toggleClientsChart = () => {
     this.clients = !this.clients;
     void import("./clients.js").catch(() => {
       this.clients = false;
@@ -247,34 +250,36 @@ export class Timeline extends LitElement {
     const narrow = width < 600;
     const scale = { left: narrow ? 70 : 96, right: width - (narrow ? 12 : 20), end: this.#end, edge: width - 4 };
     const { view } = this;
-    return view && this.#untold ? { ...scale, edge: xOf(scale, Math.max(view.frame.end.at, view.now)) } : scale;
+    return view && this.#unfinishedStory
+      ? { ...scale, edge: xOf(scale, Math.max(view.frame.end.at, view.now)) }
+      : scale;
   }
 
   /** Draws the buttons that go to the previous and the next event of the kind `goal`, such as an election. */
-  #jump(goal: Goal) {
+  #drawJumpButtons(goal: Goal) {
     const view = this.view;
     // Feats count only in free play.
     if (!view || (goal === "feat" && this.connection.story)) return nothing;
     const step = view.frame.moment.step;
-    const back = jump(view.marks, goal, step, -1);
-    const on = jump(view.marks, goal, step, 1);
-    // A user's protocol has no elections and no commits.
-    if (!back && !on && (view.frame.protocol ? goal !== "fault" : goal === "violation" || goal === "feat"))
-      return nothing;
+    const previous = jump(view.marks, goal, step, -1);
+    const next = jump(view.marks, goal, step, 1);
+    // Rare kinds get buttons only once such an event exists. A user's protocol has no elections and no commits.
+    const isRare = view.frame.protocol ? goal !== "fault" : goal === "violation" || goal === "feat";
+    if (!previous && !next && isRare) return nothing;
     return html`<span class="jump">
       <button
-        ?disabled=${!back}
+        ?disabled=${!previous}
         aria-label="Previous ${goal}"
         title="Previous ${goal}"
-        @click=${() => back && this.connection.goTo(back.at, back.step)}
+        @click=${() => previous && this.connection.goTo(previous.at, previous.step)}
       >◂</button>
       ${goal}
-      <button ?disabled=${!on} aria-label="Next ${goal}" title="Next ${goal}" @click=${() => on && this.connection.goTo(on.at, on.step)}>▸</button>
+      <button ?disabled=${!next} aria-label="Next ${goal}" title="Next ${goal}" @click=${() => next && this.connection.goTo(next.at, next.step)}>▸</button>
     </span>`;
   }
 
   /** Moves the run to the slider's time, but not beyond the furthest time that was simulated. */
-  #drag(event: Event) {
+  #onSliderInput(event: Event) {
     const view = this.view;
     if (!view) return;
     const known = Math.max(view.frame.end.at, view.now);
@@ -283,7 +288,7 @@ export class Timeline extends LitElement {
   }
 
   /** Ends a drag of the slider, which then follows the run again. */
-  #drop() {
+  #onSliderRelease() {
     this.dragging = null;
   }
 
@@ -291,15 +296,17 @@ export class Timeline extends LitElement {
    * Handles the slider's keys: an arrow moves the run by a hundredth of the axis, Page Up or Down by a tenth. The range input itself would
    * move by a microsecond.
    */
-  #keys(event: KeyboardEvent) {
+  #onSliderKey(event: KeyboardEvent) {
     const view = this.view;
     if (!view) return;
-    const way = { ArrowLeft: -1, ArrowDown: -1, ArrowRight: 1, ArrowUp: 1, PageDown: -10, PageUp: 10 }[event.key];
-    if (way === undefined) return;
+    const hundredths = { ArrowLeft: -1, ArrowDown: -1, ArrowRight: 1, ArrowUp: 1, PageDown: -10, PageUp: 10 }[
+      event.key
+    ];
+    if (hundredths === undefined) return;
     event.preventDefault();
     event.stopPropagation();
     const known = Math.max(view.frame.end.at, view.now);
-    this.connection.goTo(Math.round(Math.min(known, Math.max(0, view.now + (way * this.#end) / 100))));
+    this.connection.goTo(Math.round(Math.min(known, Math.max(0, view.now + (hundredths * this.#end) / 100))));
   }
 
   /** Moves the slider's thumb to the time shown and paints the canvas. The code that paints is imported at the first need. */
@@ -313,12 +320,12 @@ export class Timeline extends LitElement {
     if (!canvas) return;
     const box = canvas.getBoundingClientRect();
     if (box.width === 0) return;
-    this.#drawing ??= import("./draw.js").then(
+    this.#painterImport ??= import("./draw.js").then(
       (module) => {
         this.draw = module.drawTimeline;
       },
       () => {
-        this.#drawing = null;
+        this.#painterImport = null;
       },
     );
     this.draw?.(canvas, {
@@ -334,7 +341,8 @@ export class Timeline extends LitElement {
       now: this.dragging ?? view.now,
       known: Math.max(view.frame.end.at, view.now),
       hidden:
-        this.#untold && `what comes next is not shown ${this.#untold.asked(view) ? "before you have answered" : "yet"}`,
+        this.#unfinishedStory &&
+        `what comes next is not shown ${this.#unfinishedStory.asked(view) ? "before you have answered" : "yet"}`,
       feats: !this.connection.story,
       theme: this.theme,
     });

@@ -1,4 +1,5 @@
-// What can be done to a node or a message, as a list of buttons: the common ones first, then the rare ones.
+// Lists what the user can do to a node or to a message in flight. Each *deed* is one button, with the actions that it sends to the
+// engine. A *fate* is an action on a message. A node of the kind `caller` is the client of a user's protocol.
 
 import type { Action, Flight, Frame, Node } from "splitbrain";
 import { span } from "../parse-and-format/format.js";
@@ -17,15 +18,15 @@ export interface Deed {
 }
 
 /** How much longer a timer runs after it was put off, in microseconds. */
-const PUT_OFF = 200_000;
+const POSTPONE_BY = 200_000;
 
 /** The reason why a button is disabled for the crashed node `name`. */
-const down = (name: string) => `${name} has crashed. Restart it first.`;
+const crashedReason = (name: string) => `${name} has crashed. Restart it first.`;
 
 /** Returns the main buttons for a node: its own requests, crash or restart, fire a timer, isolate, and pause. */
 export function deedsTo(frame: Frame, node: Node): Deed[] {
   const { id, name, status } = node;
-  const can = toggles(frame, id);
+  const keyActions = toggles(frame, id);
   const isDown = status === "down";
   const timers = timersOf(node);
   const whyNoTimer = whyNothing(frame, id, "fire");
@@ -52,14 +53,14 @@ export function deedsTo(frame: Frame, node: Node): Deed[] {
       name: isDown ? "Restart" : "Crash",
       title: isDown ? "It boots from its disk" : "It loses everything that is not on its disk",
       key: "c",
-      actions: can.crash,
+      actions: keyActions.crash,
       why: whyNothing(frame, id, "crash"),
     },
     ...(timers.length === 0 && node.kind === "server" && !isDown ? [fire("election", "t")] : []),
     ...timers.map((timer, i) => fire(timer.name, i === 0 ? "t" : undefined)),
     isolated(frame, id)
-      ? { name: "Reconnect", title: "Open all its links", key: "i", actions: can.isolate }
-      : { name: "Isolate", title: "Cut all its links", key: "i", actions: can.isolate },
+      ? { name: "Reconnect", title: "Open all its links", key: "i", actions: keyActions.isolate }
+      : { name: "Isolate", title: "Cut all its links", key: "i", actions: keyActions.isolate },
     status === "paused"
       ? {
           name: `Let ${name} go on`,
@@ -70,7 +71,7 @@ export function deedsTo(frame: Frame, node: Node): Deed[] {
           name: `Pause ${name}`,
           title: "Its process stops, and messages to it wait. The others go on",
           actions: [{ do: "pause", node: id }],
-          why: isDown ? down(name) : null,
+          why: isDown ? crashedReason(name) : null,
         },
   ];
 }
@@ -79,9 +80,9 @@ export function deedsTo(frame: Frame, node: Node): Deed[] {
 export function moreDeedsTo(node: Node): Deed[] {
   const { id, kind, stalled, status, name } = node;
   const timers = timersOf(node).map((timer) => ({
-    name: `Put its ${timer.name} timer off by ${span(PUT_OFF)}`,
+    name: `Put its ${timer.name} timer off by ${span(POSTPONE_BY)}`,
     title: "It runs out that much later",
-    actions: [{ do: "postpone" as const, node: id, timer: timer.name, by: PUT_OFF }],
+    actions: [{ do: "postpone" as const, node: id, timer: timer.name, by: POSTPONE_BY }],
     why: status === "up" ? null : `${name} does not run at this moment.`,
   }));
   if (kind === "client" || kind === "caller") return timers;
@@ -111,6 +112,8 @@ export function deedsToFlight(frame: Frame, now: number, flight: Flight): Deed[]
     actions: fates.map((fate) => ({ do: "flight", flight: flight.id, fate })),
   });
   const held = flight.arrivesAt === null;
+  // `hurry` is how many microseconds sooner the message arrives: here if it skips half of its remaining way, and in `atDoor` if it
+  // skips to just before its receiver.
   const { hurry } = retimed(flight, now, (1 + travelled(flight, now)) / 2);
   const atDoor = retimed(flight, now, DOOR_PART);
   return [

@@ -75,15 +75,15 @@ export function qualityOf(frame: Pick<Frame, "qualities">, config: Config, from:
 }
 
 /**
- * Returns the choices for a menu, and the index of the current value `now` among them. If `now` is missing, it is appended under `name`.
+ * Returns the choices for a menu, and the index of the current value `current` among them. If `current` is missing, it is appended under `name`.
  */
 export function offered<T>(
   choices: readonly Choice<T>[],
-  now: T,
+  current: T,
   name: string,
 ): { list: readonly Choice<T>[]; at: number } {
-  const at = choices.findIndex(({ value }) => String(value) === String(now));
-  return at >= 0 ? { list: choices, at } : { list: [...choices, { name, value: now }], at: choices.length };
+  const at = choices.findIndex(({ value }) => String(value) === String(current));
+  return at >= 0 ? { list: choices, at } : { list: [...choices, { name, value: current }], at: choices.length };
 }
 
 /** Formats a range of durations that are given in microseconds: `40 ms – 120 ms`. */
@@ -93,21 +93,22 @@ export const rangeName = ([from, to]: Range): string => (from === to ? span(from
 export const driftName = (ppm: number): string =>
   DRIFTS.find(({ value }) => value === ppm)?.name ?? `${Math.abs(ppm) / 10_000} % ${ppm > 0 ? "fast" : "slow"}`;
 
-/** The nodes that a node exchanges messages with. */
+/** Returns the nodes that a node exchanges messages with. `node` and `caller` are the nodes and the client of a user's protocol. */
 export function peersOf(frame: Pick<Frame, "nodes">, node: Node): Node[] {
   /** Returns the other nodes of these kinds. */
-  const of = (...kinds: Node["kind"][]) => frame.nodes.filter((one) => one !== node && kinds.includes(one.kind));
+  const othersOfKind = (...kinds: Node["kind"][]) =>
+    frame.nodes.filter((one) => one !== node && kinds.includes(one.kind));
   switch (node.kind) {
     case "server":
-      return of("server", "client");
+      return othersOfKind("server", "client");
     case "client":
-      return of("server");
+      return othersOfKind("server");
     case "node":
     case "caller":
-      return of("node", "caller");
+      return othersOfKind("node", "caller");
     case "worker":
-      return of("coordinator", "store");
+      return othersOfKind("coordinator", "store");
     default:
-      return of("coordinator", "store", "worker");
+      return othersOfKind("coordinator", "store", "worker");
   }
 }

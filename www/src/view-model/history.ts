@@ -1,4 +1,5 @@
-// The operations of a history: the time that they cover, when each took effect, and what the judge found about it.
+// The client operations of a history: the time that they cover, when each took effect, and what the linearizability checker (the “judge”)
+// found about each.
 
 import type { HistoryOperation, JudgedHistory } from "splitbrain/extras";
 
@@ -25,18 +26,18 @@ export function extentOf(operations: readonly Times[]): [from: number, to: numbe
  * midway between the latest call so far and the earliest answer to come. An unanswered operation counts as answered at `end`.
  */
 export function pointsOf(order: readonly number[], operations: readonly HistoryOperation[], end: number): number[] {
-  const latest: number[] = [];
-  let call = Number.NEGATIVE_INFINITY;
-  for (const place of order) {
-    call = Math.max(call, operations[place]?.called ?? call);
-    latest.push(call);
+  const latestCalls: number[] = [];
+  let latestCall = Number.NEGATIVE_INFINITY;
+  for (const index of order) {
+    latestCall = Math.max(latestCall, operations[index]?.called ?? latestCall);
+    latestCalls.push(latestCall);
   }
-  let answer = end;
+  let earliestAnswer = end;
   const points: number[] = [];
   for (let i = order.length - 1; i >= 0; i--) {
-    answer = Math.min(answer, operations[order[i] ?? -1]?.returned ?? end);
-    const from = latest[i] ?? answer;
-    points[i] = (from + Math.max(from, answer)) / 2;
+    earliestAnswer = Math.min(earliestAnswer, operations[order[i] ?? -1]?.returned ?? end);
+    const from = latestCalls[i] ?? earliestAnswer;
+    points[i] = (from + Math.max(from, earliestAnswer)) / 2;
   }
   return points;
 }
@@ -47,20 +48,20 @@ export interface Standings {
   readonly standings: readonly Standing[];
 }
 
-/** Returns true if the linearizability check could not fit the operation with the index `place` into an order. */
-export const isBad = ({ standings }: Standings, place: number): boolean =>
-  standings[place] === "blamed" || standings[place] === "unplaced";
+/** Returns true if the linearizability check could not fit the operation with the index `index` into an order. */
+export const isBad = ({ standings }: Standings, index: number): boolean =>
+  standings[index] === "blamed" || standings[index] === "unplaced";
 
 /** Converts the result of the linearizability check into a position and a `Standing` for each operation. */
 export function standingsOf(operations: readonly HistoryOperation[], judged: JudgedHistory | null): Standings {
   const numbers: (number | null)[] = operations.map(() => null);
   const standings: Standing[] = operations.map(() => "open");
   for (const key of judged?.keys ?? []) {
-    key.orders[0]?.forEach((place, i) => {
-      numbers[place] = i + 1;
-      standings[place] = "placed";
+    key.orders[0]?.forEach((index, i) => {
+      numbers[index] = i + 1;
+      standings[index] = "placed";
     });
-    for (const place of key.unplaced) standings[place] = "unplaced";
+    for (const index of key.unplaced) standings[index] = "unplaced";
     if (key.blamed !== null) standings[key.blamed] = "blamed";
   }
   return { numbers, standings };

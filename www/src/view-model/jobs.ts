@@ -84,7 +84,7 @@ export const keyOf = ({ opened, frame: { moment, job } }: View): string =>
 
 export const countDone = (tasks: readonly Task[]): number => tasks.filter((task) => task.state === "done").length;
 
-/** How many of a job's tasks count as done by a worker. That does not change when the worker crashes. */
+/** Counts the job's finished tasks that the node `worker` did. The count stays when that worker crashes. */
 export const doneBy = (job: Job | null, worker: number): number =>
   countDone([...(job?.maps ?? []), ...(job?.reduces ?? [])].filter((task) => task.worker === worker));
 
@@ -96,7 +96,7 @@ export const fractionDone = (job: Job | null): number =>
 export const isOver = (job: Job | null): boolean => job === null || job.phase === "done" || job.phase === "failed";
 
 const AGAIN = "and run it again";
-const DIFFERENTLY: Record<NonNullable<Job["failure"]>["kind"], string> = {
+const ADVICE: Record<NonNullable<Job["failure"]>["kind"], string> = {
   // These two failures belong to one record, which can be skipped (§4.6).
   thrown: `Change the program ${AGAIN}, or let bad records be skipped.`,
   wrong: `Change the program ${AGAIN}, or let bad records be skipped.`,
@@ -114,7 +114,7 @@ export function whatNext({ code, failure }: Job, refused: boolean): string {
   if (code === null || failure === null) return "Change the job below and run it again.";
   if (failure.kind === "unavailable" && refused)
     return "The program was not run, because this run was opened without running its code. Open it again to choose otherwise.";
-  return DIFFERENTLY[failure.kind];
+  return ADVICE[failure.kind];
 }
 
 /** The CSS classes of a task's tile. Each has a shape besides its colour. */
@@ -136,9 +136,9 @@ export function taskInWords(task: Task, name: (node: number) => string): string 
 
 /** Returns a phrase for each reason why tasks were repeated, such as `2 re-issued`; none if no task was repeated. */
 export function repetitions(job: Job): string[] {
-  const told: string[] = [];
-  if (job.reissued > 0) told.push(`${job.reissued} re-issued`);
-  if (job.backups > 0) told.push(count(job.backups, "backup"));
-  if (job.lost > 0) told.push(`${job.lost} lost and run again`);
-  return told;
+  const phrases: string[] = [];
+  if (job.reissued > 0) phrases.push(`${job.reissued} re-issued`);
+  if (job.backups > 0) phrases.push(count(job.backups, "backup"));
+  if (job.lost > 0) phrases.push(`${job.lost} lost and run again`);
+  return phrases;
 }

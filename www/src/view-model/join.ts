@@ -1,4 +1,5 @@
-// What the page has of a run, joined with what has happened since.
+// Merges the worker's incremental answers into the lists that the page has already: the steps of the run, and its marks (the notable
+// events on the timeline).
 
 import type { ToldStep } from "splitbrain";
 import type { Answer } from "../worker/contract.js";
@@ -9,13 +10,13 @@ export const MOST = 1500;
 
 /** Appends new steps to those of the old view, and returns the last `MOST`. Old steps of another branch, or before a gap, are dropped. */
 export function joinSteps(old: Pick<View, "frame" | "steps"> | null, added: NonNullable<Answer["steps"]>): ToldStep[] {
-  const same = old !== null && old.frame.moment.branch === added.branch;
-  const kept = same ? old.steps.filter((step) => step.number <= added.after) : [];
+  const isSameBranch = old !== null && old.frame.moment.branch === added.branch;
+  const kept = isSameBranch ? old.steps.filter((step) => step.number <= added.after) : [];
   // The engine remembers only the last steps of a long way. If some are missing in between, the older ones are dropped: the list must have
   // no gap.
   const first = added.list[0]?.number ?? added.after + 1;
-  const whole = kept.at(-1)?.number === first - 1 ? [...kept, ...added.list] : added.list;
-  return whole.slice(-MOST);
+  const joined = kept.at(-1)?.number === first - 1 ? [...kept, ...added.list] : added.list;
+  return joined.slice(-MOST);
 }
 
 /** Returns the old view's marks before index `added.from`, followed by the new marks. */

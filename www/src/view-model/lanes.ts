@@ -1,4 +1,5 @@
-// The role and the term of every server over time, made from the timeline's marks.
+// Computes the timeline's *lanes*: the role and the term of every server over time. They are made from *marks*, the notable events of a
+// run.
 
 import type { Mark } from "splitbrain";
 

@@ -32,7 +32,7 @@ export function changed(mix: Mix, change: Partial<Mix>): Mix {
 }
 
 /** Returns the action that puts a client under a steady load with these settings. */
-const begin = (node: Node, { every, keys, hot, writes, cas, deletes, locks }: Mix): Action => ({
+const startLoad = (node: Node, { every, keys, hot, writes, cas, deletes, locks }: Mix): Action => ({
   do: "load",
   client: node.id,
   every,
@@ -46,20 +46,20 @@ const begin = (node: Node, { every, keys, hot, writes, cas, deletes, locks }: Mi
 
 /** Returns the actions that give the settings `mix` to all clients that are under load. */
 export const renewed = (clients: readonly Node[], mix: Mix): Action[] =>
-  clients.filter((node) => node.client?.load).map((node) => begin(node, mix));
+  clients.filter((node) => node.client?.load).map((node) => startLoad(node, mix));
 
 /** Returns the actions that leave `wanted` clients under load. They start or stop as few clients as possible. */
 export function loaded(clients: readonly Node[], wanted: number, mix: Mix): Action[] {
   const up = clients.filter((node) => node.client);
   const busy = up.filter((node) => node.client?.load);
   const idle = up.filter((node) => !node.client?.load);
-  if (wanted >= busy.length) return idle.slice(0, wanted - busy.length).map((node) => begin(node, mix));
+  if (wanted >= busy.length) return idle.slice(0, wanted - busy.length).map((node) => startLoad(node, mix));
   return busy.slice(wanted).map((node) => ({ do: "quiet", client: node.id }));
 }
 
 /** Returns the action that ends a client's load, or starts it if the client has none. */
 export const toggled = (node: Node, mix: Mix): Action =>
-  node.client?.load ? { do: "quiet", client: node.id } : begin(node, mix);
+  node.client?.load ? { do: "quiet", client: node.id } : startLoad(node, mix);
 
 /** Formats a share in thousandths as a percentage. */
 export const percent = (share: number): string => `${Math.round(share / 10)}%`;

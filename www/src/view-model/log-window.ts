@@ -13,15 +13,15 @@ export const latest = (longest: number, width: number = WINDOW): number => Math.
  * with the entry of the most up-to-date log (§5.4.1: the later last term, then the longer log).
  */
 export function divergent(rows: readonly LogRow[]): Set<string> {
-  const reference = new Map<number, number>();
-  const byOrder = [...rows].sort((a, b) => lastTerm(a) - lastTerm(b) || a.lastIndex - b.lastIndex);
-  for (const row of byOrder) for (const entry of row.entries) reference.set(entry.index, entry.term);
+  const expectedTerms = new Map<number, number>();
+  const leastUpToDateFirst = [...rows].sort((a, b) => lastTerm(a) - lastTerm(b) || a.lastIndex - b.lastIndex);
+  for (const row of leastUpToDateFirst) for (const entry of row.entries) expectedTerms.set(entry.index, entry.term);
   for (const row of rows)
-    for (const entry of row.entries) if (entry.index <= row.commitIndex) reference.set(entry.index, entry.term);
+    for (const entry of row.entries) if (entry.index <= row.commitIndex) expectedTerms.set(entry.index, entry.term);
   const out = new Set<string>();
   for (const row of rows) {
     for (const entry of row.entries)
-      if (reference.get(entry.index) !== entry.term) out.add(`${row.server}:${entry.index}`);
+      if (expectedTerms.get(entry.index) !== entry.term) out.add(`${row.server}:${entry.index}`);
   }
   return out;
 }
@@ -30,7 +30,7 @@ export function divergent(rows: readonly LogRow[]): Set<string> {
 const lastTerm = (row: LogRow) => row.entries.at(-1)?.term ?? 0;
 
 /** Abbreviates a list of server names: `S1 S2 S3` becomes `S123`. */
-function numbered(servers: string): string {
+function abbreviateServers(servers: string): string {
   const numbers = servers.split(" ").map((server) => server.slice(1));
   return `S${numbers.join(numbers.some((number) => number.length > 1) ? "," : "")}`;
 }
@@ -49,7 +49,7 @@ export function shorthand(text: string): string {
   if (verb === "delete" && key !== undefined) return `${key}−`;
   if (verb === "members") {
     const [old = "", next] = text.slice("members ".length).split(" → ");
-    return next === undefined ? numbered(old) : `→${numbered(next)}`;
+    return next === undefined ? abbreviateServers(old) : `→${abbreviateServers(next)}`;
   }
   return text;
 }

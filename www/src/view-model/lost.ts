@@ -12,24 +12,24 @@ export const lostBy = (row: LogRow, now: number): Lost | null =>
 
 /** Says which entries are gone, from which servers, and why. What several servers lost in the same way is one sentence. */
 export function tellLosses(rows: readonly LogRow[], now: number, name: (node: NodeId) => string): string[] {
-  const servers = new Map<string, string[]>();
+  const serversBySentence = new Map<string, string[]>();
   for (const row of rows) {
     const lost = lostBy(row, now);
     if (!lost) continue;
     const many = lost.entries.length > 1;
-    const what = `${entries(lost.entries)} ${many ? "are" : "is"} gone from`;
+    const what = `${entriesInWords(lost.entries)} ${many ? "are" : "is"} gone from`;
     const why = lost.leader === null ? crashReason(many) : replacementReason(row, lost, name(lost.leader));
     const key = JSON.stringify([what, why]);
-    servers.set(key, [...(servers.get(key) ?? []), name(row.server)]);
+    serversBySentence.set(key, [...(serversBySentence.get(key) ?? []), name(row.server)]);
   }
-  return [...servers].map(([key, names]) => {
+  return [...serversBySentence].map(([key, names]) => {
     const [what, why] = JSON.parse(key) as [string, string];
     return `${what} ${list(names)}: ${why}.`;
   });
 }
 
 /** Names a range of log entries: `Entry 2 of term 2`, `Entries 2 to 4 of terms 2 and 3`. */
-function entries(lost: readonly Entry[]): string {
+function entriesInWords(lost: readonly Entry[]): string {
   const [first, last] = [lost[0]?.index, lost.at(-1)?.index];
   const terms = [...new Set(lost.map(({ term }) => String(term)))];
   return `${first === last ? `Entry ${first}` : `Entries ${first} to ${last}`} of term${terms.length > 1 ? "s" : ""} ${list(terms)}`;
@@ -40,8 +40,8 @@ const crashReason = (many: boolean) => `the server crashed before ${many ? "they
 
 /** Says why the named leader removed the `lost` entries from the log `row`: it lacks them, or its own entries replaced them. */
 function replacementReason(row: LogRow, lost: Lost, leader: string): string {
-  const places = new Set(lost.entries.map(({ index }) => index));
-  const [first, ...more] = row.entries.filter(({ index }) => places.has(index));
+  const lostIndexes = new Set(lost.entries.map(({ index }) => index));
+  const [first, ...more] = row.entries.filter(({ index }) => lostIndexes.has(index));
   if (!first) return `the leader ${leader} does not have ${lost.entries.length > 1 ? "them" : "it"}`;
   return more.length > 0
     ? `the entries of the leader ${leader} took their place`

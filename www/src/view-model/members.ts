@@ -7,8 +7,8 @@ export type Part = "member" | "joining" | "leaving" | "spare";
 
 /** Returns a server's part: member, joining, leaving or spare. `next` lists the voters after a change that is under way. */
 export function partOf({ members: { voters, next } }: Pick<Frame, "members">, server: NodeId): Part {
-  const [now, then] = [voters.includes(server), (next ?? voters).includes(server)];
-  return now ? (then ? "member" : "leaving") : then ? "joining" : "spare";
+  const [votesNow, votesAfterwards] = [voters.includes(server), (next ?? voters).includes(server)];
+  return votesNow ? (votesAfterwards ? "member" : "leaving") : votesAfterwards ? "joining" : "spare";
 }
 
 /** How many servers are in one of these lists and not in the other. */

@@ -1,4 +1,4 @@
-// The order of a story: its scenes and questions, and which of them belong to a moment.
+// The order of a story, which is a narrated run: its scenes and questions, and which of them belong to a moment.
 
 import type { Beat, Question, Story } from "splitbrain/extras";
 

@@ -33,11 +33,11 @@ export const WAITS: readonly { readonly from: number; readonly name: string }[] 
 
 /** Counts simulated continuations (“futures”) by final leader and by longest client wait. Those that broke a property are skipped. */
 export function outcomes(futures: readonly Future[]): Outcome[] {
-  const whole = futures.filter((future) => future.broken === null);
-  const leaders = grouped(whole, (future) => future.leader).map(
+  const unbroken = futures.filter((future) => future.broken === null);
+  const leaders = grouped(unbroken, (future) => future.leader).map(
     ([which, all]): Outcome => ({ about: "leader", which, ...tally(all) }),
   );
-  const waits = grouped(whole, ({ waited }) => WAITS.findLastIndex(({ from }) => waited >= from)).map(
+  const waits = grouped(unbroken, ({ waited }) => WAITS.findLastIndex(({ from }) => waited >= from)).map(
     ([which, all]): Outcome => ({ about: "wait", which, ...tally(all) }),
   );
   return [
@@ -81,11 +81,11 @@ const tally = (all: readonly { readonly seed: number }[]) => ({
   seed: Math.min(...all.map(({ seed }) => seed)),
 });
 
-/** Groups items by the key that `by` gives them. Returns each key with its items, in the order in which the keys first occur. */
-function grouped<T, K>(all: readonly T[], by: (one: T) => K): [K, T[]][] {
+/** Groups items by the key that `keyOf` gives them. Returns each key with its items, in the order in which the keys first occur. */
+function grouped<T, K>(all: readonly T[], keyOf: (one: T) => K): [K, T[]][] {
   const groups = new Map<K, T[]>();
   for (const one of all) {
-    const key = by(one);
+    const key = keyOf(one);
     const group = groups.get(key);
     if (group) group.push(one);
     else groups.set(key, [one]);

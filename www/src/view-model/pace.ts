@@ -20,7 +20,7 @@ const JOB = 1;
 /** A job of more tasks is not followed task by task. */
 const FEW_TASKS = 16;
 
-/** The approach to a slow stretch: at this many real seconds before it, the pace has fallen to the rest of the way in one second. */
+/** Near a slow stretch the pace is `SLOW` plus the speed that would cover the distance to it in this many real seconds. */
 const APPROACH = 0.3;
 
 /**
@@ -43,10 +43,10 @@ const RECENT = 200_000;
 
 /** Returns the time spans to play slowly, around notable events (`marks`) such as elections. `marks` must be sorted by time. */
 export function slowStretches(marks: readonly Mark[]): SlowStretch[] {
-  let committed = Number.NEGATIVE_INFINITY;
+  let lastCommitAt = Number.NEGATIVE_INFINITY;
   return marks.flatMap(({ kind, at }) => {
-    const isRoutine = kind === "commit" && at - committed < ROUTINE;
-    if (kind === "commit") committed = at;
+    const isRoutine = kind === "commit" && at - lastCommitAt < ROUTINE;
+    if (kind === "commit") lastCommitAt = at;
     const around = FOLLOWED[kind];
     return around && !isRoutine ? [{ from: at - around[0], to: at + around[1] }] : [];
   });
@@ -69,14 +69,14 @@ export function calmPace(job: Job | null): number {
  * Returns the virtual seconds for each real second at `now`: the nearer a slow stretch is, the slower. `calm` is the result of `calmPace`.
  */
 export function paceAt(now: number, stretches: readonly SlowStretch[], calm: number): number {
-  let near = Number.POSITIVE_INFINITY;
-  let isExpected = false;
+  let distanceToSlow = Number.POSITIVE_INFINITY;
+  let isSlowAhead = false;
   for (const { from, to } of stretches) {
-    near = Math.min(near, Math.max(from - now, now - to, 0));
-    isExpected ||= from > now;
+    distanceToSlow = Math.min(distanceToSlow, Math.max(from - now, now - to, 0));
+    isSlowAhead ||= from > now;
   }
-  const most = isExpected ? Math.max(QUICK, calm) : calm;
-  return Math.min(most, SLOW + near / 1e6 / APPROACH);
+  const fastest = isSlowAhead ? Math.max(QUICK, calm) : calm;
+  return Math.min(fastest, SLOW + distanceToSlow / 1e6 / APPROACH);
 }
 
 /**
@@ -84,7 +84,8 @@ export function paceAt(now: number, stretches: readonly SlowStretch[], calm: num
  * stretch. `calm` is the result of `calmPace`.
  */
 export function paced(now: number, realMs: number, stretches: readonly SlowStretch[], calm: number): number {
-  const on = paceAt(now, stretches, calm) * realMs * 1_000;
-  const next = Math.min(...stretches.map(({ from }) => (from > now ? from - now : Number.POSITIVE_INFINITY)));
-  return Math.max(1, Math.round(Math.min(on, Math.max(next, SLOW * realMs * 1_000))));
+  const atThisPace = paceAt(now, stretches, calm) * realMs * 1_000;
+  const untilNextSlow = Math.min(...stretches.map(({ from }) => (from > now ? from - now : Number.POSITIVE_INFINITY)));
+  const atSlowPace = SLOW * realMs * 1_000;
+  return Math.max(1, Math.round(Math.min(atThisPace, Math.max(untilNextSlow, atSlowPace))));
 }

@@ -22,15 +22,15 @@ export function groups(frame: Pick<Frame, "nodes" | "links">): NodeId[][] {
   const cut = new Set(frame.links.filter((link) => link.state === "cut").map((link) => `${link.from}>${link.to}`));
   /** Whether the link between two servers is cut in both directions. */
   const apart = (a: NodeId, b: NodeId) => cut.has(`${a}>${b}`) && cut.has(`${b}>${a}`);
-  const left = new Set(servers);
+  const ungrouped = new Set(servers);
   const found: NodeId[][] = [];
   for (const first of servers) {
-    if (!left.delete(first)) continue;
+    if (!ungrouped.delete(first)) continue;
     const group = [first];
     for (let i = 0; i < group.length; i++) {
-      for (const other of left) {
+      for (const other of ungrouped) {
         if (apart(group[i] as NodeId, other)) continue;
-        left.delete(other);
+        ungrouped.delete(other);
         group.push(other);
       }
     }
@@ -52,14 +52,21 @@ export function gaps(found: readonly (readonly NodeId[])[], count: number): numb
 
 /**
  * The control point of a quadratic curve that separates two groups on a ring. The curve runs from angle `a` to angle `b` at the distance
- * `out` from the centre, bends around the smaller group, and stays `clear` away from its servers.
+ * `endRadius` from the centre, bends around the smaller group, and stays `clearance` away from its servers.
  */
-export function bend(ring: { centre: Point; r: number }, out: number, clear: number, a: number, b: number): Point {
-  const turn = b - a;
-  const half = Math.min(turn, 2 * Math.PI - turn) / 2;
-  const towards = turn <= Math.PI ? a + turn / 2 : b + (2 * Math.PI - turn) / 2;
-  const round = ring.r * 0.1 * (1 - (2 * half) / Math.PI);
-  // Half-way along, the curve is half as far out as its ends and half as its control point.
-  const inside = 2 * (ring.r - clear - 8) - out * Math.cos(half);
-  return polar(ring.centre, Math.min(round, inside), towards);
+export function bend(
+  ring: { centre: Point; r: number },
+  endRadius: number,
+  clearance: number,
+  a: number,
+  b: number,
+): Point {
+  const sweep = b - a;
+  // Half of the smaller arc between `a` and `b`, and the direction of its middle.
+  const halfAngle = Math.min(sweep, 2 * Math.PI - sweep) / 2;
+  const middleAngle = sweep <= Math.PI ? a + sweep / 2 : b + (2 * Math.PI - sweep) / 2;
+  const preferredRadius = ring.r * 0.1 * (1 - (2 * halfAngle) / Math.PI);
+  // The curve's middle lies half-way between the control point and the middle of its two ends, and must stay inside the servers.
+  const maxRadius = 2 * (ring.r - clearance - 8) - endRadius * Math.cos(halfAngle);
+  return polar(ring.centre, Math.min(preferredRadius, maxRadius), middleAngle);
 }

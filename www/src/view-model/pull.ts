@@ -1,4 +1,5 @@
-// What happens to a message that is pulled to another point: on its line it arrives sooner or later, on its receiver now, and off the line never.
+// Interprets the drag of a message. Dropped on its path, it arrives sooner or later. Dropped on its receiver, it arrives now. Dropped
+// just before the receiver (at its “door”), it is held. Dropped away from its path, it is lost. A *fate* is an action on a message.
 
 import type { Action, Flight } from "splitbrain";
 import { span } from "../parse-and-format/format.js";
@@ -30,30 +31,36 @@ export interface Pull {
  * Returns the actions for dragging a message from `by.from` to `by.to`, with a description. `now` is the time shown, in
  * microseconds, and `receiver` is the name of the message's receiver.
  */
-export function pull(flight: Flight, now: number, line: Line, by: { from: Point; to: Point }, receiver: string): Pull {
+export function pull(
+  flight: Flight,
+  now: number,
+  line: Line,
+  drag: { from: Point; to: Point },
+  receiver: string,
+): Pull {
   /** Returns the result that does each of `fates` to the message, described by `words`. */
-  const does = (words: string, ...fates: Extract<Action, { do: "flight" }>["fate"][]): Pull => ({
+  const result = (words: string, ...fates: Extract<Action, { do: "flight" }>["fate"][]): Pull => ({
     words,
     actions: fates.map((fate) => ({ do: "flight", flight: flight.id, fate })),
   });
-  const { part, left } = along(line, by.to);
-  if (distance(by.to, line.to) < line.insets[1]) return does("arrives now", "deliver");
-  if (isAside(line, by.to)) return does("is lost", "drop");
-  if (distance(by.from, by.to) < STILL) return does("stays as it is");
-  if (flight.arrivesAt === null) return does("goes on from here", "release");
-  if (flight.lost) return does("will still be lost");
-  const { hurry, delay } = retimed(flight, now, left < DOOR ? DOOR_PART : part);
+  const { part, pixelsLeft } = project(line, drag.to);
+  if (distance(drag.to, line.to) < line.insets[1]) return result("arrives now", "deliver");
+  if (isAside(line, drag.to)) return result("is lost", "drop");
+  if (distance(drag.from, drag.to) < STILL) return result("stays as it is");
+  if (flight.arrivesAt === null) return result("goes on from here", "release");
+  if (flight.lost) return result("will still be lost");
+  const { hurry, delay } = retimed(flight, now, pixelsLeft < DOOR ? DOOR_PART : part);
   const fates = hurry > 0 ? [{ hurry }] : delay > 0 ? [{ delay }] : [];
-  if (left < DOOR) return does(`waits at ${receiver}'s door until you release it`, ...fates, "hold");
-  if (fates.length === 0) return does("stays as it is");
-  return does(hurry > 0 ? `arrives ${span(hurry)} sooner` : `arrives ${span(delay)} later`, ...fates);
+  if (pixelsLeft < DOOR) return result(`waits at ${receiver}'s door until you release it`, ...fates, "hold");
+  if (fates.length === 0) return result("stays as it is");
+  return result(hurry > 0 ? `arrives ${span(hurry)} sooner` : `arrives ${span(delay)} later`, ...fates);
 }
 
 /** Returns how many microseconds sooner or later a message arrives if it is moved to the fraction `part` of its path at `now`. */
 export function retimed(flight: Flight, now: number, part: number): { hurry: number; delay: number } {
-  const rest = Math.max(0, (flight.arrivesAt ?? now) - now);
-  const then = Math.round((rest * (1 - part)) / Math.max(0.02, 1 - travelled(flight, now)));
-  return { hurry: Math.max(0, rest - then), delay: Math.max(0, then - rest) };
+  const remaining = Math.max(0, (flight.arrivesAt ?? now) - now);
+  const newRemaining = Math.round((remaining * (1 - part)) / Math.max(0.02, 1 - travelled(flight, now)));
+  return { hurry: Math.max(0, remaining - newRemaining), delay: Math.max(0, newRemaining - remaining) };
 }
 
 /** Whether a point is so far from a message's line that the message is thrown away there. */
@@ -62,10 +69,10 @@ export function isAside({ from, to }: Pick<Line, "from" | "to">, point: Point): 
 }
 
 /** Projects a point onto a message's path. Returns the fraction travelled (negative behind the sender) and the pixels left. */
-function along({ from, to, insets }: Line, point: Point): { part: number; left: number } {
+function project({ from, to, insets }: Line, point: Point): { part: number; pixelsLeft: number } {
   const length = distance(from, to) || 1;
-  const on = ((point.x - from.x) * (to.x - from.x) + (point.y - from.y) * (to.y - from.y)) / length;
+  const pixelsAlong = ((point.x - from.x) * (to.x - from.x) + (point.y - from.y) * (to.y - from.y)) / length;
   const [start, end] = ends(from, to, insets);
-  const part = Math.min(0.99, (on / length - start) / (end - start));
-  return { part, left: end * length - on };
+  const part = Math.min(0.99, (pixelsAlong / length - start) / (end - start));
+  return { part, pixelsLeft: end * length - pixelsAlong };
 }

@@ -1,4 +1,5 @@
-// The record of one of MIT's tests: its notes as lanes of a chart, and our own test of the same name.
+// Charts the record that one of MIT's Go tests writes, and finds our own version of that test. The record's *notes* are annotations with
+// a time span, each in the row that its *tag* names.
 
 import type { LabTest, TestNote } from "splitbrain/extras";
 import type { Lane } from "../bar-chart/bars.js";
@@ -26,19 +27,19 @@ export function rowsOf(notes: readonly TestNote[]): string[] {
 
 /**
  * Returns the chart's lanes for the notes. `rows` is the result of `rowsOf`. A lane's `process` is negative, −1 for the last row, so that
- * notes sort before clients. A bar's `place` is the note's index plus `after`, the number of operations.
+ * notes sort before clients. A bar's `place` is the note's index plus `operationCount`, the number of operations.
  */
-export function noteLanes(notes: readonly TestNote[], rows: readonly string[], after: number): Lane[] {
+export function noteLanes(notes: readonly TestNote[], rows: readonly string[], operationCount: number): Lane[] {
   const row = new Map(rows.map((tag, i) => [tag, i - rows.length]));
   const lanes = lanesOf(notes.map(({ tag, from, to }) => ({ process: row.get(tag) ?? 0, called: from, returned: to })));
   return lanes.map(({ process, bars }) => ({
     process,
-    bars: bars.map((bar) => ({ ...bar, place: bar.place + after })),
+    bars: bars.map((bar) => ({ ...bar, place: bar.place + operationCount })),
   }));
 }
 
 /** The parts about Raft, and what they were called when our tests of them were written. */
-const BEFORE: Readonly<Record<string, string>> = { "3A": "2A", "3B": "2B", "3C": "2C", "3D": "2D" };
+const OLD_PART_NAMES: Readonly<Record<string, string>> = { "3A": "2A", "3B": "2B", "3C": "2C", "3D": "2D" };
 
 /** Splits the name of a test function into its lower-case stem and its lab part: `TestReElection3A` gives `reelection` and `3A`. */
 function splitTestName(test: string): [name: string, part: string] {
@@ -55,7 +56,7 @@ export function ourTests(tests: readonly LabTest[], test: string): LabTest[] {
   if (same.length > 0) return same;
   const [name, part] = splitTestName(test);
   return tests.filter((one) => {
-    const [ours, of] = splitTestName(one.function);
-    return ours === name && of === (BEFORE[part] ?? part);
+    const [ourName, ourPart] = splitTestName(one.function);
+    return ourName === name && ourPart === (OLD_PART_NAMES[part] ?? part);
   });
 }

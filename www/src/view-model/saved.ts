@@ -1,4 +1,5 @@
-// What the page must know about a script before the engine opens it: the moment to show, the user programs, and the texts.
+// Reads what the page must know about a *script*, which is a saved run as JSON, before the engine opens it: the moment to show, the
+// users' JavaScript programs, and the input texts of its MapReduce jobs.
 
 import type { Config } from "splitbrain";
 import { count, list, seconds } from "../parse-and-format/format.js";
@@ -39,7 +40,7 @@ export interface Program {
 /** The most programs that a run may have. A person must be able to read all of them before running them. */
 const MOST_PROGRAMS = 20;
 /** The number of submissions whose times are listed. */
-const TIMES_TOLD = 3;
+const TIMES_LISTED = 3;
 
 /**
  * Returns each program in a run once. The whole script is searched, so that no program can run that the user has not seen. A run in which
@@ -48,7 +49,7 @@ const TIMES_TOLD = 3;
 export function programsIn(json: string): Program[] {
   const found = new Map<string, number[]>();
   /** Records a program and, unless `when` is null, a time at which it is submitted. */
-  const note = (code: string, when: number | null) => {
+  const addProgram = (code: string, when: number | null) => {
     const times = found.get(code) ?? [];
     if (when !== null) times.push(when);
     found.set(code, times);
@@ -59,7 +60,7 @@ export function programsIn(json: string): Program[] {
     const when = "at" in value && typeof value.at === "number" ? value.at : at;
     for (const [name, inner] of Object.entries(value)) {
       if (name === "script" && typeof inner === "object" && inner !== null && typeof inner.code === "string")
-        note(inner.code, when);
+        addProgram(inner.code, when);
       else visit(inner, when);
     }
   };
@@ -79,9 +80,9 @@ export function programsIn(json: string): Program[] {
 /** The times at which jobs with a program are submitted: `, submitted at 1.000 s and 2.000 s`. */
 export function submissions({ times }: Program): string {
   if (times.length === 0) return "";
-  const told = times.slice(0, TIMES_TOLD).map(seconds);
-  const more = times.length - told.length;
-  return `, submitted at ${list(more > 0 ? [...told, count(more, "other moment")] : told)}`;
+  const listed = times.slice(0, TIMES_LISTED).map(seconds);
+  const more = times.length - listed.length;
+  return `, submitted at ${list(more > 0 ? [...listed, count(more, "other moment")] : listed)}`;
 }
 
 /** The texts that come with the page. */

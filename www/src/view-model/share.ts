@@ -27,7 +27,7 @@ export async function encode(json: string): Promise<string> {
   const script = new Blob([json]);
   // A large script may still compress to a short code, but `decode` would refuse it.
   if (script.size > LARGEST_SCRIPT) throw new ShareError(TOO_LONG);
-  const packed = await collect(
+  const packed = await readLimited(
     script.stream().pipeThrough(new CompressionStream("deflate-raw")),
     LONGEST_CODE,
     TOO_LONG,
@@ -44,7 +44,7 @@ export async function decode(code: string): Promise<string> {
   if (code === "" || !/^[A-Za-z0-9_-]+$/.test(code)) throw damaged();
   try {
     const stream = new Blob([fromBase64url(code)]).stream().pipeThrough(new DecompressionStream("deflate-raw"));
-    return new TextDecoder("utf-8", { fatal: true }).decode(await collect(stream, LARGEST_SCRIPT, TOO_LARGE));
+    return new TextDecoder("utf-8", { fatal: true }).decode(await readLimited(stream, LARGEST_SCRIPT, TOO_LARGE));
   } catch (error) {
     if (error instanceof ShareError) throw error;
     throw damaged();
@@ -58,11 +58,11 @@ export const isReachable = ({ protocol, hostname }: Pick<Location, "protocol" | 
 /** Returns the error for a link that cannot be decoded. */
 const damaged = () => new ShareError("This link is damaged: part of it is missing or changed. Copy it again, whole.");
 
-/** Reads a whole stream. Throws the message `otherwise` after `most` bytes, because a short code can inflate to gigabytes. */
-async function collect(
+/** Reads a whole stream. Throws the message `tooLargeMessage` after `maxBytes` bytes, because a short code can inflate to gigabytes. */
+async function readLimited(
   stream: ReadableStream<Uint8Array>,
-  most: number,
-  otherwise: string,
+  maxBytes: number,
+  tooLargeMessage: string,
 ): Promise<Uint8Array<ArrayBuffer>> {
   const parts: Uint8Array<ArrayBuffer>[] = [];
   let size = 0;
@@ -71,9 +71,9 @@ async function collect(
     const { done, value } = await reader.read();
     if (done) return new Uint8Array(await new Blob(parts).arrayBuffer());
     size += value.length;
-    if (size > most) {
+    if (size > maxBytes) {
       await reader.cancel();
-      throw new ShareError(otherwise);
+      throw new ShareError(tooLargeMessage);
     }
     parts.push(value as Uint8Array<ArrayBuffer>);
   }

@@ -33,7 +33,10 @@ export function whyNothing(frame: Frame, id: NodeId, key: keyof ReturnType<typeo
     : `${name} waits for nothing at this moment, so it has no timer that could run out.`;
 }
 
-/** The timers of a node that a user can fire, the election timer first. A guest's "wake" timer is left out: it has no meaning in Raft. */
+/**
+ * Returns the timers of a node that a user can fire, the election timer first. Internal timers are left out: `tick` in the client of a
+ * user's protocol (kind `caller`), and `wake` in a user's own Raft. The nodes of a user's protocol (kind `node`) keep all timers.
+ */
 export const timersOf = ({ timers, kind }: Node): Node["timers"] =>
   timers
     .filter(({ name }) => kind === "node" || name !== (kind === "caller" ? "tick" : "wake"))

@@ -63,7 +63,10 @@ export interface Notice {
   readonly text: string;
 }
 
-/** Returns the sentence above the cluster: the most important recent event or, after a single notable step, that step. */
+/**
+ * Returns the sentence above the cluster. If the user has just made a single step (`before` is set) and that step is notable, it
+ * describes that step. Otherwise it describes the most important recent event.
+ */
 export function headline({ before, frame, steps }: Pick<View, "before" | "frame" | "steps">): Headline {
   const last = steps.at(-1);
   if (before && last?.number === frame.moment.step && last.kind !== "quiet" && last.kind !== "disk")
@@ -102,12 +105,15 @@ export const seatOf = ({ coordinator }: Node): string => {
   return seat === "alone" ? "coordinator" : seat === "standby" ? "stands by" : seat.replace("-", " ");
 };
 
-/** Returns true if a coordinator still waits for the number of a submitted job. A coordinator that was replaced is ignored. */
+/**
+ * Returns true if a MapReduce job was submitted but has not begun, because a coordinator still waits for the job's number (`claiming`). A
+ * coordinator that was replaced is ignored.
+ */
 export const isClaiming = ({ nodes }: Frame): boolean => {
   /** Whether a coordinator of a later epoch is in charge, and so has replaced the one of `epoch`. */
-  const later = (epoch: number) =>
+  const isReplaced = (epoch: number) =>
     nodes.some(({ coordinator: other }) => other?.seat === "in-charge" && other.epoch > epoch);
-  return nodes.some(({ coordinator }) => coordinator?.claiming && !later(coordinator.epoch));
+  return nodes.some(({ coordinator }) => coordinator?.claiming && !isReplaced(coordinator.epoch));
 };
 
 /** Whether there is a coordinator that hands out tasks. */

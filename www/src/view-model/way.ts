@@ -1,4 +1,4 @@
-// The way of a client's operation through the cluster: its stages, and the nodes and log entries that are highlighted with it.
+// The path (“way”) of a client's operation through the cluster: its stages, and the nodes and log entries that are highlighted with it.
 
 import type { Logged, NodeId, Way } from "splitbrain";
 
@@ -31,10 +31,10 @@ export function partsOf(way: Way, name: (node: NodeId) => string): WayPart[] {
   const client = name(way.client);
   const redirected = new Set(way.answers.filter((one) => !one.done).map((one) => one.node));
   const done = way.answers.filter((one) => one.done);
-  const logged = way.logged.map((one, i) => ({ ...one, note: placeNote(way.logged, i) }));
+  const logged = way.logged.map((one, i) => ({ ...one, note: indexAndTerm(way.logged, i) }));
   // A read by ReadIndex or under a lease needs no log entry.
-  const spared = way.logged.length === 0 && done.length > 0;
-  const waits = way.returned ? "" : "not yet";
+  const needsNoEntry = way.logged.length === 0 && done.length > 0;
+  const emptyText = way.returned ? "" : "not yet";
   const stages: WayPart[] = [
     { name: "called", stops: [{ node: way.client, ...way.called, note: "", said: `${client} begins` }], empty: "" },
     {
@@ -44,7 +44,7 @@ export function partsOf(way: Way, name: (node: NodeId) => string): WayPart[] {
         note: redirected.has(one.node) ? "sent on" : "",
         said: `${client} asks ${name(one.node)}, attempt ${i + 1}`,
       })),
-      empty: waits,
+      empty: emptyText,
     },
     {
       name: "in the log of",
@@ -52,24 +52,24 @@ export function partsOf(way: Way, name: (node: NodeId) => string): WayPart[] {
         ...one,
         said: `it comes into ${name(one.node)}'s log at index ${one.index}, in term ${one.term}`,
       })),
-      empty: spared ? "none: a read that needed no entry" : waits,
+      empty: needsNoEntry ? "none: a read that needed no entry" : emptyText,
     },
     {
       name: "committed",
       stops: way.committed
         ? [{ ...way.committed, note: "", said: `${name(way.committed.node)} knows that it is committed` }]
         : [],
-      empty: waits,
+      empty: emptyText,
     },
     {
       name: "applied",
       stops: way.applied.map((one) => ({ ...one, note: "", said: `${name(one.node)} applies it` })),
-      empty: waits,
+      empty: emptyText,
     },
     {
       name: "answered",
       stops: done.map((one) => ({ ...one, note: "", said: `${name(one.node)} answers ${client}` })),
-      empty: waits,
+      empty: emptyText,
     },
     {
       name: "returned",
@@ -77,11 +77,11 @@ export function partsOf(way: Way, name: (node: NodeId) => string): WayPart[] {
       empty: "not yet",
     },
   ];
-  return spared ? stages.filter((one) => one.name !== "committed" && one.name !== "applied") : stages;
+  return needsNoEntry ? stages.filter((one) => one.name !== "committed" && one.name !== "applied") : stages;
 }
 
 /** Returns the index and term of log entry `i` as text; empty if they only repeat those of the first entry. */
-function placeNote(logged: readonly Logged[], i: number): string {
+function indexAndTerm(logged: readonly Logged[], i: number): string {
   const [first, one] = [logged[0], logged[i]];
   if (!first || !one || (i > 0 && one.index === first.index && one.term === first.term)) return "";
   return `${one.index}, term ${one.term}`;
@@ -89,14 +89,14 @@ function placeNote(logged: readonly Logged[], i: number): string {
 
 /** The nodes that took part in an operation, and its log entries. */
 export function highlightOf(way: Way): Highlight {
-  const stations = [
+  const events = [
     ...way.attempts,
     ...way.logged,
     ...(way.committed ? [way.committed] : []),
     ...way.applied,
     ...way.answers,
   ];
-  const nodes = [...new Set([way.client, ...stations.map((one) => one.node)])];
+  const nodes = [...new Set([way.client, ...events.map((one) => one.node)])];
   return { nodes, entries: way.logged.map(({ node, index, term }) => ({ node, index, term })) };
 }
 
@@ -105,8 +105,10 @@ export type OperationRef =
   | { readonly client: NodeId; readonly number: number; readonly life?: number }
   | Pick<Logged, "node" | "index" | "term">;
 
-/** Returns true if `meant` refers to the operation whose path through the cluster is `way`. */
-export const isOperation = (way: Way, meant: OperationRef): boolean =>
-  "client" in meant
-    ? way.client === meant.client && way.number === meant.number && (meant.life ?? way.life) === way.life
-    : way.logged.some((one) => one.node === meant.node && one.index === meant.index && one.term === meant.term);
+/** Returns true if `reference` refers to the operation whose path through the cluster is `way`. */
+export const isOperation = (way: Way, reference: OperationRef): boolean =>
+  "client" in reference
+    ? way.client === reference.client && way.number === reference.number && (reference.life ?? way.life) === way.life
+    : way.logged.some(
+        (one) => one.node === reference.node && one.index === reference.index && one.term === reference.term,
+      );

@@ -1,5 +1,7 @@
 // The names of MIT's labs over the years. The engine's tests of Raft and of the service with sessions have the names that they had
 // until 2023; those that are new since 2025 have the names of today.
+//
+// A *lab* is an assignment of MIT's course 6.5840, and `suite` is the engine's name for one.
 
 import { store, stored } from "../dom/storage.js";
 

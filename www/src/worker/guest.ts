@@ -5,16 +5,16 @@ import type { Program } from "../go-runtime/program.js";
 import type { Abilities, GuestFile } from "./contract.js";
 import { loadExtras } from "./modules.js";
 
-let given: { readonly file: GuestFile; reading: Promise<Program> | null } | null = null;
+let guest: { readonly file: GuestFile; reading: Promise<Program> | null } | null = null;
 
 /** Stores the guest's compiled file, in place of an earlier one. It is parsed at its first use. */
 export function setGuest(file: GuestFile): void {
-  given = { file, reading: null };
+  guest = { file, reading: null };
 }
 
 /** Parses the guest, if there is one, and registers it with the extras, the WebAssembly module that can run it as servers. */
 export async function loadGuest(): Promise<void> {
-  if (given) (await loadExtras()).setGuestProgram(given.file.hash, (await readProgram()) as GuestProgram);
+  if (guest) (await loadExtras()).setGuestProgram(guest.file.hash, (await readProgram()) as GuestProgram);
 }
 
 /**
@@ -40,8 +40,8 @@ export async function runGuestTest(test: string, seed: number) {
  * Parses the guest's file at the first call, and returns the same result afterwards. Throws if there is no guest or its file is unsuitable.
  */
 function readProgram(): Promise<Program> {
-  if (!given) throw new Error("No Raft of your own is open yet.");
-  const { file } = given;
-  given.reading ??= import("../go-runtime/program.js").then(({ Program }) => Program.read(file.bytes));
-  return given.reading;
+  if (!guest) throw new Error("No Raft of your own is open yet.");
+  const { file } = guest;
+  guest.reading ??= import("../go-runtime/program.js").then(({ Program }) => Program.read(file.bytes));
+  return guest.reading;
 }

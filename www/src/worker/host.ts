@@ -1,4 +1,7 @@
 // The calls of the worker for the run. It owns the engine's `Playground`, and answers with all that the page needs to draw.
+//
+// A `Playground` is one open simulation. A *frame* is the cluster's state at one moment, a *script* is a saved run as JSON, and *marks*
+// are the notable events on the timeline. The *extras* are a second, larger WebAssembly module.
 
 import type { ProxyMarked } from "comlink";
 import type { Config, Micros, NodeId } from "splitbrain";
@@ -27,7 +30,7 @@ export class Host {
     get:
       (_, method) =>
       (...values: unknown[]) =>
-        guarded(() => Reflect.apply(Reflect.get(this.#engine(), method), this.#engine(), values)),
+        guarded(() => Reflect.apply(Reflect.get(this.#openRun(), method), this.#openRun(), values)),
   });
 
   /** Returns the default configuration of a new run, with snapshots switched on. */
@@ -46,10 +49,10 @@ export class Host {
   async open(config: Config, ask: Ask): Promise<Answer> {
     const { Playground } = await engineFor(config, true);
     return guarded(() => {
-      this.#replace(Playground.open(config));
-      const engine = this.#engine();
-      const within = config.protocol ? 0 : SETTLE_WITHIN;
-      for (let at = SETTLE_STRIDE; at <= within && engine.frame().leader === null; at += SETTLE_STRIDE) {
+      this.#replaceRun(Playground.open(config));
+      const engine = this.#openRun();
+      const settleUntil = config.protocol ? 0 : SETTLE_WITHIN;
+      for (let at = SETTLE_STRIDE; at <= settleUntil && engine.frame().leader === null; at += SETTLE_STRIDE) {
         engine.runUntil(at, 1000);
       }
       return this.#answer(ask, true);
@@ -61,7 +64,7 @@ export class Host {
     const { Playground } = await engineFor(configIn(json), programs);
     if (programs) await this.interpret();
     return guarded(() => {
-      this.#replace(Playground.fromScript(json, texts, programs));
+      this.#replaceRun(Playground.fromScript(json, texts, programs));
       return this.#answer(ask, true);
     });
   }
@@ -69,13 +72,13 @@ export class Host {
   /** Returns the state and the goroutine stacks of a server that runs the visitor's own Raft in Go; null if it is down or runs our Raft. */
   async inside(node: NodeId): Promise<Inside | null> {
     const { inside } = await loadExtras();
-    return guarded(() => inside(this.#engine(), node));
+    return guarded(() => inside(this.#openRun(), node));
   }
 
   /** Returns the console output of a server that runs the visitor's own Raft in Go. */
   async printed(node: NodeId): Promise<Printed[]> {
     const { printed } = await loadExtras();
-    return guarded(() => printed(this.#engine(), node));
+    return guarded(() => printed(this.#openRun(), node));
   }
 
   /** Loads the interpreter of user programs, and registers it with the engine. */
@@ -91,26 +94,26 @@ export class Host {
   /** Moves the run towards a time and step, for at most `budget` real milliseconds. `done` in the answer says whether it arrived. */
   seek(at: Micros, step: number | undefined, budget: number, ask: Ask): Answer {
     return guarded(() => {
-      const { done, thousandths } = this.#engine().seek(at, step, budget);
+      const { done, thousandths } = this.#openRun().seek(at, step, budget);
       return { ...this.#answer(ask), done, fraction: thousandths / 1000 };
     });
   }
 
   /** Returns the open run. Throws if there is none. */
-  #engine(): Playground {
+  #openRun(): Playground {
     if (this.#playground === undefined) throw new Error("No run is open yet.");
     return this.#playground;
   }
 
   /** Makes `next` the open run, and frees the WebAssembly memory of the previous one. */
-  #replace(next: Playground): void {
+  #replaceRun(next: Playground): void {
     this.#playground?.free();
     this.#playground = next;
   }
 
   /** Collects the cluster's state and the data that `ask` requests. Steps and marks that the page has already are left out. */
   #answer(ask: Ask, changed = false): Answer {
-    const engine = this.#engine();
+    const engine = this.#openRun();
     const frame = engine.frame();
     const answer: Answer = { frame, done: true, fraction: 1 };
     if (changed) answer.changed = { config: engine.config(), script: engine.script() };
@@ -131,8 +134,8 @@ export class Host {
       service: ask.service ? engine.service() : null,
     };
 
-    const known = ask.steps.branch === branch && ask.steps.after <= frame.moment.step ? ask.steps.after : 0;
-    const after = Math.max(known, frame.moment.step - ask.steps.limit, 0);
+    const pageHasUntil = ask.steps.branch === branch && ask.steps.after <= frame.moment.step ? ask.steps.after : 0;
+    const after = Math.max(pageHasUntil, frame.moment.step - ask.steps.limit, 0);
     answer.steps = { branch, after, list: engine.stepsSince(after, ask.steps.limit) };
 
     const marksFrom = ask.marks.branch === branch ? ask.marks.from : 0;

@@ -17,16 +17,16 @@ export function locate(all: typeof addresses): void {
 }
 
 /** Returns the options that make a module's `init` load the module from its URL. */
-const at = (engine: Engine) => ({ module_or_path: addresses[engine] });
+const initOptions = (engine: Engine) => ({ module_or_path: addresses[engine] });
 
 /** Resolves when the engine can be called. */
-export const loadEngine = once(() => init(at("splitbrain")));
+export const loadEngine = once(() => init(initOptions("splitbrain")));
 
 /** Loads the extras once, and resolves to that module: MIT's tests, the stories, the searches and the history checker. */
 export const loadExtras = once(async () => {
   try {
     const extras = await import("splitbrain/extras");
-    await extras.default(at("labs"));
+    await extras.default(initOptions("labs"));
     return extras;
   } catch {
     throw new Error("The labs could not be fetched. Check the connection and try again.");
@@ -37,7 +37,7 @@ export const loadExtras = once(async () => {
 export const loadInterpreter = once(async () => {
   try {
     const { default: init, run, runProtocol } = await import("splitbrain/script");
-    await init(at("script"));
+    await init(initOptions("script"));
     return { run, runProtocol };
   } catch {
     throw new Error(

@@ -10,51 +10,53 @@ const cluster = document.querySelector("split-brain") as SplitBrain;
 cluster.toggleAttribute("confirm", true);
 
 /** Copies the options in the URL fragment to the element: story or run, protocol, nodes, controls, panel, theme and height. */
-function read() {
-  const given = new URLSearchParams(location.hash.slice(1));
-  const link = ["story", "run"].find((name) => given.has(name));
-  if (link) cluster.setAttribute("story", `#${link}=${given.get(link)}`);
+function applyFragment() {
+  const options = new URLSearchParams(location.hash.slice(1));
+  const link = ["story", "run"].find((name) => options.has(name));
+  if (link) cluster.setAttribute("story", `#${link}=${options.get(link)}`);
   for (const name of ["protocol", "nodes", "controls", "panel", "theme"]) {
-    const value = given.get(name);
+    const value = options.get(name);
     if (value !== null) cluster.setAttribute(name, value);
     else if (link && (name === "protocol" || name === "nodes")) cluster.removeAttribute(name);
   }
-  const height = Number(given.get("height"));
+  const height = Number(options.get("height"));
   if (height > 0) document.documentElement.style.setProperty("--height", `${height}px`);
 }
-read();
-window.addEventListener("hashchange", read);
+applyFragment();
+window.addEventListener("hashchange", applyFragment);
 
 const EVENTS: readonly (keyof ClusterEvents)[] = ["beat", "leader", "commit", "violation", "solved"];
 
 /** Posts a message to the page that contains this iframe. */
-const tell = (message: Told) => window.parent.postMessage(message, "*");
+const postToParent = (message: Told) => window.parent.postMessage(message, "*");
 
 /** Starts to report the cluster's height and its events to the page that contains this iframe. */
-function follow() {
+function startReporting() {
+  // Without a fixed height in the URL, the parent page sizes the iframe to fit the cluster.
   document.documentElement.classList.toggle("follows", !document.documentElement.style.getPropertyValue("--height"));
   new ResizeObserver(() =>
-    tell({ splitbrain: "height", height: Math.ceil(cluster.getBoundingClientRect().height) }),
+    postToParent({ splitbrain: "height", height: Math.ceil(cluster.getBoundingClientRect().height) }),
   ).observe(cluster);
   for (const name of EVENTS)
     cluster.addEventListener(name, (event) =>
-      tell({ splitbrain: "event", name, detail: (event as CustomEvent).detail }),
+      postToParent({ splitbrain: "event", name, detail: (event as CustomEvent).detail }),
     );
 }
 
-let isFollowed = false;
+let isReporting = false;
+// Handles the parent page's messages: "hello" starts the reports, and "do" runs a command.
 window.addEventListener("message", async (event) => {
   const message = event.source === window.parent ? messageOf<Asked>(event) : null;
   if (message?.splitbrain === "hello") {
-    if (!isFollowed) follow();
-    isFollowed = true;
-    tell({ splitbrain: "ready" });
+    if (!isReporting) startReporting();
+    isReporting = true;
+    postToParent({ splitbrain: "ready" });
   } else if (message?.splitbrain === "do") {
     const error = await cluster.do(String(message.command)).then(
       () => null,
       (reason: unknown) => (reason instanceof Error ? reason.message : String(reason)),
     );
-    tell({ splitbrain: "done", id: message.id, error });
+    postToParent({ splitbrain: "done", id: message.id, error });
   }
 });
-if (window.parent !== window) tell({ splitbrain: "loaded" });
+if (window.parent !== window) postToParent({ splitbrain: "loaded" });

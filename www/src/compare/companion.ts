@@ -10,14 +10,14 @@ import type { View } from "../view-model/view.js";
 const BUDGET_MS = 20;
 
 export class Companion extends Connection {
-  readonly #refuse: () => void;
+  readonly #onRefused: () => void;
   /** The logs of the first run when those of this one were last asked for. */
-  #logs: View["logs"] | null = null;
+  #firstLogs: View["logs"] | null = null;
 
-  /** `refuse` is called when the user tries to act on the second run, which is read-only. */
-  constructor(refuse: () => void) {
+  /** `onRefused` is called when the user tries to act on the second run, which is read-only. */
+  constructor(onRefused: () => void) {
     super(() => {});
-    this.#refuse = refuse;
+    this.#onRefused = onRefused;
   }
 
   /**
@@ -25,16 +25,18 @@ export class Companion extends Connection {
    * `common` is the last step that both runs share: before it the steps are matched, after it only the times. `ahead` is added to the first
    * run's time, in microseconds.
    */
-  follow({ now: first, frame, logs }: View, common: number, ahead = 0): Promise<boolean> {
-    const now = Math.max(0, first + ahead);
+  follow({ now: firstNow, frame, logs }: View, common: number, ahead = 0): Promise<boolean> {
+    const now = Math.max(0, firstNow + ahead);
     const { step } = frame.moment;
-    const whole = logs !== this.#logs;
-    this.#logs = logs;
+    // The panels' data are fetched again only when those of the first run have changed.
+    const withPanels = logs !== this.#firstLogs;
+    this.#firstLogs = logs;
     return this.exclusive("following the first run", async () => {
       const answer = await this.engine.call(
-        (host) => host.seek(now, step < common ? step : undefined, BUDGET_MS, this.ask(whole)),
+        (host) => host.seek(now, step < common ? step : undefined, BUDGET_MS, this.ask(withPanels)),
         LONG_CALL_MS,
       );
+      // `take` makes the answer the view of this run, shown at the given time.
       this.take(answer, answer.done ? now : answer.frame.moment.at);
       return answer.done;
     });
@@ -43,19 +45,19 @@ export class Companion extends Connection {
   /** A listener for the second run's stage. It blocks clicks and keys there, because the inspector and the menus act only on the first run. */
   readonly refuseInput = {
     capture: true,
-    /** Blocks a selection or the press of a button, and calls `refuse`. Other events pass. */
+    /** Blocks a selection or the press of a button, and calls `onRefused`. Other events pass. */
     handleEvent: (event: Event) => {
       const isPressed = event instanceof KeyboardEvent ? event.key === "Enter" || event.key === " " : true;
-      const isControl = (one: EventTarget) => one instanceof Element && one.matches("button, [role=button]");
-      if (event.type !== "sb-select" && !(isPressed && event.composedPath().some(isControl))) return;
+      const isButton = (one: EventTarget) => one instanceof Element && one.matches("button, [role=button]");
+      if (event.type !== "sb-select" && !(isPressed && event.composedPath().some(isButton))) return;
       event.preventDefault();
       event.stopPropagation();
-      this.#refuse();
+      this.#onRefused();
     },
   };
 
-  /** Ignores the actions and calls `refuse`, because the second run is read-only. */
+  /** Ignores the actions and calls `onRefused`, because the second run is read-only. */
   override async act(..._: Action[]): Promise<void> {
-    this.#refuse();
+    this.#onRefused();
   }
 }

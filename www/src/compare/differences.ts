@@ -1,4 +1,6 @@
 // Where two runs of one cluster differ: in their branches, nodes and logs, and their first difference in words.
+// `here` is the run on the page, and `there` the other one. A `Difference` has, for each run, the user's action (`act`) and the simulation
+// step (`step`) at which the runs first differ; either may be null.
 
 import { html, nothing } from "lit";
 import type { Branch, Entry, Frame, LogRow, Node, NodeId } from "splitbrain";
@@ -29,10 +31,10 @@ export function otherOf(branches: readonly Branch[], chosen: number | null): Bra
 /** The nodes that have another role, term or status in the other run. For a user's protocol, all fields count. */
 export function differing(here: Frame, there: Frame): NodeId[] {
   // Joins what is compared of a node into one string.
-  const seen = ({ status, server, durable, shown }: Node) =>
+  const comparedState = ({ status, server, durable, shown }: Node) =>
     [status, server?.role, server?.term ?? durable?.term, here.protocol && shown?.fields].join();
   return here.nodes
-    .filter((node, i) => there.nodes[i] && seen(node) !== seen(there.nodes[i] as Node))
+    .filter((node, i) => there.nodes[i] && comparedState(node) !== comparedState(there.nodes[i] as Node))
     .map(({ id }) => id);
 }
 
@@ -82,19 +84,17 @@ function cells(row: LogRow, other: LogRow, from: number, count: number): Cell[] 
   return Array.from({ length: count }, (_, i) => {
     const index = from + i;
     const entry = entryAt(row, index);
-    const facing = entryAt(other, index);
     const isSaved = index < row.first;
-    const state = isSaved
-      ? "saved"
-      : !entry
-        ? index <= other.lastIndex
-          ? "missing"
-          : "none"
-        : index < other.first || (facing && isSame(entry, facing))
-          ? "same"
-          : "differs";
+    const state = isSaved ? "saved" : stateAt(index, entry, other);
     return { index, entry, committed: isSaved || index <= row.commitIndex, state };
   });
+}
+
+/** Compares `entry` (null if there is none) with the log `other` at `index`. An entry in the other log's snapshot counts as the same. */
+function stateAt(index: number, entry: Entry | null, other: LogRow): Cell["state"] {
+  if (!entry) return index <= other.lastIndex ? "missing" : "none";
+  const otherEntry = entryAt(other, index);
+  return index < other.first || (otherEntry && isSame(entry, otherEntry)) ? "same" : "differs";
 }
 
 /** Returns the entry with this log index; null if `row` does not hold it. */
@@ -121,7 +121,7 @@ export function drawDifference({ here, there }: Difference, side: keyof Differen
       ? html`<span class=${one.at > now ? "soft" : ""}><time>${seconds(one.at)}</time> ${one.at > now ? "(to come) " : ""}${one.text}</span>`
       : nothing;
   if (!here.step && !there.step) return [line(act), html`<span class="soft">Nothing came of it.</span>`];
-  // The same step in both runs differs by what cannot be told, such as how long its messages take.
+  // Steps with the same text differ only in details that the text omits, such as the latency of their messages.
   if (here.step?.text === there.step?.text)
     return [line(act), html`<span class="soft">The same happens in both runs, at other times.</span>`];
   return [line(act), line(step)];

@@ -1,4 +1,5 @@
 // “Same faults, two protocols”: this run, and beside it the run that another protocol has under the same acts. Both go by one clock.
+// An act is something that the user did to the cluster, such as a crash. A claim is a property that a protocol states about itself.
 
 import { css, html, LitElement, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
@@ -97,7 +98,7 @@ export class TwoProtocols extends LitElement {
 
   #engines: { readonly companion: Companion; readonly worker: ExtrasWorker } | null = null;
   /** What the other run was made from. Every change of this run comes with a new configuration. */
-  #made: { readonly config: View["config"]; readonly code: string } | null = null;
+  #otherRunSource: { readonly config: View["config"]; readonly code: string } | null = null;
   #isFollowing = false;
 
   /** Creates the companion, a second engine that holds the other run, and the worker that writes that run's script. */
@@ -107,7 +108,7 @@ export class TwoProtocols extends LitElement {
     const refuse = () =>
       this.connection.say(`${this.other.title} is only shown. What you do to ${this.name} is done to it too.`);
     this.#engines = { companion: new Companion(refuse), worker: new ExtrasWorker() };
-    this.#made = null;
+    this.#otherRunSource = null;
   }
 
   /** Ends the workers that were made for the other run. */
@@ -124,8 +125,8 @@ export class TwoProtocols extends LitElement {
   }
 
   /** Whether the other run was made, or is being made, from the current state of this run and the current code of `other`. */
-  get #isMade(): boolean {
-    return this.#made?.config === this.view.config && this.#made.code === this.other.code;
+  get #isOtherRunCurrent(): boolean {
+    return this.#otherRunSource?.config === this.view.config && this.#otherRunSource.code === this.other.code;
   }
 
   /** Makes the other run anew if this one has changed, and moves it to the moment shown. Moments that pass meanwhile are skipped. */
@@ -133,10 +134,12 @@ export class TwoProtocols extends LitElement {
     if (this.#isFollowing) return;
     this.#isFollowing = true;
     try {
-      while (this.#engines && !(this.#isMade && (this.problem || this.view === this.pair?.here))) {
+      // Repeats until the element is removed, or the other run is current and has either failed or caught up with the view.
+      while (this.#engines && !(this.#isOtherRunCurrent && (this.problem || this.view === this.pair?.here))) {
         const { companion, worker } = this.#engines;
-        if (!this.#isMade) await this.#make(companion, worker);
+        if (!this.#isOtherRunCurrent) await this.#openOtherRun(companion, worker);
         const here = this.view;
+        // The runs have no step in common (-1), so only their times are matched.
         if ((await companion.follow(here, -1)) && companion.view) this.pair = { here, there: companion.view };
       }
     } catch (error) {
@@ -147,11 +150,11 @@ export class TwoProtocols extends LitElement {
   }
 
   /** Opens the run of the other protocol, with the acts of this one, in the second engine. */
-  async #make(companion: Companion, { extras }: ExtrasWorker) {
+  async #openOtherRun(companion: Companion, { extras }: ExtrasWorker) {
     const { config, frame, now } = this.view;
     const { code } = this.other;
-    if (code !== this.#made?.code) this.pair = null;
-    this.#made = { config, code };
+    if (code !== this.#otherRunSource?.code) this.pair = null;
+    this.#otherRunSource = { config, code };
     this.problem = null;
     const [script] = await Promise.all([this.connection.script(frame.moment.branch), extras.allowPrograms()]);
     const rerun = await extras.withProtocol(script, code, config.protocol?.nodes ?? 0);
@@ -171,12 +174,12 @@ export class TwoProtocols extends LitElement {
         <button title="Show only ${this.name} again" @click=${() => this.dispatchEvent(new CustomEvent("sb-close"))}>Close the comparison</button>
       </div>
       ${this.problem ? html`<p class="problem" role="alert">${this.problem}</p>` : nothing}
-      <div class="both">${this.#side(this.name, here, null)} ${this.#side(other.title, there, this.#engines?.companion ?? null)}</div>
-      ${there ? this.#answers(here, there) : nothing}`;
+      <div class="both">${this.#drawSide(this.name, here, null)} ${this.#drawSide(other.title, there, this.#engines?.companion ?? null)}</div>
+      ${there ? this.#drawAnswers(here, there) : nothing}`;
   }
 
   /** Draws one cluster with its claims and its costs. `companion` is null for this run, and `view` is null while the other run is made. */
-  #side(name: string, view: View | null, companion: Companion | null) {
+  #drawSide(name: string, view: View | null, companion: Companion | null) {
     const refuse = companion?.refuseInput ?? nothing;
     return html`<section role="group" aria-label=${name}>
       <h2>${name}</h2>
@@ -184,14 +187,14 @@ export class TwoProtocols extends LitElement {
         view
           ? html`<sb-stage fits .connection=${companion ?? this.connection} .view=${view} .playing=${this.connection.playing} .theme=${this.theme}
                 @click=${refuse} @keydown=${refuse} @sb-select=${refuse}></sb-stage>
-              <div><p class="spent">${spent(view)}</p><ul aria-label="Claims">${view.checks.map(drawClaim)}</ul></div>`
+              <div><p class="spent">${describeCosts(view)}</p><ul aria-label="Claims">${view.checks.map(drawClaim)}</ul></div>`
           : html`<p class="soft" role="status" ?hidden=${this.problem !== null}>Running it under the same faults…</p>`
       }
     </section>`;
   }
 
   /** Draws the latest requests of both runs, with the answer that each run gave. */
-  #answers(here: View, there: View) {
+  #drawAnswers(here: View, there: View) {
     const answers = [here, there].map((view) => new Map(clientOf(view)?.fields));
     // Reads the number that follows the first character of a request's label, to sort the newest first.
     const number = (request: string) => Number.parseInt(request.slice(1), 10);
@@ -206,7 +209,7 @@ export class TwoProtocols extends LitElement {
   }
 }
 
-/** Draws a claim with a sign: it holds, it is broken, or it has yet to come true. */
+/** Draws a claim with a sign: it is broken, it holds, or it has yet to come true. `claim.soNow` says whether it is true at this moment. */
 function drawClaim({ name, violation, claim }: Check) {
   if (violation)
     return html`<li class="broken"><span aria-hidden="true">✕</span> ${name}: broken at ${seconds(violation.at)}</li>`;
@@ -218,7 +221,7 @@ function drawClaim({ name, violation, claim }: Check) {
 }
 
 /** Says how many requests a run has answered so far, how many messages it has sent, and the median wait for an answer. */
-function spent(view: View): string {
+function describeCosts(view: View): string {
   const { messages = 0, median = null } = view.frame.protocol ?? {};
   const waited = median === null ? "" : `half of the answers within ${span(median)}`;
   return [clientOf(view)?.role, count(messages, "message"), waited].filter(Boolean).join(" · ");

@@ -1,13 +1,15 @@
 // A story beside the run: two-phase commit beside Raft, for example. Both go on by one clock, and each begins at a moment of its own.
+// A story is a scripted run with a narration. A scene, or beat, is the text that it shows at one moment. `Listed` is a story's entry in the
+// list of stories, and a `Tale` is a story that is open in the second engine (`Companion`).
 
 import type { Listed } from "../connection/stories.js";
-import { run } from "../lessons/program.js";
+import { run as runStory } from "../lessons/program.js";
 import { isReached, type Place, type Scene, scenes } from "../view-model/narration.js";
 import { protocolIn } from "../view-model/saved.js";
 import type { View } from "../view-model/view.js";
 import type { Companion } from "./companion.js";
 
-/** What stands beside a run about two-phase commit, unless the user chooses something else, and beside a run of Raft. */
+/** The default stories to compare with: `RAFT` for a run of two-phase commit, and `TWO_PHASE_COMMIT` for a run of Raft. */
 const RAFT = "raft/election";
 export const TWO_PHASE_COMMIT = "two-phase-commit/blocked";
 
@@ -24,7 +26,7 @@ export interface Tale {
 
 /** Opens a story in the second engine. Its first scene after a fault is aligned with this run's time `now` (microseconds). */
 export async function openTale(companion: Companion, listed: Listed, now: number): Promise<Tale> {
-  const story = await run(listed);
+  const story = await runStory(listed);
   await companion.openScript(story.script, protocolIn(story.script) ? "run" : null);
   const all = scenes(story);
   const fault = companion.view?.marks.find(({ kind }) => kind === "fault");

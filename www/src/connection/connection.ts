@@ -1,4 +1,8 @@
 // The page's connection to the engine: it plays, seeks, acts, and has the view that panels draw. The engine alone decides what happens next.
+// The base classes (`Player`, `Turns`) provide: `exclusive(label, work)`, which runs one piece of work with the engine at a time;
+// `ask(true)`, the request for all data that the page shows; `take`, `keep` and `opened`, which show an answer of the engine; `say`, which
+// shows a notice; and `restorable`, the run's script after its last change. A story is a scripted run with a narration, questions and
+// perhaps a task.
 
 import type {
   Action,
@@ -30,8 +34,11 @@ export { Handled } from "./turns.js";
 /** The real time of a look ahead for a quiz, whose answer must be whole. */
 const FORESEE_BUDGET_MS = 5_000;
 
-/** So many runs can be gone back to. */
-const MOST_LEFT = 8;
+/** The real time that a newly opened protocol may replay before anything of it is shown. */
+const FIRST_SEEK_BUDGET_MS = 100;
+
+/** The visitor can go back to at most this many replaced runs. */
+const MAX_REPLACED_RUNS = 8;
 
 export class Connection extends Player {
   /** The open story. */
@@ -43,13 +50,13 @@ export class Connection extends Player {
   /** The visitor's runs whose place something else has taken, the last one last. */
   left: readonly Left[] = [];
 
-  /** What was done last, and the step after it. */
-  #last = { deed: "", step: 0 };
+  /** The last actions as JSON, and the number of the step after them. */
+  #lastAction = { json: "", step: 0 };
   /** Whether the run is the visitor's own: begun or brought by them, or changed in free play. */
-  #isMine = false;
+  #isOwnRun = false;
   #defaults: Config | null = null;
   /** Whether a new engine is opening a run. */
-  #opening = false;
+  #isOpening = false;
 
   // ── Opening ────────────────────────────────────────────────────────────────────────────────────────────────────
 
@@ -57,9 +64,9 @@ export class Connection extends Player {
   start(changes: Partial<Config> = {}): Promise<void> {
     return this.exclusive("starting", async () => {
       if (this.view !== null) return;
-      await this.#begin({ ...(await this.defaults()), ...changes });
-      // Until something is done to it, it is nobody's.
-      this.#isMine = false;
+      await this.#openNew({ ...(await this.defaults()), ...changes });
+      // The default run becomes the visitor's own only when they change it.
+      this.#isOwnRun = false;
     });
   }
 
@@ -71,37 +78,37 @@ export class Connection extends Player {
 
   /** Opens a new run. A protocol in the configuration runs without a question. Throws if the engine refuses the configuration. */
   open(config: Config): Promise<void> {
-    return this.exclusive("opening a new run", () => this.#begin(config));
+    return this.exclusive("opening a new run", () => this.#openNew(config));
   }
 
   /**
    * Opens a new run with this configuration, closes any story, and plays. If the servers run the visitor's own Raft, the visitor can go
    * back to the previous run.
    */
-  async #begin(config: Config): Promise<void> {
-    const now = this.#now();
+  async #openNew(config: Config): Promise<void> {
+    const previous = this.#savedOwnRun();
     const consent = config.protocol ? "run" : null;
     this.engine.interprets ||= consent !== null;
     this.opened(await this.engine.call((host) => host.open(config, this.ask(true, null)), LONG_CALL_MS), consent);
-    // A new run replaces the one before it. A program of the visitor's only borrows the stage.
-    if (config.program) this.#leave(now);
-    this.#isMine = true;
+    // An ordinary new run discards the previous one. A run of the visitor's own Raft keeps it, so that they can go back.
+    if (config.program) this.#rememberReplaced(previous);
+    this.#isOwnRun = true;
     this.story = null;
     this.play();
   }
 
   /** Returns the current run and its moment, so that it can be reopened later; null if it is not the visitor's own run. */
-  #now(): Left | null {
+  #savedOwnRun(): Left | null {
     const { view, story } = this;
-    if (!view || !this.restorable || !this.#isMine || (story && !story.isQuiz)) return null;
+    if (!view || !this.restorable || !this.#isOwnRun || (story && !story.isQuiz)) return null;
     const { at, step } = view.frame.moment;
     return { ...this.restorable, at, step };
   }
 
   /** Adds `run`, unless it is null, to the runs that the visitor can go back to. Marks the open run as not the visitor's own. */
-  #leave(run: Left | null): void {
-    if (run) this.left = [...this.left, run].slice(-MOST_LEFT);
-    this.#isMine = false;
+  #rememberReplaced(run: Left | null): void {
+    if (run) this.left = [...this.left, run].slice(-MAX_REPLACED_RUNS);
+    this.#isOwnRun = false;
   }
 
   /**
@@ -135,7 +142,7 @@ export class Connection extends Player {
     const load = () => this.#load(script, programs);
     this.opened(await (programs === "run" ? this.#inFreshEngine(load) : load()), programs);
     this.story = null;
-    this.#isMine = true;
+    this.#isOwnRun = true;
     await this.seekNow(at, step, "Replaying your run");
   }
 
@@ -151,15 +158,15 @@ export class Connection extends Player {
       if (how === null && programs.length > 0) return this.askFirst({ json, programs });
       const consent = programs.length > 0 ? how : null;
       const load = () => this.#load(json, consent);
-      const now = this.#now();
+      const previous = this.#savedOwnRun();
       this.opened(await (consent === "run" ? this.#inFreshEngine(load) : load()), consent);
-      this.#leave(now);
-      this.#isMine = true;
+      this.#rememberReplaced(previous);
+      this.#isOwnRun = true;
       this.story = null;
       const saved = consent === "refuse" ? null : savedMoment(json);
       if (saved !== null) await this.seekNow(saved.at, saved.step, "Replaying the run");
       this.pause();
-      // The headline tells of a broken property by itself, but not of a test that waited in vain.
+      // The page shows a broken property by itself. Any other failure saved in the script, such as a test's time-out, needs a notice.
       const failure = this.view?.checks.every(({ holds }) => holds) && !this.notice ? failureIn(json) : null;
       if (failure) this.say(`${sentence(failure.why)} Step back to see how it came to that.`);
     });
@@ -172,7 +179,7 @@ export class Connection extends Player {
   async openFound(json: string, how: "run" | null = null): Promise<void> {
     try {
       await this.openScript(json, how);
-      this.#isMine = false;
+      this.#isOwnRun = false;
     } catch (error) {
       this.tellError(error);
     }
@@ -184,30 +191,33 @@ export class Connection extends Player {
    */
   openProtocol(script: string, to: { at: Micros; step?: number }): Promise<void> {
     return this.exclusive("opening the protocol", async () => {
-      const now = this.view?.config.protocol ? null : this.#now();
+      const previous = this.view?.config.protocol ? null : this.#savedOwnRun();
       const answer = await this.#load(script, "run");
-      const there = this.engine.call((host) => host.seek(to.at, to.step, 100, this.ask(true, null)), LONG_CALL_MS);
+      const seeking = this.engine.call(
+        (host) => host.seek(to.at, to.step, FIRST_SEEK_BUDGET_MS, this.ask(true, null)),
+        LONG_CALL_MS,
+      );
       // The beginning of the run is not shown, so that the stage does not flicker at each pause in typing.
-      this.opened({ ...answer, ...(await there) }, "run");
-      this.#leave(now);
-      this.#isMine = true;
+      this.opened({ ...answer, ...(await seeking) }, "run");
+      this.#rememberReplaced(previous);
+      this.#isOwnRun = true;
       this.story = null;
       await this.seekNow(to.at, to.step, "Running the protocol");
     });
   }
 
   /**
-   * Opens the run of a story at one of its moments. What comes later has not been run, so nothing on the page can give it away. A protocol
-   * in it runs without a question, because it has run already when the story was told.
+   * Opens a story's run (`script`), paused at the moment `from`. Later steps are not run yet, so the page cannot reveal answers. A protocol
+   * in the script runs without the user's consent, because it ran already when the story was loaded.
    */
   openStory(story: OpenStory, script: string, from: Place): Promise<void> {
     return this.exclusive("opening a story", async () => {
-      const now = this.#now();
+      const previous = this.#savedOwnRun();
       const consent = protocolIn(script) ? "run" : null;
       const answer = await this.#load(script, consent);
       this.pause();
       this.foreign = null;
-      if (this.story === null || this.story.isQuiz) this.#leave(now);
+      if (this.story === null || this.story.isQuiz) this.#rememberReplaced(previous);
       this.story = story;
       this.opened(answer, consent);
       await this.seekNow(from.at, from.step, "Opening the story");
@@ -226,15 +236,15 @@ export class Connection extends Player {
    */
   toggle(): void {
     // To play on would give the answer away.
-    const isAsked = this.view !== null && !this.story?.isQuiz && !!this.story?.asked(this.view);
+    const hasOpenQuestion = this.view !== null && !this.story?.isQuiz && !!this.story?.asked(this.view);
     if (this.playing) this.pause();
-    else if (isAsked && this.story?.picked === null) this.say("Choose an answer first, or skip the question.");
+    else if (hasOpenQuestion && this.story?.picked === null) this.say("Choose an answer first, or skip the question.");
     else if (!this.story?.goOn()) this.play();
   }
 
   /** Closes the open story or quiz. Its run stays open for free play. What the story did is not announced as an achievement (“feat”). */
   endStory(): void {
-    // What a story did is not the visitor's feat. A quiz only asks.
+    // A quiz changes nothing in the run, so the achievements during a quiz are the visitor's own.
     if (!this.story?.isQuiz) this.featsAfter = Number.POSITIVE_INFINITY;
     this.story = null;
     this.changed();
@@ -253,7 +263,7 @@ export class Connection extends Player {
     const old = this.engine;
     this.engine = new Engine();
     this.engine.interprets = true;
-    this.#opening = true;
+    this.#isOpening = true;
     try {
       const opened = await open();
       old.discard();
@@ -265,13 +275,13 @@ export class Connection extends Player {
       const why = error instanceof GivenUp ? "Cancelled" : `The engine stopped (${error.message})`;
       throw new Error(`${why} before the run was open. The previous run is still open.`);
     } finally {
-      this.#opening = false;
+      this.#isOpening = false;
     }
   }
 
   /** Cancels the long operation that is under way: opening a run, seeking or running ahead. */
   override cancel(): void {
-    if (this.#opening) this.engine.giveUp();
+    if (this.#isOpening) this.engine.giveUp();
     else super.cancel();
   }
 
@@ -312,8 +322,9 @@ export class Connection extends Player {
     const { view, story } = this;
     const allowed = view && story?.allowed(view);
     if (!view || !allowed) return true;
-    // While time stands still, a deed shows little of what comes of it, and a second click would cost another of the allowed acts.
-    const isAgain = this.#last.deed === JSON.stringify(actions) && this.#last.step === view.frame.moment.step;
+    // In a paused run an action has no visible effect yet. A second click is refused, because it would use up another allowed action.
+    const isAgain =
+      this.#lastAction.json === JSON.stringify(actions) && this.#lastAction.step === view.frame.moment.step;
     const why = isAgain ? "You have just done this. Let time go on to see what comes of it." : allowed.refusal(actions);
     if (why !== null) this.say(why);
     return why === null;
@@ -323,8 +334,8 @@ export class Connection extends Player {
   enact(...actions: Action[]): Promise<void> {
     const label = actions.map(describe).join(", ");
     return this.exclusive(label, async () => {
-      await this.#act(actions);
-      this.#last = { deed: JSON.stringify(actions), step: this.view?.frame.moment.step ?? 0 };
+      await this.#applyActions(actions);
+      this.#lastAction = { json: JSON.stringify(actions), step: this.view?.frame.moment.step ?? 0 };
       this.acted(actions);
     });
   }
@@ -349,10 +360,11 @@ export class Connection extends Player {
         const actions = wanted(this.view);
         if (actions !== null) {
           this.setBusy(null);
-          if (this.#allows(actions)) await this.#act(actions);
+          if (this.#allows(actions)) await this.#applyActions(actions);
           return true;
         }
-        this.take(await this.after((run) => run.step(), this.ask(i % 20 === 19)));
+        const refreshesPanels = i % 20 === 19;
+        this.take(await this.after((run) => run.step(), this.ask(refreshesPanels)));
         if (i > 40) this.setBusy({ label, fraction: i / most });
       }
       this.setBusy(null);
@@ -370,10 +382,10 @@ export class Connection extends Player {
    * Applies actions to the run in order, and has the achievements (“feats”) that follow announced. Without an open story, the run becomes
    * the visitor's own.
    */
-  async #act(actions: readonly Action[]): Promise<void> {
+  async #applyActions(actions: readonly Action[]): Promise<void> {
     this.featsAfter = Math.min(this.featsAfter, this.view?.frame.moment.step ?? 0);
-    this.#isMine ||= this.story === null;
-    await this.#change(async (run) => {
+    this.#isOwnRun ||= this.story === null;
+    await this.#changeRun(async (run) => {
       for (const action of actions) await run.act(action);
     });
   }
@@ -381,9 +393,9 @@ export class Connection extends Player {
   /** Submits a MapReduce job. If the job has a user program, the interpreter is loaded first. */
   submit(job: JobInput): Promise<void> {
     return this.exclusive("submitting a job", async () => {
-      const own = typeof job.app === "object" && "script" in job.app;
-      if (own) await this.#admitPrograms();
-      await this.#change((run) => run.submit(job), LONG_CALL_MS, own ? "run" : this.programs);
+      const hasUserProgram = typeof job.app === "object" && "script" in job.app;
+      if (hasUserProgram) await this.#admitPrograms();
+      await this.#changeRun((run) => run.submit(job), LONG_CALL_MS, hasUserProgram ? "run" : this.programs);
     });
   }
 
@@ -392,7 +404,7 @@ export class Connection extends Player {
     return this.exclusive("switching branches", async () => {
       const target = this.view?.branches.find((branch) => branch.id === id);
       this.featsAfter = Number.POSITIVE_INFINITY;
-      await this.#change((run) => run.switchBranch(id));
+      await this.#changeRun((run) => run.switchBranch(id));
       const to = target?.forkedAt ?? target?.end;
       if (to) await this.seekNow(to.at, to.step, "Replaying the branch");
     });
@@ -403,7 +415,7 @@ export class Connection extends Player {
     return this.exclusive("starting a branch", async () => {
       this.pause();
       const texts = await textsIn(json);
-      await this.#change((run) => run.branchAs(json, texts, label), LONG_CALL_MS);
+      await this.#changeRun((run) => run.branchAs(json, texts, label), LONG_CALL_MS);
       const saved = savedMoment(json);
       if (saved !== null) await this.seekNow(saved.at, saved.step, "Replaying the branch");
     });
@@ -491,8 +503,9 @@ export class Connection extends Player {
    * Changes the run by calling `act`, shows the result, and stores the new script with the consent `programs`. `patience` is the time-out
    * in milliseconds.
    */
-  async #change(act: (run: Run) => Promise<unknown>, patience?: number, programs = this.programs): Promise<void> {
-    this.keep(await this.after(act, this.ask(true), patience, true), programs);
+  async #changeRun(act: (run: Run) => Promise<unknown>, patience?: number, programs = this.programs): Promise<void> {
+    const withScript = true;
+    this.keep(await this.after(act, this.ask(true), patience, withScript), programs);
   }
 
   /** Replaces an engine that crashed, hung or was cancelled, and restores the run. `label` names the interrupted work in the notice. */

@@ -10,9 +10,10 @@ export class DiagramWorker {
   #diagram: Remote<Diagram> | null = null;
 
   /**
-   * Replays the run part of the way to the moment `to`; call it until `seen` in the answer is not null. `seen` then has the events between
-   * `from` and `until` (microseconds). Pass null as `run` if the run has not changed since the last call. The answer also has the time that
-   * the replay has `reached`, the `outages` of nodes, and the `words` that name the kinds of event.
+   * Replays a run for a limited real time, and returns the diagram's data so far. Call it again until `seen` is not null.
+   * `run` is the run to replay, or null if it has not changed. `to` is the moment at which the replay ends.
+   * In the result, `seen` has the events between `from` and `until` (microseconds), `reached` is the time replayed so far, `outages` are
+   * the times when nodes were down, and `words` are the names of the kinds of event.
    */
   async look({ run, to, from, until }: { run: SavedRun | null; to: Place; from: number; until: number }) {
     const { extras } = this.#worker;

@@ -17,45 +17,49 @@ let handleCount = 0;
 /** A worker that runs the extras. It starts at the first call. After a trap or a time-out the next call starts another one. */
 export class ExtrasWorker {
   readonly engine = new Engine();
-  readonly extras = this.#remote(null, []) as Extras;
+  readonly extras = this.#makeProxy(null, []) as Extras;
 
   /** `patience` is the time-out of each call in milliseconds. */
   constructor(readonly patience = 60_000) {}
 
   /** Returns a proxy that forwards calls to the worker. `path` lists the property names from `target`, or from the module if null. */
-  #remote(target: Handle | null, path: readonly string[]): object {
+  #makeProxy(target: Handle | null, path: readonly string[]): object {
     return new Proxy(class {}, {
       // Without `then`, `await` does not take the proxy for a promise.
       get: (_, name) =>
-        typeof name === "symbol" || name === "then" ? undefined : this.#remote(target, [...path, name]),
-      apply: (_, _this, values) => this.#call({ target, path, isConstructor: false }, values),
-      construct: (_, values) => this.#call({ target, path, isConstructor: true }, values),
+        typeof name === "symbol" || name === "then" ? undefined : this.#makeProxy(target, [...path, name]),
+      apply: (_, _this, args) => this.#call({ target, path, isConstructor: false }, args),
+      construct: (_, args) => this.#call({ target, path, isConstructor: true }, args),
     });
   }
 
   /**
-   * Calls a function of the extras in the worker. `values` are the arguments: plain data, remote objects of this worker, or callbacks that
+   * Calls a function of the extras in the worker. `args` are the arguments: plain data, remote objects of this worker, or callbacks that
    * return nothing. After a trap or a time-out the worker is discarded, and the error is thrown.
    */
-  async #call(call: Omit<Call, "result">, values: readonly unknown[]): Promise<unknown> {
-    let isOver = false;
-    const sent = values.map((value) => {
+  async #call(call: Omit<Call, "result">, args: readonly unknown[]): Promise<unknown> {
+    let hasAnswered = false;
+    const transferable = args.map((value) => {
       if (typeof value !== "function") return value;
       // A callback has a channel of its own, so its message can come after the answer. It is ignored then.
-      return handles.get(value) ?? proxy((...said: unknown[]) => void (isOver || value(...said)));
+      return handles.get(value) ?? proxy((...callbackArgs: unknown[]) => void (hasAnswered || value(...callbackArgs)));
     });
     try {
+      // If the call returns a WebAssembly object, the worker keeps it under this handle and answers with the handle.
       const result = { wasmObject: ++handleCount };
-      const answer = await this.engine.call((host) => host.callExtras({ ...call, result }, ...sent), this.patience);
+      const answer = await this.engine.call(
+        (host) => host.callExtras({ ...call, result }, ...transferable),
+        this.patience,
+      );
       if (!isHandle(answer)) return answer;
-      const object = this.#remote(answer, []);
+      const object = this.#makeProxy(answer, []);
       handles.set(object, answer);
       return object;
     } catch (error) {
       if (error instanceof EngineLost && !(error instanceof GivenUp)) this.engine.discard();
       throw error;
     } finally {
-      isOver = true;
+      hasAnswered = true;
     }
   }
 }

@@ -51,29 +51,31 @@ class GuestTests extends Search {
     return [...this.tallies.values()].flatMap((tally) => tally.findings);
   }
 
-  /** Clears the results, and runs these tasks on the open guest in several workers. `foundFirst` is called for the first failure. */
-  async run(tasks: readonly Task[], foundFirst: (finding: Finding) => void): Promise<void> {
+  /** Clears the results, and runs these tasks on the open guest in several workers. `onFirstFailure` is called for the first failure. */
+  async run(tasks: readonly Task[], onFirstFailure: (finding: Finding) => void): Promise<void> {
     this.tallies.clear();
     const program = guest.raft?.name ?? "";
     const waiting = tasks.values();
     let done = 0;
-    const report = ({ kind, name }: Task) => {
-      const now = kind === "trial" ? "" : `, now ${inYears(name, mit.years ?? "since-2025")}`;
-      this.report({ words: `${done} of ${count(tasks.length, "run")}${now}`, done, of: tasks.length });
+    // Shows the number of finished runs, and the test's name as it is in the user's year of MIT's course.
+    const showProgress = ({ kind, name }: Task) => {
+      const currentTest = kind === "trial" ? "" : `, now ${inYears(name, mit.years ?? "since-2025")}`;
+      this.report({ words: `${done} of ${count(tasks.length, "run")}${currentTest}`, done, of: tasks.length });
     };
-    const takeTasks = async (extras: Extras) => {
+    // Runs tasks in one worker until none is left. All workers share the iterator `waiting`. Throws if the guest cannot be a server at all.
+    const runWaitingTasks = async (extras: Extras) => {
       for (const task of waiting) {
-        report(task);
+        showProgress(task);
         const finding = await runTask(extras, program, task);
         const refusal = refusalIn(finding?.why ?? "");
         if (refusal) throw new Error(refusal);
-        if (finding && this.findings.length === 0) foundFirst(finding);
-        this.#count(task, finding);
+        if (finding && this.findings.length === 0) onFirstFailure(finding);
+        this.#record(task, finding);
         done++;
-        report(task);
+        showProgress(task);
       }
     };
-    await this.work((crew) => Promise.all(crew.map(takeTasks)));
+    await this.work((workers) => Promise.all(workers.map(runWaitingTasks)));
   }
 
   /** Cancels any running tests, and clears all results and the error. */
@@ -84,7 +86,7 @@ class GuestTests extends Search {
   }
 
   /** Adds one run to the results of its test. `finding` is the failure; null if the run passed. */
-  #count({ name }: Task, finding: Finding | null) {
+  #record({ name }: Task, finding: Finding | null) {
     const { passed, findings } = this.tallies.get(name) ?? { passed: 0, findings: [] };
     this.tallies.set(name, finding ? { passed, findings: [...findings, finding] } : { passed: passed + 1, findings });
   }
@@ -98,7 +100,7 @@ async function runTask(extras: Extras, program: string, task: Task): Promise<Fin
     switch (kind) {
       case "test": {
         const { report, script } = await extras.run(name, seed, [], [], program);
-        // An unlucky test says nothing about the program.
+        // Only the verdict "failed" counts. The verdict "unlucky" can also happen to a correct program.
         return report.verdict.kind === "failed" ? { task, why: report.verdict.failure.why, script } : null;
       }
       case "trial": {

@@ -1,4 +1,6 @@
 // The history in the history panel: its source, its operations and the verdict.
+// A history is the list of client operations with their times and results. `work`, of the base class, runs a task in a worker, whose
+// WebAssembly module is `extras`. `report` shows the progress.
 
 import type { History, HistoryOperation, HistoryOptions, JudgedHistory, LabTest, TestRecord } from "splitbrain/extras";
 import { count } from "../parse-and-format/format.js";
@@ -41,7 +43,7 @@ class Histories extends Search {
 
   protected override readonly patience = Number.POSITIVE_INFINITY;
   protected override readonly keepsWorkers = true;
-  #steps = FIRST_STEPS;
+  #maxSteps = FIRST_STEPS;
   /** The history that was read last, with its source and the worker that has it. */
   #opened: { readonly history: Remote<History>; readonly source: Source; readonly extras: Extras } | null = null;
 
@@ -49,13 +51,13 @@ class Histories extends Search {
   open(source: Source, isLater = false): Promise<void> {
     this.source = source;
     if (!isLater) Object.assign(this, { operations: [], record: null, tests: [], judged: null });
-    this.#steps = FIRST_STEPS;
+    this.#maxSteps = FIRST_STEPS;
     return this.judge();
   }
 
   /** Checks the history again from the beginning, with ten times the limit on search steps. */
   goOn(): Promise<void> {
-    this.#steps *= 10;
+    this.#maxSteps *= 10;
     return this.judge();
   }
 
@@ -63,14 +65,14 @@ class Histories extends Search {
   judge(): Promise<void> {
     this.stopped = false;
     return this.work(async ([extras]) => {
-      const history = await this.#read(extras);
+      const history = await this.#loadHistory(extras);
       // A test of Raft has no operations. To call that linearizable would sound as if the test had passed.
       if (this.record && this.operations.length === 0) return;
-      const of = this.#steps;
-      this.report({ words: "Judging it", done: 0, of });
-      this.judged = await history.judge(of, (done, decided, keys) => {
+      const maxSteps = this.#maxSteps;
+      this.report({ words: "Judging it", done: 0, of: maxSteps });
+      this.judged = await history.judge(maxSteps, (done, decided, keys) => {
         const ofKeys = keys > 1 ? `, ${decided} of ${keys} keys decided` : "";
-        this.report({ words: `Judging it: ${count(done, "step")}${ofKeys}`, done, of });
+        this.report({ words: `Judging it: ${count(done, "step")}${ofKeys}`, done, of: maxSteps });
       });
     });
   }
@@ -78,10 +80,12 @@ class Histories extends Search {
   /** Returns the history as the text of a file in the format `form`; undefined after an error or a cancellation. */
   write(form: Form): Promise<string | undefined> {
     return this.work(async ([extras]) => {
-      const history = await this.#read(extras);
-      const of = this.#steps;
+      const history = await this.#loadHistory(extras);
+      const maxSteps = this.#maxSteps;
       this.report({ words: "Writing the file" });
-      return history.write(form, of, (done) => this.report({ words: "Judging it again, for the file", done, of }));
+      return history.write(form, maxSteps, (done) =>
+        this.report({ words: "Judging it again, for the file", done, of: maxSteps }),
+      );
     });
   }
 
@@ -89,7 +93,7 @@ class Histories extends Search {
   override cancel(): void {
     this.stopped = this.judged === null;
     // The next search takes ten times as many steps as this number.
-    this.#steps = Math.max(FIRST_STEPS, this.judged?.steps ?? 0);
+    this.#maxSteps = Math.max(FIRST_STEPS, this.judged?.steps ?? 0);
     super.cancel();
   }
 
@@ -108,7 +112,7 @@ class Histories extends Search {
    * Returns the worker's object for the history in `source`. If the worker lacks it, reads it, fills `operations`, `record` and `tests`,
    * and clears the verdict. Throws if there is no source.
    */
-  async #read(extras: Extras): Promise<Remote<History>> {
+  async #loadHistory(extras: Extras): Promise<Remote<History>> {
     const { source } = this;
     if (!source) throw new Error("No history is open.");
     const earlier = this.#opened?.extras === extras ? this.#opened : null;
@@ -117,11 +121,12 @@ class Histories extends Search {
     this.#opened = null;
     await earlier?.history.free();
     // Shows the progress of replaying a run to collect its operations.
-    const replayed = (done: number, _: number, of: number) => this.report({ words: "Running it again", done, of });
+    const showReplayProgress = (done: number, _: number, of: number) =>
+      this.report({ words: "Running it again", done, of });
     const history =
       source.kind === "text"
         ? await extras.readHistory(source.file, source.options, source.code)
-        : await extras.History.ofRun(source.script, await prepare(extras, source), source.programs, replayed);
+        : await extras.History.ofRun(source.script, await prepare(extras, source), source.programs, showReplayProgress);
     const [operations, record] = await Promise.all([history.operations(), history.record()]);
     Object.assign(this, { operations, record, tests: record?.test ? await extras.tests() : [], judged: null });
     this.#opened = { history, source, extras };
@@ -129,11 +134,11 @@ class Histories extends Search {
   }
 }
 
-const known = new WeakMap<Connection, Histories>();
+const historiesByConnection = new WeakMap<Connection, Histories>();
 
 /** Returns the state of the history panel for a cluster, and creates it at the first call. The state outlives the panel's element. */
 export function historiesOf(connection: Connection): Histories {
-  const histories = known.get(connection) ?? new Histories();
-  known.set(connection, histories);
+  const histories = historiesByConnection.get(connection) ?? new Histories();
+  historiesByConnection.set(connection, histories);
   return histories;
 }

@@ -3,7 +3,7 @@
 import type { Micros } from "splitbrain";
 import type { Consent } from "./turns.js";
 
-/** A run with the moment at which the visitor left it. */
+/** A run as a script, with the moment at which the visitor left it. */
 export interface Left {
   readonly script: string;
   readonly programs: Consent;

@@ -1,4 +1,7 @@
 // How the page goes through the time of a run: it plays, steps, seeks, and runs ahead.
+// The base class `Turns` provides: `exclusive(label, work)`, which runs one piece of work with the engine at a time; `ask(withPanels)`, the
+// request for the data that the page lacks; and `take(answer, now)`, which shows the engine's answer. A mark is a notable event, such as an
+// election.
 
 import type { Remote } from "comlink";
 import type { Micros } from "splitbrain";
@@ -33,18 +36,18 @@ export const LONG_CALL_MS = 60_000;
 export abstract class Player extends Turns {
   /** The speed, as its number in the list of speeds in `view-model/speed.ts`. */
   notch = DEFAULT_NOTCH;
-  /** Returns what automatic speed shows slowly besides the marks. The workshop of protocols sets it. */
+  /** Returns further stretches of time in which automatic speed is slow, besides those around marks. The protocol editor sets it. */
   followed: (view: View) => SlowStretch[] = () => [];
   /** Whether the user has given up what is under way. */
   protected cancelled = false;
   /** The time of the newest request to seek. */
   #seekingTo: number | null = null;
-  #raf = 0;
+  #animationFrame = 0;
   /** The moment at which playing stops. */
   #target: { at: Micros; step: number | undefined; since: number } | null = null;
   #lastTick = 0;
   /** When the panels were last refreshed. */
-  #panelsAt = 0;
+  #panelsRefreshedAt = 0;
 
   /** Starts playback: the run advances in every animation frame until it is paused. */
   play(): void {
@@ -52,13 +55,13 @@ export abstract class Player extends Turns {
     this.playing = true;
     this.dropInfo();
     this.#lastTick = performance.now();
-    this.#raf = requestAnimationFrame(this.#tick);
+    this.#animationFrame = requestAnimationFrame(this.#onAnimationFrame);
     this.changed();
   }
 
-  /** Plays to a moment and pauses there. Playback speeds up over time; `head` gives that a head start in real milliseconds. */
-  playTo(at: Micros, step?: number, head = 0): void {
-    this.#target = { at, step, since: performance.now() - head };
+  /** Plays to a moment and pauses there. Playback speeds up over time; `headStartMs` gives that a head start in real milliseconds. */
+  playTo(at: Micros, step?: number, headStartMs = 0): void {
+    this.#target = { at, step, since: performance.now() - headStartMs };
     this.play();
   }
 
@@ -86,7 +89,7 @@ export abstract class Player extends Turns {
   /** Stops playback without redrawing the page. */
   protected halt(): void {
     this.playing = false;
-    cancelAnimationFrame(this.#raf);
+    cancelAnimationFrame(this.#animationFrame);
   }
 
   /** Switches to a fixed speed. `notch` is the position of the speed slider; 0 is the slowest. */
@@ -103,43 +106,45 @@ export abstract class Player extends Turns {
   }
 
   /** Returns the virtual microseconds to play in `realMs`. At automatic speed it also moves the speed slider. */
-  #passing(realMs: number, view: View): number {
+  #virtualTimeFor(realMs: number, view: View): number {
     if (!this.auto) return virtualFor(realMs, this.notch);
     const { now, ahead } = view;
     const marks = [...nearby(view.marks, now), ...(ahead?.marks.filter(({ at }) => at > now) ?? [])];
     const stretches = [...slowStretches(marks), ...this.followed(view)];
+    // Playback slows down near each of the stretches, and also near the target.
     const target = this.#target;
     if (target) stretches.push({ from: target.at, to: target.at });
     const frameMs = Math.min(realMs, LONGEST_FRAME_MS);
-    const passing = paced(now, frameMs, stretches, calmPace(view.frame.job));
-    this.notch = nearestNotch(passing / frameMs / 1_000);
-    return passing;
+    const virtualMicros = paced(now, frameMs, stretches, calmPace(view.frame.job));
+    this.notch = nearestNotch(virtualMicros / frameMs / 1_000);
+    return virtualMicros;
   }
 
   /** Advances the run for one animation frame. `at` is the frame's timestamp in real milliseconds. */
-  readonly #tick = (at: number): void => {
+  readonly #onAnimationFrame = (at: number): void => {
     if (!this.playing) return;
-    this.#raf = requestAnimationFrame(this.#tick);
+    this.#animationFrame = requestAnimationFrame(this.#onAnimationFrame);
+    // The frame is skipped while the engine has other work.
     if (this.waiting > 0 || this.view === null) {
       this.#lastTick = at;
       return;
     }
     const target = this.#target;
-    const haste = target ? 1 + ((at - target.since) / TWICE_AS_FAST_MS) ** 2 : 1;
-    const passing = Math.round(this.#passing(Math.max(1, at - this.#lastTick), this.view) * haste);
+    const speedUp = target ? 1 + ((at - target.since) / TWICE_AS_FAST_MS) ** 2 : 1;
+    const virtualMicros = Math.round(this.#virtualTimeFor(Math.max(1, at - this.#lastTick), this.view) * speedUp);
     // An event that must be shown slowly may come at any time, so automatic speed goes no further than the page has looked ahead.
     const limit = this.auto ? (this.view.ahead?.until ?? this.view.now) : Number.POSITIVE_INFINITY;
-    const to = Math.min(this.view.now + passing, limit);
+    const to = Math.min(this.view.now + virtualMicros, limit);
     this.#lastTick = at;
     if (target && to >= target.at) {
       this.pause();
       void this.seek(target.at, target.step);
       return;
     }
-    const whole = this.#panelsAreDue(at);
+    const withPanels = this.#panelsAreDue(at);
     void this.exclusive("running", async () => {
       const answer = await this.engine.call(
-        (host) => host.seek(to, undefined, FRAME_BUDGET_MS, this.ask(whole)),
+        (host) => host.seek(to, undefined, FRAME_BUDGET_MS, this.ask(withPanels)),
         this.patience,
       );
       this.take(answer, answer.done ? to : answer.frame.moment.at);
@@ -199,9 +204,14 @@ export abstract class Player extends Turns {
 
   /**
    * Pauses playback, then runs as fast as possible until `goal` holds, for at most `within` microseconds of virtual time. It can be
-   * cancelled. The progress bar shows `label` and the result of `part`, from 0 to 1.
+   * cancelled. The progress bar shows `label` and the result of `progress`, from 0 to 1.
    */
-  runUntil(label: string, goal: (view: View) => boolean, within: Micros, part: (view: View) => number): Promise<void> {
+  runUntil(
+    label: string,
+    goal: (view: View) => boolean,
+    within: Micros,
+    progress: (view: View) => number,
+  ): Promise<void> {
     this.pause();
     return this.exclusive("running ahead", async () => {
       this.cancelled = false;
@@ -217,9 +227,9 @@ export abstract class Player extends Turns {
         );
         this.take(answer, answer.done ? to : answer.frame.moment.at);
         // Longer strides need fewer calls; shorter ones stop nearer to the goal.
-        const quick = answer.done && performance.now() - started < AHEAD_BUDGET_MS / 2;
-        stride = quick ? Math.min(LONGEST_STRIDE, stride * 2) : Math.max(SHORTEST_STRIDE, stride / 2);
-        this.setBusy({ label, fraction: part(this.view) });
+        const wasQuick = answer.done && performance.now() - started < AHEAD_BUDGET_MS / 2;
+        stride = wasQuick ? Math.min(LONGEST_STRIDE, stride * 2) : Math.max(SHORTEST_STRIDE, stride / 2);
+        this.setBusy({ label, fraction: progress(this.view) });
       }
       this.setBusy(null);
       const { now } = this.view ?? { now: 0 };
@@ -259,8 +269,8 @@ export abstract class Player extends Turns {
    * refresh.
    */
   #panelsAreDue(at: number, every = PANELS_EVERY_MS): boolean {
-    if (at - this.#panelsAt < every) return false;
-    this.#panelsAt = at;
+    if (at - this.#panelsRefreshedAt < every) return false;
+    this.#panelsRefreshedAt = at;
     return true;
   }
 }

@@ -1,4 +1,5 @@
 // Long work in workers of its own, with progress, cancelling and errors. It goes on while another panel is shown.
+// “Extras” is the WebAssembly module that a worker runs; a task calls its functions through a proxy.
 
 import type { ReactiveControllerHost } from "lit";
 import { errorText, sentence } from "../parse-and-format/format.js";
@@ -65,16 +66,17 @@ export abstract class Search {
     this.#workers = workers;
     this.problem = null;
     this.report({ words: "Starting…" });
-    let isLost = false;
+    let isEngineLost = false;
     try {
       return await task(workers.map(({ extras }) => extras) as [Extras, ...Extras[]]);
     } catch (error) {
-      isLost = error instanceof EngineLost;
+      isEngineLost = error instanceof EngineLost;
+      // If the workers were replaced, this task was cancelled, and must not change the state any more.
       if (workers === this.#workers) this.problem = this.explain(error);
       return undefined;
     } finally {
       if (workers === this.#workers) {
-        if (isLost || !this.keepsWorkers) this.#endWorkers();
+        if (isEngineLost || !this.keepsWorkers) this.#endWorkers();
         this.report(null);
       }
     }

@@ -9,15 +9,15 @@ import type { Text } from "../worker/contract.js";
 const EIGHTHS = 8;
 
 /** Fetches the chapters of Moby Dick at the first call, and remembers them. */
-const mobyDick = once(() => load("moby-dick", "The chapters of Moby Dick"));
+const mobyDick = once(() => fetchTexts("moby-dick", "The chapters of Moby Dick"));
 /** Fetches the collection of texts named “addresses” at the first call, and remembers it. */
-const addresses = once(() => load("addresses", "The addresses"));
+const addresses = once(() => fetchTexts("addresses", "The addresses"));
 
 /** Returns the texts in order. If they cannot be fetched, the error's message is shown to the user, and the next call tries again. */
 export async function bundledTexts(collection: Collection): Promise<Text[]> {
   if (collection === "addresses") return addresses();
   const chapters = await mobyDick();
-  return collection === "chapters" ? chapters : joined(chapters);
+  return collection === "chapters" ? chapters : joinIntoEighths(chapters);
 }
 
 /** Fetches and returns the bundled texts that the jobs in a script refer to by hash. */
@@ -26,7 +26,7 @@ export async function textsIn(script: string): Promise<Text[]> {
 }
 
 /** Joins the chapters to eight files with about the same number of chapters. */
-function joined(chapters: readonly Text[]): Text[] {
+function joinIntoEighths(chapters: readonly Text[]): Text[] {
   // The chapter's number, taken from its name.
   const number = (text: Text | undefined) => text?.name.replace(/^\D+/, "") ?? "";
   return Array.from({ length: EIGHTHS }, (_, i) => {
@@ -39,9 +39,9 @@ function joined(chapters: readonly Text[]): Text[] {
 }
 
 /** Fetches a file of texts. `title` names them in an error. */
-async function load(file: "moby-dick" | "addresses", title: string): Promise<Text[]> {
-  const from = await address(file);
-  const response = from ? await fetch(from).catch(() => null) : undefined;
+async function fetchTexts(file: "moby-dick" | "addresses", title: string): Promise<Text[]> {
+  const url = await address(file);
+  const response = url ? await fetch(url).catch(() => null) : undefined;
   if (response === null)
     throw new Error(`${title} could not be fetched. Check the connection, or paste a text of your own.`);
   if (!response?.ok) throw new Error(`${title} are missing from this site. Paste a text of your own.`);

@@ -7,9 +7,9 @@ import type { Busy, Notice, View } from "../view-model/view.js";
 import type { Answer, Ask } from "../worker/contract.js";
 import { Engine, EngineLost } from "./watchdog.js";
 
-const STEPS_AT_ONCE = 400;
+const MAX_STEPS_WHILE_PLAYING = 400;
 /** The page looks ahead again when it knows less than this much of the future, in microseconds. */
-const LOOK_AGAIN = 300_000;
+const MIN_LOOK_AHEAD = 300_000;
 /** After this many milliseconds a call that runs user programs can be cancelled. */
 export const SLOW_MS = 700;
 
@@ -31,13 +31,13 @@ export abstract class Turns {
   attempts = false;
   /** Whether the view has how clients were served over time. */
   service = false;
-  /** Feats that happened after this step are told: those since the visitor's first act, or since the last one was dismissed. */
+  /** The visitor's achievements (“feats”, such as a split vote) are announced only if they happened after this step. */
   featsAfter = Number.POSITIVE_INFINITY;
 
   protected readonly changed: () => void;
   protected engine = new Engine();
   #queue: Promise<unknown> = Promise.resolve();
-  #opened = 0;
+  #runsOpened = 0;
   protected waiting = 0;
   /** The run after its last successful change. After a trap a new engine starts from it. The consent to its programs is part of it. */
   protected restorable: { readonly script: string; readonly programs: Consent } | null = null;
@@ -88,7 +88,7 @@ export abstract class Turns {
   protected exclusive<T>(label: string, work: () => Promise<T>): Promise<T> {
     this.waiting++;
     const turn = this.#queue
-      .then(() => this.#shown(label, work))
+      .then(() => this.#withProgressBar(label, work))
       .catch(async (error: unknown) => {
         if (error instanceof EngineLost) await this.recover(label, error);
         else this.say(sentence(errorText(error)), "error");
@@ -96,8 +96,8 @@ export abstract class Turns {
         throw new Handled(error);
       });
     // Counts this work as done. Passed for a failure too, it handles the error: a notice has shown it, so callers need not catch it.
-    const leave = () => this.waiting--;
-    this.#queue = turn.then(leave, leave);
+    const markDone = () => this.waiting--;
+    this.#queue = turn.then(markDone, markDone);
     return turn;
   }
 
@@ -105,18 +105,18 @@ export abstract class Turns {
    * Runs `work`. If it takes longer than `SLOW_MS` while user programs may run, shows a progress bar named `label`, so that the user can
    * cancel.
    */
-  async #shown<T>(label: string, work: () => Promise<T>): Promise<T> {
-    let shown = false;
+  async #withProgressBar<T>(label: string, work: () => Promise<T>): Promise<T> {
+    let isBarShown = false;
     const timer = setTimeout(() => {
       if (!this.engine.interprets || this.busy !== null) return;
-      shown = true;
+      isBarShown = true;
       this.setBusy({ label: sentence(label).slice(0, -1), fraction: 0 });
     }, SLOW_MS);
     try {
       return await work();
     } finally {
       clearTimeout(timer);
-      if (shown) this.setBusy(null);
+      if (isBarShown) this.setBusy(null);
     }
   }
 
@@ -133,23 +133,26 @@ export abstract class Turns {
     this.changed();
   }
 
-  /** Builds the request for the data that `view` lacks. `whole` asks for the panels' data too, and not only the cluster's state. */
+  /**
+   * Builds the request for the data that `view` lacks: its later steps and marks (notable events), the visible part of the logs and, at
+   * automatic speed, a look into the future. `whole` asks for the panels' data too, and not only the cluster's state.
+   */
   protected ask(whole: boolean, view = this.view): Ask {
     const branch = view?.frame.moment.branch ?? -1;
     return {
       whole,
       logs: { from: this.logsFrom, count: WINDOW },
-      steps: { branch, after: view?.steps.at(-1)?.number ?? 0, limit: this.playing ? STEPS_AT_ONCE : MOST },
+      steps: { branch, after: view?.steps.at(-1)?.number ?? 0, limit: this.playing ? MAX_STEPS_WHILE_PLAYING : MOST },
       marks: { branch, from: view?.marks.length ?? 0 },
       operations: this.operations,
       attempts: this.attempts,
       service: this.service,
-      ahead: this.playing && this.auto && (view?.ahead?.until ?? 0) - (view?.now ?? 0) < LOOK_AGAIN,
+      ahead: this.playing && this.auto && (view?.ahead?.until ?? 0) - (view?.now ?? 0) < MIN_LOOK_AHEAD,
     };
   }
 
   /** Shows a notice that a replay differs from the recorded steps. Also pauses, unless the user has refused to run the run's programs. */
-  #tellMismatch(mismatch: string): void {
+  #reportMismatch(mismatch: string): void {
     if (this.programs === "refuse") {
       this.say("This is no longer the run that was recorded, for its code was not run.");
       return;
@@ -163,7 +166,7 @@ export abstract class Turns {
 
   /** Shows a newly opened run, and drops the old view. `programs` says whether its user programs may run. */
   protected opened(answer: Answer, programs: Consent): void {
-    this.#opened++;
+    this.#runsOpened++;
     this.view = null;
     this.dropInfo();
     this.featsAfter = Number.POSITIVE_INFINITY;
@@ -187,21 +190,22 @@ export abstract class Turns {
     const config = answer.changed?.config ?? old?.config;
     // The first answer of a run has everything.
     if (!panels || !config) return;
-    const shown = Math.max(now, frame.moment.at);
+    const shownTime = Math.max(now, frame.moment.at);
+    // An earlier look into the future stays valid while the run is unchanged and the time shown lies within it.
     const ahead = answer.ahead ? { ...answer.ahead, from: frame.moment.at } : (old?.ahead ?? null);
-    const isAhead = !answer.changed && ahead !== null && ahead.from <= shown && shown <= ahead.until;
+    const isLookAheadValid = !answer.changed && ahead !== null && ahead.from <= shownTime && shownTime <= ahead.until;
     this.view = {
       ...panels,
-      opened: this.#opened,
+      opened: this.#runsOpened,
       config,
       frame,
-      now: shown,
-      ahead: isAhead ? ahead : null,
+      now: shownTime,
+      ahead: isLookAheadValid ? ahead : null,
       steps: answer.steps ? joinSteps(old, answer.steps) : (old?.steps ?? []),
       marks: answer.marks ? joinMarks(old, answer.marks) : (old?.marks ?? []),
       before,
     };
-    if (frame.mismatch !== null && old?.frame.mismatch !== frame.mismatch) this.#tellMismatch(frame.mismatch);
+    if (frame.mismatch !== null && old?.frame.mismatch !== frame.mismatch) this.#reportMismatch(frame.mismatch);
     this.changed();
   }
 }

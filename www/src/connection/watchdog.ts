@@ -23,21 +23,20 @@ export class Engine {
   /** Comlink's proxy is kept, since Comlink closes the connection when the proxy is garbage-collected. */
   #started: Promise<{ readonly worker: Worker; readonly host: Remote<WorkerHost> }> | null = null;
   /** Is aborted with an `EngineLost` when the worker is lost. */
-  #life = new AbortController();
+  #abortController = new AbortController();
   #calledAt: number | null = null;
   /** The guest that the worker has. */
-  #guest: GuestFile | null = null;
+  #sentGuest: GuestFile | null = null;
   /** Whether there will be no worker any more. */
   isOver = false;
 
   /**
-   * Runs `make`, which calls the worker, with a time-out of `patience` milliseconds. It first starts the worker if needed, and sends it the
-   * user's own Raft (the guest) if that has changed. Rejects with `EngineLost` if the worker must be replaced, else with the engine's own
-   * error.
+   * Runs `useWorker` with a time-out of `patience` milliseconds. It first starts the worker if needed, and sends it the user's own Raft
+   * (the guest) if that has changed. Rejects with `EngineLost` if the worker must be replaced, else with the engine's own error.
    */
-  async call<T>(make: (host: Remote<WorkerHost>) => Promise<T>, patience: number = PATIENCE_MS): Promise<T> {
+  async call<T>(useWorker: (host: Remote<WorkerHost>) => Promise<T>, patience: number = PATIENCE_MS): Promise<T> {
     if (this.isOver) throw new GivenUp("the cluster was removed");
-    const { signal } = this.#life;
+    const { signal } = this.#abortController;
     signal.throwIfAborted();
     this.#started ??= this.#start().catch((error: unknown) => {
       this.#started = null;
@@ -45,22 +44,22 @@ export class Engine {
     });
     const started = this.#started;
     // Makes this call fail, without waiting for the worker's answer.
-    let lose: (reason: EngineLost) => void = () => {};
+    let failCall: (reason: EngineLost) => void = () => {};
     const lost = new Promise<never>((_, reject) => {
-      lose = reject;
+      failCall = reject;
     });
-    const aborted = () => lose(signal.reason);
-    signal.addEventListener("abort", aborted);
-    const timedOut = () => lose(new EngineLost(`no answer for ${Math.round(patience / 1000)} seconds`));
-    const timer = Number.isFinite(patience) ? setTimeout(timedOut, patience) : undefined;
+    const onAbort = () => failCall(signal.reason);
+    signal.addEventListener("abort", onAbort);
+    const onTimeout = () => failCall(new EngineLost(`no answer for ${Math.round(patience / 1000)} seconds`));
+    const timer = Number.isFinite(patience) ? setTimeout(onTimeout, patience) : undefined;
     this.#calledAt = performance.now();
     try {
       const answer = started.then(async ({ host }) => {
-        if (guest.raft !== this.#guest) {
-          this.#guest = guest.raft;
+        if (guest.raft !== this.#sentGuest) {
+          this.#sentGuest = guest.raft;
           if (guest.raft) await host.setGuest(guest.raft);
         }
-        return make(host);
+        return useWorker(host);
       });
       return await Promise.race([answer, lost]);
     } catch (error) {
@@ -68,7 +67,7 @@ export class Engine {
       throw error;
     } finally {
       clearTimeout(timer);
-      signal.removeEventListener("abort", aborted);
+      signal.removeEventListener("abort", onAbort);
       this.#calledAt = null;
     }
   }
@@ -80,7 +79,7 @@ export class Engine {
 
   /** Rejects the current call and all later ones, until the worker is replaced. */
   giveUp(): void {
-    this.#life.abort(new GivenUp("it was cancelled"));
+    this.#abortController.abort(new GivenUp("it was cancelled"));
   }
 
   /** Terminates the worker. All later calls throw `GivenUp`. */
@@ -94,18 +93,18 @@ export class Engine {
     this.giveUp();
     void this.#started?.then(({ worker }) => worker.terminate());
     this.#started = null;
-    this.#guest = null;
+    this.#sentGuest = null;
     this.interprets = false;
-    this.#life = new AbortController();
+    this.#abortController = new AbortController();
   }
 
   /** Starts the Web Worker, and sends it the URLs of the WebAssembly modules. */
   async #start() {
-    const life = this.#life;
+    const abortController = this.#abortController;
     const code = await address("worker");
     const worker = workerAt(code ?? "");
     worker.addEventListener("error", (event) =>
-      life.abort(new EngineLost(event.message || "the engine could not be loaded")),
+      abortController.abort(new EngineLost(event.message || "the engine could not be loaded")),
     );
     const host = wrap<WorkerHost>(worker);
     const [splitbrain, labs, script] = await Promise.all([address("splitbrain"), address("labs"), address("script")]);

@@ -1,4 +1,6 @@
 // Draws how much happened on each lane, when there are too many events to draw them one by one.
+// A lane is the line of one node. `along` converts a time to a pixel, and `across` a lane's index to a pixel. `gap` is the distance between
+// two lanes, and `length` the length of the time axis, both in pixels.
 
 import type { DiagramCounts } from "splitbrain/extras";
 import { plain } from "../style/palette.js";
@@ -7,11 +9,14 @@ import type { Ink } from "./ink.js";
 import { across, along, gap, length, type Picture, point, type Scale } from "./picture.js";
 
 /** Messages of rare kinds matter most, for instance votes. This many are drawn singly among a mass of others. */
-const RARE = 120;
+const MAX_RARE_MESSAGES = 120;
 /** The width of a bar in pixels. */
-const WIDE = 2;
+const BAR_WIDTH = 2;
 /** The number of shades. The bars of one shade are drawn at once. */
 const SHADES = 6;
+/** The number of possible kinds of message, and the kind of an event that is no message. */
+const KINDS = 256;
+const NO_MESSAGE = 255;
 
 /**
  * Draws the density of the events in view as bars. Returns a filter, indexed by kind of message: 1 if the kind is rare enough to be drawn
@@ -20,43 +25,53 @@ const SHADES = 6;
 export function drawDensity(ink: Ink, picture: Picture, events: Events): Uint8Array {
   const { scale, lanes } = picture;
   const { at, node, kind } = events.columns;
-  const bars = Math.ceil(length(scale) / WIDE);
+  const bars = Math.ceil(length(scale) / BAR_WIDTH);
   const laneOf = new Int32Array(65_536).fill(-1);
   lanes.forEach((lane, i) => {
     laneOf[lane.node] = i;
   });
   const counts = new Uint32Array(bars * lanes.length);
-  const kinds = new Uint32Array(256);
-  const perBar = bars / (scale.to - scale.from);
+  const countsByKind = new Uint32Array(KINDS);
+  const barsPerMicro = bars / (scale.to - scale.from);
   const end = events.firstAt(scale.to);
-  for (let place = events.firstAt(scale.from); place < end; place++) {
-    kinds[kind[place] as number] = (kinds[kind[place] as number] as number) + 1;
-    const lane = laneOf[node[place] as number] as number;
+  for (let row = events.firstAt(scale.from); row < end; row++) {
+    countsByKind[kind[row] as number] = (countsByKind[kind[row] as number] as number) + 1;
+    const lane = laneOf[node[row] as number] as number;
     if (lane < 0) continue;
-    const bar = Math.min(bars - 1, Math.floor(((at[place] as number) - scale.from) * perBar));
+    const bar = Math.min(bars - 1, Math.floor(((at[row] as number) - scale.from) * barsPerMicro));
     counts[lane * bars + bar] = (counts[lane * bars + bar] as number) + 1;
   }
   drawBars(ink, picture, bars, (lane, bar) => counts[lane * bars + bar] as number);
+  return rareKinds(countsByKind);
+}
 
-  const rare = new Uint8Array(256);
+/** Takes the number of events of each kind. Marks the rarest kinds with 1, as long as they have at most `MAX_RARE_MESSAGES` together. */
+function rareKinds(countsByKind: Uint32Array): Uint8Array {
+  const rare = new Uint8Array(KINDS);
   let drawn = 0;
-  for (const [count, one] of [...kinds].map((count, one) => [count, one] as const).sort(([a], [b]) => a - b)) {
-    if (count === 0 || one === 255) continue;
+  const rarestFirst = [...countsByKind].map((count, kind) => [count, kind] as const).sort(([a], [b]) => a - b);
+  for (const [count, kind] of rarestFirst) {
+    if (count === 0 || kind === NO_MESSAGE) continue;
     drawn += count;
-    if (drawn > RARE) break;
-    rare[one] = 1;
+    if (drawn > MAX_RARE_MESSAGES) break;
+    rare[kind] = 1;
   }
   return rare;
 }
 
-/** Draws density bars from the engine's counts of events. This is for a time window with too many events to fetch them. */
+/**
+ * Draws density bars for a time window with too many events to fetch them. The engine's `counts` has, for each period of `period`
+ * microseconds, one count of events for each of the `nodes` nodes.
+ */
 export function drawCounts(ink: Ink, picture: Picture, { length: period, nodes, counts }: DiagramCounts): void {
   const { scale, lanes } = picture;
-  const bars = Math.ceil(length(scale) / WIDE);
-  const perBar = (scale.to - scale.from) / bars;
+  const bars = Math.ceil(length(scale) / BAR_WIDTH);
+  const microsPerBar = (scale.to - scale.from) / bars;
   drawBars(ink, picture, bars, (lane, bar) => {
-    const place = Math.floor((scale.from + (bar + 0.5) * perBar) / period);
-    return place < 0 ? 0 : ((counts[place * nodes + (lanes[lane]?.node ?? 0)] ?? 0) * perBar) / period;
+    const periodIndex = Math.floor((scale.from + (bar + 0.5) * microsPerBar) / period);
+    return periodIndex < 0
+      ? 0
+      : ((counts[periodIndex * nodes + (lanes[lane]?.node ?? 0)] ?? 0) * microsPerBar) / period;
   });
 }
 
@@ -67,23 +82,32 @@ function drawBars(
   bars: number,
   count: (lane: number, bar: number) => number,
 ) {
-  let most = 0;
+  let maxCount = 0;
   for (let lane = 0; lane < lanes.length; lane++)
-    for (let bar = 0; bar < bars; bar++) most = Math.max(most, count(lane, bar));
-  if (most === 0) return;
+    for (let bar = 0; bar < bars; bar++) maxCount = Math.max(maxCount, count(lane, bar));
+  if (maxCount === 0) return;
   const start = along(scale, scale.from);
-  const high = gap(scale) * 0.42;
+  const halfThickness = gap(scale) * 0.42;
   const shades: [x: number, y: number, width: number, height: number][][] = Array.from({ length: SHADES }, () => []);
   for (let lane = 0; lane < lanes.length; lane++) {
     const middle = across(scale, lane);
-    let [since, last] = [0, 0];
+    // Neighbouring bars of the same shade become one rectangle. Shade 0 is not drawn.
+    let [firstBar, lastShade] = [0, 0];
     for (let bar = 0; bar <= bars; bar++) {
-      const part = bar < bars ? count(lane, bar) / most : 0;
+      const part = bar < bars ? count(lane, bar) / maxCount : 0;
       const shade = Math.ceil(Math.sqrt(part) * SHADES);
-      if (shade === last) continue;
-      if (last > 0)
-        shades[last - 1]?.push(box(scale, start + since * WIDE, (bar - since) * WIDE, middle, (high * last) / SHADES));
-      [since, last] = [bar, shade];
+      if (shade === lastShade) continue;
+      if (lastShade > 0)
+        shades[lastShade - 1]?.push(
+          barRectangle(
+            scale,
+            start + firstBar * BAR_WIDTH,
+            (bar - firstBar) * BAR_WIDTH,
+            middle,
+            (halfThickness * lastShade) / SHADES,
+          ),
+        );
+      [firstBar, lastShade] = [bar, shade];
     }
   }
   const alpha = ink.globalAlpha;
@@ -97,9 +121,15 @@ function drawBars(
   ink.globalAlpha = alpha;
 }
 
-/** Returns x, y, width and height of a bar: `size` long from `time`, and `high` to each side of `lane`. All are in pixels. */
-function box(scale: Scale, time: number, size: number, lane: number, high: number): [number, number, number, number] {
-  const [x, y] = point(scale, Math.round(time), Math.round(lane - high));
-  const across = Math.max(1, Math.round(2 * high));
-  return scale.down ? [x, y, across, size] : [x, y, size, across];
+/** Returns x, y, width and height of a bar: `size` long from `start`, and `halfThickness` to each side of `lane`. All are in pixels. */
+function barRectangle(
+  scale: Scale,
+  start: number,
+  size: number,
+  lane: number,
+  halfThickness: number,
+): [number, number, number, number] {
+  const [x, y] = point(scale, Math.round(start), Math.round(lane - halfThickness));
+  const thickness = Math.max(1, Math.round(2 * halfThickness));
+  return scale.down ? [x, y, thickness, size] : [x, y, size, thickness];
 }

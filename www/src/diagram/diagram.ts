@@ -27,7 +27,7 @@ const NARROW = 560;
 /** The kinds of node that are idle, and not shown, while there is no job. */
 const FOR_JOBS = ["coordinator", "store", "worker"];
 
-/** An event by what does not change when more events are fetched: its step, and the receiver if it is a message that did not arrive. */
+/** The selected event: its step and, for a message that did not arrive, its receiver. Unlike a row, these survive a new fetch. */
 interface Chosen {
   readonly step: number;
   readonly to: number | null;
@@ -42,9 +42,9 @@ export class Diagram extends LitElement {
   @property({ attribute: false }) view!: View;
   @property() theme: Theme = "light";
   @state() private size = { width: 0, height: 0 };
-  @state() private stretch: TimeWindow | null = null;
+  @state() private timeWindow: TimeWindow | null = null;
   @state() private chosen: Chosen | null = null;
-  @state() private told: (DiagramTold & { readonly at: number }) | null = null;
+  @state() private description: (DiagramTold & { readonly at: number }) | null = null;
   @query("canvas") private canvas!: HTMLCanvasElement | null;
   @query(".box") private box!: HTMLElement | null;
 
@@ -61,7 +61,7 @@ export class Diagram extends LitElement {
   });
   #now = 0;
   #opened = 0;
-  #frame = 0;
+  #animationFrame = 0;
 
   /** Measures the drawing area again whenever the element is resized. */
   constructor() {
@@ -72,8 +72,8 @@ export class Diagram extends LitElement {
   /** Stops the animation, and the worker that fetches the events. */
   override disconnectedCallback() {
     super.disconnectedCallback();
-    cancelAnimationFrame(this.#frame);
-    this.#frame = 0;
+    cancelAnimationFrame(this.#animationFrame);
+    this.#animationFrame = 0;
     this.#source.end();
   }
 
@@ -91,7 +91,7 @@ export class Diagram extends LitElement {
     const length = this.size.width < NARROW ? FIRST_SPAN.down : FIRST_SPAN.across;
     const { now } = this.view;
     this.#now = now;
-    this.stretch = panned({ from: 0, to: length }, LIMITS, now - length * 0.9);
+    this.timeWindow = panned({ from: 0, to: length }, LIMITS, now - length * 0.9);
     this.chosen = null;
   }
 
@@ -100,16 +100,16 @@ export class Diagram extends LitElement {
   /** The nodes that get a lane. MapReduce nodes are left out while there is no job. */
   get #lanes() {
     const { frame } = this.view;
-    const works = frame.job !== null || isClaiming(frame);
+    const showsJobNodes = frame.job !== null || isClaiming(frame);
     return frame.nodes
-      .filter(({ kind }) => works || !FOR_JOBS.includes(kind))
+      .filter(({ kind }) => showsJobNodes || !FOR_JOBS.includes(kind))
       .map((node) => ({ node: node.id, name: shortName(node) }));
   }
 
   /** The size, the time window and the direction of the diagram, which together map times to pixels. */
   get #scale(): Scale {
     const { width, height } = this.size;
-    const { from, to } = this.stretch ?? { from: 0, to: 1 };
+    const { from, to } = this.timeWindow ?? { from: 0, to: 1 };
     return { width, height, from, to, down: width < NARROW, lanes: this.#lanes.length };
   }
 
@@ -117,7 +117,7 @@ export class Diagram extends LitElement {
   get #picture(): Picture {
     const { events, counts, outages } = this.#source;
     const view = this.connection.view ?? this.view;
-    const place = this.#chosenRow;
+    const row = this.#chosenRow;
     return {
       scale: this.#scale,
       theme: this.theme,
@@ -130,7 +130,8 @@ export class Diagram extends LitElement {
       counts,
       now: view.now,
       end: Math.max(view.now, endOf(view).at),
-      lit: events && place !== null ? { place, related: [...events.causes(place), ...events.effects(place)] } : null,
+      // The selected event is highlighted together with its causes and effects.
+      lit: events && row !== null ? { place: row, related: [...events.causes(row), ...events.effects(row)] } : null,
     };
   }
 
@@ -143,32 +144,32 @@ export class Diagram extends LitElement {
   /** Redraws the canvas, asks for the events of the time window, and starts the animation if the run plays. */
   protected override updated() {
     if (this.size.width === 0) this.#measure();
-    this.#follow();
+    this.#followNow();
     this.#draw();
-    if (this.stretch) this.#source.want(this.connection, this.view, this.stretch);
-    if (this.connection.playing && this.#frame === 0) this.#frame = requestAnimationFrame(this.#tick);
+    if (this.timeWindow) this.#source.want(this.connection, this.view, this.timeWindow);
+    if (this.connection.playing && this.#animationFrame === 0) this.#animationFrame = requestAnimationFrame(this.#tick);
   }
 
   /** Draws the diagram in an animation frame, and requests the next frame while the run plays. */
   readonly #tick = () => {
-    this.#frame = this.connection.playing ? requestAnimationFrame(this.#tick) : 0;
-    // A new stretch is an update, which draws.
-    if (!this.#follow()) this.#draw();
+    this.#animationFrame = this.connection.playing ? requestAnimationFrame(this.#tick) : 0;
+    // A change of the time window causes an update, which draws the diagram.
+    if (!this.#followNow()) this.#draw();
   };
 
   /** Scrolls so that the moment that the page shows stays in view. Returns true if that changed the time window. */
-  #follow(): boolean {
-    const { stretch } = this;
+  #followNow(): boolean {
+    const { timeWindow } = this;
     const now = this.connection.view?.now ?? this.#now;
-    if (stretch) this.stretch = followed(stretch, this.#now, now, this.#reducedMotion.matches);
+    if (timeWindow) this.timeWindow = followed(timeWindow, this.#now, now, this.#reducedMotion.matches);
     this.#now = now;
-    return this.stretch !== stretch;
+    return this.timeWindow !== timeWindow;
   }
 
   /** Paints the diagram on the canvas, once its size and its time window are known. */
   #draw() {
     const { canvas } = this;
-    if (!canvas || !this.stretch || this.size.width === 0) return;
+    if (!canvas || !this.timeWindow || this.size.width === 0) return;
     const ink = blank(canvas, this.size.width, this.size.height);
     if (ink) drawDiagram(ink, this.#picture);
   }
@@ -176,21 +177,21 @@ export class Diagram extends LitElement {
   /** Draws the toolbar, the box of the canvas, and below it the selected event's description with its buttons. */
   override render() {
     const { problem, progress, counts } = this.#source;
-    const isNowInView = !this.stretch || (this.#now >= this.stretch.from && this.#now <= this.stretch.to);
-    const going = html`<p class="going">Going through the run again: ${Math.floor(progress * 100)} %</p>`;
+    const isNowInView = !this.timeWindow || (this.#now >= this.timeWindow.from && this.#now <= this.timeWindow.to);
+    const progressNote = html`<p class="going">Going through the run again: ${Math.floor(progress * 100)} %</p>`;
     return html`
       <div class="tools small" role="toolbar" aria-label="Diagram">
         ${this.#gestures.zoomButtons("The whole run")}
-        <button title="Back to the moment that the page shows (n)" ?disabled=${isNowInView} @click=${() => this.#toNow()}>Now</button>
+        <button title="Back to the moment that the page shows (n)" ?disabled=${isNowInView} @click=${() => this.#scrollToNow()}>Now</button>
         <select aria-label="Save what is in view" title="Save what is in view" @change=${this.#export}>
           <option value="">Save as…</option>
           ${FORMS.map(({ id, name }) => html`<option value=${id}>${name}</option>`)}
         </select>
-        ${this.stretch ? html`<span class="soft length">${span(this.stretch.to - this.stretch.from)} in view</span>` : nothing}
+        ${this.timeWindow ? html`<span class="soft length">${span(this.timeWindow.to - this.timeWindow.from)} in view</span>` : nothing}
       </div>
-      ${this.#gestures.surface("Space-time diagram", "how", progress < 1 && !problem ? going : nothing)}
+      ${this.#gestures.surface("Space-time diagram", "how", progress < 1 && !problem ? progressNote : nothing)}
       <div class="told">
-        <p role="status" aria-live="polite">${problem ?? this.#sentence(counts !== null)}</p>
+        <p role="status" aria-live="polite">${problem ?? this.#caption(counts !== null)}</p>
         ${
           this.chosen && this.chosen.by !== "mouse"
             ? html`<span class="small">
@@ -205,11 +206,11 @@ export class Diagram extends LitElement {
   }
 
   /** The text below the diagram: the chosen event, a hint to zoom in if there are too many events (`isDense`), or the legend. */
-  #sentence(isDense: boolean) {
-    const { told, chosen } = this;
-    if (chosen && told) {
-      const section = told.section ? ` · ${told.section}` : "";
-      return html`<span class="mono soft">${(told.at / 1e6).toFixed(4)} s</span> ${told.text}<span class="soft">${section}</span>`;
+  #caption(isDense: boolean) {
+    const { description, chosen } = this;
+    if (chosen && description) {
+      const section = description.section ? ` · ${description.section}` : "";
+      return html`<span class="mono soft">${(description.at / 1e6).toFixed(4)} s</span> ${description.text}<span class="soft">${section}</span>`;
     }
     if (isDense) return "There are too many events here to show them one by one. Zoom in for more.";
     if (this.view.frame.protocol)
@@ -226,48 +227,49 @@ export class Diagram extends LitElement {
     return events && eventAt(this.#picture, events, x, y, reach);
   }
 
-  /** Selects the event with the index `place` and fetches its description; null deselects. `by` is the input device. */
-  #choose(place: number | null, by: Chosen["by"]): void {
+  /** Selects the event with the index `row` and fetches its description; null deselects. `by` is the input device. */
+  #choose(row: number | null, by: Chosen["by"]): void {
     const { events } = this.#source;
-    if (place === null || !events) {
+    if (row === null || !events) {
       this.chosen = null;
       return;
     }
-    const { step, at, way } = events.event(place);
-    const to = events.isAstray(place) ? (way?.to ?? null) : null;
+    const { step, at, way } = events.event(row);
+    // An event is “astray” if it is a message that was lost or is still in flight. `way` is a message's route.
+    const to = events.isAstray(row) ? (way?.to ?? null) : null;
     if (this.chosen?.step === step && this.chosen.to === to) {
       this.chosen = { step, to, by };
       return;
     }
     const chosen = { step, to, by };
     this.chosen = chosen;
-    this.told = null;
-    if (by !== "mouse" && this.stretch) this.stretch = revealed(this.stretch, at);
+    this.description = null;
+    if (by !== "mouse" && this.timeWindow) this.timeWindow = revealed(this.timeWindow, at);
     void this.#source.tell(step, to).then((told) => {
-      if (this.chosen?.step === step && this.chosen.to === to) this.told = told && { ...told, at };
+      if (this.chosen?.step === step && this.chosen.to === to) this.description = told && { ...told, at };
     });
   }
 
   /**
-   * Moves the selection by `lanes` lanes or, if that is 0, by `along` events on its lane. Without a selection, selects the first lane's
-   * event nearest to now.
+   * Moves the selection to the nearest event on the previous (-1) or next (1) lane that has one. If `laneStep` is 0, moves it to the
+   * previous or next event (`timeStep`) on the same lane. Without a selection, selects the first lane's event nearest to now.
    */
-  #chooseNeighbour(lanes: number, along: 1 | -1): void {
+  #chooseNeighbour(laneStep: number, timeStep: 1 | -1): void {
     const { events } = this.#source;
     if (!events) return;
-    const place = this.#chosenRow;
+    const row = this.#chosenRow;
     const all = this.#lanes;
-    if (place === null) {
+    if (row === null) {
       const first = all[0]?.node;
       if (first !== undefined) this.#choose(events.nearest(first, Math.min(this.#now, this.#scale.to)), "key");
       return;
     }
-    if (lanes === 0) {
-      this.#choose(events.along(place, along) ?? place, "key");
+    if (laneStep === 0) {
+      this.#choose(events.along(row, timeStep) ?? row, "key");
       return;
     }
-    const { node, at } = events.event(place);
-    for (let i = all.findIndex((lane) => lane.node === node) + lanes; i >= 0 && i < all.length; i += lanes) {
+    const { node, at } = events.event(row);
+    for (let i = all.findIndex((lane) => lane.node === node) + laneStep; i >= 0 && i < all.length; i += laneStep) {
       const next = events.nearest(all[i]?.node ?? 0, at);
       if (next !== null) {
         this.#choose(next, "key");
@@ -279,26 +281,26 @@ export class Diagram extends LitElement {
   /** Selects the cause (-1) or the first effect (1) of the selected event. */
   #chooseCauseOrEffect(by: 1 | -1): void {
     const { events } = this.#source;
-    const place = this.#chosenRow;
-    if (!events || place === null) return;
-    const [next] = by < 0 ? events.causes(place) : events.effects(place);
+    const row = this.#chosenRow;
+    if (!events || row === null) return;
+    const [next] = by < 0 ? events.causes(row) : events.effects(row);
     if (next !== undefined) this.#choose(next, "key");
   }
 
   /** Moves the run to the selected event; for a message that did not arrive, to the moment of sending. */
   #goToChosen(): void {
     const { events } = this.#source;
-    const place = this.#chosenRow;
-    if (!events || place === null) return;
-    const { at, step, way } = events.event(place);
-    this.connection.goTo(events.isAstray(place) ? (way?.sent ?? at) : at, step);
+    const row = this.#chosenRow;
+    if (!events || row === null) return;
+    const { at, step, way } = events.event(row);
+    this.connection.goTo(events.isAstray(row) ? (way?.sent ?? at) : at, step);
   }
 
   /** Handles a click or tap at a pixel: selects the event there. A mouse click also moves the run to that moment. */
   #press(x: number, y: number, by: "mouse" | "touch"): void {
-    const place = this.#eventAt(x, y, by === "touch" ? 26 : 14);
-    if (place !== null) {
-      this.#choose(place, by);
+    const row = this.#eventAt(x, y, by === "touch" ? 26 : 14);
+    if (row !== null) {
+      this.#choose(row, by);
       if (by === "mouse") this.#goToChosen();
     } else if (by === "mouse") {
       const scale = this.#scale;
@@ -311,49 +313,51 @@ export class Diagram extends LitElement {
 
   /** Multiplies the time in view by `by`, around `pixel`. The default centre is the moment shown, or else the middle. */
   #zoom(by: number, pixel?: number): void {
-    if (!this.stretch) return;
-    const { from, to } = this.stretch;
+    if (!this.timeWindow) return;
+    const { from, to } = this.timeWindow;
     const isNowInView = this.#now >= from && this.#now <= to;
     const at = pixel === undefined ? (isNowInView ? this.#now : (from + to) / 2) : timeAt(this.#scale, pixel);
-    this.stretch = zoomed(this.stretch, LIMITS, by, at);
+    this.timeWindow = zoomed(this.timeWindow, LIMITS, by, at);
   }
 
   /** Shifts the time in view by a distance in pixels. Returns false if nothing is in view yet. */
   #pan(pixels: number): boolean {
     const scale = this.#scale;
-    this.stretch &&= panned(this.stretch, LIMITS, timeAt(scale, pixels) - timeAt(scale, 0));
-    return this.stretch !== null;
+    this.timeWindow &&= panned(this.timeWindow, LIMITS, timeAt(scale, pixels) - timeAt(scale, 0));
+    return this.timeWindow !== null;
   }
 
   /** Zooms to the whole run. */
   #fit(): void {
     const end = Math.max(this.#now, this.view.marks.at(-1)?.at ?? 0, 1_000);
-    this.stretch = { from: -end / 50, to: end * 1.05 };
+    this.timeWindow = { from: -end / 50, to: end * 1.05 };
   }
 
   /** Scrolls the moment that the page shows into view. */
-  #toNow(): void {
-    if (this.stretch) this.stretch = revealed(this.stretch, this.#now);
+  #scrollToNow(): void {
+    if (this.timeWindow) this.timeWindow = revealed(this.timeWindow, this.#now);
   }
 
   /** Returns the diagram's keyboard handlers by key name. The arrows swap their roles when time runs down. */
   #keys(event: KeyboardEvent) {
-    const turned = this.#scale.down;
-    // Makes an arrow key's handler: it moves by `lanes` lanes or, if that is 0, by `along` events. Shift then picks the cause or effect.
-    const arrow = (lanes: -1 | 0 | 1, along: 1 | -1) => () =>
-      event.shiftKey && lanes === 0 ? this.#chooseCauseOrEffect(along) : this.#chooseNeighbour(lanes, along);
-    const acts: Record<string, () => void> = {
-      ArrowRight: turned ? arrow(1, 1) : arrow(0, 1),
-      ArrowLeft: turned ? arrow(-1, 1) : arrow(0, -1),
-      ArrowDown: turned ? arrow(0, 1) : arrow(1, 1),
-      ArrowUp: turned ? arrow(0, -1) : arrow(-1, 1),
+    const runsDown = this.#scale.down;
+    // Makes an arrow key's handler: see `#chooseNeighbour`. With Shift, an arrow along the time axis selects the cause or the effect.
+    const arrow = (laneStep: -1 | 0 | 1, timeStep: 1 | -1) => () =>
+      event.shiftKey && laneStep === 0
+        ? this.#chooseCauseOrEffect(timeStep)
+        : this.#chooseNeighbour(laneStep, timeStep);
+    const handlers: Record<string, () => void> = {
+      ArrowRight: runsDown ? arrow(1, 1) : arrow(0, 1),
+      ArrowLeft: runsDown ? arrow(-1, 1) : arrow(0, -1),
+      ArrowDown: runsDown ? arrow(0, 1) : arrow(1, 1),
+      ArrowUp: runsDown ? arrow(0, -1) : arrow(-1, 1),
       Enter: () => this.#goToChosen(),
-      n: () => this.#toNow(),
+      n: () => this.#scrollToNow(),
       PageUp: () => this.#pan(-300),
       PageDown: () => this.#pan(300),
     };
-    if (this.chosen) acts.Escape = () => this.#choose(null, "key");
-    return acts;
+    if (this.chosen) handlers.Escape = () => this.#choose(null, "key");
+    return handlers;
   }
 
   /** Downloads what is in view, in the format that the user chose in the list “Save as”. */

@@ -1,4 +1,6 @@
 // Draws the space-time diagram: lanes, what is on them, the messages between them, and the time.
+// `along` converts a time to a pixel on the time axis, and `across` a lane's index to a pixel across it (-0.5 is the first lane's outer
+// edge). `point` turns two such pixels into x and y, because time may run down. `gap` is the distance between two lanes.
 
 import { FONT } from "../dom/canvas.js";
 import { ticks, trim } from "../parse-and-format/format.js";
@@ -10,9 +12,9 @@ import { drawLit, drawMessages, drawPoints } from "./messages.js";
 import { across, along, gap, length, type Picture, point } from "./picture.js";
 
 /** More events than this are not drawn one by one: their arrows would be a solid surface. */
-const SINGLY = 1_500;
+const MAX_SINGLE_EVENTS = 1_500;
 /** With more events than this there is no room for what is on the lanes. */
-const POINTS = 600;
+const MAX_EVENTS_WITH_SIGNS = 600;
 
 /** Draws the whole diagram on `ink`, a canvas context or an SVG writer. With many events, their density replaces the details. */
 export function drawDiagram(ink: Ink, picture: Picture): void {
@@ -21,13 +23,14 @@ export function drawDiagram(ink: Ink, picture: Picture): void {
   ink.setLineDash([]);
   ink.font = `11px ${FONT}`;
   drawAxis(ink, picture);
-  const rows = events ? events.firstAt(scale.to) - events.firstAt(scale.from) : 0;
+  const eventsInView = events ? events.firstAt(scale.to) - events.firstAt(scale.from) : 0;
   if (picture.counts) drawCounts(ink, picture, picture.counts);
-  const rare = events && rows > SINGLY ? drawDensity(ink, picture, events) : null;
+  const rareKinds = events && eventsInView > MAX_SINGLE_EVENTS ? drawDensity(ink, picture, events) : null;
   drawLanes(ink, picture);
+  // While an event is selected (`lit`), all others are pale.
   ink.globalAlpha = lit ? 0.35 : 1;
-  if (events) drawMessages(ink, picture, events, rare);
-  if (events && rows <= POINTS) drawPoints(ink, picture, events);
+  if (events) drawMessages(ink, picture, events, rareKinds);
+  if (events && eventsInView <= MAX_EVENTS_WITH_SIGNS) drawPoints(ink, picture, events);
   ink.globalAlpha = 1;
   fadeFuture(ink, picture);
   drawMarks(ink, picture);
@@ -64,21 +67,22 @@ function drawNames(ink: Ink, { scale, theme, lanes }: Picture): void {
   ink.fillStyle = plain("ink", theme);
   ink.font = `600 12px ${FONT}`;
   ink.textAlign = scale.down ? "center" : "right";
-  const named = Math.ceil((scale.down ? 26 : 12) / gap(scale));
+  // If the lanes are too close for their names, only every n-th lane is named.
+  const nameEvery = Math.ceil((scale.down ? 26 : 12) / gap(scale));
   lanes.forEach(({ name }, i) => {
-    if (i % named === 0) ink.fillText(name, ...point(scale, start - (scale.down ? 12 : 10), across(scale, i)));
+    if (i % nameEvery === 0) ink.fillText(name, ...point(scale, start - (scale.down ? 12 : 10), across(scale, i)));
   });
 }
 
 /** Draws the time axis: a grid line across all lanes at each tick, and the ticks' times. */
 function drawAxis(ink: Ink, { scale, theme }: Picture): void {
-  const all = ticks(Math.max(0, scale.from), scale.to, length(scale) / (scale.down ? 60 : 100));
-  const step = (all[1] ?? scale.to) - (all[0] ?? 0);
+  const tickTimes = ticks(Math.max(0, scale.from), scale.to, length(scale) / (scale.down ? 60 : 100));
+  const step = (tickTimes[1] ?? scale.to) - (tickTimes[0] ?? 0);
   const [start, end] = [across(scale, -0.5), across(scale, scale.lanes - 0.5)];
   ink.strokeStyle = plain("line", theme);
   ink.lineWidth = 1;
   ink.beginPath();
-  for (const at of all) {
+  for (const at of tickTimes) {
     const t = Math.round(along(scale, at)) + 0.5;
     ink.moveTo(...point(scale, t, start));
     ink.lineTo(...point(scale, t, end));
@@ -88,7 +92,7 @@ function drawAxis(ink: Ink, { scale, theme }: Picture): void {
   ink.globalAlpha = 1;
   ink.fillStyle = plain("soft", theme);
   ink.textAlign = scale.down ? "right" : "center";
-  for (const at of all) {
+  for (const at of tickTimes) {
     const t = along(scale, at);
     if (scale.down) ink.fillText(timeLabel(at, step, scale.to), start - 4, t);
     else if (t > 30 && t < scale.width - 20) ink.fillText(timeLabel(at, step, scale.to), t, end + 11);

@@ -31,7 +31,7 @@ export interface Event {
   readonly way: Way | null;
 }
 
-const NOWHERE = 65_535;
+const NO_NODE = 65_535;
 /** Reads an optional number from a column, in which a negative number means “none”. */
 const orNull = (value: number | undefined) => (value === undefined || value < 0 ? null : value);
 
@@ -64,13 +64,14 @@ export class Events {
   event(place: number): Event {
     const { columns, words } = this;
     const what = this.what(place);
-    const node = columns.node[place] ?? NOWHERE;
-    const other = columns.other[place] ?? NOWHERE;
+    const node = columns.node[place] ?? NO_NODE;
+    const other = columns.other[place] ?? NO_NODE;
     const kind = words.kinds[columns.kind[place] ?? words.kinds.length];
-    const leaves = this.isAstray(place);
+    // A message that did not arrive is an event of its sender. Any other message is an event of its receiver.
+    const isListedAtSender = this.isAstray(place);
     const way = kind && {
-      from: leaves ? node : other,
-      to: leaves ? other : node,
+      from: isListedAtSender ? node : other,
+      to: isListedAtSender ? other : node,
       sent: columns.sent[place] ?? 0,
       due: orNull(columns.due[place]),
       term: orNull(columns.term[place]),
@@ -82,7 +83,7 @@ export class Events {
       at: columns.at[place] ?? 0,
       cause: orNull(columns.cause[place]),
       what,
-      node: node === NOWHERE ? null : node,
+      node: node === NO_NODE ? null : node,
       way: way ?? null,
     };
   }
@@ -96,19 +97,19 @@ export class Events {
   ofStep(step: number | null): number | null {
     if (step === null) return null;
     const { columns } = this;
-    // Messages that did not arrive have the numbers of earlier steps, so the search passes over them.
+    // This is a binary search. It skips messages that did not arrive, because they carry the number of the earlier step that sent them.
     let [low, high] = [0, this.length - 1];
     while (low <= high) {
       const middle = (low + high) >> 1;
-      let near = middle;
-      while (near <= high && this.isAstray(near)) near++;
-      if (near > high) {
+      let nextStepRow = middle;
+      while (nextStepRow <= high && this.isAstray(nextStepRow)) nextStepRow++;
+      if (nextStepRow > high) {
         high = middle - 1;
         continue;
       }
-      const found = columns.step[near] ?? 0;
-      if (found === step) return near;
-      if (found < step) low = near + 1;
+      const found = columns.step[nextStepRow] ?? 0;
+      if (found === step) return nextStepRow;
+      if (found < step) low = nextStepRow + 1;
       else high = middle - 1;
     }
     return null;

@@ -17,7 +17,7 @@ export const FORMS = [
 ] as const;
 export type Form = (typeof FORMS)[number]["id"];
 
-const TEXTS = {
+const TEXT_FORMATS = {
   mermaid: { write: mermaid, ending: "mmd", type: "text/plain" },
   shiviz: { write: shiviz, ending: "log", type: "text/plain" },
   trace: { write: trace, ending: "json", type: "application/json" },
@@ -25,18 +25,18 @@ const TEXTS = {
 
 /** Downloads the part of the diagram that is in view, in the file format `form`. */
 export async function save(form: Form, shown: Picture): Promise<void> {
-  // A file does not show what was pointed at.
+  // A file does not highlight the selected event (`lit`).
   const picture = { ...shown, lit: null };
   if (form === "svg") download("splitbrain.svg", [svg(picture)], "image/svg+xml");
   else if (form === "png") await savePng(picture);
   else {
-    const { write, ending, type } = TEXTS[form];
-    download(`splitbrain.${ending}`, [write(excerpt(picture))], type);
+    const { write, ending, type } = TEXT_FORMATS[form];
+    download(`splitbrain.${ending}`, [write(eventsInView(picture))], type);
   }
 }
 
 /** Collects the events in view for a text file. Throws if there are none, or too many. */
-function excerpt({ events, scale, lanes }: Picture): Excerpt {
+function eventsInView({ events, scale, lanes }: Picture): Excerpt {
   if (!events) throw new Error("There are too many events in view for a file. Zoom in first.");
   const nodes = new Set(lanes.map(({ node }) => node));
   const found: Event[] = [];

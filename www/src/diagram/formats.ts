@@ -1,4 +1,6 @@
 // The events of the diagram as text for other tools: Mermaid, ShiViz and Perfetto.
+// An event's `what` is its kind: "receive", "miss" (the message came, but was not received), "lose", "fly" (still in flight), or one of
+// `PLAIN`. Its `way` is the route of its message, if it has one, and its `cause` is the step that led to it.
 
 import type { Event, What } from "./events.js";
 
@@ -28,7 +30,7 @@ export function mermaid({ events, nodes }: Excerpt): string {
       lines.push(`  ${name(way.from)}${arrow}${name(way.to)}: ${way.name}${term}, ${time}`);
     } else if (what !== "write") {
       const over = node === null ? [nodes[0], nodes.at(-1)].map((one) => one?.name).join(",") : name(node);
-      lines.push(`  Note over ${over}: ${inShort(event, name)}, ${time}`);
+      lines.push(`  Note over ${over}: ${describeEvent(event, name)}, ${time}`);
     }
   }
   const text = `${lines.join("\n")}\n`;
@@ -46,20 +48,20 @@ export function shiviz({ events, nodes }: Excerpt): string {
   const { name } = namesOf(nodes);
   const clocks = new Map<string, Clock>();
   /** The clock of each step, which its messages carry. */
-  const ofStep = new Map<number, Clock>();
+  const clockOfStep = new Map<number, Clock>();
   const lines = [PARSER, ""];
   for (const event of events) {
     const { what, node, step, at, way } = event;
     if (node === null || what === "lose" || what === "fly") continue;
     const host = name(node);
     const clock = { ...clocks.get(host) };
-    // What a node does not receive, it cannot know of.
-    const sent = what === "receive" && way ? ofStep.get(event.cause ?? 0) : undefined;
-    for (const [other, count] of Object.entries(sent ?? {})) clock[other] = Math.max(clock[other] ?? 0, count);
+    // Only a received message merges the sender's clock into the node's clock.
+    const senderClock = what === "receive" && way ? clockOfStep.get(event.cause ?? 0) : undefined;
+    for (const [other, count] of Object.entries(senderClock ?? {})) clock[other] = Math.max(clock[other] ?? 0, count);
     clock[host] = (clocks.get(host)?.[host] ?? 0) + 1;
     clocks.set(host, clock);
-    ofStep.set(step, clock);
-    lines.push(`${host} ${JSON.stringify(clock)} ${(at / 1000).toFixed(3)} ms: ${inShort(event, name)}`);
+    clockOfStep.set(step, clock);
+    lines.push(`${host} ${JSON.stringify(clock)} ${(at / 1000).toFixed(3)} ms: ${describeEvent(event, name)}`);
   }
   return `${lines.join("\n")}\n`;
 }
@@ -71,38 +73,39 @@ const SLICE = 1;
 export function trace({ events, nodes }: Excerpt): string {
   const { names, name } = namesOf(nodes);
   // The fields that place a trace event: on the thread of the node with the number `tid` (threads count from 1), at `ts` microseconds.
-  const here = (tid: number, ts: number) => ({ pid: 1, tid: tid + 1, ts });
-  const named: object[] = [{ ph: "M", name: "process_name", pid: 1, args: { name: "Splitbrain" } }];
+  const position = (tid: number, ts: number) => ({ pid: 1, tid: tid + 1, ts });
+  // The field `ph` is the type of a trace event: "M" for metadata, "i" for an instant, "X" for a slice.
+  const metadata: object[] = [{ ph: "M", name: "process_name", pid: 1, args: { name: "Splitbrain" } }];
   for (const one of nodes)
-    named.push(
+    metadata.push(
       { ph: "M", name: "thread_name", pid: 1, tid: one.node + 1, args: { name: one.name } },
       { ph: "M", name: "thread_sort_index", pid: 1, tid: one.node + 1, args: { sort_index: one.node } },
     );
-  const out: ({ args: { step: number } } & Record<string, unknown>)[] = [];
+  const traceEvents: ({ args: { step: number } } & Record<string, unknown>)[] = [];
   events.forEach((event, id) => {
     const { what, way, node, at, step, cause } = event;
-    const text = inShort(event, name);
+    const text = describeEvent(event, name);
     if (node === null) {
-      out.push({ ...here(0, at), ph: "i", s: "g", name: text, cat: what, args: { step } });
+      traceEvents.push({ ...position(0, at), ph: "i", s: "g", name: text, cat: what, args: { step } });
       return;
     }
     if (what === "fly") return;
-    const slice = { ...here(node, at), ph: "X", name: text, cat: what, dur: SLICE, args: { step, cause } };
+    const slice = { ...position(node, at), ph: "X", name: text, cat: what, dur: SLICE, args: { step, cause } };
     if ((what !== "receive" && what !== "miss") || !way || !names.has(way.from)) {
-      out.push(slice);
+      traceEvents.push(slice);
       return;
     }
     // Both slices name the flow. A flow event ("s" or "f") would belong to the last slice of its moment, whichever that is.
     const flow = { bind_id: `0x${(id + 1).toString(16)}` };
     const sends = { name: `sends ${way.name} to ${name(way.to)}`, cat: "send", args: { step: cause ?? 0 } };
-    out.push(
-      { ...here(way.from, way.sent), ph: "X", dur: SLICE, ...sends, ...flow, flow_out: true },
+    traceEvents.push(
+      { ...position(way.from, way.sent), ph: "X", dur: SLICE, ...sends, ...flow, flow_out: true },
       { ...slice, ...flow, flow_in: true },
     );
   });
-  // Slices of the same moment lie in each other in the order of the file.
-  out.sort((a, b) => a.args.step - b.args.step);
-  return `${JSON.stringify({ traceEvents: [...named, ...out] })}\n`;
+  // The viewer nests slices with the same time in the order of the file, so they are sorted by step.
+  traceEvents.sort((a, b) => a.args.step - b.args.step);
+  return `${JSON.stringify({ traceEvents: [...metadata, ...traceEvents] })}\n`;
 }
 
 /** The names of the nodes that have a lane, and a function that names any node. */
@@ -122,7 +125,7 @@ const PLAIN: Record<Exclude<What, "receive" | "miss" | "lose" | "fly">, string> 
 };
 
 /** Describes an event in a few words: `receives a vote request from S1`. */
-function inShort({ what, way }: Event, name: (node: number) => string): string {
+function describeEvent({ what, way }: Event, name: (node: number) => string): string {
   if (!way) return PLAIN[what as keyof typeof PLAIN];
   const message = way.term === null ? way.name : `${way.name} of term ${way.term}`;
   if (what === "receive") return `receives ${message} from ${name(way.from)}`;

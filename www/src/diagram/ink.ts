@@ -1,6 +1,6 @@
 // What the diagram is drawn with: the part of a canvas that it needs, or the same as the text of an SVG picture.
 
-import { n } from "../stage-geometry/geometry.js";
+import { n as rounded } from "../stage-geometry/geometry.js";
 
 type Canvas = CanvasRenderingContext2D;
 
@@ -57,21 +57,21 @@ export class SvgInk implements Ink {
     this.#path = "";
   }
   moveTo(x: number, y: number): void {
-    this.#path += `M${n(x)} ${n(y)}`;
+    this.#path += `M${rounded(x)} ${rounded(y)}`;
   }
   lineTo(x: number, y: number): void {
-    this.#path += `L${n(x)} ${n(y)}`;
+    this.#path += `L${rounded(x)} ${rounded(y)}`;
   }
   closePath(): void {
     this.#path += "Z";
   }
   rect(x: number, y: number, width: number, height: number): void {
-    this.#path += `M${n(x)} ${n(y)}h${n(width)}v${n(height)}h${n(-width)}Z`;
+    this.#path += `M${rounded(x)} ${rounded(y)}h${rounded(width)}v${rounded(height)}h${rounded(-width)}Z`;
   }
   /** Adds a whole circle to the path. Unlike a canvas, it takes no angles. */
   arc(x: number, y: number, radius: number): void {
-    const r = n(radius);
-    this.#path += `M${n(x - radius)} ${n(y)}a${r} ${r} 0 1 0 ${n(2 * radius)} 0a${r} ${r} 0 1 0 ${n(-2 * radius)} 0Z`;
+    const r = rounded(radius);
+    this.#path += `M${rounded(x - radius)} ${rounded(y)}a${r} ${r} 0 1 0 ${rounded(2 * radius)} 0a${r} ${r} 0 1 0 ${rounded(-2 * radius)} 0Z`;
   }
   setLineDash(dash: Iterable<number>): void {
     this.#dash = [...dash].join(" ");
@@ -87,14 +87,17 @@ export class SvgInk implements Ink {
   stroke(): void {
     const dash = this.#dash && ` stroke-dasharray="${this.#dash}"`;
     this.#add(
-      `<path d="${this.#path}" fill="none" stroke="${this.strokeStyle}" stroke-width="${n(this.lineWidth)}"${dash}${this.#opacity}/>`,
+      `<path d="${this.#path}" fill="none" stroke="${this.strokeStyle}" stroke-width="${rounded(this.lineWidth)}"${dash}${this.#opacity}/>`,
     );
   }
   /** Draws a filled rectangle. Consecutive rectangles of one style are buffered, and written as one path. */
   fillRect(x: number, y: number, width: number, height: number): void {
     const style = `fill="${this.fillStyle}"${this.#opacity}`;
     if (style !== this.#rects.style) this.#flush();
-    this.#rects = { style, path: `${this.#rects.path}M${n(x)} ${n(y)}h${n(width)}v${n(height)}h${n(-width)}Z` };
+    this.#rects = {
+      style,
+      path: `${this.#rects.path}M${rounded(x)} ${rounded(y)}h${rounded(width)}v${rounded(height)}h${rounded(-width)}Z`,
+    };
   }
   /** Writes an SVG text. Of `font` it uses only the weight and the size, and it always centres the text vertically. */
   fillText(text: string, x: number, y: number): void {
@@ -102,7 +105,7 @@ export class SvgInk implements Ink {
     const bold = weight && ` font-weight="${weight.trim()}"`;
     const alignment = `text-anchor="${ANCHORS[this.textAlign]}" dominant-baseline="central"`;
     this.#add(
-      `<text x="${n(x)}" y="${n(y)}" font-size="${size}"${bold} ${alignment} fill="${this.fillStyle}"${this.#opacity}>${escaped(text)}</text>`,
+      `<text x="${rounded(x)}" y="${rounded(y)}" font-size="${size}"${bold} ${alignment} fill="${this.fillStyle}"${this.#opacity}>${escaped(text)}</text>`,
     );
   }
 

@@ -1,5 +1,8 @@
 // Draws a lane for each node: who leads, who is down, and what matters whether the diagram shows a millisecond or an hour: elections,
 // commits, faults and broken properties.
+// A mark is such a notable event. `along` converts a time to a pixel on the time axis, and `across` a lane's index to a pixel across it
+// (-0.5 is the first lane's outer edge). `point` turns two such pixels into x and y, because time may run down. `gap` is the distance
+// between two lanes.
 
 import type { Mark } from "splitbrain";
 import { edge, fill, plain } from "../style/palette.js";
@@ -13,32 +16,32 @@ const WIDTHS: Record<Stretch["role"], number> = { follower: 2, candidate: 5, lea
 /** Draws each node's line. For a server, the thickness shows its Raft role and the colour its term. */
 export function drawLanes(ink: Ink, picture: Picture): void {
   const { scale, theme, lanes, servers, marks, outages } = picture;
-  const known = Math.min(scale.to, picture.end);
+  const knownUntil = Math.min(scale.to, picture.end);
   const roles = lanesOf(marks, servers);
-  const thick = Math.min(1, gap(scale) / 22);
+  const thicknessScale = Math.min(1, gap(scale) / 22);
   lanes.forEach(({ node }, i) => {
     const lane = across(scale, i);
     // Fills this lane from time `from` to time `to`, `width` pixels thick, but only as far as the run is known and in view.
-    const bar = (from: number, to: number, width: number) => {
+    const fillLane = (from: number, to: number, width: number) => {
       const start = along(scale, Math.max(from, scale.from, 0));
-      const size = along(scale, Math.min(to, known)) - start;
+      const size = along(scale, Math.min(to, knownUntil)) - start;
       if (size <= 0) return;
       if (scale.down) ink.fillRect(lane - width / 2, start, width, size);
       else ink.fillRect(start, lane - width / 2, size, width);
     };
     const down = outages.filter((outage) => outage.node === node);
     ink.fillStyle = plain("faint", theme);
-    if (node >= servers) bar(0, known, 1.5);
+    if (node >= servers) fillLane(0, knownUntil, 1.5);
     for (const { from, to, role, term } of roles[node] ?? []) {
       if (to !== null && to < scale.from) continue;
       if (from > scale.to) break;
       ink.fillStyle = (role === "leader" ? fill : edge)(term, theme);
-      bar(from, to ?? known, Math.max(1, WIDTHS[role] * thick));
+      fillLane(from, to ?? knownUntil, Math.max(1, WIDTHS[role] * thicknessScale));
     }
     for (const { from, to } of down) {
       ink.fillStyle = plain("ground", theme);
-      bar(from, to ?? known, 10);
-      drawDashedLane(ink, picture, lane, from, to ?? known);
+      fillLane(from, to ?? knownUntil, 10);
+      drawDashedLane(ink, picture, lane, from, to ?? knownUntil);
     }
   });
 }
@@ -58,22 +61,22 @@ function drawDashedLane(ink: Ink, { scale, theme }: Picture, lane: number, from:
 /** Returns the marks from time `from` up to, but not including, `to` (microseconds). `marks` must be sorted by time. */
 function marksBetween(marks: readonly Mark[], from: number, to: number): readonly Mark[] {
   // The index of the first mark at or after `time`.
-  const place = (time: number) => bisect(marks, ({ at }) => at >= time);
-  return marks.slice(place(from), place(to));
+  const firstAt = (time: number) => bisect(marks, ({ at }) => at >= time);
+  return marks.slice(firstAt(from), firstAt(to));
 }
 
 /** Draws the notable events in view with their labels: commits, elections, new leaders, faults, jobs and broken properties. */
 export function drawMarks(ink: Ink, picture: Picture): void {
   const { scale, theme, lanes } = picture;
-  const seen = marksBetween(picture.marks, scale.from, scale.to);
+  const marksInView = marksBetween(picture.marks, scale.from, scale.to);
   const lanesByNode = new Map(lanes.map(({ node }, i) => [node, across(scale, i)]));
   const size = Math.min(1, gap(scale) / 24);
-  drawCommits(ink, picture, seen, lanesByNode);
+  drawCommits(ink, picture, marksInView, lanesByNode);
 
-  // Words that would cover others are left out. Those of what matters most come first.
+  // The labels drawn so far. A label that would cover one of them is left out, so the most important kinds are drawn first.
   const taken: { x: number; y: number; width: number }[] = [];
-  // Draws a label, unless it would stick out at a side or cover an earlier one. `isOnGround` gives it an opaque background.
-  const say = (text: string, x: number, y: number, align: "left" | "center", isOnGround = false) => {
+  // Draws a label, unless it would stick out at a side or cover an earlier one. `isOpaque` gives it an opaque background.
+  const drawLabel = (text: string, x: number, y: number, align: "left" | "center", isOpaque = false) => {
     const width = ink.measureText(text).width;
     const left = align === "left" ? x : x - width / 2;
     if (left < 0 || left + width > scale.width) return;
@@ -81,7 +84,7 @@ export function drawMarks(ink: Ink, picture: Picture): void {
       return;
     taken.push({ x: left, y, width });
     ink.textAlign = "left";
-    if (isOnGround) {
+    if (isOpaque) {
       const colour = ink.fillStyle;
       ink.fillStyle = plain("ground", theme);
       ink.fillRect(left - 2, y - 7, width + 4, 13);
@@ -89,9 +92,9 @@ export function drawMarks(ink: Ink, picture: Picture): void {
     }
     ink.fillText(text, left, y);
   };
-  const events = seen.filter(({ kind }) => kind !== "commit" && kind !== "role");
+  const events = marksInView.filter(({ kind }) => kind !== "commit" && kind !== "role");
   for (const mark of events)
-    if (["violation", "fault", "job"].includes(mark.kind)) drawFault(ink, picture, mark, along(scale, mark.at));
+    if (["violation", "fault", "job"].includes(mark.kind)) drawLineAcross(ink, picture, mark, along(scale, mark.at));
   for (const kind of ["violation", "fault", "leader", "election", "job"] as const) {
     ink.fillStyle = plain(kind === "violation" ? "broken" : kind === "fault" ? "hold" : "ink", theme);
     for (const mark of events) {
@@ -102,25 +105,37 @@ export function drawMarks(ink: Ink, picture: Picture): void {
       if (isOnLane && lane === undefined) continue;
       const [x, y] = point(scale, t, lane ?? across(scale, -0.5) - 8);
       if (isOnLane) {
-        ink.fillStyle = kind === "leader" ? fill(mark.term, theme) : plain("ground", theme);
-        ink.strokeStyle = kind === "leader" ? plain("ink", theme) : edge(mark.term, theme);
-        ink.lineWidth = 1.8;
-        ink.beginPath();
-        ink.arc(x, y, 7 * size, 0, 2 * Math.PI);
-        ink.fill();
-        ink.stroke();
+        drawElectionCircle(ink, picture, mark, x, y, 7 * size);
         ink.fillStyle = plain("ink", theme);
         const words = kind === "leader" ? `leads ${mark.term}` : `candidate ${mark.term}`;
         if (size > 0.7)
-          say(words, scale.down ? x : x + 10, scale.down ? y + 15 : y - 12, scale.down ? "center" : "left");
-      } else if (scale.down) say(shortMark(mark.text), across(scale, -0.5) + 4, t - 7, "left", true);
-      else say(shortMark(mark.text), t + 4, 9, "left", true);
+          drawLabel(words, scale.down ? x : x + 10, scale.down ? y + 15 : y - 12, scale.down ? "center" : "left");
+      } else if (scale.down) drawLabel(shortMark(mark.text), across(scale, -0.5) + 4, t - 7, "left", true);
+      else drawLabel(shortMark(mark.text), t + 4, 9, "left", true);
     }
   }
 }
 
+/** Draws a circle in the colour of the mark's term: filled for a new leader, hollow for the start of an election. */
+function drawElectionCircle(
+  ink: Ink,
+  { theme }: Picture,
+  { kind, term }: Mark,
+  x: number,
+  y: number,
+  radius: number,
+): void {
+  ink.fillStyle = kind === "leader" ? fill(term, theme) : plain("ground", theme);
+  ink.strokeStyle = kind === "leader" ? plain("ink", theme) : edge(term, theme);
+  ink.lineWidth = 1.8;
+  ink.beginPath();
+  ink.arc(x, y, radius, 0, 2 * Math.PI);
+  ink.fill();
+  ink.stroke();
+}
+
 /** Draws a fault, a job event or a broken property as a line across all lanes, at pixel `t` of the time axis. */
-function drawFault(ink: Ink, { scale, theme }: Picture, mark: Mark, t: number): void {
+function drawLineAcross(ink: Ink, { scale, theme }: Picture, mark: Mark, t: number): void {
   ink.strokeStyle = plain(mark.kind === "violation" ? "broken" : mark.kind === "fault" ? "hold" : "accent", theme);
   ink.lineWidth = mark.kind === "violation" ? 2 : 1.2;
   ink.setLineDash(mark.kind === "violation" ? [] : [5, 4]);
@@ -136,7 +151,7 @@ function drawFault(ink: Ink, { scale, theme }: Picture, mark: Mark, t: number): 
  */
 function drawCommits(ink: Ink, picture: Picture, marks: readonly Mark[], lanes: ReadonlyMap<number, number>): void {
   const { scale, theme } = picture;
-  const long = Math.min(9, gap(scale) / 2.4);
+  const halfLength = Math.min(9, gap(scale) / 2.4);
   let last = Number.NEGATIVE_INFINITY;
   ink.strokeStyle = plain("good", theme);
   ink.lineWidth = 2;
@@ -146,8 +161,8 @@ function drawCommits(ink: Ink, picture: Picture, marks: readonly Mark[], lanes: 
     const [t, lane] = [along(scale, mark.at), lanes.get(mark.node)];
     if (lane === undefined || t - last < 5) continue;
     last = t;
-    ink.moveTo(...point(scale, t, lane - long));
-    ink.lineTo(...point(scale, t, lane + long));
+    ink.moveTo(...point(scale, t, lane - halfLength));
+    ink.lineTo(...point(scale, t, lane + halfLength));
   }
   ink.stroke();
 }

@@ -1,4 +1,8 @@
 // Draws messages as arrows from the moment of sending to the moment of arrival, and what else happened on the lanes.
+// An event's `way` is its message's route and times. Its `what` is "receive", "miss" (came, but was not received), "lose", "fly" (still in
+// flight), or the kind of another event. `along` converts a time to a pixel on the time axis, and `across` a lane's index to a pixel across
+// it (-0.5 is the first lane's outer edge). `point` turns two such pixels into x and y, because time may run down. `gap` is the distance
+// between two lanes.
 
 import { FONT } from "../dom/canvas.js";
 import { cut } from "../parse-and-format/format.js";
@@ -9,15 +13,18 @@ import type { Ink } from "./ink.js";
 import { across, along, gap, laneAt, type Picture, point } from "./picture.js";
 
 /** How long the way of a message seems to be whose link is cut, in microseconds. */
-const CUT = 12_000;
+const CUT_LINK_LATENCY = 12_000;
 /** A message that arrives later than this after the stretch in view was sent after it, unless it was held. */
 const LONGEST_WAY = 3e6;
 /** Letters are drawn if there are no more messages than this in view. */
-const LETTERS = 260;
+const MAX_LABELS = 260;
 /** The most characters of a message's name. */
 const LONGEST_NAME = 18;
 /** The places that a name tries, as parts of its arrow. */
 const NAME_PARTS = [0.5, 0.3, 0.7, 0.18, 0.82, 0.4, 0.6];
+
+/** The `kind` of an event that is no message. */
+const NO_MESSAGE = 255;
 
 /** A message in view, in pixels. */
 interface Arrow {
@@ -31,38 +38,38 @@ interface Arrow {
 export function drawMessages(ink: Ink, picture: Picture, events: Events, kinds: Uint8Array | null): void {
   const { scale, theme } = picture;
   const { kind, sent, at, term } = events.columns;
-  const place = lanePlaces(picture);
+  const places = lanePixels(picture);
   // Arrows of one colour and weight are one path.
-  const styles = new Map<string, { arrows: Arrow[]; colour: string; beat: boolean }>();
-  const letters: { arrow: Arrow; event: Event }[] = [];
+  const styles = new Map<string, { arrows: Arrow[]; colour: string; isHeartbeat: boolean }>();
+  const labelled: { arrow: Arrow; event: Event }[] = [];
   let count = 0;
   // A message that was lost is listed when it was sent, which can be a little before the stretch in view.
-  for (let i = events.firstAt(scale.from - CUT); i < events.length; i++) {
+  for (let i = events.firstAt(scale.from - CUT_LINK_LATENCY); i < events.length; i++) {
     if ((at[i] as number) > scale.to + LONGEST_WAY) break;
-    const which = kind[i] as number;
-    if (which === 255 || kinds?.[which] === 0 || (sent[i] as number) > scale.to) continue;
+    const messageKind = kind[i] as number;
+    if (messageKind === NO_MESSAGE || kinds?.[messageKind] === 0 || (sent[i] as number) > scale.to) continue;
     const event = events.event(i);
-    const arrow = arrowOf(picture, place, event);
+    const arrow = arrowOf(picture, places, event);
     if (!arrow) continue;
     count++;
-    const beat = event.way?.letter === "";
-    const key = `${term[i]} ${beat}`;
+    const isHeartbeat = event.way?.letter === "";
+    const key = `${term[i]} ${isHeartbeat}`;
     let style = styles.get(key);
     if (!style) {
       const colour = event.way?.term == null ? plain("soft", theme) : edge(event.way.term, theme);
-      style = { arrows: [], colour, beat };
+      style = { arrows: [], colour, isHeartbeat };
       styles.set(key, style);
     }
     style.arrows.push(arrow);
-    if (!beat && letters.length <= LETTERS) letters.push({ arrow, event });
+    if (!isHeartbeat && labelled.length <= MAX_LABELS) labelled.push({ arrow, event });
   }
   const alpha = ink.globalAlpha;
-  for (const { arrows, colour, beat } of styles.values()) {
+  for (const { arrows, colour, isHeartbeat } of styles.values()) {
     ink.strokeStyle = ink.fillStyle = colour;
-    ink.lineWidth = beat ? 1 : 1.5;
-    ink.globalAlpha = alpha * (beat ? 0.55 : 0.95) * (count > 1_500 ? 0.6 : 1);
+    ink.lineWidth = isHeartbeat ? 1 : 1.5;
+    ink.globalAlpha = alpha * (isHeartbeat ? 0.55 : 0.95) * (count > 1_500 ? 0.6 : 1);
     drawShafts(ink, arrows);
-    if (count < 1_500) drawHeads(ink, arrows, beat ? 5 : 7);
+    if (count < 1_500) drawHeads(ink, arrows, isHeartbeat ? 5 : 7);
   }
   ink.globalAlpha = alpha;
   drawCrosses(
@@ -70,15 +77,16 @@ export function drawMessages(ink: Ink, picture: Picture, events: Events, kinds: 
     picture,
     [...styles.values()].flatMap(({ arrows }) => arrows),
   );
-  if (letters.length > LETTERS) return;
-  if (picture.named) {
-    drawNames(ink, picture, letters);
-    return;
-  }
-  // A letter that would cover another one is left out.
+  if (labelled.length > MAX_LABELS) return;
+  if (picture.named) drawNames(ink, picture, labelled);
+  else drawLetters(ink, picture, labelled);
+}
+
+/** Draws the letter of each message on its arrow, unless it would cover an earlier letter. */
+function drawLetters(ink: Ink, picture: Picture, labelled: readonly { arrow: Arrow; event: Event }[]): void {
   const taken: Point[] = [];
-  for (const { arrow, event } of letters) {
-    const at = middle(arrow);
+  for (const { arrow, event } of labelled) {
+    const at = letterPosition(arrow);
     if (taken.some(([x, y]) => Math.hypot(x - at[0], y - at[1]) < 13)) continue;
     taken.push(at);
     drawLetter(ink, picture, arrow, event);
@@ -88,7 +96,7 @@ export function drawMessages(ink: Ink, picture: Picture, events: Events, kinds: 
 type Places = ReadonlyMap<number, number>;
 
 /** Maps each node to the position of its lane, in pixels across the time axis. */
-const lanePlaces = ({ lanes, scale }: Picture): Places => new Map(lanes.map(({ node }, i) => [node, across(scale, i)]));
+const lanePixels = ({ lanes, scale }: Picture): Places => new Map(lanes.map(({ node }, i) => [node, across(scale, i)]));
 
 /**
  * Returns a message's arrow in pixels, cut short if the message is lost or in flight. Returns null if the event is not a message between
@@ -99,21 +107,24 @@ function arrowOf({ scale, now }: Pick<Picture, "scale" | "now">, places: Places,
   if (!way || way.from === way.to) return null;
   const [start, end] = [places.get(way.from), places.get(way.to)];
   if (start === undefined || end === undefined) return null;
-  const due = way.due ?? way.sent + CUT;
-  let part = 1;
-  if (what === "lose") part = at > way.sent ? Math.min(1, (at - way.sent) / Math.max(1, due - way.sent)) : GONE;
-  if (what === "fly") part = Math.min(1, Math.max(0, (Math.max(at, now) - way.sent) / Math.max(1, due - way.sent)));
-  if (what === "fly" && way.due === null) part = GONE / 2;
-  // What happens to it later does not show yet.
-  const gone = (now - way.sent) / Math.max(1, due - way.sent);
-  const isOver = what !== "lose" || gone < 0 || part <= gone;
-  if (!isOver) part = gone;
-  const until = way.sent + (due - way.sent) * part;
+  const due = way.due ?? way.sent + CUT_LINK_LATENCY;
+  // How much of the way to the receiver is drawn. A message that is lost at once ends at the fixed fraction `GONE`.
+  let drawnFraction = 1;
+  if (what === "lose")
+    drawnFraction = at > way.sent ? Math.min(1, (at - way.sent) / Math.max(1, due - way.sent)) : GONE;
+  if (what === "fly")
+    drawnFraction = Math.min(1, Math.max(0, (Math.max(at, now) - way.sent) / Math.max(1, due - way.sent)));
+  if (what === "fly" && way.due === null) drawnFraction = GONE / 2;
+  // A message in flight at `now` that will be lost later ends where it is now, and gets no cross yet.
+  const elapsedFraction = (now - way.sent) / Math.max(1, due - way.sent);
+  const showsOutcome = what !== "lose" || elapsedFraction < 0 || drawnFraction <= elapsedFraction;
+  if (!showsOutcome) drawnFraction = elapsedFraction;
+  const until = way.sent + (due - way.sent) * drawnFraction;
   return {
     from: point(scale, along(scale, way.sent), start),
-    to: point(scale, along(scale, until), start + (end - start) * part),
+    to: point(scale, along(scale, until), start + (end - start) * drawnFraction),
     arrives: what === "receive",
-    lost: isOver && (what === "lose" || what === "miss"),
+    lost: showsOutcome && (what === "lose" || what === "miss"),
   };
 }
 
@@ -133,9 +144,9 @@ function drawHeads(ink: Ink, arrows: readonly Arrow[], size: number): void {
   for (const { from, to, arrives } of arrows) {
     if (!arrives) continue;
     const [dx, dy] = [to[0] - from[0], to[1] - from[1]];
-    const far = Math.hypot(dx, dy);
-    if (far < 12) continue;
-    const [ux, uy] = [(dx / far) * size, (dy / far) * size];
+    const distance = Math.hypot(dx, dy);
+    if (distance < 12) continue;
+    const [ux, uy] = [(dx / distance) * size, (dy / distance) * size];
     ink.moveTo(...to);
     ink.lineTo(to[0] - ux - uy * 0.4, to[1] - uy + ux * 0.4);
     ink.lineTo(to[0] - ux + uy * 0.4, to[1] - uy - ux * 0.4);
@@ -159,13 +170,16 @@ function drawCrosses(ink: Ink, { theme }: Picture, arrows: readonly Arrow[]): vo
 }
 
 /** Returns the point for a message's letter, a little before the middle of its arrow. */
-const middle = ({ from, to }: Arrow): Point => [from[0] + (to[0] - from[0]) * 0.42, from[1] + (to[1] - from[1]) * 0.42];
+const letterPosition = ({ from, to }: Arrow): Point => [
+  from[0] + (to[0] - from[0]) * 0.42,
+  from[1] + (to[1] - from[1]) * 0.42,
+];
 
 /** Draws the letter of a message's kind in a circle: filled for a request, hollow for a reply. A short arrow gets none. */
 function drawLetter(ink: Ink, { theme }: Picture, arrow: Arrow, { way }: Event): void {
   const { from, to } = arrow;
   if (!way || Math.hypot(to[0] - from[0], to[1] - from[1]) < 36) return;
-  const [x, y] = middle(arrow);
+  const [x, y] = letterPosition(arrow);
   const colour = way.term === null ? plain("soft", theme) : edge(way.term, theme);
   ink.fillStyle = way.reply ? plain("ground", theme) : way.term === null ? plain("ink", theme) : fill(way.term, theme);
   ink.strokeStyle = colour;
@@ -183,7 +197,7 @@ function drawLetter(ink: Ink, { theme }: Picture, arrow: Arrow, { way }: Event):
 
 /** Draws the name of each message on its arrow, at the first of a few places where it covers no other name. */
 function drawNames(ink: Ink, { theme, scale }: Picture, all: readonly { arrow: Arrow; event: Event }[]): void {
-  const taken: { x: number; y: number; half: number }[] = [];
+  const taken: { x: number; y: number; halfWidth: number }[] = [];
   // Whether a name at the height `y` would cover a lane's own signs. Always false if lanes are close together or run down, because a name
   // cannot avoid them then.
   const isOnLane = (y: number) =>
@@ -194,23 +208,24 @@ function drawNames(ink: Ink, { theme, scale }: Picture, all: readonly { arrow: A
     const { from, to } = arrow;
     if (!event.way || Math.hypot(to[0] - from[0], to[1] - from[1]) < 24) continue;
     const name = cut(event.way.name, LONGEST_NAME);
-    const half = ink.measureText(name).width / 2 + 1;
-    // The name of a message on its way stays before the present, behind which all is pale.
+    const halfWidth = ink.measureText(name).width / 2 + 1;
+    // The name of a message that has not arrived stays left of its arrow's end, because the future is drawn pale.
     const right = arrow.arrives || scale.down ? scale.width : to[0];
     const spot = NAME_PARTS.map((part) => ({
-      x: Math.min(from[0] + (to[0] - from[0]) * part, right - half - 6),
+      x: Math.min(from[0] + (to[0] - from[0]) * part, right - halfWidth - 6),
       y: from[1] + (to[1] - from[1]) * part,
-      half,
+      halfWidth,
     })).find(
       ({ x, y }) =>
-        !isOnLane(y) && taken.every((one) => Math.abs(one.y - y) > 17 || Math.abs(one.x - x) > one.half + half + 8),
+        !isOnLane(y) &&
+        taken.every((one) => Math.abs(one.y - y) > 17 || Math.abs(one.x - x) > one.halfWidth + halfWidth + 8),
     );
     if (!spot) continue;
     taken.push(spot);
     ink.fillStyle = plain("card", theme);
     ink.strokeStyle = plain("faint", theme);
     ink.beginPath();
-    ink.rect(spot.x - half - 3, spot.y - 8, 2 * half + 6, 16);
+    ink.rect(spot.x - halfWidth - 3, spot.y - 8, 2 * halfWidth + 6, 16);
     ink.fill();
     ink.stroke();
     ink.fillStyle = plain("ink", theme);
@@ -224,7 +239,7 @@ function drawNames(ink: Ink, { theme, scale }: Picture, all: readonly { arrow: A
  */
 export function drawPoints(ink: Ink, picture: Picture, events: Events): void {
   const { scale, theme } = picture;
-  const places = lanePlaces(picture);
+  const places = lanePixels(picture);
   const r = Math.min(4.5, gap(scale) / 6);
   const end = events.firstAt(scale.to);
   for (let i = events.firstAt(scale.from); i < end; i++) {
@@ -264,7 +279,7 @@ export function drawPoints(ink: Ink, picture: Picture, events: Events): void {
 }
 
 /** Returns an event's x and y in pixels: the end of its arrow if it is a message that did not arrive, else its point on its lane. */
-function spotOf(picture: Pick<Picture, "scale" | "now">, places: Places, event: Event): readonly [number, number] {
+function positionOf(picture: Pick<Picture, "scale" | "now">, places: Places, event: Event): readonly [number, number] {
   const { scale } = picture;
   if (event.what === "lose" || event.what === "fly") {
     const arrow = arrowOf(picture, places, event);
@@ -282,29 +297,29 @@ export function drawLit(
   { place, related }: NonNullable<Picture["lit"]>,
 ): void {
   const { theme } = picture;
-  const places = lanePlaces(picture);
+  const places = lanePixels(picture);
   const all = [place, ...related].map((one) => events.event(one));
-  const ways = all.flatMap((event) => {
+  const lines = all.flatMap((event) => {
     const arrow = arrowOf(picture, places, event);
     if (arrow) return [arrow];
     const cause = events.ofStep(event.cause);
     if (cause === null) return [];
-    const from = spotOf(picture, places, events.event(cause));
-    return [{ from, to: spotOf(picture, places, event), arrives: false, lost: false }];
+    const from = positionOf(picture, places, events.event(cause));
+    return [{ from, to: positionOf(picture, places, event), arrives: false, lost: false }];
   });
   ink.strokeStyle = ink.fillStyle = plain("accent", theme);
   ink.lineWidth = 2.6;
-  drawShafts(ink, ways);
-  drawHeads(ink, ways, 9);
-  drawCrosses(ink, picture, ways);
+  drawShafts(ink, lines);
+  drawHeads(ink, lines, 9);
+  drawCrosses(ink, picture, lines);
   if (related.length < 60)
     all.forEach((event, i) => {
       const arrow = arrowOf(picture, places, event);
       if (arrow && picture.named) drawNames(ink, picture, [{ arrow, event }]);
       else if (arrow && event.way?.letter) drawLetter(ink, picture, arrow, event);
-      if (i > 0) drawDot(ink, spotOf(picture, places, event), 3.5);
+      if (i > 0) drawDot(ink, positionOf(picture, places, event), 3.5);
     });
-  const [x, y] = spotOf(picture, places, events.event(place));
+  const [x, y] = positionOf(picture, places, events.event(place));
   ink.strokeStyle = plain("accent", theme);
   ink.fillStyle = plain("ground", theme);
   ink.lineWidth = 3;
@@ -328,22 +343,22 @@ function drawDot(ink: Ink, [x, y]: readonly [number, number], r: number): void {
  */
 export function eventAt(picture: Picture, events: Events, x: number, y: number, reach: number): number | null {
   const { scale } = picture;
-  const places = lanePlaces(picture);
-  const [first, end] = [events.firstAt(scale.from - CUT), events.length];
+  const places = lanePixels(picture);
+  const [first, end] = [events.firstAt(scale.from - CUT_LINK_LATENCY), events.length];
   if (events.firstAt(scale.to) - first > 20_000) return null;
   let best: number | null = null;
   let least = reach;
   for (let i = first; i < end; i++) {
     if ((events.columns.at[i] as number) > scale.to && !((events.columns.sent[i] as number) < scale.to)) continue;
     const event = events.event(i);
-    const spot = spotOf(picture, places, event);
+    const spot = positionOf(picture, places, event);
     const arrow = arrowOf(picture, places, event);
     // An arrow counts as a little further away, so that what is on the lanes can be reached.
-    const far = Math.min(
+    const distance = Math.min(
       Math.hypot(spot[0] - x, spot[1] - y),
       arrow ? distanceToSegment([x, y], arrow.from, arrow.to) + 4 : Number.POSITIVE_INFINITY,
     );
-    if (far < least) [best, least] = [i, far];
+    if (distance < least) [best, least] = [i, distance];
   }
   return best;
 }

@@ -47,34 +47,34 @@ const ACROSS = { names: 62, words: 22, times: 20, end: 10 };
 const DOWN = { names: 24, words: 50, times: 0, end: 8 };
 
 /** Returns the margins in pixels for the direction in which time runs. */
-const room = (scale: Pick<Scale, "down">) => (scale.down ? DOWN : ACROSS);
+const margins = (scale: Pick<Scale, "down">) => (scale.down ? DOWN : ACROSS);
 
 /** Returns the length of the time axis in pixels. */
 export const length = (scale: Scale): number => {
-  const { names, end } = room(scale);
+  const { names, end } = margins(scale);
   return Math.max(1, (scale.down ? scale.height : scale.width) - names - end);
 };
 
 /** Converts a time in microseconds to a pixel on the time axis. */
 export const along = (scale: Scale, at: number): number =>
-  room(scale).names + ((at - scale.from) / (scale.to - scale.from)) * length(scale);
+  margins(scale).names + ((at - scale.from) / (scale.to - scale.from)) * length(scale);
 
 /** Converts a pixel on the time axis to a time in microseconds. It is the inverse of `along`. */
 export const timeAt = (scale: Scale, pixel: number): number =>
-  scale.from + ((pixel - room(scale).names) / length(scale)) * (scale.to - scale.from);
+  scale.from + ((pixel - margins(scale).names) / length(scale)) * (scale.to - scale.from);
 
 /** Returns the distance between two neighbouring lanes in pixels. */
 export const gap = (scale: Scale): number => {
-  const { words, times } = room(scale);
+  const { words, times } = margins(scale);
   return ((scale.down ? scale.width : scale.height) - words - times) / Math.max(1, scale.lanes);
 };
 
 /** The pixel of the middle of a lane, across the axis of time. */
-export const across = (scale: Scale, lane: number): number => room(scale).words + gap(scale) * (lane + 0.5);
+export const across = (scale: Scale, lane: number): number => margins(scale).words + gap(scale) * (lane + 0.5);
 
 /** Returns the index of the lane at a pixel across the time axis; null outside the lanes. */
 export function laneAt(scale: Scale, pixel: number): number | null {
-  const lane = Math.floor((pixel - room(scale).words) / gap(scale));
+  const lane = Math.floor((pixel - margins(scale).words) / gap(scale));
   return lane >= 0 && lane < scale.lanes ? lane : null;
 }
 
@@ -88,21 +88,23 @@ export const point = (scale: Scale, time: number, lane: number): readonly [x: nu
 export const LIMITS: Limits = { from: 0, to: Number.POSITIVE_INFINITY, shortest: 20, longest: 3_600e6, margin: 1 / 20 };
 
 /** Returns the time window unchanged if it contains `at` (microseconds), else centred on `at`. */
-export function revealed(stretch: TimeWindow, at: number): TimeWindow {
-  const span = stretch.to - stretch.from;
-  if (at >= stretch.from && at <= stretch.to) return stretch;
-  return panned(stretch, LIMITS, at - stretch.from - span / 2);
+export function revealed(timeWindow: TimeWindow, at: number): TimeWindow {
+  const span = timeWindow.to - timeWindow.from;
+  if (at >= timeWindow.from && at <= timeWindow.to) return timeWindow;
+  return panned(timeWindow, LIMITS, at - timeWindow.from - span / 2);
 }
 
 /**
  * Scrolls the time window after the time shown has changed from `was` to `now` (microseconds), if `was` was in view. With
- * `calm` (reduced motion) the window jumps instead of gliding.
+ * `reducedMotion` (reduced motion) the window jumps instead of gliding.
  */
-export function followed(stretch: TimeWindow, was: number, now: number, calm: boolean): TimeWindow {
-  const { from, to } = stretch;
+export function followed(timeWindow: TimeWindow, was: number, now: number, reducedMotion: boolean): TimeWindow {
+  const { from, to } = timeWindow;
   const span = to - from;
-  if (was === now || was < from || was > to) return stretch;
-  if (now >= from && now <= from + span * 0.9) return stretch;
-  const glides = now > was && now - was < span / 4 && !calm;
-  return panned(stretch, LIMITS, now - from - span * (glides ? 0.9 : now > was ? 0.15 : 0.5));
+  if (was === now || was < from || was > to) return timeWindow;
+  if (now >= from && now <= from + span * 0.9) return timeWindow;
+  const glides = now > was && now - was < span / 4 && !reducedMotion;
+  // Where `now` lies in the new window, as a fraction of its length.
+  const position = glides ? 0.9 : now > was ? 0.15 : 0.5;
+  return panned(timeWindow, LIMITS, now - from - span * position);
 }

@@ -25,12 +25,12 @@ export class Source {
   problem: string | null = null;
 
   readonly #changed: () => void;
-  readonly #engine = new DiagramWorker();
-  #run: string | null = null;
+  readonly #worker = new DiagramWorker();
+  #loadedScript: string | null = null;
   /** A run with which there was a problem is not tried again. */
-  #failed: string | null = null;
+  #failedScript: string | null = null;
   #covered: TimeWindow & { readonly step: number } = { from: 0, to: 0, step: -1 };
-  #isAsking = false;
+  #isFetching = false;
   #wanted: { connection: Connection; view: View; stretch: TimeWindow } | null = null;
 
   /** `changed` is called when the events, the progress or the problem have changed, so that the diagram is redrawn. */
@@ -41,31 +41,31 @@ export class Source {
   /** Fetches the events of the time window `stretch` in the background, unless they are loaded. The newest request wins. */
   want(connection: Connection, view: View, stretch: TimeWindow): void {
     this.#wanted = { connection, view, stretch };
-    if (!this.#isAsking) void this.#fetch();
+    if (!this.#isFetching) void this.#serveRequests();
   }
 
   /** Fetches the description of a step or, with `to`, of the undelivered message that the step sent to that node. */
   tell(step: number, to: number | null): Promise<DiagramTold | null> {
-    return this.#engine.tell(step, to);
+    return this.#worker.tell(step, to);
   }
 
   /** Stops the worker. The next request replays the run in a new one. */
   end(): void {
-    this.#engine.discard();
-    this.#run = null;
+    this.#worker.discard();
+    this.#loadedScript = null;
     this.#covered = { from: 0, to: 0, step: -1 };
   }
 
   /** Serves the newest request until none is left, with a pause after each. An error is stored in `problem`. */
-  async #fetch(): Promise<void> {
-    this.#isAsking = true;
+  async #serveRequests(): Promise<void> {
+    this.#isFetching = true;
     const run = this.#wanted?.connection.recorded ?? null;
     try {
       while (this.#wanted) {
         const { connection, view, stretch } = this.#wanted;
         this.#wanted = null;
         const began = performance.now();
-        if (await this.#ask(connection, view, stretch)) this.#changed();
+        if (await this.#fetchWindow(connection, view, stretch)) this.#changed();
         await new Promise((done) => setTimeout(done, Math.min(LONGEST_REST, REST * (performance.now() - began))));
       }
     } catch (error) {
@@ -73,10 +73,10 @@ export class Source {
       if (error instanceof GivenUp) return;
       this.problem = sentence(errorText(error));
       this.end();
-      this.#failed = run;
+      this.#failedScript = run;
       this.#changed();
     } finally {
-      this.#isAsking = false;
+      this.#isFetching = false;
     }
   }
 
@@ -84,27 +84,29 @@ export class Source {
    * Fetches the events of a time window with a margin into this object's fields, and returns true. Returns false if they are loaded
    * already, or if the run is missing or has failed before.
    */
-  async #ask(connection: Connection, view: View, { from, to }: TimeWindow): Promise<boolean> {
+  async #fetchWindow(connection: Connection, view: View, { from, to }: TimeWindow): Promise<boolean> {
     const { recorded: script } = connection;
     const end = endOf(view);
-    const isNew = script !== this.#run;
+    const isNew = script !== this.#loadedScript;
     const { step, ...covered } = this.#covered;
     const isCovered = covered.from <= Math.max(0, from) && (covered.to >= to || covered.to >= end.at);
-    if (!script || script === this.#failed || (!isNew && isCovered && step === end.step)) return false;
+    if (!script || script === this.#failedScript || (!isNew && isCovered && step === end.step)) return false;
     const programs = connection.programs === "run";
     const margin = Math.max(MARGIN, to - from);
-    const wide = { from: Math.max(0, Math.floor(from - margin)), to: Math.ceil(to + margin) };
+    const withMargin = { from: Math.max(0, Math.floor(from - margin)), to: Math.ceil(to + margin) };
+    // Each call replays a part of the run. Only the first call passes the script, and only if it is new.
     for (let run = isNew ? { script, programs } : null; ; run = null) {
-      const ask = { run, to: end, from: wide.from, until: wide.to };
-      const answer = await this.#engine.look(ask);
-      this.#run = script;
+      const ask = { run, to: end, from: withMargin.from, until: withMargin.to };
+      const answer = await this.#worker.look(ask);
+      this.#loadedScript = script;
       this.problem = null;
       this.outages = answer.outages;
       this.progress = answer.seen ? 1 : answer.reached / Math.max(1, end.at);
       if (answer.seen) {
+        // `seen` has the events themselves (with a column `at`), or only their counts if there are too many.
         this.events = "at" in answer.seen ? new Events(answer.seen, answer.words) : null;
         this.counts = "at" in answer.seen ? null : answer.seen;
-        this.#covered = { ...wide, step: end.step };
+        this.#covered = { ...withMargin, step: end.step };
         return true;
       }
       this.#changed();

@@ -10,14 +10,14 @@ import { controls } from "../style/controls.js";
 import { partOf } from "../view-model/members.js";
 import { nameIn, type View } from "../view-model/view.js";
 
-/** Actions, or one of the things that need more than that. */
-type Doing = Action[] | "partition" | "mid-write";
+/** The effect of a menu item: actions on the cluster, opening the partition dialog, or a crash during the next write. */
+type Effect = Action[] | "partition" | "mid-write";
 
 interface Item {
   readonly label: string;
   readonly hint: string;
-  /** The actions of this item; null if it is not possible now. Two items do something else. */
-  readonly actions: (frame: Frame) => Doing | null;
+  /** Returns the item's effect on the cluster in `frame`; null if the item is not possible now. */
+  readonly actions: (frame: Frame) => Effect | null;
 }
 
 /** Whether a node is a Raft server, or runs a user's protocol. */
@@ -191,24 +191,24 @@ const GROUPS: readonly Group[] = [
 ];
 
 /** The menu names so many nodes of a protocol. The others are broken in the inspector. */
-const NAMED = 3;
+const MAX_NAMED_NODES = 3;
 
 /** Returns the menu's groups of faults for a user's protocol. They name nodes, because the page knows of no leader there. */
 function protocolGroups({ nodes }: Frame): Group[] {
   const all = nodes.filter(isServer);
-  // Makes a menu item that does `deed` for each of the first `NAMED` nodes. It is disabled unless the node is up.
-  const each = (verb: string, hint: string, deed: "crash" | "isolate" | "pause") =>
-    all.slice(0, NAMED).map(({ id, name, status }) => ({
+  // Makes a menu item that does `fault` for each of the first `MAX_NAMED_NODES` nodes. It is disabled unless the node is up.
+  const itemsPerNode = (verb: string, hint: string, fault: "crash" | "isolate" | "pause") =>
+    all.slice(0, MAX_NAMED_NODES).map(({ id, name, status }) => ({
       label: `${verb} ${name}`,
       hint,
-      actions: () => (status === "up" ? [{ do: deed, node: id }] : null),
+      actions: () => (status === "up" ? [{ do: fault, node: id }] : null),
     }));
   const up = all.filter(({ status }) => status !== "down");
   return [
     {
       name: "Crash",
       items: [
-        ...each("Crash", "Its memory is lost, and its disk stays", "crash"),
+        ...itemsPerNode("Crash", "Its memory is lost, and its disk stays", "crash"),
         { label: "Crash in mid-write", hint: "Waits for the next write of a node", actions: () => "mid-write" },
         {
           label: "Crash every node",
@@ -220,7 +220,7 @@ function protocolGroups({ nodes }: Frame): Group[] {
     {
       name: "Cut off",
       items: [
-        ...each("Isolate", "Cuts its links to all other nodes", "isolate"),
+        ...itemsPerNode("Isolate", "Cuts its links to all other nodes", "isolate"),
         PARTITION,
         { label: "Build a bridge", hint: "Only one node reaches both sides", actions: bridge },
       ],
@@ -379,11 +379,11 @@ export class BreakMenu extends LitElement {
   }
 
   override render() {
-    return this.open && this.view ? this.#list(this.view) : nothing;
+    return this.open && this.view ? this.#drawMenu(this.view) : nothing;
   }
 
   /** Draws the open menu: the groups of faults, then the repairs. */
-  #list(view: View) {
+  #drawMenu(view: View) {
     const group = (name: string, items: unknown) =>
       html`<div role="group" aria-label=${name}><h3 aria-hidden="true">${name}</h3>${items}</div>`;
     // Draws a menu item. It is disabled if `act` is null.
@@ -391,22 +391,25 @@ export class BreakMenu extends LitElement {
       html`<button role="menuitem" tabindex="-1" aria-description=${hint} ?disabled=${act === null} @click=${act}>
         ${label}<span aria-hidden="true">${hint}</span></button>`;
     // Draws a fault's item as it applies now: disabled if it is impossible, and with the node's name if it hits one node of a Raft run.
-    const offered = ({ label, hint, actions }: Item) => {
+    const drawFaultItem = ({ label, hint, actions }: Item) => {
       const found = actions(view.frame);
-      const only = Array.isArray(found) && found.length === 1 ? found[0] : undefined;
-      const whom = only && "node" in only && !view.frame.protocol ? `${nameIn(view.frame, only.node)}. ` : "";
+      const singleAction = Array.isArray(found) && found.length === 1 ? found[0] : undefined;
+      const nodePrefix =
+        singleAction && "node" in singleAction && !view.frame.protocol
+          ? `${nameIn(view.frame, singleAction.node)}. `
+          : "";
       return item(
         label,
-        found === null ? "Not possible right now" : `${whom}${hint}`,
-        found === null ? null : () => this.#do(found),
+        found === null ? "Not possible right now" : `${nodePrefix}${hint}`,
+        found === null ? null : () => this.#carryOut(found),
       );
     };
     return html`<div class="list" role="menu" aria-label="Break something" @keydown=${this.#keys} @focusout=${this.#closeOnFocusOut}>
-      ${(view.frame.protocol ? protocolGroups(view.frame) : GROUPS).map(({ name, items }) => group(name, items.map(offered)))}
+      ${(view.frame.protocol ? protocolGroups(view.frame) : GROUPS).map(({ name, items }) => group(name, items.map(drawFaultItem)))}
       ${group("Repair", [
-        item("Heal all links", "Open every link (h)", () => this.#do([{ do: "heal" }])),
+        item("Heal all links", "Open every link (h)", () => this.#carryOut([{ do: "heal" }])),
         item("Mend everything", "Opens all links, starts all nodes, resets disks and the network", () =>
-          this.#do(mendEverything(view)),
+          this.#carryOut(mendEverything(view)),
         ),
         view.frame.protocol
           ? nothing
@@ -415,14 +418,14 @@ export class BreakMenu extends LitElement {
               send(this, "sb-members", null);
             }),
         item("Another future", "New random numbers from this moment on", async () =>
-          this.#do([{ do: "reseed", seed: await this.connection.freshSeed() }]),
+          this.#carryOut([{ do: "reseed", seed: await this.connection.freshSeed() }]),
         ),
       ])}
     </div>`;
   }
 
   /** Closes the menu, and carries out the chosen item. */
-  #do(actions: Doing) {
+  #carryOut(actions: Effect) {
     this.#close();
     if (actions === "mid-write") void crashInWrite(this.connection, isServer);
     else if (actions === "partition") send(this, "sb-partition", null);

@@ -40,8 +40,8 @@ export class ConsentDialog extends Dialog {
       this.ready = true;
     }, READ_FIRST_MS);
     if (!this.editor)
-      void loadEditor(this.connection).then((here) => {
-        this.editor = here;
+      void loadEditor(this.connection).then((isLoaded) => {
+        this.editor = isLoaded;
       });
   }
 
@@ -57,7 +57,7 @@ export class ConsentDialog extends Dialog {
     return html`<p>This run holds ${held} for ${isProtocol ? "its nodes" : "MapReduce"} that its author wrote.
       Programs run in a sandbox, without network, clock or access to this page. Read it first: nothing has been run yet.</p>
       ${programs.map((program, i) =>
-        this.#program(
+        this.#drawProgram(
           program.code,
           `Program${programs.length > 1 ? ` ${i + 1} of ${programs.length}` : ""}${submissions(program)}`,
         ),
@@ -85,7 +85,7 @@ export class ConsentDialog extends Dialog {
   }
 
   /** Draws a program's source code, read-only: in the editor if that is loaded, else as plain text. */
-  #program(code: string, label: string) {
+  #drawProgram(code: string, label: string) {
     return html`<div><h3>${label}</h3>${
       this.editor
         ? html`<sb-code readonly .label=${label} .code=${code}></sb-code>`
@@ -110,8 +110,8 @@ export class ConsentDialog extends Dialog {
     }
   }
 
+  /** Discards the run that waits for consent when the dialog is closed, in whatever way. */
   protected override updated(changed: PropertyValues) {
-    // Closing the dialog in any way drops the run that waited for consent.
     if (changed.get("open") === true && !this.open) this.connection.dismissForeign(this.run);
   }
 }

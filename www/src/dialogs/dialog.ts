@@ -93,12 +93,12 @@ export abstract class Dialog extends LitElement {
    * Handles a key in the dialog: keeps it from the page's shortcuts, and calls `enter` for Enter, unless the focused control uses Enter
    * itself.
    */
-  readonly #key = (event: KeyboardEvent) => {
+  readonly #onKeydown = (event: KeyboardEvent) => {
     event.stopPropagation();
     const target = event.composedPath()[0];
-    const isOwn =
+    const controlUsesEnter =
       target instanceof Element && target.closest("button, a, select, textarea, summary, [contenteditable]");
-    if (event.key !== "Enter" || event.isComposing || isOwn) return;
+    if (event.key !== "Enter" || event.isComposing || controlUsesEnter) return;
     event.preventDefault();
     this.enter();
   };
@@ -107,7 +107,7 @@ export abstract class Dialog extends LitElement {
   override render() {
     return html`<dialog aria-label=${this.heading} @close=${() => {
       this.open = false;
-    }} @keydown=${this.#key}>
+    }} @keydown=${this.#onKeydown}>
       ${
         this.open
           ? // The heading has the focus at first, so that Enter does not press the button that closes the dialog.

@@ -52,10 +52,10 @@ export class LinkMenu extends LitElement {
   /** Moves the menu to the link that was clicked, and the focus to its first button. */
   protected override updated(changed: PropertyValues) {
     if (!changed.has("at")) return;
-    const room = this.offsetParent;
-    if (room) {
-      this.style.left = `${Math.max(8, Math.min(this.at.x - this.offsetWidth / 2, room.clientWidth - this.offsetWidth - 8))}px`;
-      this.style.top = `${Math.max(8, Math.min(this.at.y - 20, room.clientHeight - this.offsetHeight - 8))}px`;
+    const container = this.offsetParent;
+    if (container) {
+      this.style.left = `${Math.max(8, Math.min(this.at.x - this.offsetWidth / 2, container.clientWidth - this.offsetWidth - 8))}px`;
+      this.style.top = `${Math.max(8, Math.min(this.at.y - 20, container.clientHeight - this.offsetHeight - 8))}px`;
     }
     this.renderRoot.querySelector("button")?.focus();
   }
@@ -67,10 +67,10 @@ export class LinkMenu extends LitElement {
     const b = nameIn(view.frame, pair.b);
     const there: [NodeId, NodeId] = [pair.a, pair.b];
     const back: [NodeId, NodeId] = [pair.b, pair.a];
-    // Closes the menu, and cuts, holds or opens the link in each direction of `ways`.
-    const set = (state: Gate, ...ways: [NodeId, NodeId][]) => {
+    // Closes the menu, and cuts, holds or opens the link in each direction of `directions`.
+    const setLinks = (state: Gate, ...directions: [NodeId, NodeId][]) => {
       this.#close();
-      void this.connection.act(...ways.map(([from, to]) => ({ do: "link" as const, from, to, state })));
+      void this.connection.act(...directions.map(([from, to]) => ({ do: "link" as const, from, to, state })));
     };
     return html`<div class="menu" role="dialog" aria-label="Link ${a} – ${b}"
       @keydown=${(event: KeyboardEvent) => {
@@ -79,9 +79,9 @@ export class LinkMenu extends LitElement {
       }}>
       <h3>Link ${a} – ${b}</h3>
       <div class="row">
-        <button title="Nothing passes until it is opened" @click=${() => set("cut", there, back)}>Cut both ways</button>
-        <button title="Messages wait until it is opened" @click=${() => set("hold", there, back)}>Hold both ways</button>
-        <button title="Messages pass again, and those that were held go on" @click=${() => set("open", there, back)}>Open both ways</button>
+        <button title="Nothing passes until it is opened" @click=${() => setLinks("cut", there, back)}>Cut both ways</button>
+        <button title="Messages wait until it is opened" @click=${() => setLinks("hold", there, back)}>Hold both ways</button>
+        <button title="Messages pass again, and those that were held go on" @click=${() => setLinks("open", there, back)}>Open both ways</button>
       </div>
       ${linkTable(view.frame, view.config, pair, (action) => void this.connection.act(action))}
       <div class="row end"><button title="Close (Escape)" @click=${() => this.#close()}>Done</button></div>

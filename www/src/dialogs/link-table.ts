@@ -31,17 +31,17 @@ const GATES: readonly Choice<Gate>[] = [
 
 /** Draws the settings of the link between the nodes `a` and `b`. `act` receives the action for each change. */
 export function linkTable(frame: Frame, config: Config, { a, b }: Pair, act: (action: Action) => void): TemplateResult {
-  const ways: readonly [NodeId, NodeId][] = [
+  const directions: readonly [NodeId, NodeId][] = [
     [a, b],
     [b, a],
   ];
   // Names a direction of the link: `S1 to S2`.
   const name = ([from, to]: readonly [NodeId, NodeId]) => `${nameIn(frame, from)} to ${nameIn(frame, to)}`;
   // Draws the row of one setting. `cell` draws its control for one direction.
-  const row = (title: string, cell: (way: readonly [NodeId, NodeId]) => TemplateResult) =>
-    html`<tr><th scope="row">${title}</th>${ways.map((way) => html`<td>${cell(way)}</td>`)}</tr>`;
+  const row = (title: string, cell: (direction: readonly [NodeId, NodeId]) => TemplateResult) =>
+    html`<tr><th scope="row">${title}</th>${directions.map((direction) => html`<td>${cell(direction)}</td>`)}</tr>`;
   return html`<table class="ways small">
-    <thead><tr><td></td>${ways.map(([from, to]) => html`<th scope="col">${nameIn(frame, from)} → ${nameIn(frame, to)}</th>`)}</tr></thead>
+    <thead><tr><td></td>${directions.map(([from, to]) => html`<th scope="col">${nameIn(frame, from)} → ${nameIn(frame, to)}</th>`)}</tr></thead>
     <tbody>
       ${row("link", ([from, to]) =>
         choiceList(
@@ -67,10 +67,15 @@ export function linkTable(frame: Frame, config: Config, { a, b }: Pair, act: (ac
       })}
       ${MEASURES.map(({ measure, name: title }) =>
         row(title, ([from, to]) => {
-          const now = qualityOf(frame, config, from, to)[measure];
-          const changed = now !== (config[measure] ?? 0);
-          return choiceList(`Messages ${title}, ${name([from, to])}`, SHARES, now, `${now} in 1000`, changed, (value) =>
-            act({ do: "quality", from, to, [measure]: value }),
+          const current = qualityOf(frame, config, from, to)[measure];
+          const changed = current !== (config[measure] ?? 0);
+          return choiceList(
+            `Messages ${title}, ${name([from, to])}`,
+            SHARES,
+            current,
+            `${current} in 1000`,
+            changed,
+            (value) => act({ do: "quality", from, to, [measure]: value }),
           );
         }),
       )}
@@ -79,22 +84,22 @@ export function linkTable(frame: Frame, config: Config, { a, b }: Pair, act: (ac
 }
 
 /**
- * Draws a drop-down list with the value `now` selected. If `now` is not among the choices, it is added under the name
- * `otherwise`. `changed` highlights the list, and `take` receives the value that the user chooses.
+ * Draws a drop-down list with the value `current` selected. If `current` is not among the choices, it is added under the name
+ * `customName`. `isHighlighted` highlights the list, and `onChoose` receives the value that the user chooses.
  */
 export function choiceList<T>(
   label: string,
   choices: readonly Choice<T>[],
-  now: T,
-  otherwise: string,
-  changed: boolean,
-  take: (value: T) => void,
+  current: T,
+  customName: string,
+  isHighlighted: boolean,
+  onChoose: (value: T) => void,
 ): TemplateResult {
-  const { list, at } = offered(choices, now, otherwise);
-  return html`<select aria-label=${label} title=${label} class=${changed ? "changed" : nothing} @change=${(
+  const { list, at } = offered(choices, current, customName);
+  return html`<select aria-label=${label} title=${label} class=${isHighlighted ? "changed" : nothing} @change=${(
     event: Event,
   ) => {
     const chosen = list[(event.target as HTMLSelectElement).selectedIndex];
-    if (chosen) take(chosen.value);
+    if (chosen) onChoose(chosen.value);
   }}>${list.map((one, i) => html`<option .selected=${i === at}>${one.name}</option>`)}</select>`;
 }

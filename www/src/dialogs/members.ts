@@ -60,23 +60,27 @@ export class MembersDialog extends Dialog {
     if (!view) return html`<p class="soft">The engine is still starting.</p>`;
     const { leader, members } = view.frame;
     const servers = this.#servers;
-    const count = countDifferent(members.voters, [...this.chosen]);
-    const single = this.single && count === 1;
-    const why =
+    const changedCount = countDifferent(members.voters, [...this.chosen]);
+    const single = this.single && changedCount === 1;
+    const obstacle =
       whyNoChange(view) ??
       (this.chosen.size === 0
         ? "A cluster needs at least one member."
-        : count === 0
+        : changedCount === 0
           ? "Tick a server to add it, or clear one to remove it."
           : null);
     const majority = Math.floor(this.chosen.size / 2) + 1;
-    // Draws the radio button of a method: one server at a time if `value` is true, else joint consensus. `told` explains it.
-    const way = (value: boolean, name: string, told: string) => html`<label><input type="radio" name="way"
-      .checked=${single === value} ?disabled=${value && count > 1} @change=${() => {
-        this.single = value;
-      }} /><span>${name} <span class="soft">${value && count > 1 ? `not for ${count} servers at once` : told}</span></span></label>`;
+    // Draws the radio button of a method: one server at a time if `isSingle` is true, else joint consensus. `explanation` explains it.
+    const methodRadio = (
+      isSingle: boolean,
+      name: string,
+      explanation: string,
+    ) => html`<label><input type="radio" name="way"
+      .checked=${single === isSingle} ?disabled=${isSingle && changedCount > 1} @change=${() => {
+        this.single = isSingle;
+      }} /><span>${name} <span class="soft">${isSingle && changedCount > 1 ? `not for ${changedCount} servers at once` : explanation}</span></span></label>`;
     // The remarks beside a server's name, such as "leads".
-    const notes = (node: Node) =>
+    const remarks = (node: Node) =>
       [
         node.id === leader ? "leads" : "",
         node.status === "down" ? "crashed" : "",
@@ -87,24 +91,24 @@ export class MembersDialog extends Dialog {
     const checkbox = (
       node: Node,
     ) => html`<label><input type="checkbox" .checked=${this.chosen.has(node.id)} @change=${(event: Event) => this.#toggle(node.id, isChecked(event))} />
-          <span>${node.name} <span class="soft">${notes(node)}</span></span></label>`;
+          <span>${node.name} <span class="soft">${remarks(node)}</span></span></label>`;
     return html`
       <p>Members vote, for a leader and for each entry. The other servers stand by.</p>
       <fieldset><legend>Members after the change</legend><div class="servers">${servers.map(checkbox)}</div></fieldset>
       <fieldset class="ways"><legend>How</legend>
-        ${way(false, "Joint consensus", "two entries; in between, a majority of the old members and one of the new must agree (§6)")}
-        ${way(true, "One server at a time", "one entry; any two majorities then share a server (dissertation §4.1)")}</fieldset>
+        ${methodRadio(false, "Joint consensus", "two entries; in between, a majority of the old members and one of the new must agree (§6)")}
+        ${methodRadio(true, "One server at a time", "one entry; any two majorities then share a server (dissertation §4.1)")}</fieldset>
       ${servers.length === members.voters.length ? html`<p class="soft">No server stands by. “New run…” can add spare servers.</p>` : nothing}
       <p class="soft" role="status">${
-        why ??
+        obstacle ??
         `${nameIn(view.frame, leader)} begins the change. After it, ${majority} of ${this.chosen.size} members are a majority.`
       }</p>
       <div class="row end">
         <button title="Change nothing (Escape)" @click=${() => this.close()}>Cancel</button>
         <button
           class="primary"
-          ?disabled=${why !== null}
-          title=${why ?? "Ask the leader to change the members"}
+          ?disabled=${obstacle !== null}
+          title=${obstacle ?? "Ask the leader to change the members"}
           @click=${() => this.#change(single)}
         >Change the members</button>
       </div>`;

@@ -112,20 +112,21 @@ const GROUPS: readonly [Group, ...Group[]] = [
 ];
 
 /**
- * Returns the form's initial configuration: the defaults `usual`, with the values of the run `last` for the settings that the form shows,
+ * Returns the form's initial configuration: `defaults`, with the values of the run `last` for the settings that the form shows,
  * and with its user's Raft, if any. Other settings are not copied: the new run would inherit a switched-off rule unseen. Nothing is copied
  * from a test's run.
  */
-function settings(usual: Config, last: Config | null): Config {
+function initialConfig(defaults: Config, last: Config | null): Config {
   // The engine leaves these out if they are as usual.
-  const first: Config = { spares: 0, service: "sessions", ...structuredClone(usual) };
-  if (!last || last.protocol || last.host === "tester") return first;
-  const kept = GROUPS.flatMap((settings) => Object.entries(settings)).filter(([name, { max }]) => {
+  const base: Config = { spares: 0, service: "sessions", ...structuredClone(defaults) };
+  if (!last || last.protocol || last.host === "tester") return base;
+  // A number above the form's maximum is not copied.
+  const copied = GROUPS.flatMap((settings) => Object.entries(settings)).filter(([name, { max }]) => {
     const value = last[name as keyof Config];
     return value !== undefined && !(typeof value === "number" && max !== undefined && value > max);
   });
-  const guest = last.program ? { program: last.program, host: last.host, seating: SEATING } : {};
-  return { ...first, ...Object.fromEntries(kept.map(([name]) => [name, last[name as keyof Config]])), ...guest };
+  const ownRaft = last.program ? { program: last.program, host: last.host, seating: SEATING } : {};
+  return { ...base, ...Object.fromEntries(copied.map(([name]) => [name, last[name as keyof Config]])), ...ownRaft };
 }
 
 @customElement("sb-new-run")
@@ -141,7 +142,7 @@ export class NewRun extends Dialog {
 
   /** Fills the form with the default settings, or with those of the run `last`. */
   async #fillForm(last: Config | null) {
-    this.config = settings(await this.connection.defaults(), last);
+    this.config = initialConfig(await this.connection.defaults(), last);
   }
 
   /** Draws the form: the first group of settings, the others folded away, and the buttons. */
@@ -150,11 +151,11 @@ export class NewRun extends Dialog {
     if (!config) return html`<p class="soft">The engine is still starting.</p>`;
     return html`
       <form @submit=${this.#submit}>
-        ${this.#group(GROUPS[0], config)}
-        <details><summary>Network, disks, protocol and jobs</summary>${GROUPS.slice(1).map((group) => this.#group(group, config))}</details>
+        ${this.#drawGroup(GROUPS[0], config)}
+        <details><summary>Network, disks, protocol and jobs</summary>${GROUPS.slice(1).map((group) => this.#drawGroup(group, config))}</details>
         <p class="soft">The same settings, seed and actions always give the same run. Share or save the current run if you want to keep it.
           For nodes that run a program of yours,
-          <button type="button" class="link" title="Opens the editor (l)" @click=${this.#write}>write a protocol</button>.</p>
+          <button type="button" class="link" title="Opens the editor (l)" @click=${this.#openProtocolEditor}>write a protocol</button>.</p>
         <div class="row end"><button
           type="button"
           title="Take the settings of the run on the stage"
@@ -167,41 +168,41 @@ export class NewRun extends Dialog {
   }
 
   /** Draws a group of settings. The MapReduce group is disabled if there are no workers. */
-  #group(group: Group, config: Config) {
+  #drawGroup(group: Group, config: Config) {
     // A group that disappeared would move the button that is being clicked.
     return html`<fieldset
       class="fields"
       ?disabled=${"coordinator" in group && config.workers === 0}
-    >${Object.entries(group).map(([name, one]) => this.#setting(name as keyof Config, one))}</fieldset>`;
+    >${Object.entries(group).map(([name, one]) => this.#drawSetting(name as keyof Config, one))}</fieldset>`;
   }
 
   /** Draws one setting with its label: a drop-down list, a pair of numbers, or a number. */
-  #setting(name: keyof Config, setting: Setting) {
+  #drawSetting(name: keyof Config, setting: Setting) {
     const { label, title, choices } = setting;
-    const now = this.config?.[name];
+    const current = this.config?.[name];
     const set = (value: unknown) => this.#set({ [name]: value });
     const field = choices
-      ? html`<select aria-label=${label} @change=${(event: Event) => set(typeof now === "boolean" ? textOf(event) === "true" : textOf(event))}>
-          ${Object.entries(choices).map(([value, name]) => html`<option value=${value} ?selected=${value === String(now)}>${name}</option>`)}</select>`
-      : Array.isArray(now)
-        ? html`<span class="pair">${["shortest", "longest"].map((which, end) =>
-            this.#numberField(setting, `${label}, ${which}`, now[end], (value) =>
-              set(now.map((old, i) => (i === end ? value : old))),
+      ? html`<select aria-label=${label} @change=${(event: Event) => set(typeof current === "boolean" ? textOf(event) === "true" : textOf(event))}>
+          ${Object.entries(choices).map(([value, name]) => html`<option value=${value} ?selected=${value === String(current)}>${name}</option>`)}</select>`
+      : Array.isArray(current)
+        ? html`<span class="pair">${["shortest", "longest"].map((bound, end) =>
+            this.#numberField(setting, `${label}, ${bound}`, current[end], (value) =>
+              set(current.map((old, i) => (i === end ? value : old))),
             ),
           )}</span>`
-        : this.#numberField(setting, label, now, set);
+        : this.#numberField(setting, label, current, set);
     return html`<label title=${title ?? nothing}>${label}${field}</label>`;
   }
 
-  /** Draws a number input. Its value `now` and the value for `set` are in the engine's units; null means an empty field. */
+  /** Draws a number input. Its value `current` and the value for `set` are in the engine's units; null means an empty field. */
   #numberField(
     { min = 0, max = 60_000, unit = 1, empty }: Setting,
     label: string,
-    now: unknown,
+    current: unknown,
     set: (value: number | null) => void,
   ) {
     return html`<input type="number" step="any" min=${min} max=${max} ?required=${empty === undefined} placeholder=${empty ?? nothing}
-      aria-label=${label} .value=${now == null ? "" : String(Number(now) / unit)}
+      aria-label=${label} .value=${current == null ? "" : String(Number(current) / unit)}
       @change=${(event: Event) => set(textOf(event) === "" ? null : Math.round(Number(textOf(event)) * unit))} />`;
   }
 
@@ -211,7 +212,7 @@ export class NewRun extends Dialog {
   }
 
   /** Closes the dialog, and asks the page to open the editor for protocols. */
-  #write() {
+  #openProtocolEditor() {
     this.close();
     send(this, "sb-write", null);
   }

@@ -46,11 +46,11 @@ export class PartitionDialog extends Dialog {
     return this.view?.frame.protocol ? "Partition the nodes" : "Partition the servers";
   }
 
+  /** Opens the dialog with the current partition or, if there is none, with the leader in a minority. */
   override show() {
     const frame = this.view?.frame;
-    const now = frame ? groups(frame) : [];
-    // Shows the partition in force, or suggests one in which the leader has a minority.
-    if (now.length > 1) this.#setSides(now);
+    const currentSides = frame ? groups(frame) : [];
+    if (currentSides.length > 1) this.#setSides(currentSides);
     else this.#suggestMinority();
     super.show();
   }
@@ -81,8 +81,8 @@ export class PartitionDialog extends Dialog {
   /** Fills in two sides, with the leader on the smaller one. */
   #suggestMinority() {
     const ids = this.#fromLeader;
-    const few = Math.floor((ids.length - 1) / 2);
-    this.#setSides([ids.slice(0, few), ids.slice(few)]);
+    const minoritySize = Math.floor((ids.length - 1) / 2);
+    this.#setSides([ids.slice(0, minoritySize), ids.slice(minoritySize)]);
   }
 
   /** Fills in two sides, and leaves one server on neither, so that only this server reaches both. */
@@ -96,23 +96,23 @@ export class PartitionDialog extends Dialog {
   protected body() {
     const nodes = this.#nodes;
     const letters = [...LETTERS.slice(0, this.count)];
-    // Draws the checkbox that puts `node` on the side with the index `mine` and the name `letter`.
-    const box = (
+    // Draws the checkbox that puts `node` on the side with the index `side` and the name `letter`.
+    const checkbox = (
       node: Node,
       letter: string,
-      mine: number,
-    ) => html`<td><label><input type="checkbox" .checked=${this.sides.get(node.id) === mine}
+      side: number,
+    ) => html`<td><label><input type="checkbox" .checked=${this.sides.get(node.id) === side}
       aria-label="${node.name} on side ${letter.toLowerCase()}" title="${node.name} on side ${letter}" @change=${(
         event: Event,
       ) => {
         const sides = new Map(this.sides);
-        if (isChecked(event)) sides.set(node.id, mine);
+        if (isChecked(event)) sides.set(node.id, side);
         else sides.delete(node.id);
         this.sides = sides;
       }} /></label></td>`;
     const first = this.view?.frame.protocol ? "First node" : "Leader";
     const groups = this.#groups;
-    const alone = nodes.filter((node) => !this.sides.has(node.id));
+    const unassigned = nodes.filter((node) => !this.sides.has(node.id));
     return html`
       <div class="row" role="group" aria-label="Begin with">
         <button title="The ${first.toLowerCase()} with fewer than half" @click=${() => this.#suggestMinority()}>${first} in a minority</button>
@@ -134,10 +134,12 @@ export class PartitionDialog extends Dialog {
           (
             node,
           ) => html`<tr><th scope="row">${node.name}${node.id === this.view?.frame.leader ? html` <span class="soft">leader</span>` : nothing}</th>
-            ${letters.map((letter, i) => box(node, letter, i))}</tr>`,
+            ${letters.map((letter, i) => checkbox(node, letter, i))}</tr>`,
         )}</tbody></table></div>
       <p class="soft">No message passes between the sides. ${
-        alone.length === 0 ? "" : `On no side, so they reach every node: ${alone.map((node) => node.name).join(", ")}.`
+        unassigned.length === 0
+          ? ""
+          : `On no side, so they reach every node: ${unassigned.map((node) => node.name).join(", ")}.`
       }</p>
       <div class="row end">
         <button title="Change nothing (Escape)" @click=${() => this.close()}>Cancel</button>
@@ -145,7 +147,7 @@ export class PartitionDialog extends Dialog {
           class="primary"
           ?disabled=${groups.length < 2}
           title=${groups.length < 2 ? "At least two sides need a node" : "Cut every link between the sides"}
-          @click=${this.#cut}
+          @click=${this.#applyPartition}
         >Partition</button>
       </div>`;
   }
@@ -159,7 +161,7 @@ export class PartitionDialog extends Dialog {
   }
 
   /** Closes the dialog, and partitions the network into the chosen sides. */
-  #cut() {
+  #applyPartition() {
     this.close();
     // A partition does not change the links of nodes on no side, so links that an earlier partition cut are opened first.
     const heal = (this.view?.frame.links.length ?? 0) > 0 ? [{ do: "heal" as const }] : [];

@@ -20,11 +20,11 @@ export function codeOf(address: string): Code | null {
   if (address.length > LONGEST_ADDRESS) return null;
   const rows = encodeQR(address, "raw", { ecc: "low", border: BORDER });
   // Turns row `y` of the code into SVG rectangles, one for each stretch of dark squares.
-  const line = (row: readonly boolean[], y: number) => {
+  const rowRectangles = (row: readonly boolean[], y: number) => {
     const text = row.map((dark) => (dark ? "#" : " ")).join("");
     return [...text.matchAll(/#+/g)].map(({ 0: run, index }) => `M${index} ${y}h${run.length}v1h-${run.length}z`);
   };
-  return { size: rows.length, path: rows.flatMap(line).join("") };
+  return { size: rows.length, path: rows.flatMap(rowRectangles).join("") };
 }
 
 @customElement("sb-qr")
@@ -87,18 +87,18 @@ export class Qr extends LitElement {
       aria-label="QR code of the link"
       aria-pressed=${this.large}
       title=${this.large ? "Smaller" : "As large as the window"}
-      @click=${this.#resize}
-      @keydown=${this.#key}
+      @click=${this.#toggleSize}
+      @keydown=${this.#onKeydown}
     >${svg`<svg viewBox="0 0 ${code.size} ${code.size}" aria-hidden="true"><path d=${code.path} /></svg>`}</button>`;
   }
 
   /** Switches the QR code between its small size and the size of the window. */
-  readonly #resize = () => {
+  readonly #toggleSize = () => {
     this.large = !this.large;
   };
 
   /** Handles Escape while the code is large: makes it small, and keeps the surrounding dialog open. */
-  readonly #key = (event: KeyboardEvent) => {
+  readonly #onKeydown = (event: KeyboardEvent) => {
     if (event.key !== "Escape" || !this.large) return;
     event.preventDefault();
     event.stopPropagation();

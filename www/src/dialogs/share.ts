@@ -36,15 +36,15 @@ export class Share extends Dialog {
   protected readonly heading = "Share this run";
   @state() private link: string | null = null;
   @state() private problem: string | null = null;
-  @state() private said: string | TemplateResult = "";
+  @state() private status: string | TemplateResult = "";
 
   /** Opens the dialog, pauses the run and makes a new link to it. The element for the QR code is loaded meanwhile. */
   override show() {
     this.link = null;
     this.problem = null;
-    this.said = "";
+    this.status = "";
     super.show();
-    // Without its code the dialog has a link all the same.
+    // If the module for the QR code cannot be fetched, the dialog still shows the link.
     void import("./qr.js").catch(() => {});
     void this.#makeLink();
   }
@@ -89,7 +89,7 @@ export class Share extends Dialog {
         @click=${this.#makeStory}
       >Make this a story</button></p>
       <p class="soft" role="status">${
-        this.said ||
+        this.status ||
         (this.link ? `${bytes(this.link.length)}. Nothing is sent anywhere: the run travels inside the link.` : "")
       }</p>`;
   }
@@ -106,12 +106,12 @@ export class Share extends Dialog {
           .value=${link ?? "Packing the run…"}
           @focus=${(event: Event) => (event.target as HTMLInputElement).select()}
         /></label>
-      ${link ? html`<p class="soft">${aboutCode(link)}</p>` : nothing}</div></div>`;
+      ${link ? html`<p class="soft">${qrHint(link)}</p>` : nothing}</div></div>`;
   }
 
   /** Copies the HTML that embeds this run in another page. */
   async #copySnippet() {
-    this.said = await copyOrShow(snippet(new URL(this.link ?? "").hash, "A cluster to break"), "Snippet");
+    this.status = await copyOrShow(snippet(new URL(this.link ?? "").hash, "A cluster to break"), "Snippet");
   }
 
   /** Closes the dialog, and opens this run as an editable text in the Stories panel. */
@@ -123,7 +123,7 @@ export class Share extends Dialog {
 
   /** Copies the link to the clipboard, and shows the result below the buttons. */
   async #copy() {
-    this.said = await copyOrShow(this.link ?? "", "Link to copy");
+    this.status = await copyOrShow(this.link ?? "", "Link to copy");
   }
 
   /** Downloads the run as a JSON file. */
@@ -132,7 +132,7 @@ export class Share extends Dialog {
     if (script === null) return;
     const { config, now } = this.view ?? { config: { seed: 0 }, now: 0 };
     download(`splitbrain-${config.seed}-${Math.round(now / 1000)}ms.json`, [script], "application/json");
-    this.said = "Saved.";
+    this.status = "Saved.";
   }
 
   /** Opens the browser's file picker by clicking the hidden file input. */
@@ -145,12 +145,12 @@ export class Share extends Dialog {
     const file = fileOf(event);
     if (!file) return;
     if (file.size > LARGEST_FILE) {
-      this.said = `${file.name} is ${bytes(file.size)}; this page opens runs up to 32 MB.`;
+      this.status = `${file.name} is ${bytes(file.size)}; this page opens runs up to 32 MB.`;
       return;
     }
     const script = await file.text().catch(() => null);
     if (script === null) {
-      this.said = `${file.name} could not be read. Choose another file, or this one again.`;
+      this.status = `${file.name} could not be read. Choose another file, or this one again.`;
       return;
     }
     this.close();
@@ -159,7 +159,7 @@ export class Share extends Dialog {
 }
 
 /** Returns the hint beside the QR code: how to use the code, or why this link has none. */
-function aboutCode(link: string): string {
+function qrHint(link: string): string {
   const [most, length] = [LONGEST_ADDRESS, link.length].map((one) => one.toLocaleString("en"));
   if (link.length > LONGEST_ADDRESS)
     return `A QR code holds ${most} characters, and this link has ${length}. Send the link, or save the run as a file.`;

@@ -28,18 +28,18 @@ export function takeFocusBack(page: HTMLElement, event: Event): void {
 }
 
 /**
- * Returns a keydown listener that calls the handler in `deeds` for the pressed key, unless the focused control needs that key.
+ * Returns a keydown listener that calls the handler in `handlers` for the pressed key, unless the focused control needs that key.
  * Keys with Ctrl, Alt or ⌘ are left to the browser. Shift and AltGr are allowed, because some keyboards need them for "[", "?"
  * or "1".
  */
-export const keys = (deeds: Readonly<Record<string, (event: KeyboardEvent) => void>>) => (event: KeyboardEvent) => {
+export const keys = (handlers: Readonly<Record<string, (event: KeyboardEvent) => void>>) => (event: KeyboardEvent) => {
   if (event.defaultPrevented || event.isComposing || isForControl(event)) return;
   const { key, shiftKey } = event;
-  const hasName = key.length > 1; // such as Escape
-  const others = event.ctrlKey || event.altKey || event.metaKey || (shiftKey && hasName);
-  if (others && !event.getModifierState("AltGraph")) return;
+  const isNamedKey = key.length > 1; // such as Escape
+  const hasModifier = event.ctrlKey || event.altKey || event.metaKey || (shiftKey && isNamedKey);
+  if (hasModifier && !event.getModifierState("AltGraph")) return;
   // Caps Lock changes nothing.
-  deeds[shiftKey || hasName ? key : key.toLowerCase()]?.(event);
+  handlers[shiftKey || isNamedKey ? key : key.toLowerCase()]?.(event);
 };
 
 /** Prevents an event's default action and stops its propagation, then calls `act`. */

@@ -6,13 +6,13 @@ export class Resized implements ReactiveController {
   readonly #host: ReactiveControllerHost & Element;
   readonly #observer: ResizeObserver;
 
-  /** `tell` is called with the width and the height of `host` in pixels after each change, unless the width is 0. */
-  constructor(host: ReactiveControllerHost & Element, tell: (width: number, height: number) => void) {
+  /** `onResize` is called with the width and the height of `host` in pixels after each change, unless the width is 0. */
+  constructor(host: ReactiveControllerHost & Element, onResize: (width: number, height: number) => void) {
     this.#host = host;
-    this.#observer = new ResizeObserver((seen) => {
+    this.#observer = new ResizeObserver((entries) => {
       // On a slide that is scaled, this is the size before that.
-      const size = seen.at(-1)?.borderBoxSize[0];
-      if (size && size.inlineSize > 0) tell(size.inlineSize, size.blockSize);
+      const size = entries.at(-1)?.borderBoxSize[0];
+      if (size && size.inlineSize > 0) onResize(size.inlineSize, size.blockSize);
     });
     host.addController(this);
   }

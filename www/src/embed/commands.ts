@@ -1,5 +1,5 @@
-// The commands of an author's text: `beat 3`, `crash leader`. A command moves in time (`TIME`), is about the program of a protocol
-// (`PROGRAM`), or is a deed of the scenario language.
+// The commands of an author's text: `beat 3`, `crash leader`. A command moves in time (`TIME_COMMANDS`), is about the program of a protocol
+// (`PROGRAM_COMMANDS`), or is an action on the cluster. A beat is one numbered text of a story, with its moment in the run.
 
 import type { Action } from "splitbrain";
 import type { Connection } from "../connection/connection.js";
@@ -9,13 +9,13 @@ import { STORY } from "../view-model/share.js";
 import { type Host, loadProtocol, open } from "./opening.js";
 
 /**
- * Runs a command: one of `TIME` or `PROGRAM`, or an action such as `crash leader`, after which the run plays. Throws a helpful error
- * for a wrong command.
+ * Runs a command: one of `TIME_COMMANDS` or `PROGRAM_COMMANDS`, or an action such as `crash leader`, after which the run plays. Throws a
+ * helpful error for a wrong command.
  */
 export async function command(host: Host, text: string): Promise<void> {
   const { connection, page } = host;
   const [, word = "", rest = ""] = /^(\S*)\s*(.*)$/s.exec(text.trim()) ?? [];
-  if (PROGRAM.includes(word)) return (await loadProtocol()).steerProgram(host, word, rest);
+  if (PROGRAM_COMMANDS.includes(word)) return (await loadProtocol()).steerProgram(host, word, rest);
   switch (word) {
     case "play":
       if (!connection.playing) connection.toggle();
@@ -41,29 +41,30 @@ export async function command(host: Host, text: string): Promise<void> {
       if (!connection.story) throw new Error("No story is open here, so it has no beats.");
       return connection.story.seek(Number(rest));
     default:
+      // If the run is still playing towards a beat, jump there first.
       await connection.arrive();
       // A server that boots at this very moment has yet to set its timers.
       if (word === "fire" || word === "postpone") await connection.seek(connection.view?.now ?? 0);
-      await connection.enact(...(await actsOf(connection, text, word)));
-      // The reader should see what the deed causes.
+      await connection.enact(...(await parseActions(connection, text, word)));
+      // The reader should see what the action causes.
       connection.play();
   }
 }
 
-const TIME = ["beat", "play", "pause", "step", "back", "skip", "open"];
-const PROGRAM = ["change", "restore", "rerun", "find", "show"];
+const TIME_COMMANDS = ["beat", "play", "pause", "step", "back", "skip", "open"];
+const PROGRAM_COMMANDS = ["change", "restore", "rerun", "find", "show"];
 
 /** Translates a command such as `crash leader` into actions. If its first `word` is unknown, the error lists all commands. */
-async function actsOf(connection: Connection, text: string, word: string): Promise<Action[]> {
+async function parseActions(connection: Connection, text: string, word: string): Promise<Action[]> {
   if (connection.programs === "run") await extras.allowPrograms();
   try {
     return await extras.acts(await connection.script(), text);
   } catch (error) {
-    const deeds = (await extras.language()).find(({ title }) => title === "Deeds")?.entries ?? [];
-    const words = new Set(deeds.map(({ example }) => example.split(" ", 1)[0] ?? ""));
-    if (words.has(word)) throw error;
-    // The language's own answer lists what only a story can say, and none of the words of time.
-    const own = connection.view?.config.protocol ? [...TIME, ...PROGRAM] : TIME;
-    throw new Error(`“${word}” is no command. Use ${[...new Set([...own, ...words])].join(", ")}.`);
+    const actionEntries = (await extras.language()).find(({ title }) => title === "Deeds")?.entries ?? [];
+    const actionWords = new Set(actionEntries.map(({ example }) => example.split(" ", 1)[0] ?? ""));
+    if (actionWords.has(word)) throw error;
+    // The parser's error would list keywords that only a story may use, and would omit our own commands.
+    const otherCommands = connection.view?.config.protocol ? [...TIME_COMMANDS, ...PROGRAM_COMMANDS] : TIME_COMMANDS;
+    throw new Error(`“${word}” is no command. Use ${[...new Set([...otherCommands, ...actionWords])].join(", ")}.`);
   }
 }

@@ -3,19 +3,19 @@
 import type { Cluster } from "splitbrain/element";
 import { type Asked, messageOf, type Told } from "./messages.js";
 
-const known = new WeakMap<HTMLIFrameElement, Frame>();
+const connectedFrames = new WeakMap<HTMLIFrameElement, Frame>();
 
 /** Returns an object that sends commands to the cluster in an iframe and emits its events. Each iframe has only one. */
 export function connect(frame: HTMLIFrameElement): Cluster {
-  const one = known.get(frame) ?? new Frame(frame);
-  known.set(frame, one);
+  const one = connectedFrames.get(frame) ?? new Frame(frame);
+  connectedFrames.set(frame, one);
   return one;
 }
 
 class Frame extends EventTarget implements Cluster {
   readonly #frame: HTMLIFrameElement;
-  readonly #open = new Map<number, (error: string | null) => void>();
-  #asked = 0;
+  readonly #pendingCommands = new Map<number, (error: string | null) => void>();
+  #lastCommandId = 0;
   #resolveReady: () => void = () => {};
   #ready = this.#untilReady();
   #isReady = false;
@@ -34,9 +34,9 @@ class Frame extends EventTarget implements Cluster {
     // A frame that loads lazily does so now.
     this.#frame.loading = "eager";
     await this.#ready;
-    const id = ++this.#asked;
+    const id = ++this.#lastCommandId;
     const error = await new Promise<string | null>((done) => {
-      this.#open.set(id, done);
+      this.#pendingCommands.set(id, done);
       this.#post({ splitbrain: "do", id, command });
     });
     if (error !== null) throw new Error(error);
@@ -58,14 +58,14 @@ class Frame extends EventTarget implements Cluster {
   readonly #onMessage = (event: MessageEvent) => {
     if (!this.#frame.isConnected) {
       window.removeEventListener("message", this.#onMessage);
-      known.delete(this.#frame);
+      connectedFrames.delete(this.#frame);
       return;
     }
     const message = event.source === this.#frame.contentWindow ? messageOf<Told>(event) : null;
     switch (message?.splitbrain) {
       case "loaded":
-        for (const done of this.#open.values()) done("the frame has been loaded anew");
-        this.#open.clear();
+        for (const done of this.#pendingCommands.values()) done("the frame has been loaded anew");
+        this.#pendingCommands.clear();
         // Commands that wait for the first load must go on waiting for the same promise.
         if (this.#isReady) this.#ready = this.#untilReady();
         this.#isReady = false;
@@ -74,8 +74,8 @@ class Frame extends EventTarget implements Cluster {
         this.#isReady = true;
         return this.#resolveReady();
       case "done":
-        this.#open.get(message.id)?.(message.error);
-        this.#open.delete(message.id);
+        this.#pendingCommands.get(message.id)?.(message.error);
+        this.#pendingCommands.delete(message.id);
         return;
       case "event":
         this.dispatchEvent(new CustomEvent(message.name, { detail: message.detail }));

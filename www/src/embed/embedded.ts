@@ -26,17 +26,17 @@ export class Embedded {
   readonly #host: Host;
   readonly #report: () => void;
   /** Ends when all earlier commands are done. */
-  #turns: Promise<unknown>;
+  #queue: Promise<unknown>;
   /** Whether the cluster is far from the window. */
-  #away = false;
+  #isOffScreen = false;
   /** Whether it was paused for that. */
-  #rests = false;
+  #isPausedOffScreen = false;
 
-  /** Commands wait until `started` resolves. `tell` emits an event of the cluster to the author's page. */
-  constructor(host: Host, started: Promise<void>, tell: Tell) {
+  /** Commands wait until `started` resolves. `emit` emits an event of the cluster to the author's page. */
+  constructor(host: Host, started: Promise<void>, emit: Emit) {
     this.#host = host;
-    this.#turns = started;
-    this.#report = reporter(host.connection, tell);
+    this.#queue = started;
+    this.#report = reporter(host.connection, emit);
   }
 
   /** Emits an event for each change since the last call, such as a new leader or a commit. */
@@ -48,34 +48,35 @@ export class Embedded {
   attributeChanged(name: string): void {
     const { page, element } = this.#host;
     chooseControls(page, element);
-    if (["story", "protocol", "nodes"].includes(name)) this.#inTurn(() => open(this.#host, page.link)).catch(() => {});
+    if (["story", "protocol", "nodes"].includes(name)) this.#enqueue(() => open(this.#host, page.link)).catch(() => {});
   }
 
   /** Runs a command such as `beat 3` or `crash leader` after all earlier ones. On an error it shows a notice and rejects. */
   do(command: string): Promise<void> {
-    return this.#inTurn(async () => {
-      const later = await loadLater();
-      if (!later) throw new Error(NOT_FETCHED);
-      await later.command(this.#host, command);
+    return this.#enqueue(async () => {
+      // The code for commands is fetched when it is first needed.
+      const commands = await loadLater();
+      if (!commands) throw new Error(NOT_FETCHED);
+      await commands.command(this.#host, command);
     });
   }
 
   /** Queues `work` behind all earlier commands, so that they never overlap. A failure does not stop later work. */
-  #inTurn(work: () => Promise<void>): Promise<void> {
-    const turn = this.#turns.then(() => this.#attempt(work));
-    this.#turns = turn.catch(() => {});
+  #enqueue(work: () => Promise<void>): Promise<void> {
+    const turn = this.#queue.then(() => this.#runNow(work));
+    this.#queue = turn.catch(() => {});
     return turn;
   }
 
   /** Runs `work` now, then pauses or resumes the cluster as its visibility requires. An error is shown to the reader and thrown again. */
-  async #attempt(work: () => Promise<void>): Promise<void> {
+  async #runNow(work: () => Promise<void>): Promise<void> {
     const { connection } = this.#host;
-    const playedOn = connection.playsOn;
+    const wasPlaying = connection.playsOn;
     try {
       await work();
     } catch (error) {
       connection.tellError(error);
-      if (playedOn) connection.play();
+      if (wasPlaying) connection.play();
       throw error;
     }
     this.#pauseOrResume();
@@ -86,50 +87,51 @@ export class Embedded {
    * back.
    */
   rest(away: boolean): void {
-    this.#away = away;
-    void this.#turns.then(() => this.#pauseOrResume());
+    this.#isOffScreen = away;
+    void this.#queue.then(() => this.#pauseOrResume());
   }
 
   /** Pauses a cluster that was scrolled out of view, and resumes it when it is back. */
   #pauseOrResume(): void {
     const { connection } = this.#host;
-    if (this.#away && connection.playing) {
-      this.#rests = true;
+    if (this.#isOffScreen && connection.playing) {
+      this.#isPausedOffScreen = true;
       connection.pause();
-    } else if (!this.#away && this.#rests) {
-      this.#rests = false;
+    } else if (!this.#isOffScreen && this.#isPausedOffScreen) {
+      this.#isPausedOffScreen = false;
       if (!connection.playing) connection.toggle();
     }
   }
 }
 
-type Tell = <E extends keyof ClusterEvents>(name: E, detail: ClusterEvents[E]["detail"]) => void;
+type Emit = <E extends keyof ClusterEvents>(name: E, detail: ClusterEvents[E]["detail"]) => void;
 
 /**
- * Returns a function to call after each change of the cluster. It emits, through `tell`, each event whose detail has changed since the last
+ * Returns a function to call after each change of the cluster. It emits, through `emit`, each event whose detail has changed since the last
  * call.
  */
-function reporter(connection: Connection, tell: Tell): () => void {
-  const told = new Map<keyof ClusterEvents, string>();
+function reporter(connection: Connection, emit: Emit): () => void {
+  const lastDetails = new Map<keyof ClusterEvents, string>();
   // Emits the event `name` if its detail differs from the last one. A null detail is remembered, but not emitted.
-  const once = <E extends keyof ClusterEvents>(name: E, detail: ClusterEvents[E]["detail"] | null) => {
-    const now = JSON.stringify(detail);
-    if (told.get(name) === now) return;
-    told.set(name, now);
-    if (detail) tell(name, detail);
+  const emitIfChanged = <E extends keyof ClusterEvents>(name: E, detail: ClusterEvents[E]["detail"] | null) => {
+    const json = JSON.stringify(detail);
+    if (lastDetails.get(name) === json) return;
+    lastDetails.set(name, json);
+    if (detail) emit(name, detail);
   };
   return () => {
     const { view, story } = connection;
     if (!view) return;
     const { frame, checks } = view;
-    once("beat", story && { beat: story.sceneAt(view) + 1, of: story.scenes.length });
+    // A beat is one numbered text of the story; `acts` is the number of actions that the reader needed for its task.
+    emitIfChanged("beat", story && { beat: story.sceneAt(view) + 1, of: story.scenes.length });
     const term = frame.nodes.find(({ id }) => id === frame.leader)?.server?.term;
-    once("leader", term === undefined ? null : { name: nameIn(frame, frame.leader), term });
+    emitIfChanged("leader", term === undefined ? null : { name: nameIn(frame, frame.leader), term });
     const index = Math.max(0, ...frame.nodes.map(({ server }) => server?.commitIndex ?? 0));
-    once("commit", index > 0 ? { index } : null);
+    emitIfChanged("commit", index > 0 ? { index } : null);
     const broken = checks.find(({ holds }) => !holds);
-    once("violation", broken ? { property: broken.name, means: broken.sentence } : null);
+    emitIfChanged("violation", broken ? { property: broken.name, means: broken.sentence } : null);
     const judged = story?.judged;
-    once("solved", judged?.state === "solved" ? { acts: judged.spent } : null);
+    emitIfChanged("solved", judged?.state === "solved" ? { acts: judged.spent } : null);
   };
 }

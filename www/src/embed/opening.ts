@@ -39,7 +39,8 @@ export async function open(host: Host, link: string): Promise<void> {
   if (protocolOf(element) || (isStory && page.parts.controls.has("editor")))
     return (await loadProtocol()).openProtocol(host, link);
   if (!isStory) return;
-  const later = await loadLater();
-  if (!later) throw new Error(NOT_FETCHED);
-  await later.openLinked(connection, link, needsConsent(element) ? undefined : {});
+  const storyModule = await loadLater();
+  if (!storyModule) throw new Error(NOT_FETCHED);
+  // With a third argument, even an empty one, the story's code runs without the reader's consent.
+  await storyModule.openLinked(connection, link, needsConsent(element) ? undefined : {});
 }

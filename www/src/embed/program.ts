@@ -22,7 +22,7 @@ export async function steerProgram(host: Host, word: string, rest: string): Prom
   const workshop = workshopOf(connection);
   if (!connection.view?.config.protocol) throw new Error(`“${word}” needs a protocol, and this cluster runs none.`);
   // The workshop takes over the protocol of a story or a link a moment after it is open. `working.whole` is the full code that it has.
-  await until(workshop, () => workshop.working.whole === (connection.view?.config.protocol?.script.code ?? ""));
+  await waitUntil(workshop, () => workshop.working.whole === (connection.view?.config.protocol?.script.code ?? ""));
   const { source, text } = workshop;
   if (!source) return;
   // Shows a line in the editor, if the page has one.
@@ -31,28 +31,29 @@ export async function steerProgram(host: Host, word: string, rest: string): Prom
     case "find":
       return workshop.find();
     case "show": {
-      const [part = ""] = textsIn(rest, SHOW, `show "const acceptor"`);
+      const [part = ""] = quotedArguments(rest, SHOW, `show "const acceptor"`);
       if (text.includes(part)) return reveal(lineAt(text, text.indexOf(part)));
-      // What the reader has rewritten is no mistake of the author.
+      // If only the original program has the text, the reader has edited it away. That is no error.
       if (source.code.includes(part)) return;
       throw new Error(`“${cut(part, 60)}” does not stand in the program.`);
     }
     case "change": {
-      const [from = "", to = ""] = textsIn(rest, CHANGE, `change "acceptor = disk" to "acceptor = memory"`);
+      const [from = "", to = ""] = quotedArguments(rest, CHANGE, `change "acceptor = disk" to "acceptor = memory"`);
       if (needsConsent(host.element) && !source.changes.some((known) => known.from === from && known.to === to))
         throw new Error(
           "This cluster asks before it runs code, so a command can make only the changes of “Change one thing”.",
         );
+      // `toggled` returns the text with the change, and its line. `isMade` is true if the editor's text has the change already.
       const next = toggled(source.code, text, { from, to });
       if (!next) throw new Error(whyUnchanged(text, from, source.code));
-      if (!next.isMade) await run(workshop, next.text);
+      if (!next.isMade) await applyText(workshop, next.text);
       reveal(next.line);
       connection.pause();
       await connection.seek(0, 0);
       return connection.play();
     }
     case "restore":
-      await run(workshop, source.code);
+      await applyText(workshop, source.code);
   }
   // `restore` ends as `rerun` does.
   await workshop.open(source);
@@ -60,7 +61,7 @@ export async function steerProgram(host: Host, word: string, rest: string): Prom
 }
 
 /** Returns the texts in quotes that follow a command's word. Throws an error with the `example` if they do not have the `form`. */
-function textsIn(rest: string, form: RegExp, example: string): string[] {
+function quotedArguments(rest: string, form: RegExp, example: string): string[] {
   try {
     const quoted = form.exec(rest)?.slice(1) ?? [];
     const texts = quoted.map((one) => (one.startsWith("'") ? one.slice(1, -1) : (JSON.parse(one) as string)));
@@ -80,16 +81,17 @@ function whyUnchanged(text: string, from: string, original: string): string {
 }
 
 /** Puts a text into the editor, and waits until the stage runs it. Throws if it cannot run. */
-async function run(workshop: Workshop, text: string): Promise<void> {
+async function applyText(workshop: Workshop, text: string): Promise<void> {
   workshop.set({ text });
-  await until(workshop, () => !workshop.isPending);
+  await waitUntil(workshop, () => !workshop.isPending);
   if (workshop.mistake?.where === "loading") throw refusal(workshop.mistake);
 }
 
-/** Resolves as soon as `holds` returns true. It is asked at once and after each change of the workshop, with no time-out. */
-function until(workshop: Workshop, holds: () => boolean): Promise<void> {
+/** Resolves as soon as `condition` returns true. It is asked at once and after each change of the workshop, with no time-out. */
+function waitUntil(workshop: Workshop, condition: () => boolean): Promise<void> {
   return new Promise((done) => {
-    if (holds()) return done();
+    if (condition()) return done();
+    // `redraws` expects a Lit element. This stand-in receives the workshop's changes as calls of `requestUpdate`.
     const controllers: ReactiveController[] = [];
     workshop.redraws({
       addController(controller) {
@@ -98,7 +100,7 @@ function until(workshop: Workshop, holds: () => boolean): Promise<void> {
       },
       removeController() {},
       requestUpdate() {
-        if (!holds()) return;
+        if (!condition()) return;
         for (const controller of controllers) controller.hostDisconnected?.();
         done();
       },

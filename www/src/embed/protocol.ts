@@ -21,7 +21,7 @@ const MOST_NODES = 25;
 const UNNAMED = "the protocol of this cluster";
 
 /** A protocol as an element names it. */
-interface Given extends Omit<Source, "key"> {
+interface NamedProtocol extends Omit<Source, "key"> {
   /** Whether it is from the shelf, and so needs no consent. */
   readonly isOurs: boolean;
 }
@@ -30,11 +30,12 @@ interface Given extends Omit<Source, "key"> {
 export async function openProtocol(host: Host, link: string): Promise<void> {
   const { element, connection } = host;
   addStyle(host);
-  const given = await givenBy(element);
+  const given = await loadNamedProtocol(element);
   if (link) return openStory(host, link, given);
   if (!given) return;
-  const source = { ...given, key: keyOf(element) };
+  const source = { ...given, key: storageKeyOf(element) };
   await withConsent(host, given, async () => {
+    // A draft is the reader's saved edit. It records the author's code that it began with.
     const original = draftOf(source.key)?.original ?? source.code;
     await workshopOf(connection)
       .open(source)
@@ -59,15 +60,23 @@ function addStyle({ page: { shadowRoot } }: Host): void {
  * Opens the story in the URL fragment `link`. `given` is the element's own protocol, or null. If the story has a protocol, the editor gets
  * that one with the story's changes, or the reader's version of it.
  */
-async function openStory(host: Host, link: string, given: Given | null): Promise<void> {
+async function openStory(host: Host, link: string, given: NamedProtocol | null): Promise<void> {
   const { element, connection } = host;
   const program = given ? { code: given.code, nodes: given.nodes } : {};
-  // `openLinked` tells a mistake in the story, with its file, and runs nothing then.
-  const told = await extras.storyProgram(await linkedText(link), program.code, program.nodes).catch(() => null);
-  if (!told) return openLinked(connection, link, needsConsent(element) ? undefined : program);
-  await withConsent(host, told, () => {
+  // An error in the story is ignored here, because `openLinked` reports it with the file's name.
+  const storyProtocol = await extras
+    .storyProgram(await linkedText(link), program.code, program.nodes)
+    .catch(() => null);
+  if (!storyProtocol) return openLinked(connection, link, needsConsent(element) ? undefined : program);
+  await withConsent(host, storyProtocol, () => {
     const { title = UNNAMED, changes = [] } = given ?? {};
-    workshopOf(connection).source = { key: keyOf(element), title, changes, code: told.code, nodes: told.nodes };
+    workshopOf(connection).source = {
+      key: storageKeyOf(element),
+      title,
+      changes,
+      code: storyProtocol.code,
+      nodes: storyProtocol.nodes,
+    };
     return openLinked(connection, link, program);
   });
 }
@@ -75,7 +84,7 @@ async function openStory(host: Host, link: string, given: Given | null): Promise
 /** Calls `run` at once if the code needs no consent. Otherwise asks the reader and returns at once: the dialog calls `run` on a yes. */
 async function withConsent(
   { element, connection }: Host,
-  { code, nodes, isOurs }: Pick<Given, "code" | "nodes" | "isOurs">,
+  { code, nodes, isOurs }: Pick<NamedProtocol, "code" | "nodes" | "isOurs">,
   run: () => Promise<void>,
 ): Promise<void> {
   if (isOurs || !needsConsent(element)) return run();
@@ -87,7 +96,7 @@ async function withConsent(
  * Returns the protocol that an element names: a text of several lines, a file, or one of those that come with the page (the shelf). Returns
  * null if it names none, and throws for an unknown name.
  */
-async function givenBy(element: Element): Promise<Given | null> {
+async function loadNamedProtocol(element: Element): Promise<NamedProtocol | null> {
   const named = protocolOf(element);
   if (!named) return null;
   const nodes = nodesOf(element);
@@ -125,7 +134,7 @@ function unindented(text: string): string {
  * Returns the key of the reader's changes. It is made of the page's address and the element's name, so the author can add other elements
  * and edit the program. Elements with the same name are counted.
  */
-function keyOf(element: Element): string {
+function storageKeyOf(element: Element): string {
   const name = nameOf(element);
   const all: Element[] = [...(element.constructor as typeof SplitBrain).connected];
   const place = all.filter((other) => nameOf(other) === name).indexOf(element);
@@ -136,6 +145,6 @@ function keyOf(element: Element): string {
  * Returns the element's id, protocol and story as one string. A text of several lines gives its first line, or nothing if there is an id.
  */
 function nameOf(element: Element): string {
-  const named = (text: string) => (text.includes("\n") && element.id ? "" : text.trim().split("\n", 1)[0]);
-  return JSON.stringify([element.id, named(protocolOf(element)), named(element.getAttribute("story") ?? "")]);
+  const shorten = (text: string) => (text.includes("\n") && element.id ? "" : text.trim().split("\n", 1)[0]);
+  return JSON.stringify([element.id, shorten(protocolOf(element)), shorten(element.getAttribute("story") ?? "")]);
 }

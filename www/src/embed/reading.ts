@@ -1,4 +1,5 @@
-// What the reader has come to: the text that was scrolled past, or that is shown of a slide. Its commands are given in the order of the text.
+// Runs the commands in an author's page as the reader reaches them, by scrolling or on slides. A “text” is an element with a command in
+// its attribute `data-splitbrain`. An `Order` is such a command with the cluster that it is for.
 
 import { follows } from "./place.js";
 
@@ -12,20 +13,20 @@ export const CLICKED = "a, button, input, select, summary, [role=button]";
 export const TEXT = `[data-splitbrain]:not(${CLICKED})`;
 
 /** Text takes effect when it has passed this line of the window, a little below the middle, where a reader's eyes are. */
-const READ = { rootMargin: "1000000px 0px -45% 0px" };
+const READING_LINE = { rootMargin: "1000000px 0px -45% 0px" };
 /** Commands that say where the cluster is, whatever was done before. */
-const MOVES = /^(open|play|pause|beat)\b/;
+const POSITIONING = /^(open|play|pause|beat)\b/;
 /** Commands that are given each time the reader passes their text. All others are given once. */
 const REPEATED = /^(open|play|pause|beat|show)\b/;
 
 /** The slides of reveal.js, its events for a change of slide or fragment, and the parts that it hides. */
 const SLIDES = ".reveal .slides";
-const TURNS = ["ready", "slidechanged", "fragmentshown", "fragmenthidden"];
+const SLIDE_EVENTS = ["ready", "slidechanged", "fragmentshown", "fragmenthidden"];
 const UNSHOWN = "section:not(.present), .fragment:not(.visible)";
 
 export class Reading {
   readonly #orderOf: (text: Element) => Order;
-  readonly #give: (order: Order) => void;
+  readonly #runCommand: (order: Order) => void;
   /** The text that the reader has passed, and the latest of it for each cluster. */
   readonly #passed = new Map<Element, Order>();
   readonly #latest = new Map<Element | null, Element>();
@@ -35,12 +36,12 @@ export class Reading {
     // On slides the place in the window says nothing.
     const texts = seen.filter(({ target }) => !target.closest(SLIDES));
     this.#notePassed(new Map(texts.map(({ target, isIntersecting }) => [target, isIntersecting])));
-  }, READ);
+  }, READING_LINE);
 
-  /** `orderOf` reads the command of a text element, and `give` executes a command. */
-  constructor(orderOf: (text: Element) => Order, give: (order: Order) => void) {
+  /** `orderOf` reads the command of a text element, and `runCommand` executes a command. */
+  constructor(orderOf: (text: Element) => Order, runCommand: (order: Order) => void) {
     this.#orderOf = orderOf;
-    this.#give = give;
+    this.#runCommand = runCommand;
   }
 
   /** Watches a text element, so that its command runs when the reader scrolls to it. */
@@ -51,12 +52,12 @@ export class Reading {
   /** Starts to watch reveal.js slides, so that the command of a text runs when its slide or fragment is shown. */
   followSlides(): void {
     // Counts the texts that the slides now show as passed, and all others as not passed.
-    const look = () => {
+    const readSlides = () => {
       const texts = document.querySelectorAll(`${SLIDES} ${TEXT}`);
       this.#notePassed(new Map([...texts].map((text) => [text, !text.closest(UNSHOWN)])));
     };
-    for (const turn of TURNS) document.addEventListener(turn, look);
-    look();
+    for (const eventName of SLIDE_EVENTS) document.addEventListener(eventName, readSlides);
+    readSlides();
   }
 
   /** Records for each text whether the reader has passed it, and runs the resulting commands on the affected clusters. */
@@ -70,25 +71,25 @@ export class Reading {
       if (isPassed) this.#passed.set(text, order);
       else this.#passed.delete(text);
     }
-    for (const cluster of changed) this.#giveCommands(cluster);
+    for (const cluster of changed) this.#catchUp(cluster);
   }
 
   /** Runs the commands that bring a cluster to the state of the last text that the reader has passed. */
-  #giveCommands(cluster: Element | null) {
-    const mine = [...this.#passed].filter(([, order]) => order.cluster === cluster);
-    mine.sort(([a], [b]) => (follows(a, b) ? -1 : 1));
-    const [text] = mine.at(-1) ?? [];
+  #catchUp(cluster: Element | null) {
+    const passed = [...this.#passed].filter(([, order]) => order.cluster === cluster);
+    passed.sort(([a], [b]) => (follows(a, b) ? -1 : 1));
+    const [text] = passed.at(-1) ?? [];
     if (!text) this.#latest.delete(cluster);
     if (!text || this.#latest.get(cluster) === text) return;
     this.#latest.set(cluster, text);
     // A reader who jumps to the end of a page has not read what lies between.
     if (!text.closest(SLIDES) && text.getBoundingClientRect().bottom < -window.innerHeight) return;
-    // The last move says where the cluster is. All deeds after it belong to what the text tells.
-    const from = mine.findLastIndex(([, { command }]) => MOVES.test(command));
-    for (const [one, order] of mine.slice(Math.max(0, from))) {
+    // Commands before the last positioning one (`open`, `beat` and so on) no longer matter. Most of the others run only once.
+    const from = passed.findLastIndex(([, { command }]) => POSITIONING.test(command));
+    for (const [one, order] of passed.slice(Math.max(0, from))) {
       if (this.#done.has(one) && !(one === text && REPEATED.test(order.command))) continue;
       this.#done.add(one);
-      this.#give(order);
+      this.#runCommand(order);
     }
   }
 }

@@ -7,7 +7,7 @@ import { declarations } from "../style/palette.js";
 import type { Embedded } from "./embedded.js";
 
 /** A cluster that was removed for this many milliseconds is ended. Notebooks remove what is scrolled away, and put it back later. */
-const GONE = 30_000;
+const END_AFTER_MS = 30_000;
 /** How near the window a cluster is started, and how far away it is paused. */
 const NEAR = "300px";
 
@@ -62,7 +62,7 @@ export class SplitBrain extends HTMLElement implements Cluster {
   #loading: Promise<Page> | null = null;
   #isNear = false;
   #endTimer: ReturnType<typeof setTimeout> | undefined;
-  readonly #window = new IntersectionObserver((seen) => this.#setNear(seen.at(-1)?.isIntersecting ?? false), {
+  readonly #viewportObserver = new IntersectionObserver((seen) => this.#setNear(seen.at(-1)?.isIntersecting ?? false), {
     rootMargin: NEAR,
   });
 
@@ -78,15 +78,15 @@ export class SplitBrain extends HTMLElement implements Cluster {
     clearTimeout(this.#endTimer);
     SplitBrain.connected.add(this);
     SplitBrain.joined();
-    // A style cannot ask what stands between the tags.
+    // CSS cannot select the host by its children, so an inline protocol is recorded as a custom state.
     if (this.querySelector('[type="text/splitbrain-protocol"]')) this.#states.add("protocol");
-    if (this.#isLaboratory) void this.start();
-    else this.#window.observe(this);
+    if (this.#isFullApplication) void this.start();
+    else this.#viewportObserver.observe(this);
   }
 
-  /** Ends the cluster and shows the still picture again, unless the element returns to the page within `GONE` milliseconds. */
+  /** Ends the cluster and shows the still picture again, unless the element returns to the page within `END_AFTER_MS` milliseconds. */
   disconnectedCallback() {
-    this.#window.disconnect();
+    this.#viewportObserver.disconnect();
     SplitBrain.connected.delete(this);
     this.#endTimer = setTimeout(() => {
       this.#page?.end();
@@ -94,12 +94,13 @@ export class SplitBrain extends HTMLElement implements Cluster {
       this.#embedded = null;
       this.#loading = null;
       this.#root.replaceChildren(stillPicture());
-    }, GONE);
+    }, END_AFTER_MS);
   }
 
   /** Passes a changed attribute on to the running page. Before the start there is nothing to do: the page reads them all then. */
   attributeChangedCallback(name: string, before: string | null, now: string | null) {
     if (before === now || !this.#page) return;
+    // Only the full application opens a new story here. An embedded cluster queues that in `attributeChanged`.
     if (name !== "story" || this.#embedded) this.#page.read(this);
     else if (now) void this.#page.open(now);
     this.#embedded?.attributeChanged(name);
@@ -113,7 +114,7 @@ export class SplitBrain extends HTMLElement implements Cluster {
 
   /** Fetches the code and shows the cluster. Later calls return the same promise, unless the fetch failed. */
   start(): Promise<Page> {
-    this.#loading ??= this.#fetch().catch((error: unknown) => {
+    this.#loading ??= this.#load().catch((error: unknown) => {
       // The next call tries again.
       this.#loading = null;
       throw error;
@@ -122,16 +123,16 @@ export class SplitBrain extends HTMLElement implements Cluster {
   }
 
   /** Whether this element is the full application, and not a cluster that is embedded in an author's page. */
-  get #isLaboratory(): boolean {
+  get #isFullApplication(): boolean {
     return this.getAttribute("controls") === "all";
   }
 
   /** Imports the application's code, and replaces the still picture with the running cluster. */
-  async #fetch(): Promise<Page> {
+  async #load(): Promise<Page> {
     // Only a cluster in an author's page takes commands and reports events.
     const [{ Page }, embedding] = await Promise.all([
       import("../page.js"),
-      this.#isLaboratory ? null : import("./embedded.js"),
+      this.#isFullApplication ? null : import("./embedded.js"),
     ]);
     const page = new Page();
     page.setAttribute("exportparts", "stage, story, panel, controls, editor, claims");
@@ -140,9 +141,9 @@ export class SplitBrain extends HTMLElement implements Cluster {
     this.#root.replaceChildren(page);
     if (embedding) {
       // Emits an event of the cluster on this element, for the author's scripts.
-      const tell = (name: string, detail: unknown) => this.dispatchEvent(new CustomEvent(name, { detail }));
+      const emit = (name: string, detail: unknown) => this.dispatchEvent(new CustomEvent(name, { detail }));
       this.#embedded = page.join(
-        (connection, started) => new embedding.Embedded({ element: this, page, connection }, started, tell),
+        (connection, started) => new embedding.Embedded({ element: this, page, connection }, started, emit),
       );
       this.#embedded.rest(!this.#isNear);
       embedding.applyEmbeddedLayout(page);

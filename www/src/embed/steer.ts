@@ -9,13 +9,13 @@ import type { SplitBrain } from "./split-brain.js";
 const LINK = "#splitbrain:";
 
 /** Parses a command and finds its cluster: the one named by id, as in `#east crash leader`, or the one nearest to `from`. */
-function orderOf(text: string, from: Element): Order {
+function parseOrder(text: string, from: Element): Order {
   const [, id, command = text] = /^#(\S+)\s+(.*)$/.exec(text) ?? [];
   return { command, cluster: id ? clusterById(id) : nearest(from) };
 }
 
 /** Runs a command on its cluster, which is an element or an iframe. A failure is logged to the console. */
-async function give({ command, cluster }: Order): Promise<void> {
+async function runCommand({ command, cluster }: Order): Promise<void> {
   try {
     if (cluster instanceof HTMLIFrameElement) await connect(cluster).do(command);
     else if (cluster && "do" in cluster) await (cluster as SplitBrain).do(command);
@@ -25,7 +25,7 @@ async function give({ command, cluster }: Order): Promise<void> {
   }
 }
 
-const reading = new Reading((text) => orderOf(text.getAttribute("data-splitbrain") ?? "", text), give);
+const reading = new Reading((text) => parseOrder(text.getAttribute("data-splitbrain") ?? "", text), runCommand);
 
 /** Makes the `data-splitbrain` commands under `root` run when the reader scrolls to them, and connects the cluster iframes there. */
 export function steer(root: ParentNode): void {
@@ -44,8 +44,8 @@ export function listen(): void {
     const link = clicked.getAttribute("href")?.startsWith(LINK) ? (clicked.getAttribute("href") ?? "") : null;
     if (link !== null) event.preventDefault();
     // A hyphen stands for a space, and %2D for a hyphen.
-    const asked = link && decodeURIComponent(link.slice(LINK.length).replaceAll("-", " "));
-    const command = clicked.getAttribute("data-splitbrain") ?? asked;
-    if (command) void give(orderOf(command, clicked));
+    const linkCommand = link && decodeURIComponent(link.slice(LINK.length).replaceAll("-", " "));
+    const command = clicked.getAttribute("data-splitbrain") ?? linkCommand;
+    if (command) void runCommand(parseOrder(command, clicked));
   });
 }

@@ -8,12 +8,12 @@ import { EMPTY, OP, skipOperands } from "./instructions.js";
 import { Nesting } from "./nesting.js";
 
 /** What each pass of a loop uses up besides its length, so that even an empty loop is soon stopped. */
-const PASS = 10;
+const LOOP_PASS_COST = 10;
 /**
  * What a pass of Go's scheduler uses up besides its length. It is a short loop that runs one goroutine after another, and each takes long. Without this, a
  * program that waits with `runtime.Gosched()` would run for half a minute.
  */
-const GOROUTINE = 1000;
+const SCHEDULER_PASS_COST = 1000;
 
 /** The numbers of what the rewritten module has in addition, as they are written in the binary. */
 export interface Additions {
@@ -27,8 +27,11 @@ export interface Additions {
   readonly stops: Uint8Array;
 }
 
-/** Writes the rewritten body of the function with this number: its local variables, then its code. */
-export function rewriteBody(code: Reader, number: number, additions: Additions, out: Writer): void {
+/**
+ * Copies a function's body from `code` to `out` with two changes: each backward branch first uses up work, and `memory.size` and
+ * `memory.grow` are replaced by the `additions`. `Nesting` tracks the open blocks, to find out where a branch leads.
+ */
+export function rewriteBody(code: Reader, functionIndex: number, additions: Additions, out: Writer): void {
   const { pages, grow } = additions;
   let copied = code.at;
   /** Copies the code up to offset `before` to the output, appends `bytes`, and sets copying to resume at offset `after`. */
@@ -37,6 +40,7 @@ export function rewriteBody(code: Reader, number: number, additions: Additions, 
     copied = after;
   };
 
+  // Skips the declarations of local variables: each group is a count and a type.
   for (let groups = code.number(); groups > 0; groups--) {
     code.skipNumber();
     code.skipNumber();
@@ -48,27 +52,25 @@ export function rewriteBody(code: Reader, number: number, additions: Additions, 
   let indirectCall = -1;
   /**
    * Inserts instructions that use up work before the backward branch at offset `branch`, which leads to offset `target`. Go's scheduler
-   * costs more; it is recognized as a loop with an indirect call outside Go's loop of all jumps.
+   * costs more. It is recognized as a loop with an indirect call that is not in the one loop through which Go compiles a function's jumps.
    */
   const spendBefore = (branch: number, target: number) => {
     const isScheduler = !nesting.hasJumps && indirectCall > target;
-    insert(
-      branch,
-      spend(additions, branch - target + (isScheduler ? GOROUTINE : PASS), ((number & 0x7fff) << 16) | nesting.block),
-      branch,
-    );
+    const cost = branch - target + (isScheduler ? SCHEDULER_PASS_COST : LOOP_PASS_COST);
+    const place = ((functionIndex & 0x7fff) << 16) | nesting.block;
+    insert(branch, spendInstructions(additions, cost, place), branch);
   };
   while (!code.isAtEnd) {
     const start = code.at;
     const op = code.byte();
-    const given = constant;
+    const previousConstant = constant;
     constant = -1;
     switch (op) {
       case OP.i32Const:
         constant = smallConstant(code);
         break;
       case OP.localSet:
-        nesting.set(code.number(), given);
+        nesting.set(code.number(), previousConstant);
         // The branch of a jump follows at once, so nothing may forget what was set.
         continue;
       case OP.block:
@@ -119,7 +121,7 @@ export function rewriteBody(code: Reader, number: number, additions: Additions, 
  * Returns the instructions that subtract `amount` from the work left. If none is left, they trap, provided that `stops` accepts `place`:
  * the function's number in the upper 16 bits, and the block's in the lower.
  */
-const spend = ({ work, stops }: Additions, amount: number, place: number): readonly number[] => [
+const spendInstructions = ({ work, stops }: Additions, amount: number, place: number): readonly number[] => [
   ...[OP.globalGet, ...work, OP.i64Const, ...signed(amount), OP.i64Sub, OP.globalSet, ...work],
   ...[OP.globalGet, ...work, OP.i64Const, 0, OP.i64LtS, OP.if, EMPTY],
   ...[OP.i32Const, ...signed(place), OP.call, ...stops, OP.if, EMPTY, OP.unreachable, OP.end, OP.end],

@@ -4,7 +4,7 @@ import { isTrap } from "../worker/contract.js";
 import { Reader, SECTION, type Section } from "./binary.js";
 import type { Process } from "./process.js";
 
-const FUNCTIONS = 1;
+const FUNCTION_NAMES_SUBSECTION = 1;
 
 /** Returns the content of the custom section with the function names; null if it is missing, as after a build with `-ldflags=-s`. */
 export function nameSection(sections: readonly Section[]): Uint8Array | null {
@@ -24,7 +24,7 @@ function functionNames(section: Uint8Array): Map<number, string> {
     while (!reader.isAtEnd) {
       const kind = reader.byte();
       const part = reader.part(reader.number());
-      if (kind !== FUNCTIONS) continue;
+      if (kind !== FUNCTION_NAMES_SUBSECTION) continue;
       for (let count = part.number(); count > 0; count--) names.set(part.number(), part.name());
     }
   } catch {
@@ -46,18 +46,18 @@ export interface Crash {
  */
 export function crashOf(error: unknown, { machine }: Process, names: Uint8Array | null): Crash {
   if (!(error instanceof Error && isTrap(error))) throw error;
-  const known = names === null ? new Map<number, string>() : functionNames(names);
+  const namesByIndex = names === null ? new Map<number, string>() : functionNames(names);
   // Browsers write the stack differently, but all of them write `wasm-function[…]`.
   const functions = [...(error.stack ?? "").matchAll(/wasm-function\[([^\]]+)\]/g)].map(
-    ([, found = ""]) => known.get(Number(found)) ?? found,
+    ([, found = ""]) => namesByIndex.get(Number(found)) ?? found,
   );
   const isSpent = machine.work < 0;
   if (isSpent) return { isSpent, reason: "the program does not pause", functions };
   // Browsers have different names and texts for a full stack.
-  const isFull = /call stack|recursion/.test(error.message);
+  const isStackOverflow = /call stack|recursion/.test(error.message);
   return {
     isSpent,
-    reason: isFull ? "the stack is full: a function calls itself without end" : error.message,
+    reason: isStackOverflow ? "the stack is full: a function calls itself without end" : error.message,
     functions,
   };
 }

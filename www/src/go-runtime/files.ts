@@ -13,8 +13,8 @@ export const OPEN = {
 } as const;
 
 /** The most bytes that all files of a process may hold. Then the disk is full. */
-const ROOM = 32 * 1024 * 1024;
-const FIRST_FREE = 3;
+const DISK_BYTES = 32 * 1024 * 1024;
+const FIRST_FILE_DESCRIPTOR = 3;
 
 interface File {
   bytes: Uint8Array;
@@ -82,7 +82,7 @@ export class Files {
       this.#files.set(path, file);
     }
     if (file !== null && (flags & OPEN.empty) !== 0) resize(file, 0);
-    let handle = FIRST_FREE;
+    let handle = FIRST_FILE_DESCRIPTOR;
     while (this.#opened.has(handle)) handle++;
     this.#opened.set(handle, { file, appends: (flags & OPEN.append) !== 0, position: 0 });
     return handle;
@@ -97,7 +97,7 @@ export class Files {
    * advances it.
    */
   read(handle: number, into: Uint8Array, position: number | null): number {
-    const opened = this.#file(handle);
+    const opened = this.#openedFile(handle);
     const from = position ?? opened.position;
     const bytes = opened.file.bytes.subarray(from, Math.min(opened.file.length, from + into.length));
     into.set(bytes);
@@ -107,13 +107,13 @@ export class Files {
 
   /** Writes at the byte offset `position`, or at the current offset if that is null. In append mode it writes at the end. */
   write(handle: number, bytes: Uint8Array, position: number | null): void {
-    const opened = this.#file(handle);
+    const opened = this.#openedFile(handle);
     const { file } = opened;
     const from = opened.appends ? file.length : (position ?? opened.position);
     const end = from + bytes.length;
     let used = 0;
     for (const { length } of this.#files.values()) used += length;
-    if (used + Math.max(0, end - file.length) > ROOM) throw new HostError("ENOSPC");
+    if (used + Math.max(0, end - file.length) > DISK_BYTES) throw new HostError("ENOSPC");
     resize(file, Math.max(file.length, end));
     file.bytes.set(bytes, from);
     if (position === null) opened.position = end;
@@ -121,8 +121,8 @@ export class Files {
 
   /** Sets the length in bytes of a file, which is given by its path or its descriptor. */
   truncate(file: string | number, length: number): void {
-    if (length > ROOM) throw new HostError("ENOSPC");
-    const found = typeof file === "number" ? this.#file(file).file : this.#files.get(resolve(file));
+    if (length > DISK_BYTES) throw new HostError("ENOSPC");
+    const found = typeof file === "number" ? this.#openedFile(file).file : this.#files.get(resolve(file));
     if (found === undefined) throw new HostError("ENOENT");
     resize(found, length);
   }
@@ -131,7 +131,7 @@ export class Files {
   status(file: string | number): Status {
     if (typeof file === "number") {
       // The standard streams are neither files nor directories; a size is all that is asked of them.
-      if (file < FIRST_FREE) return { isDirectory: false, size: 0 };
+      if (file < FIRST_FILE_DESCRIPTOR) return { isDirectory: false, size: 0 };
       const opened = this.#opened.get(file);
       if (opened === undefined) throw new HostError("EBADF");
       return { isDirectory: opened.file === null, size: opened.file?.length ?? 0 };
@@ -167,22 +167,22 @@ export class Files {
 
   /** Moves a file, or a directory with all that is in it. A file at the new path is replaced. Throws a `HostError` if `from` is missing. */
   rename(from: string, to: string): void {
-    const [old, now] = [resolve(from), resolve(to)];
-    if (!this.#files.has(old) && !this.#directories.has(old)) throw new HostError("ENOENT");
+    const [oldPath, newPath] = [resolve(from), resolve(to)];
+    if (!this.#files.has(oldPath) && !this.#directories.has(oldPath)) throw new HostError("ENOENT");
     // Whether a path is the renamed one, or lies inside it.
-    const moves = (path: string) => path === old || path.startsWith(`${old}/`);
-    for (const [path, file] of [...this.#files].filter(([path]) => moves(path))) {
+    const isMoved = (path: string) => path === oldPath || path.startsWith(`${oldPath}/`);
+    for (const [path, file] of [...this.#files].filter(([path]) => isMoved(path))) {
       this.#files.delete(path);
-      this.#files.set(now + path.slice(old.length), file);
+      this.#files.set(newPath + path.slice(oldPath.length), file);
     }
-    for (const path of [...this.#directories].filter(moves)) {
+    for (const path of [...this.#directories].filter(isMoved)) {
       this.#directories.delete(path);
-      this.#directories.add(now + path.slice(old.length));
+      this.#directories.add(newPath + path.slice(oldPath.length));
     }
   }
 
   /** The open file with this handle. Throws if the handle is unknown or is that of a directory. */
-  #file(handle: number): Opened & { readonly file: File } {
+  #openedFile(handle: number): Opened & { readonly file: File } {
     const opened = this.#opened.get(handle);
     if (opened === undefined) throw new HostError("EBADF");
     if (opened.file === null) throw new HostError("EISDIR");

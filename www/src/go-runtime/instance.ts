@@ -13,10 +13,10 @@ import { Records } from "./records.js";
 const MOST_WORK = 2_000_000_000;
 
 /** The one event that is for the host. It comes before the start, and says how the program is run: `GuestOptions` in the engine. */
-const SEAT = 200;
+const OPTIONS_EVENT = 200;
 
 /**
- * The environment variables of a process; null in an older run without the event `SEAT`, which must replay unchanged.
+ * The environment variables of a process; null in an older run without the event `OPTIONS_EVENT`, which must replay unchanged.
  */
 type Environment = Readonly<Record<string, string>> | null;
 
@@ -80,22 +80,20 @@ export class Instance {
   feed(at: number, event: Uint8Array): Uint8Array<ArrayBuffer> {
     if (this.#phase === "over") return new Uint8Array();
     const process = this.#process;
-    if (event[0] === SEAT) {
-      const numbers = new DataView(event.buffer, event.byteOffset + 1);
-      process.advanceDate(Number(numbers.getBigInt64(0, true)));
-      this.#setEnvironment(numbers.getBigInt64(8, true) === 1n ? { SPLITBRAIN_SNAPSHOTS: "between" } : {});
+    if (event[0] === OPTIONS_EVENT) {
+      this.#applyOptions(event);
       return new Uint8Array();
     }
     process.now = at;
     process.workLeft = MOST_WORK;
     try {
       this.#deliver(event);
-      // The program looks whether its state has changed, in whatever way.
+      // `look` makes the program fetch any event in its inbox, and report the changes of its Raft state.
       if (process.exitCode === null) process.look();
-      // An event that was not fetched is lost, so a process that waits has nothing but what is saved.
+      // An event that was not fetched is dropped, because a snapshot does not include the inbox.
       process.inbox = null;
     } catch (error) {
-      this.#tellCrash(error);
+      this.#recordCrash(error);
       return this.#records.take();
     }
     if (process.exitCode !== null) {
@@ -120,6 +118,16 @@ export class Instance {
   }
 
   /**
+   * Applies the options event. After its first byte it has two 64-bit numbers: the microseconds by which the process's date is ahead, and
+   * 1 if the program is to get the setting `SPLITBRAIN_SNAPSHOTS`.
+   */
+  #applyOptions(event: Uint8Array): void {
+    const numbers = new DataView(event.buffer, event.byteOffset + 1);
+    this.#process.advanceDate(Number(numbers.getBigInt64(0, true)));
+    this.#setEnvironment(numbers.getBigInt64(8, true) === 1n ? { SPLITBRAIN_SNAPSHOTS: "between" } : {});
+  }
+
+  /**
    * Sets the environment variables. Unless they are null, an endless loop is then stopped in the user's own code, whose range is
    * `program.lines.own`.
    */
@@ -139,11 +147,11 @@ export class Instance {
   }
 
   /** Ends the process after a trap, and adds a record that says why and where it stopped. */
-  #tellCrash(error: unknown): void {
-    const { isSpent, reason, functions } = crashOf(error, this.#process, this.#program.names);
+  #recordCrash(error: unknown): void {
+    const { isSpent: isOutOfWork, reason, functions } = crashOf(error, this.#process, this.#program.names);
     this.#phase = "over";
     const lines = this.#environment && this.#program.lines;
-    if (isSpent) this.#records.add("spent", 0, lines?.trace(this.#process.machine) ?? functions.join("\n"));
+    if (isOutOfWork) this.#records.add("spent", 0, lines?.trace(this.#process.machine) ?? functions.join("\n"));
     else this.#records.add("broken", 0, [reason, ...functions].join("\n"));
   }
 }

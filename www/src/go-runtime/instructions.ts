@@ -39,27 +39,30 @@ export const I32 = 0x7f;
 export const I64 = 0x7e;
 
 const UNKNOWN = 255;
-const LIST = 254;
-const TYPES = 253;
+const BRANCH_TABLE = 254;
+const TYPE_LIST = 253;
 const BULK = 252;
 const VECTOR = 251;
 const BYTES = 16;
 
-/** From, to, and the operands: a count of numbers, or `BYTES` and a count of bytes, or a form of its own. */
+/**
+ * The first and last opcode of a range, and the form of its operands: below `BYTES`, a count of LEB128 numbers; `BYTES + n` for n raw
+ * bytes; or one of the special forms above.
+ */
 const OPERANDS: readonly (readonly [number, number, number])[] = [
   [0x00, 0x01, 0],
   [0x02, 0x04, 1],
   [0x05, 0x05, 0],
   [0x0b, 0x0b, 0],
   [0x0c, 0x0d, 1],
-  [0x0e, 0x0e, LIST],
+  [0x0e, 0x0e, BRANCH_TABLE],
   [0x0f, 0x0f, 0],
   [0x10, 0x10, 1],
   [0x11, 0x11, 2],
   [0x12, 0x12, 1],
   [0x13, 0x13, 2],
   [0x1a, 0x1b, 0],
-  [0x1c, 0x1c, TYPES],
+  [0x1c, 0x1c, TYPE_LIST],
   [0x20, 0x26, 1],
   [0x28, 0x3e, 2],
   [0x3f, 0x42, 1],
@@ -73,16 +76,16 @@ const OPERANDS: readonly (readonly [number, number, number])[] = [
   [0xfd, 0xfd, VECTOR],
 ];
 
-const operandsOf = new Uint8Array(256).fill(UNKNOWN);
-for (const [from, to, operands] of OPERANDS) operandsOf.fill(operands, from, to + 1);
+const operandFormOf = new Uint8Array(256).fill(UNKNOWN);
+for (const [from, to, operands] of OPERANDS) operandFormOf.fill(operands, from, to + 1);
 
 /** Skips the operands of the instruction `op`, which has just been read. Throws `Damaged` for an unknown instruction. */
 export function skipOperands(op: number, code: Reader): void {
-  const operands = operandsOf[op] ?? UNKNOWN;
+  const operands = operandFormOf[op] ?? UNKNOWN;
   if (operands < BYTES) for (let i = 0; i < operands; i++) code.skipNumber();
   else if (operands < VECTOR) code.skip(operands - BYTES);
-  else if (operands === LIST) for (let i = code.number(); i >= 0; i--) code.skipNumber();
-  else if (operands === TYPES) for (let i = code.number(); i > 0; i--) code.skipNumber();
+  else if (operands === BRANCH_TABLE) for (let i = code.number(); i >= 0; i--) code.skipNumber();
+  else if (operands === TYPE_LIST) for (let i = code.number(); i > 0; i--) code.skipNumber();
   else if (operands === BULK) skipBulk(code);
   else if (operands === VECTOR) skipVector(code);
   else throw new Damaged(`the instruction 0x${op.toString(16)} is unknown`);
@@ -95,8 +98,10 @@ export function skipOperands(op: number, code: Reader): void {
 function skipBulk(code: Reader): void {
   const op = code.number();
   if (op > 17) throw new Damaged(`the instruction 0xfc ${op} is unknown`);
+  // 0 to 7 are the saturating conversions.
   if (op < 8) return;
   code.skipNumber();
+  // memory.init, memory.copy, table.init and table.copy have a second operand.
   if ([8, 10, 12, 14].includes(op)) code.skipNumber();
 }
 

@@ -7,9 +7,9 @@ import { Reader } from "./binary.js";
 import type { Machine } from "./machine.js";
 
 /** The first bytes of the table: its version, and the sizes of an instruction and of an address. */
-const MARK = 0x0801_0000_ffff_fff1n;
+const MAGIC = 0x0801_0000_ffff_fff1n;
 /** Go counts its functions from this place on, in the table and in the return addresses on its stacks. */
-const FIRST = 0x1000 << 16;
+const FIRST_PLACE = 0x1000 << 16;
 const MOST_FRAMES = 20;
 
 /** Where the header has the number of functions and the start of each part. */
@@ -30,7 +30,7 @@ export class Lines {
   /** Reads the table from a machine in which the program has not started; null if it has none of a known form. */
   static of({ bytes, view, size }: Machine): Lines | null {
     for (let at = 0; at + 8 <= size; at += 8)
-      if (bytes[at] === 0xf1 && view.getBigUint64(at, true) === MARK)
+      if (bytes[at] === 0xf1 && view.getBigUint64(at, true) === MAGIC)
         try {
           return new Lines(bytes.slice(at, size));
         } catch {
@@ -43,20 +43,24 @@ export class Lines {
   private constructor(bytes: Uint8Array) {
     this.#bytes = bytes;
     this.#view = new DataView(bytes.buffer);
-    const [count, table] = [this.#word(HEADER.count), this.#word(HEADER.functions)];
+    const [count, table] = [this.#uint32At(HEADER.count), this.#uint32At(HEADER.functions)];
     // Older versions of Go list places here, and newer ones the numbers of functions.
-    const shift = this.#word(table + 8 * (count - 1)) > 0xffff ? 16 : 0;
+    const shift = this.#uint32At(table + 8 * (count - 1)) > 0xffff ? 16 : 0;
+    // Each entry of the list has 8 bytes: the function, then the offset of its record.
     for (let at = table; at < table + 8 * count; at += 8)
-      this.#records.set((this.#word(at) >>> shift) - (FIRST >>> 16), table + this.#word(at + 4));
-    const files = [...this.#records].map(([number, record]) => ({ number, file: this.#file(record, 0) }));
-    const ours = files.find(({ file }) => file.endsWith("/splitbrain_test.go"));
+      this.#records.set((this.#uint32At(at) >>> shift) - (FIRST_PLACE >>> 16), table + this.#uint32At(at + 4));
+    const files = [...this.#records].map(([number, record]) => ({ number, file: this.#fileAtBlock(record, 0) }));
+    const ourTestFile = files.find(({ file }) => file.endsWith("/splitbrain_test.go"));
     const numbers = files
-      .filter(({ file }) => ours && folderOf(file) === folderOf(ours.file))
+      .filter(({ file }) => ourTestFile && folderOf(file) === folderOf(ourTestFile.file))
       .map(({ number }) => number);
     this.own = { from: (numbers[0] ?? 0) << 16, to: ((numbers.at(-1) ?? 0x7ffe) + 1) << 16 };
   }
 
-  /** The stack of the goroutine that was stopped in a loop, in the form in which Go prints it. */
+  /**
+   * Returns the stack trace of the goroutine that was stopped in a loop, in Go's own format. It starts at the place `stoppedAt`, and
+   * follows the return addresses on Go's stack for at most `MOST_FRAMES` frames.
+   */
   trace({ view, size, stoppedAt, stackPointer }: Machine): string {
     const lines = ["goroutine 0 [running]:"];
     let [place, frame] = [stoppedAt, stackPointer()];
@@ -65,14 +69,14 @@ export class Lines {
       record && lines.length <= MOST_FRAMES;
       record = this.#records.get(place >>> 16)
     ) {
-      const name = this.#text(this.#word(HEADER.names) + this.#word(record + FUNCTION.name));
+      const name = this.#stringAt(this.#uint32At(HEADER.names) + this.#uint32At(record + FUNCTION.name));
       // The goroutine began in a function that the compiler has made.
       if (/^runtime\.goexit$|\.gowrap\d+$/.test(name)) break;
-      lines.push(`${name}(...)\n\t${this.#source(record, place & 0xffff)}`);
+      lines.push(`${name}(...)\n\t${this.#fileAndLine(record, place & 0xffff)}`);
       // The return address follows the frame, and is the block after the call.
-      frame += this.#value(record + FUNCTION.frameSize, place & 0xffff) + 8;
+      frame += this.#valueAtBlock(record + FUNCTION.frameSize, place & 0xffff) + 8;
       if (frame < 8 || frame > size) break;
-      place = view.getUint32(frame - 8, true) - FIRST - 1;
+      place = view.getUint32(frame - 8, true) - FIRST_PLACE - 1;
     }
     return lines.join("\n");
   }
@@ -81,18 +85,20 @@ export class Lines {
    * Returns `file:line` for a block of the function whose record is at `record`. For code inlined from another package, it uses the block
    * before.
    */
-  #source(record: number, block: number): string {
-    const file = this.#file(record, block);
-    if (block > 0 && folderOf(file) !== folderOf(this.#file(record, 0))) return this.#source(record, block - 1);
-    return `${file}:${this.#value(record + FUNCTION.line, block)}`;
+  #fileAndLine(record: number, block: number): string {
+    const file = this.#fileAtBlock(record, block);
+    if (block > 0 && folderOf(file) !== folderOf(this.#fileAtBlock(record, 0)))
+      return this.#fileAndLine(record, block - 1);
+    return `${file}:${this.#valueAtBlock(record + FUNCTION.line, block)}`;
   }
 
   /** The source file of a block, in the function whose record is at `record`; empty if it is not known. */
-  #file(record: number, block: number): string {
-    const number = this.#value(record + FUNCTION.file, block);
+  #fileAtBlock(record: number, block: number): string {
+    const number = this.#valueAtBlock(record + FUNCTION.file, block);
     if (number < 0) return "";
-    const listed = this.#word(HEADER.units) + 4 * (this.#word(record + FUNCTION.unit) + number);
-    return this.#text(this.#word(HEADER.files) + this.#word(listed));
+    // `number` is an index into the file list of the function's compilation unit. That list holds offsets of file names.
+    const fileEntry = this.#uint32At(HEADER.units) + 4 * (this.#uint32At(record + FUNCTION.unit) + number);
+    return this.#stringAt(this.#uint32At(HEADER.files) + this.#uint32At(fileEntry));
   }
 
   /**
@@ -100,9 +106,9 @@ export class Lines {
    * `field`. It is a list of pairs: a change of the value, with the sign in its lowest bit, and the number of blocks for which the value
    * holds.
    */
-  #value(field: number, block: number): number {
-    if (this.#word(field) === 0) return -1;
-    const reader = new Reader(this.#bytes, this.#word(HEADER.values) + this.#word(field));
+  #valueAtBlock(field: number, block: number): number {
+    if (this.#uint32At(field) === 0) return -1;
+    const reader = new Reader(this.#bytes, this.#uint32At(HEADER.values) + this.#uint32At(field));
     let value = -1;
     for (let end = 0; end <= block; end += reader.number()) {
       const change = reader.number();
@@ -113,7 +119,7 @@ export class Lines {
   }
 
   /** Reads the unsigned 32-bit number at byte offset `at` of the table. */
-  #word = (at: number): number => this.#view.getUint32(at, true);
+  #uint32At = (at: number): number => this.#view.getUint32(at, true);
   /** Reads the zero-terminated string at byte offset `at` of the table. */
-  #text = (at: number): string => new TextDecoder().decode(this.#bytes.subarray(at, this.#bytes.indexOf(0, at)));
+  #stringAt = (at: number): string => new TextDecoder().decode(this.#bytes.subarray(at, this.#bytes.indexOf(0, at)));
 }

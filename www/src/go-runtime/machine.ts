@@ -14,10 +14,10 @@ export interface Contents {
 
 export class Machine {
   /**
-   * `run` starts the program with `values` command-line arguments, whose addresses are listed at `at`. `resume` goes on after an event.
+   * `run` starts the program with `argc` command-line arguments, whose addresses are listed at `argv`. `resume` goes on after an event.
    * Both return when all of the program waits.
    */
-  readonly run: (values: number, at: number) => void;
+  readonly run: (argc: number, argv: number) => void;
   readonly resume: () => void;
   /** Where the stack of the current goroutine ends in memory. */
   readonly stackPointer: () => number;
@@ -42,20 +42,24 @@ export class Machine {
    */
   constructor(module: WebAssembly.Module, { globals, work, stop }: Omit<Rewritten, "bytes">) {
     const { exports } = new WebAssembly.Instance(module, callsFor(this));
-    // Returns the export `name`. Throws if it is missing or `isRight` refuses its type.
-    const find = <T>(name: string, isRight: (value: unknown) => value is T): T => {
+    // Returns the export `name`. Throws if it is missing or `hasType` refuses its type.
+    const exported = <T>(name: string, hasType: (value: unknown) => value is T): T => {
       const value: unknown = exports[name];
-      if (!isRight(value)) throw new TypeError(`the program exports no ${name}`);
+      if (!hasType(value)) throw new TypeError(`the program exports no ${name}`);
       return value;
     };
-    this.run = find("run", isFunction);
-    this.resume = find("resume", isFunction);
-    this.stackPointer = find("getsp", isFunction) as () => number;
-    this.#memory = find("mem", (value) => value instanceof WebAssembly.Memory);
-    this.#globals = globals.map((name) => find(name, isGlobal));
-    this.#pages = find(globals.at(-1) ?? "", isGlobal);
-    this.#work = find(work, isGlobal);
-    this.#stop = { from: find(stop.from, isGlobal), places: find(stop.places, isGlobal), at: find(stop.at, isGlobal) };
+    this.run = exported("run", isFunction);
+    this.resume = exported("resume", isFunction);
+    this.stackPointer = exported("getsp", isFunction) as () => number;
+    this.#memory = exported("mem", (value) => value instanceof WebAssembly.Memory);
+    this.#globals = globals.map((name) => exported(name, isGlobal));
+    this.#pages = exported(globals.at(-1) ?? "", isGlobal);
+    this.#work = exported(work, isGlobal);
+    this.#stop = {
+      from: exported(stop.from, isGlobal),
+      places: exported(stop.places, isGlobal),
+      at: exported(stop.at, isGlobal),
+    };
     this.renewViews();
   }
 

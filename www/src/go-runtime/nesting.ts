@@ -10,7 +10,7 @@
 import { Reader } from "./binary.js";
 import { EMPTY, OP } from "./instructions.js";
 
-/** Go's loop of a function. */
+/** The state of the one loop through which Go compiles all jumps of a function (“Go's loop of all jumps”). */
 interface Jumps {
   /** How many blocks and loops are open around its content. */
   readonly depth: number;
@@ -29,37 +29,38 @@ const BLOCK = -1;
 
 export class Nesting {
   /** Where each open loop starts, from the outermost one on; `BLOCK` for a block. */
-  readonly #starts: number[] = [];
+  readonly #loopStarts: number[] = [];
   #jumps: Jumps | null = null;
   /** The value that the last instruction has put into the variable of jumps. */
-  #set = -1;
+  #jumpNumber = -1;
 
   /** Whether the code is in Go's loop of all jumps. */
   get hasJumps(): boolean {
     return this.#jumps !== null;
   }
 
-  /** The block that the branch which follows now leads to; 0 if that is not known. */
+  /** The number that was just stored in the variable of jumps, which selects the next branch's target; 0 if it is not known. */
   get block(): number {
-    return Math.max(0, this.#set);
+    return Math.max(0, this.#jumpNumber);
   }
 
   /** Opens a block or an `if`. */
   open(): void {
-    this.#starts.push(BLOCK);
+    this.#loopStarts.push(BLOCK);
   }
 
   /** Opens a loop whose content begins at `code.at`. If it is Go's loop of all jumps, advances `code` past the branch table. */
   openLoop(code: Reader): void {
-    this.#starts.push(code.at);
+    this.#loopStarts.push(code.at);
     if (this.#jumps === null) this.#jumps = this.#readJumps(code);
   }
 
   /** Closes the innermost block or loop. `at` is the byte offset after its `end`. */
   close(at: number): void {
-    this.#starts.pop();
-    const depth = this.#starts.length;
+    this.#loopStarts.pop();
+    const depth = this.#loopStarts.length;
     if (this.#jumps === null || depth >= this.#jumps.level) return;
+    // One of the blocks of Go's loop, or the loop itself, has ended. Its end is a possible target of jumps.
     this.#jumps.level = depth;
     this.#jumps.ends.push(at);
     if (depth < this.#jumps.depth) this.#jumps = null;
@@ -67,24 +68,24 @@ export class Nesting {
 
   /** Records that `constant` (-1 if unknown) is stored in a local variable. Only the variable that selects a jump's target matters. */
   set(variable: number, constant: number): void {
-    this.#set = variable === this.#jumps?.variable ? constant : -1;
+    this.#jumpNumber = variable === this.#jumps?.variable ? constant : -1;
   }
 
   /** Forgets the constant that `set` noted. It holds only for the instruction right after it. */
   forget(): void {
-    this.#set = -1;
+    this.#jumpNumber = -1;
   }
 
   /**
-   * Returns the byte offset to which a branch leads back; null if it leads forward. `out` is the branch's label: 0 for the innermost block
-   * or loop.
+   * Returns the byte offset to which a branch leads back; null if it leads forward. The `label` 0 means the innermost block or loop.
    */
-  targetOf(out: number): number | null {
-    const place = this.#starts.length - 1 - out;
-    const start = this.#starts[place] ?? BLOCK;
+  targetOf(label: number): number | null {
+    const labelDepth = this.#loopStarts.length - 1 - label;
+    const start = this.#loopStarts[labelDepth] ?? BLOCK;
     if (start === BLOCK) return null;
-    if (this.#jumps === null || place !== this.#jumps.depth - 1) return start;
-    const block = this.#jumps.blocks[this.#set];
+    if (this.#jumps === null || labelDepth !== this.#jumps.depth - 1) return start;
+    // One of Go's jumps leads back only if its target block has already ended. An unknown target counts as the loop's start.
+    const block = this.#jumps.blocks[this.#jumpNumber];
     return block === undefined ? start : (this.#jumps.ends[block] ?? null);
   }
 
@@ -106,7 +107,7 @@ export class Nesting {
     const blocks: number[] = [];
     for (let i = ahead.number(); i >= 0; i--) blocks.push(ahead.number());
     code.at = ahead.at;
-    const depth = this.#starts.length;
+    const depth = this.#loopStarts.length;
     for (let i = 0; i < count; i++) this.open();
     return { depth, variable, blocks, ends: [], level: depth + count };
   }

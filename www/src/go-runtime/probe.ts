@@ -13,9 +13,9 @@ const NO_SNAPSHOTS = "no method Snapshot";
 /** Returns whether the Raft can take snapshots. Throws a `NotAProgram` if it cannot be a server. */
 export function probe(program: Program): { readonly snapshots: boolean } {
   const instance = program.boot(1);
-  const said = new TextDecoder().decode(instance.feed(0, BOOT));
+  const output = new TextDecoder().decode(instance.feed(0, BOOT));
   instance.release();
-  const refusal = refusalIn(said);
+  const refusal = refusalIn(output);
   if (refusal) throw new NotAProgram(refusal);
-  return { snapshots: !said.includes(NO_SNAPSHOTS) };
+  return { snapshots: !output.includes(NO_SNAPSHOTS) };
 }

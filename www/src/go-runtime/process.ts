@@ -1,5 +1,7 @@
-// A running Go program: its machine, its clock, its chance, and what it holds of the host. It runs only when it is called, until all of its
-// goroutines wait. Its clock and its chance depend on nothing but the seed and the calls, so it can be repeated exactly.
+// A running Go program: its machine, its clock, its random generator, and what it holds of the host. It runs only when it is called,
+// until all of its goroutines wait. Its clock and its random numbers depend only on the seed and the calls, so it can be repeated exactly.
+// A `Machine` is a WebAssembly instance with its memory. “Work” counts the bytes of code executed in loops. A `Thing` is our stand-in for a
+// JavaScript object. A function is “handed out” when Go passes it to the host with `js.FuncOf`.
 
 import { Files } from "./files.js";
 import type { Contents, Machine } from "./machine.js";
@@ -8,7 +10,7 @@ import { type Caller, goSide, surroundings } from "./surroundings.js";
 import { type GoFunction, Thing, type Value } from "./values.js";
 
 /** Nanoseconds that pass with each look at the clock. A loop that waits for a time would never end if the clock stood still. */
-const GLANCE = 1_000;
+const CLOCK_READ_NANOS = 1_000;
 /** The date at virtual time 0, in seconds since 1970: 1 January 2026. */
 const EPOCH_SECONDS = 1_767_225_600;
 const SECOND = 1_000_000_000;
@@ -33,7 +35,7 @@ interface State {
   readonly pace: number;
   /** Nanoseconds by which this process's date is ahead. */
   skew: number;
-  chance: number;
+  randomState: number;
   /** Go keeps one time-out at a time. */
   timer: { readonly id: number; readonly due: number } | null;
   timers: number;
@@ -68,11 +70,11 @@ export class Process implements Caller {
 
   /** Creates a process on a machine that holds the program's initial memory. `pace`: virtual nanoseconds for each unit of work. */
   static create(machine: Machine, seed: number, listener: Listener, pace = 0): Process {
-    const state = { now: 0, pace, skew: 0, chance: seed, timer: null, timers: 0, exitCode: null };
+    const state = { now: 0, pace, skew: 0, randomState: seed, timer: null, timers: 0, exitCode: null };
     // The places of these values are part of `syscall/js`.
     const references = new References([Number.NaN, 0, null, true, false, surroundings(), goSide()]);
     const process = new Process(machine, state, references, new Files(), listener);
-    process.#state.skew = process.#draw() % MILLISECOND;
+    process.#state.skew = process.#nextRandom() % MILLISECOND;
     return process;
   }
 
@@ -139,12 +141,12 @@ export class Process implements Caller {
 
   // ── Calls into the program ─────────────────────────────────────────────────────────────────────────────────────
 
-  /** Starts the program with the command-line arguments `values` and these environment variables, and runs it until it waits. */
-  start(values: readonly string[], environment: Readonly<Record<string, string>> = {}): void {
+  /** Starts the program with the command-line arguments `args` and these environment variables, and runs it until it waits. */
+  start(args: readonly string[], environment: Readonly<Record<string, string>> = {}): void {
     const { bytes, view } = this.machine;
     let at = ARGUMENTS;
     // Appends a zero-terminated text to the arguments in Go's memory, and returns its address.
-    const put = (text: string): number => {
+    const appendString = (text: string): number => {
       const from = at;
       const encoded = new TextEncoder().encode(`${text}\0`);
       if (at + encoded.length > ARGUMENTS + MOST_TEXT) throw new RangeError("the arguments are too long");
@@ -153,9 +155,10 @@ export class Process implements Caller {
       return from;
     };
     const settings = Object.entries(environment).map(([name, value]) => `${name}=${value}`);
-    const addresses = [...values.map(put), 0, ...settings.map(put), 0];
+    // As in C: the addresses of the arguments, a zero, the addresses of the environment variables, and another zero.
+    const addresses = [...args.map(appendString), 0, ...settings.map(appendString), 0];
     for (const [i, address] of addresses.entries()) view.setBigUint64(at + 8 * i, BigInt(address), true);
-    this.machine.run(values.length, at);
+    this.machine.run(args.length, at);
   }
 
   /** Wakes the process because its time-out is due. */
@@ -169,7 +172,7 @@ export class Process implements Caller {
    * and reports changes of the Raft's state.
    */
   look(): void {
-    this.#signal(LOOK);
+    this.#sendEvent(LOOK);
   }
 
   /**
@@ -177,19 +180,19 @@ export class Process implements Caller {
    * exits.
    */
   tellDeadlock(): void {
-    this.#signal(DEADLOCK);
+    this.#sendEvent(DEADLOCK);
   }
 
   /** Calls a function that the program has handed out, and returns its result. */
-  callGo({ id }: GoFunction, values: readonly Value[]): Value {
-    const event = new Thing({ id, this: null, args: [...values], result: undefined });
-    this.#signal(event);
+  callGo({ id }: GoFunction, args: readonly Value[]): Value {
+    const event = new Thing({ id, this: null, args: [...args], result: undefined });
+    this.#sendEvent(event);
     return event.members.get("result");
   }
 
   /** Hands an event to Go's runtime, and runs the program until it waits again. */
-  #signal(event: Thing): void {
-    this.#go.members.set("_pendingEvent", event);
+  #sendEvent(event: Thing): void {
+    this.#goObject.members.set("_pendingEvent", event);
     this.machine.resume();
   }
 
@@ -201,7 +204,7 @@ export class Process implements Caller {
    */
   readClock(): number {
     const state = this.#state;
-    state.now += GLANCE;
+    state.now += CLOCK_READ_NANOS;
     if (state.pace > 0) {
       const left = this.machine.work;
       state.now += Math.floor((this.#workLeft - left) * state.pace);
@@ -237,7 +240,7 @@ export class Process implements Caller {
   /** Fills the bytes with random numbers that follow from the seed. */
   fillWithChance(bytes: Uint8Array): void {
     for (let i = 0; i < bytes.length; i += 4) {
-      const drawn = this.#draw();
+      const drawn = this.#nextRandom();
       for (let j = 0; j < 4 && i + j < bytes.length; j++) bytes[i + j] = drawn >>> (8 * j);
     }
   }
@@ -253,14 +256,14 @@ export class Process implements Caller {
   }
 
   /** The object through which `syscall/js` receives its events. */
-  get #go(): Thing {
+  get #goObject(): Thing {
     return this.references.at(GO) as Thing;
   }
 
   /** Returns the next 32 random bits (the generator “splitmix32”). Any seed is good, and similar seeds give unrelated numbers. */
-  #draw(): number {
-    this.#state.chance = (this.#state.chance + 0x9e3779b9) | 0;
-    let bits = this.#state.chance;
+  #nextRandom(): number {
+    this.#state.randomState = (this.#state.randomState + 0x9e3779b9) | 0;
+    let bits = this.#state.randomState;
     bits = Math.imul(bits ^ (bits >>> 16), 0x21f0aaad);
     bits = Math.imul(bits ^ (bits >>> 15), 0x735a2d97);
     return (bits ^ (bits >>> 15)) >>> 0;

@@ -21,14 +21,14 @@ export const RECORD = {
 export const HEADER = 25;
 
 export class Records implements Listener {
-  readonly #all = new Writer(1024);
+  readonly #output = new Writer(1024);
   /** Text that has no record yet. Go writes some lines in many small parts, which become one record. */
   readonly #text = new Writer();
 
   /** Adds a record of the host itself, with a number or with text. */
   add(kind: keyof typeof RECORD, number: number, text = ""): void {
-    this.#endText();
-    this.#add(RECORD[kind], number, new TextEncoder().encode(text));
+    this.#flushText();
+    this.#appendRecord(RECORD[kind], number, new TextEncoder().encode(text));
   }
 
   /** Collects printed text, which becomes one record when another record follows or all are taken. */
@@ -38,36 +38,36 @@ export class Records implements Listener {
 
   /** Adds a record that the program has written. */
   emit(bytes: Uint8Array): void {
-    this.#endText();
-    this.#size(bytes.length);
-    this.#all.append(bytes);
+    this.#flushText();
+    this.#writeLength(bytes.length);
+    this.#output.append(bytes);
   }
 
   /** Removes and returns all records so far, each after its length. */
   take(): Uint8Array<ArrayBuffer> {
-    this.#endText();
-    const taken = new Uint8Array(this.#all.written);
-    this.#all.length = 0;
+    this.#flushText();
+    const taken = new Uint8Array(this.#output.written);
+    this.#output.length = 0;
     return taken;
   }
 
   /** Turns the collected text, if there is any, into a record. */
-  #endText(): void {
-    if (this.#text.length > 0) this.#add(RECORD.text, 0, this.#text.written);
+  #flushText(): void {
+    if (this.#text.length > 0) this.#appendRecord(RECORD.text, 0, this.#text.written);
     this.#text.length = 0;
   }
 
   /** Appends a record: its length, a header with `kind` and `number`, then the data. */
-  #add(kind: number, number: number, data: Uint8Array): void {
+  #appendRecord(kind: number, number: number, data: Uint8Array): void {
     const header = new DataView(new ArrayBuffer(HEADER));
     header.setUint8(0, kind);
     header.setBigInt64(1, BigInt(number), true);
-    this.#size(HEADER + data.length);
-    this.#all.append(new Uint8Array(header.buffer)).append(data);
+    this.#writeLength(HEADER + data.length);
+    this.#output.append(new Uint8Array(header.buffer)).append(data);
   }
 
   /** Writes a record's length as four bytes, lowest first. */
-  #size(length: number): void {
-    this.#all.append([length & 0xff, (length >>> 8) & 0xff, (length >>> 16) & 0xff, length >>> 24]);
+  #writeLength(length: number): void {
+    this.#output.append([length & 0xff, (length >>> 8) & 0xff, (length >>> 16) & 0xff, length >>> 24]);
   }
 }

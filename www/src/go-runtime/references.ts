@@ -18,7 +18,7 @@ export class References {
   readonly #counts: number[];
   /** Places that are free again. The last one is used first. */
   readonly #free: number[];
-  readonly #places: Map<Value, number>;
+  readonly #indexes: Map<Value, number>;
 
   /** `fixed` are the initial values, which are never removed because Go knows their indexes. Only `copy` passes `counts` and `free`. */
   constructor(
@@ -29,8 +29,8 @@ export class References {
     this.#values = [...fixed];
     this.#counts = [...counts];
     this.#free = [...free];
-    this.#places = new Map();
-    for (const [place, value] of fixed.entries()) if (counts[place] !== 0) this.#places.set(value, place);
+    this.#indexes = new Map();
+    for (const [index, value] of fixed.entries()) if (counts[index] !== 0) this.#indexes.set(value, index);
   }
 
   /** Returns an independent table with the same indexes, for a snapshot of the process. */
@@ -38,9 +38,9 @@ export class References {
     return new References(copyValues(this.#values), this.#counts, this.#free);
   }
 
-  /** Returns the value with the index `place` in the table. */
-  at(place: number): Value {
-    return this.#values[place];
+  /** Returns the value with the index `index` in the table. */
+  at(index: number): Value {
+    return this.#values[index];
   }
 
   /** The value of the reference at this address of Go's memory. */
@@ -56,30 +56,30 @@ export class References {
       memory.setFloat64(address, value ?? 0, true);
       return;
     }
-    const place = this.#placeOf(value);
-    this.#counts[place] = (this.#counts[place] ?? 0) + 1;
-    memory.setUint32(address, place, true);
+    const index = this.#indexOf(value);
+    this.#counts[index] = (this.#counts[index] ?? 0) + 1;
+    memory.setUint32(address, index, true);
     memory.setUint32(address + 4, NAN | kindOf(value), true);
   }
 
   /** Releases one reference to a value. After the last one, its place is free again. */
-  drop(place: number): void {
-    const count = (this.#counts[place] ?? 0) - 1;
-    this.#counts[place] = count;
+  drop(index: number): void {
+    const count = (this.#counts[index] ?? 0) - 1;
+    this.#counts[index] = count;
     if (count !== 0) return;
-    this.#places.delete(this.#values[place]);
-    this.#values[place] = undefined;
-    this.#free.push(place);
+    this.#indexes.delete(this.#values[index]);
+    this.#values[index] = undefined;
+    this.#free.push(index);
   }
 
   /** Returns the index of a value in the table, and adds the value if it is new. */
-  #placeOf(value: Value): number {
-    const known = this.#places.get(value);
+  #indexOf(value: Value): number {
+    const known = this.#indexes.get(value);
     if (known !== undefined) return known;
-    const place = this.#free.pop() ?? this.#values.length;
-    this.#values[place] = value;
-    this.#counts[place] = 0;
-    this.#places.set(value, place);
-    return place;
+    const index = this.#free.pop() ?? this.#values.length;
+    this.#values[index] = value;
+    this.#counts[index] = 0;
+    this.#indexes.set(value, index);
+    return index;
   }
 }

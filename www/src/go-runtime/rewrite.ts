@@ -13,7 +13,7 @@ export const PAGE = 65_536;
 const MOST_PAGES = (256 * 1024 * 1024) / PAGE;
 
 /** The work that a program gets beyond its limit, to come back to a loop of the user. */
-const GRACE = 200_000_000;
+const EXTRA_WORK = 200_000_000;
 
 const FUNCTION = 0;
 const GLOBAL = 3;
@@ -36,7 +36,7 @@ export interface Rewritten {
 const exportName = (global: number): string => `global ${global}`;
 
 /** Encodes a number as unsigned LEB128. */
-const written = (value: number): Uint8Array => new Writer().number(value).written;
+const leb128 = (value: number): Uint8Array => new Writer().number(value).written;
 
 /** Lists the module's imports, each with the name of the module that it comes from. The list ends at the first that is no function. */
 export function importsOf(sections: readonly Section[]): Import[] {
@@ -63,22 +63,26 @@ export function rewrite(bytes: Uint8Array): Rewritten {
   // Such a function would run while the file is read, before there is a limit.
   if (sections.some(({ id }) => id === SECTION.start)) throw new Damaged("a Go program has no start function");
   const firstFunction = importsOf(sections).length;
-  const functions = firstFunction + body(SECTION.function).number();
-  const types = body(SECTION.type).number();
-  const initialPages = firstPages(body(SECTION.memory));
+  const functionCount = firstFunction + body(SECTION.function).number();
+  const typeCount = body(SECTION.type).number();
+  const initialPages = readInitialPages(body(SECTION.memory));
   const mutable = mutableGlobals(body(SECTION.global));
+  // The five new globals get the numbers after the existing ones. See `Rewritten` for their meaning.
   const pages = body(SECTION.global).number();
   const [work, from, places, at] = [pages + 1, pages + 2, pages + 3, pages + 4];
 
   const changed = new Map<number, Uint8Array>([
-    [SECTION.type, extended(body(SECTION.type), 1, [0x60, 1, I32, 1, I32])],
-    [SECTION.function, extended(body(SECTION.function), 2, [...written(types), ...written(types)])],
+    // One new type, (i32) -> i32, and two new functions of that type: `growFunction` and `stopsFunction`.
+    [SECTION.type, withItemsAppended(body(SECTION.type), 1, [0x60, 1, I32, 1, I32])],
+    [SECTION.function, withItemsAppended(body(SECTION.function), 2, [...leb128(typeCount), ...leb128(typeCount)])],
+    // One memory, which now has a maximum.
     [SECTION.memory, new Writer().append([1, 1]).number(initialPages).number(MOST_PAGES).written],
     [
       SECTION.global,
-      extended(
+      withItemsAppended(
         body(SECTION.global),
         5,
+        // Each global is its type, 1 for “mutable”, and its initial value.
         new Writer()
           .append([I32, 1, OP.i32Const, ...signed(initialPages), OP.end])
           .append([I64, 1, OP.i64Const, 0, OP.end])
@@ -90,8 +94,8 @@ export function rewrite(bytes: Uint8Array): Rewritten {
       SECTION.code,
       rewriteCode(
         body(SECTION.code),
-        { work: written(work), pages: written(pages), grow: written(functions), stops: written(functions + 1) },
-        [growFunction(written(pages)), stopsFunction(work, from, places, at)],
+        { work: leb128(work), pages: leb128(pages), grow: leb128(functionCount), stops: leb128(functionCount + 1) },
+        [growFunction(leb128(pages)), stopsFunction(work, from, places, at)],
       ),
     ],
   ]);
@@ -107,7 +111,7 @@ export function rewrite(bytes: Uint8Array): Rewritten {
 }
 
 /** Returns a copy of a section that is a list, with `more` items appended. `items` are their encoded bytes. */
-function extended(section: Reader, more: number, items: Uint8Array | readonly number[]): Uint8Array {
+function withItemsAppended(section: Reader, more: number, items: Uint8Array | readonly number[]): Uint8Array {
   const count = section.number();
   const rest = section.bytes.subarray(section.at, section.end);
   return new Writer(rest.length + 64)
@@ -124,11 +128,11 @@ function exportAll(section: Reader, globals: readonly number[]): Uint8Array {
       .sized(new TextEncoder().encode(exportName(global)))
       .byte(GLOBAL)
       .number(global);
-  return extended(section, globals.length, items.written);
+  return withItemsAppended(section, globals.length, items.written);
 }
 
 /** Reads the initial size of the memory, in pages, from the memory section. Throws `Damaged` if Go would not have made that section. */
-function firstPages(section: Reader): number {
+function readInitialPages(section: Reader): number {
   const memories = section.number();
   const flags = section.byte();
   const pages = section.number();
@@ -141,6 +145,7 @@ function mutableGlobals(section: Reader): number[] {
   const mutable: number[] = [];
   const count = section.number();
   for (let global = 0; global < count; global++) {
+    // A global is its type, 1 if it is mutable, and the instructions for its initial value.
     section.byte();
     if (section.byte() === 1) mutable.push(global);
     for (let op = section.byte(); op !== OP.end; op = section.byte()) skipOperands(op, section);
@@ -165,15 +170,18 @@ function rewriteCode(section: Reader, additions: Additions, more: readonly (read
 /**
  * Returns the body of a WebAssembly function that decides whether a program without work left stops at a code position. The parameters are
  * numbers of globals. The function stores the position in `at`, and returns true if it is among the `places` positions from `from` on, or
- * if `GRACE` more work is used up too. That is because a user's endless loop spends most of its time in Go's own loops.
+ * if `EXTRA_WORK` more work is used up too. That is because a user's endless loop spends most of its time in Go's own loops.
  */
 function stopsFunction(work: number, from: number, places: number, at: number): readonly number[] {
   /** Encodes the instruction that reads the global with this number. */
-  const get = (global: number) => [OP.globalGet, ...written(global)];
+  const get = (global: number) => [OP.globalGet, ...leb128(global)];
   return [
-    ...[0, OP.localGet, 0, OP.globalSet, ...written(at)],
+    // No local variables. at = position
+    ...[0, OP.localGet, 0, OP.globalSet, ...leb128(at)],
+    // position - from < places, unsigned
     ...[OP.localGet, 0, ...get(from), OP.i32Sub, ...get(places), OP.i32LtU],
-    ...[...get(work), OP.i64Const, 0, OP.i64Const, ...signed(GRACE), OP.i64Sub, OP.i64LtS, OP.i32Or, OP.end],
+    // or work < -EXTRA_WORK
+    ...[...get(work), OP.i64Const, 0, OP.i64Const, ...signed(EXTRA_WORK), OP.i64Sub, OP.i64LtS, OP.i32Or, OP.end],
   ];
 }
 
@@ -184,15 +192,20 @@ function stopsFunction(work: number, from: number, places: number, at: number): 
 function growFunction(pages: Uint8Array): readonly number[] {
   const [wanted, before] = [0, 1];
   const most = [OP.i32Const, ...signed(MOST_PAGES)];
+  // If the condition holds, returns -1 (0x7f in signed LEB128).
   const refuse = [OP.if, EMPTY, OP.i32Const, 0x7f, OP.return, OP.end];
   return [
+    // One local variable, `before`. `wanted` is the parameter: the number of pages to add.
     ...[1, 1, I32],
     // More than the limit is refused before the addition, which could overflow.
     ...[OP.localGet, wanted, ...most, OP.i32GtU, ...refuse],
+    // before = pages; wanted += before; refuse if wanted > MOST_PAGES
     ...[OP.globalGet, ...pages, OP.localTee, before, OP.localGet, wanted, OP.i32Add, OP.localTee, wanted],
     ...[...most, OP.i32GtU, ...refuse],
+    // If wanted > memory.size, grow by the difference, and refuse if that fails.
     ...[OP.localGet, wanted, OP.memorySize, 0, OP.i32GtU, OP.if, EMPTY],
     ...[OP.localGet, wanted, OP.memorySize, 0, OP.i32Sub, OP.memoryGrow, 0, OP.i32Const, 0x7f, OP.i32Eq, ...refuse],
+    // pages = wanted; return before
     ...[OP.end, OP.localGet, wanted, OP.globalSet, ...pages, OP.localGet, before, OP.end],
   ];
 }

@@ -116,19 +116,19 @@ class Run implements Listener {
   readonly #program: Program;
   readonly #start: () => void;
   readonly #onLine: (line: string) => void;
-  readonly #text = new TextDecoder();
+  readonly #decoder = new TextDecoder();
   /** The start of a line whose end has not come yet. */
-  #line = "";
+  #partialLine = "";
   #hasStarted = false;
 
   /**
    * Prepares a process on a machine that is reset to the state before any code ran (`program.birth`); the first `step` starts it.
-   * `values` are its command-line arguments.
+   * `args` are its command-line arguments.
    */
   constructor(
     program: Program,
     seed: number,
-    values: readonly string[],
+    args: readonly string[],
     environment: Readonly<Record<string, string>>,
     onLine: (line: string) => void,
   ) {
@@ -136,7 +136,7 @@ class Run implements Listener {
     machine.load(program.birth);
     this.#program = program;
     this.#process = Process.create(machine, seed, this, PACE);
-    this.#start = () => this.#process.start(["raft.test", ...values], environment);
+    this.#start = () => this.#process.start(["raft.test", ...args], environment);
     this.#onLine = onLine;
   }
 
@@ -158,11 +158,11 @@ class Run implements Listener {
       this.#advance();
     } catch (error) {
       const { reason, functions } = crashOf(error, process, this.#program.names);
-      this.#end([`stopped: ${reason}. It was in`, ...functions.map((name) => `    ${name}`)]);
+      this.#flushOutput([`stopped: ${reason}. It was in`, ...functions.map((name) => `    ${name}`)]);
       return true;
     }
     if (process.exitCode === null) return false;
-    this.#end([]);
+    this.#flushOutput([]);
     return true;
   }
 
@@ -181,8 +181,8 @@ class Run implements Listener {
 
   /** Receives the program's output, and passes each complete line to `onLine`. */
   print(bytes: Uint8Array): void {
-    const lines = (this.#line + this.#text.decode(bytes, { stream: true })).split("\n");
-    this.#line = lines.pop() ?? "";
+    const lines = (this.#partialLine + this.#decoder.decode(bytes, { stream: true })).split("\n");
+    this.#partialLine = lines.pop() ?? "";
     for (const line of lines) this.#onLine(line);
   }
 
@@ -195,9 +195,9 @@ class Run implements Listener {
   }
 
   /** Ends the output: passes its unfinished last line to `onLine`, and then the lines in `more`. */
-  #end(more: readonly string[]): void {
-    if (this.#line !== "") this.#onLine(this.#line);
-    this.#line = "";
+  #flushOutput(more: readonly string[]): void {
+    if (this.#partialLine !== "") this.#onLine(this.#partialLine);
+    this.#partialLine = "";
     for (const line of more) this.#onLine(line);
   }
 }

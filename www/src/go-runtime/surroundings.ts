@@ -18,25 +18,25 @@ export interface Caller {
 type Call = (caller: Caller, values: readonly Value[]) => Value;
 
 /** Creates an object with these members that Go programs cannot change, so that all of them can share it. */
-const fixed = (members: Readonly<Record<string, Value>>): Thing => new Thing(members, true);
+const frozenObject = (members: Readonly<Record<string, Value>>): Thing => new Thing(members, true);
 /** Wraps `call` as a function that Go can call. */
-const does = (call: Call): HostFunction => new HostFunction(call);
+const hostFunction = (call: Call): HostFunction => new HostFunction(call);
 /** Creates a function for Go that always returns `value`. */
-const gives = (value: Value): HostFunction => does(() => value);
+const returning = (value: Value): HostFunction => hostFunction(() => value);
 
 /** Reads an argument from Go as a string; empty if it has another type. */
-const text = (value: Value): string => (typeof value === "string" ? value : "");
+const asString = (value: Value): string => (typeof value === "string" ? value : "");
 /** Reads an argument from Go as a number; 0 if it has another type. */
-const number = (value: Value): number => (typeof value === "number" ? value : 0);
+const asNumber = (value: Value): number => (typeof value === "number" ? value : 0);
 /** Reads an argument from Go that identifies a file: a file descriptor if it is a number, else a path. */
-const nameOrHandle = (value: Value): string | number => (typeof value === "number" ? value : text(value));
+const asPathOrDescriptor = (value: Value): string | number => (typeof value === "number" ? value : asString(value));
 
 /**
  * Wraps `call` as a function of Node's `fs` module, whose last argument is a Go callback for the error or the result. The callback is
  * called before the function returns, so that the order of events is always the same.
  */
-const answers = (call: Call): HostFunction =>
-  does((caller, values) => {
+const fsFunction = (call: Call): HostFunction =>
+  hostFunction((caller, values) => {
     const callback = values.at(-1);
     if (!(callback instanceof GoFunction)) throw new HostError("EINVAL");
     let answer: readonly Value[];
@@ -50,9 +50,9 @@ const answers = (call: Call): HostFunction =>
     return undefined;
   });
 
-/** Like `answers`, for a function of `fs` whose callback gets no result. */
-const acts = (act: (caller: Caller, values: readonly Value[]) => void): HostFunction =>
-  answers((caller, values) => {
+/** Like `fsFunction`, for a function of `fs` whose callback gets no result. */
+const fsProcedure = (act: (caller: Caller, values: readonly Value[]) => void): HostFunction =>
+  fsFunction((caller, values) => {
     act(caller, values);
     return undefined;
   });
@@ -61,9 +61,9 @@ const acts = (act: (caller: Caller, values: readonly Value[]) => void): HostFunc
  * Decodes the arguments of `fs.read` or `fs.write`. Returns the part of the buffer to use, and the file offset; null means the current
  * offset.
  */
-function range([, buffer, offset, length, position]: readonly Value[]): [Uint8Array, number | null] {
+function bufferAndPosition([, buffer, offset, length, position]: readonly Value[]): [Uint8Array, number | null] {
   if (!(buffer instanceof Uint8Array)) throw new HostError("EINVAL");
-  const part = buffer.subarray(number(offset), number(offset) + number(length));
+  const part = buffer.subarray(asNumber(offset), asNumber(offset) + asNumber(length));
   return [part, typeof position === "number" ? position : null];
 }
 
@@ -73,7 +73,7 @@ const FILE = 0o100_644;
 /** A file's status in the form of Node's `fs.Stats`. */
 const statusOf = ({ isDirectory, size }: Status): Thing =>
   new Thing({
-    isDirectory: gives(isDirectory),
+    isDirectory: returning(isDirectory),
     mode: isDirectory ? DIRECTORY : FILE,
     size,
     ...Object.fromEntries(
@@ -84,21 +84,21 @@ const statusOf = ({ isDirectory, size }: Status): Thing =>
   });
 
 /** `fs.stat`, `fs.lstat` and `fs.fstat`: answers with the status of a file, given by path or descriptor. */
-const status = answers(({ files }, [file]) => statusOf(files.status(nameOrHandle(file))));
-const truncate = acts(({ files }, [file, length]) => files.truncate(nameOrHandle(file), number(length)));
-const remove = acts(({ files }, [path]) => files.remove(text(path)));
+const status = fsFunction(({ files }, [file]) => statusOf(files.status(asPathOrDescriptor(file))));
+const truncate = fsProcedure(({ files }, [file, length]) => files.truncate(asPathOrDescriptor(file), asNumber(length)));
+const remove = fsProcedure(({ files }, [path]) => files.remove(asString(path)));
 /** An `fs` function that succeeds without doing anything, for calls such as `fsync` and `chmod`. */
-const done = acts(() => {});
+const doNothing = fsProcedure(() => {});
 /** An `fs` function that always fails with “not implemented”, for the calls about links. */
-const isMissing = answers(() => {
+const notImplemented = fsFunction(() => {
   throw new HostError("ENOSYS");
 });
 
 /** The highest file descriptor of the standard streams: input, output and error. */
-const STREAMS = 2;
+const LAST_STANDARD_STREAM = 2;
 
-const fs = fixed({
-  constants: fixed({
+const fs = frozenObject({
+  constants: frozenObject({
     O_WRONLY: OPEN.write,
     O_RDWR: OPEN.both,
     O_CREAT: OPEN.create,
@@ -107,15 +107,15 @@ const fs = fixed({
     O_APPEND: OPEN.append,
     O_DIRECTORY: OPEN.directory,
   }),
-  open: answers(({ files }, [path, flags]) => files.open(text(path), number(flags))),
-  close: acts(({ files }, [handle]) => files.close(number(handle))),
-  read: answers(({ files }, values) =>
-    number(values[0]) <= STREAMS ? 0 : files.read(number(values[0]), ...range(values)),
+  open: fsFunction(({ files }, [path, flags]) => files.open(asString(path), asNumber(flags))),
+  close: fsProcedure(({ files }, [handle]) => files.close(asNumber(handle))),
+  read: fsFunction(({ files }, values) =>
+    asNumber(values[0]) <= LAST_STANDARD_STREAM ? 0 : files.read(asNumber(values[0]), ...bufferAndPosition(values)),
   ),
-  write: answers((caller, values) => {
-    const [bytes, position] = range(values);
-    const handle = number(values[0]);
-    if (handle <= STREAMS) caller.print(bytes);
+  write: fsFunction((caller, values) => {
+    const [bytes, position] = bufferAndPosition(values);
+    const handle = asNumber(values[0]);
+    if (handle <= LAST_STANDARD_STREAM) caller.print(bytes);
     else caller.files.write(handle, bytes, position);
     return bytes.length;
   }),
@@ -126,23 +126,23 @@ const fs = fixed({
   truncate,
   unlink: remove,
   rmdir: remove,
-  mkdir: acts(({ files }, [path]) => files.makeDirectory(text(path))),
-  readdir: answers(({ files }, [path]) => files.list(text(path))),
-  rename: acts(({ files }, [from, to]) => files.rename(text(from), text(to))),
+  mkdir: fsProcedure(({ files }, [path]) => files.makeDirectory(asString(path))),
+  readdir: fsFunction(({ files }, [path]) => files.list(asString(path))),
+  rename: fsProcedure(({ files }, [from, to]) => files.rename(asString(from), asString(to))),
   ...Object.fromEntries(
-    ["fsync", "chmod", "fchmod", "chown", "fchown", "lchown", "utimes"].map((name) => [name, done]),
+    ["fsync", "chmod", "fchmod", "chown", "fchown", "lchown", "utimes"].map((name) => [name, doNothing]),
   ),
-  ...Object.fromEntries(["link", "readlink", "symlink"].map((name) => [name, isMissing])),
+  ...Object.fromEntries(["link", "readlink", "symlink"].map((name) => [name, notImplemented])),
 });
 
-const process = fixed({
-  ...Object.fromEntries(["getuid", "getgid", "geteuid", "getegid"].map((name) => [name, gives(-1)])),
-  getgroups: does(() => []),
+const process = frozenObject({
+  ...Object.fromEntries(["getuid", "getgid", "geteuid", "getegid"].map((name) => [name, returning(-1)])),
+  getgroups: hostFunction(() => []),
   pid: 1,
   ppid: 0,
-  umask: gives(0o22),
-  cwd: gives("/"),
-  chdir: does(() => {
+  umask: returning(0o22),
+  cwd: returning("/"),
+  chdir: hostFunction(() => {
     throw new HostError("ENOSYS");
   }),
 });
@@ -152,7 +152,7 @@ export const surroundings = (): Thing =>
   new Thing({
     fs,
     process,
-    path: fixed({ resolve: does((_, [path]) => resolve(text(path))) }),
+    path: frozenObject({ resolve: hostFunction((_, [path]) => resolve(asString(path))) }),
     Object: OBJECT,
     Array: ARRAY,
     Uint8Array: BYTES,
@@ -162,18 +162,18 @@ export const surroundings = (): Thing =>
   });
 
 /** This and the next three are the constructors that Go calls as `new Object`, `new Array`, `new Uint8Array` and `new Date`. */
-const OBJECT = does(() => new Thing());
-const ARRAY = does(() => []);
-const BYTES = does((_, [length]) => new Uint8Array(number(length)));
-const DATE = does(() => fixed({ getTimezoneOffset: gives(0) }));
-const CRYPTO = fixed({
-  getRandomValues: does((caller, [bytes]) => {
+const OBJECT = hostFunction(() => new Thing());
+const ARRAY = hostFunction(() => []);
+const BYTES = hostFunction((_, [length]) => new Uint8Array(asNumber(length)));
+const DATE = hostFunction(() => frozenObject({ getTimezoneOffset: returning(0) }));
+const CRYPTO = frozenObject({
+  getRandomValues: hostFunction((caller, [bytes]) => {
     if (bytes instanceof Uint8Array) caller.fillWithChance(bytes);
     return bytes;
   }),
 });
-const CONSOLE = fixed({
-  error: does((caller, values) => {
+const CONSOLE = frozenObject({
+  error: hostFunction((caller, values) => {
     caller.print(new TextEncoder().encode(`${values.map(String).join(" ")}\n`));
     return undefined;
   }),
@@ -181,4 +181,4 @@ const CONSOLE = fixed({
 
 /** Creates the host object of Go's `syscall/js`. Go uses it to wrap its functions and to read the pending event. */
 export const goSide = (): Thing =>
-  new Thing({ _makeFuncWrapper: does((_, [id]) => new GoFunction(number(id))), _pendingEvent: null });
+  new Thing({ _makeFuncWrapper: hostFunction((_, [id]) => new GoFunction(asNumber(id))), _pendingEvent: null });

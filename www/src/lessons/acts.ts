@@ -27,12 +27,12 @@ interface Kind {
 }
 
 /** Builds entries of `ACTS` for acts that are done at the same part of the page. `names` maps each keyword to its description. */
-const kinds = (at: Place, names: Record<string, string>) =>
+const actsAt = (at: Place, names: Record<string, string>) =>
   Object.entries(names).map(([word, name]): [string, Kind] => [word, { name, at }]);
 
 /** Every act by its word in an allowance. */
 const ACTS: ReadonlyMap<string, Kind> = new Map([
-  ...kinds("node", {
+  ...actsAt("node", {
     anything: "do anything else",
     crash: "crash a node",
     restart: "restart a node",
@@ -52,18 +52,18 @@ const ACTS: ReadonlyMap<string, Kind> = new Map([
     snapshot: "take a snapshot",
     transfer: "hand the leadership over",
   }),
-  ...kinds("menu", {
+  ...actsAt("menu", {
     links: "change the quality of links",
     lie: "make a disk lie",
     flush: "make the disks honest again",
     network: "change the whole network",
     reseed: "let chance begin anew",
   }),
-  ...kinds("link", {
+  ...actsAt("link", {
     cut: "cut a link",
     open: "open a link",
   }),
-  ...kinds("message", {
+  ...actsAt("message", {
     hold: "hold messages back",
     drop: "drop a message",
     duplicate: "copy a message",
@@ -73,10 +73,10 @@ const ACTS: ReadonlyMap<string, Kind> = new Map([
     delay: "delay a message",
     hurry: "hurry a message",
   }),
-  ...kinds("heal", { heal: "heal the network" }),
-  ...kinds("partition", { partition: "partition the network" }),
-  ...kinds("members", { members: "change the members" }),
-  ...kinds("kv", {
+  ...actsAt("heal", { heal: "heal the network" }),
+  ...actsAt("partition", { partition: "partition the network" }),
+  ...actsAt("members", { members: "change the members" }),
+  ...actsAt("kv", {
     put: "put a key",
     get: "get a key",
     append: "append to a key",
@@ -88,20 +88,20 @@ const ACTS: ReadonlyMap<string, Kind> = new Map([
     load: "start a steady load",
     quiet: "end a steady load",
   }),
-  ...kinds("rules", { rule: "switch a rule" }),
-  ...kinds("mapreduce", { speed: "change the speed of a worker", submit: "submit a job" }),
+  ...actsAt("rules", { rule: "switch a rule" }),
+  ...actsAt("mapreduce", { speed: "change the speed of a worker", submit: "submit a job" }),
 ]);
 
 /** Returns the description of the act with the keyword `word`, such as `crash`, and where on the page it is done. */
 export const kindOf = (word: string): Kind => ACTS.get(word) ?? { name: inWords(word).toLowerCase(), at: "node" };
 
-/** Returns true if `now` repeats the link action `before` in the opposite direction. Such a pair counts as one act. */
-const isOtherDirection = (before: Action | undefined, now: Action): boolean =>
-  before?.do === "link" &&
-  now.do === "link" &&
-  before.from === now.to &&
-  before.to === now.from &&
-  before.state === now.state;
+/** Returns true if `action` repeats the link action `previous` in the opposite direction. Such a pair counts as one act. */
+const isOtherDirection = (previous: Action | undefined, action: Action): boolean =>
+  previous?.do === "link" &&
+  action.do === "link" &&
+  previous.from === action.to &&
+  previous.to === action.from &&
+  previous.state === action.state;
 
 /** What a task allows at a moment. */
 export class Allowed {
@@ -117,9 +117,9 @@ export class Allowed {
   /** Returns the index of the allowance item for the act `word`, or else of the item `anything`; -1 if there is neither. */
   #indexOf(word: string): number {
     /** Returns the index of the allowance item with exactly this keyword; -1 if there is none. */
-    const named = (name: string) => this.#allowance.findIndex(({ what }) => what === name);
-    const own = named(word);
-    return own >= 0 ? own : named("anything");
+    const indexOfKeyword = (name: string) => this.#allowance.findIndex(({ what }) => what === name);
+    const own = indexOfKeyword(word);
+    return own >= 0 ? own : indexOfKeyword("anything");
   }
 
   /** Returns how often the act with the keyword `word` is allowed in total: 0 if never, infinity if there is no limit. */
@@ -145,19 +145,19 @@ export class Allowed {
 
   /** Returns a sentence that says why the task forbids these actions, or that too few are left; null if they are allowed. */
   refusal(actions: readonly Action[]): string | null {
-    const spent = new Map<number, number>();
-    let before: Action | undefined;
+    const usesByItem = new Map<number, number>();
+    let previous: Action | undefined;
     for (const action of actions) {
-      const isSecond = isOtherDirection(before, action);
-      before = isSecond ? undefined : action;
-      if (isSecond) continue;
+      const isSameActReversed = isOtherDirection(previous, action);
+      previous = isSameActReversed ? undefined : action;
+      if (isSameActReversed) continue;
       const word = wordOf(action);
       const { name } = kindOf(word);
       if (this.most(word) === 0) return `This task does not let you ${name}. ${this.may()}`;
-      const place = this.#indexOf(word);
-      const now = (spent.get(place) ?? 0) + 1;
-      spent.set(place, now);
-      if (this.left(word) < now)
+      const item = this.#indexOf(word);
+      const uses = (usesByItem.get(item) ?? 0) + 1;
+      usesByItem.set(item, uses);
+      if (this.left(word) < uses)
         return `In this task you may ${name} ${times(this.most(word))}, and no more. Let time go on, or start again.`;
     }
     return null;

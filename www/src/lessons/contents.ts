@@ -4,7 +4,7 @@
 import type { Connection } from "../connection/connection.js";
 import { type Chapter, type Listed, type Listing, listing } from "../connection/stories.js";
 import { OpenStory } from "./open-story.js";
-import { programOf, run } from "./program.js";
+import { programOf, run as runStory } from "./program.js";
 import { isLaboratory, type Progress, progress, saveProgress } from "./progress.js";
 import { watch } from "./quiz.js";
 
@@ -36,14 +36,18 @@ export const firstUnfinished = (all: readonly Lesson[], { done }: Pick<Progress,
   all.find(({ story }) => !done.has(story.name)) ?? null;
 
 /** The words read in a minute, and the seconds that a question or a task takes. */
-const WORDS = 160;
-const QUESTION = 25;
-const TASK = 60;
+const WORDS_PER_MINUTE = 160;
+const SECONDS_PER_QUESTION = 25;
+const SECONDS_PER_TASK = 60;
 
 /** About how many minutes a story takes. */
 export function minutes({ text, questions, goal }: Pick<Listed, "text" | "questions" | "goal">): number {
+  // Counts the words of the lines that the reader sees: narration (`>`), questions, answers and the task.
   const words = (text.match(/^(?:>|question|answer|goal) .*$/gm) ?? []).join(" ").split(/\s+/).length;
-  return Math.max(1, Math.round(words / WORDS + (questions * QUESTION + (goal ? TASK : 0)) / 60));
+  return Math.max(
+    1,
+    Math.round(words / WORDS_PER_MINUTE + (questions * SECONDS_PER_QUESTION + (goal ? SECONDS_PER_TASK : 0)) / 60),
+  );
 }
 
 /**
@@ -56,7 +60,9 @@ export async function openStory(
   from: "beginning" | "task" = "beginning",
 ): Promise<void> {
   const [program, list] = await Promise.all([programOf(listed), listing()]);
-  if (program && !program.isOurs && !listed.program && !list.stories.some(({ text }) => text === listed.text)) {
+  const needsConsent =
+    program && !program.isOurs && !listed.program && !list.stories.some(({ text }) => text === listed.text);
+  if (needsConsent) {
     const { code, nodes } = program;
     connection.askFirst({
       json: JSON.stringify({ config: { protocol: { nodes, script: { code } } } }),
@@ -65,16 +71,17 @@ export async function openStory(
     });
     return;
   }
-  const story = await run(listed);
+  const story = await runStory(listed);
   const all = lessons(list);
-  const at = isLaboratory() ? all.findIndex((lesson) => lesson.story.name === listed.name) : -1;
+  // Only the full application (the “laboratory”) has lessons. A story that is embedded in another page stands alone.
+  const lessonIndex = isLaboratory() ? all.findIndex((lesson) => lesson.story.name === listed.name) : -1;
   const open = new OpenStory(connection, story, {
     listed,
-    lesson: all[at] ?? null,
-    next: (at >= 0 && all[at + 1]) || null,
+    lesson: all[lessonIndex] ?? null,
+    next: (lessonIndex >= 0 && all[lessonIndex + 1]) || null,
   });
   watch(connection);
-  if (at >= 0) saveProgress({ last: listed.name });
+  if (lessonIndex >= 0) saveProgress({ last: listed.name });
   await connection.openStory(open, story.script, (from === "task" ? story.goal : open.scenes[0]) ?? story.end);
   if (story.corrected && isLaboratory() && !list.stories.some(({ name }) => name === listed.name))
     connection.say(story.corrected);

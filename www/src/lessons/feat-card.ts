@@ -38,13 +38,13 @@ export class FeatCard extends Panel {
   /** What was managed and is not dismissed, the last one first. */
   @property({ attribute: false }) done: readonly Done[] = [];
   /** The name of the feat that was announced last. */
-  #told = "";
+  #announcedName = "";
 
   /** When a new feat is shown, saves the feats in this browser and has the page announce the new one (`sb-told`). */
   protected override updated() {
     const [last] = this.done;
-    if (!last || this.#told === last.name) return;
-    this.#told = last.name;
+    if (!last || this.#announcedName === last.name) return;
+    this.#announcedName = last.name;
     remember(this.done.map(({ name }) => name));
     send(this, "sb-told", `${last.sentence} ${last.managed.text}`);
   }

@@ -1,6 +1,8 @@
 // The card of a task: what to bring about, with which acts, and how far the run has come.
 // An act is something that the visitor does to the cluster. `judged` is the latest verdict on the run, and `story.shown` is true while our
 // solution is shown instead of the visitor's attempt.
+// `judged.spent` counts the acts used, and `judged.due` is the time at which waiting solves the task. Each item of `goal.allowance` has an
+// act's keyword (`what`) and how often it is allowed (`most`; null for no limit). `goal.par` counts the acts of our solution.
 
 import { css, html, LitElement, nothing, type TemplateResult } from "lit";
 import { customElement, property } from "lit/decorators.js";
@@ -15,7 +17,7 @@ import { isLaboratory } from "./progress.js";
 import { cardStyle } from "./style.js";
 
 /** Acts up to this number are drawn one by one. */
-const DRAWN = 6;
+const MAX_DOTS = 6;
 
 /** What to click for an act that is done to a link or a message on the stage. */
 const ON_STAGE: Partial<Record<Place, string>> = {
@@ -75,7 +77,7 @@ export class Goal extends LitElement {
   override render() {
     const { goal, story, judged } = this;
     const state = story.shown ? "open" : (judged?.state ?? "open");
-    if (state === "solved") return this.#solved(judged?.spent ?? 0);
+    if (state === "solved") return this.#drawSolved(judged?.spent ?? 0);
     return html`<div class="card ${state === "failed" ? "hold" : ""}" role="group" aria-label="Task">
       <h3>${goal.task}</h3>
       ${
@@ -83,10 +85,16 @@ export class Goal extends LitElement {
           ? html`<p class="state" role="status">This run solves it:</p><ol aria-label="Solution">${goal.deeds.map((deed) => html`<li>${deed}</li>`)}</ol>`
           : state === "failed"
             ? html`<p class="state" role="alert"><span class="mark">✗</span> ${judged?.why}</p>`
-            : html`${this.#allowance()} ${this.#state()}`
+            : html`${this.#drawAllowedActs()} ${this.#drawStatus()}`
       }
       ${this.hints > 0 && !story.shown ? html`<ol aria-label="Hints">${goal.hints.slice(0, this.hints).map((hint) => html`<li>${hint}</li>`)}</ol>` : nothing}
-      <div class="row">
+      ${this.#drawButtons(state)}</div>`;
+  }
+
+  /** Draws the buttons of an unsolved task: try again, play on, show a hint, start again, and watch the solution, as far as they apply. */
+  #drawButtons(state: Judged["state"]) {
+    const { goal, story, judged } = this;
+    return html`<div class="row">
         ${
           state === "failed" || story.shown
             ? html`<button
@@ -115,11 +123,11 @@ export class Goal extends LitElement {
             : nothing
         }
         ${story.shown ? nothing : html`<button title="Open a run that reaches the goal" @click=${() => void story.solve()}>Watch a solution</button>`}
-      </div></div>`;
+      </div>`;
   }
 
   /** Draws the task's status line: how long to wait, what is still missing or, before the first act, where to click. */
-  #state() {
+  #drawStatus() {
     const { goal, judged } = this;
     if (judged?.due)
       return html`<p class="state soft">It must stay so for ${span(judged.due - judged.at)} more. ${
@@ -131,27 +139,27 @@ export class Goal extends LitElement {
     const noun = this.connection.view?.frame.protocol ? "node" : "server";
     const onStage = [...places].flatMap((place) => (place === "node" ? `a ${noun}` : (ON_STAGE[place] ?? [])));
     const where = onStage.length > 0 ? `Click ${list(onStage, "or")} to act on it.` : "Click what you want to do.";
-    const line = places.has("partition") ? ` Draw a line through the ring to separate ${noun}s.` : "";
-    const rest = places.has("menu") ? " The button “Break something” has more." : "";
-    return html`<p class="state soft">${judged?.spent ? judged.why : `${where}${line}${rest} You have ${span(goal.within)} of the cluster's time.`}</p>`;
+    const partitionHint = places.has("partition") ? ` Draw a line through the ring to separate ${noun}s.` : "";
+    const menuHint = places.has("menu") ? " The button “Break something” has more." : "";
+    return html`<p class="state soft">${judged?.spent ? judged.why : `${where}${partitionHint}${menuHint} You have ${span(goal.within)} of the cluster's time.`}</p>`;
   }
 
   /** Draws the list of allowed acts, each with how many uses are left, and then the forbidden ones. */
-  #allowance() {
+  #drawAllowedActs() {
     const { allowance } = this.goal;
-    const never = allowance.filter(({ most }) => most === 0).map(({ what }) => what);
+    const forbidden = allowance.filter(({ most }) => most === 0).map(({ what }) => what);
     return html`<ul class="allowed" aria-label="Allowed acts"><li>You may</li>${allowance.map(({ what, most }, i) => {
       if (most === 0) return nothing;
       const spent = this.judged?.done[i] ?? 0;
       const left = most === null ? "as often as you like" : `${most - spent} of ${most} left`;
-      return html`<li title=${left}>${this.#act(what)}
-        ${most !== null && most <= DRAWN ? Array.from({ length: most }, (_, n) => html`<i class=${n < spent ? "spent" : ""}></i>`) : nothing}
-        <span class=${most === null || most > DRAWN ? "" : "hidden-text"}>${left}</span></li>`;
-    })}${never.map((what) => html`<li>${what === "rule" ? "Rules stay on" : `You may not ${kindOf(what).name}`}</li>`)}</ul>`;
+      return html`<li title=${left}>${this.#drawActName(what)}
+        ${most !== null && most <= MAX_DOTS ? Array.from({ length: most }, (_, n) => html`<i class=${n < spent ? "spent" : ""}></i>`) : nothing}
+        <span class=${most === null || most > MAX_DOTS ? "" : "hidden-text"}>${left}</span></li>`;
+    })}${forbidden.map((what) => html`<li>${what === "rule" ? "Rules stay on" : `You may not ${kindOf(what).name}`}</li>`)}</ul>`;
   }
 
   /** Draws the name of the allowed action `what`. If the action has a dialog, a panel or a shortcut, the name is a link to it. */
-  #act(what: string): TemplateResult | string {
+  #drawActName(what: string): TemplateResult | string {
     const { name, at } = kindOf(what);
     /** Draws the act's name as a link that has the tooltip `title` and calls `go`. */
     const link = (title: string, go: () => void) =>
@@ -173,9 +181,9 @@ export class Goal extends LitElement {
   }
 
   /** Draws the card of a solved task. It compares `spent`, the number of actions used, with the number in our solution. */
-  #solved(spent: number) {
+  #drawSolved(spent: number) {
     const { par } = this.goal;
-    const against =
+    const comparison =
       spent < par
         ? `That is fewer than the ${par} of our solution!`
         : spent === par
@@ -187,7 +195,7 @@ export class Goal extends LitElement {
         this.goal.allowance.some(({ most }) => most === null)
           ? ", not counting what you may do as often as you like"
           : ""
-      }. ${against}</p>
+      }. ${comparison}</p>
       <div class="row">
         ${isLaboratory() ? html`<button title="A link that opens this run" @click=${() => send(this, "sb-share", null)}>Share your solution</button>` : nothing}
         ${spent > par ? html`<button title="Go back to where the task begins" @click=${() => void this.story.again()}>Try with fewer</button>` : nothing}

@@ -31,36 +31,37 @@ export function listedAs(text: string): Listed {
  * and the node count of the story's protocol; if it is given, the code runs without a question to the user.
  */
 export async function openLinked(connection: Connection, hash: string, program?: Listed["program"]): Promise<void> {
-  const named = hash.slice(STORY.length);
-  const text = await textOf(named);
+  const reference = hash.slice(STORY.length);
+  const text = await customStoryText(reference);
   /** Opens this story, with the caller's `program` if there is one. */
   const open = (listed: Listed) => openStory(connection, program ? { ...listed, program } : listed);
-  if (text === null) return open(await listedOf(named));
+  if (text === null) return open(await findBuiltIn(reference));
   await open(listedAs(text)).catch((error: unknown) => {
-    throw new Error(isFile(named) ? `${named}, ${errorText(error)}` : sentence(errorText(error)));
+    throw new Error(isFile(reference) ? `${reference}, ${errorText(error)}` : sentence(errorText(error)));
   });
 }
 
 /** Returns the text of the story that a URL fragment `#story=…` names or contains. Throws if there is none. */
 export async function linkedText(hash: string): Promise<string> {
-  const named = hash.slice(STORY.length);
-  return (await textOf(named)) ?? (await listedOf(named)).text;
+  const reference = hash.slice(STORY.length);
+  return (await customStoryText(reference)) ?? (await findBuiltIn(reference)).text;
 }
 
 /** Returns true if the value after `#story=` is a file's address: a single line that contains a dot. */
-const isFile = (named: string) => named.includes(".") && !named.includes("\n");
+const isFile = (reference: string) => reference.includes(".") && !reference.includes("\n");
 
 /** Returns the story text for the value after `#story=`: inline, from a file, or decoded. Returns null for a built-in story's name. */
-async function textOf(named: string): Promise<string | null> {
-  if (named.includes("\n")) return named;
-  if (isFile(named)) return authorsFile(named, "story");
-  return named.includes("/") ? null : decode(named);
+async function customStoryText(reference: string): Promise<string | null> {
+  if (reference.includes("\n")) return reference;
+  if (isFile(reference)) return authorsFile(reference, "story");
+  return reference.includes("/") ? null : decode(reference);
 }
 
 /** Finds a built-in story by its name, such as `raft/election`. Throws if there is none. */
-async function listedOf(named: string): Promise<Listed> {
-  const listed = (await listing()).stories.find(({ name }) => name === named);
-  if (!listed) throw new Error(`There is no story “${named.slice(0, 80)}” here. The tab Stories lists all of them.`);
+async function findBuiltIn(reference: string): Promise<Listed> {
+  const listed = (await listing()).stories.find(({ name }) => name === reference);
+  if (!listed)
+    throw new Error(`There is no story “${reference.slice(0, 80)}” here. The tab Stories lists all of them.`);
   return listed;
 }
 

@@ -1,4 +1,6 @@
 // The card of an open story: what it tells about the moment shown, its questions, and its task.
+// A scene (a “beat” to the user) is the text for one moment of the run. `story.take` is the summary at the end, and `story.shown` is true
+// while our solution of the task is shown. The event `sb-select` with null closes the inspector.
 
 import { css, html, nothing } from "lit";
 import { customElement } from "lit/decorators.js";
@@ -135,7 +137,7 @@ export class Narrator extends Panel {
   #story: OpenStory | null = null;
   #host: HTMLElement | null = null;
   /** What the card showed when it was last brought into sight. */
-  #shown: string | null = null;
+  #contentKey: string | null = null;
   #wasOver = false;
 
   /** Listens to the keys of the whole page around the card, so that the story's keys work wherever the focus is. */
@@ -160,7 +162,7 @@ export class Narrator extends Panel {
   /** Scrolls new content into view, has the story's task judged, and saves a lesson as finished once its end is reached. */
   protected override updated() {
     const { story } = this.connection;
-    this.#bringIntoSight();
+    this.#scrollToNewContent();
     if (!story) return;
     void story.judge();
     const { listed, lesson } = story.context;
@@ -174,26 +176,26 @@ export class Narrator extends Panel {
    * If the card's content has changed, scrolls the new part into view. When the story ends, also closes the inspector, which would cover
    * the ending.
    */
-  #bringIntoSight() {
+  #scrollToNewContent() {
     const { story, playing } = this.connection;
     const isOver = this.renderRoot.querySelector(".take, .next") !== null;
-    const isBelow = isNarrow() && !this.hasAttribute("embedded");
-    const shown =
+    const isBelowStage = isNarrow() && !this.hasAttribute("embedded");
+    const contentKey =
       story &&
       `${playing} ${story.sceneAt(this.view)} ${story.asked(this.view)?.text} ${this.hasAttribute("task")} ${story.answered(this.view)?.isKnown} ${isOver}`;
-    if (shown === this.#shown) return;
-    this.#shown = shown;
-    // The sentence to take along and the way on stand at the end. An inspector that is still open would cover them.
-    const ends = isOver && !this.#wasOver;
+    if (contentKey === this.#contentKey) return;
+    this.#contentKey = contentKey;
+    // The summary and the buttons to go on are at the end of the card. An inspector that is still open would cover them.
+    const hasJustEnded = isOver && !this.#wasOver;
     this.#wasOver = isOver;
-    if (ends) send(this, "sb-select", null);
+    if (hasJustEnded) send(this, "sb-select", null);
     // The elements within the card draw themselves after it.
     requestAnimationFrame(() => {
-      if (ends) this.scrollTop = this.scrollHeight;
+      if (hasJustEnded) this.scrollTop = this.scrollHeight;
       // A question is about the cluster above it, so the page scrolls no further than to its end.
-      const news = this.renderRoot.querySelector("sb-question") ?? this;
-      if (isBelow)
-        (playing ? this.previousElementSibling : news)?.scrollIntoView({ block: playing ? "start" : "nearest" });
+      const newContent = this.renderRoot.querySelector("sb-question") ?? this;
+      if (isBelowStage)
+        (playing ? this.previousElementSibling : newContent)?.scrollIntoView({ block: playing ? "start" : "nearest" });
     });
   }
 
@@ -205,8 +207,8 @@ export class Narrator extends Panel {
     const { story, playing } = this.connection;
     const { view } = this;
     if (!story) return nothing;
-    const now = story.sceneAt(view);
-    const scene = story.scenes[now];
+    const sceneIndex = story.sceneAt(view);
+    const scene = story.scenes[sceneIndex];
     const asked = story.asked(view);
     const answered = story.answered(view);
     const isTask = story.isTask(view);
@@ -214,23 +216,23 @@ export class Narrator extends Panel {
     // On a phone an open question comes before everything else.
     this.toggleAttribute("asks", asked !== null);
     this.toggleAttribute("task", isTask && !isEnd);
-    // Once the visitor has begun the task, what was told before it only takes room.
-    const isBusy = isTask && story.hasBegun(view);
-    // What was told before a question was read before it was answered.
-    const isRead = !asked && answered !== null && answered.scene === now;
+    // Once the visitor has begun the task, the scene's text is hidden to save room.
+    const isWorkingOnTask = isTask && story.hasBegun(view);
+    // After an answer the scene's text is hidden, because the visitor has read it before answering.
+    const isSceneRead = !asked && answered !== null && answered.scene === sceneIndex;
     // Two-phase commit waits where Raft goes on, which is best seen side by side.
-    const isCommitment = view.frame.nodes.some(({ kind }) => kind === "participant");
-    const isPast = playing && scene !== undefined && !isReached(scene, view.frame.moment) && !asked;
+    const isTwoPhaseCommit = view.frame.nodes.some(({ kind }) => kind === "participant");
+    const isSceneOver = playing && scene !== undefined && !isReached(scene, view.frame.moment) && !asked;
     if (story.isQuiz) return this.#quiz(story);
     return html`<div role="region" aria-label=${this.hasAttribute("embedded") ? `Story: ${story.title}` : "Story"}>
-      <progress max=${story.scenes.length} .value=${now + 1} aria-label="Beat" title="Beat ${now + 1} of ${story.scenes.length}"></progress>
+      <progress max=${story.scenes.length} .value=${sceneIndex + 1} aria-label="Beat" title="Beat ${sceneIndex + 1} of ${story.scenes.length}"></progress>
       ${this.#header(story)}
       <h2>${story.title}</h2>
-      ${answered && !asked && !isBusy ? html`<sb-answer .connection=${this.connection} .given=${answered} ?brief=${isTask}></sb-answer>` : nothing}
+      ${answered && !asked && !isWorkingOnTask ? html`<sb-answer .connection=${this.connection} .given=${answered} ?brief=${isTask}></sb-answer>` : nothing}
       ${
-        isBusy || isRead
+        isWorkingOnTask || isSceneRead
           ? nothing
-          : html`<div class="words ${isPast ? "past" : ""}" aria-live="polite">${scene?.paragraphs.map((one) => html`<p>${one}</p>`)}</div>`
+          : html`<div class="words ${isSceneOver ? "past" : ""}" aria-live="polite">${scene?.paragraphs.map((one) => html`<p>${one}</p>`)}</div>`
       }
       ${asked ? html`<sb-question .story=${story} .question=${asked} .picked=${story.picked}></sb-question>` : nothing}
       ${
@@ -239,7 +241,7 @@ export class Narrator extends Panel {
           : nothing
       }
       ${
-        isCommitment && isEnd
+        isTwoPhaseCommit && isEnd
           ? html`<p><button
               class="link"
               title="The same clock, and a cluster of Raft servers"
@@ -248,7 +250,7 @@ export class Narrator extends Panel {
           : nothing
       }
       ${isEnd && story.take ? html`<p class="take"><b>To take along</b>${story.take}</p>` : nothing}
-      ${isEnd || !isTask ? html`<footer>${isTask ? nothing : this.#beatButtons(story, now)} ${isEnd ? this.#nextButtons(story) : nothing}</footer>` : nothing}
+      ${isEnd || !isTask ? html`<footer>${isTask ? nothing : this.#beatButtons(story, sceneIndex)} ${isEnd ? this.#nextButtons(story) : nothing}</footer>` : nothing}
     </div>`;
   }
 
@@ -295,13 +297,13 @@ export class Narrator extends Panel {
       <button title="Keep the run, and play with it as you like" @click=${() => this.connection.endStory()}>Free play</button></header>`;
   }
 
-  /** Draws Back, Next and Skip, which move between the story's scenes (“beats”). `now` is the index of the current scene. */
-  #beatButtons(story: OpenStory, now: number) {
+  /** Draws Back, Next and Skip, which move between the story's scenes (“beats”). `sceneIndex` is the index of the current scene. */
+  #beatButtons(story: OpenStory, sceneIndex: number) {
     const { view, connection } = this;
     if (!story.isFollowed(view))
       return html`<span class="soft">You changed this run, so it no longer follows the story.</span>
         <button title="Go on with the run of the story" @click=${() => void story.resume()}>Back to the story</button>`;
-    const isFirst = now === 0 && isReached(story.scenes[0] ?? story.end, view.frame.moment);
+    const isFirst = sceneIndex === 0 && isReached(story.scenes[0] ?? story.end, view.frame.moment);
     const next = story.next(view);
     if (isFirst && story.asked(view)) return nothing;
     return html`<button
@@ -342,14 +344,14 @@ export class Narrator extends Panel {
           ? html`<button
               class="next"
               title="Leave the story and try it on this run"
-              @click=${() => this.#try(idea.actions)}
+              @click=${() => this.#runExperiment(idea.actions)}
             >${next ? "Or try: " : "Try: "}${idea.text}</button>`
           : nothing
       }`;
   }
 
   /** Leaves the story, applies the suggested actions to its run, and plays. */
-  #try(actions: Parameters<Panel["connection"]["act"]>) {
+  #runExperiment(actions: Parameters<Panel["connection"]["act"]>) {
     this.connection.endStory();
     void this.connection.act(...actions);
     this.connection.play();
@@ -365,11 +367,9 @@ export class Narrator extends Panel {
     if (!story || event.ctrlKey || event.metaKey || event.altKey || !(target instanceof Element)) return;
     if (target.matches("input:not([type=radio], [type=range], [type=checkbox]), textarea, select, dialog *")) return;
     const asked = story.asked(this.view);
-    if (
-      event.key === "Enter" &&
-      !target.matches("button, a, summary, [role=button]") &&
-      (!asked || story.picked !== null)
-    ) {
+    const isFreeEnter = event.key === "Enter" && !target.matches("button, a, summary, [role=button]");
+    const awaitsAnswer = asked !== null && story.picked === null;
+    if (isFreeEnter && !awaitsAnswer) {
       if (this.connection.playing) return;
       const { next } = story.context;
       if (!story.goOn() && next && story.isOver(this.view)) void openStory(this.connection, next.story);
@@ -391,8 +391,8 @@ export function nextTry(frame: Frame): Try | null {
   const down = frame.nodes.filter((node) => node.status === "down");
   const busy = frame.nodes.find((node) => node.worker && node.status === "up" && node.worker.task !== null);
   if (busy && !isOver(frame.job)) return { text: `Crash ${busy.name}, which is at work`, actions: [crash(busy.id)] };
-  const then = frame.protocol ? "what the nodes do" : "who follows whom";
-  if (frame.links.length > 0) return { text: `Heal the network and see ${then}`, actions: [{ do: "heal" }] };
+  const whatToWatch = frame.protocol ? "what the nodes do" : "who follows whom";
+  if (frame.links.length > 0) return { text: `Heal the network and see ${whatToWatch}`, actions: [{ do: "heal" }] };
   if (frame.leader !== null && down.length === 0)
     return {
       text: `Crash ${nameIn(frame, frame.leader)}, the leader, and see who leads next`,

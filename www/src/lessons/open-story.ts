@@ -24,8 +24,8 @@ import type { Lesson } from "./contents.js";
 import { judge } from "./program.js";
 import { finish } from "./progress.js";
 
-/** A reader goes on reading while the cluster plays to the next beat, so it must hurry. */
-const HASTE_MS = 12_000;
+/** Playing to a moment speeds up over time. With this head start, in real milliseconds, it is fast from the beginning. */
+const HEAD_START_MS = 12_000;
 
 /** The pause between two verdicts while the run plays, in milliseconds. */
 const JUDGE_EVERY_MS = 200;
@@ -82,9 +82,9 @@ export class OpenStory {
   readonly #answers = new Map<Question, number | null>();
   #picked: number | null = null;
   /** The beginning of the scene in which the user changed the run; null if it was not changed. */
-  #left: Place | null = null;
+  #divergedAt: Place | null = null;
   #judging = false;
-  #hurries = false;
+  #isFastForwarding = false;
 
   constructor(
     connection: Connection,
@@ -130,12 +130,12 @@ export class OpenStory {
 
   /** Whether the run is still the one that the story tells. */
   isFollowed(view: View): boolean {
-    return this.#left === null && view.frame.moment.branch === this.branch;
+    return this.#divergedAt === null && view.frame.moment.branch === this.branch;
   }
 
   /** Returns the index of the scene at the moment shown. If the user has changed the run, it is the scene of the first change. */
   sceneAt(view: View): number {
-    return this.#left === null ? sceneAt(this.scenes, view.frame.moment) : sceneAt(this.scenes, this.#left);
+    return this.#divergedAt === null ? sceneAt(this.scenes, view.frame.moment) : sceneAt(this.scenes, this.#divergedAt);
   }
 
   /** Returns the question that waits for an answer at the moment shown; null if there is none. */
@@ -240,9 +240,9 @@ export class OpenStory {
   back(): void {
     const { view } = this.#connection;
     if (!view) return;
-    const now = this.sceneAt(view);
-    const scene = this.scenes[now];
-    const to = scene && !isReached(scene, view.frame.moment) ? scene : this.scenes[now - 1];
+    const sceneIndex = this.sceneAt(view);
+    const scene = this.scenes[sceneIndex];
+    const to = scene && !isReached(scene, view.frame.moment) ? scene : this.scenes[sceneIndex - 1];
     if (to) this.#connection.goTo(to.at, to.step);
   }
 
@@ -260,8 +260,9 @@ export class OpenStory {
       else if (!this.#answers.has(question)) this.#answers.set(question, null);
     }
     if (!this.isFollowed(view)) await this.#open(this.#script, scene);
+    // `number` counts from 1 and `sceneAt` from 0, so this is the next scene.
     else if (number === this.sceneAt(view) + 2 && !matchMedia("(prefers-reduced-motion: reduce)").matches)
-      this.#connection.playTo(scene.at, scene.step || undefined, HASTE_MS);
+      this.#connection.playTo(scene.at, scene.step || undefined, HEAD_START_MS);
     else {
       this.#connection.pause();
       await this.#connection.seek(scene.at, scene.step);
@@ -272,13 +273,13 @@ export class OpenStory {
   acted(): void {
     const { view } = this.#connection;
     if (!view || isReached(view.frame.moment, this.end)) return;
-    this.#left ??= this.scenes[this.sceneAt(view)] ?? null;
+    this.#divergedAt ??= this.scenes[this.sceneAt(view)] ?? null;
     this.changed();
   }
 
   /** Opens the run of the story again, at the scene in which the user left it. */
   async resume(): Promise<void> {
-    await this.#open(this.#script, this.#left ?? this.end);
+    await this.#open(this.#script, this.#divergedAt ?? this.end);
   }
 
   // ── The task ───────────────────────────────────────────────────────────────────────────────────────────────────
@@ -300,7 +301,7 @@ export class OpenStory {
   async solve(): Promise<void> {
     if (!this.goal) return;
     this.shown = true;
-    // Its questions were answered. A challenge has none, and counts only when it is solved.
+    // A story without questions (a challenge) counts as finished only when the user solves it.
     const { listed } = this.context;
     if (listed && this.questions.length > 0) finish(listed.name, null);
     await this.#open(this.goal.solution, this.goal);
@@ -310,21 +311,21 @@ export class OpenStory {
 
   /** Opens the run `script` (the story's own, or the solution) at the moment `from`. The run then counts as following the story again. */
   async #open(script: string, from: Place): Promise<void> {
-    this.#left = null;
+    this.#divergedAt = null;
     this.branch = 0;
     await this.#connection.openStory(this, script, from);
     this.changed();
   }
 
   /** Plays quickly to the time `due` (microseconds), at which waiting solves the task. With null it returns to the usual speed. */
-  #hurry(due: number | null): void {
+  #fastForward(due: number | null): void {
     const connection = this.#connection;
-    if (due !== null && connection.playsOn) connection.playTo(due, undefined, HASTE_MS);
-    else if (due === null && this.#hurries && connection.playing) {
+    if (due !== null && connection.playsOn) connection.playTo(due, undefined, HEAD_START_MS);
+    else if (due === null && this.#isFastForwarding && connection.playing) {
       connection.pause();
       connection.play();
     }
-    this.#hurries = due !== null;
+    this.#isFastForwarding = due !== null;
   }
 
   /**
@@ -336,21 +337,28 @@ export class OpenStory {
     if (!this.goal || !listed || this.shown || this.#judging) return;
     this.#judging = true;
     try {
-      let seen = "";
+      let judgedMoment = "";
       for (;;) {
         const { view, story } = this.#connection;
         const { at, step, branch } = view?.frame.moment ?? { at: 0, step: 0, branch: 0 };
-        const now = `${at} ${step} ${branch}`;
-        if (!view || story !== this || now === seen || !this.isTask(view) || this.judged?.state === "solved") break;
-        seen = now;
-        const before = this.judged?.state ?? "open";
-        const spent = this.judged?.spent ?? 0;
+        const currentMoment = `${at} ${step} ${branch}`;
+        if (
+          !view ||
+          story !== this ||
+          currentMoment === judgedMoment ||
+          !this.isTask(view) ||
+          this.judged?.state === "solved"
+        )
+          break;
+        judgedMoment = currentMoment;
+        const stateBefore = this.judged?.state ?? "open";
+        const actsBefore = this.judged?.spent ?? 0;
         this.judged = await judge(listed, await this.#connection.script());
-        if (this.judged.state !== before && this.judged.state !== "open") this.#connection.pause();
-        this.#hurry(this.judged.due);
+        if (this.judged.state !== stateBefore && this.judged.state !== "open") this.#connection.pause();
+        this.#fastForward(this.judged.due);
         if (this.judged.state === "solved") finish(listed.name, this.judged.spent);
-        // The inspector has the acts that are left, and the page around is told of the end.
-        if (this.judged.state !== before || this.judged.spent !== spent) void this.#connection.refresh();
+        // A refresh updates the remaining acts in the inspector, and reports a solved task to an embedding page.
+        if (this.judged.state !== stateBefore || this.judged.spent !== actsBefore) void this.#connection.refresh();
         this.changed();
         if (this.#connection.playing) await new Promise((done) => setTimeout(done, JUDGE_EVERY_MS));
       }

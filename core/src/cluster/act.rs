@@ -1,12 +1,15 @@
 //! Acts: the things that a user can do to a cluster. Scripts store them, and the page sends them.
 //!
 //! An act names nodes by number and rules by name. It is first checked against the cluster, and then translated into actions of the simulated world.
+//!
+//! A `Member` is a node of any kind, and the *roster* gives each node's kind and name. A *tester* proposes commands to the servers in
+//! place of clients, as MIT's tests do. `config.program` is set if the servers run a user's own Raft.
 
 use super::config::{Config, is_default};
 use super::member::{self, Kind, Member, MemberConfig, View};
 pub use super::mit::MitNetwork;
 use super::protocol;
-use super::roster::in_charge;
+use super::roster::{Roster, in_charge};
 use super::rules::{AllRules, AnyRule};
 use super::tester;
 use crate::base::tagged::tagged;
@@ -120,7 +123,7 @@ impl Act {
     pub fn translate(&self, config: &Config, world: &World<Member>) -> Result<Vec<Action<Member>>, String> {
         let roster = config.roster();
         // Returns the action that gives `request` to the client `node`. Fails if that node is not a client.
-        let client = |node: NodeId, request: Request| match roster.kind(node) {
+        let call_client = |node: NodeId, request: Request| match roster.kind(node) {
             Some(Kind::Client) => Ok(vec![Action::Call(node, member::Request::Client(request))]),
             _ => Err(format!(
                 "{} is not a client: this cluster has {} of them",
@@ -129,10 +132,10 @@ impl Act {
             )),
         };
         // The result for an act that becomes a single action.
-        let one = |action: Action<Member>| Ok(vec![action]);
+        let single_action = |action: Action<Member>| Ok(vec![action]);
         let checked = |op: Op| checked_request(op, config.service);
         // False only if the client surely neither holds nor wants the lock, so that it cannot give the lock back.
-        let has_lock = |node, key: &Text| match world.view(node) {
+        let may_have_lock = |node, key: &Text| match world.view(node) {
             // The client may have a request for the lock in its queue.
             Some(View::Client(view)) => view.queued > 0 || view.locks.iter().any(|lock| lock.key == *key),
             // The request is refused later, with a better reason: the node is down or is not a client.
@@ -148,28 +151,28 @@ impl Act {
             Act::Fault(Fault::Crash { node } | Fault::Wipe { node }) if roster.kind(node) == Some(Kind::Caller) => {
                 Err("the client cannot crash, because the claims need all that it has asked: cut it off instead".into())
             }
-            Act::Fault(fault) => one(fault.into()),
-            Act::Get { client: node, key } => client(node, checked(Op::Get { key })?),
-            Act::Put { client: node, key, value } => client(node, checked(Op::Put { key, value })?),
-            Act::Append { client: node, key, value } => client(node, checked(Op::Append { key, value })?),
+            Act::Fault(fault) => single_action(fault.into()),
+            Act::Get { client: node, key } => call_client(node, checked(Op::Get { key })?),
+            Act::Put { client: node, key, value } => call_client(node, checked(Op::Put { key, value })?),
+            Act::Append { client: node, key, value } => call_client(node, checked(Op::Append { key, value })?),
             Act::Cas { client: node, key, expected, value } => {
-                client(node, checked(Op::Cas { key, expected, value })?)
+                call_client(node, checked(Op::Cas { key, expected, value })?)
             }
-            Act::Delete { client: node, key } => client(node, checked(Op::Delete { key })?),
+            Act::Delete { client: node, key } => call_client(node, checked(Op::Delete { key })?),
             Act::PutAt { client: node, key, value, version } => {
-                client(node, checked(Op::PutAt { key, value, version })?)
+                call_client(node, checked(Op::PutAt { key, value, version })?)
             }
             Act::Lock { client: node, key } => {
                 // A lock is a key, and is taken with a put that names a version.
                 checked(Op::PutAt { key: key.clone(), value: Text::default(), version: 0 })?;
-                client(node, Request::Lock { key })
+                call_client(node, Request::Lock { key })
             }
-            Act::Unlock { client: node, key } if !has_lock(node, &key) => {
+            Act::Unlock { client: node, key } if !may_have_lock(node, &key) => {
                 Err(format!("{} has no lock “{key}”", roster.name(node)))
             }
-            Act::Unlock { client: node, key } => client(node, Request::Unlock { key }),
+            Act::Unlock { client: node, key } => call_client(node, Request::Unlock { key }),
             Act::Load { client: node, every, keys, writes, hot, cas, deletes, locks } => {
-                let most = [writes, hot, locks, cas.saturating_add(deletes)].into_iter().max();
+                let highest_per_mille = [writes, hot, locks, cas.saturating_add(deletes)].into_iter().max();
                 let versions = config.service == Service::Versions;
                 if versions && cas.max(deletes) > 0 || !versions && locks > 0 {
                     return Err(match versions {
@@ -177,28 +180,28 @@ impl Act {
                         false => "locks need a service with versions: leave out `locks`".into(),
                     });
                 }
-                if keys == 0 || keys > 10_000 || most > Some(1_000) || every > Span::secs(3_600) {
+                if keys == 0 || keys > 10_000 || highest_per_mille > Some(1_000) || every > Span::secs(3_600) {
                     return Err(format!(
                         "a load over {keys} keys with {writes} writes per mille, {hot} on the first key, {cas} of the writes compare-and-sets and {deletes} deletes, every {every}, cannot be: use 1 to 10000 keys, 0 to 1000 per mille and at most an hour"
                     ));
                 }
-                client(
+                call_client(
                     node,
                     Request::Load { every, mix: Mix { keys, hot, writes, cas, deletes, locks, versions } },
                 )
             }
-            Act::Quiet { client: node } => client(node, Request::Quiet),
+            Act::Quiet { client: node } => call_client(node, Request::Quiet),
             Act::Start { .. } | Act::Snapshot { .. } if config.host == Host::Service => {
                 Err("this cluster has no tester: its clients ask the servers".into())
             }
             Act::Start { node, command } => {
                 check_value(&command)?;
                 let request = raft::Request::Propose(kv::Command::of_tester(command));
-                one(Action::Call(node, member::Request::Server(request)))
+                single_action(Action::Call(node, member::Request::Server(request)))
             }
             Act::Snapshot { node, index } => match world.view(node) {
                 Some(View::Server(view)) => match tester::written(&view.raft, index) {
-                    Some(data) => one(Action::Call(
+                    Some(data) => single_action(Action::Call(
                         node,
                         member::Request::Server(raft::Request::Snapshot { index, data }),
                     )),
@@ -208,7 +211,7 @@ impl Act {
             },
             Act::Transfer { node, to } => match (roster.kind(node), roster.kind(to)) {
                 (Some(Kind::Server), Some(Kind::Server)) => {
-                    one(Action::Call(node, member::Request::Server(raft::Request::Transfer { to })))
+                    single_action(Action::Call(node, member::Request::Server(raft::Request::Transfer { to })))
                 }
                 _ => Err("leadership is handed from a server to a server".into()),
             },
@@ -221,42 +224,29 @@ impl Act {
                     return Err("the members of a cluster are one or more of its servers, and a server is asked to change them".into());
                 }
                 let request = raft::Request::Change { voters: Members::new(voters).voters, joint: !single };
-                one(Action::Call(node, member::Request::Server(request)))
+                single_action(Action::Call(node, member::Request::Server(request)))
             }
-            Act::Request { node, what, value } => one(protocol::request(world, node, &what, &value)?),
-            Act::Ask { node, what } if config.protocol.is_some() => one(protocol::request(world, node, &what, "null")?),
+            Act::Request { node, what, value } => single_action(protocol::request(world, node, &what, &value)?),
+            Act::Ask { node, what } if config.protocol.is_some() => single_action(protocol::request(world, node, &what, "null")?),
             Act::Ask { node, what } => {
-                let asks = roster.kind(node).map_or_else(Vec::new, Kind::asks);
-                let known = asks.iter().map(|ask| ask.name).collect::<Vec<_>>().join(", ");
-                let found =
-                    asks.into_iter().find(|ask| ask.name == what).map(|ask| Action::Call(node, ask.request));
-                found.map(|action| vec![action]).ok_or_else(|| match known.as_str() {
-                    "" => format!("{} cannot be asked for anything by name", roster.name(node)),
-                    known => format!("{} cannot be asked for this: it knows {known}", roster.name(node)),
-                })
+single_action(named_request(roster, node, &what)?)
             }
             Act::Speed { node, percent } => match world.config(node) {
                 Some(worker @ MemberConfig::Worker(_)) if (1..=1_000).contains(&percent) => {
-                    one(Action::Configure(node, worker.clone().at_speed(percent)))
+                    single_action(Action::Configure(node, worker.clone().at_speed(percent)))
                 }
                 Some(MemberConfig::Worker(_)) => Err(format!("a speed of {percent} %: use 1 to 1000")),
                 _ => Err(format!("{} is no worker: only these compute", roster.name(node))),
             },
-            Act::Network { mode } => one(Action::Quality(None, mode.quality(config.program.is_some()))),
+            Act::Network { mode } => single_action(Action::Quality(None, mode.quality(config.program.is_some()))),
             Act::Submit { job } => {
                 let coordinator = in_charge(world, roster)
                     .ok_or("this cluster has no workers, so no job can run: open one with workers")?;
                 job.check(&config.engine).map_err(|error| format!("{error}"))?;
-                one(Action::Call(coordinator, member::Request::Coordinator(mapreduce::Request::Submit(job))))
+                single_action(Action::Call(coordinator, member::Request::Coordinator(mapreduce::Request::Submit(job))))
             }
             Act::Rule { rule, on } => {
-                let rules = AllRules::of(world).switched(AnyRule::named(&rule)?, on);
-                let configs = world.ids().zip(config.members(&rules)).map(|(node, member)| {
-                    let kept = world.config(node).map_or(100, MemberConfig::speed);
-                    (node, member.at_speed(kept))
-                });
-                let changed = configs.filter(|(node, member)| world.config(*node) != Some(member));
-                Ok(changed.map(|(node, member)| Action::Configure(node, member)).collect())
+Ok(switch_rule(config, world, AnyRule::named(&rule)?, on))
             }
         }
     }
@@ -286,6 +276,28 @@ fn checked_request(op: Op, service: Service) -> Result<Request, String> {
         check_value(text)?;
     }
     Ok(Request::Do(op))
+}
+
+/// Returns the action that makes the request named `what` to a node. Fails if the node's kind has no request of that name.
+fn named_request(roster: Roster, node: NodeId, what: &str) -> Result<Action<Member>, String> {
+    let asks = roster.kind(node).map_or_else(Vec::new, Kind::asks);
+    let known = asks.iter().map(|ask| ask.name).collect::<Vec<_>>().join(", ");
+    let found = asks.into_iter().find(|ask| ask.name == what).map(|ask| Action::Call(node, ask.request));
+    found.ok_or_else(|| match known.as_str() {
+        "" => format!("{} cannot be asked for anything by name", roster.name(node)),
+        known => format!("{} cannot be asked for this: it knows {known}", roster.name(node)),
+    })
+}
+
+/// Returns the actions that switch a rule on or off: a new configuration for each node whose rules change. Workers keep their speed.
+fn switch_rule(config: &Config, world: &World<Member>, rule: AnyRule, on: bool) -> Vec<Action<Member>> {
+    let rules = AllRules::of(world).switched(rule, on);
+    let configs = world.ids().zip(config.members(&rules)).map(|(node, member)| {
+        let speed = world.config(node).map_or(100, MemberConfig::speed);
+        (node, member.at_speed(speed))
+    });
+    let changed = configs.filter(|(node, member)| world.config(*node) != Some(member));
+    changed.map(|(node, member)| Action::Configure(node, member)).collect()
 }
 
 /// Fails if the key is empty or longer than the store allows.

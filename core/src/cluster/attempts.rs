@@ -116,15 +116,15 @@ impl Attempts {
         after: Option<&WorkerView>,
     ) {
         // The attempt that the worker is running: its job, task and number, and whether it is a backup. None if it is idle or down.
-        let attempt = |view: Option<&WorkerView>| {
+        let running = |view: Option<&WorkerView>| {
             let run = view?.attempt.as_ref()?;
             Some((run.job, run.task, run.attempt, run.backup))
         };
-        let (was, is) = (attempt(before), attempt(after));
-        if was == is {
+        let (old_attempt, new_attempt) = (running(before), running(after));
+        if old_attempt == new_attempt {
             return;
         }
-        if let Some((job, task, number, _)) = was
+        if let Some((job, task, number, _)) = old_attempt
             && job == self.job
         {
             let reported = before.is_some_and(|view| view.doing == mapreduce::Doing::Reporting);
@@ -142,7 +142,7 @@ impl Attempts {
                 }
             });
         }
-        let Some((job, task, attempt, backup)) = is else { return };
+        let Some((job, task, attempt, backup)) = new_attempt else { return };
         if job > self.job {
             *self = Attempts { job, epoch: self.epoch, ..Attempts::default() };
         }
@@ -189,17 +189,17 @@ impl Attempts {
             }
             let Some(Task { state, .. }) = job.task(attempt.task) else { return };
             match state {
-                TaskState::Completed { worker, attempt: first } => {
-                    if (worker, first) == (attempt.worker, attempt.attempt) {
+                TaskState::Completed { worker, attempt: accepted } => {
+                    if (worker, accepted) == (attempt.worker, attempt.attempt) {
                         attempt.end = End::Committed;
                     } else if attempt.to.is_some() {
                         attempt.end = End::Late;
                     }
                 }
                 TaskState::Idle | TaskState::InProgress { .. } => {
-                    let waited_for = job.task(attempt.task).into_iter().flat_map(Task::runs);
-                    let mut waited_for = waited_for.filter(|run| run.attempt == attempt.attempt);
-                    if attempt.overdue_at.is_none() && waited_for.next().is_none() {
+                    // The attempts at this task for which the coordinator still waits.
+                    let mut awaited = job.task(attempt.task).into_iter().flat_map(Task::runs);
+                    if attempt.overdue_at.is_none() && !awaited.any(|run| run.attempt == attempt.attempt) {
                         attempt.overdue_at = Some(at);
                         // The report has not arrived, and the worker will not send it again.
                         if attempt.to.is_some() {
@@ -214,14 +214,14 @@ impl Attempts {
     /// Marks committed attempts as lost if their map task has to run again (§3.3).
     fn mark_lost_outputs(&mut self, job: &JobView) {
         // True if the coordinator still takes this attempt's output as the output of the task.
-        let counts = |attempt: &Attempt| {
-            let first = TaskState::Completed { worker: attempt.worker, attempt: attempt.attempt };
-            job.task(attempt.task).is_some_and(|task| task.state == first)
+        let is_still_accepted = |attempt: &Attempt| {
+            let completed_by_it = TaskState::Completed { worker: attempt.worker, attempt: attempt.attempt };
+            job.task(attempt.task).is_some_and(|task| task.state == completed_by_it)
         };
         let lost: Vec<(u64, Attempt)> = self
             .all
             .iter()
-            .filter(|(_, attempt)| attempt.end == End::Committed && !counts(attempt))
+            .filter(|(_, attempt)| attempt.end == End::Committed && !is_still_accepted(attempt))
             .map(|(&number, attempt)| (number, Attempt { end: End::Lost, ..attempt.clone() }))
             .collect();
         for (number, attempt) in lost {

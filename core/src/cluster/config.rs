@@ -176,20 +176,19 @@ impl Config {
                 Err(format!("a cluster cannot have {n} {what}: use {from} to {to}"))
             }
         };
-        let has_ours = (self.servers, self.clients, self.workers) != (0, 0, 0) || !self.others.is_empty();
-        if self.protocol.is_some() && has_ours {
+        let has_built_in_nodes =
+            (self.servers, self.clients, self.workers) != (0, 0, 0) || !self.others.is_empty();
+        if self.protocol.is_some() && has_built_in_nodes {
             return Err(
                 "a cluster with a protocol has no other nodes: use 0 servers, clients and workers".into()
             );
         }
+        // A user's protocol must load without a mistake.
         self.loaded().map_err(|mistake| format!("{mistake}"))?;
-        in_range("servers", self.servers, u16::from(self.others.is_empty() && self.protocol.is_none()), 101)?;
-        in_range(
-            "spare servers",
-            self.spares,
-            0,
-            if self.servers == 0 { 0 } else { 101 - self.servers.min(101) },
-        )?;
+        let fewest_servers = u16::from(self.others.is_empty() && self.protocol.is_none());
+        in_range("servers", self.servers, fewest_servers, 101)?;
+        let most_spares = if self.servers == 0 { 0 } else { 101 - self.servers.min(101) };
+        in_range("spare servers", self.spares, 0, most_spares)?;
         in_range("clients", self.clients, 0, 32)?;
         in_range("workers", self.workers, 0, 32)?;
         if self.seed >= 1 << 53 {
@@ -239,9 +238,9 @@ impl Config {
         if self.program.is_some() && self.spares > 0 {
             return Err("a user's program has the members that it began with: use no spare servers".into());
         }
-        let runs = self.guests.as_ref().map(Guests::program);
+        let loaded_hash = self.guests.as_ref().map(Guests::program);
         if let Some(Program { name, hash }) = &self.program
-            && runs != Some(hash)
+            && loaded_hash != Some(hash)
         {
             return Err(format!(
                 "the servers of this run are the program `{name}` (#{hash}): open that very file first, which is not part of the run"

@@ -4,7 +4,7 @@
 //! before. The result names the first act that one run lacks, and then its first consequence.
 //!
 //! An *act* is a step that the user caused, such as a crash. A *routine* step has the topic `Quiet` or `Disk`, such as a heartbeat. `here`
-//! and `ours` are the first run; `there` and `theirs` are the second.
+//! and `ours` are the first run; `there` and `theirs` are the second. A *script* is a saved run, and a `Timeline` replays it.
 
 use super::tell::{Told, Topic, tell};
 use super::{Member, Watch};
@@ -16,7 +16,7 @@ use alloc::string::String;
 use serde::Serialize;
 
 /// The runs are compared for this long after the later of their saved moments.
-const BEYOND: Span = Span::secs(60);
+const EXTRA_TIME: Span = Span::secs(60);
 
 /// The first difference between two runs.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -52,7 +52,7 @@ pub struct Event {
 ///
 /// Routine steps are skipped: with another seed, heartbeats arrive at other times long before another server wins an election.
 pub fn difference(ours: Script<Watch>, theirs: Script<Watch>) -> Result<Option<Difference>, String> {
-    let limit = ours.saved.at.max(theirs.saved.at) + BEYOND;
+    let limit = ours.saved.at.max(theirs.saved.at) + EXTRA_TIME;
     let saved = Target { at: ours.saved.at, step: Some(ours.saved.step) };
     let mut here = Timeline::from_script(ours)?;
     here.seek(saved, &mut || true);
@@ -61,8 +61,9 @@ pub fn difference(ours: Script<Watch>, theirs: Script<Watch>) -> Result<Option<D
     here.seek(Target { at: there.now().at, step: Some(there.now().step) }, &mut || true);
 
     let (mut here, mut there) = (Walk::new(here, limit), Walk::new(there, limit));
+    // Advances both runs while their steps are equal. An act that only one run has is skipped, and remembered in its `Walk`.
     let steps = loop {
-        if here.next.as_deref().map(unnumbered) == there.next.as_deref().map(unnumbered) {
+        if here.next.as_deref().map(without_numbers) == there.next.as_deref().map(without_numbers) {
             if here.next.is_none() {
                 break [None, None];
             }
@@ -75,29 +76,30 @@ pub fn difference(ours: Script<Watch>, theirs: Script<Watch>) -> Result<Option<D
             break first_notable_difference(&mut here, &mut there);
         }
     };
-    let acts = [here.act, there.act];
-    if acts == [None, None] && steps == [None, None] {
+    let [our_step, their_step] = steps;
+    let here = Side { act: here.act, step: our_step };
+    let there = Side { act: there.act, step: their_step };
+    if here == Side::default() && there == Side::default() {
         return Ok(None);
     }
-    let ([ours, theirs], [here, there]) = (acts, steps);
-    Ok(Some(Difference { here: Side { act: ours, step: here }, there: Side { act: theirs, step: there } }))
+    Ok(Some(Difference { here, there }))
 }
 
 /// Advances both runs to the first pair of steps that are not routine and have different sentences, and returns that pair. If a run has no
 /// such step, its result is the step at which it stood when this function was called.
 fn first_notable_difference(here: &mut Walk, there: &mut Walk) -> [Option<Event>; 2] {
-    let routine = [here.event(), there.event()];
+    let fallback = [here.event(), there.event()];
     loop {
-        let news = [here.next_notable(), there.next_notable()];
-        match &news {
+        let notable = [here.next_notable(), there.next_notable()];
+        match &notable {
             [Some(ours), Some(theirs)] if ours.text == theirs.text => {
                 here.advance();
                 there.advance();
             }
             _ => {
-                let [ours, theirs] = news;
-                let [here, there] = routine;
-                return [ours.or(here), theirs.or(there)];
+                let [ours, theirs] = notable;
+                let [our_fallback, their_fallback] = fallback;
+                return [ours.or(our_fallback), theirs.or(their_fallback)];
             }
         }
     }
@@ -168,7 +170,7 @@ fn is_act(step: &Step<Member>) -> bool {
 }
 
 /// Returns a copy of the step in which all numbers of steps and messages are 0, so that steps of two runs can be compared.
-fn unnumbered(step: &Step<Member>) -> Step<Member> {
+fn without_numbers(step: &Step<Member>) -> Step<Member> {
     let mut step = step.clone();
     step.number = 0;
     match &mut step.cause {

@@ -16,8 +16,11 @@ use alloc::rc::Rc;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// Of each server, the last texts are kept up to this number, and up to about this many bytes. Going back in the run shows earlier ones.
-const KEPT: (usize, usize) = (200, 32 << 10);
+/// The number of printed texts that are kept for each server. Going back in the run shows earlier ones.
+const MAX_TEXTS: usize = 200;
+
+/// The texts that are kept for one server have about this many bytes at most.
+const MAX_BYTES: usize = 32 << 10;
 
 /// An explanation mentions a request that was sent this often in a row.
 const NOTABLE_REPEATS: u32 = 5;
@@ -63,6 +66,7 @@ impl Evidence {
         let step = world.last_step();
         let Some(node) = step.node() else { return };
         let moment = Moment { step: step.number, at: step.at };
+        // A guest reports its last two texts in every step, so those that are recorded already are skipped.
         for (chain, text) in guest(world, node).map_or(&[][..], Guest::printed) {
             if !self.printed(node).rev().take(2).any(|known| known.chain == *chain) {
                 self.keep_printed(node, Printed { moment, text: text.clone(), chain: *chain });
@@ -91,13 +95,13 @@ impl Evidence {
         self.printed.get(&node).into_iter().flat_map(|all| all.iter())
     }
 
-    /// Keeps a text that a server printed, and drops the oldest ones beyond [`KEPT`].
+    /// Keeps a text that a server printed, and drops the oldest ones beyond [`MAX_TEXTS`] or [`MAX_BYTES`].
     fn keep_printed(&mut self, node: NodeId, printed: Printed) {
         let all = Rc::make_mut(self.printed.entry(node).or_default());
         all.push_back(printed);
         // The last two must stay: the guest still reports them, so they would be recorded again.
-        while all.len() > KEPT.0
-            || all.len() > 2 && all.iter().map(|one| one.text.len()).sum::<usize>() > KEPT.1
+        while all.len() > MAX_TEXTS
+            || all.len() > 2 && all.iter().map(|one| one.text.len()).sum::<usize>() > MAX_BYTES
         {
             all.pop_front();
         }
@@ -126,7 +130,8 @@ impl Evidence {
         self.requests.iter().any(|(&(from, _), last)| last.refused >= LIVELOCK && leader(world) == Some(from))
     }
 
-    /// Returns `why`, a sentence about a lack of progress. If a server is stuck or behind, a sentence about that server is appended.
+    /// Returns `why`, a sentence about a lack of progress. If a server's goroutines wait for a lock, or a follower is behind,
+    /// a sentence about that server is appended.
     pub fn explain(&self, why: &str, world: &World<Member>, roster: Roster) -> String {
         let stuck = roster.servers().find_map(|node| {
             let [_, stacks] = guest(world, node)?.tell(world.now());
@@ -142,12 +147,12 @@ impl Evidence {
     /// request is preferred. Returns none if there is no leader or no such follower.
     fn describe_lagging_follower(&self, world: &World<Member>, roster: Roster) -> Option<String> {
         let leader = leader(world)?;
-        let end = server(world, leader)?.raft.log.last_index();
+        let leader_last_index = server(world, leader)?.raft.log.last_index();
         let followers = Quorum::of(world, roster).reached(leader).into_iter().filter_map(|node| {
             Some((node, server(world, node)?.raft.last_applied, self.requests.get(&(leader, node))?))
         });
         let (node, applied, Repeated { call, sent, refused }) = followers
-            .filter(|(_, applied, last)| *applied < end || last.refused >= NOTABLE_REPEATS)
+            .filter(|(_, applied, last)| *applied < leader_last_index || last.refused >= NOTABLE_REPEATS)
             .min_by_key(|(_, applied, last)| (last.refused < NOTABLE_REPEATS, *applied))?;
         let (name, leader, call) = (roster.name(node), roster.name(leader), call.outline());
         let what = match (*sent >= NOTABLE_REPEATS, *refused) {

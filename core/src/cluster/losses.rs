@@ -41,8 +41,8 @@ impl Losses {
         let (Some(View::Server(before)), after) = change.views() else { return };
         let log = &before.raft.log;
         let is_kept = match after {
-            Some(View::Server(after)) => keeps(&after.raft.log, log),
-            _ => keeps(durable(world, change.node).log, log),
+            Some(View::Server(after)) => has_all_entries_of(&after.raft.log, log),
+            _ => has_all_entries_of(durable(world, change.node).log, log),
         };
         if !is_kept {
             let moment = Moment { step: step.number, at: step.at };
@@ -56,7 +56,7 @@ impl Losses {
 }
 
 /// Returns true if `log` has lost nothing of the log `earlier`: it still has the last entry of `earlier`, or a snapshot in its place.
-fn keeps(log: &Log<Command>, earlier: &Log<Command>) -> bool {
+fn has_all_entries_of(log: &Log<Command>, earlier: &Log<Command>) -> bool {
     earlier.last_index() <= log.base_index() || log.extends(earlier)
 }
 

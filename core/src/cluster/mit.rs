@@ -23,17 +23,18 @@ impl MitNetwork {
     /// Links are slower for a guest, a user's own Raft, which needs a millisecond for each message. With equally fast links, clients
     /// that wait for each other would agree on thousands of commands where MIT's tests see hundreds.
     pub(super) fn quality(self, has_guest: bool) -> Quality {
-        let hop = (Span::ZERO, Span::millis(if has_guest { 12 } else { 2 }));
+        let base_latency = (Span::ZERO, Span::millis(if has_guest { 12 } else { 2 }));
         let reliable = self == MitNetwork::Reliable;
-        let held = if self == MitNetwork::Reordering { Ratio { of: 2, out_of: 3 } } else { Ratio::NEVER };
+        let delayed_replies =
+            if self == MitNetwork::Reordering { Ratio { of: 2, out_of: 3 } } else { Ratio::NEVER };
         let long_delay = (Span::millis(200), Span::millis(2_199));
         Quality {
-            latency: if reliable { hop } else { (Span::ZERO, Span::millis(26)) },
+            latency: if reliable { base_latency } else { (Span::ZERO, Span::millis(26)) },
             loss: Ratio::per_mille(if reliable { 0 } else { 100 }),
             duplication: Ratio::NEVER,
             reordering: Ratio::NEVER,
             long_delay,
-            replies: Some(Replies { latency: hop, reordering: held, long_delay }),
+            replies: Some(Replies { latency: base_latency, reordering: delayed_replies, long_delay }),
         }
     }
 }

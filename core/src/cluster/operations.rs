@@ -6,7 +6,8 @@
 //! One case is left out: an entry that a follower takes in, applies and puts into a snapshot within one step is in its log
 //! neither before nor after, so that server's part in it is not seen.
 //!
-//! An *act* is something that the user does. A *load* is the stream of random operations that a client makes by itself.
+//! An *act* is something that the user does. A *load* is the stream of random operations that a client makes by itself. A step's *deeds*
+//! are what the simulator did in it, such as sending a message off or handing out an output. A `Link` is a log entry with its index.
 
 use super::member::{Member, Message, Output, View};
 use super::periods::Periods;
@@ -27,7 +28,7 @@ use alloc::vec::Vec;
 pub const KEPT: usize = 256;
 
 /// The limit for each list of an operation. If a client retries for hours, only its first attempts are kept.
-const STATIONS: usize = 64;
+const MAX_LIST_LENGTH: usize = 64;
 
 /// The operations called last, in the order of their calls.
 ///
@@ -137,12 +138,12 @@ impl Operations {
             match deed {
                 Deed::Handed { output: Output::Client(output), .. } => {
                     let asked = step.change.as_ref().is_some_and(was_asked);
-                    news |= self.handed(now, output, asked);
+                    news |= self.record_client_output(now, output, asked);
                 }
                 // A copy that the network made is no new attempt.
                 Deed::Departed { fate: Fate::Copy(_), .. } => {}
                 Deed::Departed { from, to, body: Message::Kv(message), .. } => {
-                    self.departed(now, *from, *to, message);
+                    self.record_message(now, *from, *to, message);
                 }
                 _ => {}
             }
@@ -150,14 +151,14 @@ impl Operations {
         if let Some(change) = &step.change
             && let (Some(View::Server(before)), Some(View::Server(after))) = change.views()
         {
-            news |= self.server(now, change.node, before, after);
+            news |= self.record_server_step(now, change.node, before, after);
         }
         news
     }
 
     /// Records that a client began or finished an operation. `asked` is true if an act asked for the operation that begins. Returns true if
     /// an operation that an act asked for has finished with a reply other than `Done`.
-    fn handed(&mut self, now: Moment, output: &clerk::Output, asked: bool) -> bool {
+    fn record_client_output(&mut self, now: Moment, output: &clerk::Output, asked: bool) -> bool {
         match output {
             clerk::Output::Called { session, number, op } => {
                 if self.recent.len() == self.kept {
@@ -190,17 +191,17 @@ impl Operations {
     }
 
     /// Records a request or an answer that was sent.
-    fn departed(&mut self, now: Moment, from: NodeId, to: NodeId, message: &kv::Message) {
+    fn record_message(&mut self, now: Moment, from: NodeId, to: NodeId, message: &kv::Message) {
         match message {
             kv::Message::Request { session, number, .. } => {
                 if let Some(operation) = self.find(*session, *number) {
-                    add(&mut operation.attempts, Station { node: to, moment: now });
+                    push_capped(&mut operation.attempts, Station { node: to, moment: now });
                 }
             }
             kv::Message::Reply { session, number, outcome } => {
                 if let Some(operation) = self.find(*session, *number) {
                     let done = matches!(outcome, Outcome::Done(_));
-                    add(&mut operation.answers, Answer { server: from, done, moment: now });
+                    push_capped(&mut operation.answers, Answer { server: from, done, moment: now });
                 }
             }
             kv::Message::Raft(_) => {}
@@ -208,41 +209,48 @@ impl Operations {
     }
 
     /// Records the entries that a server appended, committed and applied. Returns true if one that an act asked for was committed.
-    fn server(&mut self, now: Moment, server: NodeId, before: &ServerView, after: &ServerView) -> bool {
+    fn record_server_step(
+        &mut self,
+        now: Moment,
+        server: NodeId,
+        before: &ServerView,
+        after: &ServerView,
+    ) -> bool {
         let here = Station { node: server, moment: now };
         let mut news = false;
-        let logs = (&before.raft.log, &after.raft.log);
-        if logs.0.chain() != logs.1.chain() {
-            for index in logs.0.agreed(logs.1) + 1..=logs.1.last_index() {
-                if let Some(link) = logs.1.link(index)
-                    && let Some(operation) = self.of(link)
+        let (old_log, new_log) = (&before.raft.log, &after.raft.log);
+        // `chain` is the hash of a whole log, and `agreed` is the last index up to which two logs are equal.
+        if old_log.chain() != new_log.chain() {
+            for index in old_log.agreed(new_log) + 1..=new_log.last_index() {
+                if let Some(link) = new_log.link(index)
+                    && let Some(operation) = self.operation_in(link)
                 {
                     let term = link.entry.term;
-                    add(&mut operation.logged, Logged { server, index, term, moment: now });
+                    push_capped(&mut operation.logged, Logged { server, index, term, moment: now });
                 }
             }
         }
-        for link in passed(logs, before.raft.commit_index, after.raft.commit_index) {
-            if let Some(operation) = self.of(link)
+        for link in entries_between(old_log, new_log, before.raft.commit_index, after.raft.commit_index) {
+            if let Some(operation) = self.operation_in(link)
                 && operation.committed.is_none()
             {
                 operation.committed = Some(here);
                 news |= operation.asked;
             }
         }
-        for link in passed(logs, before.last_applied, after.last_applied) {
-            if let Some(operation) = self.of(link)
+        for link in entries_between(old_log, new_log, before.last_applied, after.last_applied) {
+            if let Some(operation) = self.operation_in(link)
                 // A server that comes back executes its log again.
                 && !operation.applied.iter().any(|station| station.node == server)
             {
-                add(&mut operation.applied, here);
+                push_capped(&mut operation.applied, here);
             }
         }
         news
     }
 
     /// Returns the operation that a log entry holds, if it is still kept.
-    fn of(&mut self, link: &Link<Command>) -> Option<&mut Operation> {
+    fn operation_in(&mut self, link: &Link<Command>) -> Option<&mut Operation> {
         let command = link.entry.command()?;
         self.find(command.session, command.number)
     }
@@ -269,9 +277,10 @@ impl Operation {
     /// number, plus 1 for a call, so that an answer comes before the next call in the same step.
     pub fn seen(&self) -> Option<linearizable::Operation> {
         let returned = self.returned.as_ref().map(|(reply, moment)| (reply, moment.step * 2));
-        // A client that comes back begins anew, and never ends what it had begun: it is another process.
-        let life = self.session.incarnation.saturating_sub(1);
-        let process = u64::from(self.session.client.0) | life << u16::BITS;
+        // A restarted client never finishes its earlier operation, so it counts as another process. The low 16 bits of the process are
+        // the client's id, and the higher bits count its restarts.
+        let restarts = self.session.incarnation.saturating_sub(1);
+        let process = u64::from(self.session.client.0) | restarts << u16::BITS;
         seen(process, &self.op, self.called.step * 2 + 1, returned)
     }
 }
@@ -310,18 +319,19 @@ pub fn seen(
 /// has not advanced.
 fn was_asked(change: &Change<Member>) -> bool {
     // The position of the client's load, which changes whenever the load begins an operation; none without a load.
-    let work = |view: Option<&View>| match view {
+    let load_position = |view: Option<&View>| match view {
         Some(View::Client(view)) => view.load.map(|load| (load.key, load.begun)),
         _ => None,
     };
     let (before, after) = change.views();
-    work(before) == work(after)
+    load_position(before) == load_position(after)
 }
 
-/// Returns the log entries after index `from`, up to and including `upto`. The pair is the log before and after a step: an entry that a
-/// snapshot replaced in that step is taken from the earlier log.
-fn passed<'a>(
-    (before, after): (&'a Log<Command>, &'a Log<Command>),
+/// Returns the log entries after index `from`, up to and including `upto`. `before` and `after` are the log around a step: an entry
+/// that a snapshot replaced in that step is taken from the earlier log.
+fn entries_between<'a>(
+    before: &'a Log<Command>,
+    after: &'a Log<Command>,
     from: Index,
     upto: Index,
 ) -> impl Iterator<Item = &'a Link<Command>> {
@@ -329,13 +339,13 @@ fn passed<'a>(
 }
 
 /// Appends to a list of an operation, unless the list is full.
-fn add<T>(stations: &mut Vec<T>, station: T) {
-    if stations.is_empty() {
+fn push_capped<T>(list: &mut Vec<T>, item: T) {
+    if list.is_empty() {
         // Room for the servers of a usual cluster, so that the list need not grow.
-        stations.reserve_exact(5);
+        list.reserve_exact(5);
     }
-    if stations.len() < STATIONS {
-        stations.push(station);
+    if list.len() < MAX_LIST_LENGTH {
+        list.push(item);
     }
 }
 

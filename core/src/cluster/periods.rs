@@ -52,12 +52,12 @@ impl Periods {
             self.periods =
                 self.periods.chunks(2).map(|pair| pair.iter().fold(Period::default(), merge)).collect();
         }
-        let place = (at.0 / self.length) as usize;
-        if self.periods.len() <= place {
-            self.periods.resize(place + 1, Period::default());
+        let index = (at.0 / self.length) as usize;
+        if self.periods.len() <= index {
+            self.periods.resize(index + 1, Period::default());
         }
         let answer = Period { answers: 1, waited, longest: waited };
-        self.periods[place] = merge(self.periods[place], &answer);
+        self.periods[index] = merge(self.periods[index], &answer);
     }
 }
 

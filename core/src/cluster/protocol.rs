@@ -112,6 +112,7 @@ pub(super) fn judge(claims: &mut Claims, world: &World<Member>, latency: Span, v
             if from != to && !matches!(fate, Fate::Copy(_)))
     };
     claims.saw_messages(step.deeds.iter().filter(is_between_nodes).count() as u64);
+    // An act is something that the user does to the cluster. Each one counts as a fault.
     let is_act = matches!(step.cause, Cause::Action(_));
     if is_act {
         claims.saw_fault(step.at);
@@ -119,6 +120,7 @@ pub(super) fn judge(claims: &mut Claims, world: &World<Member>, latency: Span, v
     // An act can change a node that is down, by emptying its disk.
     let is_start = matches!(step.cause, Cause::Start { .. });
     if let Some(node) = step.node().filter(|_| is_act || is_start || step.change.is_some()) {
+        // The claims see a running node's state. For a node that is down they see its disk, or the initial state if the disk is empty.
         match (world.view(node), world.durable(node).and_then(|files| files.get(&File::Scripted(())))) {
             (Some(View::Scripted(view)), _) => claims.saw_node(node, &view.state),
             (Some(View::Caller(view)), _) => claims.saw_client(view, step.at),
@@ -130,8 +132,9 @@ pub(super) fn judge(claims: &mut Claims, world: &World<Member>, latency: Span, v
         }
     }
     claims.judge_always(verdicts);
+    // The claims that must hold eventually are judged only without faults. A lasting fault restarts the wait for them.
     if claims.is_due(step.at) {
-        match is_whole(world, latency) {
+        match is_fault_free(world, latency) {
             true => claims.judge_eventually(verdicts),
             false => claims.saw_fault(step.at),
         }
@@ -139,7 +142,7 @@ pub(super) fn judge(claims: &mut Claims, world: &World<Member>, latency: Span, v
 }
 
 /// Returns true if no fault lasts: every node and disk works, and every link delivers its messages within `latency`.
-fn is_whole(world: &World<Member>, latency: Span) -> bool {
+fn is_fault_free(world: &World<Member>, latency: Span) -> bool {
     // True if the node is up and not slowed down, and its disk is not stalled.
     let works = |node| {
         world.status(node) == Status::Up

@@ -23,15 +23,15 @@ pub struct Quorum<'a> {
 impl<'a> Quorum<'a> {
     /// Finds the current members: those in the leader's log or, without a leader, those in the most up-to-date log on any disk.
     pub fn of(world: &'a World<Member>, roster: Roster) -> Quorum<'a> {
-        let led = leader(world).and_then(|node| Some(&server(world, node)?.raft.log));
+        let leader_log = leader(world).and_then(|node| Some(&server(world, node)?.raft.log));
         // The log on each server's disk.
-        let saved = || roster.servers().map(|node| durable(world, node).log);
-        let log = led.or_else(|| saved().max_by_key(|log| (log.last_term(), log.last_index())));
-        let changed = log.and_then(|log| log.members());
+        let saved_logs = || roster.servers().map(|node| durable(world, node).log);
+        let log = leader_log.or_else(|| saved_logs().max_by_key(|log| (log.last_term(), log.last_index())));
+        let logged_members = log.and_then(|log| log.members());
         Quorum {
             world,
             roster,
-            members: changed.map_or_else(|| roster.first_members(), |members| (**members).clone()),
+            members: logged_members.map_or_else(|| roster.first_members(), |members| (**members).clone()),
         }
     }
 
@@ -65,10 +65,10 @@ impl<'a> Quorum<'a> {
     /// Returns true if the candidate could get this vote: the voter can answer it, and the voter's log is not more up to date.
     fn could_get_vote(&self, candidate: NodeId, voter: NodeId) -> bool {
         // The term and the index of a server's last entry. The greater pair belongs to the more up-to-date log.
-        let end = |node| {
+        let last_entry = |node| {
             server(self.world, node).map(|view| (view.raft.log.last_term(), view.raft.log.last_index()))
         };
-        self.can_exchange(candidate, voter) && end(voter) <= end(candidate)
+        self.can_exchange(candidate, voter) && last_entry(voter) <= last_entry(candidate)
     }
 
     /// Returns true if `node` is up, and receives and accepts the heartbeats of `leader`. A leader with a stalled disk sends
@@ -91,40 +91,41 @@ impl<'a> Quorum<'a> {
         let (world, leader) = (self.world, leader(self.world));
         // True if this node gets the heartbeats of the current leader; false for the leader itself.
         let hears = |node| leader.is_some_and(|leader| leader != node && self.hears(node, leader));
-        // True if this server refuses votes while it hears a leader: with pre-votes, with leases, or after a change of members.
-        let sticks_to_leader = |node| match world.config(node) {
-            Some(MemberConfig::Server(config)) => {
-                let changed = server(world, node).is_some_and(|view| view.raft.log.members().is_some());
-                config.raft.pre_vote || config.raft.lease_drift.is_some() || changed
-            }
-            _ => true,
-        };
         // A rival hears no leader, so it starts an election. Its higher term makes a follower leave the old leader, and makes the old
         // leader step down.
         let mut rivals = self.members.all();
         rivals.retain(|&node| {
-            Some(node) != leader && self.works(node) && !hears(node) && !sticks_to_leader(node)
+            Some(node) != leader && self.works(node) && !hears(node) && !self.sticks_to_leader(node)
         });
         // True if this rival's higher term reaches `node` or the leader, so that `node` stops following that leader.
-        let frees = |rival: &NodeId, node| {
+        let disrupts = |rival: &NodeId, node| {
             self.is_open(*rival, node) || leader.is_some_and(|leader| self.is_open(*rival, leader))
         };
-        // From here on, a node hears the leader only if no rival will end that.
-        let hears = |node| hears(node) && !rivals.iter().any(|rival| frees(rival, node));
+        // True if this node hears the leader, and no rival will end that.
+        let keeps_leader = |node| hears(node) && !rivals.iter().any(|rival| disrupts(rival, node));
         // True if this member does not lead, hears no leader, and could get a majority of the votes.
         let can_win = |&node: &NodeId| {
-            let changed = server(world, node).and_then(|view| view.raft.log.members());
-            let members = changed.map_or_else(|| self.roster.first_members(), |members| (**members).clone());
+            let logged_members = server(world, node).and_then(|view| view.raft.log.members());
+            let members =
+                logged_members.map_or_else(|| self.roster.first_members(), |members| (**members).clone());
             // True if `other` would vote for `node`.
             let votes = |&other: &NodeId| {
-                self.could_get_vote(node, other) && !(hears(other) && sticks_to_leader(other))
+                self.could_get_vote(node, other) && !(keeps_leader(other) && self.sticks_to_leader(other))
             };
             Some(node) != leader
-                && !hears(node)
+                && !keeps_leader(node)
                 && members.contain(node)
                 && members.decide(&mut members.all().into_iter().filter(votes))
         };
         self.roster.servers().find(can_win)
+    }
+
+    /// Returns true if this server refuses votes while it hears a leader: with pre-votes, with leases, or after a change of members.
+    fn sticks_to_leader(&self, node: NodeId) -> bool {
+        let Some(MemberConfig::Server(config)) = self.world.config(node) else { return true };
+        let has_changed_members =
+            server(self.world, node).is_some_and(|view| view.raft.log.members().is_some());
+        config.raft.pre_vote || config.raft.lease_drift.is_some() || has_changed_members
     }
 
     /// If the latest term has a split vote, returns that term and its saved votes, as pairs of voter and candidate. Returns none if no
@@ -143,10 +144,10 @@ impl<'a> Quorum<'a> {
             // The candidate that this server voted for, if any.
             let voted = |node| votes.iter().find(|&&(voter, _)| voter == node).map(|&(_, voted)| voted);
             // True if this server has voted for the candidate, or has not voted and still could.
-            let for_it = |&node: &NodeId| {
+            let may_vote_for_it = |&node: &NodeId| {
                 voted(node).map_or_else(|| self.could_get_vote(candidate, node), |to| to == candidate)
             };
-            self.members.decide(&mut all.iter().copied().filter(for_it))
+            self.members.decide(&mut all.iter().copied().filter(may_vote_for_it))
         };
         (self.is_split(&votes) && !votes.iter().any(|&(_, candidate)| can_win(candidate)))
             .then_some((term, votes))
@@ -160,10 +161,10 @@ impl<'a> Quorum<'a> {
     /// Returns true if a majority has voted, but no candidate has a majority. Each vote is a pair of voter and candidate.
     pub fn is_split(&self, votes: &[(NodeId, NodeId)]) -> bool {
         // The servers that voted for this candidate.
-        let of =
+        let voters_for =
             |candidate| votes.iter().filter(move |(_, voted)| *voted == candidate).map(|&(voter, _)| voter);
         self.members.decide(&mut votes.iter().map(|&(voter, _)| voter))
-            && !votes.iter().any(|&(_, candidate)| self.members.decide(&mut of(candidate)))
+            && !votes.iter().any(|&(_, candidate)| self.members.decide(&mut voters_for(candidate)))
     }
 
     /// Returns the server with the best chance to commit: the leader, or else one that reaches a majority, or else the one that

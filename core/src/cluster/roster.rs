@@ -36,9 +36,9 @@ impl Roster {
 
     /// Returns the nodes of a kind.
     pub fn all(self, kind: Kind) -> impl Iterator<Item = NodeId> + Clone {
-        let place = kind as usize;
-        let first: u16 = self.counts[..place].iter().sum();
-        (first..first + self.counts[place]).map(NodeId)
+        let position = kind as usize;
+        let first: u16 = self.counts[..position].iter().sum();
+        (first..first + self.counts[position]).map(NodeId)
     }
 
     /// Returns the Raft servers, including the spares.
@@ -84,10 +84,10 @@ impl Roster {
     /// Returns a node's name: S1, C1, coordinator, store, W1.
     pub fn name(self, node: NodeId) -> String {
         let Some(kind) = self.kind(node) else { return format!("node {}", node.0) };
-        let place = self.all(kind).take_while(|&one| one != node).count();
+        let position = self.all(kind).take_while(|&one| one != node).count();
         match kind.called() {
-            Called::Letter(letter) => format!("{letter}{}", place + 1),
-            Called::Names(names) => names.get(place).copied().unwrap_or_default().into(),
+            Called::Letter(letter) => format!("{letter}{}", position + 1),
+            Called::Names(names) => names.get(position).copied().unwrap_or_default().into(),
         }
     }
 
@@ -110,11 +110,11 @@ impl Kind {
     /// Returns the kinds of node whose number is set in [`Config::others`] and not in a field of their own, such as `participant`.
     pub fn others() -> impl Iterator<Item = Kind> {
         // True if a cluster that has only one entry in `others`, for this kind, gets a node of this kind.
-        let counted = |kind: &Kind| {
+        let is_set_by_others = |kind: &Kind| {
             let others = [(kind.name().into(), 1)].into();
             kind.count(&Config { servers: 0, clients: 0, workers: 0, others, ..Config::default() }) == 1
         };
-        Kind::ALL.iter().copied().filter(counted)
+        Kind::ALL.iter().copied().filter(is_set_by_others)
     }
 }
 
@@ -168,8 +168,8 @@ pub fn server(world: &World<Member>, node: NodeId) -> Option<&ServerView> {
 
 /// Returns the voting members according to this server's log; the first members if the log names none or the server is down.
 pub fn members_of(world: &World<Member>, roster: Roster, node: NodeId) -> Vec<NodeId> {
-    let changed = server(world, node).and_then(|view| view.raft.log.members());
-    changed.map_or_else(|| roster.first_members(), |members| (**members).clone()).voters.to_vec()
+    let logged_members = server(world, node).and_then(|view| view.raft.log.members());
+    logged_members.map_or_else(|| roster.first_members(), |members| (**members).clone()).voters.to_vec()
 }
 
 /// Returns the running leader with the highest term; none if no running server leads.

@@ -9,7 +9,7 @@ use alloc::vec::Vec;
 
 /// The set of pairs that were tried, as a hash table.
 pub(super) struct Memo<S> {
-    /// The hash table: one more than the place of a pair, or 0 for an empty slot. Its size is a power of two and at least
+    /// The hash table: one more than the index of a pair in `pairs`, or 0 for an empty slot. Its size is a power of two and at least
     /// twice the number of pairs.
     slots: Vec<u32>,
     pairs: Vec<Pair<S>>,
@@ -27,11 +27,14 @@ struct Pair<S> {
     state: S,
 }
 
-const FEWEST: usize = 64;
+const INITIAL_SLOTS: usize = 64;
+
+/// The most bytes of `slots` for each pair. While the table grows, the old one has 2 slots a pair and the new one 8, of 4 bytes each.
+const SLOT_BYTES_PER_PAIR: usize = 40;
 
 impl<S: Eq> Memo<S> {
     pub(super) fn new() -> Memo<S> {
-        Memo { slots: vec![0; FEWEST], pairs: Vec::new(), words: Vec::new() }
+        Memo { slots: vec![0; INITIAL_SLOTS], pairs: Vec::new(), words: Vec::new() }
     }
 
     /// Adds a pair of a set of executed operations and the `state` that they led to. Returns false if the pair was already there.
@@ -39,8 +42,8 @@ impl<S: Eq> Memo<S> {
     /// `hash` is the caller's hash of the whole pair.
     pub(super) fn insert(&mut self, hash: u64, low: u32, words: &[u64], state: S) -> bool {
         let mut slot = self.first_slot(hash);
-        while let Some(place) = self.slots[slot].checked_sub(1) {
-            let pair = &self.pairs[place as usize];
+        while let Some(index) = self.slots[slot].checked_sub(1) {
+            let pair = &self.pairs[index as usize];
             if pair.hash == hash
                 && pair.low == low
                 && self.words[pair.from..pair.to] == *words
@@ -62,7 +65,9 @@ impl<S: Eq> Memo<S> {
 
     /// Returns the bytes that the table takes at most, also while it grows. What the states allocate is not included.
     pub(super) fn bytes(&self) -> usize {
-        2 * (size_of_val(&self.pairs[..]) + size_of_val(&self.words[..])) + 40 * self.pairs.len()
+        // A vector may have twice as much capacity as it uses.
+        2 * (size_of_val(&self.pairs[..]) + size_of_val(&self.words[..]))
+            + SLOT_BYTES_PER_PAIR * self.pairs.len()
     }
 
     /// Returns the slot of the hash table at which the linear probing for `hash` begins.
@@ -73,12 +78,12 @@ impl<S: Eq> Memo<S> {
     /// Makes the hash table four times as large, and inserts all pairs again.
     fn grow(&mut self) {
         self.slots = vec![0; self.slots.len() * 4];
-        for place in 0..self.pairs.len() {
-            let mut slot = self.first_slot(self.pairs[place].hash);
+        for index in 0..self.pairs.len() {
+            let mut slot = self.first_slot(self.pairs[index].hash);
             while self.slots[slot] != 0 {
                 slot = (slot + 1) & (self.slots.len() - 1);
             }
-            self.slots[slot] = place as u32 + 1;
+            self.slots[slot] = index as u32 + 1;
         }
     }
 }

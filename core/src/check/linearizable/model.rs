@@ -54,7 +54,8 @@ pub(super) trait Object: Clone + Eq {
         operation.only_looked()
     }
 
-    /// Returns true if the operation's answer is impossible in this state and in every state that can follow it.
+    /// Returns true if the operation's answer is impossible in this state and in every state that can follow it, so that the search
+    /// can backtrack at once. False is always safe.
     fn is_past(&self, _: &Operation) -> bool {
         false
     }
@@ -203,10 +204,11 @@ impl Object for Lock {
     /// Returns the lock after an acquire or a release; none if the answer is wrong, or for any other call.
     /// The answer must be `Refused` exactly if the call changes nothing.
     fn step(&self, operation: &Operation) -> Option<Self> {
-        let wanted = operation.call == Call::Acquire;
+        let is_acquire = operation.call == Call::Acquire;
         let is_refused = operation.reply() == Some(&Reply::Refused);
-        let fits = operation.returned.is_none() || is_refused == (self.0 == wanted);
-        (fits && Model::Lock.has(&operation.call)).then_some(Lock(wanted))
+        let changes_nothing = self.0 == is_acquire;
+        let fits = operation.returned.is_none() || is_refused == changes_nothing;
+        (fits && Model::Lock.has(&operation.call)).then_some(Lock(is_acquire))
     }
 
     /// Returns 0, because a lock's state allocates no memory.

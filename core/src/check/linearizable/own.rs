@@ -61,6 +61,7 @@ pub trait Specification {
 
     /// Returns about how many bytes a state has allocated, for the limit of memory.
     fn bytes(&self, state: &Self::State) -> usize {
+        // A rough guess: eight bytes of memory for each byte of the description.
         8 * self.describe(state).len()
     }
 }
@@ -105,7 +106,9 @@ impl<S: Specification> Object for Own<'_, S> {
 
     /// Estimates the bytes that this state has allocated, for the search's memory limit.
     fn bytes(&self) -> usize {
-        32 + size_of::<S::State>() + self.specification.bytes(&self.state)
+        // A guess for the reference counts and the allocator's own bytes.
+        const RC_OVERHEAD: usize = 32;
+        RC_OVERHEAD + size_of::<S::State>() + self.specification.bytes(&self.state)
     }
 
     fn hash(&self) -> u64 {

@@ -29,7 +29,7 @@ pub struct Failure {
 }
 
 /// The number of partial orders that are kept.
-const PARTIALS: usize = 8;
+const MAX_PARTIAL_ORDERS: usize = 8;
 
 /// A search that can be stopped and continued.
 pub(super) struct Search<'a, S> {
@@ -37,18 +37,20 @@ pub(super) struct Search<'a, S> {
     ops: Vec<&'a Operation>,
     /// The place of each in the history.
     places: Vec<u32>,
-    /// A doubly linked ring of the operations that are not executed yet, in the order of their calls. The last place is
+    /// A doubly linked ring of the operations that are not executed yet, in the order of their calls. The index `ops.len()` is
     /// the head of the ring.
     next: Vec<u32>,
-    before: Vec<u32>,
+    previous: Vec<u32>,
     /// The executed operations in order, each with the highest operation executed before it.
     trail: Vec<(u32, u32)>,
-    set: Vec<u64>,
+    /// A bitmap of the executed operations.
+    executed_bits: Vec<u64>,
     /// A sum of hashes of the executed operations.
     hash: u64,
-    high: u32,
+    /// The highest `op` that is executed.
+    highest: u32,
     /// The number of answered operations that are not executed yet.
-    left: usize,
+    unexplained: usize,
     frames: Vec<Frame<S>>,
     /// The operations that the frames may execute next, one frame after the other.
     candidates: Vec<u32>,
@@ -61,27 +63,31 @@ pub(super) struct Search<'a, S> {
     /// Operations that were answered after this time need not be placed.
     until: u64,
     /// The bytes that the states in the memo have allocated, and those in the frames.
-    remembered: usize,
-    framed: usize,
+    memo_state_bytes: usize,
+    frame_state_bytes: usize,
 }
 
 /// A state to which the search may return.
 struct Frame<S> {
     state: S,
-    trail: usize,
-    /// The place of its first candidate, and the number of attempts so far. Candidates are tried in passes; see
-    /// [`pass`].
-    first: usize,
+    /// The length of the search's `trail` in this state.
+    depth: usize,
+    /// The index in the search's `candidates` at which this frame's candidates begin.
+    first_candidate: usize,
+    /// The number of attempts so far. Each candidate is tried once in each pass; see [`pass`].
     tried: usize,
     /// The remaining operation that was answered first. If the others can be executed but change nothing, this is the
     /// first one that cannot be executed.
-    deadline: u32,
+    first_answered: u32,
 }
 
+/// The dead end at which the search had explained the most answers.
 struct Furthest {
+    /// The `op` whose answer could not be explained there.
     blamed: u32,
     /// The time of that answer, and the number of operations executed before it.
     reached: (u64, usize),
+    /// Some orders of `op`s that get this far.
     partial: Vec<Vec<u32>>,
 }
 
@@ -98,8 +104,8 @@ pub(super) enum Found {
 /// A check of the operations on one key, which can be stopped and continued.
 pub(super) trait Advance {
     /// Continues the search for an order, and returns what it has found.
-    /// Subtracts its steps from `budget`. Returns `NotYet` when that is used up, or when the search holds more than `room` bytes.
-    fn advance(&mut self, budget: &mut u64, room: usize) -> Found;
+    /// Subtracts its steps from `budget`. Returns `NotYet` when that is used up, or when the search holds more than `max_bytes` bytes.
+    fn advance(&mut self, budget: &mut u64, max_bytes: usize) -> Found;
 
     /// Returns about how many bytes the states of the search take.
     fn bytes(&self) -> usize {
@@ -118,12 +124,12 @@ impl<'a, S: Object> Search<'a, S> {
         let len = ops.len() as u32;
         Search {
             next: (0..=len).map(|place| (place + 1) % (len + 1)).collect(),
-            before: (0..=len).map(|place| (place + len) % (len + 1)).collect(),
+            previous: (0..=len).map(|place| (place + len) % (len + 1)).collect(),
             trail: Vec::new(),
-            set: vec![0; ops.len().div_ceil(64)],
+            executed_bits: vec![0; ops.len().div_ceil(64)],
             hash: 0,
-            high: 0,
-            left: ops.iter().filter(|op| op.returned.is_some()).count(),
+            highest: 0,
+            unexplained: ops.iter().filter(|op| op.returned.is_some()).count(),
             frames: Vec::new(),
             candidates: Vec::new(),
             memo: Memo::new(),
@@ -131,8 +137,8 @@ impl<'a, S: Object> Search<'a, S> {
             furthest: None,
             initial: Some(initial),
             until: u64::MAX,
-            remembered: 0,
-            framed: 0,
+            memo_state_bytes: 0,
+            frame_state_bytes: 0,
             ops,
             places,
         }
@@ -140,7 +146,7 @@ impl<'a, S: Object> Search<'a, S> {
 
     /// Limits the search to explaining the answers up to the time `until`. Call it before the first `advance`.
     pub(super) fn until(self, until: u64) -> Self {
-        Search { until, left: self.ops.iter().filter(|op| op.is_answered_by(until)).count(), ..self }
+        Search { until, unexplained: self.ops.iter().filter(|op| op.is_answered_by(until)).count(), ..self }
     }
 }
 
@@ -148,52 +154,55 @@ impl<S: Object> Advance for Search<'_, S> {
     /// Estimates the bytes that the cache of tried states and the current path take.
     fn bytes(&self) -> usize {
         let path = size_of_val(&self.frames[..]) + size_of_val(&self.candidates[..]);
-        self.memo.bytes() + self.remembered + self.framed + 2 * path
+        self.memo.bytes() + self.memo_state_bytes + self.frame_state_bytes + 2 * path
     }
 
     /// Frees the search's cache of tried states. The verdict stays the same, but may take more steps.
     fn forget(&mut self) {
-        (self.memo, self.remembered) = (Memo::new(), 0);
+        (self.memo, self.memo_state_bytes) = (Memo::new(), 0);
     }
 
     /// Continues the depth-first search for an order.
-    /// Subtracts its steps from `budget`. Returns `NotYet` when that is used up, or when the search holds more than `room` bytes.
-    fn advance(&mut self, budget: &mut u64, room: usize) -> Found {
+    /// Subtracts its steps from `budget`. Returns `NotYet` when that is used up, or when the search holds more than `max_bytes` bytes.
+    fn advance(&mut self, budget: &mut u64, max_bytes: usize) -> Found {
         if let Some(initial) = self.initial.take()
             && self.enter(initial)
         {
-            return self.found();
+            return self.found_order();
         }
-        while *budget > 0 && self.bytes() <= room {
+        while *budget > 0 && self.bytes() <= max_bytes {
             *budget -= 1;
             let Some(frame) = self.frames.last_mut() else { return Found::None(self.failure()) };
-            let candidates = &self.candidates[frame.first..];
+            let candidates = &self.candidates[frame.first_candidate..];
             if frame.tried == S::PASSES * candidates.len() {
-                self.leave();
+                self.backtrack();
                 continue;
             }
-            let (op, now) = (candidates[frame.tried % candidates.len()], frame.tried / candidates.len());
+            let op = candidates[frame.tried % candidates.len()];
+            let current_pass = frame.tried / candidates.len();
             frame.tried += 1;
             let operation = self.ops[op as usize];
             let state = frame.state.step(operation);
+            // `op` counts as executed for a moment, so that only the other operations decide whether the new value can be observed.
             self.questions.executed(op, true);
             let state = state.map(|state| state.seen_by(&self.questions));
             self.questions.executed(op, false);
-            let Some(state) = state.filter(|state| S::PASSES == 1 || pass(operation, state) == now) else {
+            let Some(state) = state.filter(|state| S::PASSES == 1 || pass(operation, state) == current_pass)
+            else {
                 continue;
             };
             // An operation without an answer may be left out, so it is only placed where it changes something.
             if operation.returned.is_none() && state == frame.state {
                 continue;
             }
-            let trail = frame.trail;
+            let depth = frame.depth;
             self.execute(op);
             if self.enter(state) {
-                return self.found();
+                return self.found_order();
             }
             // The new state was tried before, so the operation is undone. Otherwise it has its own frame now.
-            if self.frames.last().is_none_or(|frame| frame.trail == trail) {
-                self.undo(trail);
+            if self.frames.last().is_none_or(|frame| frame.depth == depth) {
+                self.undo(depth);
             }
         }
         Found::NotYet
@@ -204,41 +213,43 @@ impl<S: Object> Search<'_, S> {
     /// Moves the search to `state`: executes the operations that can be placed at once, and pushes a frame with the candidates for the next
     /// one, unless this state was tried before. Returns true if the search has succeeded: no answer is left to explain.
     fn enter(&mut self, mut state: S) -> bool {
-        let first = self.candidates.len();
-        let mut deadline = loop {
-            if self.left == 0 {
+        let first_candidate = self.candidates.len();
+        let mut first_answered = loop {
+            if self.unexplained == 0 {
                 return true;
             }
-            let deadline = self.gather(first);
-            let Some(&op) = self.candidates[first..].iter().find(|&&op| self.can_place_at_once(op, &state))
+            let first_answered = self.push_candidates(first_candidate);
+            let Some(&op) =
+                self.candidates[first_candidate..].iter().find(|&&op| self.can_place_at_once(op, &state))
             else {
-                break deadline;
+                break first_answered;
             };
-            self.candidates.truncate(first);
+            self.candidates.truncate(first_candidate);
             self.execute(op);
             state = state.seen_by(&self.questions);
         };
-        let low = self.next[self.ops.len()];
-        let words = self.set.get(words_between(low, self.high)).unwrap_or_default();
-        if !self.memo.insert(self.hash ^ state.hash(), low, words, state.clone()) {
-            self.candidates.truncate(first);
+        let first_remaining = self.next[self.ops.len()];
+        let words = self.executed_bits.get(words_between(first_remaining, self.highest)).unwrap_or_default();
+        if !self.memo.insert(self.hash ^ state.hash(), first_remaining, words, state.clone()) {
+            self.candidates.truncate(first_candidate);
             return false;
         }
         // The operation that was answered first is the most urgent.
-        self.candidates[first..].sort_by_key(|&op| (self.ops[op as usize].returned_at(), op));
+        self.candidates[first_candidate..].sort_by_key(|&op| (self.ops[op as usize].returned_at(), op));
+        // At a dead end the frame gets no candidates, so the search backtracks from it at once.
         if state.is_unseen()
             && let Some(stuck) = self.stuck_at(&state)
         {
-            deadline = stuck;
-            self.candidates.truncate(first);
+            first_answered = stuck;
+            self.candidates.truncate(first_candidate);
         }
-        if self.ops.get(deadline as usize).is_some_and(|urgent| state.is_past(urgent)) {
-            self.candidates.truncate(first);
+        if self.ops.get(first_answered as usize).is_some_and(|urgent| state.is_past(urgent)) {
+            self.candidates.truncate(first_candidate);
         }
         let bytes = state.bytes();
-        self.remembered += bytes;
-        self.framed += bytes;
-        self.frames.push(Frame { state, trail: self.trail.len(), first, tried: 0, deadline });
+        self.memo_state_bytes += bytes;
+        self.frame_state_bytes += bytes;
+        self.frames.push(Frame { state, depth: self.trail.len(), first_candidate, tried: 0, first_answered });
         false
     }
 
@@ -252,128 +263,128 @@ impl<S: Object> Search<'_, S> {
         if state.only_looked(operation) {
             return after().is_some_and(|after| after == *state);
         }
-        let nobody_minds = state.is_unseen() && self.questions.only_read();
+        let is_value_irrelevant = state.is_unseen() && self.questions.only_read();
         // True if `op` is a write or a delete whose result no remaining operation can observe.
-        let replaces = || {
+        let writes_unobserved_value = || {
             operation.call.replaces()
                 && after().is_some_and(|after| after.seen_by(&self.questions).is_unseen())
         };
-        nobody_minds && (self.questions.never_show(op) || replaces())
+        is_value_irrelevant && (self.questions.never_show(op) || writes_unobserved_value())
     }
 
     /// Detects a dead end at the state `unseen`, whose value no remaining operation can observe. Returns the remaining `op` with the
     /// earliest answer that does not fit this state. Returns none if there is no such operation, or if a write or a delete that could
     /// replace the value was called by the time of that answer.
     fn stuck_at(&self, unseen: &S) -> Option<u32> {
-        let ring = self.ops.len() as u32;
-        let (mut stuck, mut until) = (None, u64::MAX);
-        let mut op = self.next[ring as usize];
-        while op != ring && self.ops[op as usize].called <= until {
+        let head = self.ops.len() as u32;
+        let (mut stuck, mut earliest_answer) = (None, u64::MAX);
+        let mut op = self.next[head as usize];
+        while op != head && self.ops[op as usize].called <= earliest_answer {
             let operation = self.ops[op as usize];
             if operation.call.replaces() {
                 return None;
             }
-            if operation.returned_at() < until && unseen.step(operation).is_none() {
-                (stuck, until) = (Some(op), operation.returned_at());
+            if operation.returned_at() < earliest_answer && unseen.step(operation).is_none() {
+                (stuck, earliest_answer) = (Some(op), operation.returned_at());
             }
             op = self.next[op as usize];
         }
         stuck
     }
 
-    /// Appends to `candidates`, whose length must be `first`, the remaining operations that may come next: those that were called no later
-    /// than the earliest remaining answer. Returns the `op` with that earliest answer.
-    fn gather(&mut self, first: usize) -> u32 {
-        let ring = self.ops.len() as u32;
-        let (mut deadline, mut until) = (ring, u64::MAX);
-        let mut op = self.next[ring as usize];
-        while op != ring && self.ops[op as usize].called <= until {
+    /// Appends to `candidates`, whose length must be `first_candidate`, the remaining operations that may come next: those that were
+    /// called no later than the earliest remaining answer. Returns the `op` with that earliest answer.
+    fn push_candidates(&mut self, first_candidate: usize) -> u32 {
+        let head = self.ops.len() as u32;
+        let (mut first_answered, mut earliest_answer) = (head, u64::MAX);
+        let mut op = self.next[head as usize];
+        while op != head && self.ops[op as usize].called <= earliest_answer {
             let returned = self.ops[op as usize].returned_at();
-            if returned < until || deadline == ring {
-                (deadline, until) = (op, returned);
+            if returned < earliest_answer || first_answered == head {
+                (first_answered, earliest_answer) = (op, returned);
             }
             self.candidates.push(op);
             op = self.next[op as usize];
         }
         // The loop may have added operations that were called after the first answer. They are removed here.
         let ops = &self.ops;
-        let mut kept = first;
-        for place in first..self.candidates.len() {
-            let op = self.candidates[place];
-            if ops[op as usize].called <= until {
+        let mut kept = first_candidate;
+        for index in first_candidate..self.candidates.len() {
+            let op = self.candidates[index];
+            if ops[op as usize].called <= earliest_answer {
                 self.candidates[kept] = op;
                 kept += 1;
             }
         }
         self.candidates.truncate(kept);
-        deadline
+        first_answered
     }
 
     /// Appends an operation to the order, and removes it from the remaining ones.
     fn execute(&mut self, op: u32) {
-        let (next, before) = (self.next[op as usize], self.before[op as usize]);
-        self.next[before as usize] = next;
-        self.before[next as usize] = before;
-        self.set[op as usize / 64] |= 1 << (op % 64);
+        let (next, previous) = (self.next[op as usize], self.previous[op as usize]);
+        self.next[previous as usize] = next;
+        self.previous[next as usize] = previous;
+        self.executed_bits[op as usize / 64] |= 1 << (op % 64);
         self.questions.executed(op, true);
-        self.hash = self.hash.wrapping_add(scattered(op));
-        self.trail.push((op, self.high));
-        self.high = self.high.max(op);
-        self.left -= usize::from(self.ops[op as usize].is_answered_by(self.until));
+        self.hash = self.hash.wrapping_add(op_hash(op));
+        self.trail.push((op, self.highest));
+        self.highest = self.highest.max(op);
+        self.unexplained -= usize::from(self.ops[op as usize].is_answered_by(self.until));
     }
 
-    /// Takes back the most recently executed operations until only `trail` of them are left.
-    fn undo(&mut self, trail: usize) {
-        while self.trail.len() > trail {
-            let Some((op, high)) = self.trail.pop() else { return };
-            let (next, before) = (self.next[op as usize], self.before[op as usize]);
-            self.next[before as usize] = op;
-            self.before[next as usize] = op;
-            self.set[op as usize / 64] &= !(1 << (op % 64));
+    /// Takes back the most recently executed operations until only `depth` of them are left.
+    fn undo(&mut self, depth: usize) {
+        while self.trail.len() > depth {
+            let Some((op, highest)) = self.trail.pop() else { return };
+            let (next, previous) = (self.next[op as usize], self.previous[op as usize]);
+            self.next[previous as usize] = op;
+            self.previous[next as usize] = op;
+            self.executed_bits[op as usize / 64] &= !(1 << (op % 64));
             self.questions.executed(op, false);
-            self.hash = self.hash.wrapping_sub(scattered(op));
-            self.high = high;
-            self.left += usize::from(self.ops[op as usize].is_answered_by(self.until));
+            self.hash = self.hash.wrapping_sub(op_hash(op));
+            self.highest = highest;
+            self.unexplained += usize::from(self.ops[op as usize].is_answered_by(self.until));
         }
     }
 
     /// Backtracks: pops the top frame, which has nothing left to try, and undoes the operations since the frame before it.
     /// Records the dead end in `furthest` if no earlier one got further, so that a failure can be explained.
-    fn leave(&mut self) {
+    fn backtrack(&mut self) {
         let Some(frame) = self.frames.pop() else { return };
-        self.framed = self.framed.saturating_sub(frame.state.bytes());
-        self.candidates.truncate(frame.first);
-        self.undo(frame.trail);
-        let reached = (self.ops[frame.deadline as usize].returned_at(), frame.trail);
+        self.frame_state_bytes = self.frame_state_bytes.saturating_sub(frame.state.bytes());
+        self.candidates.truncate(frame.first_candidate);
+        self.undo(frame.depth);
+        let reached = (self.ops[frame.first_answered as usize].returned_at(), frame.depth);
         let mut furthest = match self.furthest.take() {
             Some(best) if best.reached >= reached => best,
-            _ => Furthest { blamed: frame.deadline, reached, partial: Vec::new() },
+            _ => Furthest { blamed: frame.first_answered, reached, partial: Vec::new() },
         };
-        if furthest.reached == reached && furthest.partial.len() < PARTIALS {
-            furthest.partial.push(self.explained(reached.0));
+        if furthest.reached == reached && furthest.partial.len() < MAX_PARTIAL_ORDERS {
+            furthest.partial.push(self.partial_order(reached.0));
         }
         self.furthest = Some(furthest);
         // The frame before it continues from its own state.
-        let trail = self.frames.last().map_or(0, |frame| frame.trail);
-        self.undo(trail);
+        let depth = self.frames.last().map_or(0, |frame| frame.depth);
+        self.undo(depth);
     }
 
     /// Returns a partial order as a list of `op`s: the executed operations, then the remaining ones that were answered before the time
     /// `until`, sorted by the time of the answer.
-    fn explained(&self, until: u64) -> Vec<u32> {
+    fn partial_order(&self, until: u64) -> Vec<u32> {
         let mut order: Vec<u32> = self.trail.iter().map(|&(op, _)| op).collect();
         let executed = order.len();
-        let at = |op: u32| self.ops[op as usize].returned_at();
-        let ring = self.ops.len() as u32;
-        let remaining = core::iter::successors(Some(ring), |&op| Some(self.next[op as usize])).skip(1);
-        let called = remaining.take_while(|&op| op != ring && self.ops[op as usize].called < until);
-        order.extend(called.filter(|&op| at(op) < until));
-        order[executed..].sort_by_key(|&op| at(op));
+        let answered_at = |op: u32| self.ops[op as usize].returned_at();
+        let head = self.ops.len() as u32;
+        let remaining = core::iter::successors(Some(head), |&op| Some(self.next[op as usize])).skip(1);
+        let called = remaining.take_while(|&op| op != head && self.ops[op as usize].called < until);
+        order.extend(called.filter(|&op| answered_at(op) < until));
+        order[executed..].sort_by_key(|&op| answered_at(op));
         order
     }
 
     /// Returns the order of the executed operations, as places in the history.
-    fn found(&self) -> Found {
+    fn found_order(&self) -> Found {
         Found::Order(self.trail.iter().map(|&(op, _)| self.places[op as usize]).collect())
     }
 
@@ -406,7 +417,7 @@ fn pass<S: Object>(operation: &Operation, after: &S) -> usize {
 }
 
 /// Returns a well-mixed number for an operation. Sets are hashed as the sum of these numbers.
-fn scattered(op: u32) -> u64 {
+fn op_hash(op: u32) -> u64 {
     let mut number = Fingerprint::default();
     number.word(u64::from(op));
     number.value()

@@ -28,9 +28,10 @@ pub(super) fn judge(history: &[Operation], places: &[u32], initial: &Value) -> O
     if initial.is_none() {
         return Some(Traceable::new(history, places.to_vec())?.judge());
     }
-    // The initial value is a write before everything else, which the verdict does not mention.
+    // The initial value is a write before everything else, which the verdict does not mention. It happens at time 0, so all
+    // other times are shifted by 1.
     let call = Call::Write(initial.clone());
-    let mut longer =
+    let mut with_initial =
         vec![Operation { process: 0, key: None, call, called: 0, returned: Some((0, Reply::Done)) }];
     for &place in places {
         let mut operation = history[place as usize].clone();
@@ -38,9 +39,9 @@ pub(super) fn judge(history: &[Operation], places: &[u32], initial: &Value) -> O
         if let Some((at, _)) = &mut operation.returned {
             *at = at.checked_add(1)?;
         }
-        longer.push(operation);
+        with_initial.push(operation);
     }
-    let mut traceable = Traceable::new(&longer, (0..longer.len() as u32).collect())?;
+    let mut traceable = Traceable::new(&with_initial, (0..with_initial.len() as u32).collect())?;
     traceable.places = [&[NEVER], places].concat();
     Some(traceable.judge())
 }
@@ -53,18 +54,20 @@ struct Traceable<'a> {
     places: Vec<u32>,
     /// The answered operations, in the order of their answers.
     answered: Vec<u32>,
-    /// For each operation, the place of its answer in that order.
-    answer: Vec<u32>,
+    /// For each operation, the number of its answer in that order.
+    answer_number: Vec<u32>,
     /// For each write and append, the first answer in which it was seen.
-    seen: Vec<u32>,
+    first_seen: Vec<u32>,
     /// For each operation, the append that followed it. The last entry is for the empty object.
     next: Vec<Option<u32>>,
     /// For each operation, the reads that saw its result. The last entry is for the empty object.
     reads: Vec<Vec<u32>>,
     /// The number of answers, from the first, that do not contradict each other.
-    agree: u32,
+    consistent_answers: u32,
 }
 
+/// Stands for a missing number: the answer of an operation that has none, the `first_seen` of a text that no read saw, or the place of
+/// the write that is added for the initial value.
 const NEVER: u32 = u32::MAX;
 
 impl<'a> Traceable<'a> {
@@ -76,35 +79,35 @@ impl<'a> Traceable<'a> {
         let mut answered: Vec<u32> = (0..ops.len() as u32).collect();
         answered.retain(|&op| ops[op as usize].returned.is_some());
         answered.sort_by_key(|&op| ops[op as usize].returned_at());
-        let mut answer = vec![NEVER; ops.len()];
-        (0..).zip(&answered).for_each(|(at, &op)| answer[op as usize] = at);
+        let mut answer_number = vec![NEVER; ops.len()];
+        (0..).zip(&answered).for_each(|(at, &op)| answer_number[op as usize] = at);
         let mut traceable = Traceable {
-            agree: answered.len() as u32,
-            seen: vec![NEVER; ops.len()],
+            consistent_answers: answered.len() as u32,
+            first_seen: vec![NEVER; ops.len()],
             next: vec![None; ops.len() + 1],
             reads: vec![Vec::new(); ops.len() + 1],
             ops,
             places,
             answered,
-            answer,
+            answer_number,
         };
         traceable.trace(&texts)?;
         Some(traceable)
     }
 
     /// Finds for each read the write or append whose result it saw, and stores that in `reads`. Goes through the answers in order; at the
-    /// first impossible one it sets `agree` and stops. Returns none if the history turns out not to be traceable.
+    /// first impossible one it sets `consistent_answers` and stops. Returns none if the history turns out not to be traceable.
     fn trace(&mut self, texts: &Texts<'_>) -> Option<()> {
-        for (at, op) in (0..).zip(self.answered.clone()) {
+        for (number, op) in (0..).zip(self.answered.clone()) {
             let text = match (&self.ops[op as usize].call, self.ops[op as usize].reply()) {
                 (Call::Read, Some(Reply::Value(value))) => value.as_ref().map_or("", |text| text.as_str()),
                 (Call::Read, _) => return None,
                 _ => continue,
             };
-            match self.follow(text, at, texts)? {
-                Some(left_by) => self.reads[left_by as usize].push(op),
+            match self.trace_text(text, number, texts)? {
+                Some(last_writer) => self.reads[last_writer as usize].push(op),
                 None => {
-                    self.agree = at;
+                    self.consistent_answers = number;
                     break;
                 }
             }
@@ -113,12 +116,12 @@ impl<'a> Traceable<'a> {
         Some(())
     }
 
-    /// Splits `text`, which the answer number `at` returned, into a write and appends, and records them in `next` and `seen`.
+    /// Splits `text`, which the answer number `number` returned, into a write and appends, and records them in `next` and `first_seen`.
     /// Returns the last of them, or `ops.len()` for the empty text. Returns `Some(None)` if the operations cannot have built the text or it
     /// contradicts earlier reads, and `None` if it may have been built in several ways.
-    fn follow(&mut self, text: &str, at: u32, texts: &Texts<'_>) -> Option<Option<u32>> {
-        let nothing = self.ops.len() as u32;
-        let (mut last, mut rest) = (nothing, text);
+    fn trace_text(&mut self, text: &str, number: u32, texts: &Texts<'_>) -> Option<Option<u32>> {
+        let empty_object = self.ops.len() as u32;
+        let (mut last, mut rest) = (empty_object, text);
         while !rest.is_empty() {
             let next = self.next[last as usize];
             if let Some(next) = next
@@ -127,34 +130,38 @@ impl<'a> Traceable<'a> {
                 (last, rest) = (next, after);
                 continue;
             }
-            let Some((op, after)) = texts.first_in(rest)? else { return Some(None) };
-            let is_new = self.seen[op as usize] == NEVER;
-            match self.ops[op as usize].call.replaces() {
-                true if last == nothing => {}
+            let Some((op, after)) = texts.split_first(rest)? else { return Some(None) };
+            let is_new = self.first_seen[op as usize] == NEVER;
+            let is_write = self.ops[op as usize].call.replaces();
+            match is_write {
+                // A write can only be the first part of a text.
+                true if last == empty_object => {}
+                // An append has only one predecessor, and only one append follows each operation.
                 false if is_new && next.is_none() => self.next[last as usize] = Some(op),
                 _ => return Some(None),
             }
             if is_new {
-                self.seen[op as usize] = at;
+                self.first_seen[op as usize] = number;
             }
             (last, rest) = (op, after);
         }
         Some(Some(last))
     }
 
-    /// Returns the `op`s in an order that explains the first `answers` answers; none if no order does.
-    fn order(&self, answers: u32) -> Option<Vec<u32>> {
-        if answers > self.agree {
+    /// Returns the `op`s in an order that explains the first `answer_count` answers; none if no order does.
+    fn order(&self, answer_count: u32) -> Option<Vec<u32>> {
+        if answer_count > self.consistent_answers {
             return None;
         }
-        // True if the operation's answer is among the first `answers`.
-        let is_known = |op: u32| self.answer[op as usize] < answers;
+        // True if the operation's answer is among the first `answer_count`.
+        let is_known = |op: u32| self.answer_number[op as usize] < answer_count;
+        // Each write that a read saw begins an era. An answered write or append that no read saw is an era by itself.
         let mut eras = Vec::new();
         for op in 0..self.ops.len() as u32 {
             let call = &self.ops[op as usize].call;
-            if self.seen[op as usize] < answers {
+            if self.first_seen[op as usize] < answer_count {
                 if call.replaces() {
-                    eras.push(self.era(op, answers));
+                    eras.push(self.era(op, answer_count));
                 }
             } else if is_known(op) && !call.is_read() {
                 eras.push(vec![op]);
@@ -168,7 +175,7 @@ impl<'a> Traceable<'a> {
             let last_call = era.iter().map(|&op| called(op)).max().unwrap_or_default();
             u128::from(first_answer) + u128::from(last_call)
         });
-        let mut order = self.era(self.ops.len() as u32, answers);
+        let mut order = self.era(self.ops.len() as u32, answer_count);
         order.extend(eras.into_iter().flatten());
         let mut last_call = 0;
         // Goes along the order. False for an operation that was answered before an earlier one in the order was called.
@@ -179,15 +186,20 @@ impl<'a> Traceable<'a> {
         order.iter().all(in_time).then_some(order)
     }
 
-    /// Returns the `op`s of the era that begins with the write `first`, in order, as far as the first `answers` answers show them.
-    /// For the era before any write, `first` is `ops.len()`.
-    fn era(&self, first: u32, answers: u32) -> Vec<u32> {
+    /// Returns the `op`s of the era that begins with `write`, in order, as far as the first `answer_count` answers show them.
+    /// For the era before any write, `write` is `ops.len()`.
+    fn era(&self, write: u32, answer_count: u32) -> Vec<u32> {
         let mut era = Vec::new();
-        let mut op = Some(first);
-        while let Some(at) = op {
-            era.extend((at != self.ops.len() as u32).then_some(at));
-            era.extend(self.reads[at as usize].iter().filter(|&&read| self.answer[read as usize] < answers));
-            op = self.next[at as usize].filter(|&next| self.seen[next as usize] < answers);
+        let mut next_writer = Some(write);
+        while let Some(writer) = next_writer {
+            era.extend((writer != self.ops.len() as u32).then_some(writer));
+            era.extend(
+                self.reads[writer as usize]
+                    .iter()
+                    .filter(|&&read| self.answer_number[read as usize] < answer_count),
+            );
+            next_writer =
+                self.next[writer as usize].filter(|&next| self.first_seen[next as usize] < answer_count);
         }
         era
     }
@@ -202,7 +214,7 @@ impl<'a> Traceable<'a> {
             return Found::Order(in_history(order));
         }
         // True if some order explains all answers up to and including that of `op`.
-        let is_explained = |&op: &u32| self.order(self.answer[op as usize] + 1).is_some();
+        let is_explained = |&op: &u32| self.order(self.answer_number[op as usize] + 1).is_some();
         let explained = self.answered.partition_point(is_explained);
         let partial: Vec<u32> = in_history(self.order(explained as u32).unwrap_or_default());
         // Other operations may have been answered at the same time as the first one that is not explained.
@@ -252,14 +264,15 @@ impl<'a> Texts<'a> {
         // A register has no appends, so only equal texts can be confused.
         let appends = ops.iter().any(|operation| matches!(operation.call, Call::Append(_)));
         // True if a read could confuse the two texts. `first` sorts before `second`, or equals it.
-        let alike = |first: &str, second: &str| first == second || appends && second.starts_with(first);
-        let mut first = 0;
-        for place in 1..texts.len() {
-            if alike(texts[first].text, texts[place].text) {
-                texts[first].is_ambiguous = true;
-                texts[place].is_ambiguous = true;
+        let can_be_confused =
+            |first: &str, second: &str| first == second || appends && second.starts_with(first);
+        let mut group_start = 0;
+        for index in 1..texts.len() {
+            if can_be_confused(texts[group_start].text, texts[index].text) {
+                texts[group_start].is_ambiguous = true;
+                texts[index].is_ambiguous = true;
             } else {
-                first = place;
+                group_start = index;
             }
         }
         Some(Texts(texts))
@@ -267,7 +280,7 @@ impl<'a> Texts<'a> {
 
     /// Finds the write or append whose text is a prefix of `text`, and returns its `op` and the rest of `text`.
     /// Returns `Some(None)` if there is no such operation, and `None` if several operations could be meant.
-    fn first_in<'t>(&self, text: &'t str) -> Option<Option<(u32, &'t str)>> {
+    fn split_first<'t>(&self, text: &'t str) -> Option<Option<(u32, &'t str)>> {
         // This is the last written text that does not sort after `text`. If `text` begins with another written text, then
         // this one begins with that text too, and is ambiguous.
         let after = self.0.partition_point(|written| written.text <= text);

@@ -15,22 +15,22 @@ use alloc::vec::Vec;
 
 /// What a key can hold, as far as the answers tell: sorted, without repetitions and never empty.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Versions(Vec<Held>);
+pub(super) struct Versions(Vec<KeyState>);
 
 /// A value and its version. A key without a value has version 0.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-struct Held {
+struct KeyState {
     version: u64,
     value: Value,
     /// The puts that can still be done late: the version that each named, and its value. Sorted, without repetitions.
     late: Vec<(u64, Value)>,
 }
 
-impl Held {
+impl KeyState {
     /// Returns the two states that may follow a call with this answer: with the put done, and with nothing done.
     /// Each is none if impossible.
-    fn after(&self, call: &Call, reply: Option<&Reply>) -> [Option<Held>; 2] {
-        let (can_be_done, can_be_left) = match (call, reply) {
+    fn successors(&self, call: &Call, reply: Option<&Reply>) -> [Option<KeyState>; 2] {
+        let (can_be_done, can_be_unchanged) = match (call, reply) {
             (Call::Read, None) => (false, true),
             (Call::Read, Some(Reply::Value(None))) => (false, self.version == 0),
             (Call::Read, Some(Reply::Versioned(value, version))) => {
@@ -42,7 +42,7 @@ impl Held {
                     Some(Reply::Done) => (matches, false),
                     Some(Reply::Refused) => (false, !matches),
                     Some(Reply::Value(None)) => (false, !matches && self.version == 0),
-                    // Only a put that was refused once is answered so.
+                    // `Maybe` means that a repeated put was refused: an earlier copy was done, or the version did not match.
                     Some(Reply::Maybe) => (matches, !matches),
                     None => (matches, true),
                     Some(_) => (false, false),
@@ -50,28 +50,28 @@ impl Held {
             }
             _ => (false, false),
         };
-        let Call::Put(value, version) = call else { return [None, can_be_left.then(|| self.clone())] };
-        let mut left = self.clone();
+        let Call::Put(value, version) = call else { return [None, can_be_unchanged.then(|| self.clone())] };
+        let mut unchanged = self.clone();
         if reply == Some(&Reply::Maybe) && self.version < *version {
-            left.late.push((*version, value.clone()));
-            left.late.sort_unstable();
-            left.late.dedup();
+            unchanged.late.push((*version, value.clone()));
+            unchanged.late.sort_unstable();
+            unchanged.late.dedup();
         }
-        [can_be_done.then(|| self.replaced(value)), can_be_left.then_some(left)]
+        [can_be_done.then(|| self.after_put(value)), can_be_unchanged.then_some(unchanged)]
     }
 
     /// Returns the state after a successful put of `value`: the version is one higher, and late puts that name an older one are dropped.
-    fn replaced(&self, value: &Value) -> Held {
+    fn after_put(&self, value: &Value) -> KeyState {
         let version = self.version.saturating_add(1);
         let late = self.late.iter().filter(|(named, _)| *named >= version).cloned().collect();
-        Held { version, value: value.clone(), late }
+        KeyState { version, value: value.clone(), late }
     }
 }
 
 impl Versions {
     /// Creates the state of a key that does not exist yet: version 0, and no value.
     pub(super) fn new() -> Self {
-        Versions([Held { version: 0, value: None, late: Vec::new() }].into())
+        Versions([KeyState { version: 0, value: None, late: Vec::new() }].into())
     }
 }
 
@@ -80,33 +80,35 @@ impl Object for Versions {
     /// none if the answer fits no state.
     fn step(&self, operation: &Operation) -> Option<Self> {
         let (call, reply) = (&operation.call, operation.reply());
-        let mut after: Vec<Held> = self.0.iter().flat_map(|held| held.after(call, reply)).flatten().collect();
-        let mut place = 0;
-        while let Some(held) = after.get(place) {
-            let due = held.late.iter().filter(|(named, _)| *named == held.version);
-            let done: Vec<Held> = due.map(|(_, value)| held.replaced(value)).collect();
-            // Many chains of late puts lead to the same place.
-            for held in done {
-                if !after.contains(&held) {
-                    after.push(held);
+        let mut states: Vec<KeyState> =
+            self.0.iter().flat_map(|state| state.successors(call, reply)).flatten().collect();
+        // Adds every state that a late put leads to. The list grows during the loop, so chains of late puts are followed too.
+        let mut index = 0;
+        while let Some(state) = states.get(index) {
+            let due = state.late.iter().filter(|(named, _)| *named == state.version);
+            let done: Vec<KeyState> = due.map(|(_, value)| state.after_put(value)).collect();
+            // Many chains of late puts lead to the same state.
+            for state in done {
+                if !states.contains(&state) {
+                    states.push(state);
                 }
             }
-            place += 1;
+            index += 1;
         }
-        after.sort_unstable();
-        after.dedup();
-        (!after.is_empty()).then_some(Versions(after))
+        states.sort_unstable();
+        states.dedup();
+        (!states.is_empty()).then_some(Versions(states))
     }
 
     /// Estimates the bytes that this state has allocated, for the search's memory limit.
     fn bytes(&self) -> usize {
-        self.0.capacity() * size_of::<Held>()
+        self.0.capacity() * size_of::<KeyState>()
             + self.0.iter().map(|held| size_of_val(&held.late[..])).sum::<usize>()
     }
 
     fn hash(&self) -> u64 {
         let mut hash = Fingerprint::default();
-        for Held { version, value, late } in &self.0 {
+        for KeyState { version, value, late } in &self.0 {
             for (version, value) in
                 core::iter::once((version, value)).chain(late.iter().map(|(v, value)| (v, value)))
             {
@@ -120,11 +122,11 @@ impl Object for Versions {
     /// Returns one text with everything that the key can hold, such as `nil or a (version 1)`.
     fn held(&self) -> Vec<Value> {
         // Describes one possible state.
-        let one = |Held { version, value, .. }: &Held| match value {
+        let describe = |KeyState { version, value, .. }: &KeyState| match value {
             None => "nil".into(),
             Some(value) => format!("{value} (version {version})"),
         };
-        let all = self.0.iter().map(one).collect::<Vec<_>>().join(" or ");
+        let all = self.0.iter().map(describe).collect::<Vec<_>>().join(" or ");
         [Some(all.as_str().into())].into()
     }
 }

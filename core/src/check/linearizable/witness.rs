@@ -30,32 +30,32 @@ pub enum Flaw {
 /// The first flaw.
 pub fn explains(history: &[Operation], model: Model, order: &[u32]) -> Result<(), Flaw> {
     match model {
-        Model::Register | Model::KeyValue | Model::Own => look(&Cell::Holds(None), history, order),
-        Model::Versions => look(&Versions::new(), history, order),
-        Model::Lock => look(&Lock(false), history, order),
-        Model::Etcd => look(&Store::new(history.iter(), u64::MAX), history, order),
-        _ => look(&Collection::new(model), history, order),
+        Model::Register | Model::KeyValue | Model::Own => check_order(&Cell::Holds(None), history, order),
+        Model::Versions => check_order(&Versions::new(), history, order),
+        Model::Lock => check_order(&Lock(false), history, order),
+        Model::Etcd => check_order(&Store::new(history.iter(), u64::MAX), history, order),
+        _ => check_order(&Collection::new(model), history, order),
     }
 }
 
 /// Executes `order` on one object for each key, which starts as `initial`, and returns the first flaw.
-fn look<S: Object>(initial: &S, history: &[Operation], order: &[u32]) -> Result<(), Flaw> {
+fn check_order<S: Object>(initial: &S, history: &[Operation], order: &[u32]) -> Result<(), Flaw> {
     let mut objects: BTreeMap<&Value, Option<S>> = BTreeMap::new();
     let mut seen = BTreeSet::new();
     let mut last_call = 0;
-    for &place in order {
+    for &index in order {
         let operation =
-            history.get(place as usize).filter(|_| seen.insert(place)).ok_or(Flaw::Twice(place))?;
+            history.get(index as usize).filter(|_| seen.insert(index)).ok_or(Flaw::Twice(index))?;
         last_call = last_call.max(operation.called);
         if operation.returned_at() < last_call {
-            return Err(Flaw::TooLate(place));
+            return Err(Flaw::TooLate(index));
         }
         let object = objects.entry(&operation.key).or_default();
         let before = object.take().unwrap_or_else(|| initial.clone());
-        *object = Some(before.into_next(operation).ok_or(Flaw::Answer(place))?);
+        *object = Some(before.into_next(operation).ok_or(Flaw::Answer(index))?);
     }
     // True for an operation that was answered but is not in the order.
     let missing =
-        |(place, operation): &(u32, &Operation)| operation.returned.is_some() && !seen.contains(place);
-    (0..).zip(history).find(missing).map_or(Ok(()), |(place, _)| Err(Flaw::Missing(place)))
+        |(index, operation): &(u32, &Operation)| operation.returned.is_some() && !seen.contains(index);
+    (0..).zip(history).find(missing).map_or(Ok(()), |(index, _)| Err(Flaw::Missing(index)))
 }

@@ -104,10 +104,9 @@ impl Checker {
         // A coordinator that has taken over does not have the input texts.
         let with_texts = known.map_or(&job.job, |known| &known.job).clone();
         self.jobs.insert(job.id, JobView { job: with_texts, ..job.clone() });
-        // Comparing these counts is cheaper than comparing all tasks in every step.
-        // The counts that change when a task is completed or its output is lost.
-        let counted = |job: &JobView| (job.maps_completed, job.reduces_completed, job.lost);
-        if before.is_none_or(|before| counted(before) != counted(job)) {
+        // These counts change when a task is completed or its output is lost. Comparing them is cheaper than comparing all tasks.
+        let progress_counts = |job: &JobView| (job.maps_completed, job.reduces_completed, job.lost);
+        if before.is_none_or(|before| progress_counts(before) != progress_counts(job)) {
             for task in completed_in_step(heard, job) {
                 if !before.is_some_and(|before| is_completed(before, task)) {
                     self.check_files(coordinator, FileCheck::Task(job.id, task), store, verdicts);
@@ -152,15 +151,18 @@ impl Checker {
         }
     }
 
-    /// Checks that a coordinator that takes over knows of every completed task. `was` is the job before the takeover, and `is` after it.
+    /// Checks that a coordinator that takes over knows of every completed task. `before` and `after` are the job around the takeover.
     /// Checks nothing if they differ in how much output was lost.
-    fn check_takeover(coordinator: NodeId, was: &JobView, is: &JobView, verdicts: &mut Verdicts) {
-        if was.lost != is.lost {
+    fn check_takeover(coordinator: NodeId, before: &JobView, after: &JobView, verdicts: &mut Verdicts) {
+        if before.lost != after.lost {
             return;
         }
-        if let Some(task) = completed(was).find(|&task| !is_completed(is, task)) {
+        if let Some(task) = completed(before).find(|&task| !is_completed(after, task)) {
             verdicts.broken(Property::NoTaskForgotten, &[coordinator], || {
-                format!("{task} of {} was completed, and the coordinator that took over does not know", is.id)
+                format!(
+                    "{task} of {} was completed, and the coordinator that took over does not know",
+                    after.id
+                )
             });
         }
     }
@@ -181,7 +183,7 @@ impl Checker {
         }
         verdicts.broken(Property::TaskCommittedOnce, &[store], || {
             // Describes a file by its size, for the message.
-            let told = |file: Option<&StoredFile>| match file {
+            let describe_size = |file: Option<&StoredFile>| match file {
                 Some(file) => format!("{} bytes", file.len()),
                 None => "no such file".into(),
             };
@@ -189,8 +191,8 @@ impl Checker {
                 "{} changed after {task} of {} was completed: it was {} and is {}",
                 name.file,
                 name.job,
-                told(was),
-                told(is)
+                describe_size(was),
+                describe_size(is)
             )
         });
     }
@@ -220,6 +222,7 @@ impl Checker {
         if task.phase == Phase::Map && self.disks == Disks::Local {
             return;
         }
+        // A map task writes one file for each reduce task, and a reduce task writes one file.
         let parts = if task.phase == Phase::Map { job.job.reduce_tasks() } else { 1 };
         let mut names = (0..parts).map(|part| FileName { job: id, file: File::of(task, part) });
         if let Some(name) = names.find(|name| store.files.get(name).is_none()) {
@@ -234,7 +237,7 @@ impl Checker {
     fn check_failure(&self, node: NodeId, id: JobId, verdicts: &mut Verdicts) {
         // The job as it was submitted: a coordinator that has taken over does not have the input texts.
         let Some(job) = self.jobs.get(&id) else { return };
-        if job.job.spec().app.code().is_none() && self.expected(job).is_ok() {
+        if job.job.spec().app.code().is_none() && self.sequential_result(job).is_ok() {
             verdicts.broken(Property::OutputEqualsSequential, &[node], || {
                 format!("{id} has failed, and a sequential run of it does not")
             });
@@ -242,7 +245,7 @@ impl Checker {
     }
 
     /// Returns what a sequential run of a job gives. Each job is run only once.
-    fn expected(&self, job: &JobView) -> Expected {
+    fn sequential_result(&self, job: &JobView) -> Expected {
         let mut cache = self.sequential.borrow_mut();
         let hash = job.job.hash();
         let run = || Rc::new(sequential::run(&job.job, &self.engine));
@@ -258,7 +261,7 @@ impl Checker {
         let texts: Vec<String> = store.outputs(id).map(|(_, file)| file.text()).collect();
         let mut lines: Vec<&str> = texts.iter().flat_map(|text| text.lines()).collect();
         lines.sort_unstable();
-        let expected = self.expected(job);
+        let expected = self.sequential_result(job);
         let (expected, counters) = match &*expected {
             Ok(Sequential { lines, counters }) => (lines, counters),
             Err(failure) => {
@@ -271,8 +274,9 @@ impl Checker {
         if job.counters.as_ref() != counters {
             verdicts.broken(Property::CountersEqualSequential, &[node], || {
                 let names = job.counters.iter().chain(counters.iter()).map(|(name, _)| name);
-                let parting = names.into_iter().find(|name| job.counters.get(name) != counters.get(name));
-                let name = parting.unwrap_or_default();
+                let first_difference =
+                    names.into_iter().find(|name| job.counters.get(name) != counters.get(name));
+                let name = first_difference.unwrap_or_default();
                 let (is, should) = (job.counters.get(name), counters.get(name));
                 format!("{id} has counted {is} of {name} and a sequential run counts {should}")
             });
@@ -282,14 +286,14 @@ impl Checker {
         self.equal.insert(id, equal);
         if !equal {
             verdicts.broken(Property::OutputEqualsSequential, &[node], || {
-                let parting = lines.iter().zip(expected).find(|(is, should)| *is != should);
-                let parting = parting.map_or(String::new(), |(is, should)| {
+                let first_difference = lines.iter().zip(expected).find(|(is, should)| *is != should);
+                let detail = first_difference.map_or(String::new(), |(is, should)| {
                     format!(
                         "; in the order of the alphabet they first part at `{is}`, where it has `{should}`"
                     )
                 });
                 format!(
-                    "the output of {id} has {} lines and a sequential run's has {}{parting}",
+                    "the output of {id} has {} lines and a sequential run's has {}{detail}",
                     lines.len(),
                     expected.len()
                 )

@@ -63,46 +63,47 @@ impl Run<'_> {
     /// updates the counters. Fails if the program fails, unless the job skips that record.
     fn map(&mut self, name: &str, text: &str) -> Result<(), Failure> {
         let records = self.spec.records.of(name, text);
-        let mut all = Emitted::default();
+        let mut emitted = Emitted::default();
         let skipped = match &self.spec.app {
             Program::Script { code } => {
                 let records: Vec<(&str, &str)> =
                     records.iter().map(|(key, value)| (&**key, *value)).collect();
-                let answer = self.ask(code, |skipping| Call::Map { records: &records, skipping })?;
-                all.pairs.clone_from(&answer.pairs);
-                answer.counters.iter().for_each(|(name, count)| all.counters.add(name, *count));
+                let answer = self.run_script(code, |skipping| Call::Map { records: &records, skipping })?;
+                emitted.pairs.clone_from(&answer.pairs);
+                answer.counters.iter().for_each(|(name, count)| emitted.counters.add(name, *count));
                 answer.skipped.len() as u64
             }
             program => {
                 let mut skipped = 0;
                 for (key, value) in &records {
-                    let mut one = Emitted::default();
-                    match program.map(key, value, &mut one) {
+                    let mut of_record = Emitted::default();
+                    match program.map(key, value, &mut of_record) {
                         Ok(()) => {
-                            all.pairs.append(&mut one.pairs);
-                            all.counters.merge(&one.counters);
+                            emitted.pairs.append(&mut of_record.pairs);
+                            emitted.counters.merge(&of_record.counters);
                         }
                         Err(_) if self.spec.skip_bad_records => skipped += 1,
-                        Err(why) => return Err(complaint(why)),
+                        Err(why) => return Err(thrown_failure(why)),
                     }
                 }
                 skipped
             }
         };
-        self.counters.merge(&all.counters);
-        let (pairs, records) = (all.pairs.len() as u64, records.len() as u64);
-        let mut keys: Vec<&str> = all.pairs.iter().map(|(key, _)| &**key).collect();
+        self.counters.merge(&emitted.counters);
+        let (pairs, records) = (emitted.pairs.len() as u64, records.len() as u64);
+        let mut keys: Vec<&str> = emitted.pairs.iter().map(|(key, _)| &**key).collect();
         keys.sort_unstable();
         keys.dedup();
-        let left = if self.combines()? { keys.len() as u64 } else { pairs };
+        // A combiner leaves one pair for each key.
+        let pairs_for_reduce = if self.combines()? { keys.len() as u64 } else { pairs };
         self.counters.add(Counters::MAP_RECORDS, records - skipped);
         self.counters.add(Counters::SKIPPED, skipped);
         self.counters.add(Counters::MAP_PAIRS, pairs);
-        self.counters.add(Counters::REDUCE_PAIRS, left);
+        self.counters.add(Counters::REDUCE_PAIRS, pairs_for_reduce);
         if self.combines()? {
-            self.counters.add(Counters::COMBINED_PAIRS, left);
+            self.counters.add(Counters::COMBINED_PAIRS, pairs_for_reduce);
         }
-        for (key, value) in all.pairs {
+        for (key, value) in emitted.pairs {
             self.gathered.entry(key).or_default().push(value);
         }
         Ok(())
@@ -110,7 +111,7 @@ impl Run<'_> {
 
     /// Runs the user's `code` exactly as tasks do, so that their cached answers are reused. `call` builds the request; its argument says
     /// whether to skip bad records. That is false at first, and true in a second attempt if a record fails and the job allows skipping.
-    fn ask<'a>(&self, code: &Bytes, call: impl Fn(bool) -> Call<'a>) -> Result<Rc<Answer>, Failure> {
+    fn run_script<'a>(&self, code: &Bytes, call: impl Fn(bool) -> Call<'a>) -> Result<Rc<Answer>, Failure> {
         match self.engine.ask(code, &call(false)) {
             Err(failure) if self.spec.skip_bad_records && failure.kind.is_of_a_record() => {
                 self.engine.ask(code, &call(true))
@@ -137,29 +138,30 @@ impl Run<'_> {
         }
         let (texts, skipped) = match &self.spec.app {
             Program::Script { code } => {
-                let answer = self.ask(code, |skipping| Call::Reduce { groups: &groups, skipping })?;
+                let answer = self.run_script(code, |skipping| Call::Reduce { groups: &groups, skipping })?;
                 answer.counters.iter().for_each(|(name, count)| self.counters.add(name, *count));
                 (answer.texts.clone(), answer.skipped.clone())
             }
             program => {
                 let (mut texts, mut skipped) = (Vec::new(), Vec::new());
-                for (place, (key, values)) in (0..).zip(&groups) {
+                for (index, (key, values)) in (0..).zip(&groups) {
                     match program.reduce(key, values) {
                         Ok(text) => texts.push(text),
-                        Err(_) if self.spec.skip_bad_records => skipped.push(place),
-                        Err(why) => return Err(complaint(why)),
+                        Err(_) if self.spec.skip_bad_records => skipped.push(index),
+                        Err(why) => return Err(thrown_failure(why)),
                     }
                 }
                 (texts, skipped)
             }
         };
-        let kept = (0u32..).zip(&groups).filter(|(place, _)| !skipped.contains(place));
-        let kept = kept.zip(&texts).map(|((_, (key, _)), text)| format!("{key} {text}"));
-        let kept: Vec<String> = kept.collect();
-        self.counters.add(Counters::REDUCE_GROUPS, kept.len() as u64);
+        // `texts` has one result for each key that was not skipped.
+        let reduced = (0u32..).zip(&groups).filter(|(index, _)| !skipped.contains(index));
+        let keys = reduced.map(|(_, (key, _))| key);
+        let outputs: Vec<String> = keys.zip(&texts).map(|(key, text)| format!("{key} {text}")).collect();
+        self.counters.add(Counters::REDUCE_GROUPS, outputs.len() as u64);
         self.counters.add(Counters::SKIPPED, skipped.len() as u64);
         // The lines are sorted as `&str`, as elsewhere: another type would add one more sort function to the binary.
-        let mut lines: Vec<&str> = kept.iter().flat_map(|line| line.lines()).collect();
+        let mut lines: Vec<&str> = outputs.iter().flat_map(|line| line.lines()).collect();
         lines.sort_unstable();
         let lines = lines.into_iter().map(String::from).collect();
         Ok(Sequential { lines, counters: self.counters })
@@ -167,7 +169,7 @@ impl Run<'_> {
 }
 
 /// Wraps the error of a built-in program as a failure, as if a user's program had thrown it.
-fn complaint(why: &str) -> Failure {
+fn thrown_failure(why: &str) -> Failure {
     Failure::new(FailureKind::Thrown, why)
 }
 

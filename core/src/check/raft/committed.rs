@@ -35,7 +35,7 @@ impl<C: Command> Committed<C> {
                 self.log = entries;
             }
         } else {
-            self.late(term, entries);
+            self.record_earlier_term(term, entries);
         }
     }
 
@@ -56,7 +56,7 @@ impl<C: Command> Committed<C> {
 
     /// Records that `entries` were committed in a term before the latest, and drops the logs of later terms that are not longer.
     /// Does nothing if at least as much was already committed by that term.
-    fn late(&mut self, term: Term, entries: Log<C>) {
+    fn record_earlier_term(&mut self, term: Term, entries: Log<C>) {
         let last = entries.last_index();
         let up_to = (Bound::Unbounded, Bound::Included(term));
         if self.earlier.range(up_to).next_back().is_some_and(|(_, log)| log.last_index() >= last) {

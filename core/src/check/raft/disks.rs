@@ -9,7 +9,7 @@
 //! A *view* is a server's state in memory, and `Durable` is its state on disk. A *chain* is the hash of all entries up to an index.
 
 use super::super::{Property, Server, Verdicts};
-use super::{Durable, decide, logs};
+use super::{Durable, is_majority, logs};
 use crate::node::NodeId;
 use crate::protocols::raft::log::{Command, Index, Log, Term};
 use crate::protocols::raft::members::Members;
@@ -36,7 +36,7 @@ impl<'a, C> Disks<'a, C> {
 
 /// The parts of a saved state that are compared.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-struct State {
+struct Summary {
     term: Term,
     vote: Option<NodeId>,
     base_index: Index,
@@ -44,10 +44,10 @@ struct State {
     chain: u64,
 }
 
-impl State {
+impl Summary {
     /// Summarises a server's persistent state: its term, its vote, and the bounds and hash of its log.
-    fn of<C>(saved: &Durable<'_, C>) -> State {
-        State {
+    fn of<C>(saved: &Durable<'_, C>) -> Summary {
+        Summary {
             term: saved.current_term,
             vote: saved.voted_for,
             base_index: saved.log.base_index(),
@@ -61,9 +61,9 @@ impl State {
 #[derive(Clone, Debug, Default)]
 struct Disk {
     /// The state in the last completed write.
-    saved: State,
+    saved: Summary,
     /// The states in the writes that are not complete.
-    waiting: VecDeque<State>,
+    waiting: VecDeque<Summary>,
     /// True if its server has started its election timer since it booted. Its first message may come before that.
     started: bool,
 }
@@ -83,7 +83,7 @@ impl Written {
     }
 
     /// Returns the record of a server's disk, which is created if there is none.
-    fn of(&mut self, server: NodeId) -> &mut Disk {
+    fn disk_mut(&mut self, server: NodeId) -> &mut Disk {
         if self.disks.len() <= server.index() {
             self.disks.resize_with(server.index() + 1, Disk::default);
         }
@@ -92,13 +92,13 @@ impl Written {
 
     /// Records that a server has begun to write `state` to its disk. The write is pending until `completed` is called for it.
     pub(super) fn wrote<C>(&mut self, server: NodeId, state: &Durable<'_, C>) {
-        let state = State::of(state);
-        self.of(server).waiting.push_back(state);
+        let state = Summary::of(state);
+        self.disk_mut(server).waiting.push_back(state);
     }
 
     /// Records that a server's oldest pending write is durable.
     pub(super) fn completed(&mut self, server: NodeId) {
-        let disk = self.of(server);
+        let disk = self.disk_mut(server);
         if let Some(state) = disk.waiting.pop_front() {
             disk.saved = state;
         }
@@ -106,7 +106,7 @@ impl Written {
 
     /// Records that a server starts its election timer. Returns true if it is the first time since it booted.
     pub(super) fn starts(&mut self, server: NodeId) -> bool {
-        !core::mem::replace(&mut self.of(server).started, true)
+        !core::mem::replace(&mut self.disk_mut(server).started, true)
     }
 
     /// Checks a restart: the state `found` on the disk must be that of the last completed write or of the next one, and the server's `view`
@@ -118,10 +118,10 @@ impl Written {
         view: &View<C>,
         verdicts: &mut Verdicts,
     ) {
-        let found = State::of(found);
+        let found = Summary::of(found);
         let loaded = Durable { current_term: view.current_term, voted_for: view.voted_for, log: &view.log };
-        let loaded = State::of(&loaded);
-        let disk = self.of(server);
+        let loaded = Summary::of(&loaded);
+        let disk = self.disk_mut(server);
         let possible = found == disk.saved || disk.waiting.front() == Some(&found);
         *disk = Disk { saved: found, ..Disk::default() };
         if !possible || loaded != found {
@@ -159,7 +159,7 @@ impl Written {
         let mut holders = members.all();
         let count = holders.len();
         holders.retain(holds);
-        if !decide(members, &holders) {
+        if !is_majority(members, &holders) {
             verdicts.broken(Property::DurableMajority, &[server], || {
                 format!(
                     "{} counts all up to index {index} as committed, but that is on the disks of {} of \

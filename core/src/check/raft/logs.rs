@@ -4,10 +4,13 @@
 //! In all functions `past` is the longest log that any server has applied. It has the hashes of the entries that a server
 //! has replaced by a snapshot, because a snapshot contains only applied entries. `terms` has, for each term, the one log
 //! that contains all entries of the term.
+//!
+//! A *chain* is the hash of all entries up to an index, and a *link* is an entry with its index and its chain. A *view* is a server's
+//! state. Checks report violations to `verdicts`.
 
 use super::super::{Property, Server, Verdicts};
 use super::terms::Terms;
-use super::{leads, told};
+use super::{describe_entries, leads};
 use crate::node::NodeId;
 use crate::protocols::raft::log::{Command, Index, Link, Log, chain_hash};
 use crate::protocols::raft::view::View;
@@ -27,13 +30,13 @@ pub(super) fn judge<C: Command>(
     after: &View<C>,
     verdicts: &mut Verdicts,
 ) {
-    let new = new_links(terms, before, &after.log);
-    let Some(first) = new.first() else {
+    let unchecked = unchecked_links(terms, before, &after.log);
+    let Some(first) = unchecked.first() else {
         return;
     };
     let mut term = after.log.term_at(first.index - 1).unwrap_or_default();
     let mut chain = after.log.chain_at(first.index - 1).unwrap_or_default();
-    for (place, link) in new.iter().enumerate() {
+    for (position, link) in unchecked.iter().enumerate() {
         if link.entry.term < term {
             verdicts.broken(Property::InOrder, &[server], || {
                 format!(
@@ -52,7 +55,7 @@ pub(super) fn judge<C: Command>(
             });
         }
         // If the last of several entries of a term is on that term's log, so are the others.
-        let last_of_term = new.get(place + 1).is_none_or(|next| next.entry.term != term);
+        let last_of_term = unchecked.get(position + 1).is_none_or(|next| next.entry.term != term);
         if last_of_term && !match_or_extend_term_log(terms, past, &after.log, link) {
             report_mismatch(terms, past, server, &after.log, link, verdicts);
         }
@@ -61,7 +64,7 @@ pub(super) fn judge<C: Command>(
 
 /// Returns the links at the end of `after` that have not been checked yet, in order. A link is an entry with its index and hash.
 /// Logs share links by pointer, so a link that is also in `before` or in `terms` has been checked, with all before it.
-fn new_links<'a, C: Command>(
+fn unchecked_links<'a, C: Command>(
     terms: &Terms<C>,
     before: Option<&Log<C>>,
     after: &'a Log<C>,
@@ -74,9 +77,9 @@ fn new_links<'a, C: Command>(
         let Some(link) = after.link(index) else {
             break;
         };
-        let judged = terms.of(link.entry.term).is_some_and(|record| shares(&record.log, link))
+        let is_checked = terms.of(link.entry.term).is_some_and(|record| shares(&record.log, link))
             || before.is_some_and(|before| shares(before, link));
-        if judged {
+        if is_checked {
             break;
         }
         new.push(link);
@@ -123,7 +126,7 @@ fn report_mismatch<C: Command>(
         let empty = Log::new();
         let theirs = record.map_or(&empty, |record| &record.log);
         let index = first_difference(past, theirs, log).min(link.index);
-        let (here, there) = told(log, theirs, index);
+        let (here, there) = describe_entries(log, theirs, index);
         format!(
             "{} has an entry of term {term} at index {}, as others have, but at index {index} it holds {here} and they \
              hold {there}.",
@@ -148,7 +151,7 @@ pub(super) fn nothing_lost<C: Command>(
     let index = first_difference(past, &before.log, &after.log);
     if leads(before) && leads(after) && before.current_term == after.current_term {
         verdicts.broken(Property::LeaderAppendOnly, &[server], || {
-            let (was, is) = told(&before.log, &after.log, index);
+            let (was, is) = describe_entries(&before.log, &after.log, index);
             format!(
                 "{} leads term {} and had {was} at index {index} of its own log; now it has {is} there.",
                 Server(server),
@@ -158,7 +161,7 @@ pub(super) fn nothing_lost<C: Command>(
     }
     if index <= before.commit_index {
         verdicts.broken(Property::CommittedStays, &[server], || {
-            let (was, is) = told(&before.log, &after.log, index);
+            let (was, is) = describe_entries(&before.log, &after.log, index);
             format!(
                 "{} knew that all up to index {} is committed, but where it had {was}, at index {index}, it now has \
                  {is}.",
@@ -182,6 +185,7 @@ pub(super) fn holds<C: Command>(past: &Log<C>, log: &Log<C>, other: &Log<C>) -> 
 
 /// Returns the first index at which two logs differ or one of them ends.
 pub(super) fn first_difference<C: Command>(past: &Log<C>, one: &Log<C>, other: &Log<C>) -> Index {
+    // A binary search: the logs are equal up to `same`, and not up to `differ`.
     let (mut same, mut differ) = (0, one.last_index().min(other.last_index()) + 1);
     while differ - same > 1 {
         let middle = same + (differ - same) / 2;

@@ -59,7 +59,7 @@ pub struct Durable<'a, C> {
 
 /// Returns true if `servers` are a majority of the voting members. During a change of members, they must be a majority of both the old and
 /// the new voters.
-fn decide(members: &Members, servers: &[NodeId]) -> bool {
+fn is_majority(members: &Members, servers: &[NodeId]) -> bool {
     let groups = [Some(&members.voters), members.next.as_ref()];
     groups.into_iter().flatten().all(|voters| {
         let agreeing = voters.iter().filter(|&voter| servers.contains(voter)).count();
@@ -116,41 +116,29 @@ impl<C: Command> Checker<C> {
         let Some(after) = after else {
             return;
         };
-        self.only_forward(server, before, after, verdicts);
-        in_order(server, after, verdicts);
+        self.check_nothing_falls(server, before, after, verdicts);
+        check_view_is_consistent(server, after, verdicts);
         let led_before =
             before.is_some_and(|before| leads(before) && before.current_term == after.current_term);
-        let grew = before.is_none_or(|before| before.log != after.log);
-        if let Some(before) = before.filter(|_| grew) {
+        let log_changed = before.is_none_or(|before| before.log != after.log);
+        if let Some(before) = before.filter(|_| log_changed) {
             logs::nothing_lost(&self.applied, server, before, after, verdicts);
         }
-        if leads(after) && !led_before {
-            // Its log is judged first, like a follower's: a leader's log decides only about entries of its own term.
-            logs::judge(
-                &mut self.terms,
-                &self.applied,
-                server,
-                before.map(|before| &before.log),
-                after,
-                verdicts,
-            );
-            self.elected(server, after, verdicts);
-        } else if grew {
-            logs::judge(
-                &mut self.terms,
-                &self.applied,
-                server,
-                before.map(|before| &before.log),
-                after,
-                verdicts,
-            );
+        let is_elected = leads(after) && !led_before;
+        if is_elected || log_changed {
+            // A new leader's log is judged first, like a follower's: a leader's log decides only about entries of its own term.
+            let log_before = before.map(|before| &before.log);
+            logs::judge(&mut self.terms, &self.applied, server, log_before, after, verdicts);
+        }
+        if is_elected {
+            self.check_new_leader(server, after, verdicts);
         }
         let committed_before = before.map_or(0, |before| before.commit_index);
         if leads(after) && after.commit_index > committed_before {
-            self.leader_committed(server, after, verdicts);
+            self.check_leader_commit(server, after, verdicts);
         }
         if after.last_applied > before.map_or(0, |before| before.last_applied) {
-            self.applied(server, before, after, verdicts);
+            self.check_applied(server, before, after, verdicts);
         }
     }
 
@@ -160,7 +148,9 @@ impl<C: Command> Checker<C> {
         if turn.before.is_none() {
             self.written.booted(turn.server, &disks.of(turn.server), turn.after, verdicts);
         }
+        // True if the server starts its election timer for the first time since it booted.
         let fresh = turn.timer_reset && self.written.starts(turn.server);
+        // A `Court` runs the checks of one turn, that is, of a server's reaction to one input.
         let mut court = Court { turn, past: &self.applied, fresh, leases: self.leases, verdicts };
         // The server has decided by the members that it knew before. It may have learned of others in the same turn.
         let members = turn.before.unwrap_or(turn.after).log.members().map_or(disks.first, |members| members);
@@ -214,7 +204,7 @@ impl<C: Command> Checker<C> {
 
     /// Checks that terms never fall, even across restarts (§5.1): after a crash a server must remember at least the
     /// highest term in its messages. Commit and applied indexes are volatile, so they start again after each restart.
-    fn only_forward(
+    fn check_nothing_falls(
         &self,
         server: NodeId,
         before: Option<&View<C>>,
@@ -222,7 +212,7 @@ impl<C: Command> Checker<C> {
         verdicts: &mut Verdicts,
     ) {
         // Reports a violation if the number called `what` has become smaller.
-        let mut fell = |what: &str, from: u64, to: u64| {
+        let mut check_not_fallen = |what: &str, from: u64, to: u64| {
             if to < from {
                 verdicts.broken(Property::OnlyForward, &[server], || {
                     format!("the {what} of {} fell from {from} to {to}.", Server(server))
@@ -231,17 +221,17 @@ impl<C: Command> Checker<C> {
         };
         match before {
             Some(before) => {
-                fell("term", before.current_term.0, after.current_term.0);
-                fell("commit index", before.commit_index, after.commit_index);
-                fell("applied index", before.last_applied, after.last_applied);
-                fell("snapshot's last index", before.log.base_index(), after.log.base_index());
+                check_not_fallen("term", before.current_term.0, after.current_term.0);
+                check_not_fallen("commit index", before.commit_index, after.commit_index);
+                check_not_fallen("applied index", before.last_applied, after.last_applied);
+                check_not_fallen("snapshot's last index", before.log.base_index(), after.log.base_index());
             }
-            None => fell("term", self.promises.spoken(server).0, after.current_term.0),
+            None => check_not_fallen("term", self.promises.spoken(server).0, after.current_term.0),
         }
     }
 
     /// Records a new leader, and checks that its term has had no other leader and that its log has all that was committed in earlier terms.
-    fn elected(&mut self, server: NodeId, after: &View<C>, verdicts: &mut Verdicts) {
+    fn check_new_leader(&mut self, server: NodeId, after: &View<C>, verdicts: &mut Verdicts) {
         let term = after.current_term;
         match self.leader_of(term) {
             Some(other) if other != server => {
@@ -258,13 +248,13 @@ impl<C: Command> Checker<C> {
         if let Some((earlier, entries)) = self.committed.before(term)
             && !logs::holds(&self.applied, &after.log, entries)
         {
-            incomplete(&self.applied, server, after, earlier, entries, verdicts);
+            report_incomplete_leader(&self.applied, server, after, earlier, entries, verdicts);
         }
     }
 
     /// Records what a leader has committed, and checks that the leaders of later terms have it too. A leader may learn that an entry is
     /// committed when a later leader is already elected. Replies from a majority were in flight by then, so there are few such terms.
-    fn leader_committed(&mut self, server: NodeId, after: &View<C>, verdicts: &mut Verdicts) {
+    fn check_leader_commit(&mut self, server: NodeId, after: &View<C>, verdicts: &mut Verdicts) {
         let term = after.current_term;
         let entries = after.log.prefix(after.commit_index);
         for later in self.terms.led_after(term) {
@@ -286,7 +276,7 @@ impl<C: Command> Checker<C> {
     /// Checks that what a server has applied is a prefix of what others have applied, or continues it; then it becomes the longest applied
     /// log. An entry that was just applied may already be in a snapshot. Then it is taken from the log that the server had before the step,
     /// or from its leader's log.
-    fn applied(
+    fn check_applied(
         &mut self,
         server: NodeId,
         before: Option<&View<C>>,
@@ -294,17 +284,18 @@ impl<C: Command> Checker<C> {
         verdicts: &mut Verdicts,
     ) {
         let Some(chain) = after.log.chain_at(after.last_applied) else {
-            return; // It applied more than it holds, which `in_order` has reported.
+            return; // It applied more than it holds, which `check_view_is_consistent` has reported.
         };
+        // The longest applied log with this server's new entries; none if the server is not ahead of it.
         let mut longer = None;
         if after.last_applied > self.applied.last_index() {
             // A log that still has all its entries is shared, not copied.
             longer = Some(if after.log.base_index() == 0 && after.log.extends(&self.applied) {
                 after.log.prefix(after.last_applied)
             } else {
-                let leaders = self.terms.of(after.current_term).map(|record| &record.log);
-                let sources = [Some(&after.log), before.map(|before| &before.log), leaders];
-                grown(&self.applied, after.last_applied, sources.into_iter().flatten())
+                let leader_log = self.terms.of(after.current_term).map(|record| &record.log);
+                let sources = [Some(&after.log), before.map(|before| &before.log), leader_log];
+                extended_log(&self.applied, after.last_applied, sources.into_iter().flatten())
             });
         }
         let applied = longer.as_ref().unwrap_or(&self.applied);
@@ -320,7 +311,7 @@ impl<C: Command> Checker<C> {
         } else if applied.chain_at(after.last_applied) != Some(chain) {
             let index = logs::first_difference(&self.applied, applied, &after.log).min(after.last_applied);
             verdicts.broken(Property::StateMachineSafety, &[server], || {
-                let (here, there) = told(&after.log, &self.applied, index);
+                let (here, there) = describe_entries(&after.log, &self.applied, index);
                 format!(
                     "at index {index} {} applied {here}, but another server had applied {there}.",
                     Server(server)
@@ -333,20 +324,20 @@ impl<C: Command> Checker<C> {
 }
 
 /// Returns a copy of `log`, extended up to the index `upto` with entries from `sources`. Stops early at an index that no source has.
-fn grown<'a, C: Command + 'a>(
+fn extended_log<'a, C: Command + 'a>(
     log: &Log<C>,
     upto: Index,
     sources: impl Iterator<Item = &'a Log<C>> + Clone,
 ) -> Log<C> {
-    let mut grown = log.clone();
-    while grown.last_index() < upto {
-        let next = grown.last_index() + 1;
+    let mut extended = log.clone();
+    while extended.last_index() < upto {
+        let next = extended.last_index() + 1;
         match sources.clone().find_map(|source| source.entry(next)) {
-            Some(entry) => drop(grown.push(entry.clone())),
+            Some(entry) => drop(extended.push(entry.clone())),
             None => break,
         }
     }
-    grown
+    extended
 }
 
 /// Returns true if the server is a leader in this view.
@@ -356,7 +347,7 @@ fn leads<C: Command>(view: &View<C>) -> bool {
 
 /// Checks that a view is consistent: applied ≤ committed ≤ last index, the log begins where the snapshot ends, and no entry
 /// is of a later term than the server's.
-fn in_order<C: Command>(server: NodeId, after: &View<C>, verdicts: &mut Verdicts) {
+fn check_view_is_consistent<C: Command>(server: NodeId, after: &View<C>, verdicts: &mut Verdicts) {
     let (applied, commit, last) = (after.last_applied, after.commit_index, after.log.last_index());
     if applied > commit || commit > last {
         verdicts.broken(Property::InOrder, &[server], || {
@@ -390,7 +381,7 @@ fn in_order<C: Command>(server: NodeId, after: &View<C>, verdicts: &mut Verdicts
 }
 
 /// Reports that a new leader's log lacks some of the `entries` that were committed in the term `earlier`.
-fn incomplete<C: Command>(
+fn report_incomplete_leader<C: Command>(
     past: &Log<C>,
     server: NodeId,
     after: &View<C>,
@@ -411,16 +402,16 @@ fn incomplete<C: Command>(
 }
 
 /// Describes the entries of two logs at an index, as two phrases for a violation's message. Commands are left out, as they can be long.
-fn told<C: Command>(one: &Log<C>, other: &Log<C>, index: Index) -> (String, String) {
+fn describe_entries<C: Command>(one: &Log<C>, other: &Log<C>, index: Index) -> (String, String) {
     // Describes a log's entry at `index` by its term.
-    let name = |log: &Log<C>| match log.entry(index) {
+    let describe = |log: &Log<C>| match log.entry(index) {
         Some(entry) => format!("an entry of term {}", entry.term),
         None => "nothing".into(),
     };
     match (one.term_at(index), other.term_at(index)) {
-        (Some(same), Some(term)) if same == term => (name(one), "another of that term".into()),
-        (Some(_), Some(term)) => (name(one), format!("one of term {term}")),
-        _ => (name(one), name(other)),
+        (Some(same), Some(term)) if same == term => (describe(one), "another of that term".into()),
+        (Some(_), Some(term)) => (describe(one), format!("one of term {term}")),
+        _ => (describe(one), describe(other)),
     }
 }
 

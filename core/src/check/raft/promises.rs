@@ -9,7 +9,7 @@
 use super::super::{Property, Server, Verdicts};
 use super::logs;
 use super::terms::Terms;
-use super::{Durable, decide};
+use super::{Durable, is_majority};
 use crate::base::tree::Tree;
 use crate::node::NodeId;
 use crate::protocols::raft::log::{Command, Index, Log, Term};
@@ -19,7 +19,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// The statements that bind a server for ever.
+/// The terms and votes that servers have sent. A server must never go back on them.
 #[derive(Clone, Debug)]
 pub(super) struct Promises {
     /// The highest term in each server's messages, by the server's number.
@@ -43,7 +43,7 @@ impl Promises {
     pub(super) fn elect(&self, candidate: NodeId, term: Term, members: &Members) -> bool {
         let mut voters = members.all();
         voters.retain(|&voter| self.votes.get(&(term, voter)) == Some(&candidate));
-        decide(members, &voters)
+        is_majority(members, &voters)
     }
 
     /// Lists each member's first vote in `term` in words, for the message that `candidate` leads without a majority.
@@ -73,21 +73,21 @@ impl Promises {
         verdicts: &mut Verdicts,
     ) {
         let term = message.term();
-        self.speak(from, term);
+        self.record_term(from, term);
         if durable.current_term < term {
-            not_durable(from, verdicts, || {
+            report_not_durable(from, verdicts, || {
                 format!("it is in term {term}, but its disk says term {}", durable.current_term)
             });
         }
         match *message {
             // A candidate votes for itself (§5.2).
-            Message::RequestVote { .. } => self.voted(from, from, term, durable, verdicts),
-            Message::VoteReply { granted: true, .. } => self.voted(from, to, term, durable, verdicts),
+            Message::RequestVote { .. } => self.record_vote(from, from, term, durable, verdicts),
+            Message::VoteReply { granted: true, .. } => self.record_vote(from, to, term, durable, verdicts),
             Message::VoteReply { granted: false, .. } => {}
             // The leader's own copy counts towards a majority as soon as followers answer, so it must be on disk by then.
             Message::AppendEntries { ref entries, .. } => {
                 if durable.current_term == term && !logs::holds(past, durable.log, entries) {
-                    not_durable(from, verdicts, || {
+                    report_not_durable(from, verdicts, || {
                         format!(
                             "it holds entries up to {} as leader of term {term}, but not all are on its disk",
                             entries.last_index()
@@ -96,31 +96,31 @@ impl Promises {
                 }
             }
             Message::AppendReply { outcome: Appended::Match(index), .. } => {
-                acknowledged(from, to, term, index, durable, terms, past, verdicts);
+                check_acknowledgement(from, to, term, index, durable, terms, past, verdicts);
             }
             // A snapshot replaces only committed entries, and its sender must have it on disk.
             Message::InstallSnapshot { last_included_index: index, last_included_chain: chain, .. } => {
                 let held = logs::chain_at(past, durable.log, index);
                 if durable.current_term == term && held != Some(chain) {
-                    not_durable(from, verdicts, || {
+                    report_not_durable(from, verdicts, || {
                         format!("it has a snapshot of all up to index {index}, but that is not on its disk")
                     });
                 }
             }
             Message::SnapshotReply { last_included_index, outcome: Received::Installed, .. } => {
                 let index = last_included_index;
-                acknowledged(from, to, term, index, durable, terms, past, verdicts);
+                check_acknowledgement(from, to, term, index, durable, terms, past, verdicts);
             }
             Message::AppendReply { .. } | Message::SnapshotReply { .. } => {}
             // Pre-votes are no promises, and neither is a request to stand for election.
             Message::RequestPreVote { .. } | Message::PreVoteReply { .. } | Message::TimeoutNow { .. } => {}
-            // The checker of guests judges these.
+            // These are the messages of a user's own Raft program, which has its own checker.
             Message::Guest(_) => {}
         }
     }
 
     /// Records that a server has sent a message of this term.
-    fn speak(&mut self, server: NodeId, term: Term) {
+    fn record_term(&mut self, server: NodeId, term: Term) {
         if self.spoken(server) < term {
             if self.spoken.len() <= server.index() {
                 self.spoken.resize(server.index() + 1, Term(0));
@@ -130,7 +130,7 @@ impl Promises {
     }
 
     /// Records a vote whose message leaves the voter. Reports a violation if it is for a second candidate in this term, or is not on disk.
-    fn voted<C: Command>(
+    fn record_vote<C: Command>(
         &mut self,
         voter: NodeId,
         candidate: NodeId,
@@ -151,7 +151,7 @@ impl Promises {
             }),
         }
         if durable.current_term == term && durable.voted_for != Some(candidate) {
-            not_durable(voter, verdicts, || {
+            report_not_durable(voter, verdicts, || {
                 format!("it votes for {} in term {term}, but that vote is not on its disk", Server(candidate))
             });
         }
@@ -162,7 +162,7 @@ impl Promises {
 /// crash will not change that (§5.3). If the follower's disk is already in a later term, its entries may have been
 /// replaced since, and nothing can be judged.
 #[expect(clippy::too_many_arguments, reason = "they are what there is to know of one departure")]
-fn acknowledged<C: Command>(
+fn check_acknowledgement<C: Command>(
     follower: NodeId,
     leader: NodeId,
     term: Term,
@@ -176,23 +176,23 @@ fn acknowledged<C: Command>(
         return;
     }
     let empty = Log::new();
-    let leaders = terms.of(term).map_or(&empty, |record| &record.log);
-    match (logs::chain_at(past, durable.log, index), logs::chain_at(past, leaders, index)) {
+    let leader_log = terms.of(term).map_or(&empty, |record| &record.log);
+    match (logs::chain_at(past, durable.log, index), logs::chain_at(past, leader_log, index)) {
         (_, None) => verdicts.broken(Property::TrueAcknowledgements, &[follower, leader], || {
             format!(
                 "{} acknowledges entries up to index {index} in term {term}, but the leader of that term had only \
                  {}.",
                 Server(follower),
-                leaders.last_index()
+                leader_log.last_index()
             )
         }),
-        (None, Some(_)) => not_durable(follower, verdicts, || {
+        (None, Some(_)) => report_not_durable(follower, verdicts, || {
             format!("it acknowledges entries up to {index}, but its disk ends at {}", durable.log.last_index())
         }),
         (Some(held), Some(wanted)) if held != wanted => {
             verdicts.broken(Property::TrueAcknowledgements, &[follower, leader], || {
-                let first = logs::first_difference(past, durable.log, leaders);
-                let (here, there) = super::told(durable.log, leaders, first);
+                let first = logs::first_difference(past, durable.log, leader_log);
+                let (here, there) = super::describe_entries(durable.log, leader_log, first);
                 format!(
                     "{} acknowledges entries up to index {index} of term {term}'s leader, but at index {first} it \
                      holds {here} where the leader holds {there}.",
@@ -205,7 +205,7 @@ fn acknowledged<C: Command>(
 }
 
 /// Reports that a server has sent a promise that is not on its disk. `what` describes the promise.
-fn not_durable(server: NodeId, verdicts: &mut Verdicts, what: impl FnOnce() -> String) {
+fn report_not_durable(server: NodeId, verdicts: &mut Verdicts, what: impl FnOnce() -> String) {
     verdicts.broken(Property::PromisesDurable, &[server], || {
         format!("{} says that {}: a crash now would make it forget.", Server(server), what())
     });

@@ -54,14 +54,14 @@ pub struct Turn<'a, C: Command> {
     pub granted: bool,
 }
 
-/// A turn under judgement.
+/// The checker of one turn: it holds the turn, what the checks need to know besides, and the verdicts to which they report.
 pub(super) struct Court<'a, 'b, C: Command> {
     pub(super) turn: &'b Turn<'a, C>,
     /// The longest log that any server has applied.
     pub(super) past: &'b Log<C>,
     /// True if the server has started its election timer for the first time since it booted.
     pub(super) fresh: bool,
-    /// True if leaders hold leases, for whose sake a server may pass over a request for its vote. It may also do so once members have
+    /// True if leaders hold leases, so that a server may ignore a request for its vote. It may also do so once members have
     /// changed (§6).
     pub(super) leases: bool,
     pub(super) verdicts: &'b mut Verdicts,
@@ -70,15 +70,15 @@ pub(super) struct Court<'a, 'b, C: Command> {
 impl<C: Command> Court<'_, '_, C> {
     /// Runs all checks of this turn that need no other server's disk, and records their violations in `verdicts`.
     pub(super) fn judge(&mut self, promises: &Promises, members: &Members) {
-        self.role(promises, members);
-        self.later_term(members);
-        self.timer();
-        self.vote();
+        self.check_role_change(promises, members);
+        self.check_adopts_later_term(members);
+        self.check_election_timer();
+        self.check_granted_vote();
         let Some(before) = self.turn.before else { return };
         if before != self.turn.after {
-            self.stale(before);
-            self.truncation(before);
-            self.own_term(before);
+            self.check_stale_message(before);
+            self.check_truncation(before);
+            self.check_commits_own_term(before);
         }
     }
 
@@ -89,7 +89,7 @@ impl<C: Command> Court<'_, '_, C> {
     }
 
     /// Returns the term of the message that arrived, if the cause is a message.
-    fn heard(&self) -> Option<Term> {
+    fn message_term(&self) -> Option<Term> {
         if let Cause::Heard(_, message) = self.turn.cause { Some(message.term()) } else { None }
     }
 
@@ -97,7 +97,7 @@ impl<C: Command> Court<'_, '_, C> {
     fn hears_leader(&self) -> bool {
         match self.turn.cause {
             Cause::Heard(_, message) => {
-                from_leader(message) && message.term() == self.turn.after.current_term
+                is_sent_by_leader(message) && message.term() == self.turn.after.current_term
             }
             _ => false,
         }
@@ -105,7 +105,7 @@ impl<C: Command> Court<'_, '_, C> {
 
     /// Checks the change of role and term against Figure 4, and that the server does not change its vote within a term.
     /// A server's term rises to the term in a message, or by one if the server stands for election.
-    fn role(&mut self, promises: &Promises, members: &Members) {
+    fn check_role_change(&mut self, promises: &Promises, members: &Members) {
         let Turn { before, after, server, .. } = *self.turn;
         let Some(before) = before else {
             if !matches!(after.role, Role::Follower) {
@@ -113,56 +113,61 @@ impl<C: Command> Court<'_, '_, C> {
             }
             return;
         };
-        let (was, is) = (before.current_term, after.current_term);
-        let spoken_of = self.heard().map_or(was, |term| term.max(was));
-        let stands = is.0 == spoken_of.0.saturating_add(1) && after.voted_for == Some(server);
-        let told = self.heard() == Some(is);
+        let (old_term, new_term) = (before.current_term, after.current_term);
+        let highest_known_term = self.message_term().map_or(old_term, |term| term.max(old_term));
+        let starts_election =
+            new_term.0 == highest_known_term.0.saturating_add(1) && after.voted_for == Some(server);
+        let has_message_term = self.message_term() == Some(new_term);
         let allowed = match (&before.role, &after.role) {
-            (Role::Follower, Role::Follower) => is == was || told,
-            (Role::Follower, Role::Candidate { .. }) => stands,
-            (Role::Candidate { .. }, Role::Candidate { .. }) => is == was || stands,
-            (Role::Candidate { .. }, Role::Follower) => told && (is > was || self.hears_leader()),
-            (Role::Candidate { .. }, Role::Leader { .. }) => is == was && promises.elect(server, is, members),
-            (Role::Leader { .. }, Role::Leader { .. }) => is == was,
-            (Role::Leader { .. }, Role::Follower) if is == was => {
+            (Role::Follower, Role::Follower) => new_term == old_term || has_message_term,
+            (Role::Follower, Role::Candidate { .. }) => starts_election,
+            (Role::Candidate { .. }, Role::Candidate { .. }) => new_term == old_term || starts_election,
+            (Role::Candidate { .. }, Role::Follower) => {
+                has_message_term && (new_term > old_term || self.hears_leader())
+            }
+            (Role::Candidate { .. }, Role::Leader { .. }) => {
+                new_term == old_term && promises.elect(server, new_term, members)
+            }
+            (Role::Leader { .. }, Role::Leader { .. }) => new_term == old_term,
+            (Role::Leader { .. }, Role::Follower) if new_term == old_term => {
                 matches!(self.turn.cause, Cause::QuorumTimer) || is_removed(server, after)
             }
-            (Role::Leader { .. }, Role::Follower) => told && is > was,
+            (Role::Leader { .. }, Role::Follower) => has_message_term && new_term > old_term,
             // The take-over message of a later leader can overtake that leader's heartbeat. The server then steps down and
             // stands for election in the same turn.
             (Role::Leader { .. }, Role::Candidate { .. }) => {
-                stands
-                    && spoken_of > was
+                starts_election
+                    && highest_known_term > old_term
                     && matches!(self.turn.cause, Cause::Heard(_, Message::TimeoutNow { .. }))
             }
             _ => false,
         };
         if !allowed {
             self.broken(Property::RoleChanges, || {
-                if matches!(before.role, Role::Candidate { .. }) && leads(after) && is == was {
+                if matches!(before.role, Role::Candidate { .. }) && leads(after) && new_term == old_term {
                     return format!(
-                        "leads term {is} without a majority: {}",
-                        promises.ballot(server, is, members)
+                        "leads term {new_term} without a majority: {}",
+                        promises.ballot(server, new_term, members)
                     );
                 }
-                let names = (name(&before.role), name(&after.role));
+                let (old_role, new_role) = (role_name(&before.role), role_name(&after.role));
                 format!(
-                    "went from {} in term {was} to {} in term {is}, which nothing allows",
-                    names.0, names.1
+                    "went from {old_role} in term {old_term} to {new_role} in term {new_term}, which nothing allows"
                 )
             });
         }
-        let revoted = is == was && before.voted_for.is_some_and(|vote| after.voted_for != Some(vote));
+        let revoted =
+            new_term == old_term && before.voted_for.is_some_and(|vote| after.voted_for != Some(vote));
         if revoted {
-            self.broken(Property::SingleVote, || format!("changed its vote in term {is}"));
+            self.broken(Property::SingleVote, || format!("changed its vote in term {new_term}"));
         }
     }
 
     /// Checks that the server adopts the later term in a message (§5.1). Pre-vote requests are exempt (dissertation §9.6). So are vote
     /// requests outside a transfer of leadership, if leaders hold leases, the log has a change of members, or the sender is no member.
-    fn later_term(&mut self, members: &Members) {
+    fn check_adopts_later_term(&mut self, members: &Members) {
         let Cause::Heard(from, message) = self.turn.cause else { return };
-        let passed_over = match message {
+        let may_ignore = match message {
             Message::RequestPreVote { .. } => true,
             Message::RequestVote { transfer, .. } => {
                 let may_be_outside = self.turn.after.log.members().is_some() || !members.contain(from);
@@ -170,15 +175,17 @@ impl<C: Command> Court<'_, '_, C> {
             }
             _ => false,
         };
-        let (heard, own) = (message.term(), self.turn.after.current_term);
-        if !passed_over && heard > own {
-            self.broken(Property::RoleChanges, || format!("heard of term {heard} and stayed in term {own}"));
+        let (message_term, own_term) = (message.term(), self.turn.after.current_term);
+        if !may_ignore && message_term > own_term {
+            self.broken(Property::RoleChanges, || {
+                format!("heard of term {message_term} and stayed in term {own_term}")
+            });
         }
     }
 
     /// Checks that the election timer restarts on a message from the leader and on giving a vote (§5.2). Otherwise it may start only at
     /// boot, when it runs out, on standing for election, or on a server that was the leader before the turn.
-    fn timer(&mut self) {
+    fn check_election_timer(&mut self) {
         if !self.turn.timer_reset {
             if self.hears_leader() || self.turn.granted {
                 let term = self.turn.after.current_term;
@@ -209,7 +216,7 @@ impl<C: Command> Court<'_, '_, C> {
     }
 
     /// Checks a vote: it must be for the voter's own term, and for a log at least as up to date as the voter's (§5.4.1).
-    fn vote(&mut self) {
+    fn check_granted_vote(&mut self) {
         let Cause::Heard(candidate, &Message::RequestVote { term, last_log_index, last_log_term, .. }) =
             self.turn.cause
         else {
@@ -233,24 +240,31 @@ impl<C: Command> Court<'_, '_, C> {
 
     /// Checks that a message with an old term changes nothing: "If a server receives a request with a stale term number,
     /// it rejects the request" (§5.1). An old reply has no effect either.
-    fn stale(&mut self, before: &View<C>) {
-        let about = match self.turn.cause {
+    fn check_stale_message(&mut self, before: &View<C>) {
+        let effective_term = match self.turn.cause {
             // A pre-vote reply counts for the term in which it was requested, although its sender may still be in an
             // earlier term. If the sender is in a later term, the reply is not old.
             Cause::Heard(_, &Message::PreVoteReply { term, asked_in, .. }) => Some(asked_in.max(term)),
-            _ => self.heard(),
+            _ => self.message_term(),
         };
-        if about.is_some_and(|term| term < before.current_term) && !self.only_compacted(before) {
+        if effective_term.is_some_and(|term| term < before.current_term) && !self.only_compacted(before) {
             self.broken(Property::StaleChangesNothing, || {
                 format!("is in term {}, and a message from before that term changed it", before.current_term)
             });
         }
     }
 
-    /// Returns true if the only change is a snapshot of applied entries. The service takes one after any input if it is due.
+    /// Returns true if the only change in this turn is that the server took its own snapshot of the applied entries, which it may do after
+    /// any input. Returns false if it installed the snapshot in the message.
     fn only_compacted(&self, before: &View<C>) -> bool {
         let View { log, snapshot, .. } = self.turn.after;
-        !matches!(self.turn.cause, Cause::Heard(_, Message::InstallSnapshot { last_included_index, .. }) if *last_included_index == log.base_index())
+        let is_from_message = match self.turn.cause {
+            Cause::Heard(_, &Message::InstallSnapshot { last_included_index, .. }) => {
+                last_included_index == log.base_index()
+            }
+            _ => false,
+        };
+        !is_from_message
             && log.base_index() == before.last_applied
             && log.chain() == before.log.chain()
             && *self.turn.after == View { log: log.clone(), snapshot: snapshot.clone(), ..before.clone() }
@@ -258,7 +272,7 @@ impl<C: Command> Court<'_, '_, C> {
 
     /// Checks a removal of entries: "If an existing entry conflicts with a new one (same index but different terms),
     /// delete the existing entry and all that follow it" (Figure 2). A follower may remove entries for no other reason.
-    fn truncation(&mut self, before: &View<C>) {
+    fn check_truncation(&mut self, before: &View<C>) {
         let after = self.turn.after;
         if after.log == before.log || logs::holds(self.past, &after.log, &before.log) {
             return;
@@ -289,7 +303,7 @@ impl<C: Command> Court<'_, '_, C> {
 
     /// Checks that a leader commits by counting copies only of entries of its own term: an older entry on a majority can
     /// still be replaced, as Figure 8 shows (§5.4.2).
-    fn own_term(&mut self, before: &View<C>) {
+    fn check_commits_own_term(&mut self, before: &View<C>) {
         let after = self.turn.after;
         let term = after.log.term_at(after.commit_index);
         if leads(after) && after.commit_index > before.commit_index && term != Some(after.current_term) {
@@ -310,16 +324,16 @@ impl<C: Command> Court<'_, '_, C> {
             return;
         };
         // The leader's match index for this follower; 0 if the role is not leader, or the follower is unknown.
-        let matched = |role: &Role| match role {
+        let match_index_in = |role: &Role| match role {
             Role::Leader { progress } => progress
                 .iter()
                 .find(|(peer, _)| *peer == follower)
                 .map_or(0, |(_, progress)| progress.match_index),
             _ => 0,
         };
-        let led = self.turn.before.filter(|before| before.current_term == after.current_term);
-        let was = led.map_or(0, |before| matched(&before.role));
-        if led.is_none_or(|before| !leads(before)) {
+        let before_in_term = self.turn.before.filter(|before| before.current_term == after.current_term);
+        let old_match = before_in_term.map_or(0, |before| match_index_in(&before.role));
+        if before_in_term.is_none_or(|before| !leads(before)) {
             // The leader has just been elected, so it knows nothing about its followers yet (Figure 2, "initialized to
             // 0").
             if progress.iter().any(|(_, progress)| progress.match_index > 0) {
@@ -329,21 +343,25 @@ impl<C: Command> Court<'_, '_, C> {
             }
             return;
         }
-        let is = matched(&after.role);
-        if is < was {
+        let new_match = match_index_in(&after.role);
+        if new_match < old_match {
             return self.broken(Property::TrueProgress, || {
-                format!("knew {} to hold entries up to {was}, and now only up to {is}", Server(follower))
+                format!(
+                    "knew {} to hold entries up to {old_match}, and now only up to {new_match}",
+                    Server(follower)
+                )
             });
         }
-        if is == was || follower == self.turn.server {
+        if new_match == old_match || follower == self.turn.server {
             return;
         }
         let disk = disks.of(follower);
-        let holds = logs::chain_at(self.past, disk.log, is) == logs::chain_at(self.past, &after.log, is);
+        let holds = logs::chain_at(self.past, disk.log, new_match)
+            == logs::chain_at(self.past, &after.log, new_match);
         if disk.current_term <= after.current_term && !holds {
             self.broken(Property::TrueProgress, || {
                 format!(
-                    "takes {} to hold its entries up to {is}, but they are not on that disk",
+                    "takes {} to hold its entries up to {new_match}, but they are not on that disk",
                     Server(follower)
                 )
             });
@@ -358,12 +376,12 @@ fn is_removed<C: Command>(server: NodeId, view: &View<C>) -> bool {
 }
 
 /// Returns true if only a leader sends this message.
-fn from_leader<C: Command>(message: &Message<C>) -> bool {
+fn is_sent_by_leader<C: Command>(message: &Message<C>) -> bool {
     matches!(message, Message::AppendEntries { .. } | Message::InstallSnapshot { .. })
 }
 
 /// Returns the role as a word for the message of a violation.
-fn name(role: &Role) -> &'static str {
+fn role_name(role: &Role) -> &'static str {
     match role {
         Role::Follower => "follower",
         Role::Candidate { .. } => "candidate",

@@ -13,7 +13,8 @@
 //! effect at a moment when its value was there. Each answer is checked at once, at a cost that does not grow with the
 //! run.
 //!
-//! A *clerk* is a client. A log's `chain_at` is the hash of all its entries up to an index.
+//! A *clerk* is a client. A log's `chain_at` is the hash of all its entries up to an index. A *fingerprint* is a hash. A *view* is a
+//! node's state as an observer sees it. Checks report violations to `verdicts`.
 
 mod model;
 mod reads;
@@ -22,7 +23,7 @@ use super::{Property, Server, Verdicts};
 use crate::base::fingerprint::{Fingerprint, fingerprint};
 use crate::base::tree::Tree;
 use crate::node::NodeId;
-use crate::protocols::kv::session::Command;
+use crate::protocols::kv::session::{Command, Session};
 use crate::protocols::kv::snapshot;
 use crate::protocols::kv::store::{Reply, Service};
 use crate::protocols::kv::text::Text;
@@ -85,7 +86,7 @@ impl Checker {
         applied: &Log<Command>,
         verdicts: &mut Verdicts,
     ) {
-        self.advance(applied);
+        self.apply_to_model(applied);
         let Some(after) = after else {
             return;
         };
@@ -110,16 +111,17 @@ impl Checker {
         verdicts: &mut Verdicts,
     ) {
         let index = after.last_applied;
-        let Some(seen) = place(index).and_then(|place| self.seen.get(place)).copied() else {
+        let Some(seen) = seen_position(index).and_then(|position| self.seen.get(position)).copied() else {
             return; // No log is applied up to this index, so there is nothing to compare with.
         };
         self.compare_replicas(server, after, seen, verdicts);
         // A replica that has applied other commands violates State Machine Safety, which another checker reports. Its
         // store is not judged here.
-        let own = after.raft.delivered.as_ref().unwrap_or(&after.raft.log);
-        let same_commands = own.chain_at(index) == applied.chain_at(index);
+        // A user's own Raft program has a separate log of the entries that it has `delivered` to the service.
+        let own_log = after.raft.delivered.as_ref().unwrap_or(&after.raft.log);
+        let same_commands = own_log.chain_at(index) == applied.chain_at(index);
         if same_commands && fingerprint(&after.store) != seen.model {
-            verdicts.broken(Property::ExactlyOnce, &[server], || self.why_not_once(server, index));
+            verdicts.broken(Property::ExactlyOnce, &[server], || self.describe_wrong_store(server, index));
         }
     }
 
@@ -142,12 +144,13 @@ impl Checker {
         {
             self.model.renames(after.session, pending.number, pending.sent_as);
         }
-        // Identifies the operation that the client waits for, by session and number. This is not a key of the store.
-        let key = |view: &ClerkView| view.pending.as_ref().map(|pending| (view.session, pending.number));
-        let began = key(after).is_some() && before.and_then(key) != key(after);
+        // Identifies the operation that the client waits for, by session and number.
+        let pending_id =
+            |view: &ClerkView| view.pending.as_ref().map(|pending| (view.session, pending.number));
+        let began = pending_id(after).is_some() && before.and_then(pending_id) != pending_id(after);
         if let Some(before) = before
             && let Some(pending) = before.pending.as_ref()
-            && key(before) != key(after)
+            && pending_id(before) != pending_id(after)
         {
             self.judge_answer(clerk, before, pending, after, verdicts);
         }
@@ -184,7 +187,7 @@ impl Checker {
         for (&other, taken) in self.locks.iter().filter(|(other, _)| **other != clerk) {
             if let Some(lock) = held.iter().find(|lock| taken.contains(lock)) {
                 verdicts.broken(Property::OneLockHolder, &[clerk, other], || {
-                    format!("a client took the lock {:?} while another one held it.", cut(lock.as_str()))
+                    format!("a client took the lock {:?} while another one held it.", shorten(lock.as_str()))
                 });
             }
         }
@@ -197,7 +200,7 @@ impl Checker {
 
     /// Executes the newly applied commands on the model. Records the model's state at each index in `seen`, and new values for pending
     /// reads.
-    fn advance(&mut self, applied: &Log<Command>) {
+    fn apply_to_model(&mut self, applied: &Log<Command>) {
         while let Some(link) = applied.link(self.model.applied() + 1) {
             match link.entry.command() {
                 Some(command) => {
@@ -225,7 +228,7 @@ impl Checker {
         if old.is_some_and(|old| Rc::ptr_eq(old, new)) {
             return;
         }
-        let Some(seen) = place(new.index).and_then(|place| self.seen.get_mut(place)) else {
+        let Some(seen) = seen_position(new.index).and_then(|position| self.seen.get_mut(position)) else {
             return; // No log is applied up to this index, so there is nothing to compare with.
         };
         let hash = new.data.hash().0;
@@ -257,7 +260,7 @@ impl Checker {
         let state = fingerprint(&(&after.store, &after.sessions));
         match seen.replica {
             None => {
-                if let Some(entry) = place(index).and_then(|place| self.seen.get_mut(place)) {
+                if let Some(entry) = seen_position(index).and_then(|position| self.seen.get_mut(position)) {
                     entry.replica = Some((server, state));
                 }
             }
@@ -298,38 +301,50 @@ impl Checker {
             verdicts.broken(Property::ExactlyOnce, &[clerk], || {
                 format!(
                     "the client says “maybe” of {}, but it sent that only once, so the answer was certain.",
-                    pending.op.describe(cut)
+                    pending.op.describe(shorten)
                 )
             });
         } else if !pending.op.is_read() {
-            let executed = self.model.last(before.session, pending.number);
-            if let Some(executed) = executed.filter(|executed| executed.op == pending.op) {
-                if !agree(&executed.reply, &returned.reply) {
-                    verdicts.broken(Property::ExactlyOnce, &[clerk], || {
-                        format!(
-                            "the client was told of {}: {}; when it was executed, the answer was: {}.",
-                            pending.op.describe(cut),
-                            answered(&returned.reply),
-                            answered(&executed.reply)
-                        )
-                    });
-                }
-            } else if executed.is_some() || !self.model.has_executed(before.session, pending.number) {
-                // Either the model has executed another operation under this number, or none yet.
-                verdicts.broken(Property::ExactlyOnce, &[clerk], || {
-                    format!(
-                        "the client was told that {} is done, but no server had executed it.",
-                        pending.op.describe(cut)
-                    )
-                });
-            }
+            self.judge_write(clerk, before.session, pending, &returned.reply, verdicts);
         } else if !self.may_read(clerk, &returned.reply) {
             verdicts.broken(Property::FreshReads, &[clerk], || {
                 format!(
                     "{} returned {}, but from its call to its answer it was never that; at the end it was {}.",
-                    pending.op.describe(cut),
-                    answered(&returned.reply),
+                    pending.op.describe(shorten),
+                    describe_reply(&returned.reply),
                     quoted(self.model.store().get(pending.op.key()))
+                )
+            });
+        }
+    }
+
+    /// Checks the `reply` that a client got to the write `pending`: the model must have executed that write, with a matching reply.
+    fn judge_write(
+        &self,
+        clerk: NodeId,
+        session: Session,
+        pending: &Pending,
+        reply: &Reply,
+        verdicts: &mut Verdicts,
+    ) {
+        let executed = self.model.last(session, pending.number);
+        if let Some(executed) = executed.filter(|executed| executed.op == pending.op) {
+            if !is_allowed_reply(&executed.reply, reply) {
+                verdicts.broken(Property::ExactlyOnce, &[clerk], || {
+                    format!(
+                        "the client was told of {}: {}; when it was executed, the answer was: {}.",
+                        pending.op.describe(shorten),
+                        describe_reply(reply),
+                        describe_reply(&executed.reply)
+                    )
+                });
+            }
+        } else if executed.is_some() || !self.model.has_executed(session, pending.number) {
+            // Either the model has executed another operation under this number, or none yet.
+            verdicts.broken(Property::ExactlyOnce, &[clerk], || {
+                format!(
+                    "the client was told that {} is done, but no server had executed it.",
+                    pending.op.describe(shorten)
                 )
             });
         }
@@ -347,7 +362,7 @@ impl Checker {
     }
 
     /// Builds the message that a replica's store is wrong at `index`. It names a retry as the probable cause if there was one.
-    fn why_not_once(&self, server: NodeId, index: Index) -> String {
+    fn describe_wrong_store(&self, server: NodeId, index: Index) -> String {
         let cause = match self.model.last_repeat() {
             Some(repeat) if repeat <= index => {
                 format!("; the command at index {repeat} was a retry of one that had been executed")
@@ -361,36 +376,36 @@ impl Checker {
     }
 }
 
-/// Returns true if the reply `told`, which a client got, is allowed for a write whose execution gave the reply `executed`.
-fn agree(executed: &Reply, told: &Reply) -> bool {
-    // “Maybe” promises nothing. Without a key a put is refused in another way than with another version, and a put that is in the
-    // log twice can be refused in both ways.
+/// Returns true if the reply `received`, which a client got, is allowed for a write whose execution gave the reply `executed`.
+fn is_allowed_reply(executed: &Reply, received: &Reply) -> bool {
+    // “Maybe” promises nothing. A put is refused with `Value(None)` if the key is missing, and with `NotEqual` if it has another
+    // version. A put that is in the log twice can get both refusals, so they count as the same.
     let refused = |reply: &Reply| matches!(reply, Reply::NotEqual | Reply::Value(None));
-    *told == Reply::Maybe || executed == told || refused(executed) && refused(told)
+    *received == Reply::Maybe || executed == received || refused(executed) && refused(received)
 }
 
 /// Converts a log index to an index into `seen`; none if it does not fit a `usize`.
-fn place(index: Index) -> Option<usize> {
+fn seen_position(index: Index) -> Option<usize> {
     usize::try_from(index).ok()
 }
 
 /// Describes an answer, with its value in quotation marks.
-fn answered(reply: &Reply) -> String {
+fn describe_reply(reply: &Reply) -> String {
     match reply {
         Reply::TooLong => "too long".into(),
         Reply::Versioned(value, version) => format!("{} of version {version}", quoted(Some(value))),
         Reply::Value(value) => quoted(value.as_ref()),
-        _ => reply.describe(cut),
+        _ => reply.describe(shorten),
     }
 }
 
 /// Returns a value in quotation marks, or `nothing` without them if there is none.
 fn quoted(value: Option<&Text>) -> String {
-    value.map_or("nothing".into(), |value| format!("{:?}", cut(value.as_str())))
+    value.map_or("nothing".into(), |value| format!("{:?}", shorten(value.as_str())))
 }
 
 /// Returns the first 60 characters of a text, with an ellipsis if the text is longer.
-fn cut(text: &str) -> String {
+fn shorten(text: &str) -> String {
     match text.char_indices().nth(60) {
         Some((end, _)) => format!("{}…", &text[..end]),
         None => text.into(),

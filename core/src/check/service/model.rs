@@ -45,6 +45,7 @@ impl Model {
     /// Applies the command of the next log entry, and records its answer. A repeated command is skipped, except where keys have versions.
     pub(super) fn apply(&mut self, command: &Command) {
         self.applied += 1;
+        // A retry under a new number counts as the command with the first number.
         let number = match self.renamed.get(&command.session) {
             Some(&(first, last)) if (first..=last).contains(&command.number) => first,
             _ => command.number,
@@ -55,10 +56,10 @@ impl Model {
         }
         if self.service == Service::Versions {
             let reply = self.store.apply(&command.op);
-            // What was done once stays so. A late copy of an earlier command says nothing about the last one.
-            let is_last = !is_repeat
+            // A repeat replaces the recorded reply only if it repeats the session's last command, and that was not `Done` yet.
+            let replaces_record = !is_repeat
                 || self.last(command.session, number).is_some_and(|last| last.reply != Reply::Done);
-            if is_last {
+            if replaces_record {
                 self.executed.insert(command.session, Executed { number, op: command.op.clone(), reply });
             }
         } else if !is_repeat {

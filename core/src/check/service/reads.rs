@@ -12,14 +12,14 @@ use alloc::vec::Vec;
 pub(super) struct Reads(Tree<NodeId, Read>);
 
 /// The length, the hash and the version of a value; none if there is no value.
-type Mark = Option<(u64, u64, u64)>;
+type Digest = Option<(u64, u64, u64)>;
 
 /// A pending read.
 #[derive(Clone, Debug)]
 struct Read {
     key: Text,
     /// The key's value when the read was called, and after every change since.
-    held: Vec<Mark>,
+    held: Vec<Digest>,
 }
 
 impl Reads {
@@ -30,7 +30,7 @@ impl Reads {
     /// Records that the client `clerk` begins to read a key, in place of its earlier read. The key's value in `store` is the first value
     /// that the read may return.
     pub(super) fn called(&mut self, clerk: NodeId, key: &Text, store: &Store) {
-        self.0.insert(clerk, Read { key: key.clone(), held: vec![value_of(store, key)] });
+        self.0.insert(clerk, Read { key: key.clone(), held: vec![current_digest(store, key)] });
     }
 
     /// Adds the key's new value to the values that pending reads of that key may return. `store` is the state after the operation `op`.
@@ -38,7 +38,7 @@ impl Reads {
         if op.is_read() {
             return;
         }
-        let value = value_of(store, op.key());
+        let value = current_digest(store, op.key());
         self.0.each_mut(|_, read| {
             if read.key == *op.key() && read.held.last() != Some(&value) {
                 read.held.push(value);
@@ -49,11 +49,11 @@ impl Reads {
     /// Returns true if the key had `value` at some moment since the client's last read began, or if no read of this client is known.
     /// `value` is a text with its version, or none for a missing key.
     pub(super) fn is_fresh(&self, clerk: NodeId, value: Option<(&Text, u64)>) -> bool {
-        self.0.get(&clerk).is_none_or(|read| read.held.contains(&mark(value)))
+        self.0.get(&clerk).is_none_or(|read| read.held.contains(&digest(value)))
     }
 
     /// Returns each client with the key that it reads and the values that it may get.
-    pub(super) fn all(&self) -> impl Iterator<Item = (&NodeId, &Text, &Vec<Mark>)> {
+    pub(super) fn all(&self) -> impl Iterator<Item = (&NodeId, &Text, &Vec<Digest>)> {
         self.0.iter().map(|(client, read)| (client, &read.key, &read.held))
     }
 
@@ -70,12 +70,12 @@ impl Reads {
 }
 
 /// Returns the length, the hash and the version of a key's current value; none if the key is missing.
-fn value_of(store: &Store, key: &Text) -> Mark {
-    mark(store.get(key).map(|value| (value, store.version(key))))
+fn current_digest(store: &Store, key: &Text) -> Digest {
+    digest(store.get(key).map(|value| (value, store.version(key))))
 }
 
 /// Reduces a value with its version to its length, hash and version, by which reads are compared.
-fn mark(value: Option<(&Text, u64)>) -> Mark {
+fn digest(value: Option<(&Text, u64)>) -> Digest {
     value.map(|(value, version)| (value.len(), value.hash(), version))
 }
 

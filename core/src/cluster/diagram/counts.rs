@@ -35,11 +35,11 @@ impl Counts {
             self.halve();
         }
         let nodes = usize::from(self.nodes);
-        let place = (at.0 / self.length.0) as usize * nodes + node.index();
-        if self.counts.len() <= place {
-            self.counts.resize((place / nodes + 1) * nodes, 0);
+        let index = (at.0 / self.length.0) as usize * nodes + node.index();
+        if self.counts.len() <= index {
+            self.counts.resize((index / nodes + 1) * nodes, 0);
         }
-        self.counts[place] += 1;
+        self.counts[index] += 1;
     }
 
     /// Halves the number of periods by adding up neighbouring pairs.
@@ -56,9 +56,9 @@ impl Counts {
     pub(super) fn between(&self, from: Time, to: Time) -> u64 {
         let nodes = usize::from(self.nodes);
         // The number of the period that contains this time.
-        let place = |at: Time| usize::try_from(at.0 / self.length.0).unwrap_or(usize::MAX);
-        let end = place(to).saturating_add(1).saturating_mul(nodes).min(self.counts.len());
-        let start = place(from).saturating_mul(nodes).min(end);
+        let period_of = |at: Time| usize::try_from(at.0 / self.length.0).unwrap_or(usize::MAX);
+        let end = period_of(to).saturating_add(1).saturating_mul(nodes).min(self.counts.len());
+        let start = period_of(from).saturating_mul(nodes).min(end);
         self.counts[start..end].iter().map(|&count| u64::from(count)).sum()
     }
 }

@@ -1,4 +1,7 @@
 //! The events of a diagram: a row for each step, and one for each message that did not arrive.
+//!
+//! A *flight* is a message on its way. A step's *deeds* are what the simulator did in it, such as sending a message off. A message's
+//! *fate* says whether it will arrive, is lost, is held, or meets a cut link.
 
 use crate::base::time::Time;
 use crate::cluster::member::{Member, Message};
@@ -129,7 +132,7 @@ impl Observer {
             Cause::Action(_) => What::Fault,
             Cause::Arrival { flight, from, body, .. } | Cause::Missed { flight, from, body, .. } => {
                 let sent = self.flying.remove(flight).map_or(step.at, |(sent, _)| sent);
-                event.message = Some(self.way(*from, body, sent, Some(step.at)));
+                event.message = Some(self.message_path(*from, body, sent, Some(step.at)));
                 if matches!(step.cause, Cause::Arrival { .. }) { What::Receive } else { What::Miss }
             }
         };
@@ -138,14 +141,17 @@ impl Observer {
             let Deed::Departed { flight, from, to, body, fate } = deed else { continue };
             let due = match fate {
                 Fate::Arrives(at) | Fate::Copy(at) => Some(*at),
-                Fate::Lost => world.flights().find(|one| one.id == *flight).and_then(|one| one.arrives_at),
+                Fate::Lost => {
+                    world.flights().find(|known| known.id == *flight).and_then(|known| known.arrives_at)
+                }
                 Fate::Cut | Fate::Held => None,
             };
+            // The event of this message's loss. It is recorded now, or kept in case a user drops the message later.
             let lost = Event {
                 cause: Some(step.number),
                 what: What::Lose,
                 node: Some(*from),
-                message: Some(self.way(*to, body, step.at, due)),
+                message: Some(self.message_path(*to, body, step.at, due)),
                 ..event
             };
             if matches!(fate, Fate::Lost | Fate::Cut) {
@@ -172,18 +178,18 @@ impl Observer {
             cause: Some(flight.sent_in),
             what: What::Fly,
             node: Some(flight.from),
-            message: Some(self.way(flight.to, &flight.body, flight.sent_at, flight.arrives_at)),
+            message: Some(self.message_path(flight.to, &flight.body, flight.sent_at, flight.arrives_at)),
         }
     }
 
     /// Returns the path of a message to or from the node `other`. `due` is its time of arrival; none if its link is cut or holds it.
-    fn way(&self, other: NodeId, body: &Message, sent: Time, due: Option<Time>) -> Way {
+    fn message_path(&self, other: NodeId, body: &Message, sent: Time, due: Option<Time>) -> Way {
         let kind = body.kind();
-        let place = self.kinds.iter().position(|one| one.class == kind.class && *one == kind);
+        let index = self.kinds.iter().position(|known| known.class == kind.class && *known == kind);
         let term = match body {
             Message::Kv(kv::Message::Raft(message)) => Some(message.term().0),
             _ => None,
         };
-        Way { other, sent, due, kind: place.map_or(u8::MAX, |place| place as u8), term }
+        Way { other, sent, due, kind: index.map_or(u8::MAX, |index| index as u8), term }
     }
 }

@@ -3,6 +3,9 @@
 //! A diagram goes through the same steps as the run that it shows, and keeps an [`Event`] for each of the latest ones. Older events are
 //! found again by a replay from a checkpoint. A stretch with too many events has only their number at each node over time. So the memory
 //! has a limit, however long the run is.
+//!
+//! A *script* is a saved run: its configuration, what the user did, and the moment at which it was saved. A *moment* is a time with a
+//! step's number.
 
 mod event;
 mod counts;
@@ -92,11 +95,11 @@ impl Diagram {
         }
     }
 
-    /// Extends the diagram towards a moment, by at most about `most` steps. Returns true if it has reached that moment.
-    pub fn go_on(&mut self, to: Target, most: u64) -> bool {
+    /// Extends the diagram towards a moment, by at most about `max_steps` steps. Returns true if it has reached that moment.
+    pub fn go_on(&mut self, to: Target, max_steps: u64) -> bool {
         let Diagram { run, observer, latest, since, counts, outages } = self;
         // Records one step: adds its events, counts and outages, and drops the oldest events if there are too many.
-        let mut seen = |world: &World<Member>| {
+        let mut record_step = |world: &World<Member>| {
             let first = latest.len();
             observer.observe(world, latest);
             for event in &latest[first..] {
@@ -119,10 +122,10 @@ impl Diagram {
                 *since = latest[0].at + Span(1);
             }
         };
-        let end = run.now().step.saturating_add(most);
+        let end = run.now().step.saturating_add(max_steps);
         while run.now().step < end {
-            let is_there = to.step.is_some_and(|last| run.now().step >= last);
-            if is_there || !run.step_seen(to.at, &mut seen) {
+            let has_arrived = to.step.is_some_and(|last| run.now().step >= last);
+            if has_arrived || !run.step_seen(to.at, &mut record_step) {
                 return true;
             }
         }
@@ -136,28 +139,29 @@ impl Diagram {
             return Stretch::Counts(self.counts.clone());
         }
         // True if the event is in the stretch, or is later but about a message that was sent before the stretch ended.
-        let concerns = |event: &Event| {
+        let is_wanted = |event: &Event| {
             event.at >= from && (event.at <= to || event.message.is_some_and(|way| way.sent <= to))
         };
         let mut events: Vec<Event> = if from >= self.since {
             let first = self.latest.partition_point(|event| event.at < from);
-            self.latest[first..].iter().filter(|event| concerns(event)).copied().collect()
+            self.latest[first..].iter().filter(|event| is_wanted(event)).copied().collect()
         } else {
-            self.replay(from, to + LONGEST_FLIGHT, concerns)
+            self.replay(from, to + LONGEST_FLIGHT, is_wanted)
         };
-        events.extend(self.observer.flying(self.run.world()).filter(concerns));
+        events.extend(self.observer.flying(self.run.world()).filter(is_wanted));
         Stretch::Events(events)
     }
 
-    /// Replays the run between two times to find events that `latest` no longer has. Returns those for which `concerns` is true.
-    fn replay(&self, from: Time, to: Time, concerns: impl Fn(&Event) -> bool) -> Vec<Event> {
+    /// Replays the run between two times to find events that `latest` no longer has. Returns those for which `is_wanted` is true.
+    fn replay(&self, from: Time, to: Time, is_wanted: impl Fn(&Event) -> bool) -> Vec<Event> {
         let mut observer: Option<Observer> = None;
         let (mut new, mut events) = (Vec::new(), Vec::new());
+        // The first call shows the world at which the replay begins. Each later call follows one step.
         self.run.replay_between(from, to, &mut |world| match &mut observer {
             None => observer = Some(Observer::new(world)),
             Some(observer) => {
                 observer.observe(world, &mut new);
-                events.extend(new.drain(..).filter(|event| concerns(event)));
+                events.extend(new.drain(..).filter(|event| is_wanted(event)));
             }
         });
         events
@@ -179,14 +183,14 @@ impl Diagram {
             _ => None,
         })?;
         let (from, to) = (roster.name_in_sentence(from), roster.name_in_sentence(to));
-        let became = match fate {
+        let outcome = match fate {
             Fate::Arrives(_) | Fate::Copy(_) => "has not arrived",
             Fate::Held => "is held on the way",
             Fate::Lost => "was lost on the way",
             Fate::Cut => "was lost: the link is cut",
         };
         Some(Told {
-            text: upper(&format!("{} from {from} to {to} {became}.", body.name())),
+            text: upper(&format!("{} from {from} to {to} {outcome}.", body.name())),
             topic: Topic::Quiet,
             section: None,
             changes: Vec::new(),

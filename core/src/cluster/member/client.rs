@@ -1,7 +1,8 @@
 //! A client of the key/value service.
 //!
 //! This file configures the client (`Clerk` in the code), and describes its steps and messages in words. A `Turn` is one step of the
-//! client; its views `before` and `after` are none if the step changed nothing.
+//! client; its views `before` and `after` are none if the step changed nothing. A `Sentence` has a text, a topic by which the page filters
+//! steps, and perhaps a section of the Raft paper.
 
 use super::part::{Called, Part, Setup, tell_routine};
 use super::server::raft;
@@ -21,7 +22,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 /// Sentences show at most this many characters of a key or a value.
-const SHOWN: usize = 24;
+const MAX_SHOWN_CHARS: usize = 24;
 
 /// Formats an operation as users type it: `put x 1`.
 pub fn op(op: &Op) -> String {
@@ -45,7 +46,8 @@ pub fn reply(reply: &Reply) -> String {
 
 /// Returns the beginning of a text's first line, with an ellipsis if something was cut off.
 pub fn short(text: &str) -> String {
-    match text.char_indices().enumerate().find(|&(place, (_, letter))| place == SHOWN || letter == '\n') {
+    let mut letters = text.char_indices().enumerate();
+    match letters.find(|&(count, (_, letter))| count == MAX_SHOWN_CHARS || letter == '\n') {
         Some((_, (cut, _))) => format!("{}…", &text[..cut]),
         None => text.into(),
     }
@@ -85,11 +87,11 @@ impl Part for Clerk {
     /// Returns the client's settings. Its retry times come from the cluster's election time-out and heartbeat.
     fn config(id: NodeId, setup: &Setup<'_>) -> ClerkConfig {
         // Long enough for a round through the log, short enough to find a new leader soon.
-        let patience = setup.config.election_timeout.0;
+        let retry_after = setup.config.election_timeout.0;
         ClerkConfig {
             id,
             servers: setup.all::<Server>(),
-            retry: (patience, patience + patience),
+            retry: (retry_after, retry_after + retry_after),
             pause: setup.config.heartbeat,
             rules: setup.rules(),
         }
@@ -129,25 +131,25 @@ impl Part for Clerk {
         let pending =
             |view: &ClerkView| view.pending.as_ref().map(|pending| (pending.number, pending.attempt));
         // The client's progress with the lock `key`, in words.
-        let state = |view: &ClerkView, key: &Text| {
+        let lock_state = |view: &ClerkView, key: &Text| {
             view.locks.iter().find(|lock| lock.key == *key).map_or("does not use it", locked)
         };
         let keys = before.locks.iter().chain(&after.locks).map(|lock| &lock.key);
         for key in keys.collect::<BTreeSet<_>>() {
-            let (old, new) = (state(before, key), state(after, key));
+            let (old, new) = (lock_state(before, key), lock_state(after, key));
             if old != new {
                 changes.push(format!("lock {}: {old} → {new}", short(key.as_str())));
             }
         }
         if pending(before) != pending(after) {
             // The operation that the client waits for, in words.
-            let told = |view: &ClerkView| {
+            let describe_pending = |view: &ClerkView| {
                 view.pending.as_ref().map_or_else(
                     || "nothing".into(),
                     |pending| format!("“{}”, attempt {}", op(&pending.op), pending.attempt),
                 )
             };
-            changes.push(format!("waits for {} → {}", told(before), told(after)));
+            changes.push(format!("waits for {} → {}", describe_pending(before), describe_pending(after)));
         }
         changes
     }
@@ -201,11 +203,11 @@ fn tell_request(name: &str, request: &Request) -> String {
 /// Describes what a client did when a timer ran out.
 fn tell_timer(turn: &Turn<'_, Clerk>, names: Names<'_>, timer: Timer) -> Sentence {
     let name = names.of(turn.node);
-    let asked = turn.after.and_then(|view| view.pending.as_ref());
+    let waiting_for = turn.after.and_then(|view| view.pending.as_ref());
     let before = turn.before.and_then(|view| view.pending.as_ref());
     // True if the client began this operation in this step.
     let is_new = |pending: &Pending| before.is_none_or(|before| before.number != pending.number);
-    match (timer, asked) {
+    match (timer, waiting_for) {
         (Timer::Retry, Some(pending)) if !pending.pausing => {
             let (to, attempt) = (names.of(pending.to), pending.attempt);
             let paused = before.is_some_and(|pending| pending.pausing);
@@ -228,43 +230,44 @@ fn tell_timer(turn: &Turn<'_, Clerk>, names: Names<'_>, timer: Timer) -> Sentenc
     }
 }
 
-/// Describes what the client `to` did with the reply of the server `from` to its request `number`.
+/// Describes what the client did with a server's reply to its request `number`. `server` and `client` are their names.
 fn tell_reply(
     turn: &Turn<'_, Clerk>,
     names: Names<'_>,
-    from: &str,
-    to: &str,
+    server: &str,
+    client: &str,
     number: u64,
     outcome: &Outcome,
 ) -> Sentence {
-    let returned = match (turn.before.and_then(|view| view.pending.as_ref()), turn.after) {
+    // The operation that this reply is for, and whether the client still waits for it; none if the reply is out of date.
+    let answered = match (turn.before.and_then(|view| view.pending.as_ref()), turn.after) {
         (Some(pending), Some(after)) if pending.sent_as == number => {
             let waits = after.pending.as_ref().is_some_and(|after| after.number == pending.number);
             Some((pending, waits))
         }
         _ => None,
     };
-    let text = match (outcome, returned) {
+    let text = match (outcome, answered) {
         _ if let Some(lock) = acquired_lock(turn) => {
-            format!("{to} has the lock “{}” now.", short(lock.as_str()))
+            format!("{client} has the lock “{}” now.", short(lock.as_str()))
         }
         (Outcome::Done(answer), Some((pending, false))) => match &pending.op {
-            Op::Get { key } => format!("{to} read {}: {}.", short(key.as_str()), reply(answer)),
-            asked if *answer == Reply::Done => format!("{to}'s “{}” is done.", op(asked)),
+            Op::Get { key } => format!("{client} read {}: {}.", short(key.as_str()), reply(answer)),
+            asked if *answer == Reply::Done => format!("{client}'s “{}” is done.", op(asked)),
             asked @ Op::PutAt { .. } => {
                 // The client turns some refusals into “maybe”, so the answer is taken from its history.
                 let last = turn.after.and_then(|view| view.history.last());
                 let answer = last.map_or(answer, |returned| &returned.reply);
-                format!("{to}'s “{}” {}.", op(asked), explain_refusal(answer))
+                format!("{client}'s “{}” {}.", op(asked), explain_refusal(answer))
             }
-            asked => format!("{to}'s “{}” did nothing: {}.", op(asked), reply(answer)),
+            asked => format!("{client}'s “{}” did nothing: {}.", op(asked), reply(answer)),
         },
         (Outcome::NotLeader { leader: Some(leader) }, Some(_)) => {
-            format!("{from} sent {to} on to {}.", names.of(*leader))
+            format!("{server} sent {client} on to {}.", names.of(*leader))
         }
-        (Outcome::NotLeader { leader: None }, Some(_)) => format!("{from} could not help {to}."),
+        (Outcome::NotLeader { leader: None }, Some(_)) => format!("{server} could not help {client}."),
         _ => {
-            let text = format!("{to} ignored an answer from {from}: it is no longer waiting for it.");
+            let text = format!("{client} ignored an answer from {server}: it is no longer waiting for it.");
             return Sentence::new(Topic::Quiet, "§8", text);
         }
     };
@@ -277,8 +280,8 @@ mod tests {
 
     #[test]
     fn a_text_is_told_as_far_as_a_line_goes() {
-        let long = "a".repeat(SHOWN + 1);
-        let cut = format!("{}…", "a".repeat(SHOWN));
+        let long = "a".repeat(MAX_SHOWN_CHARS + 1);
+        let cut = format!("{}…", "a".repeat(MAX_SHOWN_CHARS));
         for (text, told) in
             [("", ""), ("x", "x"), ("epoch 1\njobs 2", "epoch 1…"), (&long, &cut), (&long[1..], &long[1..])]
         {

@@ -4,6 +4,8 @@
 //! client has the answer, this node passes it to the coordinator, before it returns. A coordinator without replicas has no client.
 //!
 //! In the names here, `Job` is the coordinator's part and `Kv` is the client's (`Clerk` in the code).
+//! A `Keep` is the coordinator's request to read or change its stored state, and a `Kept` is the answer. An *effect* is something that a
+//! node asks the simulator to do, such as to send a message. `Through` is an outbox that passes each effect to a closure.
 
 mod tell;
 

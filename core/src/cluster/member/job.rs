@@ -51,7 +51,7 @@ pub(super) fn tell_retry(name: &str) -> Sentence {
     Sentence::plain(Topic::Quiet, format!("{name} had no answer and asks again."))
 }
 
-/// Describes what the node `to` did with a file request of the node `from`.
+/// Describes what the node named `to` did with a file request of the node named `from`. The two are the same if a worker uses its own disk.
 pub(super) fn tell_file_request(from: &str, to: &str, request: &FileRequest) -> Sentence {
     match request {
         FileRequest::Rename { moves } => {

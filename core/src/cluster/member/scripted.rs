@@ -16,10 +16,10 @@ use alloc::string::{String, ToString as _};
 use alloc::vec::Vec;
 
 /// The length at which a sentence cuts a value off, in bytes.
-const IN_A_SENTENCE: usize = 48;
+const MAX_BYTES_IN_SENTENCE: usize = 48;
 
 /// The length at which a table cuts a value off, in bytes.
-const IN_A_TABLE: usize = 2_000;
+const MAX_BYTES_IN_TABLE: usize = 2_000;
 
 /// The number of requests that the client's table shows.
 const REQUESTS_SHOWN: usize = 20;
@@ -36,33 +36,34 @@ impl Phrase for Message {
 
     /// Formats the message in one line, with its value; empty in a build that never loads a protocol.
     fn describe(&self) -> String {
-        if is_used() { self.with_value(IN_A_TABLE) } else { String::new() }
+        if is_used() { self.with_value(MAX_BYTES_IN_TABLE) } else { String::new() }
     }
 }
 
 impl Message {
     /// Returns the message's name with its value, which is cut off after about `bytes` bytes.
     fn with_value(&self, bytes: usize) -> String {
-        let (name, value) = self.parts();
+        let (name, value) = self.name_and_value();
         if value.is_nothing() { name.into() } else { format!("{name} {}", value.short(bytes)) }
     }
 
     /// Returns the message's name with the first short number or text in it, for its mark on the page: `accept 5`.
     pub fn label(&self) -> String {
-        let (name, value) = self.parts();
+        let (name, value) = self.name_and_value();
         let text = value.text();
-        let first = text
+        // The text of an object is like `{ballot: 5, value: "red"}`. Its first value lies between the first `: ` and the next `,` or `}`.
+        let from_first_value = text
             .strip_prefix('{')
             .and_then(|fields| fields.split_once(": "))
             .map_or(&**text, |(_, rest)| rest);
-        let first = first.split([',', '}']).next().unwrap_or_default();
+        let first = from_first_value.split([',', '}']).next().unwrap_or_default();
         let is_short =
             first.len() <= 12 && first.starts_with(|start: char| start.is_ascii_digit() || start == '"');
         if is_short { format!("{name} {}", first.trim_matches('"')) } else { name.into() }
     }
 
     /// Returns the message's name and its value.
-    fn parts(&self) -> (&'static str, &Data) {
+    fn name_and_value(&self) -> (&'static str, &Data) {
         match self {
             Message::Own { kind, body } => (kind.name, body),
             Message::Request { name, value, .. } => (name.0, value),
@@ -107,20 +108,15 @@ impl Part for Scripted {
         let name = names.of(turn.node);
         let cause = match &turn.input {
             Input::Message { from, body } => {
-                format!("{name} got {} from {}", body.with_value(IN_A_SENTENCE), names.of(*from))
+                format!("{name} got {} from {}", body.with_value(MAX_BYTES_IN_SENTENCE), names.of(*from))
             }
             Input::Timer(timer) => format!("{name}'s timer “{}” ran out", timer.0),
             _ => format!("{name} started"),
         };
-        let changed = turn.both().map_or_else(Vec::new, |(before, after)| changed(before, after).collect());
-        let set = changed
-            .iter()
-            .take(2)
-            .map(|(field, _, value)| format!("{field} to {}", value.short(IN_A_SENTENCE)));
-        let more = changed.len().checked_sub(2).filter(|&more| more > 0).map(|more| format!("{more} more"));
-        let set: Vec<String> = set.chain(more).collect();
-        let set = Some(format!("set {}", join_with_and(&set))).filter(|_| !set.is_empty());
-        let did: Vec<String> = set.into_iter().chain(sent(&turn.sent, names)).collect();
+        let changed =
+            turn.both().map_or_else(Vec::new, |(before, after)| changed_fields(before, after).collect());
+        let did: Vec<String> =
+            describe_set(&changed).into_iter().chain(describe_sent(&turn.sent, names)).collect();
         let answers = turn.sent.iter().any(|(_, message)| matches!(message, Message::Answer { .. }));
         let topic = match (answers, changed.is_empty()) {
             (true, _) => Topic::Client,
@@ -135,10 +131,10 @@ impl Part for Scripted {
 
     /// Lists the fields that a step changed, each as `name old → new`.
     fn changes(before: &node::View, after: &node::View, _: Names<'_>) -> Vec<String> {
-        let told = |(field, was, is): (&str, &Data, &Data)| {
-            format!("{field} {} → {}", was.short(IN_A_SENTENCE), is.short(IN_A_SENTENCE))
+        let describe = |(field, old, new): (&str, &Data, &Data)| {
+            format!("{field} {} → {}", old.short(MAX_BYTES_IN_SENTENCE), new.short(MAX_BYTES_IN_SENTENCE))
         };
-        changed(before, after).map(told).collect()
+        changed_fields(before, after).map(describe).collect()
     }
 
     /// Returns the node's state for the page. The label comes from the program's own `show` function if it has one, or else from the first
@@ -151,19 +147,19 @@ impl Part for Scripted {
             false => {
                 let short =
                     fields().filter(|(_, value)| value.text().len() <= 12 && !value.is_nothing()).take(2);
-                let told = short.map(|(name, value)| {
+                let labels = short.map(|(name, value)| {
                     format!("{} {}", name.rsplit('.').next().unwrap_or(name), value.text())
                 });
-                (told.collect::<Vec<_>>().join(" · "), 0)
+                (labels.collect::<Vec<_>>().join(" · "), 0)
             }
         };
-        let fields = fields().map(|(name, value)| (name.clone(), value.short(IN_A_TABLE))).collect();
+        let fields = fields().map(|(name, value)| (name.clone(), value.short(MAX_BYTES_IN_TABLE))).collect();
         Some(Shown { role, number: number.into(), fields })
     }
 }
 
 /// Lists the fields that differ between two views of a node: the name of each, its old value and its new one.
-fn changed<'a>(
+fn changed_fields<'a>(
     before: &'a node::View,
     after: &'a node::View,
 ) -> impl Iterator<Item = (&'a str, &'a Data, &'a Data)> {
@@ -171,29 +167,42 @@ fn changed<'a>(
     fields.filter(|(_, (was, is))| was != is).map(|(field, (was, is))| (&*field.name, was, is))
 }
 
+/// Describes the first two changed fields as a clause: `set a to 1, b to 2 and 3 more`; none if no field changed. Each item of `changed` is
+/// a field's name, its old value and its new one.
+fn describe_set(changed: &[(&str, &Data, &Data)]) -> Option<String> {
+    let first_two = changed
+        .iter()
+        .take(2)
+        .map(|(field, _, value)| format!("{field} to {}", value.short(MAX_BYTES_IN_SENTENCE)));
+    let more = (changed.len() > 2).then(|| format!("{} more", changed.len() - 2));
+    let parts: Vec<String> = first_two.chain(more).collect();
+    (!parts.is_empty()).then(|| format!("set {}", join_with_and(&parts)))
+}
+
 /// Describes the first three kinds of message that a step has sent, one clause for each: `sent “accept” to N1 and N2`.
-fn sent(messages: &[(NodeId, Message)], names: Names<'_>) -> Vec<String> {
+fn describe_sent(messages: &[(NodeId, Message)], names: Names<'_>) -> Vec<String> {
     let mut kinds: Vec<(String, Vec<NodeId>)> = Vec::new();
     for (to, message) in messages {
         let what = match message {
             Message::Answer { value, .. } if !value.is_nothing() => {
-                format!("the answer {}", value.short(IN_A_SENTENCE))
+                format!("the answer {}", value.short(MAX_BYTES_IN_SENTENCE))
             }
             _ => message.phrase(),
         };
         match kinds.iter_mut().find(|(known, _)| *known == what) {
-            Some((_, all)) => all.extend(Some(*to).filter(|to| !all.contains(to))),
+            Some((_, receivers)) if receivers.contains(to) => {}
+            Some((_, receivers)) => receivers.push(*to),
             None => kinds.push((what, [*to].into())),
         }
     }
-    let told = kinds.into_iter().take(3).map(|(what, to)| match to.len() {
+    let clauses = kinds.into_iter().take(3).map(|(what, to)| match to.len() {
         ..=3 => format!(
             "sent {what} to {}",
             join_with_and(&to.iter().map(|&to| names.of(to)).collect::<Vec<_>>())
         ),
         many => format!("sent {what} to {many} nodes"),
     });
-    told.collect()
+    clauses.collect()
 }
 
 impl Part for Client {
@@ -224,21 +233,21 @@ impl Part for Client {
                 format!(
                     "The client has no answer, and asks {}: {}.",
                     names.of(*to),
-                    request.with_value(IN_A_SENTENCE)
+                    request.with_value(MAX_BYTES_IN_SENTENCE)
                 )
             }
             (_, Some((to, request))) => {
-                format!("The client asks {}: {}.", names.of(*to), request.with_value(IN_A_SENTENCE))
+                format!("The client asks {}: {}.", names.of(*to), request.with_value(MAX_BYTES_IN_SENTENCE))
             }
             (Input::Message { from, body: Message::Answer { number, value } }, None)
                 if let Some(asked) = answered(number) =>
             {
-                let (from, request) = (names.of(*from), asked.request.short(IN_A_SENTENCE));
+                let (from, request) = (names.of(*from), asked.request.short(MAX_BYTES_IN_SENTENCE));
                 match value.is_nothing() {
                     true => format!("The client got an answer to {request} from {from}."),
                     false => format!(
                         "The client got the answer {} to {request} from {from}.",
-                        value.short(IN_A_SENTENCE)
+                        value.short(MAX_BYTES_IN_SENTENCE)
                     ),
                 }
             }
@@ -257,10 +266,12 @@ impl Part for Client {
     fn show(view: &client::View, names: Names<'_>) -> Option<Shown> {
         let fields = view.asked.iter().rev().take(REQUESTS_SHOWN).map(|(number, asked)| {
             let answer = match &asked.answer {
-                Some(answer) => format!("{} from {}", answer.value.short(IN_A_TABLE), names.of(answer.by)),
+                Some(answer) => {
+                    format!("{} from {}", answer.value.short(MAX_BYTES_IN_TABLE), names.of(answer.by))
+                }
                 None => "no answer yet".into(),
             };
-            (format!("r{number} {}", asked.request.short(IN_A_SENTENCE)), answer)
+            (format!("r{number} {}", asked.request.short(MAX_BYTES_IN_SENTENCE)), answer)
         });
         let role = format!("{} of {} answered", view.answers, view.requests);
         Some(Shown { role, number: 0, fields: fields.collect() })

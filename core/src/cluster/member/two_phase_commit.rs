@@ -29,7 +29,7 @@ use serde::{Deserialize, Serialize};
 pub type Transaction = u64;
 
 /// Time-out after which a node asks again, and the manager gives up on missing votes.
-const PATIENCE: (Span, Span) = (Span::millis(400), Span::millis(600));
+const RETRY_TIMEOUT: (Span, Span) = (Span::millis(400), Span::millis(600));
 
 /// A participant remembers this many ended transactions, so that a late copy of a message finds them ended.
 const REMEMBERED: usize = 64;
@@ -169,7 +169,7 @@ pub struct Participant {
 
 impl Manager {
     /// Sends a message to each participant that has not answered yet, after the ledger is on the disk.
-    fn send_to_silent(&self, message: Message, out: &mut impl Outbox<Manager>) {
+    fn send_to_unanswered(&self, message: Message, out: &mut impl Outbox<Manager>) {
         let answered = self.answered.get(&message.transaction());
         // True if this participant has not answered in the transaction's current phase.
         let silent = |participant: &&NodeId| answered.is_none_or(|answered| !answered.contains(participant));
@@ -185,13 +185,14 @@ impl Manager {
         if self.config.rules.has(Rule::DecisionLogged) {
             out.write([FileOp::Put(File, self.ledger.clone())].into());
         }
-        self.send_to_silent(Message::Decision(transaction, commit), out);
+        self.send_to_unanswered(Message::Decision(transaction, commit), out);
     }
 
     /// Handles a participant's message. A no vote aborts the transaction, the last yes vote commits it, and the last receipt removes it
     /// from the ledger. An inquiry is answered if there is a decision.
     fn receive(&mut self, from: NodeId, message: Message, out: &mut impl Outbox<Manager>) {
         let transaction = message.transaction();
+        // `None`: the transaction is not open. `Some(None)`: votes are being collected. `Some(Some(commit))`: it is decided.
         let decision = self.ledger.open.get(&transaction).copied();
         match (message, decision) {
             (Message::Vote(_, false), Some(None)) => self.decide(transaction, false, out),
@@ -221,12 +222,12 @@ impl Manager {
             match decision {
                 None if transaction <= self.overdue => self.decide(transaction, false, out),
                 None => {}
-                Some(commit) => self.send_to_silent(Message::Decision(transaction, commit), out),
+                Some(commit) => self.send_to_unanswered(Message::Decision(transaction, commit), out),
             }
         }
         self.overdue = self.ledger.begun;
         if !self.ledger.open.is_empty() {
-            out.set_timer(Retry, PATIENCE);
+            out.set_timer(Retry, RETRY_TIMEOUT);
         }
     }
 }
@@ -255,12 +256,12 @@ impl Node for Manager {
             Input::Message { from, body } => self.receive(from, body, out),
             Input::Call { .. } => {
                 if self.ledger.open.is_empty() {
-                    out.set_timer(Retry, PATIENCE);
+                    out.set_timer(Retry, RETRY_TIMEOUT);
                 }
                 self.ledger.begun += 1;
                 self.ledger.open.insert(self.ledger.begun, None);
                 out.write([FileOp::Put(File, self.ledger.clone())].into());
-                self.send_to_silent(Message::Prepare(self.ledger.begun), out);
+                self.send_to_unanswered(Message::Prepare(self.ledger.begun), out);
             }
             Input::Configure(config) => self.config = config,
         }
@@ -289,6 +290,7 @@ impl Participant {
     /// Handles a message of the manager: votes on a new transaction, or saves a decision and acknowledges it. Ignores other messages.
     fn receive(&mut self, message: Message, out: &mut impl Outbox<Participant>) {
         let (manager, transaction) = (self.config.manager, message.transaction());
+        // True if the transaction is older than all that are remembered, so it has ended and its record was dropped.
         let forgotten =
             self.records.len() >= REMEMBERED && self.records.keys().all(|&known| known > transaction);
         match (message, self.records.get(&transaction)) {
@@ -296,7 +298,7 @@ impl Participant {
                 let yes = !core::mem::take(&mut self.refuses);
                 self.record(transaction, if yes { State::Prepared } else { State::Aborted }, out);
                 out.send(manager, Message::Vote(transaction, yes));
-                out.set_timer(Retry, PATIENCE);
+                out.set_timer(Retry, RETRY_TIMEOUT);
             }
             (Message::Decision(_, commit), state) => {
                 if !forgotten && state.is_none_or(|&state| state == State::Prepared) {
@@ -333,7 +335,7 @@ impl Node for Participant {
             Input::Start | Input::Timer(Retry) => {
                 for (&transaction, _) in self.records.iter().filter(|(_, state)| **state == State::Prepared) {
                     out.send(self.config.manager, Message::Inquiry(transaction));
-                    out.set_timer(Retry, PATIENCE);
+                    out.set_timer(Retry, RETRY_TIMEOUT);
                 }
             }
             Input::Message { body, .. } => self.receive(body, out),
@@ -482,11 +484,13 @@ impl Part for Participant {
     /// Reports a violation if a transaction committed at one participant and aborted at another, or committed before all had voted. `seen`
     /// has each participant's state for the latest transactions, and is updated here.
     fn judge(seen: &mut Self::Judge, node: NodeId, after: &Participant, verdicts: &mut Verdicts) {
+        // When `seen` is full, transactions before its first one were dropped from it, and are not checked again.
         let oldest =
             seen.first_key_value().filter(|_| seen.len() >= REMEMBERED).map_or(0, |(&oldest, _)| oldest);
         for (&number, &state) in after.records.range(oldest..) {
             let states = seen.entry(number).or_default();
-            if states.insert(node, state) == Some(state) || state == State::Prepared {
+            let is_unchanged = states.insert(node, state) == Some(state);
+            if is_unchanged || state == State::Prepared {
                 continue;
             }
             if let Some((&other, _)) =

@@ -1,7 +1,8 @@
 //! The macros that combine all kinds of node into [`Member`], because a world has only one type of node.
 //!
 //! `kinds!` generates an enum for each associated type of a node (timer, file, view and so on), with a variant for each kind, and the
-//! conversions in both directions.
+//! conversions in both directions. To *wrap* a value is to put it into its variant of such an enum, and to *unwrap* it is to take it out.
+//! A *view* is a node's state as an observer sees it. A *note* is a node's reason for a decision, such as for ignoring an input.
 //!
 //! `Part::can_exist` is false in a build that never creates a kind of node. The functions here test it so that the optimiser can leave out
 //! that kind's code.
@@ -53,7 +54,9 @@ pub(super) fn handle<P: Wrapped>(
 
 /// Describes in one sentence what a node did in this step; none if the step gave it no input.
 pub(super) fn tell<P: Wrapped>(step: &Step<Member>, node: NodeId, names: Names<'_>) -> Option<Sentence> {
-    P::can_exist().then_some(())?;
+    if !P::can_exist() {
+        return None;
+    }
     let input = match &step.cause {
         Cause::Arrival { from, body, .. } => Input::Message { from: *from, body: body.clone() },
         Cause::Alarm { timer, .. } => Input::Timer(*timer),

@@ -1,6 +1,7 @@
 //! Translates a single line of the scenario language, such as `crash leader`, into acts for an existing run.
 //!
-//! An *act* is one thing that a user does to a cluster. A *script* is a saved run: its configuration, its acts and a moment in it.
+//! An *act* is one thing that a user does to a cluster. A *script* is a saved run: its configuration, its acts and a moment in it. A *beat*
+//! is a parsed line, and a *deed* is a beat that does something to the cluster (`Beat::Do`).
 
 use super::parse::beat;
 use super::run::Runner;
@@ -21,6 +22,7 @@ pub fn acts(script: Script<Watch>, line: &str) -> Result<Vec<Act>, String> {
         return Err(format!("`{line}` does nothing to a cluster: write a deed, such as `crash leader`"));
     }
     let saved = script.saved;
+    // Only a scenario's `Runner` can execute a line. So an empty scenario is opened, and its run is replaced by the script's.
     let empty = Scenario::parse("title A").map_err(|error| error.to_string())?;
     let mut runner = Runner::open(&empty).map_err(|failure| failure.why)?;
     runner.stage.timeline = Timeline::from_script(script)?;
@@ -29,6 +31,7 @@ pub fn acts(script: Script<Watch>, line: &str) -> Result<Vec<Act>, String> {
         return Err(format!("`{line}` is not possible in a run with texts or programs of its own"));
     }
     runner.beat(&deed)?;
+    // The acts that were recorded after the saved step are those of this line.
     let acts = runner.stage.timeline.script().acts.into_iter();
     Ok(acts.skip_while(|recorded| recorded.after < saved.step).map(|recorded| recorded.act).collect())
 }

@@ -1,4 +1,7 @@
 //! Describes a fact of a goal as a demand on the user: `S3 must lead`.
+//!
+//! A *goal* is an exercise in which the user must make some *facts* true: statements about the cluster. A `Word` is a node's name as the
+//! exercise writes it, such as `S3` or `leader`. A *flight* is a message on its way.
 
 use super::Word;
 use super::fact::{Fact, Many};
@@ -13,39 +16,39 @@ pub(super) fn demand(fact: &Fact, name: &dyn Fn(&Word) -> String) -> Option<Stri
     clause(fact, false, name)
 }
 
-/// Like [`demand`]. If `not` is true, the clause demands the opposite of the fact.
-fn clause(fact: &Fact, not: bool, name: &dyn Fn(&Word) -> String) -> Option<String> {
-    // Joins a subject and a verb phrase: `S3 must lead`. With `not`: `S3 must not lead`, or `no server may lead`.
+/// Like [`demand`]. If `negated` is true, the clause demands the opposite of the fact.
+fn clause(fact: &Fact, negated: bool, name: &dyn Fn(&Word) -> String) -> Option<String> {
+    // Joins a subject and a verb phrase: `S3 must lead`. With `negated`: `S3 must not lead`, or `no server may lead`.
     let must = |who: &str, what: &str| match who.strip_prefix("a ").or(who.strip_prefix("an ")) {
-        Some(who) if not => format!("no {who} may {what}"),
-        _ if not => format!("{who} must not {what}"),
+        Some(who) if negated => format!("no {who} may {what}"),
+        _ if negated => format!("{who} must not {what}"),
         _ => format!("{who} must {what}"),
     };
     // Like `must`, with a node as the subject.
-    let of = |node: &Word, what: &str| must(&name(node), what);
+    let node_must = |node: &Word, what: &str| must(&name(node), what);
     Some(match fact {
         Fact::Noted { .. } | Fact::Broken(_) => return None,
-        Fact::Not(fact) => return clause(fact, !not, name),
+        Fact::Not(fact) => return clause(fact, !negated, name),
         Fact::All(facts) => {
-            let clauses = facts.iter().filter_map(|fact| clause(fact, not, name));
-            clauses.collect::<Vec<_>>().join(if not { ", or " } else { ", and " })
+            let clauses = facts.iter().filter_map(|fact| clause(fact, negated, name));
+            clauses.collect::<Vec<_>>().join(if negated { ", or " } else { ", and " })
         }
         Fact::Leader { but: None } => must("a server", "lead"),
         Fact::Leader { but: Some(but) } => must(&format!("a server other than {}", name(but)), "lead"),
-        Fact::NoLeader => return clause(&Fact::Leader { but: None }, !not, name),
-        Fact::TwoLeaders if not => "no two servers may lead at the same time".into(),
+        Fact::NoLeader => return clause(&Fact::Leader { but: None }, !negated, name),
+        Fact::TwoLeaders if negated => "no two servers may lead at the same time".into(),
         Fact::TwoLeaders => "two servers must lead at the same time".into(),
-        Fact::OneLeaderATerm if not => "a term must have two leaders".into(),
+        Fact::OneLeaderATerm if negated => "a term must have two leaders".into(),
         Fact::OneLeaderATerm => "no term may have two leaders".into(),
-        Fact::Leads(node) => of(node, "lead"),
-        Fact::Follows(node) => of(node, "be a follower"),
-        Fact::Stands(node) => of(node, "stand for election"),
+        Fact::Leads(node) => node_must(node, "lead"),
+        Fact::Follows(node) => node_must(node, "be a follower"),
+        Fact::Stands(node) => node_must(node, "stand for election"),
         Fact::SplitVote => must("the votes", "be split, so that no candidate has a majority"),
-        Fact::Crashed(node) => of(node, "crash"),
+        Fact::Crashed(node) => node_must(node, "crash"),
         Fact::VotedFor { node, candidate: Some(candidate) } => {
-            of(node, &format!("vote for {}", name(candidate)))
+            node_must(node, &format!("vote for {}", name(candidate)))
         }
-        Fact::VotedFor { node, candidate: None } => of(node, "have its vote left"),
+        Fact::VotedFor { node, candidate: None } => node_must(node, "have its vote left"),
         Fact::Terms { node, terms } => {
             let terms: Vec<_> = terms.iter().map(|term| format!("{term}")).collect();
             match &terms[..] {
@@ -57,7 +60,7 @@ fn clause(fact: &Fact, not: bool, name: &dyn Fn(&Word) -> String) -> Option<Stri
                 ),
             }
         }
-        Fact::Members { node, members: None } => of(node, "be changing the members"),
+        Fact::Members { node, members: None } => node_must(node, "be changing the members"),
         Fact::Members { node, members: Some(members) } => {
             let members: Vec<_> = members.iter().map(name).collect();
             must(
@@ -67,15 +70,20 @@ fn clause(fact: &Fact, not: bool, name: &dyn Fn(&Word) -> String) -> Option<Stri
         }
         Fact::EqualLogs => must("all logs", "be equal"),
         Fact::Flight { flights, held } => {
-            let several = flights.kind == "entries";
+            let is_plural = flights.kind == "entries";
             let article = if flights.kind.starts_with(['a', 'e', 'i', 'o']) { "an " } else { "a " };
-            let (it, way) = if several { ("", "their") } else { (article, "its") };
+            let (article_or_none, possessive) = if is_plural { ("", "their") } else { (article, "its") };
             // Writes one end of the message's path, such as ` from S3`; empty if the fact names no node there.
             let end = |word: &str, node: &Option<Word>| {
                 node.as_ref().map_or_else(String::new, |node| format!(" {word} {}", name(node)))
             };
-            let who = format!("{it}{}{}{}", flights.kind, end("from", &flights.from), end("to", &flights.to));
-            must(&who, &if *held { "be held".to_string() } else { format!("be on {way} way") })
+            let who = format!(
+                "{article_or_none}{}{}{}",
+                flights.kind,
+                end("from", &flights.from),
+                end("to", &flights.to)
+            );
+            must(&who, &if *held { "be held".to_string() } else { format!("be on {possessive} way") })
         }
         Fact::Number { what, node, least, most } => {
             let entry = if matches!(what, Many::Term | Many::SavedTerm) { "" } else { "entry " };
@@ -89,11 +97,11 @@ fn clause(fact: &Fact, not: bool, name: &dyn Fn(&Word) -> String) -> Option<Stri
         Fact::Value { key, node, value } => {
             must(&format!("the value of {key} on {}", name(node)), &format!("be {value}"))
         }
-        Fact::Shows(node, role) => of(node, &format!("be {role}")),
-        Fact::Waits(client) if not => format!("{} must get its answer", name(client)),
-        Fact::Waits(client) => of(client, "wait for an answer"),
-        Fact::Holds { client, lock } => of(client, &format!("hold the lock {lock}")),
-        Fact::Answer { client, answer } => of(client, &format!("get the answer “{answer}”")),
+        Fact::Shows(node, role) => node_must(node, &format!("be {role}")),
+        Fact::Waits(client) if negated => format!("{} must get its answer", name(client)),
+        Fact::Waits(client) => node_must(client, "wait for an answer"),
+        Fact::Holds { client, lock } => node_must(client, &format!("hold the lock {lock}")),
+        Fact::Answer { client, answer } => node_must(client, &format!("get the answer “{answer}”")),
         Fact::BusyWorker => must("a worker", "have a task"),
         Fact::Reissued => must("a task", "be given to another worker"),
         Fact::MapsDone(count) => must(&format!("{count} map tasks"), "be done"),

@@ -1,7 +1,7 @@
 //! Facts: the statements about a cluster that a scenario can wait for or assert, and their evaluation.
 //!
 //! A `Word` is a node's name as the scenario writes it, such as `S1` or `leader`. A *note* is a node's reason for refusing or ignoring an
-//! input.
+//! input. The `Watch` holds the checkers of the run, and its *roster* lists the nodes and their names. A *view* is a node's state.
 
 use super::Word;
 use super::flights::Flights;
@@ -254,8 +254,8 @@ impl Scene<'_> {
                 let wanted = members.iter().flatten().map(self.resolve).collect::<Result<Vec<_>, _>>()?;
                 let first = self.watch.roster().first_members();
                 self.server(node)?.is_some_and(|view| {
-                    let now = view.raft.log.members().map_or(&first, |members| members);
-                    if members.is_none() { now.next.is_some() } else { *now == Members::new(wanted) }
+                    let current = view.raft.log.members().map_or(&first, |members| members);
+                    if members.is_none() { current.next.is_some() } else { *current == Members::new(wanted) }
                 })
             }
             Fact::EqualLogs => {
@@ -346,9 +346,9 @@ impl Scene<'_> {
         let (first, with_members) = (roster.first_members(), instead_of.is_about_members());
         let names =
             |nodes: &[NodeId]| nodes.iter().map(|&node| roster.name(node)).collect::<Vec<_>>().join(" ");
-        let mut seen = format!("At {}:", self.world.now());
+        let mut text = format!("At {}:", self.world.now());
         for node in roster.servers() {
-            let told = match server(self.world, node) {
+            let server_text = match server(self.world, node) {
                 Some(view) => {
                     let role = crate::cluster::member::server::raft::role(&view.raft.role);
                     let (term, last) = (view.raft.current_term, view.raft.log.last_index());
@@ -367,24 +367,24 @@ impl Scene<'_> {
                 }
                 _ => format!(" {} down;", roster.name(node)),
             };
-            seen.push_str(&told);
+            text.push_str(&server_text);
         }
         for client in roster.clients() {
             if matches!(self.world.view(client), Some(View::Client(view)) if view.pending.is_some()) {
-                seen.push_str(&format!(" {} waits;", roster.name(client)));
+                text.push_str(&format!(" {} waits;", roster.name(client)));
             }
         }
         if let Some(job) = self.job() {
             let (maps, reduces) = (job.maps_completed, job.reduces_completed);
-            seen.push_str(&format!(" the job has {maps} maps and {reduces} reduces completed;"));
+            text.push_str(&format!(" the job has {maps} maps and {reduces} reduces completed;"));
         }
         for violation in self.watch.verdicts().violations() {
-            seen.push_str(&format!(" {violation};"));
+            text.push_str(&format!(" {violation};"));
         }
         for (node, note) in self.noted.keys().take(16) {
-            seen.push_str(&format!(" {} noted {};", roster.name(*node), super::notes::name(*note)));
+            text.push_str(&format!(" {} noted {};", roster.name(*node), super::notes::name(*note)));
         }
-        seen
+        text
     }
 
     /// Returns a number in a server's state. None while the server is down, unless the number is read from its disk.

@@ -106,7 +106,7 @@ impl fmt::Display for Flights {
 /// Lists all messages in flight, for an error message.
 pub(super) fn in_flight(world: &World<Member>, roster: Roster) -> String {
     // Describes one message: `vote from S3 to S1`.
-    let told = |flight: &Flight<Member>| {
+    let describe = |flight: &Flight<Member>| {
         let held = if flight.arrives_at.is_none() { " (held)" } else { "" };
         format!(
             "{} from {} to {}{held}",
@@ -115,6 +115,6 @@ pub(super) fn in_flight(world: &World<Member>, roster: Roster) -> String {
             roster.name(flight.to)
         )
     };
-    let told: Vec<String> = world.flights_in_order().filter(|flight| !flight.lost).map(told).collect();
-    if told.is_empty() { "nothing".into() } else { told.join(", ") }
+    let texts: Vec<String> = world.flights_in_order().filter(|flight| !flight.lost).map(describe).collect();
+    if texts.is_empty() { "nothing".into() } else { texts.join(", ") }
 }

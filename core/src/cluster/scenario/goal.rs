@@ -1,4 +1,7 @@
 //! Goals: the state that a user must reach at the end of a scenario, and the acts that are allowed for it.
+//!
+//! An *act* is one thing that a user does to a cluster, such as a crash. A scenario's `allow` lines name acts by *words*, and together they
+//! are the goal's *allowance*. A recorded act has its time `at`, and `after`, the number of the step that it followed.
 
 use super::{Fact, Line};
 use crate::base::tagged::Tagged as _;
@@ -154,8 +157,8 @@ fn are_both_directions(first: &Recorded<Act>, second: &Recorded<Act>) -> bool {
         Act::Fault(Fault::Link { from, to, state }) => Some((*from, *to, *state)),
         _ => None,
     };
-    let turned = ends(&second.act).map(|(from, to, state)| (to, from, state));
-    first.at == second.at && turned.is_some() && turned == ends(&first.act)
+    let reversed = ends(&second.act).map(|(from, to, state)| (to, from, state));
+    first.at == second.at && reversed.is_some() && reversed == ends(&first.act)
 }
 
 /// An act that was not allowed.
@@ -168,45 +171,47 @@ impl Goal {
     /// Counts the acts before the step `end`, and returns one count for each item of the allowance; an item without a limit stays 0. Stops
     /// at the first act that is forbidden or exceeds its limit, and returns that refusal too.
     pub(super) fn count(&self, acts: &[Recorded<Act>], end: u64) -> (Vec<u32>, Option<Refused>) {
-        let mut spent: Vec<u32> = self.allowance.iter().map(|_| 0).collect();
-        let mut before = None;
+        let mut used: Vec<u32> = self.allowance.iter().map(|_| 0).collect();
+        let mut previous = None;
         for act in acts.iter().take_while(|act| act.after < end) {
-            if before.take().is_some_and(|before| are_both_directions(before, act)) {
+            if previous.take().is_some_and(|previous| are_both_directions(previous, act)) {
                 continue;
             }
-            before = Some(act);
+            previous = Some(act);
             let what = word(&act.act);
             // The index of the item of the allowance that has this word.
-            let named = |name: &str| self.allowance.iter().position(|allowed| allowed.what == name);
-            let place = named(what).or_else(|| named(ANYTHING));
-            let refused = match place.map(|place| (self.allowance[place].most, &mut spent[place])) {
-                None | Some((Some(0), _)) => {
-                    Some(format!("To {} is not allowed here. Allowed: {}.", describe(what), self.allowed()))
-                }
+            let position_of = |name: &str| self.allowance.iter().position(|allowed| allowed.what == name);
+            let item = position_of(what).or_else(|| position_of(ANYTHING));
+            let refused = match item.map(|item| (self.allowance[item].most, &mut used[item])) {
+                None | Some((Some(0), _)) => Some(format!(
+                    "To {} is not allowed here. Allowed: {}.",
+                    describe(what),
+                    self.describe_allowance()
+                )),
                 Some((None, _)) => None,
-                Some((Some(most), spent)) if *spent < most => {
-                    *spent += 1;
+                Some((Some(most), used)) if *used < most => {
+                    *used += 1;
                     None
                 }
-                Some(_) => Some(format!("That was too much. Allowed: {}.", self.allowed())),
+                Some(_) => Some(format!("That was too much. Allowed: {}.", self.describe_allowance())),
             };
             if let Some(why) = refused {
-                return (spent, Some(Refused { at: Place { at: act.at, step: act.after }, why }));
+                return (used, Some(Refused { at: Place { at: act.at, step: act.after }, why }));
             }
         }
-        (spent, None)
+        (used, None)
     }
 
     /// Describes the allowance: `crash a node 3 times, heal the network`.
-    fn allowed(&self) -> String {
+    fn describe_allowance(&self) -> String {
         // Describes one item of the allowance: `crash a node 3 times`.
-        let told = |Allowed { what, most }: &Allowed| match most {
+        let describe_item = |Allowed { what, most }: &Allowed| match most {
             None => describe(what).into(),
             Some(1) => format!("{} once", describe(what)),
             Some(most) => format!("{} {most} times", describe(what)),
         };
         let possible = self.allowance.iter().filter(|allowed| allowed.most != Some(0));
-        possible.map(told).collect::<Vec<_>>().join(", ")
+        possible.map(describe_item).collect::<Vec<_>>().join(", ")
     }
 }
 

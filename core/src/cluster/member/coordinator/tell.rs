@@ -1,6 +1,7 @@
 //! The coordinator as a kind of node in a cluster: its configuration, and the sentences that describe its steps.
 //!
-//! A `Turn` is one step of the coordinator. Its notes are the reasons that the coordinator gave for what it did.
+//! A `Turn` is one step of the coordinator. Its notes are the reasons that the coordinator gave for what it did. `turn.both()` gives its
+//! state before and after the step; none if the step changed nothing.
 
 use super::{Config, Content, Coordinator, File, Message, Timer};
 use crate::base::rules::Rule as _;
@@ -104,18 +105,18 @@ fn tell_timer(turn: &Turn<'_, Coordinator>, name: &str, timer: mapreduce::Timer)
     }
 }
 
-/// Describes what the coordinator `to` did with a MapReduce message.
+/// Describes what the coordinator `name` did with a MapReduce message.
 fn tell_message(
     turn: &Turn<'_, Coordinator>,
     names: Names<'_>,
     from: NodeId,
-    to: &str,
+    name: &str,
     message: &mapreduce::Message,
 ) -> Sentence {
     let noted = |note: Note| turn.noted(note.into());
     let sender = names.of(from);
     match message {
-        mapreduce::Message::Ask { .. } => tell_assignment(turn, &sender, to),
+        mapreduce::Message::Ask { .. } => tell_assignment(turn, &sender, name),
         mapreduce::Message::Report { task, attempt, ending: Ending::Failed(failure), .. } => {
             let rest = if noted(Note::JobFailed) { " The job fails." } else { "" };
             let text = format!("{sender} could not compute {task}, attempt {attempt}: {failure}.{rest}");
@@ -126,37 +127,44 @@ fn tell_message(
             let text = format!("{sender} could not read what map {map} has left for {task}.{rest}");
             Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text)
         }
-        mapreduce::Message::Report { task, attempt, .. } => tell_report(turn, &sender, to, *task, *attempt),
+        mapreduce::Message::Report { task, attempt, .. } => tell_report(turn, &sender, name, *task, *attempt),
         mapreduce::Message::Alive { .. } if noted(Note::NotInCharge) => {
             let text = format!(
-                "{to} refuses the job that waited with it, as {sender} is in charge: submit it again."
+                "{name} refuses the job that waited with it, as {sender} is in charge: submit it again."
             );
             Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text)
         }
         mapreduce::Message::Alive { .. } => {
-            Sentence::plain(Topic::Quiet, format!("{to} knows that {sender} is in charge."))
+            Sentence::plain(Topic::Quiet, format!("{name} knows that {sender} is in charge."))
         }
         _ => tell_routine(turn, names, from),
     }
 }
 
-/// Describes what the coordinator `to` did with the report of the worker `from` that a task is completed.
-fn tell_report(turn: &Turn<'_, Coordinator>, from: &str, to: &str, task: TaskId, attempt: u32) -> Sentence {
+/// Describes what the coordinator did with a worker's report that a task is completed. `worker` and `coordinator` are their names.
+fn tell_report(
+    turn: &Turn<'_, Coordinator>,
+    worker: &str,
+    coordinator: &str,
+    task: TaskId,
+    attempt: u32,
+) -> Sentence {
     let noted = |note: Note| turn.noted(note.into());
     if noted(Note::ReportLate) {
-        let text = format!("{from} reported {task}, attempt {attempt}, which was complete already.");
+        let text = format!("{worker} reported {task}, attempt {attempt}, which was complete already.");
         return Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text);
     }
     if noted(Note::NotInCharge) {
-        let text = format!("{to} is not in charge: it does not answer {from}'s report of {task}.");
+        let text = format!("{coordinator} is not in charge: it does not answer {worker}'s report of {task}.");
         return Sentence::plain(Topic::Quiet, text);
     }
     if noted(Note::ReportOfOtherJob) || noted(Note::ReportUnmatched) {
-        let text = format!("{to} ignores {from}'s report of {task}, attempt {attempt}.");
+        let text = format!("{coordinator} ignores {worker}'s report of {task}, attempt {attempt}.");
         return Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text);
     }
     let Some((before, after)) = turn.both() else {
-        let text = format!("{to} has it written down that {from} completed {task}, before it counts.");
+        let text =
+            format!("{coordinator} has it written down that {worker} completed {task}, before it counts.");
         return Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text);
     };
     // The stage of the latest job; none if there is no job.
@@ -166,23 +174,23 @@ fn tell_report(turn: &Turn<'_, Coordinator>, from: &str, to: &str, task: TaskId,
         Some(Stage::Done) => " That was the last one: the job is done.",
         _ => "",
     };
-    let text = format!("{to} counts {task} as completed by {from}.{rest}");
+    let text = format!("{coordinator} counts {task} as completed by {worker}.{rest}");
     Sentence::new(Topic::Mapreduce, "MapReduce §3.2", text)
 }
 
-/// Describes how the coordinator `to` answered the worker `from`, which asked for a task.
-fn tell_assignment(turn: &Turn<'_, Coordinator>, from: &str, to: &str) -> Sentence {
+/// Describes how the coordinator answered a worker that asked for a task. `worker` and `coordinator` are their names.
+fn tell_assignment(turn: &Turn<'_, Coordinator>, worker: &str, coordinator: &str) -> Sentence {
     let run = turn.sent.iter().find_map(|(_, message)| match message {
         Message::MapReduce(mapreduce::Message::Answer { answer: Answer::Run(run), .. }) => Some(run),
         _ => None,
     });
     let Some(run) = run else {
-        return Sentence::plain(Topic::Quiet, format!("{to} has no task for {from} now."));
+        return Sentence::plain(Topic::Quiet, format!("{coordinator} has no task for {worker} now."));
     };
     let (section, attempt) = match run {
         run if run.backup => ("MapReduce §3.6", format!(" as a backup, attempt {}", run.attempt)),
         run if run.attempt > 1 => ("MapReduce §3.3", format!(", attempt {}", run.attempt)),
         _ => ("MapReduce §3.1", String::new()),
     };
-    Sentence::new(Topic::Mapreduce, section, format!("{to} gave {} to {from}{attempt}.", run.task))
+    Sentence::new(Topic::Mapreduce, section, format!("{coordinator} gave {} to {worker}{attempt}.", run.task))
 }

@@ -1,5 +1,8 @@
 //! Sentences for the steps of a server that runs a guest, a user's own Raft. They use only what is visible from outside: the state
 //! before and after the step, and the messages sent.
+//!
+//! A `Turn` is one step of the server; `turn.both()` gives its state before and after, or none if nothing changed. A `Call` is a request or
+//! a reply between two guests, and its `sort` says which kind.
 
 use crate::cluster::member::turn::Turn;
 use crate::cluster::member::words::{Names, Phrase as _, Sentence, Topic, entries};
@@ -15,14 +18,14 @@ use alloc::string::String;
 /// is to hand it to the service, which applies it.
 fn tell_change(turn: &Turn<'_, Server>, name: &str) -> Option<Sentence> {
     let (before, after) = turn.both()?;
-    let (was, is) = (&before.raft, &after.raft);
-    let (term, same_term) = (is.current_term, was.current_term == is.current_term);
-    let (topic, section, text) = match (&was.role, &is.role) {
+    let (old, new) = (&before.raft, &after.raft);
+    let (term, same_term) = (new.current_term, old.current_term == new.current_term);
+    let (topic, section, text) = match (&old.role, &new.role) {
         (Role::Leader { .. }, Role::Leader { .. }) if same_term => {
-            match delivered(was.last_applied, is.last_applied) {
+            match describe_delivered(old.last_applied, new.last_applied) {
                 Some(what) => (Topic::Replication, "§5.3", format!("{name} committed and delivered {what}.")),
-                None if is.log.last_index() > was.log.last_index() => {
-                    let what = entries(was.log.last_index() + 1, is.log.last_index());
+                None if new.log.last_index() > old.log.last_index() => {
+                    let what = entries(old.log.last_index() + 1, new.log.last_index());
                     (Topic::Replication, "§5.3", format!("{name} took {what} into its log."))
                 }
                 None => return None,
@@ -32,20 +35,24 @@ fn tell_change(turn: &Turn<'_, Server>, name: &str) -> Option<Sentence> {
             (Topic::Election, "§5.2", format!("{name} won the election: it leads term {term}."))
         }
         (Role::Leader { .. }, _) => {
-            let old = was.current_term;
-            (Topic::Election, "§5.1", format!("{name} leads term {old} no more: it follows in term {term}."))
+            let old_term = old.current_term;
+            (
+                Topic::Election,
+                "§5.1",
+                format!("{name} leads term {old_term} no more: it follows in term {term}."),
+            )
         }
-        (_, Role::Candidate { .. }) if !same_term || !matches!(was.role, Role::Candidate { .. }) => (
+        (_, Role::Candidate { .. }) if !same_term || !matches!(old.role, Role::Candidate { .. }) => (
             Topic::Election,
             "§5.2",
             format!("{name} heard from no leader for too long, so it asks for votes in term {term}."),
         ),
-        _ => match delivered(was.last_applied, is.last_applied) {
+        _ => match describe_delivered(old.last_applied, new.last_applied) {
             Some(what) => (Topic::Replication, "§5.3", format!("{name} delivered {what}.")),
-            None if was.log != is.log => (
+            None if old.log != new.log => (
                 Topic::Replication,
                 "§5.3",
-                format!("{name}'s log now ends at index {}.", is.log.last_index()),
+                format!("{name}'s log now ends at index {}.", new.log.last_index()),
             ),
             None => return None,
         },
@@ -54,7 +61,7 @@ fn tell_change(turn: &Turn<'_, Server>, name: &str) -> Option<Sentence> {
 }
 
 /// Names the entries that were delivered when `lastApplied` went from `before` to `after`, if any.
-fn delivered(before: u64, after: u64) -> Option<String> {
+fn describe_delivered(before: u64, after: u64) -> Option<String> {
     (after > before).then(|| entries(before + 1, after))
 }
 
@@ -73,11 +80,11 @@ pub(super) fn tell_call(
     call: &Rc<Call>,
 ) -> Sentence {
     let (name, from_name) = (names.of(turn.node), names.of(from));
-    let vote = turn.sent.iter().find_map(|(_, message)| match message {
+    let first_sent = turn.sent.iter().find_map(|(_, message)| match message {
         kv::Message::Raft(Message::Guest(call)) => Some(call.sort),
         _ => None,
     });
-    if let (Sort::VoteRequest, Some(vote @ (Sort::Vote | Sort::RefusedVote))) = (call.sort, vote) {
+    if let (Sort::VoteRequest, Some(vote @ (Sort::Vote | Sort::RefusedVote))) = (call.sort, first_sent) {
         let (term, did) = (call.term, if vote == Sort::Vote { "granted" } else { "refused" });
         let text = format!("{name} {did} {from_name} its vote for term {term}.");
         return Sentence::new(Topic::Election, "§5.2", text);

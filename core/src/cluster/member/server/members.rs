@@ -1,4 +1,7 @@
 //! Sentences about the members of a Raft cluster, their majorities, and membership changes (§6).
+//!
+//! A `Turn` is one step of a server; `turn.both()` gives its state before and after, or none if nothing changed. During a joint change,
+//! `voters` are the old members and `next` the new ones. A log names no members until the first change.
 
 use crate::cluster::member::turn::Turn;
 use crate::cluster::member::words::{Names, Sentence, Topic};
@@ -52,18 +55,20 @@ pub(super) fn committed_members(
     last: u64,
     names: Names<'_>,
 ) -> Option<String> {
-    let now =
-        log.members_at(last).filter(|now| now.next.is_none() && log.members_at(first - 1) != Some(now))?;
-    Some(list(&now.voters, names))
+    let members = log
+        .members_at(last)
+        .filter(|members| members.next.is_none() && log.members_at(first - 1) != Some(members))?;
+    Some(list(&members.voters, names))
 }
 
-/// Describes the votes that win an election: `3 of 5 votes, a majority`. `all` is the number of voters if the log names no members.
-pub(super) fn majority(view: &ServerView, all: usize) -> String {
+/// Describes the votes that win an election: `3 of 5 votes, a majority`.
+/// `initial_voters` is the number of voters if the log names no members.
+pub(super) fn majority(view: &ServerView, initial_voters: usize) -> String {
     match view.raft.log.members().map(|members| (members.voters.len(), &members.next)) {
         Some((_, Some(_))) => "the votes of a majority of the old members and of the new ones".into(),
-        changed => {
-            let all = changed.map_or(all, |(voters, _)| voters);
-            format!("{} of {all} votes, a majority", all / 2 + 1)
+        logged => {
+            let voters = logged.map_or(initial_voters, |(voters, _)| voters);
+            format!("{} of {voters} votes, a majority", voters / 2 + 1)
         }
     }
 }
@@ -104,8 +109,8 @@ pub(super) fn holders(
                 .collect();
             match (count(&all), all.len()) {
                 // `all` includes new servers that receive the log but are not members yet, so it would mislead.
-                (some, all) if 2 * some <= all => format!("with {from}, {some} servers hold"),
-                (some, all) => format!("with {from}, {some} of {all} servers hold"),
+                (holding, all) if 2 * holding <= all => format!("with {from}, {holding} servers hold"),
+                (holding, all) => format!("with {from}, {holding} of {all} servers hold"),
             }
         }
     })

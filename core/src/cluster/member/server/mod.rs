@@ -101,20 +101,21 @@ impl Part for Server {
     }
 }
 
-/// Describes what a server did with request `number` of the client `from`. `asked` is the operation as text.
+/// Describes what a server did with request `number` of the client named `client`. `asked` is the operation as text.
 fn tell_client_request(
     turn: &Turn<'_, Server>,
     names: Names<'_>,
-    from: &str,
+    client: &str,
     asked: &str,
     number: u64,
 ) -> Sentence {
-    let to = names.of(turn.node);
+    let server = names.of(turn.node);
     if let Some((before, after)) = turn.both()
         && after.raft.log.last_index() > before.raft.log.last_index()
     {
         let (index, term) = (after.raft.log.last_index(), after.raft.current_term);
-        let text = format!("{to} put {from}'s “{asked}” into its log, as entry {index} of term {term}.");
+        let text =
+            format!("{server} put {client}'s “{asked}” into its log, as entry {index} of term {term}.");
         return Sentence::new(Topic::Client, "§5.3", text);
     }
     let reply = turn.sent.iter().find_map(|(_, message)| match message {
@@ -124,23 +125,27 @@ fn tell_client_request(
     let note = turn.notes.first().copied();
     let text = match (reply, note) {
         (Some(Outcome::NotLeader { leader: Some(leader) }), _) => {
-            format!("{to} does not lead, so it sends {from} on to {}: “{asked}”.", names.of(*leader))
+            format!("{server} does not lead, so it sends {client} on to {}: “{asked}”.", names.of(*leader))
         }
         (Some(Outcome::NotLeader { leader: None }), _) => {
-            format!("{to} does not lead and knows nobody who does: {from} must look elsewhere.")
+            format!("{server} does not lead and knows nobody who does: {client} must look elsewhere.")
         }
         (_, Some(Note::AnsweredBefore)) => {
-            format!("{to} has executed {from}'s request {number} before: it answers again, and does nothing.")
+            format!(
+                "{server} has executed {client}'s request {number} before: it answers again, and does nothing."
+            )
         }
         (_, Some(Note::RequestOutlived)) => {
             format!(
-                "{to} ignored {from}'s request {number}: it has executed a later one of the same session."
+                "{server} ignored {client}'s request {number}: it has executed a later one of the same session."
             )
         }
-        (_, Some(Note::AlreadyWaiting)) => format!("{to} has {from}'s request {number} in its log already."),
+        (_, Some(Note::AlreadyWaiting)) => {
+            format!("{server} has {client}'s request {number} in its log already.")
+        }
         // A read that bypasses the log waits until a majority has confirmed the leader.
-        (None, _) => format!("{to} asks whether it still leads, before it answers {from}'s “{asked}”."),
-        _ => format!("{to} answered {from}'s “{asked}”."),
+        (None, _) => format!("{server} asks whether it still leads, before it answers {client}'s “{asked}”."),
+        _ => format!("{server} answered {client}'s “{asked}”."),
     };
     Sentence::new(Topic::Client, "§8", text)
 }

@@ -1,7 +1,8 @@
 //! Sentences that describe the steps of a Raft server. In all functions, `to` is this server's name and `from` is the sender's.
 //!
 //! A `Turn` is one step of the server; its views `before` and `after` are none if the step changed nothing. A *guest* is a user's own Raft
-//! program. A log's `chain_at` is the hash of all its entries up to an index.
+//! program. A log's `chain_at` is the hash of all its entries up to an index. A *note* is the reason that the server gave for refusing or
+//! ignoring its input. A `Sentence` has a topic by which the page filters steps (`Quiet` is routine), a section of the paper, and a text.
 
 use super::{guest, members};
 use crate::cluster::member::turn::Turn;
@@ -86,6 +87,7 @@ pub(super) fn tell_timer(turn: &Turn<'_, Server>, names: Names, timer: Timer) ->
                 format!("{name}'s election timer ran out. But it hears a leader, so it does not stand.");
             Sentence::new(Topic::Election, "dissertation §6.4.1", text)
         }
+        // `canvassed` is set while the server collects pre-votes.
         (Timer::Election, Some(view)) if view.raft.canvassed.is_some() => {
             let text = format!("{name} heard from no leader for too long, so it asks who would vote for it.");
             Sentence::new(Topic::Election, "dissertation §9.6", text)
@@ -141,9 +143,9 @@ pub(super) fn tell_message(
         return guest::tell_call(turn, names, from, call);
     }
     let (from, to) = (names.of(from), names.of(turn.node));
-    let told = match message {
-        Message::RequestVote { term, .. } => vote_requested(turn, &from, &to, term.0),
-        Message::VoteReply { granted, .. } => vote_answered(turn, &from, &to, *granted),
+    let sentence = match message {
+        Message::RequestVote { term, .. } => tell_vote_request(turn, &from, &to, term.0),
+        Message::VoteReply { granted, .. } => tell_vote_reply(turn, &from, &to, *granted),
         Message::RequestPreVote { .. } => {
             let why = match note(turn) {
                 Some(Note::PreVoteRefusedLeaderHeard) => ": it hears a leader",
@@ -176,21 +178,26 @@ pub(super) fn tell_message(
             };
             Sentence::new(Topic::Election, "dissertation §3.10", text)
         }
-        Message::AppendEntries { .. } => entries_received(turn, &from, &to),
-        Message::AppendReply { outcome, .. } => append_answered(turn, &from, &to, outcome),
+        Message::AppendEntries { .. } => tell_append_entries(turn, &from, &to),
+        Message::AppendReply { outcome, .. } => tell_append_reply(turn, &from, &to, outcome),
         Message::InstallSnapshot { last_included_index, .. } => {
-            snapshot_received(turn, &from, &to, *last_included_index)
+            tell_install_snapshot(turn, &from, &to, *last_included_index)
         }
         Message::SnapshotReply { last_included_index, outcome, .. } => {
-            snapshot_answered(turn, &from, &to, *last_included_index, *outcome)
+            tell_snapshot_reply(turn, &from, &to, *last_included_index, *outcome)
         }
     };
-    let told = stepped_down(turn, &from, &to).or_else(|| committed(turn, names, &from)).unwrap_or(told);
-    if matches!(message, Message::InstallSnapshot { .. }) { told } else { with_snapshot(turn, &to, told) }
+    let sentence =
+        tell_step_down(turn, &from, &to).or_else(|| tell_commit(turn, names, &from)).unwrap_or(sentence);
+    if matches!(message, Message::InstallSnapshot { .. }) {
+        sentence
+    } else {
+        with_snapshot(turn, &to, sentence)
+    }
 }
 
-/// Extends the sentence `told` if the server also took a snapshot in this step.
-fn with_snapshot(turn: &Turn<'_, Server>, name: &str, told: Sentence) -> Sentence {
+/// Extends `sentence` if the server also took a snapshot in this step.
+fn with_snapshot(turn: &Turn<'_, Server>, name: &str, sentence: Sentence) -> Sentence {
     // True if a new snapshot replaced entries at the start of the log.
     let compacted = |(before, after): &(&ServerView, &ServerView)| {
         after.raft.log.base_index() > before.raft.log.base_index()
@@ -198,15 +205,16 @@ fn with_snapshot(turn: &Turn<'_, Server>, name: &str, told: Sentence) -> Sentenc
     match turn.both().filter(compacted) {
         Some((_, after)) => {
             let upto = after.raft.log.base_index();
-            let text = format!("{} {name} saved a snapshot and dropped its entries up to {upto}.", told.text);
+            let text =
+                format!("{} {name} saved a snapshot and dropped its entries up to {upto}.", sentence.text);
             Sentence::new(Topic::Replication, "§7", text)
         }
-        None => told,
+        None => sentence,
     }
 }
 
 /// Describes how a server answered a RequestVote for `term`.
-fn vote_requested(turn: &Turn<'_, Server>, from: &str, to: &str, term: u64) -> Sentence {
+fn tell_vote_request(turn: &Turn<'_, Server>, from: &str, to: &str, term: u64) -> Sentence {
     let granted = turn
         .sent
         .iter()
@@ -226,7 +234,7 @@ fn vote_requested(turn: &Turn<'_, Server>, from: &str, to: &str, term: u64) -> S
 }
 
 /// Describes what a server did with the reply to its RequestVote.
-fn vote_answered(turn: &Turn<'_, Server>, from: &str, to: &str, granted: bool) -> Sentence {
+fn tell_vote_reply(turn: &Turn<'_, Server>, from: &str, to: &str, granted: bool) -> Sentence {
     if note(turn) == Some(Note::VoteReplyOfOtherTerm) {
         let text = format!("{from}'s answer belongs to an earlier election, so {to} does not count it.");
         return Sentence::new(Topic::Quiet, "§5.1", text);
@@ -265,7 +273,7 @@ fn vote_answered(turn: &Turn<'_, Server>, from: &str, to: &str, granted: bool) -
 }
 
 /// Describes what a server did with an AppendEntries.
-fn entries_received(turn: &Turn<'_, Server>, from: &str, to: &str) -> Sentence {
+fn tell_append_entries(turn: &Turn<'_, Server>, from: &str, to: &str) -> Sentence {
     let refused = match note(turn) {
         Some(Note::EntriesRefusedTooShort) => Some(("its log ends before them", "§5.3")),
         Some(Note::EntriesRefusedConflict) => Some(("the entry before them is another one here", "§5.3")),
@@ -283,25 +291,25 @@ fn entries_received(turn: &Turn<'_, Server>, from: &str, to: &str) -> Sentence {
         return Sentence::new(Topic::Quiet, "§5.2", format!("{to} heard from {from}, its leader."));
     };
     let (old, new) = (&before.raft, &after.raft);
-    let mut told = Vec::new();
+    let mut clauses = Vec::new();
     if old.log != new.log {
-        let (last, kept) = (new.log.last_index(), last_common_index(before, after));
-        if kept < old.log.last_index() {
+        let (last, common) = (new.log.last_index(), last_common_index(before, after));
+        if common < old.log.last_index() {
             // Entries are dropped without replacement only if a rule is off.
-            let dropped = entries(kept + 1, old.log.last_index());
-            told.push(match kept < last {
+            let dropped = entries(common + 1, old.log.last_index());
+            clauses.push(match common < last {
                 true => format!("dropped conflicting {dropped}"),
                 false => format!("dropped {dropped}, though nothing conflicted"),
             });
         }
-        if kept < last {
-            told.push(format!("appended {} from {from}", entries(kept + 1, last)));
+        if common < last {
+            clauses.push(format!("appended {} from {from}", entries(common + 1, last)));
         }
     }
     if new.commit_index > old.commit_index {
-        told.push(format!("applied {}", entries(old.commit_index + 1, new.commit_index)));
+        clauses.push(format!("applied {}", entries(old.commit_index + 1, new.commit_index)));
     }
-    if told.is_empty() {
+    if clauses.is_empty() {
         let text = format!("{to} now follows {from}, the leader of term {}.", new.current_term);
         return if old.leader == new.leader {
             Sentence::new(Topic::Quiet, "§5.2", format!("{to} heard from {from}, its leader."))
@@ -309,11 +317,11 @@ fn entries_received(turn: &Turn<'_, Server>, from: &str, to: &str) -> Sentence {
             Sentence::new(Topic::Election, "§5.2", text)
         };
     }
-    Sentence::new(Topic::Replication, "§5.3", format!("{to} {}.", told.join(" and ")))
+    Sentence::new(Topic::Replication, "§5.3", format!("{to} {}.", clauses.join(" and ")))
 }
 
 /// Describes what a server did with an InstallSnapshot that covers the log up to `index`.
-fn snapshot_received(turn: &Turn<'_, Server>, from: &str, to: &str, index: u64) -> Sentence {
+fn tell_install_snapshot(turn: &Turn<'_, Server>, from: &str, to: &str, index: u64) -> Sentence {
     if let Some((before, after)) = turn.both() {
         if after.raft.last_applied < before.raft.last_applied {
             let text = format!("{to} went back to what {from}'s snapshot up to {index} holds.");
@@ -345,7 +353,7 @@ fn snapshot_received(turn: &Turn<'_, Server>, from: &str, to: &str, index: u64) 
 }
 
 /// Describes what a leader learned from the reply to its InstallSnapshot, which covers the log up to `index`.
-fn snapshot_answered(
+fn tell_snapshot_reply(
     turn: &Turn<'_, Server>,
     from: &str,
     to: &str,
@@ -371,7 +379,7 @@ fn tell_ignored_reply(from: &str, to: &str) -> Sentence {
 }
 
 /// Describes what a leader learned from the reply to its AppendEntries.
-fn append_answered(turn: &Turn<'_, Server>, from: &str, to: &str, outcome: &Appended) -> Sentence {
+fn tell_append_reply(turn: &Turn<'_, Server>, from: &str, to: &str, outcome: &Appended) -> Sentence {
     match note(turn) {
         Some(Note::RefusalSettled) => {
             let text = format!("Another refusal by {from} reached {to}, which is backing up already.");
@@ -385,7 +393,7 @@ fn append_answered(turn: &Turn<'_, Server>, from: &str, to: &str, outcome: &Appe
         ) => return tell_ignored_reply(from, to),
         _ => {}
     }
-    let (kind, text) = match outcome {
+    let (topic, text) = match outcome {
         Appended::Match(index) => {
             (Topic::Quiet, format!("{to} knows that {from} holds everything up to {index}."))
         }
@@ -401,11 +409,11 @@ fn append_answered(turn: &Turn<'_, Server>, from: &str, to: &str, outcome: &Appe
         ),
         Appended::Stale => (Topic::Quiet, format!("{to} was told by {from} that its term is over.")),
     };
-    Sentence::new(kind, "§5.3", text)
+    Sentence::new(topic, "§5.3", text)
 }
 
 /// Describes the entries that a leader committed in this step, after a message of `from`; none if it committed nothing or does not lead.
-fn committed(turn: &Turn<'_, Server>, names: Names, from: &str) -> Option<Sentence> {
+fn tell_commit(turn: &Turn<'_, Server>, names: Names, from: &str) -> Option<Sentence> {
     let (before, after) = turn.both()?;
     let (first, last) = (before.raft.commit_index + 1, after.raft.commit_index);
     if first > last {
@@ -413,10 +421,12 @@ fn committed(turn: &Turn<'_, Server>, names: Names, from: &str) -> Option<Senten
     }
     let holders = members::holders(turn, before, last, from)?;
     let what = entries(first, last);
-    if let Some(now) = members::committed_members(&before.raft.log, first, last, names) {
+    if let Some(new_members) = members::committed_members(&before.raft.log, first, last, names) {
         let (are, them) = if first == last { ("is", "it") } else { ("are", "them") };
-        let text =
-            format!("{} {are} committed, and {now} are now the members: {holders} {them}.", upper(&what));
+        let text = format!(
+            "{} {are} committed, and {new_members} are now the members: {holders} {them}.",
+            upper(&what)
+        );
         return Some(Sentence::new(Topic::Election, "§6", text));
     }
     let (what, them) = match before.raft.log.link(last) {
@@ -427,10 +437,11 @@ fn committed(turn: &Turn<'_, Server>, names: Names, from: &str) -> Option<Senten
 }
 
 /// Describes why a leader or candidate became a follower in this step; none if the server did not step down.
-fn stepped_down(turn: &Turn<'_, Server>, from: &str, to: &str) -> Option<Sentence> {
+fn tell_step_down(turn: &Turn<'_, Server>, from: &str, to: &str) -> Option<Sentence> {
     let (before, after) = turn.both()?;
-    let fell = !matches!(before.raft.role, Role::Follower) && matches!(after.raft.role, Role::Follower);
-    if !fell {
+    let became_follower =
+        !matches!(before.raft.role, Role::Follower) && matches!(after.raft.role, Role::Follower);
+    if !became_follower {
         return None;
     }
     let was = if matches!(before.raft.role, Role::Leader { .. }) { "leader" } else { "candidate" };

@@ -1,4 +1,7 @@
 //! Checks that a vote or a decision is on its sender's disk when the message leaves (Bernstein et al. §7.4).
+//!
+//! This is for two-phase commit. The manager saves a `Ledger`: the last transaction that began, and the open ones with their decisions.
+//! A participant saves `Records`: the state of each transaction, of which it keeps at least the last `REMEMBERED`.
 
 use super::{File, Ledger, Message, REMEMBERED, Records, State};
 use crate::check::{Property, Verdicts};
@@ -19,12 +22,13 @@ pub(crate) fn departed(
 ) {
     // The content of this file on the sender's disk; none if there is no such file.
     let file = |name| world.durable(from).and_then(|files| files.get(&name));
-    let is_kept = match file(member::File::Manager(File)).or_else(|| file(member::File::Participant(File))) {
+    let is_on_disk = match file(member::File::Manager(File)).or_else(|| file(member::File::Participant(File)))
+    {
         Some(Content::Manager(ledger)) => is_in_ledger(message, ledger),
         Some(Content::Participant(records)) => is_in_records(message, records),
         _ => false,
     };
-    if !is_kept && !matches!(message, Message::Inquiry(_)) {
+    if !is_on_disk && !matches!(message, Message::Inquiry(_)) {
         verdicts.broken(Property::PromisesDurable, &[from], || {
             format!("{} sent {}, but its disk does not say so.", upper(&roster.name(from)), message.phrase())
         });

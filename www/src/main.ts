@@ -8,23 +8,23 @@ import { takeDrops } from "./shell/drops.js";
 
 const cluster = document.querySelector("split-brain") as SplitBrain;
 /** Opens the run, the story or the protocol in the URL fragment, if there is one. */
-const open = () => {
+const openFragment = () => {
   // The page changes the address too, so this one may be the same as the last that was opened.
   cluster.removeAttribute("story");
   if (isLink(location.hash)) cluster.setAttribute("story", location.hash);
 };
-open();
-window.addEventListener("hashchange", open);
+openFragment();
+window.addEventListener("hashchange", openFragment);
 
 const page = await cluster.start();
 takeDrops(page);
 page.focus({ preventScroll: true });
 /** Copies the element's theme to the whole document. */
-const follow = () => {
+const copyTheme = () => {
   document.documentElement.dataset.theme = page.theme;
 };
-new MutationObserver(follow).observe(page, { attributeFilter: ["theme"] });
-follow();
+new MutationObserver(copyTheme).observe(page, { attributeFilter: ["theme"] });
+copyTheme();
 // When a button with the focus disappears, the browser gives the focus to the body. The page still gets the keys.
 document.body.addEventListener("keydown", (event) => {
   if (event.target !== document.body) return;
@@ -36,7 +36,8 @@ document.body.addEventListener("keydown", (event) => {
 if (import.meta.env.PROD && "serviceWorker" in navigator) {
   void page.started.then(() => navigator.serviceWorker.register("./offline.js")).catch(() => {});
   /** Tells the service worker to cache the files that the first load did not need, such as the editor, for use offline. */
-  const keep = async () => (await navigator.serviceWorker.ready).active?.postMessage("keep the rest");
+  const cacheRemainingFiles = async () => (await navigator.serviceWorker.ready).active?.postMessage("keep the rest");
   // The editor is cached at the first click or key, so that a visit without any costs less.
-  for (const touch of ["pointerdown", "keydown"]) window.addEventListener(touch, () => void keep(), { once: true });
+  for (const touch of ["pointerdown", "keydown"])
+    window.addEventListener(touch, () => void cacheRemainingFiles(), { once: true });
 }

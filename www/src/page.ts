@@ -2,6 +2,7 @@
 // the engine, gives the current view to the stage, the panels and the timeline, and handles the keys, the theme and the selection.
 // The laboratory is the full application (`parts.all`), as opposed to a cluster embedded in an author's page. The bench is the editor and
 // the claims around a protocol that the user writes. `loadLater` fetches the code that the first picture does not need.
+// The stage is the drawing of the cluster. A run is one simulation, and a story is a scripted run with narration, such as a lesson.
 
 import { html, LitElement, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
@@ -44,7 +45,7 @@ import "./timeline/timeline.js";
 const PANELS_EVERY_MS = 100;
 
 /** Milliseconds after the first picture until the remaining panels are loaded, so that they are there without a network. */
-const LATER = 4_000;
+const LOAD_REST_AFTER_MS = 4_000;
 
 @customElement("sb-page")
 export class Page extends LitElement {
@@ -61,17 +62,17 @@ export class Page extends LitElement {
   /** The panel that is shown. */
   @state() private tab: Tab | null = null;
   @state() private selected: Selection = null;
-  /** The operation whose way is shown in the key/value panel. */
+  /** The operation whose path through the cluster is shown in the key/value panel. */
   @state() private followed: OperationRef | null = null;
   /** The nodes and log entries that are highlighted. */
   @state() private highlight: Highlight | null = null;
   /** The theme of the page around. */
-  @state() private around: Theme = "light";
+  @state() private surroundingTheme: Theme = "light";
   @state() private panelView: View | null = null;
-  /** Whether the first screen is shown, with its ways in. */
-  @state() private doors = false;
+  /** Whether the welcome screen is shown. */
+  @state() private showsWelcome = false;
   /** The title of the lesson that a returning visitor is offered. */
-  @state() private offered: string | null = null;
+  @state() private offeredLesson: string | null = null;
   /** Whether the run fills the window, as on a projector. */
   @state() private presenting = false;
   /** How the cluster is pictured. */
@@ -81,42 +82,43 @@ export class Page extends LitElement {
 
   /** The bench, from the first protocol on. */
   #benchLoaded: Promise<Bench> | null = null;
-  #hadProtocol = false;
-  readonly #connection = new Connection(() => this.#changed());
+  #hasProtocol = false;
+  readonly #connection = new Connection(() => this.#onConnectionChanged());
   readonly #announcer = new Announcer(() => this.requestUpdate());
+  /** When the panels last got a new view, on the clock of `performance.now`. */
   #panelsAt = 0;
   /** The story that was open when the page last looked. */
   #story: OpenStory | null = null;
   /** The fragment of the address whose run or story was opened last. */
   #hash = location.hash;
   #wasPlaying = false;
-  /** How many things are shown whose code is loaded after the first picture. */
-  #shownLater = 0;
+  /** How many open parts (panel, inspector, consent dialog, story) need the code that `loadLater` fetches. */
+  #lazyPartsShown = 0;
   readonly #loadLogs = logsLoader();
   #started = false;
   /** Resolves `started`. */
-  #begun: () => void = () => {};
+  #resolveStarted: () => void = () => {};
   /** Resolves when the first run is shown. */
   readonly started = new Promise<void>((begun) => {
-    this.#begun = begun;
+    this.#resolveStarted = begun;
   });
-  /** Is told of every change of the run. In an author's page it reports the events. */
-  #follower: { changed(): void } | null = null;
+  /** Is called after every change of the run. In an author's page it reports the events. */
+  #observer: { changed(): void } | null = null;
   readonly #dark = matchMedia(DARK);
 
   /** Starts listening to keys, clicks, full screen, the system's theme and the page's closing. The first time, opens the first run. */
   override connectedCallback() {
     super.connectedCallback();
     if (!this.hasAttribute("tabindex")) this.tabIndex = -1;
-    this.addEventListener("keydown", this.#keys);
-    this.addEventListener("click", this.#clicked);
-    this.addEventListener("fullscreenchange", this.#fullscreen);
+    this.addEventListener("keydown", this.#onKeyDown);
+    this.addEventListener("click", this.#onClick);
+    this.addEventListener("fullscreenchange", this.#onFullscreenChange);
     this.#dark.addEventListener("change", this.#readThemeAround);
-    window.addEventListener("pagehide", this.#keepRun);
+    window.addEventListener("pagehide", this.#saveRunForReload);
     this.#readThemeAround();
     if (!this.#started) {
       this.#started = true;
-      void this.#begin();
+      void this.#openFirstRun();
     }
   }
 
@@ -124,11 +126,11 @@ export class Page extends LitElement {
   override disconnectedCallback() {
     super.disconnectedCallback();
     this.#connection.pause();
-    this.removeEventListener("keydown", this.#keys);
-    this.removeEventListener("click", this.#clicked);
-    this.removeEventListener("fullscreenchange", this.#fullscreen);
+    this.removeEventListener("keydown", this.#onKeyDown);
+    this.removeEventListener("click", this.#onClick);
+    this.removeEventListener("fullscreenchange", this.#onFullscreenChange);
     this.#dark.removeEventListener("change", this.#readThemeAround);
-    window.removeEventListener("pagehide", this.#keepRun);
+    window.removeEventListener("pagehide", this.#saveRunForReload);
   }
 
   /** Sets this page's link, theme and parts from the attributes of `host`, the `<split-brain>` element. A notice shows an invalid name. */
@@ -158,9 +160,9 @@ export class Page extends LitElement {
 
   /** Creates an observer by calling `begin`, and calls its `changed` after every change of the run. There is only one observer. */
   join<T extends { changed(): void }>(begin: (connection: Connection, started: Promise<void>) => T): T {
-    const follower = begin(this.#connection, this.started);
-    this.#follower = follower;
-    return follower;
+    const observer = begin(this.#connection, this.started);
+    this.#observer = observer;
+    return observer;
   }
 
   /** Terminates the engine's worker. This element cannot be used afterwards. */
@@ -173,18 +175,18 @@ export class Page extends LitElement {
     await this.#connection.provokeTrap().catch(() => {});
   }
 
-  /** Sets `around` to the theme of the surrounding page: light or dark. */
+  /** Sets `surroundingTheme` to the theme of the surrounding page: light or dark. */
   readonly #readThemeAround = () => {
-    this.around = themeAround(this);
+    this.surroundingTheme = themeAround(this);
   };
 
   /** Saves the run, so that a reload restores it. An embedded cluster saves nothing. */
-  readonly #keepRun = () => {
+  readonly #saveRunForReload = () => {
     if (this.parts.all) keepRun(this.#connection, this.#hash);
   };
 
   /** Opens the first run: the one before a reload, the one in the link, or a new one. */
-  async #begin() {
+  async #openFirstRun() {
     if (this.parts.all) {
       this.theme = storedTheme() ?? this.theme;
       this.parts = wantsDetails() ? ALL : SMALL;
@@ -193,66 +195,73 @@ export class Page extends LitElement {
     const isOwnRaft = all && location.hash === OWN_RAFT;
     this.tab = isOwnRaft ? "labs" : (panels[0] ?? null);
     // A text about Raft has no use for the workers of MapReduce.
-    const usual = all || panels.includes("mapreduce") ? {} : { workers: 0 };
-    const isBack = all && (await bringBack(this.#connection));
+    const defaultConfig = all || panels.includes("mapreduce") ? {} : { workers: 0 };
+    const isRestored = all && (await bringBack(this.#connection));
     // A visitor who opens a link came for that run.
-    this.doors = all && !isBack && !isLink(this.link) && !isOwnRaft && isFirstVisit();
+    this.showsWelcome = all && !isRestored && !isLink(this.link) && !isOwnRaft && isFirstVisit();
     try {
       if (this.first) await this.first(this.#connection);
-      else if (!isBack && isLink(this.link)) await openLink(this.#connection, this.link);
+      else if (!isRestored && isLink(this.link)) await openLink(this.#connection, this.link);
     } catch (error) {
       this.#connection.tellError(error);
     }
     // If a link does not open, the page still shows a running cluster.
     if (!this.#connection.view)
       await this.#connection
-        .start(usual)
-        .catch(() => this.#connection.start(usual))
+        .start(defaultConfig)
+        .catch(() => this.#connection.start(defaultConfig))
         .catch(() => {});
     if (!all && matchMedia("(prefers-reduced-motion: reduce)").matches) this.#connection.pause();
-    this.#begun();
-    if (all) setTimeout(() => void this.#loadRest(), LATER);
+    this.#resolveStarted();
+    if (all) setTimeout(() => void this.#loadRest(), LOAD_REST_AFTER_MS);
   }
 
   /** Loads the code that the first picture does not need, enables the quiz, and offers a returning visitor the next lesson. */
   async #loadRest() {
     const later = await loadLater();
     later?.watch(this.#connection);
-    if (later && !this.doors && !this.#connection.story) this.offered = await later.nextLesson().catch(() => null);
+    if (later && !this.showsWelcome && !this.#connection.story)
+      this.offeredLesson = await later.nextLesson().catch(() => null);
   }
 
   /** Redraws the page after a change of the connection. While playing, panels get a new view only every `PANELS_EVERY_MS`. */
-  #changed() {
-    const [{ view, playing }, now] = [this.#connection, performance.now()];
+  #onConnectionChanged() {
+    const { view, playing } = this.#connection;
+    const now = performance.now();
     if (playing && !this.#wasPlaying) this.#restoreStoryPanel();
     this.#wasPlaying = playing;
     if (view && (!playing || now - this.#panelsAt >= PANELS_EVERY_MS || this.panelView === null)) {
       this.#panelsAt = now;
-      if (view.opened !== this.panelView?.opened) {
-        // A protocol is opened anew at each pause in typing, and its node stays selected.
-        if (!(this.bench && view.config.protocol && this.selected && "node" in this.selected)) this.selected = null;
-        this.followed = null;
-        this.highlight = null;
-      }
+      const isNewRun = view.opened !== this.panelView?.opened;
+      if (isNewRun) this.#clearSelectionFor(view);
       this.panelView = view;
-      this.around = themeAround(this);
+      this.surroundingTheme = themeAround(this);
       this.#announcer.look(view);
     }
     if (this.#connection.story !== this.#story) this.#storyChanged(this.#connection.story);
-    if (view && Boolean(view.config.protocol) !== this.#hadProtocol) void this.#switchBench();
+    if (view && Boolean(view.config.protocol) !== this.#hasProtocol) void this.#switchBench();
     if (view) this.#loadLogs(view, this.parts.all);
-    this.#follower?.changed();
+    this.#observer?.changed();
     this.requestUpdate();
   }
 
-  /** Shows the editor and the claims for a run with a protocol, or takes them away. The laboratory begins without details there. */
+  /** Clears the selection, the followed operation and the highlight, because `view` is of a newly opened run. */
+  #clearSelectionFor(view: View) {
+    // A protocol is opened anew at each pause in typing, and its node stays selected.
+    const keepsNode = this.bench && view.config.protocol && this.selected && "node" in this.selected;
+    if (!keepsNode) this.selected = null;
+    this.followed = null;
+    this.highlight = null;
+  }
+
+  /** Shows the bench when the run has got a protocol, and hides it when the run has none any more. A protocol opens in the plain view. */
   async #switchBench() {
-    this.#hadProtocol = !this.#hadProtocol;
+    this.#hasProtocol = !this.#hasProtocol;
     try {
       this.#benchLoaded ??= loadBench().then(({ Bench }) => new Bench(this, this.#connection));
       const bench = await this.#benchLoaded;
-      this.bench = this.#hadProtocol ? bench : null;
-      if (this.parts.all) this.#setSmall(this.#hadProtocol || !wantsDetails(), false);
+      this.bench = this.#hasProtocol ? bench : null;
+      if (this.parts.all) this.#setSmall(this.#hasProtocol || !wantsDetails(), { remember: false });
     } catch (error) {
       this.#benchLoaded = null;
       this.#connection.tellError(error);
@@ -277,18 +286,19 @@ export class Page extends LitElement {
 
   /** The theme to draw in, light or dark: the chosen one, or for `system` that of the surrounding page. */
   get #shownTheme(): Theme {
-    return this.theme === "system" ? this.around : this.theme;
+    return this.theme === "system" ? this.surroundingTheme : this.theme;
   }
 
   /** Sets the attributes that the styles depend on, and fetches the remaining code when something opens that needs it, such as a panel. */
   protected override willUpdate() {
     this.toggleAttribute("embedded", !this.parts.all);
     this.toggleAttribute("small", this.parts.small);
-    const { foreign, story } = this.#connection;
-    const shown = [this.tab !== "logs" && this.tab, this.selected, foreign, story].filter(Boolean).length;
+    const { foreign: awaitsConsent, story } = this.#connection;
+    const hasLazyPanel = this.tab !== null && this.tab !== "logs";
+    const shown = [hasLazyPanel, this.selected, awaitsConsent, story].filter(Boolean).length;
     // Once for each thing that opens: without a network every attempt is an error in the console.
-    if (shown > this.#shownLater) void loadLater();
-    this.#shownLater = shown;
+    if (shown > this.#lazyPartsShown) void loadLater();
+    this.#lazyPartsShown = shown;
   }
 
   // ── Drawing ────────────────────────────────────────────────────────────────────────────────────────────────────
@@ -308,25 +318,25 @@ export class Page extends LitElement {
       parts: this.parts,
       theme: this.theme,
       open: (dialog) => void this.#openDialog(dialog),
-      doors: this.doors,
+      doors: this.showsWelcome,
       showTab: (tab) => void this.#openTab(tab),
-      present: () => this.#present(true),
-      write: this.#write,
+      present: () => this.#setPresenting(true),
+      write: this.#openProtocolEditor,
       setSmall: (small) => this.#setSmall(small),
       setTheme: (theme) => this.#setTheme(theme),
     };
     return html`${
       view && this.presenting
         ? html`<sb-present .connection=${this.#connection} .view=${view} .selected=${this.selected} .theme=${this.#shownTheme}
-              @sb-select=${(event: CustomEvent<Selection>) => this.#select(event.detail)} @sb-close=${() => this.#present(false)}></sb-present>`
+              @sb-select=${(event: CustomEvent<Selection>) => this.#select(event.detail)} @sb-close=${() => this.#setPresenting(false)}></sb-present>`
         : nothing
     }
       <div
         class="layout"
         ?inert=${this.presenting}
         @sb-select=${(event: CustomEvent<Selection>) => this.#select(event.detail)}
-        @sb-tab=${(event: CustomEvent<Tab>) => (this.doors ? this.#leaveFirstScreen(event.detail) : this.#openTab(event.detail))}
-        @sb-follow=${(event: CustomEvent<OperationRef | null>) => this.#follow(event.detail)}
+        @sb-tab=${(event: CustomEvent<Tab>) => (this.showsWelcome ? this.#leaveFirstScreen(event.detail) : this.#openTab(event.detail))}
+        @sb-follow=${(event: CustomEvent<OperationRef | null>) => this.#followOperation(event.detail)}
         @sb-highlight=${(event: CustomEvent<Highlight | null>) => {
           this.highlight = event.detail;
         }}
@@ -340,11 +350,11 @@ export class Page extends LitElement {
         ${bench && all ? bench.header(bar) : header(bar)} ${bench?.desk(this.panelView)}
         <div class="main" part="stage" role=${all ? "main" : "group"} aria-label=${all ? nothing : "Cluster"}>
           ${
-            this.doors
+            this.showsWelcome
               ? drawFirstScreen(view, {
-                  learn: this.#learn,
+                  learn: this.#openNextLesson,
                   test: this.#testOwnRaft,
-                  write: this.#write,
+                  write: this.#openProtocolEditor,
                   play: () => this.#leaveFirstScreen(),
                 })
               : (bench?.headline(view) ??
@@ -374,8 +384,8 @@ export class Page extends LitElement {
           }
           ${bench?.claims(this.panelView, this.#shownTheme)}
         </div>
-        ${view ? card(this.#connection, view, this.parts, bench ? null : this.offered, this.#learn, this.#declineLesson) : nothing}
-        ${this.#side()}
+        ${view ? card(this.#connection, view, this.parts, bench ? null : this.offeredLesson, this.#openNextLesson, this.#declineLesson) : nothing}
+        ${this.#drawSideColumn()}
         ${
           this.parts.controls.has("timeline")
             ? html`<footer ?hidden=${!view}>${small || (bench && all) ? timeControls(this.#connection, this.parts) : nothing}
@@ -391,13 +401,13 @@ export class Page extends LitElement {
         }
       </div>
       ${notice(this.#connection)} ${busy(this.#connection)}
-      ${dialogs(this.#connection, this.panelView, (tab) => void this.#openTab(tab), this.#write)}
+      ${dialogs(this.#connection, this.panelView, (tab) => void this.#openTab(tab), this.#openProtocolEditor)}
       <div class="hidden-text" role="status" aria-live="polite" aria-label="Announcements">${this.#announcer.text}</div>
     `;
   }
 
   /** Draws the side column: the open panel, and the inspector of the selected node or message. */
-  #side() {
+  #drawSideColumn() {
     const { tab, panelView, selected, followed, highlight, parts } = this;
     const connection = this.#connection;
     return drawSide({
@@ -449,7 +459,7 @@ export class Page extends LitElement {
   }
 
   /** Shows the path of a client's operation in the key/value panel; null closes it. */
-  #follow(operation: OperationRef | null) {
+  #followOperation(operation: OperationRef | null) {
     this.followed = operation;
     if (operation) this.tab = "kv";
   }
@@ -457,7 +467,7 @@ export class Page extends LitElement {
   /** Selects a node or a message for the inspector; null deselects. Selecting a message pauses the run. */
   #select(selection: Selection) {
     this.selected = selection;
-    if (selection && this.doors) this.#leaveFirstScreen();
+    if (selection && this.showsWelcome) this.#leaveFirstScreen();
     if (selection) void loadLater().then((later) => later ?? this.#connection.say(NOT_FETCHED, "error"));
     if (selection && "flight" in selection) this.#connection.pause();
   }
@@ -472,27 +482,27 @@ export class Page extends LitElement {
   }
 
   /** Starts or ends the presentation, on the whole screen if the browser allows it, else in the whole window. */
-  #present(on: boolean) {
+  #setPresenting(on: boolean) {
     if (on === this.presenting || !this.#connection.view) return;
     this.presenting = on;
     if (on) {
       void this.requestFullscreen?.().catch(() => {});
       import("./presentation/present.js").catch(() => {
-        this.#present(false);
+        this.#setPresenting(false);
         this.#connection.say("The presentation could not be fetched. Connect to the network and try again.", "error");
       });
     } else if (this.matches(":fullscreen")) void document.exitFullscreen();
   }
 
   /** Ends the presentation when the browser leaves full-screen mode. The page gets no key event for that Escape. */
-  readonly #fullscreen = () => {
-    if (!this.matches(":fullscreen")) this.#present(false);
+  readonly #onFullscreenChange = () => {
+    if (!this.matches(":fullscreen")) this.#setPresenting(false);
   };
 
   /** Closes the welcome screen, remembers the visit, and opens the panel `tab` if one is given. */
   #leaveFirstScreen(tab: Tab | null = null) {
     noteVisit();
-    this.doors = false;
+    this.showsWelcome = false;
     if (tab) void this.#openTab(tab);
   }
 
@@ -502,14 +512,14 @@ export class Page extends LitElement {
     this.#leaveFirstScreen("labs");
   };
 
-  /** Handles the wish to write a protocol: opens the protocol editor, with Paxos as the example to begin with. */
-  readonly #write = () => void this.open(`${PROTOCOL}paxos`);
+  /** Opens the protocol editor, with Paxos as the example to begin with. */
+  readonly #openProtocolEditor = () => void this.open(`${PROTOCOL}paxos`);
 
   /** Opens the first lesson that is not done. */
-  readonly #learn = async () => {
+  readonly #openNextLesson = async () => {
     try {
       await (await import("./shell/later.js")).goOn(this.#connection);
-      this.offered = null;
+      this.offeredLesson = null;
     } catch (error) {
       this.#connection.tellError(error);
     }
@@ -517,16 +527,16 @@ export class Page extends LitElement {
 
   /** Hides the offer of the next lesson to a returning visitor. */
   readonly #declineLesson = () => {
-    this.offered = null;
+    this.offeredLesson = null;
   };
 
   /**
-   * Switches to the plain view of only the cluster (`small`) or to all details, and closes the welcome screen. With `isChoice` the visitor
-   * chose this, and it is saved for the next visit.
+   * Switches to the plain view of only the cluster (`small`) or to all details, and closes the welcome screen. With `remember` the
+   * choice is saved for the next visit.
    */
-  #setSmall(small: boolean, isChoice = true) {
+  #setSmall(small: boolean, { remember = true } = {}) {
     this.#leaveFirstScreen();
-    if (isChoice) keepDetails(!small);
+    if (remember) keepDetails(!small);
     this.parts = small ? SMALL : (this.bench?.details ?? ALL);
     this.tab = small ? null : (this.tab ?? this.parts.panels[0] ?? null);
     if (small) this.scene = "ring";
@@ -545,16 +555,16 @@ export class Page extends LitElement {
   }
 
   /** Crashes or restarts the selected node, isolates or reconnects it, or fires its timer. A notice says why if that fails. */
-  #actOnSelected(deed: "crash" | "isolate" | "fire") {
+  #actOnSelected(command: "crash" | "isolate" | "fire") {
     const { view } = this.#connection;
     if (!view || !this.selected || !("node" in this.selected)) {
       this.#connection.say("Select a node first: click it, or Tab to the stage and press Enter on it.");
       return;
     }
     const { node } = this.selected;
-    const why = whyNothing(view.frame, node, deed);
+    const why = whyNothing(view.frame, node, command);
     if (why) this.#connection.say(why);
-    else void this.#connection.act(...toggles(view.frame, node)[deed]);
+    else void this.#connection.act(...toggles(view.frame, node)[command]);
   }
 
   /** Handles Escape: closes the notice if there is one. Otherwise clears the selection and closes a temporary panel. */
@@ -569,11 +579,11 @@ export class Page extends LitElement {
   }
 
   /** Takes the focus back from a clicked button, so that Space plays or pauses. */
-  readonly #clicked = (event: Event) => takeFocusBack(this, event);
+  readonly #onClick = (event: Event) => takeFocusBack(this, event);
 
   /** Handles the keyboard shortcuts. An embedded cluster has only Space and Escape, and leaves other keys to its host page. */
-  readonly #keys = (event: KeyboardEvent) => {
-    this.#ownKeys(event);
+  readonly #onKeyDown = (event: KeyboardEvent) => {
+    this.#basicKeys(event);
     if (this.parts.all) {
       this.bench?.keys(event);
       this.#laboratoryKeys(event);
@@ -583,7 +593,7 @@ export class Page extends LitElement {
   };
 
   /** Handles the keys that an embedded cluster has too: Space plays or pauses, and Escape closes. */
-  readonly #ownKeys = keys({
+  readonly #basicKeys = keys({
     " ": (event) => consume(event, () => this.#connection.toggle()),
     Escape: () => this.#escape(),
   });
@@ -594,10 +604,10 @@ export class Page extends LitElement {
     open: (dialog) => void this.#openDialog(dialog),
     show: (tab) => this.#showTab(tab),
     why: (step) => void this.#showCauses(step),
-    present: () => this.#present(true),
-    write: this.#write,
+    present: () => this.#setPresenting(true),
+    write: this.#openProtocolEditor,
     nextScene: () => void this.#setScene(sceneAfter(this.scene)),
     switchDetails: () => this.#setSmall(!this.parts.small),
-    toSelected: (deed) => this.#actOnSelected(deed),
+    toSelected: (command) => this.#actOnSelected(command),
   });
 }

@@ -1,4 +1,5 @@
 // The visitor's progress through the lessons. It is kept in this browser; without storage it lasts until the page is closed.
+// A lesson is a story, that is, a scripted run. An act is one thing that the visitor does to the cluster, such as a crash.
 
 import { store, stored } from "../dom/storage.js";
 import { LESSONS_KEY } from "../shell/visitor.js";
@@ -14,12 +15,12 @@ export interface Progress {
 
 const NONE: Progress = { done: new Map(), last: null, quiz: false };
 
-let known: Progress | undefined;
+let cached: Progress | undefined;
 
 /** Returns the visitor's progress. It is read from local storage at the first call. */
 export function progress(): Progress {
-  known ??= parse(stored(LESSONS_KEY));
-  return known;
+  cached ??= parse(stored(LESSONS_KEY));
+  return cached;
 }
 
 /** Returns true if this page is the full application. A cluster that is embedded in an author's page stores no progress. */
@@ -27,8 +28,8 @@ export const isLaboratory = () => document.querySelector('split-brain[controls="
 
 /** Merges `change` into the progress. Only the full application also writes it to local storage. */
 export function saveProgress(change: Partial<Progress>): void {
-  known = { ...progress(), ...change };
-  if (isLaboratory()) store(LESSONS_KEY, JSON.stringify({ ...known, done: [...known.done] }));
+  cached = { ...progress(), ...change };
+  if (isLaboratory()) store(LESSONS_KEY, JSON.stringify({ ...cached, done: [...cached.done] }));
 }
 
 /** Saves that a story is finished. `acts` is the number of acts that solved its task, or null; the lowest number is kept. */
@@ -41,14 +42,14 @@ export function finish(name: string, acts: number | null): void {
 
 /** Parses the JSON that `saveProgress` stores. Missing or invalid parts get their initial values. */
 export function parse(text: string | null): Progress {
-  let read: unknown;
+  let parsed: unknown;
   try {
-    read = JSON.parse(text ?? "null");
+    parsed = JSON.parse(text ?? "null");
   } catch {
     return NONE;
   }
-  if (typeof read !== "object" || read === null) return NONE;
-  const { done, last, quiz } = read as Record<keyof Progress, unknown>;
+  if (typeof parsed !== "object" || parsed === null) return NONE;
+  const { done, last, quiz } = parsed as Record<keyof Progress, unknown>;
   /** Returns true for a valid entry of `done`: a story's name with a number of acts or null. */
   const isEntry = (entry: unknown): entry is [string, number | null] =>
     Array.isArray(entry) && typeof entry[0] === "string" && (entry[1] === null || Number.isFinite(entry[1]));

@@ -83,7 +83,7 @@ export class Question extends LitElement {
 }
 
 /** Draws the explanation of why an answer is right or wrong, if there is one. */
-const because = (why: string | null | undefined) => (why ? html`<span class="why">${why}</span>` : nothing);
+const drawExplanation = (why: string | null | undefined) => (why ? html`<span class="why">${why}</span>` : nothing);
 
 @customElement("sb-answer")
 export class Answer extends LitElement {
@@ -103,14 +103,14 @@ export class Answer extends LitElement {
 
   @property({ attribute: false }) connection!: Connection;
   @property({ attribute: false }) given!: Answered;
-  /** Whether a task waits below it. A wrong answer was explained before; a right one is only confirmed. */
+  /** Whether to leave room for an exercise below. A right answer is then only confirmed, and a wrong one is not shown again. */
   @property({ type: Boolean }) brief = false;
   /** The step that decided the question, once it is known. */
-  @state() private decided: ToldStep | null = null;
+  @state() private decidingStep: ToldStep | null = null;
   /** Whether the user has gone to that step. The panel below then shows why, and needs the room. */
-  @state() private isLed = false;
-  /** The question for which `decided` was last fetched. */
-  #looked: Asked | null = null;
+  @state() private hasGoneToStep = false;
+  /** The question for which `decidingStep` was last fetched. */
+  #fetchedFor: Asked | null = null;
 
   /** True if the user chose a wrong answer; false for a right one or a skipped question. */
   get #isWrong() {
@@ -121,13 +121,13 @@ export class Answer extends LitElement {
   /** Once an answer turns out wrong, fetches the step that decided the question, for “Show me where and why”. */
   protected override willUpdate() {
     const { question, isKnown } = this.given;
-    if (this.#looked === question || !isKnown || !this.#isWrong) return;
-    this.#looked = question;
-    this.decided = null;
-    this.isLed = false;
+    if (this.#fetchedFor === question || !isKnown || !this.#isWrong) return;
+    this.#fetchedFor = question;
+    this.decidingStep = null;
+    this.hasGoneToStep = false;
     void this.connection.why(question.decidedStep).then(
       ([step]) => {
-        if (this.#looked === question) this.decided = step ?? null;
+        if (this.#fetchedFor === question) this.decidingStep = step ?? null;
       },
       () => {},
     );
@@ -136,34 +136,38 @@ export class Answer extends LitElement {
   /** Draws the user's answer. Once the run has revealed the right one (`isKnown`), says whether it was right, and why. */
   override render() {
     const { question, answer, isKnown } = this.given;
-    const said = answer === null ? null : question.choices[answer];
+    const userChoice = answer === null ? null : question.choices[answer];
     const right = question.choices.find((choice) => choice.right);
     if (!isKnown)
-      return html`<p class="soft">${question.text} ${said ? html`You say: <b>${said.text}</b>` : nothing}</p>`;
+      return html`<p class="soft">${question.text} ${userChoice ? html`You say: <b>${userChoice.text}</b>` : nothing}</p>`;
     if (this.brief)
-      return said?.right ? html`<p class="good"><span class="mark">✓ Right.</span> ${said.text}</p>` : nothing;
-    if (said?.right)
-      return html`<p role="status"><span class="good"><span class="mark">✓ Right.</span> ${said.text}</span>${because(said.why)}</p>`;
-    if (!said) return html`<p role="status">${question.text} <b>${right?.text}</b>${because(right?.why)}</p>`;
+      return userChoice?.right
+        ? html`<p class="good"><span class="mark">✓ Right.</span> ${userChoice.text}</p>`
+        : nothing;
+    if (userChoice?.right)
+      return html`<p role="status"><span class="good"><span class="mark">✓ Right.</span> ${userChoice.text}</span>${drawExplanation(userChoice.why)}</p>`;
+    if (!userChoice)
+      return html`<p role="status">${question.text} <b>${right?.text}</b>${drawExplanation(right?.why)}</p>`;
     return html`<div class="card hold" role="group" aria-label="Answer">
-      <p role="status"><span class="mark">✗ You said:</span> ${said.text}${because(said.why)}</p>
-      <p><b>What happened:</b> ${right?.text}${because(right?.why)}</p>
-      ${this.isLed ? nothing : this.#drawDecision(!said.why)}</div>`;
+      <p role="status"><span class="mark">✗ You said:</span> ${userChoice.text}${drawExplanation(userChoice.why)}</p>
+      <p><b>What happened:</b> ${right?.text}${drawExplanation(right?.why)}</p>
+      ${this.hasGoneToStep ? nothing : this.#drawDecision(!userChoice.why)}</div>`;
   }
 
-  /** Draws the button that goes to the step that decided the question. With `isReason`, the step's text is shown as the reason. */
-  #drawDecision(isReason: boolean) {
-    const { decided } = this;
-    return html`${decided && isReason ? html`<p class="soft">Decided at ${seconds(decided.at)}: ${decided.text}</p>` : nothing}
-      <button title="Go back to the step that decided it, with its causes" ?disabled=${!decided} @click=${this.#goToDecision}>Show me where and why</button>`;
+  /** Draws the button that goes to the step that decided the question. With `showsStepText`, the step's text is shown as the reason. */
+  #drawDecision(showsStepText: boolean) {
+    const { decidingStep } = this;
+    return html`${decidingStep && showsStepText ? html`<p class="soft">Decided at ${seconds(decidingStep.at)}: ${decidingStep.text}</p>` : nothing}
+      <button title="Go back to the step that decided it, with its causes" ?disabled=${!decidingStep}
+        @click=${this.#goToDecision}>Show me where and why</button>`;
   }
 
   /** Moves the run to the step that decided the question, and asks the page to show that step's causes. */
   readonly #goToDecision = () => {
-    const { decided } = this;
-    if (!decided) return;
-    this.isLed = true;
-    this.connection.goTo(decided.at, decided.number);
-    send(this, "sb-why", decided.number);
+    const { decidingStep } = this;
+    if (!decidingStep) return;
+    this.hasGoneToStep = true;
+    this.connection.goTo(decidingStep.at, decidingStep.number);
+    send(this, "sb-why", decidingStep.number);
   };
 }

@@ -9,7 +9,7 @@ import { OpenStory } from "./open-story.js";
 import { progress } from "./progress.js";
 
 /** How far the copy goes ahead, in microseconds. An election takes less than a second. */
-const WITHIN = 3_000_000;
+const LOOK_AHEAD = 3_000_000;
 
 type Occasion = "crash" | "cut" | "heal";
 
@@ -21,7 +21,10 @@ const OCCASIONS: Partial<Record<Action["do"], Occasion>> = {
   heal: "heal",
 };
 
-/** Listens to the user's actions: an open story is notified of them, and otherwise they may start a quiz. */
+/**
+ * Listens to the user's actions. An open story (a scripted lesson) is notified of them. Otherwise a crash, a cut link or a heal starts a
+ * quiz question, if the user has switched the quiz on.
+ */
 export function watch(connection: Connection): void {
   connection.acted = (actions) => {
     const { story } = connection;
@@ -30,9 +33,9 @@ export function watch(connection: Connection): void {
       return;
     }
     const occasion = actions.map((action) => OCCASIONS[action.do]).find((one) => one !== undefined);
-    // An open question was about a run that is now another one.
+    // The action has changed the run, so the answer to an open question may no longer be right.
     if (story) connection.endStory();
-    if (occasion && progress().quiz) void ask(connection, occasion, actions).catch(() => {});
+    if (occasion && progress().quiz) void openQuestion(connection, occasion, actions).catch(() => {});
   };
 }
 
@@ -40,7 +43,7 @@ export function watch(connection: Connection): void {
  * Pauses after the user's actions, simulates ahead to find the answer, and opens a quiz question: who will lead, or whether the cluster can
  * commit. For the latter it first lets a client write a key. Does nothing with fewer than three servers.
  */
-async function ask(connection: Connection, occasion: Occasion, actions: readonly Action[]): Promise<void> {
+async function openQuestion(connection: Connection, occasion: Occasion, actions: readonly Action[]): Promise<void> {
   const { view } = connection;
   if (!view || view.config.servers < 3) return;
   connection.pause();
@@ -55,7 +58,7 @@ async function ask(connection: Connection, occasion: Occasion, actions: readonly
     const hasVersions = view.config.service === "versions";
     await connection.act(hasVersions ? { ...write, do: "put-at", version: 0 } : { ...write, do: "put" });
   }
-  const ahead = await connection.foresee(WITHIN);
+  const ahead = await connection.foresee(LOOK_AHEAD);
   if (!connection.view || connection.playing || connection.story) return;
   const asked = askWhoLeads ? whoLeads(connection.view, ahead, leader) : canCommit(connection.view, ahead, client.name);
   connection.tell(OpenStory.quiz(connection, asked));
@@ -63,27 +66,27 @@ async function ask(connection: Connection, occasion: Occasion, actions: readonly
 
 /** Builds the question “Who will lead next?”. `ahead` is the simulated future, and `leader` the last elected server. */
 function whoLeads(view: View, ahead: Ahead, leader: NodeId | null): Question {
-  const next = ahead.marks.find((mark) => mark.kind === "leader");
-  const stays = view.frame.nodes.some((node) => node.id === leader && node.status === "up");
-  const right = next?.node ?? (stays ? leader : null);
+  const nextElection = ahead.marks.find((mark) => mark.kind === "leader");
+  const isLeaderUp = view.frame.nodes.some((node) => node.id === leader && node.status === "up");
+  const winner = nextElection?.node ?? (isLeaderUp ? leader : null);
   const servers = view.frame.nodes.filter((node) => node.kind === "server" && node.status === "up");
-  const wins = next
+  const whyWinner = nextElection
     ? "It asked for votes first among those that a majority votes for."
     : "Its heartbeats still reach a majority, so nobody else is elected.";
-  const loses = next
+  const whyLoser = nextElection
     ? "Chance sets the timers: another server asked for votes first, or has entries that this one lacks."
     : "As long as the leader's heartbeats arrive, no other timer runs out.";
-  return question(view, "Who will lead next?", next ?? end(ahead), [
+  return buildQuestion(view, "Who will lead next?", nextElection ?? endOfFuture(ahead), [
     ...servers.map(({ id, name }) => ({
       text: id === leader ? `${name}: it goes on` : name,
-      right: id === right,
-      why: id === right ? wins : right === null ? "It cannot get the votes of a majority." : loses,
+      right: id === winner,
+      why: id === winner ? whyWinner : winner === null ? "It cannot get the votes of a majority." : whyLoser,
     })),
     {
       text: "No server: nobody can win an election",
-      right: right === null,
+      right: winner === null,
       why:
-        right === null
+        winner === null
           ? "No server got the votes of a majority."
           : "A majority is up and connected, and that is enough.",
     },
@@ -93,27 +96,34 @@ function whoLeads(view: View, ahead: Ahead, leader: NodeId | null): Question {
 /** Builds the question whether the write of the named client will be committed. `ahead` is the simulated future. */
 function canCommit(view: View, ahead: Ahead, client: string): Question {
   const commit = ahead.marks.find((mark) => mark.kind === "commit");
-  return question(view, `${client} writes a key now. Can the cluster still commit it?`, commit ?? end(ahead), [
-    {
-      text: "Yes: a majority can still agree",
-      right: commit !== undefined,
-      why: commit ? "The entry is on a majority of the disks." : "The entry does not get onto a majority of the disks.",
-    },
-    {
-      text: "No: too few servers can reach each other",
-      right: commit === undefined,
-      why: commit
-        ? "Some servers are missing, but the others are a majority."
-        : "The entry does not get onto a majority of the disks.",
-    },
-  ]);
+  return buildQuestion(
+    view,
+    `${client} writes a key now. Can the cluster still commit it?`,
+    commit ?? endOfFuture(ahead),
+    [
+      {
+        text: "Yes: a majority can still agree",
+        right: commit !== undefined,
+        why: commit
+          ? "The entry is on a majority of the disks."
+          : "The entry does not get onto a majority of the disks.",
+      },
+      {
+        text: "No: too few servers can reach each other",
+        right: commit === undefined,
+        why: commit
+          ? "Some servers are missing, but the others are a majority."
+          : "The entry does not get onto a majority of the disks.",
+      },
+    ],
+  );
 }
 
 /** The last moment of the simulated future. A question is answered there if no event answers it earlier. */
-const end = ({ until }: Ahead): Place => ({ at: until, step: 0 });
+const endOfFuture = ({ until }: Ahead): Place => ({ at: until, step: 0 });
 
 /** Builds a question that is asked at the moment shown. `answer` is the later moment at which the run reveals the answer. */
-function question(view: View, text: string, answer: Place, choices: Question["choices"]): Question {
+function buildQuestion(view: View, text: string, answer: Place, choices: Question["choices"]): Question {
   const { at, step } = view.frame.moment;
   return {
     at,

@@ -1,5 +1,6 @@
 // How the attempts at a job's tasks look. A map task is a box and a reduce task a pill. A sign says how the attempt ended and why there
 // is more than one; the colour repeats it.
+// An attempt is one execution of a task by a worker. A bar's `place` is the index of its attempt in `picture.attempts`.
 
 import type { Attempt } from "splitbrain";
 import type { Bar } from "../bar-chart/bars.js";
@@ -9,9 +10,9 @@ import { fill, onFill, plain } from "../style/palette.js";
 import { reasonOf, signOf } from "./gantt.js";
 
 /** Narrower bars carry no text. */
-const READABLE = 15;
+const MIN_TEXT_WIDTH = 15;
 /** The width of a character. It is not measured, since that costs more than drawing the bar. */
-const LETTER = 7.2;
+const CHARACTER_WIDTH = 7.2;
 
 export interface Crash {
   readonly at: number;
@@ -38,7 +39,7 @@ export function drawAttempts(canvas: HTMLCanvasElement, picture: Picture): void 
 }
 
 /** The fill colours of committed and running attempts, as numbers in the palette of Raft's terms. Other attempts are outlines. */
-const TERM: Partial<Record<Attempt["end"], number>> = { committed: 2, running: 4 };
+const FILL_HUES: Partial<Record<Attempt["end"], number>> = { committed: 2, running: 4 };
 
 /** Draws one attempt with its top edge at pixel `y`: filled if it is running or committed, else as an outline. */
 function drawBar(ink: CanvasRenderingContext2D, picture: Picture, bar: Bar, y: number): void {
@@ -51,14 +52,14 @@ function drawBar(ink: CanvasRenderingContext2D, picture: Picture, bar: Bar, y: n
   const isReduce = attempt.phase === "reduce";
   const [top, height] = isReduce ? [y + 3, BAR - 6] : [y, BAR];
   const radius = isReduce ? Math.min(height, width) / 2 : Math.min(2.5, width / 2);
-  const term = TERM[attempt.end];
+  const hue = FILL_HUES[attempt.end];
   // After a seek back, attempts that begin later are faint.
   ink.globalAlpha = bar.from > now ? 0.35 : 1;
   ink.beginPath();
   ink.roundRect(left, top, width, height, radius);
-  ink.fillStyle = term === undefined ? plain("card", theme) : fill(term, theme);
+  ink.fillStyle = hue === undefined ? plain("card", theme) : fill(hue, theme);
   ink.fill();
-  if (term === undefined) {
+  if (hue === undefined) {
     const bad = attempt.end === "failed" || attempt.end === "crashed";
     const colour = plain(bad ? "hold" : "soft", theme);
     if (!bad) hatch(ink, left, top, width, height, colour);
@@ -78,37 +79,42 @@ function drawBar(ink: CanvasRenderingContext2D, picture: Picture, bar: Bar, y: n
     }
   }
   if (bar.place === picture.chosen) outline(ink, theme, left, top, width, height, radius);
-  drawSigns(ink, picture, bar.place, left + width / 2, width, top + height / 2, term);
+  drawSigns(ink, picture, bar.place, { x: left + width / 2, y: top + height / 2, width }, hue);
   ink.globalAlpha = 1;
 }
 
 /**
  * Writes the task's number and the symbols of the attempt with the index `place`, centred at `x` and `y`, as far as they fit in `width`
- * pixels. `term` is the bar's colour from `TERM`; undefined for an outlined bar.
+ * pixels. `hue` is the bar's colour from `FILL_HUES`; undefined for an outlined bar.
  */
 function drawSigns(
   ink: CanvasRenderingContext2D,
   { theme, attempts, ordinals }: Picture,
   place: number,
-  x: number,
-  width: number,
-  y: number,
-  term: number | undefined,
+  { x, y, width }: { x: number; y: number; width: number },
+  hue: number | undefined,
 ): void {
   const attempt = attempts[place] as Attempt;
+  /** Marks a retry (↻) or a backup (B); empty for a first attempt. */
   const reason = reasonOf(attempt, ordinals[place] ?? 1);
-  const sign = term === undefined ? signOf(attempt) : "";
+  /** Says how an attempt ended that is neither running nor committed, such as ✕ for a crash. */
+  const sign = hue === undefined ? signOf(attempt) : "";
   ink.font = `600 11px ${FONT}`;
   ink.textAlign = "center";
-  const choices = [`${reason}${attempt.number}${sign && ` ${sign}`}`, `${reason}${sign}`, sign || reason, reason];
-  const fits = choices.find((text) => text !== "" && text.length * LETTER + 5 <= width);
-  if (fits && width >= READABLE) {
-    ink.fillStyle = term === undefined ? plain("ink", theme) : onFill(term, theme);
-    ink.fillText(fits, x, y + 0.5);
+  const textsLongestFirst = [
+    `${reason}${attempt.number}${sign && ` ${sign}`}`,
+    `${reason}${sign}`,
+    sign || reason,
+    reason,
+  ];
+  const fittingText = textsLongestFirst.find((text) => text !== "" && text.length * CHARACTER_WIDTH + 5 <= width);
+  if (fittingText && width >= MIN_TEXT_WIDTH) {
+    ink.fillStyle = hue === undefined ? plain("ink", theme) : onFill(hue, theme);
+    ink.fillText(fittingText, x, y + 0.5);
     return;
   }
-  const must = sign || reason;
-  if (must === "") return;
+  const essentialSign = sign || reason;
+  if (essentialSign === "") return;
   // The bar is too narrow to write in, so the sign stands in a circle over it.
   ink.fillStyle = plain("card", theme);
   ink.beginPath();
@@ -118,7 +124,7 @@ function drawSigns(
   ink.lineWidth = 1;
   ink.stroke();
   ink.fillStyle = plain("ink", theme);
-  ink.fillText(must, x, y + 0.5);
+  ink.fillText(essentialSign, x, y + 0.5);
 }
 
 /** Fills the canvas's current path with diagonal stripes. The rectangle is the path's bounding box, in pixels. */
@@ -168,6 +174,7 @@ function drawCrashes(ink: CanvasRenderingContext2D, picture: Picture): void {
     ink.lineTo(x + 5, top);
     ink.lineTo(x, top + 7);
     ink.fill();
+    // "J" is the coordinator's short name.
     if (worker === null) ink.fillText("J", Math.min(picture.width - 12, x + 10), 7);
   }
 }

@@ -14,7 +14,7 @@ import { type Crash, drawAttempts } from "./chart-draw.js";
 import * as gantt from "./gantt.js";
 
 /** The table lists at most this many, the newest first. */
-const LISTED = 200;
+const MAX_TABLE_ROWS = 200;
 
 @customElement("sb-job-chart")
 export class JobChart extends BarChart {
@@ -55,21 +55,23 @@ export class JobChart extends BarChart {
   @property({ attribute: false }) job!: Job;
   @state() protected chosen: number | null = null;
   /** The attempt under the mouse. */
-  @state() private over: number | null = null;
+  @state() private hovered: number | null = null;
   /** Whether the table is open. */
-  @state() private listed = false;
+  @state() private isTableOpen = false;
 
+  /** For each attempt, its number among the attempts at its task, from 1. */
   #ordinals: readonly number[] = [];
-  /** The attempts to draw, as they were at the time `until`. `of` identifies their job. */
-  #known: { of: string; attempts: readonly Attempt[]; until: number } | null = null;
+  /** The attempts to draw, as they were at the time `until`. `jobKey` identifies their job. */
+  #drawn: { jobKey: string; attempts: readonly Attempt[]; until: number } | null = null;
 
-  /** Computes the chart's attempts, lanes and time range from a new view. Another job also resets the selection and the zoom. */
+  /** Computes the chart's attempts, lanes and time range from a new view. Another job also resets the selection and the zoom (`window`). */
   protected override willUpdate(changed: PropertyValues) {
     if (!changed.has("view") && !changed.has("job")) return;
     const { frame, now } = this.view;
-    const of = keyOf(this.view);
-    if (this.#known?.of !== of) [this.#known, this.chosen, this.over, this.window] = [null, null, null, null];
-    this.#known = { of, ...gantt.known(this.#known, this.view.attempts, now) };
+    const jobKey = keyOf(this.view);
+    if (this.#drawn?.jobKey !== jobKey)
+      [this.#drawn, this.chosen, this.hovered, this.window] = [null, null, null, null];
+    this.#drawn = { jobKey, ...gantt.known(this.#drawn, this.view.attempts, now) };
     this.#ordinals = gantt.ordinals(this.#attempts);
     const workers = frame.nodes.filter((node) => node.kind === "worker").map((node) => node.id);
     this.lanes = gantt.lanesByWorker(this.#attempts, workers);
@@ -79,11 +81,11 @@ export class JobChart extends BarChart {
 
   /** The attempts that are drawn. After a seek back they include those that begin later than the moment shown. */
   get #attempts(): readonly Attempt[] {
-    return this.#known?.attempts ?? [];
+    return this.#drawn?.attempts ?? [];
   }
 
   /** Returns the display name of the worker with this node id. */
-  readonly #name = (worker: number) => nameIn(this.view.frame, worker);
+  readonly #workerName = (worker: number) => nameIn(this.view.frame, worker);
 
   /** The crashes of workers and coordinators since the job was submitted. */
   get #crashes(): Crash[] {
@@ -105,8 +107,8 @@ export class JobChart extends BarChart {
       ordinals: this.#ordinals,
       crashes: this.#crashes,
       now: this.view.now,
-      chosen: this.chosen ?? this.over,
-      name: this.#name,
+      chosen: this.chosen ?? this.hovered,
+      name: this.#workerName,
       tick: (at) => `${trim(at / 1e6, 3)} s`,
       theme: this.theme,
     });
@@ -114,13 +116,13 @@ export class JobChart extends BarChart {
 
   /** Draws the chart with what surrounds it: a sentence on the attempt pointed at or chosen, the buttons, the legend and the table. */
   override render() {
-    const place = this.over ?? this.chosen ?? -1;
+    const place = this.hovered ?? this.chosen ?? -1;
     const shown = this.#attempts[place];
     return html`<h2>Attempts by worker</h2>
       ${this.gestures.surface("Attempts by worker", "said ways")}
       <p class="said" id="said" role="status">${
         shown
-          ? gantt.told(shown, this.#ordinals[place] ?? 1, this.#name)
+          ? gantt.told(shown, this.#ordinals[place] ?? 1, this.#workerName)
           : html`<span class="soft">${
               this.#attempts.length === 0
                 ? "No task has been handed out yet: first the inputs are stored."
@@ -139,15 +141,15 @@ export class JobChart extends BarChart {
       <div class="legend" aria-hidden="true"><span><i></i>map</span><span><i class="pill"></i>reduce</span>
         ${gantt.LEGEND.map(([sign, words]) => html`<span><b>${sign}</b> ${words}</span>`)}</div>
       <details @toggle=${(event: Event) => {
-        this.listed = (event.target as HTMLDetailsElement).open;
-      }}><summary title="The attempts, the newest first">As a table</summary>${this.listed ? this.#table() : nothing}</details>`;
+        this.isTableOpen = (event.target as HTMLDetailsElement).open;
+      }}><summary title="The attempts, the newest first">As a table</summary>${this.isTableOpen ? this.#table() : nothing}</details>`;
   }
 
   /** Draws the newest attempts as a table, the accessible alternative to the chart. */
   #table() {
     const newest = this.#attempts
       .map((attempt, place) => ({ attempt, place }))
-      .slice(-LISTED)
+      .slice(-MAX_TABLE_ROWS)
       .reverse();
     return html`<div class="scroll" tabindex="0" role="group" aria-label="Table of attempts"><table aria-label="Attempts"><thead><tr>
       <th scope="col">task</th>
@@ -162,25 +164,29 @@ export class JobChart extends BarChart {
           title="Go to its beginning"
           @click=${() => this.choose(place, "mouse")}
         >${gantt.titleOf(attempt, this.#ordinals[place] ?? 1)}</button></td>
-          <td>${this.#name(attempt.worker)}</td><td>${seconds(attempt.from)}</td>
+          <td>${this.#workerName(attempt.worker)}</td><td>${seconds(attempt.from)}</td>
           <td>${attempt.to === null ? "" : seconds(attempt.to)}</td><td>${gantt.endOf(attempt)}</td></tr>`,
-      )}</tbody></table></div>${this.#attempts.length > LISTED ? html`<p class="soft">The newest ${LISTED} of ${this.#attempts.length}.</p>` : nothing}`;
+      )}</tbody></table></div>${
+        this.#attempts.length > MAX_TABLE_ROWS
+          ? html`<p class="soft">The newest ${MAX_TABLE_ROWS} of ${this.#attempts.length}.</p>`
+          : nothing
+      }`;
   }
 
   /** Selects the attempt with the index `place`. A mouse click also moves the run to the attempt's start. */
   protected override choose(place: number, by: "key" | "mouse" | "touch") {
     this.chosen = place;
-    this.over = null;
+    this.hovered = null;
     // With a finger, as with keys, the first tap shows what the attempt is. The button below goes there.
     if (by === "mouse") this.enter();
   }
 
   /** Remembers the index of the attempt under the mouse; null for none. */
   protected override hover(place: number | null) {
-    this.over = place;
+    this.hovered = place;
   }
 
-  /** Goes to the beginning of the chosen attempt. */
+  /** Handles Enter: moves the run to the time at which the selected attempt began. */
   protected override enter() {
     const attempt = this.#attempts[this.chosen ?? -1];
     if (attempt) this.connection.goTo(attempt.from);

@@ -15,8 +15,8 @@ import { appOf, type Draft, draft, EXAMPLES, type Input } from "./draft.js";
 import { inputsOf, ownText, TEXTS } from "./text.js";
 
 /** The number of lines on which a program is tried. */
-const LINES = 50;
-const NONE: Input = { name: "an empty text", text: "" };
+const SAMPLE_LINES = 50;
+const EMPTY_INPUT: Input = { name: "an empty text", text: "" };
 
 const formLook = css`
   .fields {
@@ -63,22 +63,22 @@ export class JobForm extends LitElement {
 
   @property({ attribute: false }) connection!: Connection;
   @property({ attribute: false }) job: Job | null = null;
-  /** Whether a submitted job has no number yet. */
+  /** Whether a submitted job still waits for the coordinator to give it a number. No other job can be submitted meanwhile. */
   @property({ type: Boolean }) claiming = false;
   @state() private preparing = false;
-  @state() private wrong = "";
-  /** The program that was last checked, and its error. If that came up on a part of the text, the whole job is there too. */
-  @state() private found: {
+  @state() private error = "";
+  /** The program that last failed its check, and its error. `job` is the whole job if only the trial on a sample failed, else null. */
+  @state() private failedCheck: {
     readonly code: string;
     readonly problem: ScriptProblem;
     readonly job: JobInput | null;
   } | null = null;
-  @state() private editor: "none" | "coming" | "here" | "missing" = hasEditor() ? "here" : "none";
+  @state() private editorState: "none" | "loading" | "loaded" | "failed" = hasEditor() ? "loaded" : "none";
   @query("sb-code") private code!: Code | null;
 
   /** Puts `code` into the form as the user's program, loads the editor if needed, and focuses it with the caret at the program's error. */
   async edit(code: string): Promise<void> {
-    if (draft.code !== code || draft.app !== "script") this.#set({ app: "script", code });
+    if (draft.code !== code || draft.app !== "script") this.#updateDraft({ app: "script", code });
     await this.#fetchEditor();
     await this.updateComplete;
     await this.code?.updateComplete;
@@ -100,7 +100,7 @@ export class JobForm extends LitElement {
 
   /** The error of the program in the editor, from the last check or from a failed job with the same code; null if none is known. */
   get #problem(): ScriptProblem | null {
-    if (this.found?.code === draft.code) return this.found.problem;
+    if (this.failedCheck?.code === draft.code) return this.failedCheck.problem;
     const { job } = this;
     return job?.failure && job.code === draft.code ? job.failure : null;
   }
@@ -120,7 +120,7 @@ export class JobForm extends LitElement {
             aria-label="Application"
             aria-describedby="about"
             title="What map and reduce do"
-            @change=${(event: Event) => this.#set({ app: textOf(event) as AppName })}
+            @change=${(event: Event) => this.#updateDraft({ app: textOf(event) as AppName })}
           >
             ${GROUPS.map(
               ({ name, apps }) => html`<optgroup label=${name}>${apps.map(option)}</optgroup>`,
@@ -128,7 +128,7 @@ export class JobForm extends LitElement {
           <label>Text<select
             aria-label="Text"
             title="The input; each file is one map task"
-            @change=${(event: Event) => this.#set({ text: textOf(event) as Draft["text"] })}
+            @change=${(event: Event) => this.#updateDraft({ text: textOf(event) as Draft["text"] })}
           >
             ${TEXTS.map(({ name, label }) => html`<option value=${name} ?selected=${draft.text === name}>${label}</option>`)}</select></label>
           <label>Reduce tasks<input
@@ -149,15 +149,15 @@ export class JobForm extends LitElement {
           draft.text === "own"
             ? ownText(
                 draft,
-                (change) => this.#set(change),
-                (wrong) => {
-                  this.wrong = wrong;
+                (change) => this.#updateDraft(change),
+                (message) => {
+                  this.error = message;
                 },
               )
             : nothing
         }
         ${this.#options()}
-        <p class="hold" role="alert" ?hidden=${this.wrong === ""}>${this.wrong}</p>
+        <p class="hold" role="alert" ?hidden=${this.error === ""}>${this.error}</p>
         <div class="row">
           <button
             class="primary"
@@ -179,7 +179,7 @@ export class JobForm extends LitElement {
       autocapitalize="off"
       spellcheck="false"
       .value=${draft.pattern}
-      @input=${(event: Event) => this.#set({ pattern: textOf(event) })}
+      @input=${(event: Event) => this.#updateDraft({ pattern: textOf(event) })}
     /></label>`;
   }
 
@@ -188,7 +188,7 @@ export class JobForm extends LitElement {
     return html`<div class="row options">
       <label class="row" title="What map is called with: each file as a whole, or each of its lines">Records<select
         aria-label="Records"
-        @change=${(event: Event) => this.#set({ records: textOf(event) as Draft["records"] })}
+        @change=${(event: Event) => this.#updateDraft({ records: textOf(event) as Draft["records"] })}
       >
         <option value="whole" ?selected=${draft.records === "whole"}>whole files</option>
         <option value="lines" ?selected=${draft.records === "lines"}>lines</option></select></label>
@@ -199,13 +199,13 @@ export class JobForm extends LitElement {
         type="checkbox"
         aria-label="Combiner"
         .checked=${draft.combine}
-        @change=${(event: Event) => this.#set({ combine: isChecked(event) })}
+        @change=${(event: Event) => this.#updateDraft({ combine: isChecked(event) })}
       />Combiner</label>
       <label class="row" title="Skips a record at which the program failed more than once, instead of failing the job (§4.6)"><input
         type="checkbox"
         aria-label="Skip bad records"
         .checked=${draft.skipBadRecords}
-        @change=${(event: Event) => this.#set({ skipBadRecords: isChecked(event) })}
+        @change=${(event: Event) => this.#updateDraft({ skipBadRecords: isChecked(event) })}
       />Skip bad records</label>
     </div>`;
   }
@@ -224,10 +224,10 @@ export class JobForm extends LitElement {
         <code>combine</code>, <code>partition(key, n)</code> and <code>count(name)</code> if you like. Keys are texts.
         Values are texts, numbers, true, false, lists or plain objects, and <code>reduce</code> gets them as they were emitted.
         <kbd class="shown">Ctrl Enter</kbd> (<kbd class="shown">⌘ Enter</kbd>) runs it. Tab indents: press Escape, then Tab, to leave the editor.</p>
-      ${problem ? html`<p class="hold problem" role=${this.found ? "alert" : nothing}>${positionText(problem)}${problem.message}</p>` : nothing}
+      ${problem ? html`<p class="hold problem" role=${this.failedCheck ? "alert" : nothing}>${positionText(problem)}${problem.message}</p>` : nothing}
       ${
-        problem && this.found?.job
-          ? html`<p class="fine">The program was tried on “${sample(this.found.job).name}” alone, before the job begins.
+        problem && this.failedCheck?.job
+          ? html`<p class="fine">The program was tried on “${sampleInput(this.failedCheck.job).name}” alone, before the job begins.
             <button type="button" title="It may be right about the whole text" @click=${this.#runAnyway}>Run it all the same</button></p>`
           : nothing
       }`;
@@ -235,55 +235,56 @@ export class JobForm extends LitElement {
 
   /** Draws the code editor with `problem` marked in it, or a placeholder while the editor loads. */
   #editor(problem: ScriptProblem | null) {
-    if (this.editor === "here")
-      return html`<sb-code label="Program" .code=${draft.code} .problem=${problem} @edit=${(event: CustomEvent<string>) => this.#set({ code: event.detail })}
+    if (this.editorState === "loaded")
+      return html`<sb-code label="Program" .code=${draft.code} .problem=${problem}
+        @edit=${(event: CustomEvent<string>) => this.#updateDraft({ code: event.detail })}
         @run=${() => this.renderRoot.querySelector("form")?.requestSubmit()}></sb-code>`;
-    if (this.editor !== "missing") return html`<p class="fine coming" role="status">Fetching the editor…</p>`;
+    if (this.editorState !== "failed") return html`<p class="fine coming" role="status">Fetching the editor…</p>`;
     // If the editor could not be fetched, a plain text field replaces it.
     return html`<textarea
       class="mono"
       aria-label="Program"
       spellcheck="false"
       .value=${draft.code}
-      @input=${(event: Event) => this.#set({ code: textOf(event) })}
+      @input=${(event: Event) => this.#updateDraft({ code: textOf(event) })}
       @keydown=${(event: KeyboardEvent) => event.stopPropagation()}
     ></textarea>`;
   }
 
-  /** Downloads the code editor at the first call, and records in `editor` whether that worked. */
+  /** Downloads the code editor at the first call, and records in `editorState` whether that worked. */
   async #fetchEditor() {
-    if (this.editor !== "none") return;
-    this.editor = "coming";
-    this.editor = (await loadEditor(this.connection)) ? "here" : "missing";
+    if (this.editorState !== "none") return;
+    this.editorState = "loading";
+    this.editorState = (await loadEditor(this.connection)) ? "loaded" : "failed";
   }
 
   /** Replaces the program with the example that the user chose in the drop-down list. */
   #takeExample(event: Event) {
     const example = EXAMPLES[Number(textOf(event) || -1)];
-    if (example) this.#set({ code: example.code });
+    if (example) this.#updateDraft({ code: example.code });
   }
 
   // ── Doing ──────────────────────────────────────────────────────────────────────────────────────────────────────
 
   /** Updates fields of the form, clears its error message, and redraws it. */
-  #set(change: Partial<Draft>) {
+  #updateDraft(change: Partial<Draft>) {
     Object.assign(draft, change);
-    this.wrong = "";
+    this.error = "";
     this.requestUpdate();
   }
 
   /** Takes the number of reduce tasks from its input field, rounded and limited to between 1 and 100. */
   #setReduces(event: Event) {
     const wanted = Math.round(Number(textOf(event))) || 1;
-    this.#set({ reduceTasks: Math.min(100, Math.max(1, wanted)) });
+    this.#updateDraft({ reduceTasks: Math.min(100, Math.max(1, wanted)) });
   }
 
   /** Handles “Run”: builds the job from the form, checks a user program, and submits the job unless one is running. */
   async #run(event: Event) {
     event.preventDefault();
     if (this.preparing || this.claiming || !isOver(this.job)) return;
-    this.wrong = "";
-    this.found = null;
+    this.error = "";
+    this.failedCheck = null;
     this.preparing = true;
     try {
       const { reduceTasks, records, combine, skipBadRecords } = draft;
@@ -292,7 +293,7 @@ export class JobForm extends LitElement {
       if (draft.app === "script" && !(await this.#checkProgram(job))) return;
       await this.submit(job);
     } catch (error) {
-      if (!(error instanceof Handled)) this.wrong = errorText(error);
+      if (!(error instanceof Handled)) this.error = errorText(error);
     } finally {
       this.preparing = false;
     }
@@ -300,29 +301,32 @@ export class JobForm extends LitElement {
 
   /**
    * Checks the program, and tries it on one small input, so that a mistake in `reduce` shows before all maps have run. Returns true if it
-   * passes; otherwise stores the error in `found`.
+   * passes; otherwise stores the error in `failedCheck`.
    */
   async #checkProgram(job: JobInput): Promise<boolean> {
     const { code } = draft;
-    const wrong = await this.connection.checkScript(code);
-    const problem = wrong ?? (await this.connection.tryJob({ ...job, inputs: [sample(job)] }));
-    if (problem) this.found = { code, problem, job: wrong ? null : job };
+    const loadError = await this.connection.checkScript(code);
+    const problem = loadError ?? (await this.connection.tryJob({ ...job, inputs: [sampleInput(job)] }));
+    if (problem) this.failedCheck = { code, problem, job: loadError ? null : job };
     return !problem;
   }
 
   /** Submits the job although its program failed on the sample input. */
   readonly #runAnyway = async () => {
-    const job = this.found?.job;
-    this.found = null;
+    const job = this.failedCheck?.job;
+    this.failedCheck = null;
     if (job) await this.submit(job).catch(() => {});
   };
 }
 
-/** Returns a small input for trying a program: the shortest one that is not empty, cut to `LINES` lines if each line is a record. */
-function sample({ inputs, records }: JobInput): Input {
+/** Returns a small input for trying a program: the shortest one that is not empty, cut to `SAMPLE_LINES` lines if each line is a record. */
+function sampleInput({ inputs, records }: JobInput): Input {
   const [first, ...others] = inputs.filter(({ text }) => text.trim() !== "");
-  const { name, text } = others.reduce((best, one) => (one.text.length < best.text.length ? one : best), first ?? NONE);
-  return { name, text: records === "lines" ? text.split("\n", LINES).join("\n") : text };
+  const { name, text } = others.reduce(
+    (best, one) => (one.text.length < best.text.length ? one : best),
+    first ?? EMPTY_INPUT,
+  );
+  return { name, text: records === "lines" ? text.split("\n", SAMPLE_LINES).join("\n") : text };
 }
 
 /** Formats a position in source code as the prefix of an error: `line 3, column 7: `. Unknown parts are left out. */

@@ -1,4 +1,5 @@
-// The attempts at a job's tasks: their lanes by worker, the signs that mark them, and how they are told.
+// The attempts at a job's tasks: their lanes by worker, the signs that mark them, and their descriptions.
+// An attempt is one execution of a task by a worker. A lane is a row of the Gantt chart.
 
 import type { Attempt } from "splitbrain";
 import { type Lane, lanesOf } from "../bar-chart/bars.js";
@@ -26,8 +27,8 @@ export function extentOf(attempts: readonly Attempt[], submittedAt: number, now:
 }
 
 /**
- * Returns the attempts to draw: the old ones (`before`) if they are from a later time than `now`, else `attempts`. After a seek back the
- * engine lists fewer, but the later ones still happen in this branch.
+ * Returns the attempts to draw, and the time (`until`) at which they were listed. Usually these are `attempts` and `now`. After the user
+ * has gone back in time, the engine lists fewer attempts. The previous result (`before`) is then kept, since those will happen again.
  */
 export function known(
   before: { readonly attempts: readonly Attempt[]; readonly until: number } | null,
@@ -64,28 +65,28 @@ export const signOf = (attempt: Attempt): string => ENDS[attempt.end][0];
 /** How an attempt ended, in words. */
 export const endOf = (attempt: Attempt): string => ENDS[attempt.end][1];
 
-/** The symbol for why a task got attempt number `which` (from 1): `B` for a backup, `↻` for a retry, empty for the first. */
-export const reasonOf = (attempt: Attempt, which: number): string => (attempt.backup ? "B" : which > 1 ? "↻" : "");
+/** The symbol for why a task got attempt number `ordinal` (from 1): `B` for a backup, `↻` for a retry, empty for the first. */
+export const reasonOf = (attempt: Attempt, ordinal: number): string => (attempt.backup ? "B" : ordinal > 1 ? "↻" : "");
 
 /** For each attempt, its number among the attempts at its task, from 1. The engine's own numbers jump when a coordinator takes over. */
 export function ordinals(attempts: readonly Attempt[]): number[] {
   const seen = new Map<string, number>();
   return attempts.map(({ phase, number }) => {
-    const which = (seen.get(`${phase} ${number}`) ?? 0) + 1;
-    seen.set(`${phase} ${number}`, which);
-    return which;
+    const ordinal = (seen.get(`${phase} ${number}`) ?? 0) + 1;
+    seen.set(`${phase} ${number}`, ordinal);
+    return ordinal;
   });
 }
 
-/** Names attempt number `which` (from 1) at a task: `map 7, attempt 2` or `reduce 1, backup`. */
-export const titleOf = (attempt: Attempt, which: number): string =>
-  `${attempt.phase} ${attempt.number}${attempt.backup ? ", backup" : which > 1 ? `, attempt ${which}` : ""}`;
+/** Names attempt number `ordinal` (from 1) at a task: `map 7, attempt 2` or `reduce 1, backup`. */
+export const titleOf = (attempt: Attempt, ordinal: number): string =>
+  `${attempt.phase} ${attempt.number}${attempt.backup ? ", backup" : ordinal > 1 ? `, attempt ${ordinal}` : ""}`;
 
-/** Describes attempt number `which` (from 1) at a task: its worker, its times and how it ended. */
-export function told(attempt: Attempt, which: number, name: (node: number) => string): string {
+/** Describes attempt number `ordinal` (from 1) at a task: its worker, its times and how it ended. */
+export function told(attempt: Attempt, ordinal: number, name: (node: number) => string): string {
   const { from, to, overdueAt, note } = attempt;
   const when = to === null ? `from ${seconds(from)}` : `${seconds(from)} to ${seconds(to)} (${span(to - from)})`;
   const overdue = overdueAt === null ? "" : ` Overdue at ${seconds(overdueAt)}.`;
   const more = note === "" ? "" : ` ${sentence(note)}`;
-  return `${sentence(`${titleOf(attempt, which)}, on ${name(attempt.worker)}: ${when}, ${endOf(attempt)}`)}${overdue}${more}`;
+  return `${sentence(`${titleOf(attempt, ordinal)}, on ${name(attempt.worker)}: ${when}, ${endOf(attempt)}`)}${overdue}${more}`;
 }

@@ -23,9 +23,13 @@ export const inOrder = ({ files }: JobOutput): Output => ({
     .sort(),
 });
 
-/** Draws the job's output, filtered by the search text `sought`. `search` is called when the user edits that text. */
-export function outputView({ files, lines }: Output, sought: string, search: (text: string) => void): TemplateResult {
-  const found = matching(lines, sought);
+/** Draws the job's output, filtered by the search text `searchText`. `search` is called when the user edits that text. */
+export function outputView(
+  { files, lines }: Output,
+  searchText: string,
+  search: (text: string) => void,
+): TemplateResult {
+  const found = matching(lines, searchText);
   return html`<section>
     <h2>Output: ${count(lines.length, "line")} from ${count(files, "file")}, sorted</h2>
     <div class="row">
@@ -33,7 +37,7 @@ export function outputView({ files, lines }: Output, sought: string, search: (te
         type="search"
         aria-label="Search the output"
         placeholder="Search, such as whale"
-        .value=${sought}
+        .value=${searchText}
         @input=${(event: Event) => search(textOf(event))}
       />
       <button title="All lines as one text file" @click=${() => download("mapreduce-output.txt", [`${lines.join("\n")}\n`])}>Download</button>
@@ -43,9 +47,9 @@ export function outputView({ files, lines }: Output, sought: string, search: (te
   </section>`;
 }
 
-/** Returns the lines that contain `sought`, ignoring case. Lines that start with it as a whole word come first. */
-function matching(lines: readonly string[], sought: string): readonly string[] {
-  const wanted = sought.trim().toLowerCase();
+/** Returns the lines that contain `searchText`, ignoring case. Lines that start with it as a whole word come first. */
+function matching(lines: readonly string[], searchText: string): readonly string[] {
+  const wanted = searchText.trim().toLowerCase();
   if (wanted === "") return lines;
   const found = lines.filter((line) => line.toLowerCase().includes(wanted));
   // Whole words come first: a search for whale should not begin with whaleboat.

@@ -36,7 +36,7 @@ export function progressView(view: View, job: Job, actions: JobActions): Templat
   const finished = `${countDone(job.maps)} of ${job.maps.length} maps and ${countDone(job.reduces)} of ${job.reduces.length} reduces done`;
   return html`<section>
     <h2>${application(job.app).label}, submitted at ${seconds(job.submittedAt)}${durationText(view, job)}</h2>
-    ${loading(job)}${phase("map", job.maps)}${phase("reduce", job.reduces)}
+    ${drawLoadingBar(job)}${drawPhaseBar("map", job.maps)}${drawPhaseBar("reduce", job.reduces)}
     <div class="tiles" role="img" aria-label="Tasks: ${finished}, ${job.reissued} re-issued, ${job.backups} backups, ${job.lost} lost">
       ${[...job.maps, ...job.reduces].map(
         (task, i) =>
@@ -45,7 +45,7 @@ export function progressView(view: View, job: Job, actions: JobActions): Templat
     </div>
     <div class="legend" aria-hidden="true">${LEGEND.map(([classes, words]) => html`<span><i class=${classes}></i>${words}</span>`)}</div>
     ${repeated.length > 0 ? html`<p class="hold">${repeated.join(" · ")}</p>` : nothing}
-    ${failure(job, actions)}${verdict(job)}
+    ${failure(job, actions)}${drawOutputCheck(job)}
     ${
       job.unportable
         ? html`<p class="soft">The program reached a limit of memory or stack, or was not run here.
@@ -67,11 +67,11 @@ function durationText(view: View, job: Job): string {
 }
 
 /** Draws the progress of storing the job's inputs, while that is under way. */
-const loading = (job: Job) =>
+const drawLoadingBar = (job: Job) =>
   job.phase === "loading" ? progressBar("loading", "inputs stored", job.loaded, job.maps.length) : nothing;
 
 /** Draws the progress bar of the map tasks or the reduce tasks. */
-const phase = (name: string, tasks: readonly Task[]) =>
+const drawPhaseBar = (name: string, tasks: readonly Task[]) =>
   progressBar(name, `${name} tasks done`, countDone(tasks), tasks.length);
 
 /** Draws a bar that shows `done` of `all`. `name` is written before it, and `label` is for screen readers. */
@@ -98,7 +98,7 @@ function failure(job: Job, actions: JobActions) {
 }
 
 /** Draws whether the job's output equals that of a sequential run, once that is known. */
-const verdict = (job: Job) =>
+const drawOutputCheck = (job: Job) =>
   job.equal === null
     ? nothing
     : html`<p class="verdict ${job.equal ? "good" : "broken"}" role="status">${

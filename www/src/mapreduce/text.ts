@@ -9,7 +9,7 @@ import { chosenFiles, dropZone } from "../shell/drops.js";
 import type { Draft, Input } from "./draft.js";
 
 /** The most text in bytes. The engine needs seconds to read more. */
-const LARGEST = 4_000_000;
+const MAX_BYTES = 4_000_000;
 
 export const TEXTS: readonly { readonly name: Draft["text"]; readonly label: string }[] = [
   { name: "chapters", label: "Moby Dick, 135 chapters" },
@@ -30,7 +30,7 @@ export async function inputsOf({ text, pasted, files }: Draft): Promise<Input[]>
     ...parts.map((part, i) => ({ name: `pasted-${String(i + 1).padStart(3, "0")}`, text: part })),
   ];
   if (inputs.length === 0) throw new Error("There is no text yet: paste some, or add a file.");
-  limit(sizeOf(inputs));
+  checkSize(sizeOf(inputs));
   return inputs;
 }
 
@@ -38,16 +38,16 @@ export async function inputsOf({ text, pasted, files }: Draft): Promise<Input[]>
 const sizeOf = (inputs: readonly Input[]) => inputs.reduce((sum, one) => sum + one.text.length, 0);
 
 /** Throws an error for the user if `size` bytes are more input than a job accepts. */
-function limit(size: number): void {
-  if (size > LARGEST)
-    throw new Error(`That is ${bytes(size)} of text; a job takes up to ${bytes(LARGEST)}. Leave some of it out.`);
+function checkSize(size: number): void {
+  if (size > MAX_BYTES)
+    throw new Error(`That is ${bytes(size)} of text; a job takes up to ${bytes(MAX_BYTES)}. Leave some of it out.`);
 }
 
 /**
  * Reads a text file as a job's input; throws if it is unreadable or not Unicode. It is normalized to NFC, or a word count would split words
  * at accents.
  */
-async function read(file: File): Promise<Input> {
+async function readInput(file: File): Promise<Input> {
   const { name } = file;
   const data = await file.arrayBuffer().catch(() => {
     throw new Error(`${name} could not be read. If it is a folder, add the files in it instead.`);
@@ -56,20 +56,20 @@ async function read(file: File): Promise<Input> {
   return { name, text: decodeUnicode(new Uint8Array(data), refusal).normalize("NFC") };
 }
 
-/** Draws the fields for the user's own input text and files. `change` updates the form, and `tell` shows an error. */
+/** Draws the fields for the user's own input text and files. `change` updates the form, and `showError` shows an error. */
 export function ownText(
   draft: Draft,
   change: (change: Partial<Draft>) => void,
-  tell: (wrong: string) => void,
+  showError: (message: string) => void,
 ): TemplateResult {
   /** Reads chosen or dropped files into the form. If they are too large or one is unreadable, adds none and shows the error. */
   const add = async (files: readonly File[]) => {
     try {
-      limit(files.reduce((sum, file) => sum + file.size, sizeOf(draft.files)));
-      const added = await Promise.all(files.map(read));
+      checkSize(files.reduce((sum, file) => sum + file.size, sizeOf(draft.files)));
+      const added = await Promise.all(files.map(readInput));
       change({ files: [...draft.files, ...added] });
     } catch (error) {
-      tell(errorText(error));
+      showError(errorText(error));
     }
   };
   const zone = dropZone(add, (event) => event.currentTarget as Element);

@@ -49,15 +49,17 @@ function workerState(node: Node) {
 
 /** Draws the drop-down list that sets how fast a worker computes. */
 function speedChoice(node: Node, connection: Connection) {
-  const now = node.worker?.speed ?? 100;
-  const offered = SPEEDS.some(([percent]) => percent === now) ? SPEEDS : [...SPEEDS, [now, `${now}%`] as const];
+  const currentSpeed = node.worker?.speed ?? 100;
+  const offered = SPEEDS.some(([percent]) => percent === currentSpeed)
+    ? SPEEDS
+    : [...SPEEDS, [currentSpeed, `${currentSpeed}%`] as const];
   return html`<select
     aria-label="Speed of ${node.name}"
     title="How fast ${node.name} computes. Backup tasks help against slow workers (§3.6)"
-    class=${now === 100 ? nothing : "changed"}
+    class=${currentSpeed === 100 ? nothing : "changed"}
     @change=${(event: Event) => void connection.act({ do: "speed", node: node.id, percent: Number(textOf(event)) })}
   >
-    ${offered.map(([percent, words]) => html`<option value=${percent} .selected=${percent === now}>${words}</option>`)}</select>`;
+    ${offered.map(([percent, words]) => html`<option value=${percent} .selected=${percent === currentSpeed}>${words}</option>`)}</select>`;
 }
 
 /** Draws the button that crashes the node, or restarts it if it is down. */

@@ -1,4 +1,5 @@
 // The properties that are checked after every step, and where each was broken.
+// A future is one way in which the run could go on from the moment shown. A claim is a property that a user's own protocol declares.
 
 import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
@@ -57,7 +58,7 @@ export class Checks extends Panel {
   ];
 
   /** Whether the search through the futures is shown, and not the properties of the run. */
-  @state() private searches = shown.searches;
+  @state() private showsSearches = shown.searches;
 
   /** Draws two buttons and the view that they choose: the checks of this run, or the searches for a future that breaks one. */
   override render() {
@@ -66,16 +67,16 @@ export class Checks extends Panel {
       return html`<section><div class="empty"><p>Checks start with the first step. Press Play.</p></div></section>`;
     const { property, properties } = wordsFor(this.view);
     /** Draws the button `name`, which switches to the searches if `searches` is true, and else to this run's checks. */
-    const choose = (searches: boolean, name: string, title: string) =>
-      html`<button aria-pressed=${this.searches === searches} title=${title} @click=${() => {
-        this.searches = searches;
+    const viewButton = (searches: boolean, name: string, title: string) =>
+      html`<button aria-pressed=${this.showsSearches === searches} title=${title} @click=${() => {
+        this.showsSearches = searches;
         shown.searches = searches;
       }}>${name}</button>`;
     return html`<section class="row" role="group" aria-label="What is checked">
-        ${choose(false, "This run", `The ${properties} of the run so far`)}
-        ${choose(true, "Its futures", `Search the futures of this moment for one that breaks a ${property}`)}
+        ${viewButton(false, "This run", `The ${properties} of the run so far`)}
+        ${viewButton(true, "Its futures", `Search the futures of this moment for one that breaks a ${property}`)}
       </section>
-      ${this.searches ? searchPanels.map((draw) => draw(this)) : this.view.frame.protocol ? this.#claims() : this.#properties()}`;
+      ${this.showsSearches ? searchPanels.map((draw) => draw(this)) : this.view.frame.protocol ? this.#claims() : this.#properties()}`;
   }
 
   /** Draws the list of checked properties. A broken one has its reason, and a button that goes to its step. */
@@ -108,12 +109,12 @@ export class Checks extends Panel {
     /** Draws one claim: whether it holds, is broken or is not true yet, with its line in the code and any violation. */
     const row = (check: Check) => {
       const { name, holds, citation, sentence, claim } = check;
-      const isOpen = holds && claim?.soNow === false;
-      const due = `${isOpen ? "Not true yet" : "True now"}. It must be true ten seconds after the last fault and request.`;
+      const isNotTrueYet = holds && claim?.soNow === false;
+      const due = `${isNotTrueYet ? "Not true yet" : "True now"}. It must be true ten seconds after the last fault and request.`;
       return html`<li class=${holds ? "" : "bad"}>
-        <span class=${isOpen ? "soft" : "sign"} aria-hidden="true">${isOpen ? "…" : holds ? "✓" : "✕"}</span>
+        <span class=${isNotTrueYet ? "soft" : "sign"} aria-hidden="true">${isNotTrueYet ? "…" : holds ? "✓" : "✕"}</span>
         <div>
-          <h3>${name} <span class="hidden-text">${isOpen ? "is open" : holds ? "holds" : "is broken"}</span></h3>
+          <h3>${name} <span class="hidden-text">${isNotTrueYet ? "is open" : holds ? "holds" : "is broken"}</span></h3>
           <p>${claim ? html`<code>${citation}</code>, line ${claim.line}. ${holds && claim.soNow !== null ? due : nothing}` : sentence}</p>
           ${this.#violation(check)}
         </div></li>`;
@@ -121,7 +122,7 @@ export class Checks extends Panel {
     return html`<section><h2>What the protocol claims</h2><ul aria-label="Claims">${this.view.checks.map(row)}</ul></section>`;
   }
 
-  /** Draws where and why a property or a claim broke, with the buttons that go there and make the run small. */
+  /** Draws where and why a property or a claim broke, with a button that goes to that step and one that shrinks the failing run. */
   #violation({ name, violation }: Check) {
     if (!violation) return nothing;
     const { at, step, where, why } = violation;

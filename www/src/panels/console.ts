@@ -17,7 +17,7 @@ import { cut } from "../parse-and-format/format.js";
 import { controls } from "../style/controls.js";
 
 /** The last lines, refused ones too, oldest first. They are kept for other runs. */
-const sent: string[] = [];
+const sentLines: string[] = [];
 const REMEMBERED = 100;
 /** The number of completions shown. */
 const OFFERED = 8;
@@ -61,8 +61,9 @@ export class Console extends LitElement {
   @state() private remark = "";
   @query("#line") private line!: HTMLInputElement | null;
 
-  /** The place of the line in the history. It is null for a new line, which is kept as a draft while the history is searched. */
-  #at: number | null = null;
+  /** The index in `sentLines` of the line shown; null for a new line. */
+  #historyIndex: number | null = null;
+  /** The new line, saved while the user goes through the history. */
   #draft = "";
 
   override focus() {
@@ -85,7 +86,7 @@ export class Console extends LitElement {
             spellcheck="false"
             aria-describedby="remark"
             title="↑ and ↓ bring back what was sent, Tab completes"
-            @input=${this.#input}
+            @input=${this.#onInput}
             @keydown=${this.#keydown}
           />
           <button class="primary" title="Send (Enter)">Send</button>
@@ -93,7 +94,7 @@ export class Console extends LitElement {
         ${
           this.typed.trim() === ""
             ? this.#suggestions("Example", examples, "Write this into the line", (example) =>
-                this.#writeAndFocus(example),
+                this.#setLineAndFocus(example),
               )
             : choices.length === 0 || isComplete
               ? nothing
@@ -114,15 +115,16 @@ export class Console extends LitElement {
   }
 
   /** Takes over what the user has typed, clears the remark, and ends browsing through the history. */
-  #input(event: Event) {
+  #onInput(event: Event) {
     this.typed = textOf(event);
     this.remark = "";
-    this.#at = null;
+    this.#historyIndex = null;
   }
 
   /** Handles keys in the input: the up and down arrows go through the history, and Tab completes the last word. */
   #keydown(event: KeyboardEvent) {
-    if (event.key === "ArrowUp" || event.key === "ArrowDown") this.#recall(event, event.key === "ArrowUp" ? -1 : 1);
+    if (event.key === "ArrowUp" || event.key === "ArrowDown")
+      this.#stepThroughHistory(event, event.key === "ArrowUp" ? -1 : 1);
     if (event.key !== "Tab" || event.shiftKey) return;
     const choices = choicesFor(this.typed, this.keys, this.service);
     // If there is nothing to complete, Tab moves the focus as usual.
@@ -132,27 +134,27 @@ export class Console extends LitElement {
   }
 
   /** Replaces the input with the previous (-1) or next (1) line of the command history. */
-  #recall(event: KeyboardEvent, by: number) {
-    if (sent.length === 0) return;
+  #stepThroughHistory(event: KeyboardEvent, by: number) {
+    if (sentLines.length === 0) return;
     event.preventDefault();
-    if (this.#at === null) this.#draft = this.typed;
-    const at = Math.max(0, (this.#at ?? sent.length) + by);
-    this.#at = at < sent.length ? at : null;
-    this.#write(sent[at] ?? this.#draft);
+    if (this.#historyIndex === null) this.#draft = this.typed;
+    const at = Math.max(0, (this.#historyIndex ?? sentLines.length) + by);
+    this.#historyIndex = at < sentLines.length ? at : null;
+    this.#setLine(sentLines[at] ?? this.#draft);
   }
 
   /** Completes the last word of the input as far as all choices agree. */
   #complete(choices: readonly string[]) {
-    this.#writeAndFocus(completed(this.typed, choices));
+    this.#setLineAndFocus(completed(this.typed, choices));
   }
 
-  #writeAndFocus(line: string) {
-    this.#write(line);
+  #setLineAndFocus(line: string) {
+    this.#setLine(line);
     this.line?.focus();
   }
 
   /** Replaces the text in the input field. */
-  #write(line: string) {
+  #setLine(line: string) {
     this.typed = line;
     if (this.line) this.line.value = line;
   }
@@ -161,15 +163,15 @@ export class Console extends LitElement {
   #send(event: Event) {
     event.preventDefault();
     if (!this.line) return;
-    if (sent.at(-1) !== this.line.value) sent.push(this.line.value);
-    if (sent.length > REMEMBERED) sent.shift();
-    this.#at = null;
+    if (sentLines.at(-1) !== this.line.value) sentLines.push(this.line.value);
+    if (sentLines.length > REMEMBERED) sentLines.shift();
+    this.#historyIndex = null;
     const operation = parseOperation(this.line.value, this.service, this.versions);
     if ("error" in operation) {
       this.remark = operation.error;
       return;
     }
-    this.#write("");
+    this.#setLine("");
     this.remark = warning(operation);
     void this.connection.act({ ...operation, client: this.node.id });
   }

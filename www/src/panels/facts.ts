@@ -1,4 +1,5 @@
 // The state of a node in the paper's terms. After a step it also shows what the step has changed.
+// `view.before` has the nodes as they were before that step. A server's `base` is the last index in its snapshot.
 
 import { css, html, nothing } from "lit";
 import { customElement, property } from "lit/decorators.js";
@@ -63,16 +64,18 @@ export class Facts extends Panel {
     const shown = this.view.frame.protocol ? undefined : node.shown;
     const fields = (shown?.fields ?? []).map(([name, value]) => html`<dt>${name}</dt><dd>${value}</dd>`);
     const worker = node.worker ? this.#worker(node) : nothing;
-    return html`<dl aria-label="State of ${node.name}">${fields}${this.#client(node)}${worker}${this.#disk(node)}${this.#common(node)}</dl>`;
+    return html`<dl aria-label="State of ${node.name}">${fields}${this.#client(node)}${worker}${this.#drawCrashedServer(
+      node,
+    )}${this.#drawCommonRows(node)}</dl>`;
   }
 
   /**
-   * Draws a field that `read` takes from the state `now`. While paused, it adds the field's value in the state `old` before the step, if
-   * that differs.
+   * Draws a field that `read` takes from the state `current`. While paused, it adds the field's value in the state `previous` before
+   * the step, if that differs.
    */
-  #fact<T>(old: T | null | undefined, now: T, read: (one: T) => string) {
-    const is = read(now);
-    const was = old && !this.playing ? read(old) : is;
+  #drawWithChange<T>(previous: T | null | undefined, current: T, read: (one: T) => string) {
+    const is = read(current);
+    const was = previous && !this.playing ? read(previous) : is;
     return html`${is}${was === is ? nothing : html` <span class="was">was ${was}</span>`}`;
   }
 
@@ -80,29 +83,29 @@ export class Facts extends Panel {
   #server(node: Node, server: Server) {
     const { view } = this;
     const { frame } = view;
-    const old = view.before?.find((one) => one.id === node.id)?.server;
+    const previous = view.before?.find((one) => one.id === node.id)?.server;
     /** Draws the row `name` with the value that `read` takes from the server, and its value before the step if that differs. */
     const fact = (name: string, read: (server: Server) => string) =>
-      html`<dt>${name}</dt><dd>${this.#fact(old, server, read)}</dd>`;
+      html`<dt>${name}</dt><dd>${this.#drawWithChange(previous, server, read)}</dd>`;
     /**
      * Draws a persistent field as a table row: its value in memory (`volatile`) and on disk (`durable`), marked if they differ. The disk of
      * a user's own Raft cannot be read (`known` is false).
      */
-    const kept = (name: string, volatile: (server: Server) => string, durable: (disk: Durable) => string) => {
+    const persistentRow = (name: string, volatile: (server: Server) => string, durable: (disk: Durable) => string) => {
       if (!server.durable.known)
-        return html`<tr><th scope="row">${name}</th><td>${this.#fact(old, server, volatile)}</td><td
+        return html`<tr><th scope="row">${name}</th><td>${this.#drawWithChange(previous, server, volatile)}</td><td
           class="soft"
           title="Only your program can read what it saved. A restart shows what it finds there"
         >its own</td></tr>`;
-      const behind = volatile(server) !== durable(server.durable);
-      return html`<tr><th scope="row">${name}</th><td>${this.#fact(old, server, volatile)}</td>
+      const differsFromDisk = volatile(server) !== durable(server.durable);
+      return html`<tr><th scope="row">${name}</th><td>${this.#drawWithChange(previous, server, volatile)}</td>
         <td
-          class=${behind ? "behind" : ""}
-          title=${behind ? "A crash now would lose the difference" : nothing}
-        >${this.#fact(old, server, (one) => durable(one.durable))}</td></tr>`;
+          class=${differsFromDisk ? "behind" : ""}
+          title=${differsFromDisk ? "A crash now would lose the difference" : nothing}
+        >${this.#drawWithChange(previous, server, (one) => durable(one.durable))}</td></tr>`;
     };
     /** Describes a log by its range of indexes and its last term, if known. `base` is the last index in the snapshot; 0 without one. */
-    const log = (base: number, last: number, term: number | null) =>
+    const describeLog = (base: number, last: number, term: number | null) =>
       last === 0 ? "empty" : `${base > 0 ? `${base + 1} ` : ""}to ${last}${term === null ? "" : `, term ${term}`}`;
     /** Describes a snapshot by the last index that it covers; 0 means that there is none. */
     const base = (index: number) => (index === 0 ? "none" : `to ${index}`);
@@ -110,24 +113,24 @@ export class Facts extends Panel {
       <table class="state" aria-label="Persistent state of ${node.name}">
         <thead><tr><th scope="col">Figure 2</th><th scope="col">in memory</th><th scope="col">on disk</th></tr></thead>
         <tbody>
-          ${kept(
+          ${persistentRow(
             "currentTerm",
             (s) => String(s.term),
             (d) => String(d.term),
           )}
-          ${kept(
+          ${persistentRow(
             "votedFor",
             (s) => nameIn(frame, s.votedFor),
             (d) => nameIn(frame, d.votedFor),
           )}
-          ${kept(
+          ${persistentRow(
             "log[]",
-            (s) => log(s.base, s.lastIndex, s.lastTerm),
-            (d) => log(d.base, d.lastIndex, d.lastIndex === server.lastIndex ? server.lastTerm : null),
+            (s) => describeLog(s.base, s.lastIndex, s.lastTerm),
+            (d) => describeLog(d.base, d.lastIndex, d.lastIndex === server.lastIndex ? server.lastTerm : null),
           )}
           ${
             server.base > 0 || server.durable.base > 0 || view.config.maxRaftState
-              ? kept(
+              ? persistentRow(
                   "snapshot",
                   (s) => base(s.base),
                   (d) => base(d.base),
@@ -152,11 +155,11 @@ export class Facts extends Panel {
       }
       ${server.base > 0 ? fact("snapshot", (s) => `${bytes(s.snapshotBytes)}, of term ${s.baseTerm}`) : nothing}
       ${server.receiving === null ? nothing : fact("receiving", (s) => `${bytes(s.receiving ?? 0)} so far`)}
-      ${this.#common(node)}</dl>`;
+      ${this.#drawCommonRows(node)}</dl>`;
   }
 
   /** Draws the rows of a crashed server, of which only the disk is left. Draws nothing for other nodes. */
-  #disk(node: Node) {
+  #drawCrashedServer(node: Node) {
     if (node.server || !node.durable) return nothing;
     const { known, term, votedFor, lastIndex } = node.durable;
     return html`
@@ -196,7 +199,7 @@ export class Facts extends Panel {
   }
 
   /** Draws the rows that any node can have: timers, disk writes, slowness, clock drift and restarts. */
-  #common(node: Node) {
+  #drawCommonRows(node: Node) {
     const { now, config } = this.view;
     return html`
       ${timersOf(node).map(
@@ -221,7 +224,7 @@ export class Facts extends Panel {
     const row = (name: string, read: (one: (typeof server.progress)[number]) => number) =>
       html`<tr><th scope="row">${name}</th>${server.progress.map(
         (one) =>
-          html`<td>${this.#fact(
+          html`<td>${this.#drawWithChange(
             before?.find((was) => was.peer === one.peer),
             one,
             (p) => String(read(p)),

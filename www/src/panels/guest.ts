@@ -1,6 +1,8 @@
 // The guest, a user's own Raft, in the panel Labs: open the program, run it as the servers, and test it.
 // `guest.raft` is the open program file, and `guest.can` says what it is able to do. `guestTests` runs tasks, each of which is one test on
 // one seed, and collects the failures as findings.
+// A seed fixes a run's random choices. A task's kind is `trial` (a run under faults), `test` (a test of MIT's course) or `own` (a Go
+// test from the user's folder).
 
 import { address } from "virtual:files";
 import { css, html, LitElement, nothing } from "lit";
@@ -24,11 +26,11 @@ import { inYears, type Years } from "../view-model/years.js";
 const TRIALS = "Faults at the worst moments";
 const COMMAND = "GOOS=js GOARCH=wasm go test -c -o raft.wasm";
 /** How much of a run is played before its failure, in microseconds. */
-const BEFORE = 300_000;
+const REPLAY_LEAD = 300_000;
 /** A larger file is no Go program of a student. */
 const LARGEST = 200_000_000;
 
-/** The section of the tutorial about lost entries that is about a broken property. */
+/** For each property that can break, the section of the tutorial `lost-entry.html` that explains it. */
 const HELP: Readonly<Record<string, string>> = {
   "election-safety": "two-leaders",
   "role-changes": "two-leaders",
@@ -150,17 +152,19 @@ export class GuestView extends LitElement {
   /** The visitor's year of the course, which names the tests. */
   @property() years: Years = "since-2025";
   @state() private seeds = 60;
-  /** What failed in the program before this one. */
-  @state() private failed: readonly Task[] = [];
+  /** The tasks that failed with the previously opened program. */
+  @state() private failedBefore: readonly Task[] = [];
   @state() private servers = 5;
   @state() private problem: string | null = null;
   @state() private reading = false;
   /** The files that were chosen together, such as the test programs of all labs. */
   @state() private files: readonly File[] = [];
-  @state() private shim: string | undefined;
-  @state() private example: string | undefined;
-  /** A failure that was opened before its program. */
-  #waiting: string | null = null;
+  /** The URL of `splitbrain_test.go`, which the user builds into the program. */
+  @state() private shimUrl: string | undefined;
+  /** The URL of our example program. */
+  @state() private exampleUrl: string | undefined;
+  /** The JSON of a saved run that waits until the user opens its program. */
+  #pendingRun: string | null = null;
 
   /** Has this element redrawn whenever the tests make progress. */
   constructor() {
@@ -175,14 +179,14 @@ export class GuestView extends LitElement {
   override connectedCallback() {
     super.connectedCallback();
     dropped.arrived = () => {
-      void this.#takeAll(dropped.files);
+      void this.#openFiles(dropped.files);
       dropped.files = [];
     };
     dropped.arrived();
     void Promise.all([mit.list(), restoreGuest()]).then(() => this.requestUpdate());
     void Promise.all([address("shim"), address("example")]).then(([shim, example]) => {
-      this.shim = shim;
-      this.example = example;
+      this.shimUrl = shim;
+      this.exampleUrl = example;
     });
   }
 
@@ -195,30 +199,30 @@ export class GuestView extends LitElement {
   /** Draws the instructions while no program is open, and otherwise the open program's tests and results. */
   override render() {
     // A program that is being read is shown when its servers run.
-    if (!guest.raft) return this.#empty();
+    if (!guest.raft) return this.#drawInstructions();
     if (this.reading)
       return html`<section><p role="status">Reading ${guest.raft.name} and starting its servers…</p></section>`;
-    return this.#opened(guest.raft.name, guest.raft.bytes.length);
+    return this.#drawOpenProgram(guest.raft.name, guest.raft.bytes.length);
   }
 
   // ── Opening ────────────────────────────────────────────────────────────────────────────────────────────────────
 
   /** Draws the instructions for building and opening a program, while none is open. */
-  #empty() {
+  #drawInstructions() {
     return html`<section>
       <h2>Test your own Raft</h2>
       <p>It finds the crash, the split or the lost message that breaks the Raft that you wrote for the course's labs, in Go. Nothing leaves this computer.</p>
       <ol>
         <li>Save ${
-          this.shim
-            ? html`<a href=${this.shim} download="splitbrain_test.go" title="The file through which this page runs your Raft">splitbrain_test.go</a>`
+          this.shimUrl
+            ? html`<a href=${this.shimUrl} download="splitbrain_test.go" title="The file through which this page runs your Raft">splitbrain_test.go</a>`
             : html`splitbrain_test.go`
         } beside your <code>raft.go</code>. In that folder, type <code>${COMMAND}</code>
           (<a href="learn/your-raft.html#year" target="_blank">labs until 2020</a>)</li>
         <li>Drop <code>raft.wasm</code> on this page, or choose it.
           ${this.#fileChoice(
             "Choose raft.wasm",
-            this.example
+            this.exampleUrl
               ? html`<button title="A small Raft of ours in Go. It forgets something when it crashes"
                 ?disabled=${this.reading} @click=${this.#tryExample}>Try one of ours, which has a bug</button>`
               : nothing,
@@ -233,12 +237,12 @@ export class GuestView extends LitElement {
   #fileChoice(choose: string, beside: unknown = nothing) {
     return html`<div class="drop">
       <div class="row"><label>${choose}<input class="hidden-text" type="file" accept=".wasm,.json" multiple
-        @change=${(event: Event) => void this.#takeAll(chosenFiles(event))} /></label>${beside}</div>
+        @change=${(event: Event) => void this.#openFiles(chosenFiles(event))} /></label>${beside}</div>
       ${
         this.files.length > 1
           ? html`<div class="row" role="group" aria-label="Files">${this.files.map(
               (file) => html`<button aria-pressed=${guest.raft?.name === file.name} title="Open this file"
-                @click=${() => void this.#take(file)}>${file.name}</button>`,
+                @click=${() => void this.#openFile(file)}>${file.name}</button>`,
             )}</div>`
           : nothing
       }
@@ -248,18 +252,18 @@ export class GuestView extends LitElement {
   }
 
   /** Opens the first compiled program among the chosen files, and then the first saved run (`.json`). */
-  async #takeAll(files: readonly File[]) {
+  async #openFiles(files: readonly File[]) {
     if (files.length === 0) return;
     this.files = files;
     await restoreGuest();
-    for (const file of [files.find((one) => !isRun(one)), files.find(isRun)]) if (file) await this.#take(file);
+    for (const file of [files.find((one) => !isRun(one)), files.find(isRun)]) if (file) await this.#openFile(file);
   }
 
   /** Opens a saved run. If the run needs a program that is not open, it waits until the user opens that program. */
   async #openRun(json: string) {
     const wanted = raftIn(json);
     const isMissing = wanted && wanted.hash !== guest.raft?.hash;
-    this.#waiting = isMissing ? json : null;
+    this.#pendingRun = isMissing ? json : null;
     this.problem = isMissing
       ? `This run needs ${wanted.name}, as it was built when it failed. Drop that file too, and the run opens.`
       : null;
@@ -267,25 +271,25 @@ export class GuestView extends LitElement {
   }
 
   /** Opens a file that the user chose or dropped: a saved run, or a compiled Go program. */
-  async #take(file: File) {
+  async #openFile(file: File) {
     if (isRun(file)) return this.#openRun(await file.text());
     if (file.size > LARGEST) {
       this.problem = `${file.name} has ${bytes(file.size)}, which is too much for a Raft. Build it with “${COMMAND}”.`;
       return;
     }
-    await this.#read(file.name, () => file.arrayBuffer());
+    await this.#loadProgram(file.name, () => file.arrayBuffer());
   }
 
   /** Downloads our example Raft, which has a bug, and opens it as if it were the user's program. */
   readonly #tryExample = () =>
-    this.#read("raft.wasm", async () => {
-      const response = await fetch(this.example ?? "");
+    this.#loadProgram("raft.wasm", async () => {
+      const response = await fetch(this.exampleUrl ?? "");
       if (!response.ok) throw new Error("The example could not be fetched. Check the connection and try again.");
       return response.arrayBuffer();
     });
 
   /** Loads a compiled Go program as the guest, and starts a run with it if it can be a server. On an error the old guest stays. */
-  async #read(name: string, load: () => Promise<ArrayBuffer>) {
+  async #loadProgram(name: string, load: () => Promise<ArrayBuffer>) {
     const before = guest.raft;
     this.reading = true;
     this.problem = null;
@@ -293,10 +297,10 @@ export class GuestView extends LitElement {
     try {
       guest.raft = await guestFile(name, new Uint8Array(await load()));
       guest.can = await extras.guestAbilities();
-      this.failed = guestTests.findings.map((finding) => finding.task);
+      this.failedBefore = guestTests.findings.map((finding) => finding.task);
       guestTests.clear();
       void storeGuest();
-      if (this.#waiting && raftIn(this.#waiting)?.hash === guest.raft.hash) await this.#openRun(this.#waiting);
+      if (this.#pendingRun && raftIn(this.#pendingRun)?.hash === guest.raft.hash) await this.#openRun(this.#pendingRun);
       else if (guest.can.serves) await this.#startRun();
     } catch (error) {
       guest.raft = before;
@@ -324,7 +328,7 @@ export class GuestView extends LitElement {
   // ── Judging ────────────────────────────────────────────────────────────────────────────────────────────────────
 
   /** Draws the test buttons and the results for the open program, whose file has this name and `size` in bytes. */
-  #opened(name: string, size: number) {
+  #drawOpenProgram(name: string, size: number) {
     const { isRunning } = guestTests;
     const { serves, startsProcesses, lacksSnapshots, tests: ownTests } = guest.can;
     const tests = mit.tests.filter(({ suite }) => (lacksSnapshots ? /^2[A-C]$/ : /^2[A-D]$/).test(suite));
@@ -352,9 +356,9 @@ export class GuestView extends LitElement {
               : nothing
           }
           ${
-            this.failed.length > 0
+            this.failedBefore.length > 0
               ? html`<button ?disabled=${isRunning} title="The same tests on the same seeds as those that failed before you changed your program"
-                @click=${() => this.#run(this.failed)}>Run what failed again</button>`
+                @click=${() => this.#runTasks(this.failedBefore)}>Run what failed again</button>`
               : nothing
           }
           <label class="row" title="Each seed is another run">Seeds <input type="number" min="1" max="10000" step="1" aria-label="Number of seeds"
@@ -377,7 +381,7 @@ export class GuestView extends LitElement {
   }
 
   /** Returns a test's name with the lab number of the visitor's course year. */
-  #named(name: string) {
+  #nameInCourseYear(name: string) {
     return inYears(name, this.years);
   }
 
@@ -390,16 +394,16 @@ export class GuestView extends LitElement {
   }
 
   /** Runs a single test on the chosen number of seeds, or several tests on a twentieth of that number each. */
-  #runOnSeeds(what: readonly Omit<Task, "seed">[]) {
+  #runOnSeeds(tests: readonly Omit<Task, "seed">[]) {
     // Seed by seed, so that every test has run once before any runs again. A run under faults is short; a whole suite takes a minute.
-    const seeds = what.length === 1 ? this.seeds : Math.ceil(this.seeds / 20);
-    const tasks = Array.from({ length: seeds }, (_, i) => what.map((one) => ({ ...one, seed: i + 1 }))).flat();
-    this.#run(tasks);
+    const seeds = tests.length === 1 ? this.seeds : Math.ceil(this.seeds / 20);
+    const tasks = Array.from({ length: seeds }, (_, i) => tests.map((one) => ({ ...one, seed: i + 1 }))).flat();
+    this.#runTasks(tasks);
   }
 
   /** Runs the tasks, and opens the first run that fails. */
-  #run(tasks: readonly Task[]) {
-    void guestTests.run(tasks, (finding) => void this.#open(finding));
+  #runTasks(tasks: readonly Task[]) {
+    void guestTests.run(tasks, (finding) => void this.#openFailedRun(finding));
   }
 
   /** Draws the first three failures, and a table of the passes and failed seeds of each test. */
@@ -407,7 +411,7 @@ export class GuestView extends LitElement {
     if (guestTests.tallies.size === 0) return nothing;
     const { findings } = guestTests;
     /** Returns the name to show for a test: a course test gets the lab number of the visitor's year, and others stay as they are. */
-    const title = (name: string) => (tests.some((test) => test.name === name) ? this.#named(name) : name);
+    const title = (name: string) => (tests.some((test) => test.name === name) ? this.#nameInCourseYear(name) : name);
     const runs = [...guestTests.tallies.values()].reduce((sum, tally) => sum + tally.passed, 0);
     return html`
       ${
@@ -416,7 +420,7 @@ export class GuestView extends LitElement {
             That is a good sign, and no proof: more seeds find rarer mistakes.</p>`
           : nothing
       }
-      ${findings.slice(0, 3).map((finding) => this.#finding(finding, title(finding.task.name)))}
+      ${findings.slice(0, 3).map((finding) => this.#drawFailure(finding, title(finding.task.name)))}
       <table class="small" aria-label="Results">
         <thead><tr><th scope="col">test</th><th scope="col">passed</th><th scope="col">failed on seed</th></tr></thead>
         <tbody>${[...guestTests.tallies].map(
@@ -426,14 +430,14 @@ export class GuestView extends LitElement {
           ]) => html`<tr><th scope="row">${title(name)}</th><td class=${findings.length === 0 ? "good" : ""}>${passed}</td>
             <td>${findings.map(
               (finding) =>
-                html`<button class="link" title=${finding.why} @click=${() => void this.#open(finding)}>${finding.task.seed}</button> `,
+                html`<button class="link" title=${finding.why} @click=${() => void this.#openFailedRun(finding)}>${finding.task.seed}</button> `,
             )}</td></tr>`,
         )}</tbody>
       </table>`;
   }
 
   /** Draws one failure of the test `title`: its reason, the broken rule, and links to the run and to help. */
-  #finding(finding: Finding, title: string) {
+  #drawFailure(finding: Finding, title: string) {
     const { why, rule, script, output, task } = finding;
     const help = rule && HELP[rule.name];
     return html`<div class="finding" role="group" aria-label="A failure">
@@ -456,14 +460,14 @@ export class GuestView extends LitElement {
 
   /** Opens the run of a failure a little earlier, and plays to it. */
   async #replay(finding: Finding) {
-    await this.#open(finding);
+    await this.#openFailedRun(finding);
     const { at, step } = this.connection.view?.frame.moment ?? { at: 0, step: 0 };
-    await this.connection.seek(Math.max(0, at - BEFORE));
+    await this.connection.seek(Math.max(0, at - REPLAY_LEAD));
     this.connection.playTo(at, step);
   }
 
   /** Opens the run of a failure, if it has one. */
-  async #open({ script }: Finding) {
+  async #openFailedRun({ script }: Finding) {
     if (script) await this.connection.openFound(script);
   }
 

@@ -1,4 +1,6 @@
 // The chart of a history: each operation is a bar from its call to its answer, and the order that the judge found is a line.
+// A history is a list of client operations, and the judge is the linearizability check. A note is a fault, a check or a remark that a
+// test of MIT's course has recorded. A bar's `place` is its index among the operations, followed by the notes.
 
 import { css, html, type PropertyValues } from "lit";
 import { customElement, property } from "lit/decorators.js";
@@ -40,8 +42,11 @@ export class HistoryChart extends BarChart {
   @property({ attribute: false }) name: (process: number) => string = String;
   @property({ attribute: false }) tick: (at: number) => string = String;
 
+  /** The tags of the notes, one for each of their lanes. */
   #rows: readonly string[] = [];
+  /** The lane of each bar, by place. */
   #laneOf = new Map<number, number>();
+  /** The time at which each operation of `order` took effect. */
   #points: readonly number[] = [];
 
   /**
@@ -60,8 +65,8 @@ export class HistoryChart extends BarChart {
         ...this.operations,
         ...this.notes.map(({ from, to }) => ({ called: from, returned: to })),
       ]);
-      const room = (last - first) * 0.015;
-      this.extent = [first - room, last + room];
+      const margin = (last - first) * 0.015;
+      this.extent = [first - margin, last + margin];
       this.#rows = rowsOf(this.notes);
       this.lanes = [...noteLanes(this.notes, this.#rows, this.operations.length), ...lanesOf(this.operations)];
       this.#laneOf = new Map(

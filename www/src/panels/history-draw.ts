@@ -1,6 +1,8 @@
 // How the bars of a history look, and the line through the order that the judge found.
 // A history is a list of client operations. The judge is the linearizability check: it looks for an order of them that explains all
 // answers. `standings` says for each operation whether it has a position in that order.
+// An operation is `placed` if it has one, `blamed` if no order explains its answer, `unplaced` if it cannot come before the blamed one,
+// and else `open`. A note is a fault, a check or a remark that a test of MIT's course has recorded.
 
 import type { HistoryOperation, TestNote } from "splitbrain/extras";
 import type { Bar } from "../bar-chart/bars.js";
@@ -52,9 +54,9 @@ function drawBar(ink: CanvasRenderingContext2D, picture: Picture, bar: Bar, y: n
   if (!operation) return;
   const standing = standings.standings[bar.place];
   const bad = isBad(standings, bar.place);
-  const endless = bar.to === Number.POSITIVE_INFINITY;
+  const isUnanswered = bar.to === Number.POSITIVE_INFINITY;
   const left = Math.max(LABELS - 20, xOf(picture, bar.from));
-  const right = Math.min(width + 20, endless ? width + 20 : xOf(picture, bar.to));
+  const right = Math.min(width + 20, isUnanswered ? width + 20 : xOf(picture, bar.to));
   const length = Math.max(1.5, right - left);
   ink.globalAlpha = standing === "open" ? 0.72 : 1;
   if (length < 5) {
@@ -70,7 +72,7 @@ function drawBar(ink: CanvasRenderingContext2D, picture: Picture, bar: Bar, y: n
   ink.fill();
   ink.strokeStyle = plain(bad ? "broken" : "soft", theme);
   ink.lineWidth = bad ? 2 : 1.2;
-  ink.setLineDash(endless || standing === "unplaced" ? [5, 3] : []);
+  ink.setLineDash(isUnanswered || standing === "unplaced" ? [5, 3] : []);
   ink.stroke();
   ink.setLineDash([]);
   if (bar.place === picture.chosen) outline(ink, theme, left, y, length, BAR, 4);
@@ -78,7 +80,7 @@ function drawBar(ink: CanvasRenderingContext2D, picture: Picture, bar: Bar, y: n
   ink.globalAlpha = 1;
 }
 
-/** The colours of notes. Faults and failed checks are filled, so that they differ from the others by more than their colour. */
+/** The colour of each kind of note and, if its bar is filled, of its text. Faults and failed checks are filled to stand out. */
 const NOTES = {
   fault: ["hold", "card"],
   failed: ["broken", "card"],
@@ -91,26 +93,26 @@ const NOTES = {
 /** Draws a note of a test's record as a bar, with its text if there is room. A note without a duration is a narrow mark. */
 function drawNote(ink: CanvasRenderingContext2D, picture: Picture, bar: Bar, y: number, note: TestNote): void {
   const { theme, width } = picture;
-  const [edge, text] = NOTES[note.kind];
+  const [colour, textColour] = NOTES[note.kind];
   const left = Math.max(LABELS - 20, xOf(picture, bar.from));
   const length = Math.max(5, Math.min(width + 20, xOf(picture, bar.to)) - left);
   ink.beginPath();
   ink.roundRect(left + 0.75, y + 0.75, length - 1.5, BAR - 1.5, 2);
-  ink.fillStyle = plain(text ? edge : "card", theme);
+  ink.fillStyle = plain(textColour ? colour : "card", theme);
   ink.fill();
-  ink.strokeStyle = plain(edge, theme);
+  ink.strokeStyle = plain(colour, theme);
   ink.lineWidth = 1.4;
   ink.stroke();
   if (bar.place === picture.chosen) outline(ink, theme, left, y, length, BAR, 2);
   const start = Math.max(left, LABELS - 4) + 5;
-  const fits = Math.floor((left + length - 3 - start) / 6.2);
+  const maxCharacters = Math.floor((left + length - 3 - start) / 6.2);
   if (note.kind === "failed" && length < 16) drawCross(ink, left + length / 2, y - 5, theme);
   const mark = note.kind === "failed" ? "✕ " : "";
-  if (fits < (mark ? 1 : 4)) return;
+  if (maxCharacters < (mark ? 1 : 4)) return;
   ink.textAlign = "left";
   ink.font = `11px ${FONT}`;
-  ink.fillStyle = plain(text ?? "ink", theme);
-  ink.fillText(fits < 4 ? mark : cut(`${mark}${note.text}`, fits), start, y + BAR / 2);
+  ink.fillStyle = plain(textColour ?? "ink", theme);
+  ink.fillText(maxCharacters < 4 ? mark : cut(`${mark}${note.text}`, maxCharacters), start, y + BAR / 2);
 }
 
 /**
@@ -134,10 +136,11 @@ function drawText(
   const number = standings.numbers[place];
   const mark = isBad(standings, place) ? "✕ " : number === null ? "" : `${number}· `;
   const words = `${mark}${operations[place]?.text ?? ""}`;
-  const fits = Math.floor(room / 6.7);
-  if (fits >= words.length) ink.fillText(words, left, y);
-  else if (fits >= Math.max(5, mark.length + 3)) ink.fillText(`${words.slice(0, fits - 1)}…`, left, y);
-  else if (mark && fits >= mark.length - 1) ink.fillText(mark.trim().replace("·", ""), left, y);
+  const maxCharacters = Math.floor(room / 6.7);
+  if (maxCharacters >= words.length) ink.fillText(words, left, y);
+  else if (maxCharacters >= Math.max(5, mark.length + 3))
+    ink.fillText(`${words.slice(0, maxCharacters - 1)}…`, left, y);
+  else if (mark && maxCharacters >= mark.length - 1) ink.fillText(mark.trim().replace("·", ""), left, y);
 }
 
 /** Draws ✕ at a point, to mark a failed operation or check whose bar is too narrow for text. */
@@ -148,37 +151,48 @@ function drawCross(ink: CanvasRenderingContext2D, x: number, y: number, theme: T
   ink.fillText("✕", x, y);
 }
 
+/** The line of the order ends after this many distinct points. */
+const MOST_POINTS = 4000;
+/** With more points than this, the line is drawn without dots. */
+const MOST_DOTS = 600;
+
+/** Returns the index of the first of the ascending `times` that is at least `from`; their number if there is none. */
+function firstIndexFrom(times: readonly number[], from: number): number {
+  let [low, high] = [0, times.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((times[middle] ?? 0) < from) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
 /**
  * Draws the linearization order as a line through the times at which its operations took effect. It includes one point beyond each end of
  * the view.
  */
 function drawOrder(ink: CanvasRenderingContext2D, picture: Picture): void {
   const { order, points, laneOf } = picture.line;
-  let [low, high] = [0, points.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((points[middle] ?? 0) < picture.from) low = middle + 1;
-    else high = middle;
-  }
+  const firstVisible = firstIndexFrom(points, picture.from);
   ink.strokeStyle = plain("accent", picture.theme);
   ink.fillStyle = plain("accent", picture.theme);
   ink.lineWidth = 1.4;
   ink.lineJoin = "round";
   ink.beginPath();
   const dots: [number, number][] = [];
-  for (let i = Math.max(0, low - 1); i < order.length; i++) {
+  for (let i = Math.max(0, firstVisible - 1); i < order.length; i++) {
     const at = points[i] ?? 0;
     const x = xOf(picture, at);
     const y = yOf(picture, laneOf.get(order[i] ?? -1) ?? 0) + BAR + 1;
     ink.lineTo(x, y);
     const before = dots.at(-1);
     if (!before || Math.abs(before[0] - x) > 1 || before[1] !== y) dots.push([x, y]);
-    if (at > picture.to || dots.length > 4000) break;
+    if (at > picture.to || dots.length > MOST_POINTS) break;
   }
   ink.globalAlpha = 0.65;
   ink.stroke();
   ink.globalAlpha = 1;
-  if (dots.length > 600) return;
+  if (dots.length > MOST_DOTS) return;
   for (const [x, y] of dots) {
     ink.beginPath();
     ink.arc(x, y, 3, 0, 2 * Math.PI);

@@ -1,5 +1,6 @@
 // What the history panel says of a test of the course: its name with a button that runs our own, what its tester found, and faults,
 // checks and notes in their order. All of it is somebody else's text and is shown as text.
+// A record is the file that a test of MIT's course writes. A note is one of its events: a fault, a check, or the student's own remark.
 
 import { css, html, LitElement, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
@@ -10,33 +11,37 @@ import { cut } from "../parse-and-format/format.js";
 import { controls } from "../style/controls.js";
 import { ourTests } from "../view-model/record.js";
 
-/** Draws the name and the last failure of a recorded MIT test. `operations` counts its client operations; `from` sends events. */
-export function headOf(record: TestRecord, tests: readonly LabTest[], operations: number, from: EventTarget) {
-  const ours = record.test === null ? [] : ourTests(tests, record.test);
+/**
+ * Draws the name and the last failure of a recorded test, and a button that runs the test of that name among our `tests`. `operationCount`
+ * is the number of the record's client operations. The button's event is dispatched on `from`.
+ */
+export function headOf(record: TestRecord, tests: readonly LabTest[], operationCount: number, from: EventTarget) {
+  const matchingTests = record.test === null ? [] : ourTests(tests, record.test);
   const failed = record.notes.findLast((note) => note.kind === "failed");
   /** Starts our own version of the recorded test, and opens the Labs panel, which shows it. */
   const run = () => {
-    mit.wanted = ours[0]?.name ?? null;
-    void mit.run(ours, 1, []);
+    mit.wanted = matchingTests[0]?.name ?? null;
+    const seed = 1;
+    void mit.run(matchingTests, seed, []);
     send(from, "sb-tab", "labs");
   };
   return html`<section role="region" aria-label="Test">
     <div class="row over-chart"><h2 class="mono">${record.test ?? "A test that the record does not name"}</h2>${
-      ours.length > 0
+      matchingTests.length > 0
         ? html`<button class="primary" title="Run our own test of this name, in virtual time, and open it under Labs" @click=${run}>Run this test here</button>`
         : nothing
     }</div>
     ${failed ? html`<p class="verdict broken">✕ ${cut(failed.text, 200)}</p>` : nothing}
     ${failed?.details ? html`<p class="said">${cut(failed.details, 400)}</p>` : nothing}
     ${
-      operations === 0
+      operationCount === 0
         ? html`<p class="soft said">This record has no operations of clients, so there is nothing to judge.${
             record.times === "order" ? " It tells what happened in which order, but not when." : ""
           }</p>`
         : nothing
     }
     ${
-      record.test !== null && ours.length === 0
+      record.test !== null && matchingTests.length === 0
         ? html`<p class="soft said">There is no test of this name here. Labs has those of labs 1 to 4.</p>`
         : nothing
     }</section>`;

@@ -58,7 +58,7 @@ export class HistorySource extends LitElement {
   @state() private model: Choice = "any";
   @state() private options: HistoryOptions = {};
   @state() private code = COUNTER;
-  @state() private wrong = "";
+  @state() private error = "";
   @query("#pasted") private pasted!: HTMLTextAreaElement | null;
 
   #listening = new AbortController();
@@ -105,7 +105,7 @@ export class HistorySource extends LitElement {
             ? "The operations of this run's clients up to this moment"
             : "No client of this run has sent an operation yet"
         } @click=${() => {
-          this.wrong = "";
+          this.error = "";
           this.dispatchEvent(new CustomEvent("run"));
         }}>This run</button>
         ${sample(HEALTHY, "A healthy register", "A small history that is linearizable")}
@@ -115,24 +115,24 @@ export class HistorySource extends LitElement {
         <div class="row">
           <button title="The file is read in this tab and sent nowhere"
             @click=${() => this.renderRoot.querySelector<HTMLInputElement>("#file")?.click()}>Open a file</button>
-          <input id="file" type="file" multiple hidden aria-label="File of a history" @change=${this.#picked} />
+          <input id="file" type="file" multiple hidden aria-label="File of a history" @change=${this.#onFilesChosen} />
           <label class="row">model <select aria-label="Model" title="The kind of object that the history belongs to"
-            ?disabled=${record !== null} @change=${this.#remodel}>${MODELS.map(
+            ?disabled=${record !== null} @change=${this.#onModelChosen}>${MODELS.map(
               ({ id, name }) =>
                 html`<option value=${id} .selected=${id === (record?.model ?? this.model)}>${name}</option>`,
             )}</select></label>
           <span class="soft">${name !== null && name !== "A healthy register" && name !== "A stale read" ? cut(name, 40) : "or drop one here"}</span>
         </div>
         ${this.model === "own" ? this.#editor() : nothing}
-        ${optionsOf(this.options, this.#change, this.#picked)}
+        ${optionsOf(this.options, this.#changeOptions, this.#onFilesChosen)}
         <details><summary>Paste one</summary>
           <textarea id="pasted" aria-label="History as text" placeholder='{:process 0, :type :invoke, :f :write, :value 1}' spellcheck="false"></textarea>
-          <button title="Judge what is pasted" @click=${this.#paste}>Judge it</button></details>
+          <button title="Judge what is pasted" @click=${this.#openPasted}>Judge it</button></details>
         <p class="fine">Jepsen's events (EDN, JSON, CSV or its log), a line of JSON for each operation, etcd's <span class="mono">operations.json</span>,
           or the page <span class="mono">porcupine-*.html</span> that a failed test of MIT 6.5840 writes.
           Up to 512 MiB and 1,000,000 operations. Nothing leaves this tab.</p>
       </div>
-      ${this.wrong === "" ? nothing : html`<p class="hold" role="alert">${this.wrong}</p>`}
+      ${this.error === "" ? nothing : html`<p class="hold" role="alert">${this.error}</p>`}
     </section>`;
   }
 
@@ -143,12 +143,12 @@ export class HistorySource extends LitElement {
         this.code = textOf(event);
       }}></textarea>
       <button title="Judge the open history by this model" ?disabled=${this.source?.kind !== "text"}
-        @click=${() => this.#change({})}>Judge by this model</button>`;
+        @click=${() => this.#changeOptions({})}>Judge by this model</button>`;
   }
 
   /** Joins `parts` into one history file, and sends it to the parent with the chosen model and options, as the event `text`. */
   #open(name: string, parts: readonly BlobPart[]) {
-    this.wrong = "";
+    this.error = "";
     const { model } = this;
     const options = { ...this.options, model: model === "any" || model === "own" ? undefined : model };
     const source: Source = {
@@ -168,38 +168,39 @@ export class HistorySource extends LitElement {
   }
 
   /** Updates the options, and checks the open file again with them. */
-  readonly #change = (change: HistoryOptions) => {
+  readonly #changeOptions = (change: HistoryOptions) => {
     this.options = { ...this.options, ...change };
     if (this.source?.kind === "text") this.#open(this.source.name, [this.source.file]);
   };
 
   /** Switches to the model that the user chose in the list, and checks the open file again. */
-  #remodel(event: Event) {
+  #onModelChosen(event: Event) {
     this.model = textOf(event) as Choice;
-    this.#change({});
+    this.#changeOptions({});
   }
 
   /** Opens the history in the text field, or shows an error if the field is empty. */
-  #paste() {
+  #openPasted() {
     const text = this.pasted?.value ?? "";
-    if (text.trim() === "") this.wrong = "Paste a history first: Jepsen's EDN, or a line of JSON for each operation.";
+    if (text.trim() === "") this.error = "Paste a history first: Jepsen's EDN, or a line of JSON for each operation.";
     else this.#open("what was pasted", [text]);
   }
 
   /** Opens the files that the user chose in a file input. */
-  readonly #picked = (event: Event) => this.#openFiles(chosenFiles(event));
+  readonly #onFilesChosen = (event: Event) => this.#openFiles(chosenFiles(event));
 
   /** Opens one history file, or joins the `operations.json` files of one etcd report. Shows an error for anything else. */
   #openFiles(given: readonly File[]) {
     if (given.length === 0) return;
     const files = given.filter(({ name }) => given.length === 1 || /^operations.*\.json$/.test(name));
     files.sort((one, other) => (one.webkitRelativePath < other.webkitRelativePath ? -1 : 1));
+    // A report has a folder for each client, so a file's report is the folder two levels up.
     const reports = new Set(files.map((file) => file.webkitRelativePath.split("/").slice(0, -2).join("/")));
     const name = files.length > 1 ? `${count(files.length, "file")} of etcd` : (files[0]?.name ?? "");
     const size = files.reduce((sum, file) => sum + file.size, 0);
     if (reports.size !== 1)
-      this.wrong = "Open one history at a time: one file, or the files operations.json of one report of etcd.";
-    else if (size > LONGEST) this.wrong = `${name}: ${bytes(size)}; at most 512 MiB are read. Judge a part of it.`;
+      this.error = "Open one history at a time: one file, or the files operations.json of one report of etcd.";
+    else if (size > LONGEST) this.error = `${name}: ${bytes(size)}; at most 512 MiB are read. Judge a part of it.`;
     else this.#open(name, files);
   }
 }

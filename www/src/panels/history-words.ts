@@ -1,4 +1,6 @@
 // The text of the history panel: the verdict, the details of an operation, and the table of all operations.
+// Each key is checked for linearizability on its own. A `place` is an index in `operations`. If a key fails, `blamed` is the operation
+// that no order explains, `unplaced` those that fit into no order, and `orders[0]` the longest order found.
 
 import { html, nothing, type TemplateResult } from "lit";
 import type { HistoryOperation, JudgedHistory } from "splitbrain/extras";
@@ -24,11 +26,13 @@ export function linearized(judged: JudgedHistory, operations: readonly HistoryOp
       const failed = judged.keys.find((key) => key.verdict === "no");
       const blamed = failed && operations[failed.blamed ?? -1];
       if (!failed || !blamed) return nothing;
-      const isFirst = failed.unplaced.every((place) => operations[place]?.returned === blamed.returned);
+      const areEarlierAnswersExplained = failed.unplaced.every(
+        (place) => operations[place]?.returned === blamed.returned,
+      );
       const others = failed.unplaced.length - 1;
       return html`<p class="verdict broken">✕ Not linearizable.</p>
-        <p class="said">Nothing explains <b class="mono">${blamed.text}</b> of ${who(blamed, name)}.
-          ${isFirst ? "All earlier answers can be explained" : "An earlier answer may be wrong too"}:
+        <p class="said">Nothing explains <b class="mono">${blamed.text}</b> of ${clientName(blamed, name)}.
+          ${areEarlierAnswersExplained ? "All earlier answers can be explained" : "An earlier answer may be wrong too"}:
           the longest order has ${count(failed.orders[0]?.length ?? 0, "operation")},
           and after it ${failed.key ?? "the object"} holds <span class="mono">${failed.held ?? "nil"}</span>.${
             others > 0 ? ` ${count(others, "other operation")} cannot be placed either.` : ""
@@ -56,28 +60,33 @@ export function detailsOf({ operations, place, judged, standings, name, when, le
   const { origin, called, returned } = operation;
   const took = length && returned !== null ? `, after ${length(returned - called)}` : "";
   /** Draws the time of the call or the answer (`what`). If it belongs to a step of the run, it is a link to that step. */
-  const at = (time: number, step: number | null | undefined, what: string): TemplateResult =>
+  const drawTime = (time: number, step: number | null | undefined, what: string): TemplateResult =>
     step === null || step === undefined
       ? html`${when(time)}`
       : html`<button class="link" title="Go to its ${what}" @click=${() => go(time, step)}>${when(time)}</button>`;
   return html`<h3 class="mono">${operation.text}</h3>
-    <p>${who(operation, name, true)}${operation.line === null ? "" : `, line ${operation.line} of the text`}:
-      called at ${at(called, origin?.calledStep, "call")}, ${
+    <p>${clientName(operation, name, { capitalize: true })}${operation.line === null ? "" : `, line ${operation.line} of the text`}:
+      called at ${drawTime(called, origin?.calledStep, "call")}, ${
         returned === null
           ? "and never answered. It may have taken effect at any later time, or never."
-          : html`answered at ${at(returned, origin?.returnedStep, "answer")}${took}.`
-      } ${stands(operation, place, judged, standings)}</p>`;
+          : html`answered at ${drawTime(returned, origin?.returnedStep, "answer")}${took}.`
+      } ${describePosition(operation, place, judged, standings)}</p>`;
 }
 
 /** Says where the operation with the index `place` is in the linearization order, or why it is not in that order. */
-function stands(operation: HistoryOperation, place: number, judged: JudgedHistory | null, standings: Standings) {
+function describePosition(
+  operation: HistoryOperation,
+  place: number,
+  judged: JudgedHistory | null,
+  standings: Standings,
+) {
   if (!judged) return "";
   const key = judged.keys.find((one) => one.key === operation.key);
-  const of = key?.orders[0]?.length ?? 0;
-  const whose = operation.key === null ? "" : ` of ${operation.key}`;
+  const orderLength = key?.orders[0]?.length ?? 0;
+  const keySuffix = operation.key === null ? "" : ` of ${operation.key}`;
   switch (standings.standings[place]) {
     case "placed":
-      return `Number ${standings.numbers[place]} of ${of} in the ${key?.verdict === "no" ? "longest partial order" : "order"}${whose}.`;
+      return `Number ${standings.numbers[place]} of ${orderLength} in the ${key?.verdict === "no" ? "longest partial order" : "order"}${keySuffix}.`;
     case "blamed":
       return html`<span class="broken">✕ No order explains this answer.</span>`;
     case "unplaced":
@@ -129,9 +138,9 @@ export function tableOf({ operations, standings, page, chosen, name, when, turn,
     }`;
 }
 
-/** Names an operation's client: `C1`, or `process 1` if it has no name. `first` capitalizes it for the start of a sentence. */
-function who({ process }: HistoryOperation, name: Named, first = false): string {
-  const called = name(process);
-  if (called !== String(process)) return called;
-  return `${first ? "Process" : "process"} ${called}`;
+/** Names an operation's client: `C1`, or `process 1` if it has no name. `capitalize` is for the start of a sentence. */
+function clientName({ process }: HistoryOperation, name: Named, { capitalize = false } = {}): string {
+  const label = name(process);
+  if (label !== String(process)) return label;
+  return `${capitalize ? "Process" : "process"} ${label}`;
 }

@@ -1,6 +1,7 @@
 // The history panel: the operations of this run's clients, or of a file, as bars over time, and whether they are linearizable.
 // An operation's “way” is its path through the cluster: its attempts, its log entry and its commit. A `record` is the file that a failed
 // test of MIT's course writes; it has notes, such as faults and checks, besides the operations.
+// `#histories` is the checker, which holds the open history and its verdict (`judged`). The stage is the drawing of the cluster.
 
 import { css, html, nothing, type PropertyValues } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
@@ -29,7 +30,7 @@ import { drawWay, wayStyle } from "./way.js";
 const FOLLOWED = 256;
 
 /** In the history of a run, a process is the client's node plus this number for each restart of the client. */
-const LIVES = 65_536;
+const PROCESSES_PER_RESTART = 65_536;
 
 /** The notes of a history that is not the record of a test. */
 const NO_NOTES: readonly TestNote[] = [];
@@ -115,21 +116,22 @@ export class HistoryPanel extends Panel {
   @property() theme: Theme = "light";
   @state() private chosen: number | null = null;
   /** The key whose order is drawn; null for all. */
-  @state() private key: number | null = null;
+  @state() private keyIndex: number | null = null;
   @state() private page = 0;
   @query("sb-history-chart") private chart!: HistoryChart | null;
 
-  /** In the page of an author it has no files, and follows the run by itself. */
+  /** Whether the panel is embedded in another site's page. It then opens no files, and checks the run by itself. */
   #isEmbedded = false;
-  /** What the clients had sent and heard when the history was read, and whether it may be read again. */
-  #followed = "";
-  #isRested = true;
+  /** The run and the clients' progress at the last check, as JSON. A difference means that the history has changed. */
+  #checkedState = "";
+  /** False during a check and the pause after it. */
+  #mayCheckAgain = true;
 
   /** The history and the verdict that the chart shows, and the standings made from them. */
   #drawn: { operations: unknown; judged: unknown; standings: Standings } | null = null;
 
   /** The operation that is highlighted on the stage. */
-  #highlight: Way | undefined;
+  #highlightedWay: Way | undefined;
 
   /** Finds out whether the panel is embedded in an author's page. */
   override connectedCallback() {
@@ -146,15 +148,16 @@ export class HistoryPanel extends Panel {
 
   /** Keeps an embedded panel's verdict up to date with the run, and highlights the selected operation's way on the stage. */
   protected override updated() {
-    if (this.#isEmbedded) void this.#follow();
+    if (this.#isEmbedded) void this.#recheckIfChanged();
     const way = this.#chosenWay;
-    if (way === this.#highlight) return;
-    this.#highlight = way;
+    if (way === this.#highlightedWay) return;
+    this.#highlightedWay = way;
     send(this, "sb-highlight", way ? highlightOf(way) : null);
   }
 
   /**
-   * Checks this run's history when the panel opens, if it has operations and no other history is open. An embedded panel uses `#follow`.
+   * Checks this run's history when the panel opens, if it has operations and no other history is open.
+   * An embedded panel uses `#recheckIfChanged`.
    */
   protected override firstUpdated() {
     if (!this.#isEmbedded && this.#histories.source === null && this.#hasOperations) void this.#openRun();
@@ -167,7 +170,7 @@ export class HistoryPanel extends Panel {
   protected override willUpdate(changed: PropertyValues) {
     // The panel may be in the page before its code is there, and has its properties only from now on.
     if (changed.has("connection")) this.#histories.redraws(this);
-    if (this.#ofRun && this.connection.operations === 0) {
+    if (this.#isFromRun && this.connection.operations === 0) {
       this.connection.operations = FOLLOWED;
       void this.connection.refresh();
     }
@@ -180,27 +183,28 @@ export class HistoryPanel extends Panel {
     this.#drawn = { operations, judged, standings: standingsOf(operations, judged) };
     const keys = judged?.keys ?? [];
     const failed = keys.findIndex((one) => one.verdict === "no");
-    this.key = failed >= 0 ? failed : keys.length === 1 ? 0 : null;
+    this.keyIndex = failed >= 0 ? failed : keys.length === 1 ? 0 : null;
   }
 
   /**
    * Checks the run's history again if a client has sent or completed an operation. Does nothing while an operation is selected, or shortly
    * after the last check.
    */
-  async #follow() {
+  async #recheckIfChanged() {
     const clients = this.view.frame.nodes.map(
       ({ client }) => client && [client.life, client.next, client.pending?.number],
     );
-    const now = JSON.stringify([this.view.opened, clients]);
-    if (!this.#hasOperations || !this.#isRested || now === this.#followed || this.chosen !== null) return;
-    this.#followed = now;
-    this.#isRested = false;
+    const currentState = JSON.stringify([this.view.opened, clients]);
+    if (!this.#hasOperations || !this.#mayCheckAgain || currentState === this.#checkedState || this.chosen !== null)
+      return;
+    this.#checkedState = currentState;
+    this.#mayCheckAgain = false;
     const begun = performance.now();
-    await this.#openRun(true);
+    await this.#openRun({ keepsOld: true });
     // A long run takes long to read, and the cluster needs the processor too.
     setTimeout(
       () => {
-        this.#isRested = true;
+        this.#mayCheckAgain = true;
         this.requestUpdate();
       },
       500 + 4 * (performance.now() - begun),
@@ -218,30 +222,30 @@ export class HistoryPanel extends Panel {
   }
 
   /** Whether the open history comes from the simulated run, and not from a file. */
-  get #ofRun(): boolean {
+  get #isFromRun(): boolean {
     return this.#histories.source?.kind === "run";
   }
 
   /** Whether times are microseconds, and not only numbers that count up. */
   get #isTimed(): boolean {
-    return this.#ofRun || (this.#histories.record !== null && this.#histories.record.times !== "order");
+    return this.#isFromRun || (this.#histories.record !== null && this.#histories.record.times !== "order");
   }
 
   /** Names a process of the history. A client of the run is a new process after each restart: `C1`, then `C1'2`. */
-  readonly #name = (process: number) => {
+  readonly #processName = (process: number) => {
     if (this.#histories.record) return `C${this.#histories.record.clients[process]}`;
-    if (!this.#ofRun) return String(process);
-    const life = Math.floor(process / LIVES) + 1;
-    return `${nameIn(this.view.frame, process % LIVES)}${life > 1 ? `'${life}` : ""}`;
+    if (!this.#isFromRun) return String(process);
+    const life = Math.floor(process / PROCESSES_PER_RESTART) + 1;
+    return `${nameIn(this.view.frame, process % PROCESSES_PER_RESTART)}${life > 1 ? `'${life}` : ""}`;
   };
 
   /** Formats a time for the chart's axis. */
-  readonly #tick = (at: number) => (this.#isTimed ? `${trim(at / 1e6, 4)} s` : String(at));
+  readonly #tickLabel = (at: number) => (this.#isTimed ? `${trim(at / 1e6, 4)} s` : String(at));
 
   /** Draws the choice of a history, the verdict and the chart. An embedded panel has only the chart and the verdict. */
   override render() {
     const { operations, record, tests } = this.#histories;
-    const picture = operations.length > 0 || record ? this.#picture() : nothing;
+    const picture = operations.length > 0 || record ? this.#drawChartAndTables() : nothing;
     if (this.#isEmbedded) return html`${picture}${this.#verdict()}`;
     return html`${this.#sources()}${record ? headOf(record, tests, operations.length, this) : nothing}${this.#verdict()}${picture}`;
   }
@@ -264,12 +268,12 @@ export class HistoryPanel extends Panel {
       this.renderRoot.querySelector("section p")?.scrollIntoView({ block: "nearest" });
   }
 
-  /** Checks the history of this run up to the moment shown. With `isLater`, the old history stays visible meanwhile. */
-  async #openRun(isLater = false) {
+  /** Checks the history of this run up to the moment shown. With `keepsOld`, the old history stays visible meanwhile. */
+  async #openRun({ keepsOld = false } = {}) {
     const step = this.view.frame.moment.step;
     const script = await this.connection.script().catch(() => null);
     const programs = this.connection.programs === "run";
-    if (script !== null) await this.#histories.open({ kind: "run", script, step, programs }, isLater);
+    if (script !== null) await this.#histories.open({ kind: "run", script, step, programs }, keepsOld);
   }
 
   // ── The verdict ────────────────────────────────────────────────────────────────────────────────────────────────
@@ -285,7 +289,7 @@ export class HistoryPanel extends Panel {
       })}</section>`;
     if (problem)
       return html`<section><p class="hold" role="alert">${source?.kind === "text" ? html`<b>${cut(source.name, 40)}</b>: ` : nothing}${problem}</p></section>`;
-    if (this.#isEmbedded && !this.#hasOperations) return this.#unasked();
+    if (this.#isEmbedded && !this.#hasOperations) return this.#drawNoOperationsYet();
     if (!source)
       return html`<section><div class="empty"><p>No history yet. Send some operations under Key/value and look at them here,
         or begin with one of the two samples above: a linearizable history, and one with a stale read.</p></div></section>`;
@@ -295,8 +299,8 @@ export class HistoryPanel extends Panel {
     if (!judged) return nothing;
     const onKeys = judged.keys.length > 1 ? ` on ${judged.keys.length} keys` : "";
     const size = `${count(operations.length, "operation")}${onKeys}, ${count(judged.steps, "step")} of the search.`;
-    return html`<section role="region" aria-label="Verdict">${linearized(judged, operations, this.#name)}
-      <p class="soft said">${size} ${this.#later()}</p>
+    return html`<section role="region" aria-label="Verdict">${linearized(judged, operations, this.#processName)}
+      <p class="soft said">${size} ${this.#drawRecheckButton()}</p>
       ${remarksOn(judged, source, (other) => void this.#histories.open(other))}
       ${
         judged.verdict === "undecided" && !judged.shortage?.stuck
@@ -312,10 +316,10 @@ export class HistoryPanel extends Panel {
   }
 
   /** Draws the placeholder of an embedded panel before the first operation, with a button that starts the clients. */
-  #unasked() {
+  #drawNoOperationsYet() {
     const clients = this.view.frame.nodes.filter((node) => node.client);
     /** Toggles the usual steady load on every client, which starts it on an idle one, and plays the run. */
-    const work = () => {
+    const startClients = () => {
       void this.connection.act(...clients.map((node) => toggled(node, USUAL)));
       this.connection.play();
     };
@@ -323,13 +327,13 @@ export class HistoryPanel extends Panel {
       When one does, its operations are shown here as bars over time.</p>
       ${
         clients.length > 0
-          ? html`<button title="Each client writes and reads a few keys, again and again" @click=${work}>Let the clients work</button>`
+          ? html`<button title="Each client writes and reads a few keys, again and again" @click=${startClients}>Let the clients work</button>`
           : nothing
       }</div></section>`;
   }
 
   /** Draws a button that checks the run's history again, if the moment shown is not the one that was checked. */
-  #later() {
+  #drawRecheckButton() {
     const { source } = this.#histories;
     if (this.#isEmbedded || source?.kind !== "run" || source.step === this.view.frame.moment.step) return nothing;
     return html`<button class="link" title="With the operations up to this moment" @click=${() => void this.#openRun()}>Judge this run up to now</button>`;
@@ -344,7 +348,7 @@ export class HistoryPanel extends Panel {
   // ── The chart ──────────────────────────────────────────────────────────────────────────────────────────────────
 
   /** Draws the chart with its legend, the details of the selection, and the tables of notes and operations. */
-  #picture() {
+  #drawChartAndTables() {
     const { operations, judged, record } = this.#histories;
     const notes = record?.notes ?? NO_NOTES;
     const note = notes[(this.chosen ?? -1) - operations.length];
@@ -352,23 +356,24 @@ export class HistoryPanel extends Panel {
     const keys = judged?.keys ?? [];
     const failed = keys.find((one) => one.verdict === "no");
     const standings = this.#drawn?.standings ?? { numbers: [], standings: [] };
-    const order = this.key === null ? [] : (keys[this.key]?.orders[0] ?? []);
-    const now = this.#ofRun ? this.view.now : null;
+    const order = this.keyIndex === null ? [] : (keys[this.keyIndex]?.orders[0] ?? []);
+    const now = this.#isFromRun ? this.view.now : null;
     return html`<section>
       ${
         keys.length > 1 || failed
           ? html`<div class="row over-chart">
-            ${keys.length > 1 ? this.#keys(keys) : nothing}
+            ${keys.length > 1 ? this.#drawKeyChoice(keys) : nothing}
             ${
               failed
                 ? html`<button class="primary" title="To the operation that nothing explains"
-                  @click=${() => this.#jump(failed)}>Jump to the first error</button>`
+                  @click=${() => this.#showFirstError(failed)}>Jump to the first error</button>`
                 : nothing
             }</div>`
           : nothing
       }
       <sb-history-chart .operations=${operations} .notes=${notes} .standings=${standings} .order=${order} .chosen=${this.chosen} .now=${now}
-        .name=${this.#name} .tick=${this.#tick} .theme=${this.theme} @choose=${(event: CustomEvent<number>) => this.#choose(event.detail)}></sb-history-chart>
+        .name=${this.#processName} .tick=${this.#tickLabel} .theme=${this.theme}
+          @choose=${(event: CustomEvent<number>) => this.#choose(event.detail)}></sb-history-chart>
       <ul class="legend">
         ${operations.length > 0 ? html`<li><i></i>reads</li><li><i class="writes"></i>writes</li>` : nothing}
         ${operations.some((one) => one.returned === null) ? html`<li><i class="endless"></i>no answer</li>` : nothing}
@@ -386,12 +391,12 @@ export class HistoryPanel extends Panel {
                     place: this.chosen,
                     judged,
                     standings,
-                    name: this.#name,
+                    name: this.#processName,
                     when,
                     length: this.#isTimed ? span : null,
                     go: (at, step) => this.connection.goTo(at, step),
                   })
-            }${this.#way()}</section>`
+            }${this.#drawChosenWay()}</section>`
       }
       ${
         notes.length > 0
@@ -408,7 +413,7 @@ export class HistoryPanel extends Panel {
               standings,
               page: this.page,
               chosen: this.chosen,
-              name: this.#name,
+              name: this.#processName,
               when,
               turn: (page) => {
                 this.page = page;
@@ -423,15 +428,15 @@ export class HistoryPanel extends Panel {
    * `FOLLOWED`.
    */
   get #chosenWay(): Way | undefined {
-    const meant = this.#histories.operations[this.chosen ?? -1]?.origin;
-    return meant ? this.view.operations.find((one) => isOperation(one, meant)) : undefined;
+    const origin = this.#histories.operations[this.chosen ?? -1]?.origin;
+    return origin ? this.view.operations.find((one) => isOperation(one, origin)) : undefined;
   }
 
   /** Draws the selected operation's path through the cluster, or a button that goes to a moment at which the path is known. */
-  #way() {
+  #drawChosenWay() {
     const operation = this.#histories.operations[this.chosen ?? -1];
     const origin = operation?.origin;
-    if (!origin || !this.#ofRun) return nothing;
+    if (!origin || !this.#isFromRun) return nothing;
     const way = this.#chosenWay;
     if (way) return drawWay(way, this.connection, this.view);
     const [at, step] =
@@ -443,22 +448,22 @@ export class HistoryPanel extends Panel {
   }
 
   /** Draws the drop-down list that chooses the key whose linearization order is drawn. */
-  #keys(keys: readonly JudgedKey[]) {
+  #drawKeyChoice(keys: readonly JudgedKey[]) {
     return html`<label class="row">order of <select aria-label="Key" title="The key whose order is drawn as a line" @change=${(
       event: Event,
     ) => {
       const at = Number(textOf(event));
-      this.key = at < 0 ? null : at;
-    }}><option value="-1" ?selected=${this.key === null}>no key</option>${keys.map(
+      this.keyIndex = at < 0 ? null : at;
+    }}><option value="-1" ?selected=${this.keyIndex === null}>no key</option>${keys.map(
       (one, i) =>
-        html`<option value=${i} ?selected=${i === this.key}>${cut(one.key ?? "nil", 20)} (${one.operations})</option>`,
+        html`<option value=${i} ?selected=${i === this.keyIndex}>${cut(one.key ?? "nil", 20)} (${one.operations})</option>`,
     )}</select></label>`;
   }
 
   /** Selects a key that is not linearizable, and shows its operation that no order explains. */
-  #jump(failed: JudgedKey) {
+  #showFirstError(failed: JudgedKey) {
     if (failed.blamed === null) return;
-    this.key = this.#histories.judged?.keys.indexOf(failed) ?? null;
+    this.keyIndex = this.#histories.judged?.keys.indexOf(failed) ?? null;
     this.#show(failed.blamed);
   }
 

@@ -60,14 +60,14 @@ export class InsideView extends LitElement {
    * While the run is paused, fetches the data again after a change of the server, the step or the folding, and when playing has stopped.
    */
   protected override updated(changed: PropertyValues<this>) {
-    const asked: ReadonlySet<PropertyKey> = new Set(["node", "step", "playing", "open"]);
-    const isElsewhere = [...changed.keys()].some((name) => asked.has(name));
+    const triggers: ReadonlySet<PropertyKey> = new Set(["node", "step", "playing", "open"]);
+    const isOutdated = [...changed.keys()].some((name) => triggers.has(name));
     // While time passes, the answer would be old before it could be read.
-    if (!this.playing && isElsewhere) void this.#ask();
+    if (!this.playing && isOutdated) void this.#fetchDetails();
   }
 
   /** Fetches the server's output and, if that section is open, its goroutines. An outdated answer is dropped. */
-  async #ask() {
+  async #fetchDetails() {
     const { node, step } = this;
     const printed = await this.connection.printed(node).catch(() => []);
     const inside = this.open ? await this.connection.inside(node).catch(() => null) : null;
@@ -78,32 +78,32 @@ export class InsideView extends LitElement {
   override render() {
     return html`<details ?open=${this.down}>
       <summary>What it printed</summary>
-      ${this.playing ? html`<p class="soft">Pause to see it.</p>` : this.#prints()}
-    </details>${this.#stands()}`;
+      ${this.playing ? html`<p class="soft">Pause to see it.</p>` : this.#drawOutput()}
+    </details>${this.#drawGoroutinesSection()}`;
   }
 
   /** Draws the server's output, the newest first, with links to the steps that printed it. */
-  #prints() {
+  #drawOutput() {
     if (this.printed.length === 0) return html`<p class="soft">Nothing until this step.</p>`;
     /** Draws one piece of output, with a link to the step that printed it. */
-    const one = ({ at, step, text }: Printed) =>
+    const drawPrinted = ({ at, step, text }: Printed) =>
       html`<li><button class="link" title="Go to this step"
         @click=${() => void this.connection.seek(at, step)}>step ${step}, ${seconds(at)}</button><pre>${text.trimEnd()}</pre></li>`;
-    return html`<ul class="printed" aria-label="What it printed, the latest first">${this.printed.toReversed().map(one)}</ul>`;
+    return html`<ul class="printed" aria-label="What it printed, the latest first">${this.printed.toReversed().map(drawPrinted)}</ul>`;
   }
 
   /** Draws the collapsible section that shows where the server's goroutines are in the user's code. */
-  #stands() {
+  #drawGoroutinesSection() {
     return html`<details ?hidden=${this.down} @toggle=${(event: Event) => {
       this.open = (event.target as HTMLDetailsElement).open;
     }}>
       <summary>Where it stands in your code</summary>
-      ${this.playing ? html`<p class="soft">Pause to see it.</p>` : this.inside ? this.#told(this.inside) : nothing}
+      ${this.playing ? html`<p class="soft">Pause to see it.</p>` : this.inside ? this.#drawGoroutines(this.inside) : nothing}
     </details>`;
   }
 
   /** Draws each goroutine's stack, and Go's own dumps of the goroutines and of the state. */
-  #told({ state, goroutines, stacks: all }: Inside) {
+  #drawGoroutines({ state, goroutines, stacks: all }: Inside) {
     return html`
       <ul aria-label="Goroutines">${all.map(
         ({ waits, frames }) =>

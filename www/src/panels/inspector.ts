@@ -1,6 +1,8 @@
 // The inspector: what can be done to the selected node or message, and below that its state.
 // A flight is a message on its way. A deed is what one button does: a name and its actions. A task is a lesson's exercise, which allows
 // only some kinds of action. A protocol is a program that the user wrote for the nodes, in place of Raft.
+// `Allowed` is a task's limits: `has` and `some` test for kinds of action, `refusal` says why an action is forbidden now, and `may` says
+// in a sentence what is allowed.
 
 import { css, html, nothing, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
@@ -24,7 +26,7 @@ import "./facts.js";
 import { Panel } from "./panel.js";
 
 /** In a lower window the tables of state are folded. */
-const ROOM = 800;
+const MIN_HEIGHT_FOR_STATE = 800;
 
 /** Whether one direction of a link differs from the run's configuration. */
 const isLinkChanged = (frame: Frame, from: NodeId, to: NodeId) =>
@@ -80,7 +82,7 @@ export class Inspector extends Panel {
   /** The node whose link with the selected node is shown. */
   @state() private peer: NodeId | null = null;
 
-  #fetching: Promise<unknown> | null = null;
+  #protocolNodeImport: Promise<unknown> | null = null;
 
   /** Draws the inspector of the selected node or message, or says that the selected message is no longer on its way. */
   override render() {
@@ -91,7 +93,7 @@ export class Inspector extends Panel {
       const flight = frame.flights.find((one) => one.id === id);
       return flight
         ? this.#flight(flight)
-        : this.#frame(
+        : this.#drawWithHeading(
             "That message is no longer on its way",
             html`<p class="soft">It has arrived or is lost. Step back to catch it again, or select something else.</p>`,
           );
@@ -101,7 +103,7 @@ export class Inspector extends Panel {
   }
 
   /** Wraps `body` in the inspector's heading and close button. */
-  #frame(title: string, body: TemplateResult) {
+  #drawWithHeading(title: string, body: TemplateResult) {
     return html`<section aria-label="Inspector"><div class="row small"><h2>${title}</h2>
       <button aria-label="Close the inspector" title="Deselect (Escape)" @click=${() => this.#select(null)}>✕</button></div>${body}</section>`;
   }
@@ -123,7 +125,7 @@ export class Inspector extends Panel {
 
   /** Draws the button for an action. If the action is impossible or the lesson forbids it, the button is disabled and says why. */
   #deedButton({ name, title, key, actions, why }: Deed) {
-    const no = why ?? this.#allowed?.refusal(actions) ?? null;
+    const disabledReason = why ?? this.#allowed?.refusal(actions) ?? null;
     /** Applies the button's actions. During a task in a narrow window, also closes the inspector. */
     const act = () => {
       this.#act(...actions);
@@ -131,27 +133,26 @@ export class Inspector extends Panel {
       if (this.#allowed && isNarrow()) this.#select(null);
     };
     return html`<button
-      class=${this.#allowed && !no ? "primary" : ""}
-      ?disabled=${no !== null}
-      title=${no ?? (key ? `${title} (${key})` : title)}
+      class=${this.#allowed && !disabledReason ? "primary" : ""}
+      ?disabled=${disabledReason !== null}
+      title=${disabledReason ?? (key ? `${title} (${key})` : title)}
       @click=${act}
     >${name}${key ? html` <kbd aria-hidden="true">${key}</kbd>` : nothing}</button>`;
   }
 
-  /** Draws the buttons among `deeds` that the lesson's task allows, or why there are none. `to` names the node or message. */
-  #task(to: string, deeds: readonly Deed[], allowed: Allowed) {
-    const mine = deeds.filter(({ actions }) => allowed.has(actions));
+  /** Draws the buttons among `deeds` that the lesson's task allows, or why there are none. `targetName` names the node or message. */
+  #drawAllowedButtons(targetName: string, deeds: readonly Deed[], allowed: Allowed) {
+    const allowedDeeds = deeds.filter(({ actions }) => allowed.has(actions));
     // The requests to a protocol's nodes have a form, and no button here.
-    const isIdle =
-      mine.length === 0 &&
-      !(this.view.frame.protocol && this.selected && "node" in this.selected && allowed.some("ask"));
-    const reason = mine.map(({ why, actions }) => why ?? allowed.refusal(actions)).find(Boolean);
+    const hasRequestForm = this.view.frame.protocol && this.selected && "node" in this.selected && allowed.some("ask");
+    const hasNothingToDo = allowedDeeds.length === 0 && !hasRequestForm;
+    const reason = allowedDeeds.map(({ why, actions }) => why ?? allowed.refusal(actions)).find(Boolean);
     return html`${
-      mine.length > 0
-        ? html`<div class="row task" role="group" aria-label="Do to ${to}">${mine.map((deed) => this.#deedButton(deed))}</div>`
+      allowedDeeds.length > 0
+        ? html`<div class="row task" role="group" aria-label="Do to ${targetName}">${allowedDeeds.map((deed) => this.#deedButton(deed))}</div>`
         : nothing
     }
-      ${reason || isIdle ? html`<p class="soft">${reason ?? `In this task nothing can be done to ${to}. ${allowed.may()}`}</p>` : nothing}`;
+      ${reason || hasNothingToDo ? html`<p class="soft">${reason ?? `In this task nothing can be done to ${targetName}. ${allowed.may()}`}</p>` : nothing}`;
   }
 
   // ── A node ─────────────────────────────────────────────────────────────────────────────────────────────────────
@@ -165,17 +166,17 @@ export class Inspector extends Panel {
       : [...new Set([node.name, !protocol && node.kind, state])].filter(Boolean).join(", ");
     const allowed = this.#allowed;
     /** Returns true if no task is open, or if it allows one of the kinds of action with these keywords. */
-    const may = (...words: string[]) => !allowed || allowed.some(...words);
-    const hasRoom = allowed === null && !isNarrow() && innerHeight >= ROOM;
-    return this.#frame(
+    const isAllowed = (...words: string[]) => !allowed || allowed.some(...words);
+    const hasRoom = allowed === null && !isNarrow() && innerHeight >= MIN_HEIGHT_FOR_STATE;
+    return this.#drawWithHeading(
       title,
-      html`${allowed ? this.#task(node.name, [...deedsTo(this.view.frame, node), ...moreDeedsTo(node)], allowed) : this.#freePlayButtons(node)}
-        ${protocol ? this.#ofProtocol(node, may("ask")) : this.#lostEntries(node)}
-        ${allowed ? this.#pace(node, allowed) : nothing}
+      html`${allowed ? this.#drawAllowedButtons(node.name, [...deedsTo(this.view.frame, node), ...moreDeedsTo(node)], allowed) : this.#freePlayButtons(node)}
+        ${protocol ? this.#drawProtocolNode(node, isAllowed("ask")) : this.#lostEntries(node)}
+        ${allowed ? this.#drawSpeedSettings(node, allowed) : nothing}
         ${allowed?.some("wipe") ? this.#wipe(node) : nothing}
-        ${may("cut", "open", "hold") ? this.#links(node) : nothing}
-        ${may("drop", "duplicate", "deliver", "release", "delay") ? this.#messages(node, allowed !== null) : nothing}
-        ${this.view.config.program && node.kind === "server" ? this.#inside(node) : nothing}
+        ${isAllowed("cut", "open", "hold") ? this.#links(node) : nothing}
+        ${isAllowed("drop", "duplicate", "deliver", "release", "delay") ? this.#messages(node, allowed !== null) : nothing}
+        ${this.view.config.program && node.kind === "server" ? this.#drawGoDetails(node) : nothing}
         ${protocol ? nothing : html`<details ?open=${hasRoom}><summary>What ${node.name} knows</summary>${this.#facts(node)}</details>`}`,
     );
   }
@@ -189,14 +190,14 @@ export class Inspector extends Panel {
    * Draws the state and the timers of a node of a user's protocol and, with `asks`, the form for a request. The first call imports that
    * element's code.
    */
-  #ofProtocol(node: Node, asks: boolean) {
-    this.#fetching ??= import("./protocol-node.js").catch(() => this.connection.say(NOT_FETCHED, "error"));
+  #drawProtocolNode(node: Node, asks: boolean) {
+    this.#protocolNodeImport ??= import("./protocol-node.js").catch(() => this.connection.say(NOT_FETCHED, "error"));
     return html`<sb-protocol-node .connection=${this.connection} .view=${this.view} .node=${node} ?playing=${this.playing} ?asks=${asks}></sb-protocol-node>
       ${this.#facts(node)}`;
   }
 
   /** Draws the output and the goroutines of a server that runs the user's own Raft. */
-  #inside({ id, status }: Node) {
+  #drawGoDetails({ id, status }: Node) {
     return html`<sb-inside
       .connection=${this.connection}
       .node=${id}
@@ -213,11 +214,11 @@ export class Inspector extends Panel {
       role="group"
       aria-label="Do to ${node.name}"
     >${deedsTo(this.view.frame, node).map((deed) => this.#deedButton(deed))}</div>
-      <details><summary>More to do to ${node.name}</summary>${this.#more(node)}</details>`;
+      <details><summary>More to do to ${node.name}</summary>${this.#drawMoreActions(node)}</details>`;
   }
 
   /** Draws the less common actions for a node: timers, disk faults, membership and speeds. */
-  #more(node: Node) {
+  #drawMoreActions(node: Node) {
     const { id, name, kind } = node;
     return html`<div class="row small" role="group" aria-label="More to do to ${name}">
         ${moreDeedsTo(node).map((deed) => this.#deedButton(deed))}
@@ -232,17 +233,17 @@ export class Inspector extends Panel {
         }
         ${kind === "server" ? this.#membership(node) : nothing}
       </div>
-      ${this.#pace(node, null)} ${this.#wipe(node)}`;
+      ${this.#drawSpeedSettings(node, null)} ${this.#wipe(node)}`;
   }
 
   /** Draws the drop-down lists for a node's disk speed, handling delay and clock. With `allowed`, only those that the task allows. */
-  #pace(node: Node, allowed: Allowed | null) {
+  #drawSpeedSettings(node: Node, allowed: Allowed | null) {
     const { config } = this.view;
     const { id, name } = node;
     const usualDisk = String(node.disk) === String(config.diskLatency);
     /** Returns true if no task is open, or if it allows the kind of action with this keyword. */
-    const may = (word: string) => !allowed || allowed.some(word);
-    if (!(may("disk") || may("slow") || may("drift"))) return nothing;
+    const isAllowed = (word: string) => !allowed || allowed.some(word);
+    if (!(isAllowed("disk") || isAllowed("slow") || isAllowed("drift"))) return nothing;
     const disk = choiceList(
       `Disk of ${name}`,
       DISKS,
@@ -258,9 +259,9 @@ export class Inspector extends Panel {
       this.#act({ do: "drift", node: id, ppm }),
     );
     return html`<div class="fields small" role="group" aria-label="Pace of ${name}">
-        ${may("disk") && !hasNoDisk(node) ? html`<label>Disk write${disk}</label>` : nothing}
-        ${may("slow") ? html`<label>Thinks for${delay}</label>` : nothing}
-        ${may("drift") ? html`<label>Clock${clock}</label>` : nothing}
+        ${isAllowed("disk") && !hasNoDisk(node) ? html`<label>Disk write${disk}</label>` : nothing}
+        ${isAllowed("slow") ? html`<label>Thinks for${delay}</label>` : nothing}
+        ${isAllowed("drift") ? html`<label>Clock${clock}</label>` : nothing}
       </div>`;
   }
 
@@ -301,9 +302,11 @@ export class Inspector extends Panel {
   #lostEntries(node: Node) {
     const { frame } = this.view;
     const lastIndex = node.server?.lastIndex ?? node.durable?.lastIndex;
-    const known = nodeOf(frame, frame.leader)?.server?.progress.find((one) => one.peer === node.id);
-    if (lastIndex === undefined || !known || known.matchIndex <= lastIndex) return nothing;
-    return html`<p class="note">${node.name} acknowledged entries up to ${known.matchIndex} and then lost them with its disk. The leader does not know that
+    const leaderProgress = nodeOf(frame, frame.leader)?.server?.progress.find((one) => one.peer === node.id);
+    if (lastIndex === undefined || !leaderProgress || leaderProgress.matchIndex <= lastIndex) return nothing;
+    return html`<p class="note">${node.name} acknowledged entries up to ${
+      leaderProgress.matchIndex
+    } and then lost them with its disk. The leader does not know that
       and sends only later entries, so ${node.name} stays behind until another server leads. Raft assumes that disks keep what was written (Figure 2).</p>`;
   }
 
@@ -337,9 +340,9 @@ export class Inspector extends Panel {
   /** Draws the list of messages in flight to and from a node. `isOpen` unfolds the list. */
   #messages(node: Node, isOpen: boolean) {
     const { frame } = this.view;
-    const mine = frame.flights.filter((flight) => flight.from === node.id || flight.to === node.id);
-    return html`<details class="flights" ?open=${isOpen}><summary>Messages in flight: ${mine.length}</summary>
-      ${mine.map(
+    const flights = frame.flights.filter((flight) => flight.from === node.id || flight.to === node.id);
+    return html`<details class="flights" ?open=${isOpen}><summary>Messages in flight: ${flights.length}</summary>
+      ${flights.map(
         (flight) =>
           html`<button @click=${() => {
             this.connection.pause();
@@ -355,11 +358,11 @@ export class Inspector extends Panel {
     const { frame, now } = this.view;
     const deeds = deedsToFlight(frame, now, flight);
     const allowed = this.#allowed;
-    return this.#frame(
+    return this.#drawWithHeading(
       `Message from ${nameIn(frame, flight.from)} to ${nameIn(frame, flight.to)}`,
       html`${
         allowed
-          ? this.#task("this message", deeds, allowed)
+          ? this.#drawAllowedButtons("this message", deeds, allowed)
           : html`<div class="row small" role="group" aria-label="Do to this message">${deeds.map((deed) => this.#deedButton(deed))}</div>`
       }
         <dl>

@@ -93,12 +93,14 @@ export class KeyValue extends Panel {
 
   /** The operation whose way through the cluster is shown. */
   @property({ attribute: false }) followed: OperationRef | null = null;
-  @state() private chosen: number | null = null;
-  @state() private all = false;
+  /** The id of the selected client. */
+  @state() private chosenClient: number | null = null;
+  /** Whether the user has asked for older operations too. */
+  @state() private showsOlder = false;
   @query("sb-load") private load!: LoadSliders | null;
 
   /** The operation that was last scrolled into view. */
-  #shown: OperationRef | null = null;
+  #scrolledTo: OperationRef | null = null;
 
   /** Stops asking the engine for operations, since this panel no longer shows them. */
   override disconnectedCallback() {
@@ -112,17 +114,17 @@ export class KeyValue extends Panel {
       this.connection.operations = this.#operationsWanted;
       void this.connection.refresh();
     }
-    if (changed.has("followed") && this.followed && "client" in this.followed) this.chosen = this.followed.client;
+    if (changed.has("followed") && this.followed && "client" in this.followed) this.chosenClient = this.followed.client;
     // If the operation is named by a log entry, its client is known only once the engine has reported the operation.
     const way = this.#followedWay;
-    if (way && this.followed !== this.#shown) this.chosen = way.client;
+    if (way && this.followed !== this.#scrolledTo) this.chosenClient = way.client;
   }
 
   /** Highlights a newly followed operation on the stage, and scrolls its path into view. */
   protected override updated() {
-    if (!this.#followedWay || this.followed === this.#shown) return;
-    this.#shown = this.followed;
-    this.#setHighlight(this.#highlight);
+    if (!this.#followedWay || this.followed === this.#scrolledTo) return;
+    this.#scrolledTo = this.followed;
+    this.#setHighlight(this.#selectedHighlight);
     this.renderRoot.querySelector(".follows")?.scrollIntoView({ block: "nearest" });
   }
 
@@ -133,13 +135,13 @@ export class KeyValue extends Panel {
 
   /** How many recent operations, of all clients together, the engine is to report. */
   get #operationsWanted(): number {
-    return this.all ? FURTHER : FOLLOWED;
+    return this.showsOlder ? FURTHER : FOLLOWED;
   }
 
   /** The selected operation with its path through the cluster; undefined if it is not among the recent operations. */
   get #followedWay(): Way | undefined {
-    const meant = this.followed;
-    return meant ? this.view.operations.find((one) => isOperation(one, meant)) : undefined;
+    const followed = this.followed;
+    return followed ? this.view.operations.find((one) => isOperation(one, followed)) : undefined;
   }
 
   /** Asks the page to highlight these nodes and log entries; null clears the highlight. */
@@ -153,7 +155,7 @@ export class KeyValue extends Panel {
 
   /** The selected client, or else the first one. */
   get #client(): Node | undefined {
-    return this.#clients.find((node) => node.id === this.chosen) ?? this.#clients[0];
+    return this.#clients.find((node) => node.id === this.chosenClient) ?? this.#clients[0];
   }
 
   /** Draws the selected client's console and operations, and then the store of every server. */
@@ -173,7 +175,7 @@ export class KeyValue extends Panel {
         ${this.#clients.map(
           (client) =>
             html`<button type="button" aria-pressed=${client.id === node.id} title="Operations by ${client.name}" @click=${() => {
-              this.chosen = client.id;
+              this.chosenClient = client.id;
             }}>${client.name}</button>`,
         )}
         <label class="row"><input
@@ -185,7 +187,7 @@ export class KeyValue extends Panel {
           @change=${() => void this.connection.act(toggled(node, this.load?.mix ?? USUAL))}
         />
           steady load</label>
-        <span class="soft">${node.client ? waits(node.client) : "crashed: operations are lost until it is restarted"}</span>
+        <span class="soft">${node.client ? describePending(node.client) : "crashed: operations are lost until it is restarted"}</span>
       </div>
       ${node.client?.locks.map(
         (lock) =>
@@ -228,11 +230,11 @@ export class KeyValue extends Panel {
 
   /** Draws the table of a client's recent operations, the newest first. */
   #history(node: Node) {
-    const mine = this.view.operations.filter((way) => way.client === node.id);
-    if (mine.length === 0) {
-      const far = (node.client?.next ?? 1) > 1 && !this.#isLoading;
+    const operations = this.view.operations.filter((way) => way.client === node.id);
+    if (operations.length === 0) {
+      const hasOnlyOlderOperations = (node.client?.next ?? 1) > 1 && !this.#isLoading;
       return html`<section><div class="empty"><p>${
-        far
+        hasOnlyOlderOperations
           ? `${node.name}'s operations lie further back than the last ${this.#operationsWanted} of all clients. The History panel has them.`
           : html`${node.name} has not sent an operation yet.
               Type <span class="mono">${this.#service === "versions" ? "put x 1 at 0" : "put x 1"}</span> and press Enter,
@@ -250,13 +252,13 @@ export class KeyValue extends Panel {
           <th scope="col" class="number">took</th>
           <th scope="col" class="number">index</th>
         </tr></thead>
-        <tbody>${mine.filter((way, i) => this.all || i < NEWEST || way === this.#followedWay).map((way) => this.#operation(way))}</tbody>
+        <tbody>${operations.filter((way, i) => this.showsOlder || i < NEWEST || way === this.#followedWay).map((way) => this.#operation(way))}</tbody>
       </table></div>
       ${
-        mine.length > NEWEST || this.all
+        operations.length > NEWEST || this.showsOlder
           ? html`<p><button class="link" title="Show older operations" @click=${() => {
-              this.all = !this.all;
-            }}>${this.all ? `Only the newest ${NEWEST}` : "More of them"}</button></p>`
+              this.showsOlder = !this.showsOlder;
+            }}>${this.showsOlder ? `Only the newest ${NEWEST}` : "More of them"}</button></p>`
           : nothing
       }
     </section>`;
@@ -268,12 +270,14 @@ export class KeyValue extends Panel {
     const reply = way.returned?.reply;
     const index = (way.logged.find((one) => one.node === way.committed?.node) ?? way.logged[0])?.index;
     /** Highlights this operation's nodes and entries while its row has the mouse or the focus. */
-    const light = () => this.#setHighlight(highlightOf(way));
+    const highlightRow = () => this.#setHighlight(highlightOf(way));
     /** Goes back to the highlight of the selected operation, or to none. */
-    const dim = () => this.#setHighlight(this.#highlight);
-    return html`<tr class=${open ? "open" : ""} @pointerenter=${light} @pointerleave=${dim} @focusin=${light} @focusout=${dim}>
+    const restoreHighlight = () => this.#setHighlight(this.#selectedHighlight);
+    return html`<tr class=${open ? "open" : ""} @pointerenter=${highlightRow} @pointerleave=${restoreHighlight} @focusin=${highlightRow}
+      @focusout=${restoreHighlight}>
         <td class="mono soft" title="called at ${seconds(way.called.at)}">${way.number}</td>
-        <td class="mono"><button class="link" aria-expanded=${open} title="Follow its way" @click=${() => this.#follow(way)}>${cut(way.text, 80)}</button></td>
+        <td class="mono"><button class="link" aria-expanded=${open} title="Follow its way"
+          @click=${() => this.#toggleFollowed(way)}>${cut(way.text, 80)}</button></td>
         <td class="mono">${
           reply === undefined
             ? html`<span class="soft">waiting</span>`
@@ -288,13 +292,13 @@ export class KeyValue extends Panel {
   }
 
   /** The highlight to show while the mouse points at no row: that of the selected operation; null if none is selected. */
-  get #highlight(): Highlight | null {
+  get #selectedHighlight(): Highlight | null {
     const way = this.#followedWay;
     return way ? highlightOf(way) : null;
   }
 
   /** Shows an operation's path through the cluster, or hides the path if it is shown already. */
-  #follow(way: Way) {
+  #toggleFollowed(way: Way) {
     const { client, number, life } = way;
     const detail = this.followed && isOperation(way, this.followed) ? null : { client, number, life };
     this.#setHighlight(detail && highlightOf(way));
@@ -367,7 +371,7 @@ function storedKey(key: string, value: string, version: number) {
 const sessionOf = ({ id, client }: Node) => `n${id}${client && client.life > 1 ? `'${client.life}` : ""}`;
 
 /** Describes the operation whose reply a client waits for; empty if there is none. */
-function waits({ pending, queued }: NonNullable<Node["client"]>): string {
+function describePending({ pending, queued }: NonNullable<Node["client"]>): string {
   const more = queued > 0 ? `, ${queued} more to send` : "";
   return pending ? `waits for the reply to operation ${pending.number}${more}` : "";
 }

@@ -18,8 +18,10 @@ interface Slider {
   readonly min?: number;
   readonly step?: number;
   readonly value: number;
-  readonly said: (value: number) => string;
-  readonly set: (value: number) => Partial<Mix>;
+  /** Formats the slider's value for display. */
+  readonly format: (value: number) => string;
+  /** Converts the slider's value to a change of the load's settings. */
+  readonly toChange: (value: number) => Partial<Mix>;
 }
 
 /** The settings that are shares, in thousandths. `only` names the service that has the setting, unless both do. */
@@ -62,16 +64,16 @@ export class LoadSliders extends LitElement {
   @property({ attribute: false }) clients: readonly Node[] = [];
   @property({ attribute: false }) service: Service = "sessions";
   /** The settings and the number of clients while a slider is moved; null once the run has them. */
-  @state() private mine: Mix | null = null;
-  @state() private wanted: number | null = null;
+  @state() private draggedMix: Mix | null = null;
+  @state() private draggedClientCount: number | null = null;
 
   /** The settings for the next client that comes under load. */
   get mix(): Mix {
-    return this.mine ?? mixOf(this.clients);
+    return this.draggedMix ?? mixOf(this.clients);
   }
 
   /** The number of clients that are under load. */
-  get #busy(): number {
+  get #loadedClientCount(): number {
     return this.clients.filter((node) => node.client?.load).length;
   }
 
@@ -84,8 +86,8 @@ export class LoadSliders extends LitElement {
         title: "From an answer to the next call",
         max: PAUSES.length - 1,
         value: notchOf(mix.every),
-        said: (notch) => span(PAUSES[notch] ?? 0),
-        set: (notch) => ({ every: PAUSES[notch] ?? mix.every }),
+        format: (notch) => span(PAUSES[notch] ?? 0),
+        toChange: (notch) => ({ every: PAUSES[notch] ?? mix.every }),
       },
       {
         name: "Keys",
@@ -93,8 +95,8 @@ export class LoadSliders extends LitElement {
         min: 1,
         max: 20,
         value: mix.keys,
-        said: String,
-        set: (keys) => ({ keys }),
+        format: String,
+        toChange: (keys) => ({ keys }),
       },
       ...SHARES.filter(({ only }) => !only || only === this.service).map(({ field, name, title }) => ({
         name,
@@ -102,11 +104,11 @@ export class LoadSliders extends LitElement {
         max: 1000,
         step: 50,
         value: mix[field],
-        said: percent,
-        set: (share: number) => ({ [field]: share }),
+        format: percent,
+        toChange: (share: number) => ({ [field]: share }),
       })),
     ];
-    const busy = this.wanted ?? this.#busy;
+    const busy = this.draggedClientCount ?? this.#loadedClientCount;
     return html`<details><summary>Steady load: <span class="soft">${inBrief(busy, mix)}</span></summary>
       <div class="sliders" role="group" aria-label="Steady load">
         <label class="fine" for="clients">Clients under load</label>
@@ -119,7 +121,7 @@ export class LoadSliders extends LitElement {
           title="How many clients are under load"
           aria-valuetext=${count(busy, "client")}
           @input=${(event: Event) => {
-            this.wanted = numberOf(event);
+            this.draggedClientCount = numberOf(event);
           }}
           @change=${this.#setClients}
         /><output class="number fine">${busy} of ${this.clients.length}</output>
@@ -127,13 +129,13 @@ export class LoadSliders extends LitElement {
       </div></details>`;
   }
 
-  /** Draws slider number `i`. `said` formats its value, and `set` converts the value to a change of the load. */
-  #slider({ name, title, min = 0, max, step = 1, value, said, set }: Slider, i: number) {
+  /** Draws slider number `i`. Dragging it changes only the settings shown, and releasing it applies them to the run. */
+  #slider({ name, title, min = 0, max, step = 1, value, format, toChange }: Slider, i: number) {
     return html`<label class="fine" for="slider-${i}">${name}</label>
-      <input id="slider-${i}" type="range" min=${min} max=${max} step=${step} .value=${String(value)} title=${title} aria-valuetext=${said(value)}
+      <input id="slider-${i}" type="range" min=${min} max=${max} step=${step} .value=${String(value)} title=${title} aria-valuetext=${format(value)}
         @input=${(event: Event) => {
-          this.mine = changed(this.mix, set(numberOf(event)));
-        }} @change=${() => void this.#renew()} /><output class="number fine">${said(value)}</output>`;
+          this.draggedMix = changed(this.mix, toChange(numberOf(event)));
+        }} @change=${() => void this.#applyMix()} /><output class="number fine">${format(value)}</output>`;
   }
 
   /** Starts or stops clients' loads, so that as many clients are under load as the slider says. */
@@ -141,17 +143,17 @@ export class LoadSliders extends LitElement {
     const wanted = numberOf(event);
     const actions = loaded(this.clients, wanted, this.mix);
     if (actions.length > 0) await this.connection.act(...actions).catch(() => {});
-    if (this.wanted === wanted) this.wanted = null;
+    if (this.draggedClientCount === wanted) this.draggedClientCount = null;
   }
 
   /** Changes the load of all clients under load. If there are none, the settings are kept for the next one. */
-  async #renew() {
+  async #applyMix() {
     const { mix } = this;
     const actions = renewed(this.clients, mix);
     if (actions.length === 0) return;
     await this.connection.act(...actions).catch(() => {});
     // A slider that was moved meanwhile has settings that the run does not have yet.
-    if (this.mine === mix) this.mine = null;
+    if (this.draggedMix === mix) this.draggedMix = null;
   }
 }
 

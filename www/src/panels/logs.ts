@@ -17,18 +17,31 @@ import { onlyRaft } from "./only-raft.js";
 import { Panel } from "./panel.js";
 import { stepRow, stepStyle } from "./step-row.js";
 
-/** Five rows, their heads and a sentence fit into 230 pixels, which is what a story leaves. */
-const LABEL = 50;
-const ROW = 30;
-const CELL = 21;
-const TOP = 16;
+// Sizes in pixels. Five rows, their heads and a sentence fit into the 230 pixels that a story's card leaves.
+const LABEL_WIDTH = 50;
+const ROW_HEIGHT = 30;
+const ENTRY_HEIGHT = 21;
+const HEAD_HEIGHT = 16;
 /** The least width of an entry. It has room for a term and an operation such as `x=1`. */
 const NARROWEST = 46;
 /** The width of an entry that was lost. */
-const LOST = 13;
+const LOST_WIDTH = 13;
 
-/** The room for the term of an entry. */
+/** Returns the width in pixels of the part of an entry's box that shows its term. */
 const termWidth = ({ term }: Entry) => 6 + 7 * String(term).length;
+
+/** What all rows of the grid share. */
+interface Grid {
+  /** The first visible log index. */
+  readonly first: number;
+  readonly columns: number;
+  /** The width of a column in pixels. */
+  readonly pitch: number;
+  /** The entries that conflict with another log, as `server:index`. */
+  readonly differing: Set<string>;
+  /** The cluster's commit index. */
+  readonly commit: number;
+}
 
 interface Cursor {
   readonly row: number;
@@ -222,17 +235,17 @@ export class Logs extends Panel {
   override render() {
     if (this.view.frame.protocol) return onlyRaft("the logs of Raft's servers");
     const { frame, logs, now, steps } = this.view;
-    const commit = this.#commit;
-    const gone = tellLosses(logs.rows, now, (node) => nameIn(frame, node));
-    const told = steps
+    const commit = this.#commitIndex;
+    const lossSentences = tellLosses(logs.rows, now, (node) => nameIn(frame, node));
+    const notableSteps = steps
       .filter((step) => step.kind !== "quiet")
       .slice(-8)
       .reverse();
     return html`
       <section>
         <div class="top row small">
-          <h2 class=${gone.length > 0 ? "hidden-text" : ""}>Logs${commit > 0 ? html`<span>committed up to ${commit}</span>` : nothing}</h2>
-          ${gone.length > 0 ? html`<p class="gone">${gone.join(" ")}</p>` : nothing}
+          <h2 class=${lossSentences.length > 0 ? "hidden-text" : ""}>Logs${commit > 0 ? html`<span>committed up to ${commit}</span>` : nothing}</h2>
+          ${lossSentences.length > 0 ? html`<p class="gone">${lossSentences.join(" ")}</p>` : nothing}
           <button aria-label="Earlier entries" title="Earlier entries" ?disabled=${logs.from <= 1} @click=${() => this.#scroll(-6)}>◂</button>
           <button aria-label="Later entries" title="Later entries" ?disabled=${this.connection.logsFrom === "latest"} @click=${() => this.#scroll(6)}>▸</button>
           <button
@@ -246,9 +259,9 @@ export class Logs extends Panel {
       <section>
         <h2>What just happened</h2>
         ${
-          told.length === 0
+          notableSteps.length === 0
             ? html`<p class="soft">Nothing new but heartbeats. Press Play, or Step for one step at a time.</p>`
-            : html`<ol class="steps" aria-label="What just happened">${told.map((step) =>
+            : html`<ol class="steps" aria-label="What just happened">${notableSteps.map((step) =>
                 stepRow(step, { go: (one) => this.connection.goTo(one.at, one.number) }),
               )}</ol>`
         }
@@ -256,7 +269,7 @@ export class Logs extends Panel {
   }
 
   /** The highest index that the leader knows to be committed, or any server if there is no leader. */
-  get #commit(): number {
+  get #commitIndex(): number {
     const { logs, frame } = this.view;
     const leader = nodeOf(frame, frame.leader);
     return leader?.server?.commitIndex ?? Math.max(0, ...logs.rows.map((row) => row.commitIndex));
@@ -281,29 +294,29 @@ export class Logs extends Panel {
   /** Draws the visible part of all logs as an SVG grid, with the commit line and the legend. */
   #table() {
     const { logs } = this.view;
-    const columns = Math.max(4, Math.min(WINDOW, Math.floor((this.width - LABEL) / NARROWEST)));
+    const columns = Math.max(4, Math.min(WINDOW, Math.floor((this.width - LABEL_WIDTH) / NARROWEST)));
     // There is one column more than entries, for the mark of nextIndex.
     const first =
       this.connection.logsFrom === "latest" ? Math.max(logs.from, latest(logs.longest + 1, columns)) : logs.from;
-    const pitch = Math.min(60, (this.width - LABEL) / columns);
-    const height = TOP + logs.rows.length * ROW;
+    const pitch = Math.min(60, (this.width - LABEL_WIDTH) / columns);
+    const height = HEAD_HEIGHT + logs.rows.length * ROW_HEIGHT;
     const differing = divergent(logs.rows);
-    const commit = this.#commit;
+    const commit = this.#commitIndex;
     /** Returns the left edge of the column of a log index, in pixels. */
-    const x = (index: number) => LABEL + (index - first) * pitch;
-    const line = commit >= first && commit < first + columns ? x(commit + 1) - 1.5 : null;
+    const x = (index: number) => LABEL_WIDTH + (index - first) * pitch;
+    const commitLineX = commit >= first && commit < first + columns ? x(commit + 1) - 1.5 : null;
     return html`
       <div
         class="keys"
         role="application"
         tabindex="0"
         aria-label="Entries: arrow keys go from one to the next, Enter follows its operation"
-        @keydown=${this.#key}
+        @keydown=${this.#onKeyDown}
         @blur=${() => {
           this.cursor = null;
         }}
       >
-      <svg viewBox="0 0 ${this.width} ${height}" height=${height} role="img" aria-label=${this.#described(first, columns)}>
+      <svg viewBox="0 0 ${this.width} ${height}" height=${height} role="img" aria-label=${this.#describeLogs(first, columns)}>
         <defs><pattern
           id="hatch"
           width="6"
@@ -312,8 +325,8 @@ export class Logs extends Panel {
           patternUnits="userSpaceOnUse"
         ><line class="hatch" x1="0" x2="0" y1="0" y2="6" /></pattern></defs>
         ${Array.from({ length: columns }, (_, i) => svg`<text class="head" x=${x(first + i) + pitch / 2 - 1.5} y="11">${first + i}</text>`)}
-        ${logs.rows.map((row, i) => this.#row(row, TOP + i * ROW, { first, columns, pitch, differing, commit }))}
-        ${line === null ? nothing : svg`<line class="commit" x1=${line} x2=${line} y1=${TOP - 3} y2=${height - 4} />`}
+        ${logs.rows.map((row, i) => this.#row(row, HEAD_HEIGHT + i * ROW_HEIGHT, { first, columns, pitch, differing, commit }))}
+        ${commitLineX === null ? nothing : svg`<line class="commit" x1=${commitLineX} x2=${commitLineX} y1=${HEAD_HEIGHT - 3} y2=${height - 4} />`}
       </svg><span class="hidden-text" aria-live="polite">${this.#underCursor ?? ""}</span></div>
       <ul class="legend">
         <li><b class="mono">1 x=2</b> term, operation</li>
@@ -332,67 +345,40 @@ export class Logs extends Panel {
   }
 
   /**
-   * Draws one server's log at pixel `y`. `at` has the first visible index, the number of columns and their width (`pitch`), the
-   * conflicting entries as `server:index`, and the cluster's commit index.
+   * Draws one server's log with its top at pixel `y`: its name, disk, snapshot and entries, the entries that it has just lost, the
+   * committed ones that it lacks, a line under the applied ones, and the leader's matchIndex and nextIndex for it.
    */
-  #row(
-    row: LogRow,
-    y: number,
-    at: { first: number; columns: number; pitch: number; differing: Set<string>; commit: number },
-  ) {
-    const { frame, logs } = this.view;
-    const { first, columns, pitch } = at;
+  #row(row: LogRow, y: number, grid: Grid) {
+    const { frame } = this.view;
+    const { first, columns, pitch } = grid;
     const width = pitch - 3;
     const lost =
       lostBy(row, this.view.now)?.entries.filter(({ index }) => index >= first && index < first + columns) ?? [];
     /** Returns the pixels that the entry at `index` leaves free for the crossed-out entry that it has replaced; 0 if there is none. */
-    const ghost = (index: number) => (lost.some((one) => one.index === index) ? LOST + 2 : 0);
+    const lostWidthAt = (index: number) => (lost.some((one) => one.index === index) ? LOST_WIDTH + 2 : 0);
     const down = nodeOf(frame, row.server)?.status === "down";
     /** Returns the left edge of the column of a log index, in pixels. */
-    const x = (index: number) => LABEL + (index - first) * pitch;
+    const x = (index: number) => LABEL_WIDTH + (index - first) * pitch;
     const last = Math.min(row.lastIndex, first + columns - 1);
     const applied = Math.min(row.lastApplied, last);
     const missingFrom = Math.max(first, row.lastIndex + 1);
-    const missingTo = Math.min(at.commit, first + columns - 1);
+    const missingTo = Math.min(grid.commit, first + columns - 1);
     const progress = nodeOf(frame, frame.leader)?.server?.progress.find((one) => one.peer === row.server);
     /** Returns true if this log index is among the visible columns. */
     const shown = (index: number) => index >= first && index < first + columns;
     return svg`<g class=${down ? "down" : ""}>
       <text class="server" x="0" y=${y + 10}>${nameIn(frame, row.server)}</text>
-      ${this.#onDisk(row, y)}
-      ${this.#snapshotBlock(row, y, at)}
+      ${this.#drawDiskState(row, y)}
+      ${this.#snapshotBlock(row, y, grid)}
       ${row.entries
         .filter((entry) => shown(entry.index))
-        .map((entry) => {
-          const highlight = this.highlight?.entries.some(
-            (one) => one.node === row.server && one.index === entry.index && one.term === entry.term,
-          );
-          const follow = entry.client === null ? nothing : () => this.#follow({ node: row.server, ...entry });
-          const classes = `entry h${hue(entry.term)} ${entry.index <= row.commitIndex ? "" : "open"} ${entry.client === null ? "" : "asked"}`;
-          const letters = Math.max(1, Math.floor((width - termWidth(entry) - ghost(entry.index) - 2) / 6.6));
-          return svg`<g class=${classes} @click=${follow}>
-            <title>${this.#entryText(entry)}</title>
-            <rect x=${x(entry.index)} y=${y} width=${width} height=${CELL} rx="5" />
-            ${
-              at.differing.has(`${row.server}:${entry.index}`)
-                ? svg`<rect class="differs" x=${x(entry.index)} y=${y} width=${width} height=${CELL} rx="5" />`
-                : nothing
-            }
-            <text class="term" x=${x(entry.index) + termWidth(entry) / 2} y=${y + 15}>${entry.term}</text>
-            <line class="rule" x1=${x(entry.index) + termWidth(entry)} x2=${x(entry.index) + termWidth(entry)} y1=${y + 1} y2=${y + CELL - 1} />
-            <text x=${x(entry.index) + (termWidth(entry) + width - ghost(entry.index)) / 2} y=${y + 14.5}>${cut(shorthand(entry.text), letters)}</text>
-            ${
-              highlight || (this.cursor?.index === entry.index && logs.rows[this.cursor.row] === row)
-                ? svg`<rect class="ring" x=${x(entry.index) - 1} y=${y - 1} width=${width + 2} height=${CELL + 2} rx="6" />`
-                : nothing
-            }
-            ${entry.index > row.durableIndex ? svg`<circle class="unsaved" cx=${x(entry.index) + width - 3} cy=${y + 3} r="3.2" />` : nothing}
-          </g>`;
-        })}
-      ${lost.map((entry) => this.#lost(entry, x(entry.index) + width - LOST - 2, y))}
+        .map((entry) =>
+          this.#drawEntry(row, entry, { x: x(entry.index), y, width, lostWidth: lostWidthAt(entry.index) }, grid),
+        )}
+      ${lost.map((entry) => this.#drawLostEntry(entry, x(entry.index) + width - LOST_WIDTH - 2, y))}
       ${
         missingTo >= missingFrom
-          ? svg`<rect class="missing" x=${x(missingFrom)} y=${y - 1} width=${(missingTo - missingFrom + 1) * pitch - 3} height=${CELL + 2} rx="6" />
+          ? svg`<rect class="missing" x=${x(missingFrom)} y=${y - 1} width=${(missingTo - missingFrom + 1) * pitch - 3} height=${ENTRY_HEIGHT + 2} rx="6" />
             ${
               missingTo > missingFrom
                 ? svg`<text class="note" text-anchor="middle" x=${(x(missingFrom) + x(missingTo + 1)) / 2} y=${y + 14.5}>missing</text>`
@@ -400,29 +386,71 @@ export class Logs extends Panel {
             }`
           : nothing
       }
-      ${applied >= first ? svg`<line class="applied" x1=${x(first) + 1} x2=${x(applied) + width - 1} y1=${y + CELL + 3} y2=${y + CELL + 3} />` : nothing}
+      ${
+        applied >= first
+          ? svg`<line class="applied" x1=${x(first) + 1} x2=${x(applied) + width - 1}
+        y1=${y + ENTRY_HEIGHT + 3} y2=${y + ENTRY_HEIGHT + 3} />`
+          : nothing
+      }
       ${
         progress && shown(progress.matchIndex)
           ? svg`<path
               class="match"
-              d=${`M${x(progress.matchIndex) + width / 2} ${y + CELL + 1}l4 6h-8z`}
+              d=${`M${x(progress.matchIndex) + width / 2} ${y + ENTRY_HEIGHT + 1}l4 6h-8z`}
             ><title>matchIndex ${progress.matchIndex}</title></path>`
           : nothing
       }
       ${
         progress && shown(progress.nextIndex)
-          ? svg`<path class="next" d=${`M${x(progress.nextIndex) + width / 2} ${y + CELL + 1}l4 6h-8z`}><title>nextIndex ${progress.nextIndex}</title></path>`
+          ? svg`<path class="next"
+              d=${`M${x(progress.nextIndex) + width / 2} ${y + ENTRY_HEIGHT + 1}l4 6h-8z`}><title>nextIndex ${progress.nextIndex}</title></path>`
           : nothing
       }
     </g>`;
   }
 
+  /**
+   * Draws an entry of the log `row` as a box with its term and its operation. `lostWidth` pixels at its right stay free for the entry that
+   * it has replaced. A click on a client's entry opens that operation.
+   */
+  #drawEntry(
+    row: LogRow,
+    entry: Entry,
+    { x, y, width, lostWidth }: Record<"x" | "y" | "width" | "lostWidth", number>,
+    grid: Grid,
+  ) {
+    const highlight = this.highlight?.entries.some(
+      (one) => one.node === row.server && one.index === entry.index && one.term === entry.term,
+    );
+    const follow = entry.client === null ? nothing : () => this.#follow({ node: row.server, ...entry });
+    const classes = `entry h${hue(entry.term)} ${entry.index <= row.commitIndex ? "" : "open"} ${entry.client === null ? "" : "asked"}`;
+    const letters = Math.max(1, Math.floor((width - termWidth(entry) - lostWidth - 2) / 6.6));
+    return svg`<g class=${classes} @click=${follow}>
+      <title>${this.#entryText(entry)}</title>
+      <rect x=${x} y=${y} width=${width} height=${ENTRY_HEIGHT} rx="5" />
+      ${
+        grid.differing.has(`${row.server}:${entry.index}`)
+          ? svg`<rect class="differs" x=${x} y=${y} width=${width} height=${ENTRY_HEIGHT} rx="5" />`
+          : nothing
+      }
+      <text class="term" x=${x + termWidth(entry) / 2} y=${y + 15}>${entry.term}</text>
+      <line class="rule" x1=${x + termWidth(entry)} x2=${x + termWidth(entry)} y1=${y + 1} y2=${y + ENTRY_HEIGHT - 1} />
+      <text x=${x + (termWidth(entry) + width - lostWidth) / 2} y=${y + 14.5}>${cut(shorthand(entry.text), letters)}</text>
+      ${
+        highlight || (this.cursor?.index === entry.index && this.view.logs.rows[this.cursor.row] === row)
+          ? svg`<rect class="ring" x=${x - 1} y=${y - 1} width=${width + 2} height=${ENTRY_HEIGHT + 2} rx="6" />`
+          : nothing
+      }
+      ${entry.index > row.durableIndex ? svg`<circle class="unsaved" cx=${x + width - 3} cy=${y + 3} r="3.2" />` : nothing}
+    </g>`;
+  }
+
   /** Draws an entry that the log has lost: small, crossed out, and with its term. */
-  #lost(entry: Entry, x: number, y: number) {
+  #drawLostEntry(entry: Entry, x: number, y: number) {
     return svg`<g class=${`lost h${hue(entry.term)}`}><title>No longer here: ${this.#entryText(entry)}</title>
-      <rect x=${x} y=${y + 3} width=${LOST} height=${CELL - 6} rx="3" />
-      <text x=${x + LOST / 2} y=${y + 14}>${entry.term}</text>
-      <line x1=${x + 2} x2=${x + LOST - 2} y1=${y + CELL - 5} y2=${y + 5} /></g>`;
+      <rect x=${x} y=${y + 3} width=${LOST_WIDTH} height=${ENTRY_HEIGHT - 6} rx="3" />
+      <text x=${x + LOST_WIDTH / 2} y=${y + 14}>${entry.term}</text>
+      <line x1=${x + 2} x2=${x + LOST_WIDTH - 2} y1=${y + ENTRY_HEIGHT - 5} y2=${y + 5} /></g>`;
   }
 
   // ── Entries: their text, and the arrow keys ────────────────────────────────────────────────────────────────────────
@@ -452,27 +480,27 @@ export class Logs extends Panel {
   }
 
   /** Handles keys in the grid: the arrows move the cursor, and Enter opens the entry's operation. */
-  readonly #key = (event: KeyboardEvent) => {
+  readonly #onKeyDown = (event: KeyboardEvent) => {
     const { rows } = this.view.logs;
-    const ways: Record<string, [row: number, index: number]> = {
+    const moves: Record<string, [row: number, index: number]> = {
       ArrowUp: [-1, 0],
       ArrowDown: [1, 0],
       ArrowLeft: [0, -1],
       ArrowRight: [0, 1],
     };
-    const way = Object.hasOwn(ways, event.key) ? ways[event.key] : undefined;
+    const move = Object.hasOwn(moves, event.key) ? moves[event.key] : undefined;
     const { cursor } = this;
     if (event.key === "Enter" && cursor) {
       const [server, entry] = [rows[cursor.row]?.server, this.#entry(cursor.row, cursor.index)];
       if (server !== undefined && entry) this.#follow({ node: server, ...entry });
-    } else if (way) this.cursor = cursor ? this.#beside(cursor, way) : this.#newest();
+    } else if (move) this.cursor = cursor ? this.#movedCursor(cursor, move) : this.#cursorOnNewest();
     else return;
     event.preventDefault();
     event.stopPropagation();
   };
 
   /** Returns a cursor on the loaded entry with the highest index; null if there are no entries. */
-  #newest(): Cursor | null {
+  #cursorOnNewest(): Cursor | null {
     const last = Math.max(...this.view.logs.rows.map((row) => row.entries.at(-1)?.index ?? 0));
     const row = this.view.logs.rows.findIndex((one) => one.entries.at(-1)?.index === last);
     return row < 0 ? null : { row, index: last };
@@ -481,7 +509,7 @@ export class Logs extends Panel {
   /**
    * Returns the cursor moved by `down` rows and `right` entries, within the loaded entries. Empty logs are skipped. At an edge it stays.
    */
-  #beside(cursor: Cursor, [down, right]: readonly [number, number]): Cursor {
+  #movedCursor(cursor: Cursor, [down, right]: readonly [number, number]): Cursor {
     const { rows } = this.view.logs;
     let row = cursor.row + down;
     while (down !== 0 && rows[row]?.entries.length === 0) row += down;
@@ -492,25 +520,25 @@ export class Logs extends Panel {
   }
 
   /** Draws the last index on a server's disk, and the progress of its current write, in the row at pixel `y`. */
-  #onDisk(row: LogRow, y: number) {
+  #drawDiskState(row: LogRow, y: number) {
     const write = nodeOf(this.view.frame, row.server)?.writes[0];
-    const whole = LABEL - 10;
-    const part = !write
+    const barWidth = LABEL_WIDTH - 10;
+    const fractionWritten = !write
       ? 0
       : write.doneAt === null
         ? 1
         : Math.min(1, Math.max(0, (this.view.now - write.startedAt) / Math.max(1, write.doneAt - write.startedAt)));
-    // What a guest has saved is known to the guest alone.
-    const upto = this.view.config.program ? "" : `disk ${row.durableIndex}`;
-    return svg`<text class=${row.durableIndex < row.lastIndex ? "saved behind" : "saved"} x="0" y=${y + 20}>${upto}</text>
+    // The page cannot read what a user's own Raft (`config.program`) has saved.
+    const diskLabel = this.view.config.program ? "" : `disk ${row.durableIndex}`;
+    return svg`<text class=${row.durableIndex < row.lastIndex ? "saved behind" : "saved"} x="0" y=${y + 20}>${diskLabel}</text>
       ${
         write
           ? svg`<g><title>Writing ${write.what}${write.doneAt === null ? ": the disk is stalled" : ""}</title>
-            <line class="track" x1="1" x2=${whole} y1=${y + 24} y2=${y + 24} />
+            <line class="track" x1="1" x2=${barWidth} y1=${y + 24} y2=${y + 24} />
             <line
               class="writing"
               x1="1"
-              x2=${1 + (whole - 1) * part}
+              x2=${1 + (barWidth - 1) * fractionWritten}
               y1=${y + 24}
               y2=${y + 24}
               stroke-dasharray=${write.doneAt === null ? "2 4" : nothing}
@@ -519,23 +547,21 @@ export class Logs extends Panel {
       }`;
   }
 
-  /**
-   * Draws the visible entries that a snapshot has replaced as one block. `first` is the first visible index, and `pitch` a column's width.
-   */
-  #snapshotBlock(row: LogRow, y: number, { first, columns, pitch }: { first: number; columns: number; pitch: number }) {
+  /** Draws the visible entries that a snapshot has replaced as one block, in the row at pixel `y`. */
+  #snapshotBlock(row: LogRow, y: number, { first, columns, pitch }: Grid) {
     const base = row.first - 1;
     const last = Math.min(base, first + columns - 1);
     if (last < first) return nothing;
-    const x = LABEL;
+    const x = LABEL_WIDTH;
     const width = (last - first + 1) * pitch - 3;
     const words = width > 96 ? `snapshot to ${base}` : width > 52 ? `to ${base}` : `≤${base}`;
     return svg`<g class="base"><title>A snapshot has replaced the entries 1 to ${base} (§7)</title>
-      <rect x=${x} y=${y} width=${width} height=${CELL} rx="5" />
+      <rect x=${x} y=${y} width=${width} height=${ENTRY_HEIGHT} rx="5" />
       <text x=${x + width / 2} y=${y + 14.5}>${words}</text></g>`;
   }
 
   /** Describes each server's log for screen readers, with up to `columns` entries from index `first` on. */
-  #described(first: number, columns: number): string {
+  #describeLogs(first: number, columns: number): string {
     const rows = this.view.logs.rows.map((row) => {
       const entries = row.entries
         .filter((entry) => entry.index >= first && entry.index < first + columns)

@@ -29,7 +29,7 @@ import "../mapreduce/files.js";
 import "../mapreduce/form.js";
 
 /** “Run to the end” stops after this much virtual time, in microseconds. */
-const PATIENCE = 600_000_000;
+const MAX_RUN_TIME = 600_000_000;
 
 /**
  * Returns what must happen before a coordinator can hand out tasks: the job gets its number, the standby takes over, or a coordinator is
@@ -42,7 +42,7 @@ function waitsFor({ config, frame }: View): Wait | null {
 }
 
 /** Returns true if the job has failed, if its output was compared with a sequential run's, or if there is no job. */
-const isJudged = (job: Job | null) =>
+const hasVerdict = (job: Job | null) =>
   job === null || job.phase === "failed" || (job.phase === "done" && job.equal !== null);
 
 @customElement("sb-mapreduce")
@@ -71,10 +71,10 @@ export class MapReduce extends Panel {
   ];
 
   @property() theme: Theme = "light";
-  @state() private output: { of: string; result: Output } | null = null;
-  @state() private sought = "";
+  @state() private output: { jobKey: string; result: Output } | null = null;
+  @state() private searchText = "";
   @query("sb-job-form") private form!: JobForm | null;
-  #asking = false;
+  #isFetchingOutput = false;
   /** Whether a job was submitted that is not in view yet. */
   #submitted = false;
 
@@ -161,12 +161,12 @@ export class MapReduce extends Panel {
     this.renderRoot.querySelector("section")?.scrollIntoView({ block: "nearest" });
   }
 
-  /** Runs as fast as possible until the job has its verdict, or every coordinator is down, for at most `PATIENCE`. */
+  /** Runs as fast as possible until the job has its verdict, or every coordinator is down, for at most `MAX_RUN_TIME`. */
   #runToEnd() {
     void this.connection.runUntil(
       "Running the job",
-      (view) => [null, "restart"].includes(waitsFor(view)) && isJudged(view.frame.job),
-      PATIENCE,
+      (view) => [null, "restart"].includes(waitsFor(view)) && hasVerdict(view.frame.job),
+      MAX_RUN_TIME,
       (view) => fractionDone(view.frame.job),
     );
   }
@@ -176,29 +176,29 @@ export class MapReduce extends Panel {
   /** Draws the output of a finished job, and fetches it first if needed. */
   #output(job: Job) {
     if (job.phase !== "done") return nothing;
-    if (this.output?.of !== keyOf(this.view)) {
+    if (this.output?.jobKey !== keyOf(this.view)) {
       void this.#fetchOutput(keyOf(this.view));
       return html`<section><p class="soft">Reading the output…</p></section>`;
     }
-    return outputView(this.output.result, this.sought, (sought) => {
-      this.sought = sought;
+    return outputView(this.output.result, this.searchText, (sought) => {
+      this.searchText = sought;
     });
   }
 
   /** Fetches and sorts the job's output. `wanted` is the key of the job; if another job is shown by then, the panel is redrawn. */
   async #fetchOutput(wanted: string) {
-    if (this.#asking) return;
-    this.#asking = true;
+    if (this.#isFetchingOutput) return;
+    this.#isFetchingOutput = true;
     try {
       const result = await this.connection.jobOutput();
       // The output belongs to the job that is in view when the answer arrives, which may be another one than before.
-      const of = this.connection.view ? keyOf(this.connection.view) : "";
-      if (result) this.output = { of, result: inOrder(result) };
-      if (of !== wanted) this.requestUpdate();
+      const jobKey = this.connection.view ? keyOf(this.connection.view) : "";
+      if (result) this.output = { jobKey, result: inOrder(result) };
+      if (jobKey !== wanted) this.requestUpdate();
     } catch {
       // A notice says what went wrong. The panel asks again when it is next drawn.
     } finally {
-      this.#asking = false;
+      this.#isFetchingOutput = false;
     }
   }
 }

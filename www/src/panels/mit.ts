@@ -1,6 +1,7 @@
 // The panel Labs: runs MIT's tests and compares their figures with the handout's. Each test opens as a run.
 // `mit` is the shared runner that holds the list of tests and their outcomes. `mit.wanted` names a test that another panel wants shown. The
 // handout is the course's description of a lab, which prints the figures of a sample run.
+// A suite is the engine's name for a lab. The course has numbered its labs differently over the years.
 
 import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
@@ -30,7 +31,7 @@ const PARTS: Readonly<Record<string, string>> = {
 };
 
 /** Returns the heading of the last column of figures for the lab `suite`. */
-const countedIn = (suite: string) => (suite === "1" ? "tasks" : /^2[A-D]$/.test(suite) ? "commits" : "ops");
+const lastColumnHeading = (suite: string) => (suite === "1" ? "tasks" : /^2[A-D]$/.test(suite) ? "commits" : "ops");
 
 @customElement("sb-labs")
 export class MitPanel extends Panel {
@@ -135,11 +136,11 @@ export class MitPanel extends Panel {
 
   @state() private seed = 1;
   /** Whether the tests run without the rules that are off in the run shown. */
-  @state() private broken = true;
+  @state() private usesRulesOff = true;
 
   /** The test that another panel asked for. */
-  @state() private found: string | null = null;
-  #isLed = false;
+  @state() private markedTest: string | null = null;
+  #hasScrolled = false;
 
   /** Has this panel redrawn whenever the tests make progress. */
   constructor() {
@@ -155,19 +156,19 @@ export class MitPanel extends Panel {
 
   /** Brings the panel into view once, and scrolls to the row of a test that another panel has asked for. */
   protected override updated() {
-    this.#lead();
+    this.#scrollIntoViewOnce();
     const row = mit.wanted === null ? null : this.renderRoot.querySelector<HTMLElement>("tr[aria-current]");
     if (!row) return;
     row.scrollIntoView({ block: "center" });
     // The row keeps its mark until another panel is shown.
-    this.found = mit.wanted;
+    this.markedTest = mit.wanted;
     mit.wanted = null;
   }
 
   /** Scrolls to this panel once, if it begins in the lower half of the window, as on a phone. An embedded panel does not scroll. */
-  #lead() {
-    if (this.#isLed || mit.tests.length === 0) return;
-    this.#isLed = true;
+  #scrollIntoViewOnce() {
+    if (this.#hasScrolled || mit.tests.length === 0) return;
+    this.#hasScrolled = true;
     const guest = this.renderRoot.querySelector("sb-own-raft");
     const isEmbedded = (this.getRootNode() as ShadowRoot).host.hasAttribute("embedded");
     if (!isEmbedded && guest && guest.getBoundingClientRect().top > innerHeight / 2) guest.scrollIntoView();
@@ -175,18 +176,18 @@ export class MitPanel extends Panel {
 
   /** Draws the section for the user's own Raft, and below it the tests on the built-in Raft. */
   override render() {
-    return html`<sb-own-raft .connection=${this.connection} .years=${mit.years ?? "since-2025"}></sb-own-raft>${this.#ours()}`;
+    return html`<sb-own-raft .connection=${this.connection} .years=${mit.years ?? "since-2025"}></sb-own-raft>${this.#drawBuiltInTests()}`;
   }
 
   /** Draws MIT's tests for the built-in Raft: the choice of year and seed, then a table for each lab. */
-  #ours() {
+  #drawBuiltInTests() {
     const { tests, isRunning, problem, outcomes } = mit;
     if (problem)
       return html`<section><div class="empty"><p role="alert">${problem}</p>
-        <p><button title="Fetch the tests again" @click=${this.#again}>Try again</button></p></div></section>`;
+        <p><button title="Fetch the tests again" @click=${this.#retryFetch}>Try again</button></p></div></section>`;
     if (tests.length === 0) return html`<section><p class="soft" role="status">Fetching the tests…</p></section>`;
     // Another panel may lead to a test of other years.
-    const wanted = tests.find((test) => test.name === (mit.wanted ?? this.found));
+    const wanted = tests.find((test) => test.name === (mit.wanted ?? this.markedTest));
     const years = mit.years ?? "since-2025";
     const suites = labsOf(wanted ? yearsWith(wanted.suite, years) : years);
     const shown = tests.filter((test) => suites.some(({ suite }) => suite === test.suite));
@@ -217,7 +218,7 @@ export class MitPanel extends Panel {
               : nothing
           }
         </div>
-        ${this.#without()}
+        ${this.#drawRulesOffCheckbox()}
         ${statusOf(mit, { label: "Running the tests", bar: "Tests run", cancel: "Stop here; what has run keeps its result" })}
       </section>
       ${suites.map(({ suite, lab }) =>
@@ -230,25 +231,25 @@ export class MitPanel extends Panel {
   }
 
   /** If the run shown has rules switched off, draws a checkbox that runs the tests without those rules too. */
-  #without() {
+  #drawRulesOffCheckbox() {
     const off = this.view.frame.rulesOff;
     if (off.length === 0) return nothing;
-    return html`<label class="row"><input type="checkbox" .checked=${this.broken} ?disabled=${mit.isRunning} @change=${(
+    return html`<label class="row"><input type="checkbox" .checked=${this.usesRulesOff} ?disabled=${mit.isRunning} @change=${(
       event: Event,
     ) => {
-      this.broken = isChecked(event);
+      this.usesRulesOff = isChecked(event);
       mit.outcomes.clear();
-    }} /><span class="hold">without the ${inShort(off)}, as in the run shown</span></label>`;
+    }} /><span class="hold">without the ${nameRules(off)}, as in the run shown</span></label>`;
   }
 
   /** If any of these tests failed with a rule switched off, draws a note and a button that reruns them with all rules. */
-  #excuse(tests: readonly LabTest[]) {
+  #drawRerunWithAllRules(tests: readonly LabTest[]) {
     const off = this.view.frame.rulesOff;
     const failed = tests.some(({ name }) => mit.outcomes.get(name)?.report.verdict.kind === "failed");
-    if (!failed || !this.broken || off.length === 0) return nothing;
-    return html`<p class="hold">These ran without the ${inShort(off)}, as in the run shown.
+    if (!failed || !this.usesRulesOff || off.length === 0) return nothing;
+    return html`<p class="hold">These ran without the ${nameRules(off)}, as in the run shown.
       <button ?disabled=${mit.isRunning} title="The real protocol. The run shown stays as it is" @click=${() => {
-        this.broken = false;
+        this.usesRulesOff = false;
         mit.outcomes.clear();
         this.#run(tests);
       }}>Run them with all rules on</button></p>`;
@@ -259,12 +260,12 @@ export class MitPanel extends Panel {
     return html`<section id="lab-${suite}" tabindex="-1" aria-label="Lab ${lab}">
       <div class="row"><h2>${lab} <span class="soft">${PARTS[suite]}</span></h2>
         <button ?disabled=${mit.isRunning} title="Run the tests of ${lab} on this seed" @click=${() => this.#run(tests)}>Run ${lab}</button></div>
-      ${this.#excuse(tests)}
+      ${this.#drawRerunWithAllRules(tests)}
       <table class="small" aria-label="Tests of ${lab}">
         <thead><tr>
           <th><span class="hidden-text">Verdict</span></th><th scope="col">test</th>
           <th scope="col" class="number">seconds</th><th scope="col" class="number">RPCs</th>
-          <th scope="col" class="number">bytes</th><th scope="col" class="number">${countedIn(suite)}</th>
+          <th scope="col" class="number">bytes</th><th scope="col" class="number">${lastColumnHeading(suite)}</th>
           <th><span class="hidden-text">Run or open</span></th>
         </tr></thead>
         <tbody>${tests.map((test) => this.#test(test))}</tbody>
@@ -277,14 +278,14 @@ export class MitPanel extends Panel {
     const figures = outcome?.report.figures;
     /** Draws one cell: the figure that `read` takes from our run, above the same figure of the handout if it has one. */
     const figure = (read: (one: Figures) => string | null) => {
-      const printed = test.handout && read(test.handout);
+      const handoutFigure = test.handout && read(test.handout);
       return html`<td class="number">${figures ? read(figures) : html`<span>–</span>`}${
-        printed === null ? nothing : html`<span title="The handout's">${printed}</span>`
+        handoutFigure === null ? nothing : html`<span title="The handout's">${handoutFigure}</span>`
       }</td>`;
     };
-    return html`<tr aria-current=${test.name === (mit.wanted ?? this.found) ? "true" : nothing}>
-      <td class="sign">${outcome ? sign(outcome) : nothing}</td>
-      <th scope="row">${shortTitle(test.name)}${outcome ? why(outcome) : nothing}</th>
+    return html`<tr aria-current=${test.name === (mit.wanted ?? this.markedTest) ? "true" : nothing}>
+      <td class="sign">${outcome ? drawVerdictSign(outcome) : nothing}</td>
+      <th scope="row">${shortTitle(test.name)}${outcome ? drawFailureReason(outcome) : nothing}</th>
       ${figure((one) => (one.took / 1e6).toFixed(1))}
       ${figure((one) => String(one.rpcs))}
       ${figure((one) => (one.bytes === null ? null : bytes(one.bytes)))}
@@ -309,7 +310,7 @@ export class MitPanel extends Panel {
   #setYears(years: Years) {
     storeYears(years);
     mit.years = years;
-    this.found = null;
+    this.markedTest = null;
     this.requestUpdate();
   }
 
@@ -321,7 +322,7 @@ export class MitPanel extends Panel {
   }
 
   /** Clears the error, and fetches the list of tests if it is still missing. */
-  #again() {
+  #retryFetch() {
     mit.problem = null;
     mit.cancel();
     void mit.list();
@@ -330,7 +331,7 @@ export class MitPanel extends Panel {
   /** Runs these tests on the chosen seed, in place of their earlier results. */
   #run(tests: readonly LabTest[]) {
     for (const test of tests) mit.outcomes.delete(test.name);
-    void mit.run(tests, this.seed, this.broken ? this.view.frame.rulesOff : []);
+    void mit.run(tests, this.seed, this.usesRulesOff ? this.view.frame.rulesOff : []);
   }
 
   /** Opens the recorded run of a finished test in the simulator. */
@@ -346,11 +347,11 @@ export class MitPanel extends Panel {
 }
 
 /** Names rules for a sentence: `rule “entries persisted”`, `rules “entries persisted” and “majority to win”`. */
-const inShort = (rules: readonly string[]) =>
+const nameRules = (rules: readonly string[]) =>
   `${rules.length === 1 ? "rule" : "rules"} ${list(rules.map((rule) => `“${inWords(rule).toLowerCase()}”`))}`;
 
 /** Draws the symbol of a test's verdict. “Unlucky” is a failure that a correct Raft can have too. */
-function sign({ report }: LabOutcome) {
+function drawVerdictSign({ report }: LabOutcome) {
   switch (report.verdict.kind) {
     case "passed":
       return html`<span class="good" role="img" aria-label="passed">✓</span>`;
@@ -362,7 +363,7 @@ function sign({ report }: LabOutcome) {
 }
 
 /** Draws the reason why a test did not pass; nothing if it passed. */
-function why({ report: { verdict } }: LabOutcome) {
+function drawFailureReason({ report: { verdict } }: LabOutcome) {
   if (verdict.kind === "passed") return nothing;
   return html`<span class="why ${verdict.kind}">${sentence(verdict.failure.why)}${
     verdict.kind === "unlucky"

@@ -1,5 +1,6 @@
 // Stories that a visitor writes: made of the run on the stage, or opened from a file; edited, and run beside the text.
 // `draft` holds the story's text and its error, and saves the text in this browser.
+// A story is a text that scripts a run: how the cluster begins, what is done to it, and the narration.
 
 import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
@@ -49,7 +50,7 @@ export class OwnStory extends Panel {
   ];
 
   @state() private forms: readonly Forms[] | null = null;
-  @state() private editor: "none" | "coming" | "here" | "missing" = "none";
+  @state() private editorState: "none" | "loading" | "loaded" | "failed" = "none";
 
   /** Has this element redrawn whenever the draft changes. */
   override connectedCallback() {
@@ -83,7 +84,7 @@ export class OwnStory extends Panel {
         >Open a file…</button>
         <input type="file" accept="text/plain,.txt" hidden aria-label="Story file" @change=${this.#openFile} />
       </div>
-      ${draft.text ? this.#draft() : nothing}
+      ${draft.text ? this.#drawDraft() : nothing}
       ${
         problem
           ? html`<p class="hold" role="alert">${problem.line === null ? "" : `Line ${problem.line}: `}${withCode(problem.message)}</p>`
@@ -92,7 +93,7 @@ export class OwnStory extends Panel {
   }
 
   /** Draws the story's editor, its buttons, and the reference of the story language. */
-  #draft() {
+  #drawDraft() {
     const { busy } = draft;
     return html`${this.#editor()}
       <div class="row">
@@ -120,7 +121,7 @@ export class OwnStory extends Panel {
 
   /** Draws the code editor for the story, or a placeholder while the editor loads. */
   #editor() {
-    if (this.editor === "here" && this.forms)
+    if (this.editorState === "loaded" && this.forms)
       return html`<sb-code
         label="Story"
         .forms=${this.forms}
@@ -129,20 +130,20 @@ export class OwnStory extends Panel {
         @edit=${(event: CustomEvent<string>) => draft.set(event.detail)}
         @run=${() => void draft.run(this.connection)}
       ></sb-code>`;
-    if (this.editor !== "missing") return html`<p class="fine" role="status">Fetching the editor…</p>`;
+    if (this.editorState !== "failed") return html`<p class="fine" role="status">Fetching the editor…</p>`;
     // If the editor could not be fetched, a plain text field replaces it.
     return html`<textarea class="mono" aria-label="Story" spellcheck="false" .value=${draft.text} @input=${(event: Event) => draft.set(textOf(event))}
       @keydown=${(event: KeyboardEvent) => event.stopPropagation()}></textarea>`;
   }
 
-  /** Fetches the code editor and the story language's reference (`forms`) at the first call. `editor` records whether both arrived. */
+  /** Fetches the code editor and the story language's reference (`forms`) at the first call. `editorState` records whether both arrived. */
   async #fetchEditor() {
-    if (this.editor !== "none") return;
-    this.editor = "coming";
+    if (this.editorState !== "none") return;
+    this.editorState = "loading";
     const forms = extras.language().catch(() => null);
-    const isHere = await loadEditor(this.connection);
+    const isLoaded = await loadEditor(this.connection);
     this.forms = await forms;
-    this.editor = isHere && this.forms ? "here" : "missing";
+    this.editorState = isLoaded && this.forms ? "loaded" : "failed";
   }
 
   /** Copies a link that opens the page with the story, or a snippet that shows it in another page. */

@@ -1,4 +1,5 @@
 // The part of the inspector for a node of a user's protocol or for its client: the form for a request, and the state.
+// A protocol is a program that the user wrote for the nodes. `node.asks` lists the requests that it takes, and `node.shown` has its state.
 
 import { css, html, nothing } from "lit";
 import { customElement, property } from "lit/decorators.js";
@@ -12,7 +13,7 @@ import { Panel } from "./panel.js";
 type Field = readonly [name: string, value: string];
 
 /** The most characters of the value that a field had before the last step. */
-const WAS = 80;
+const MAX_OLD_VALUE_LENGTH = 80;
 
 @customElement("sb-protocol-node")
 export class ProtocolNode extends Panel {
@@ -75,7 +76,7 @@ export class ProtocolNode extends Panel {
     const asks = nodes[0]?.asks ?? [];
     if (asks.length === 0) return nothing;
     const whom = this.node.kind === "caller" ? "a node" : this.node.name;
-    return html`<form aria-label="Ask ${whom}" @submit=${this.#ask}>
+    return html`<form aria-label="Ask ${whom}" @submit=${this.#sendRequest}>
       <label class="field" title="The node that is asked first. Without an answer the client asks the next one" ?hidden=${nodes.length < 2}>Node
         <select name="node">${nodes.map(({ id, name }) => html`<option value=${id}>${name}</option>`)}</select></label>
       <label class="field" title="The name that the protocol has given to ask(…)">Request
@@ -87,7 +88,7 @@ export class ProtocolNode extends Panel {
   }
 
   /** Makes the client send the request in the form. An empty value is sent as `null`. */
-  #ask(event: SubmitEvent) {
+  #sendRequest(event: SubmitEvent) {
     event.preventDefault();
     const form = new FormData(event.target as HTMLFormElement);
     const [node, what, value] = [Number(form.get("node")), String(form.get("what")), String(form.get("value")).trim()];
@@ -122,7 +123,7 @@ export class ProtocolNode extends Panel {
     /** Draws a field, with its value before the last step if that differs. */
     const row = ([name, value]: Field) => {
       const was = before.get(name) ?? value;
-      return html`<dt>${name}</dt><dd>${value}${was === value ? nothing : html` <span class="was">was ${cut(was, WAS)}</span>`}</dd>`;
+      return html`<dt>${name}</dt><dd>${value}${was === value ? nothing : html` <span class="was">was ${cut(was, MAX_OLD_VALUE_LENGTH)}</span>`}</dd>`;
     };
     return html`<div role="group" aria-label=${heading}>
       <h3>${heading}${remark ? html` <span class="soft">· ${remark}</span>` : nothing}</h3>

@@ -12,10 +12,10 @@ import { onlyRaft } from "./only-raft.js";
 import { Panel } from "./panel.js";
 
 /** The kinds of rules, by what can happen without them. */
-const KINDS: readonly { kind: Rule["kind"]; name: string; keeps: string }[] = [
-  { kind: "safety", name: "Safety", keeps: "without it something wrong can happen, and a check reports it" },
-  { kind: "liveness", name: "Liveness", keeps: "without it the cluster may stop making progress" },
-  { kind: "cost", name: "Cost", keeps: "without it the cluster needs more messages or time" },
+const KINDS: readonly { kind: Rule["kind"]; name: string; consequence: string }[] = [
+  { kind: "safety", name: "Safety", consequence: "without it something wrong can happen, and a check reports it" },
+  { kind: "liveness", name: "Liveness", consequence: "without it the cluster may stop making progress" },
+  { kind: "cost", name: "Cost", consequence: "without it the cluster needs more messages or time" },
 ];
 
 @customElement("sb-rules")
@@ -74,7 +74,7 @@ export class Rules extends Panel {
     `,
   ];
 
-  @state() private sought = "";
+  @state() private searchText = "";
   @state() private kind: Rule["kind"] | null = null;
 
   /** Draws how many rules are off, the search for a run that breaks, the filters, and the matching rules by protocol and kind. */
@@ -84,7 +84,7 @@ export class Rules extends Panel {
     if (rules.length === 0)
       return html`<section><div class="empty"><p>This engine has no rules to switch off.</p></div></section>`;
     const off = frame.rulesOff.length;
-    const found = rules.filter((rule) => this.#fits(rule));
+    const found = rules.filter((rule) => this.#matchesFilters(rule));
     return html`
       <section>
         <div class="row"><p class=${off > 0 ? "hold" : "soft"} role="status">
@@ -93,17 +93,17 @@ export class Rules extends Panel {
               ? `${off} off: this run is not the real protocol. The page says so to everybody who opens it.`
               : "All on. Switch one off, and let the page find a run that breaks without it."
           }</p>
-          ${off > 0 ? html`<button title="Back to the real protocol" @click=${this.#allOn}>Switch all on</button>` : nothing}</div>
+          ${off > 0 ? html`<button title="Back to the real protocol" @click=${this.#switchAllOn}>Switch all on</button>` : nothing}</div>
         <sb-hunt brief .connection=${this.connection} .view=${this.view}></sb-hunt>
         <div class="row" role="group" aria-label="Find a rule">
-          <input type="search" aria-label="Search the rules" placeholder="Search ${rules.length} rules" .value=${this.sought} @input=${(
+          <input type="search" aria-label="Search the rules" placeholder="Search ${rules.length} rules" .value=${this.searchText} @input=${(
             event: Event,
           ) => {
-            this.sought = textOf(event);
+            this.searchText = textOf(event);
           }} />
           ${KINDS.map(
-            ({ kind, name, keeps }) =>
-              html`<button aria-pressed=${this.kind === kind} title="${name}: ${keeps}" @click=${() => {
+            ({ kind, name, consequence }) =>
+              html`<button aria-pressed=${this.kind === kind} title="${name}: ${consequence}" @click=${() => {
                 this.kind = this.kind === kind ? null : kind;
               }}>${name}</button>`,
           )}
@@ -116,26 +116,26 @@ export class Rules extends Panel {
           : nothing
       }
       ${[...new Set(found.map((rule) => rule.protocol))].map((protocol) => {
-        const mine = found.filter((rule) => rule.protocol === protocol);
+        const protocolRules = found.filter((rule) => rule.protocol === protocol);
         return html`<section><h2>${protocol}</h2>${KINDS.map((kind) =>
           this.#group(
             kind,
-            mine.filter((rule) => rule.kind === kind.kind),
+            protocolRules.filter((rule) => rule.kind === kind.kind),
           ),
         )}</section>`;
       })}`;
   }
 
   /** Returns true if a rule matches the search text and the chosen kind. */
-  #fits(rule: Rule): boolean {
+  #matchesFilters(rule: Rule): boolean {
     const words = `${inWords(rule.name)} ${rule.name} ${rule.section} ${rule.sentence}`.toLowerCase();
-    return (this.kind === null || rule.kind === this.kind) && words.includes(this.sought.trim().toLowerCase());
+    return (this.kind === null || rule.kind === this.kind) && words.includes(this.searchText.trim().toLowerCase());
   }
 
   /** Draws the rules of one kind, such as Safety, under their heading. */
-  #group({ name, keeps }: (typeof KINDS)[number], rules: readonly Rule[]) {
+  #group({ name, consequence }: (typeof KINDS)[number], rules: readonly Rule[]) {
     if (rules.length === 0) return nothing;
-    return html`<h3 class="fine" title=${keeps}>${name} <span>· ${count(rules.length, "rule")}</span></h3>${rules.map((rule) => this.#rule(rule))}`;
+    return html`<h3 class="fine" title=${consequence}>${name} <span>· ${count(rules.length, "rule")}</span></h3>${rules.map((rule) => this.#rule(rule))}`;
   }
 
   /** Draws a rule with its switch. A rule that is off has a button that searches for a failing run. */
@@ -151,20 +151,20 @@ export class Rules extends Panel {
         ? nothing
         : html`<div class="small find"><button
             title="Looks for the crashes, splits and late messages that break a property now"
-            @click=${this.#find}
+            @click=${this.#searchForFailingRun}
           >Find a run that breaks without it</button></div>`
     }`;
   }
 
   /** Starts the search for a run that breaks a property, and scrolls to its progress. */
-  readonly #find = () => {
+  readonly #searchForFailingRun = () => {
     const hunt = this.renderRoot.querySelector<HuntView>("sb-hunt");
     void hunt?.begin();
     hunt?.scrollIntoView({ block: "center" });
   };
 
   /** Switches every rule that is off back on, in the current run. */
-  #allOn() {
+  #switchAllOn() {
     const off = this.view.rules.filter((rule) => !rule.on);
     void this.connection.act(...off.map((rule) => ({ do: "rule" as const, rule: rule.name, on: true })));
   }

@@ -1,4 +1,5 @@
 // The steps panel: the latest steps as sentences, filtered by kind, and the chain of causes behind any of them.
+// A step is one event of the simulation, such as a message that arrives. A routine step, such as a heartbeat, has the kind `quiet`.
 
 import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
@@ -53,7 +54,7 @@ export class Steps extends Panel {
     `,
   ];
 
-  @state() private unlisted = new Set<ToldStep["kind"]>(["quiet"]);
+  @state() private hiddenKinds = new Set<ToldStep["kind"]>(["quiet"]);
   @state() private causes: readonly ToldStep[] | null = null;
 
   /** Shows why a step happened: its cause, the cause of that, and so on. */
@@ -66,22 +67,22 @@ export class Steps extends Panel {
   /** Draws the chain of causes if the user asked for one, the buttons that filter by kind, and the latest steps of those kinds. */
   override render() {
     const { steps, frame } = this.view;
-    const told = steps.filter((step) => !this.unlisted.has(step.kind) || (isNoted(step) && frame.protocol));
-    const shown = told.slice(-SHOWN).reverse();
+    const matching = steps.filter((step) => !this.hiddenKinds.has(step.kind) || (isNoted(step) && frame.protocol));
+    const shown = matching.slice(-SHOWN).reverse();
     const options = {
       why: (step: ToldStep) => void this.askWhy(step.number),
       go: (step: ToldStep) => this.connection.goTo(step.at, step.number),
       detail: true,
     };
     return html`
-      ${this.causes ? this.#why(this.causes) : nothing}
+      ${this.causes ? this.#drawCauses(this.causes) : nothing}
       <section>
         <h2>Steps, newest first</h2>
         <div class="row small" role="group" aria-label="Kinds of step">
           ${(frame.protocol ? PROTOCOL_KINDS : KINDS).map(
             ({ kind, name }) =>
               html`<button
-                aria-pressed=${!this.unlisted.has(kind)}
+                aria-pressed=${!this.hiddenKinds.has(kind)}
                 title="Show or hide ${name.toLowerCase()}"
                 @click=${() => this.#toggle(kind)}
               >${name}</button>`,
@@ -103,15 +104,15 @@ export class Steps extends Panel {
               >${shown.map((step) => stepRow(step, { ...options, now: step.number === frame.moment.step }))}</ol>`
         }
         ${
-          told.length > SHOWN
-            ? html`<p class="soft">${count(told.length - SHOWN, "earlier step")} not shown. Drag the timeline back to read them.</p>`
+          matching.length > SHOWN
+            ? html`<p class="soft">${count(matching.length - SHOWN, "earlier step")} not shown. Drag the timeline back to read them.</p>`
             : nothing
         }
       </section>`;
   }
 
   /** Draws a chain of steps, in which each step was caused by the one below it. */
-  #why(causes: readonly ToldStep[]) {
+  #drawCauses(causes: readonly ToldStep[]) {
     const rows = causes.map((step) =>
       stepRow(step, { go: (one) => this.connection.goTo(one.at, one.number), detail: true }),
     );
@@ -128,8 +129,8 @@ export class Steps extends Panel {
 
   /** Shows or hides the steps of one kind. */
   #toggle(kind: ToldStep["kind"]) {
-    const hidden = new Set(this.unlisted);
+    const hidden = new Set(this.hiddenKinds);
     if (!hidden.delete(kind)) hidden.add(kind);
-    this.unlisted = hidden;
+    this.hiddenKinds = hidden;
   }
 }

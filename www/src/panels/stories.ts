@@ -1,4 +1,6 @@
 // The stories panel: the lessons by chapter and how far the visitor has come, then all other stories.
+// A story is a scripted run with narration, and a lesson is a story of the course. A challenge is a lesson with a goal, scored by the
+// number of the visitor's actions (“acts”). Free play is any run outside a story.
 
 import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
@@ -29,7 +31,7 @@ const folderOf = ({ name }: Pick<Listed, "name">) => name.slice(0, name.indexOf(
 const heading = (folder: string) => HEADINGS.get(folder) ?? inWords(folder);
 
 /** Normalizes a text for the search: lower case, with one space for each run of hyphens and spaces. */
-const plain = (text: string) => text.toLowerCase().replaceAll(/[-‑–\s]+/g, " ");
+const normalizeForSearch = (text: string) => text.toLowerCase().replaceAll(/[-‑–\s]+/g, " ");
 
 const FIRST_TUTORIAL = { file: "raft", title: "Raft in thirty minutes" };
 const TUTORIALS = [
@@ -183,7 +185,7 @@ export class Stories extends Panel {
   @state() private listing: Listing | null = null;
   @state() private problem: string | null = null;
   @state() private opening: string | null = null;
-  @state() private sought = "";
+  @state() private searchText = "";
 
   override connectedCallback() {
     super.connectedCallback();
@@ -207,19 +209,19 @@ export class Stories extends Panel {
         <p><button title="Fetch the stories again" @click=${() => void this.#load()}>Try again</button></p></div></section>`;
     if (!this.listing) return html`<section><p class="soft" role="status">Fetching the course…</p></section>`;
     const all = lessons(this.listing);
-    return html`${this.#chapters(all, this.listing)} ${this.#feats()} ${this.#quiz()}
-      <sb-own-story .connection=${this.connection} .view=${this.view}></sb-own-story> ${this.#others(this.listing, all)}`;
+    return html`${this.#chapters(all, this.listing)} ${this.#drawAchievements()} ${this.#quiz()}
+      <sb-own-story .connection=${this.connection} .view=${this.view}></sb-own-story> ${this.#drawOtherStories(this.listing, all)}`;
   }
 
   /** Draws the course: a button for the next lesson, then each chapter with its lessons and the visitor's progress. */
-  #chapters(all: readonly Lesson[], { course: chapters, stories }: Listing) {
+  #chapters(allLessons: readonly Lesson[], { course: chapters, stories }: Listing) {
     const { done, last } = progress();
-    const open = this.connection.story?.context.lesson ?? null;
-    const next = firstUnfinished(all, progress());
+    const openLesson = this.connection.story?.context.lesson ?? null;
+    const next = firstUnfinished(allLessons, progress());
     const begun = done.size > 0 || last !== null;
     return html`<section aria-label="Course">
       ${
-        open && !done.has(open.story.name)
+        openLesson && !done.has(openLesson.story.name)
           ? nothing
           : next
             ? html`<p><button
@@ -230,14 +232,16 @@ export class Stories extends Panel {
             : html`<p class="soft" role="status">You have done the whole course. Each lesson can be opened again.</p>`
       }
       <p class="read">Or read <a href="learn/${FIRST_TUTORIAL.file}.html">${FIRST_TUTORIAL.title}</a>, with clusters that follow the text.</p>
-      ${this.#answers(stories)}
+      ${this.#drawFaq(stories)}
       ${chapters.map((chapter) => {
-        const mine = all.filter((lesson) => lesson.chapter === chapter);
-        const finished = mine.filter(({ story }) => done.has(story.name)).length;
-        return html`<details ?open=${chapter === (open ?? next)?.chapter}>
-          <summary>${chapter.title}<span>${finished === mine.length ? "✓ done" : `${finished} of ${mine.length}`}</span></summary>
+        const chapterLessons = allLessons.filter((lesson) => lesson.chapter === chapter);
+        const finished = chapterLessons.filter(({ story }) => done.has(story.name)).length;
+        return html`<details ?open=${chapter === (openLesson ?? next)?.chapter}>
+          <summary>${chapter.title}<span>${finished === chapterLessons.length ? "✓ done" : `${finished} of ${chapterLessons.length}`}</span></summary>
           <p>${chapter.about}</p>
-          <ol class="list" aria-label="Lessons of ${chapter.title}">${mine.map(({ story }) => this.#lesson(story, story === open?.story))}</ol></details>`;
+          <ol class="list" aria-label="Lessons of ${chapter.title}">${chapterLessons.map(({ story }) =>
+            this.#lesson(story, story === openLesson?.story),
+          )}</ol></details>`;
       })}
       <p class="read more">More to read: ${TUTORIALS.map(({ file, title }) => html`<a href="learn/${file}.html">${title}</a> `)}</p></section>`;
   }
@@ -261,7 +265,7 @@ export class Stories extends Panel {
   }
 
   /** Draws the frequently asked questions, each with its answer and a link to a story. */
-  #answers(stories: readonly Listed[]) {
+  #drawFaq(stories: readonly Listed[]) {
     return html`<details><summary>Questions<span>${ANSWERS.length} short answers</span></summary>
       <dl class="answers" aria-label="Questions and answers">${ANSWERS.map(({ question, answer, story: name }) => {
         const story = stories.find((one) => one.name === name);
@@ -274,7 +278,7 @@ export class Stories extends Panel {
   }
 
   /** Draws the achievements (“feats”), such as a split vote, that the visitor has not reached yet, each with a hint. */
-  #feats() {
+  #drawAchievements() {
     const { feats } = this.view;
     const missing = feats.filter(({ name }) => !managed().has(name));
     return html`<section aria-label="Free play"><details>
@@ -299,19 +303,19 @@ export class Stories extends Panel {
   }
 
   /** Draws the search field and the stories that are in no chapter, by folder. A search includes the lessons too. */
-  #others({ stories }: Listing, all: readonly Lesson[]) {
+  #drawOtherStories({ stories }: Listing, all: readonly Lesson[]) {
     const inChapters = new Set(all.map(({ story }) => story));
     const others = stories.filter((story) => !inChapters.has(story));
-    const sought = plain(this.sought.trim());
-    const found = (sought === "" ? others : stories).filter(({ name, title, paper, claim, text }) =>
-      plain(`${heading(folderOf({ name }))} ${title} ${paper} ${claim} ${text}`).includes(sought),
+    const searchText = normalizeForSearch(this.searchText.trim());
+    const found = (searchText === "" ? others : stories).filter(({ name, title, paper, claim, text }) =>
+      normalizeForSearch(`${heading(folderOf({ name }))} ${title} ${paper} ${claim} ${text}`).includes(searchText),
     );
     const folders = new Set([...HEADINGS.keys(), ...found.map(folderOf)]);
     return html`<section><h2>More stories</h2>
-        <input type="search" aria-label="Search the stories" placeholder="Search ${stories.length} stories" .value=${this.sought} @input=${(
+        <input type="search" aria-label="Search the stories" placeholder="Search ${stories.length} stories" .value=${this.searchText} @input=${(
           event: Event,
         ) => {
-          this.sought = textOf(event);
+          this.searchText = textOf(event);
         }} />
         ${
           found.length === 0
@@ -319,16 +323,16 @@ export class Stories extends Panel {
             : nothing
         }</section>
       ${Array.from(folders, (folder) => {
-        const mine = found.filter((story) => folderOf(story) === folder);
-        return mine.length === 0
+        const inFolder = found.filter((story) => folderOf(story) === folder);
+        return inFolder.length === 0
           ? nothing
           : html`<section><h2>${heading(folder)}</h2>
-              <ul class="list" aria-label="Stories of ${heading(folder)}">${mine.map((story) => this.#other(story))}</ul></section>`;
+              <ul class="list" aria-label="Stories of ${heading(folder)}">${inFolder.map((story) => this.#drawStoryButton(story))}</ul></section>`;
       })}`;
   }
 
   /** Draws the button that opens a story in the list “More stories”. */
-  #other(story: Listed) {
+  #drawStoryButton(story: Listed) {
     const isOpen = this.connection.story?.context.listed === story;
     return html`<li><button
       title="Open this story as a run"

@@ -1,4 +1,5 @@
-// The way of an operation through the cluster, part by part. Each station is a button that goes to its step and highlights its node.
+// The path (“way”) of a client's operation through the cluster, in phases (“parts”) from its call to its return. A stop is a step of a
+// phase at one node. It is drawn as a button that goes to that step and highlights that node.
 
 import { css, html, nothing, type TemplateResult } from "lit";
 import type { Way } from "splitbrain";
@@ -27,23 +28,27 @@ export const wayStyle = css`
 /** Draws an operation's path through the cluster. Pointing at a stop highlights only that node and its log entry. */
 export function drawWay(way: Way, connection: Connection, view: View): TemplateResult {
   const name = (node: number) => nameIn(view.frame, node);
-  const all = highlightOf(way);
+  const wayHighlight = highlightOf(way);
   return html`<dl class="way small" aria-label="The way of ${way.text}">${partsOf(way, name).map(
     (part) =>
       html`<dt>${part.name}</dt><dd>${
         part.stops.length === 0
           ? html`<span class="soft">${part.empty || "–"}</span>`
           : part.stops.map((stop) => {
-              const mine = { nodes: [stop.node], entries: all.entries.filter((one) => one.node === stop.node) };
-              const later = stop.at - way.called.at;
+              const stopHighlight = {
+                nodes: [stop.node],
+                entries: wayHighlight.entries.filter((one) => one.node === stop.node),
+              };
+              const sinceCall = stop.at - way.called.at;
               /** Highlights only this stop's node and its log entries. */
-              const light = (event: Event) => send(event.currentTarget, "sb-highlight", mine);
+              const highlightStop = (event: Event) => send(event.currentTarget, "sb-highlight", stopHighlight);
               /** Goes back to highlighting the whole path. */
-              const dim = (event: Event) => send(event.currentTarget, "sb-highlight", all);
+              const highlightWay = (event: Event) => send(event.currentTarget, "sb-highlight", wayHighlight);
               return html`<button class=${stop.step === view.frame.moment.step ? "now" : ""} title="${stop.said}, at ${seconds(stop.at)}: go there"
-              @click=${() => connection.goTo(stop.at, stop.step)} @pointerenter=${light} @pointerleave=${dim} @focus=${light} @blur=${dim}>${name(stop.node)}${
-                stop.note === "" ? nothing : html`<span class="mono">${stop.note}</span>`
-              }<span class="soft">${part.name === "called" ? seconds(stop.at) : later === 0 ? "at once" : `+${span(later)}`}</span></button>`;
+              @click=${() => connection.goTo(stop.at, stop.step)} @pointerenter=${highlightStop} @pointerleave=${highlightWay}
+                @focus=${highlightStop} @blur=${highlightWay}>${name(stop.node)}${
+                  stop.note === "" ? nothing : html`<span class="mono">${stop.note}</span>`
+                }<span class="soft">${part.name === "called" ? seconds(stop.at) : sinceCall === 0 ? "at once" : `+${span(sinceCall)}`}</span></button>`;
             })
       }${
         part.name === "returned" && way.returned

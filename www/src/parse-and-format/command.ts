@@ -19,7 +19,7 @@ const verbsOf = (service: Service): readonly Verb[] => Object.keys(EXAMPLES[serv
 export const examplesOf = (service: Service): readonly string[] => Object.values(EXAMPLES[service]);
 
 /** Whether an operation needs nothing but a key. */
-const isBare = (verb: Verb): verb is "get" | "delete" | "lock" | "unlock" =>
+const takesOnlyKey = (verb: Verb): verb is "get" | "delete" | "lock" | "unlock" =>
   verb === "get" || verb === "delete" || verb === "lock" || verb === "unlock";
 
 export type Operation =
@@ -35,7 +35,7 @@ const NOTHING = "nothing";
 /** An empty value, as the engine writes it too. */
 const EMPTY = '""';
 /** Converts a typed value to the real one: `""` stands for the empty string. */
-const plain = (value: string) => (value === EMPTY ? "" : value);
+const unquoteEmpty = (value: string) => (value === EMPTY ? "" : value);
 
 /** A value and the version that it replaces. */
 const AT_VERSION = /^(.*)\sat\s+(\d{1,15})$/s;
@@ -69,41 +69,56 @@ export function parseOperation(
   const examples = EXAMPLES[service];
   if (typed === undefined) return { error: `Type an operation, such as ${examples.put} or get x.` };
   const verb = verbsOf(service).find((one) => one === typed);
-  if (verb === undefined) {
-    const other = verbsOf(service === "versions" ? "sessions" : "versions");
-    if (other.some((one) => one === typed)) {
-      const needed = service === "versions" ? "a service with sessions" : "keys with versions";
-      return { error: `“${typed}” needs ${needed}: choose that in “New run”.` };
-    }
-    const all = Object.values(examples);
-    return { error: `“${typed}” is not an operation here. Try ${all.slice(0, -1).join(", ")} or ${all.at(-1)}.` };
-  }
+  if (verb === undefined) return { error: unknownVerbError(typed, service) };
   if (key === undefined) return { error: `Name a key: ${examples[verb]}.` };
-  if (isBare(verb)) {
+  if (takesOnlyKey(verb)) {
     if (rest !== undefined && rest.trim() !== "") return { error: `${verb} takes a key only: ${verb} ${key}.` };
     return { do: verb, key };
   }
-  if (verb === "cas") {
-    const pair = /^\s*(\S+)\s(.*)$/s.exec(rest ?? "");
-    if (!pair)
-      return {
-        error: `Say what to expect and what to put: cas ${key} 1 2, or cas ${key} nothing 2 if it must not be there.`,
-      };
-    const [, expected = "", value = ""] = pair;
-    return { do: "cas", key, expected: expected === NOTHING ? null : plain(expected), value: plain(value) };
-  }
+  if (verb === "cas") return parseCas(key, rest);
   if (rest === undefined)
     return { error: `Say what to ${verb}: ${verb} ${key} 1${service === "versions" ? " at 0" : ""}.` };
-  if (service === "sessions") return { do: verb, key, value: plain(rest) };
+  if (service === "sessions") return { do: verb, key, value: unquoteEmpty(rest) };
+  return parseVersionedPut(key, rest, versions);
+}
+
+/** Returns the error for a line whose first word, `typed`, is no operation of `service`. */
+function unknownVerbError(typed: string, service: Service): string {
+  const other = verbsOf(service === "versions" ? "sessions" : "versions");
+  if (other.some((one) => one === typed)) {
+    const needed = service === "versions" ? "a service with sessions" : "keys with versions";
+    return `“${typed}” needs ${needed}: choose that in “New run”.`;
+  }
+  const all = examplesOf(service);
+  return `“${typed}” is not an operation here. Try ${all.slice(0, -1).join(", ")} or ${all.at(-1)}.`;
+}
+
+/** Parses `rest`, the text after `cas key`: the expected value, and then the new one. */
+function parseCas(key: string, rest: string | undefined): Operation | { error: string } {
+  const pair = /^\s*(\S+)\s(.*)$/s.exec(rest ?? "");
+  if (!pair)
+    return {
+      error: `Say what to expect and what to put: cas ${key} 1 2, or cas ${key} nothing 2 if it must not be there.`,
+    };
+  const [, expected = "", value = ""] = pair;
+  return { do: "cas", key, expected: expected === NOTHING ? null : unquoteEmpty(expected), value: unquoteEmpty(value) };
+}
+
+/** Parses `rest`, the text after `put key`, as `value at version`. If the version is missing, the error suggests the one in `versions`. */
+function parseVersionedPut(
+  key: string,
+  rest: string,
+  versions: ReadonlyMap<string, number>,
+): Operation | { error: string } {
   const [, value, version] = AT_VERSION.exec(rest) ?? [];
   if (value === undefined) {
-    const meant = rest.replace(/(?:^|\s)at(?:\s+\d*)?$/, "") || EMPTY;
+    const typedValue = rest.replace(/(?:^|\s)at(?:\s+\d*)?$/, "") || EMPTY;
     const known = versions.get(key) ?? 0;
     return {
-      error: `Say which version to replace: put ${key} ${meant} at ${known}${known === 0 ? ", if the key is not there yet" : ""}.`,
+      error: `Say which version to replace: put ${key} ${typedValue} at ${known}${known === 0 ? ", if the key is not there yet" : ""}.`,
     };
   }
-  return { do: "put-at", key, value: plain(value), version: Number(version) };
+  return { do: "put-at", key, value: unquoteEmpty(value), version: Number(version) };
 }
 
 /** Returns the completions of a line's last word: operation names for the first word, known keys for the second, and otherwise none. */

@@ -2,8 +2,8 @@
 
 /** Decodes UTF-8, or UTF-16 with a byte order mark. If the bytes are neither, it throws an error with the message `refusal`. */
 export function decodeUnicode(bytes: Uint8Array, refusal: string): string {
-  const mark = bytes.subarray(0, 2).join();
-  const encoding = mark === "255,254" ? "utf-16le" : mark === "254,255" ? "utf-16be" : "utf-8";
+  const byteOrderMark = bytes.subarray(0, 2).join();
+  const encoding = byteOrderMark === "255,254" ? "utf-16le" : byteOrderMark === "254,255" ? "utf-16be" : "utf-8";
   try {
     return new TextDecoder(encoding, { fatal: true }).decode(bytes);
   } catch {

@@ -20,9 +20,9 @@ const CLUSTER = { width: 400, height: 264 };
 const JOB = { width: 640, height: 264 };
 const MARGIN = 16;
 /** The largest radius of a server. */
-const LARGEST = 40;
+const MAX_SERVER_RADIUS = 40;
 /** The room for the fields beside a node of a kind that the page has no drawing for. */
-const FIELDS = 185;
+const FIELDS_WIDTH = 185;
 const CLIENT = { width: 136, height: 52, gap: 12 };
 /** The width of a client beside the logs, where `put x 1` has room, and the width of such a picture. */
 const SMALL_CLIENT = 104;
@@ -48,33 +48,37 @@ function jobLayout({ width, height }: Size, shape: Shape): Layout {
   return jobAlone({ width, height, narrow: false }, place, partyOf(shape));
 }
 
-/** Places the servers on an ellipse, and the clients in a column to its right. */
+/**
+ * Places the servers and any nodes of a user's protocol (`others`) on an ellipse, and the clients in a column to its right. In the result,
+ * `at` is the point where a node's messages start and end, `inset` their distance from it, and `nodeR` and `timerR` are radii.
+ */
 function clusterLayout({ width, height }: Size, shape: Shape): Layout {
   const { servers, clients } = shape;
   const count = servers + (shape.others ?? 0);
-  const card = width < BESIDE_LOGS ? SMALL_CLIENT : CLIENT.width;
-  const free = width - (clients > 0 ? card + MARGIN : 0);
+  const clientWidth = width < BESIDE_LOGS ? SMALL_CLIENT : CLIENT.width;
+  const ringWidth = width - (clients > 0 ? clientWidth + MARGIN : 0);
   const { centre, r, wide, nodeR, timerR, places } = ellipse(
     count,
-    LARGEST,
-    { width: free, height },
-    shape.others ? FIELDS : MARGIN,
+    MAX_SERVER_RADIUS,
+    { width: ringWidth, height },
+    shape.others ? FIELDS_WIDTH : MARGIN,
   );
 
   const { at, inset, cards, put } = emptyPlaces();
+  // Node ids are given in this order: servers, clients, coordinators, the file store, workers, others.
   const firstOther = servers + clients + (shape.workers > 0 ? (shape.coordinators ?? 1) + 1 + shape.workers : 0);
   places.forEach((place, i) => {
     const id = i < servers ? i : firstOther + i - servers;
     at.set(id, place);
     inset.set(id, timerR);
   });
-  const pitch = Math.min(CLIENT.height + CLIENT.gap, (height - 2 * MARGIN) / Math.max(1, clients));
+  const clientSpacing = Math.min(CLIENT.height + CLIENT.gap, (height - 2 * MARGIN) / Math.max(1, clients));
   for (let i = 0; i < clients; i++) {
     const box = {
-      x: width - card - MARGIN,
-      y: height / 2 + (i - clients / 2) * pitch + CLIENT.gap / 2,
-      width: card,
-      height: Math.min(CLIENT.height, pitch - 2),
+      x: width - clientWidth - MARGIN,
+      y: height / 2 + (i - clients / 2) * clientSpacing + CLIENT.gap / 2,
+      width: clientWidth,
+      height: Math.min(CLIENT.height, clientSpacing - 2),
     };
     put(servers + i, box, { x: box.x, y: box.y + box.height / 2 });
   }

@@ -1,4 +1,5 @@
 // The nodes as a presentation draws them: little text, none of it smaller than 10 pixels of the drawing.
+// `context` has the frame to draw and the nodes' positions. `n` rounds a number for an SVG attribute.
 
 import { nothing, type SVGTemplateResult, svg } from "lit";
 import type { Node } from "splitbrain";
@@ -11,50 +12,57 @@ import type { Box } from "../stage-geometry/layout.js";
 import { hue } from "../style/palette.js";
 import { inWords, onItsWay } from "../view-model/commitment.js";
 
+/** The side of a log entry's square, in pixels. */
 const TILE = 15;
 
 /** Draws a server with its name, its role, its term and, if `withLog` is true, the end of its log. */
 export function drawLargeServer(context: Context, node: Node, withLog = true): SVGTemplateResult {
   if (context.layout.narrow) return drawServer(context, node);
   const server = stateOf(node);
-  const at = context.layout.at.get(node.id) as Point;
-  const r = context.layout.nodeR;
+  const centre = context.layout.at.get(node.id) as Point;
+  const radius = context.layout.nodeR;
   const isUp = node.status === "up";
-  const leads = isUp && server.role === "leader";
-  const stands = isUp && server.role === "candidate";
-  const way = onItsWay(node, context.logs, context.frame.members);
+  const isLeader = isUp && server.role === "leader";
+  const isCandidate = isUp && server.role === "candidate";
+  /** How far a leader's first uncommitted entry is replicated; null if there is none. */
+  const replication = onItsWay(node, context.logs, context.frame.members);
   const state =
     node.status === "down"
       ? "crashed"
       : !isUp
         ? "paused"
-        : way
-          ? inWords(way)
-          : `${leads ? "leads, " : ""}term ${server.term}`;
+        : replication
+          ? inWords(replication)
+          : `${isLeader ? "leads, " : ""}term ${server.term}`;
   // Without the log there is room for a second line.
   const [first, second] = withLog ? [state] : state.split(/, (?:of an )?/);
   /** Draws a line of the server's status, `down` pixels below the first line; nothing without a text. */
   const line = (text: string | undefined, down: number) =>
-    text ? svg`<text class="role" x=${n(at.x)} y=${n(at.y + r * 0.18 + down)} font-size="10">${text}</text>` : nothing;
+    text
+      ? svg`<text class="role" x=${n(centre.x)} y=${n(centre.y + radius * 0.18 + down)} font-size="10">${text}</text>`
+      : nothing;
   const face = svg`
-        ${stands && r > 30 ? svg`<text class="role" x=${n(at.x)} y=${n(at.y - r * 0.52)} font-size="10">candidate</text>` : nothing}
-        ${r < 26 ? nothing : [line(first, 0), line(second, 12), withLog ? tail(context, node, at) : nothing]}
+        ${isCandidate && radius > 30 ? svg`<text class="role" x=${n(centre.x)} y=${n(centre.y - radius * 0.52)} font-size="10">candidate</text>` : nothing}
+        ${radius < 26 ? nothing : [line(first, 0), line(second, 12), withLog ? drawLogTail(context, node, centre) : nothing]}
         ${
-          r < 12
+          radius < 12
             ? nothing
-            : svg`<text class="name" x=${n(at.x)} y=${n(r < 26 ? at.y + 4 : at.y - r * 0.12)} font-size=${n(Math.max(12, r * 0.48))}>${node.name}</text>`
+            : svg`<text class="name" x=${n(centre.x)} y=${n(radius < 26 ? centre.y + 4 : centre.y - radius * 0.12)}
+              font-size=${n(Math.max(12, radius * 0.48))}>${node.name}</text>`
         }`;
-  return serverButton(context, node, "member", way, face, 3);
+  const haloGap = 3;
+  return serverButton(context, node, "member", replication, face, haloGap);
 }
 
 /**
- * Draws the last three entries of a server's log in the server at `at`. An entry that the server does not know to be committed is dashed.
+ * Draws the last three entries of a server's log in the server at `centre`.
+ * An entry that the server does not know to be committed is dashed.
  */
-function tail(context: Context, node: Node, at: Point) {
+function drawLogTail(context: Context, node: Node, centre: Point) {
   const row = context.logs.find((one) => one.server === node.id);
   const entries = row?.entries.slice(-3) ?? [];
-  const x = at.x - (entries.length * (TILE + 2)) / 2 + 1;
-  const y = at.y + context.layout.nodeR * 0.34;
+  const x = centre.x - (entries.length * (TILE + 2)) / 2 + 1;
+  const y = centre.y + context.layout.nodeR * 0.34;
   return entries.map(
     ({ index, term }, i) => svg`<g class=${`entry h${hue(term)} ${index > (row?.commitIndex ?? 0) ? "open" : ""}`}>
       <rect x=${n(x + i * (TILE + 2))} y=${n(y)} width=${TILE} height=${TILE} rx="3.5" />

@@ -1,4 +1,6 @@
 // A run on a projector: the cluster fills the window, the story or the headline is its subtitle, and the arrow keys lead through it.
+// A story is a scripted run, told in scenes; it may ask the audience questions. The headline is a sentence on the latest event. A moment
+// is a point of the run: a time and a step. `view.opened` identifies the run.
 
 import { css, html, LitElement, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
@@ -169,24 +171,24 @@ export class Present extends LitElement {
 
   /** The link to the moment shown; empty until it is made. */
   @state() private link = "";
-  /** Whether the user has asked for the code, and there is none. */
-  @state() private wantsCode = false;
+  /** Whether the user has asked for the QR code, and there is none. */
+  @state() private wantsQrCode = false;
   /** The place of the slide that is shown among those of this moment. */
   @state() private slide = 0;
   #moment = "";
   /** The moment whose link is there or being made. */
-  #linked = "";
+  #linkedMoment = "";
   #timer: ReturnType<typeof setTimeout> | undefined;
   /** The run whose logs are shown. They stay, so that the picture does not jump whenever an entry is committed. */
-  #logsOf = 0;
+  #runWithLogs = 0;
   @query("sb-qr") private qr!: Qr | null;
 
   /** Takes the keys before the page gets them, and keeps the page's dialogs enlarged to fit the window's size. */
   override connectedCallback() {
     super.connectedCallback();
-    window.addEventListener("keydown", this.#keys, { capture: true });
-    window.addEventListener("resize", this.#enlarge);
-    this.#enlarge();
+    window.addEventListener("keydown", this.#onKeyDown, { capture: true });
+    window.addEventListener("resize", this.#scaleDialogs);
+    this.#scaleDialogs();
   }
 
   /** Makes the view follow the end of the logs, because the presentation shows the last entries. */
@@ -198,8 +200,8 @@ export class Present extends LitElement {
   /** Gives the keys back to the page, returns its dialogs to their usual size, and cancels the making of a link. */
   override disconnectedCallback() {
     super.disconnectedCallback();
-    window.removeEventListener("keydown", this.#keys, { capture: true });
-    window.removeEventListener("resize", this.#enlarge);
+    window.removeEventListener("keydown", this.#onKeyDown, { capture: true });
+    window.removeEventListener("resize", this.#scaleDialogs);
     this.#page?.style.removeProperty("--presented");
     clearTimeout(this.#timer);
   }
@@ -210,7 +212,7 @@ export class Present extends LitElement {
   /**
    * Sets the CSS variable `--presented`, which enlarges the page's dialogs so that their smallest text is as large as the presentation's.
    */
-  readonly #enlarge = () => {
+  readonly #scaleDialogs = () => {
     this.#page ??= (this.getRootNode() as ShadowRoot).host as HTMLElement;
     const smallest = Math.min(window.innerWidth / 64, window.innerHeight / 36);
     this.#page.style.setProperty("--presented", String(Math.max(1, smallest / 12)));
@@ -229,31 +231,33 @@ export class Present extends LitElement {
   #slides(story: OpenStory): Slide[] {
     const { view } = this;
     const scene = story.scenes[story.sceneAt(view)] ?? { ...story.end, paragraphs: [] };
-    const words: Slide[] = scene.paragraphs.map((text) => ({ text }));
+    const slides: Slide[] = scene.paragraphs.map((text) => ({ text }));
     const answered = story.answered(view);
     const isAnswered = answered !== null && isReached(view.frame.moment, answeredAt(answered.question));
+    // `isReached(a, b)` is true if `a` is at or after `b`. So this is an answer that was revealed during the current scene.
     if (isAnswered && isReached(answeredAt(answered.question), scene)) {
       const { question } = answered;
       const right = question.choices.find((choice) => choice.right)?.text ?? "";
       const answer = { text: `${question.text} ${right}` };
       if (isReached(askedAt(question), scene)) return [answer];
-      words.unshift(answer);
+      slides.unshift(answer);
     }
-    const open = story.asked(view) ?? (isAnswered ? null : answered?.question);
-    if (open) return [...words, { text: open.text, choices: open.choices.map(({ text }) => text) }];
-    const last = story.next(view) ? [] : [story.take, story.goal?.task];
-    return [...words, ...last.flatMap((text) => (text ? { text } : []))];
+    const openQuestion = story.asked(view) ?? (isAnswered ? null : answered?.question);
+    if (openQuestion)
+      return [...slides, { text: openQuestion.text, choices: openQuestion.choices.map(({ text }) => text) }];
+    const closingTexts = story.next(view) ? [] : [story.take, story.goal?.task];
+    return [...slides, ...closingTexts.flatMap((text) => (text ? { text } : []))];
   }
 
   /**
    * Whether the logs are shown. They appear for a story about logs or at an uncommitted or conflicting entry. Reading this records that in
-   * `#logsOf`, so that they stay for the rest of the run.
+   * `#runWithLogs`, so that they stay for the rest of the run.
    */
   get #showsLogs(): boolean {
     const { view } = this;
     if (view.logs.longest === 0 || view.frame.job) return false;
-    if (this.connection.story?.panel === "logs" || haveNews(view)) this.#logsOf = view.opened;
-    return this.#logsOf === view.opened;
+    if (this.connection.story?.panel === "logs" || haveNews(view)) this.#runWithLogs = view.opened;
+    return this.#runWithLogs === view.opened;
   }
 
   /** Draws the stage, the logs if they matter, and the subtitle with its buttons and the QR code of this moment. */
@@ -261,10 +265,13 @@ export class Present extends LitElement {
     const { frame } = this.view;
     const showsLogs = this.#showsLogs;
     const story = this.#story;
-    const now = story?.sceneAt(this.view) ?? 0;
+    const sceneIndex = story?.sceneAt(this.view) ?? 0;
     // While a story plays on, the subtitle tells what happens.
-    const said: Slide = (story && !this.connection.playing && this.#slides(story)[this.slide]) || headline(this.view);
-    const place = story ? `${story.paper} · ${now + 1} of ${story.scenes.length}` : (headline(this.view).section ?? "");
+    const subtitle: Slide =
+      (story && !this.connection.playing && this.#slides(story)[this.slide]) || headline(this.view);
+    const caption = story
+      ? `${story.paper} · ${sceneIndex + 1} of ${story.scenes.length}`
+      : (headline(this.view).section ?? "");
     return html`
       <div class="picture">
         <sb-stage
@@ -280,27 +287,27 @@ export class Present extends LitElement {
       ${
         story
           ? html`<div class="beats ${frame.protocol ? "right" : ""}"
-        aria-hidden="true">${story.scenes.map((_, i) => html`<i class=${i <= now ? "past" : ""}></i>`)}</div>`
+        aria-hidden="true">${story.scenes.map((_, i) => html`<i class=${i <= sceneIndex ? "past" : ""}></i>`)}</div>`
           : nothing
       }
       <footer>
-        <p class="said ${said.choices || said.text.length > 150 ? "long" : ""}" aria-live="polite">${said.text}</p>
-        ${said.choices ? html`<ol class="choices">${said.choices.map((choice, i) => html`<li><b>${i + 1}</b> ${choice}</li>`)}</ol>` : nothing}
+        <p class="said ${subtitle.choices || subtitle.text.length > 150 ? "long" : ""}" aria-live="polite">${subtitle.text}</p>
+        ${subtitle.choices ? html`<ol class="choices">${subtitle.choices.map((choice, i) => html`<li><b>${i + 1}</b> ${choice}</li>`)}</ol>` : nothing}
         <div class="foot">
           ${frame.rulesOff.length > 0 ? html`<b role="note">${frame.rulesOff.map(inWords).join(", ")} off: not the real protocol</b>` : nothing}
-          <span>${place || seconds(this.view.now)}</span>
+          <span>${caption || seconds(this.view.now)}</span>
           <button aria-label=${story ? "Previous beat" : "Step back"} title="← or Page Up" @click=${() => this.#go(-1)}>←</button>
           <button aria-label=${story ? "Next beat" : "Step"} title="→ or Page Down" @click=${() => this.#go(1)}>→</button>
-          <button title="The link to this moment as a QR code, as large as the window (q)" @click=${this.#showCode}>QR code</button>
+          <button title="The link to this moment as a QR code, as large as the window (q)" @click=${this.#toggleQrCode}>QR code</button>
           <button title="Leave the presentation" @click=${this.#leave}>Esc leaves</button>
-          ${this.wantsCode && this.#noCode ? html`<b role="status">${this.#noCode}</b>` : nothing}
+          ${this.wantsQrCode && this.#whyNoQrCode ? html`<b role="status">${this.#whyNoQrCode}</b>` : nothing}
         </div>
-        ${this.link && !this.#noCode ? html`<sb-qr .address=${this.link}></sb-qr>` : nothing}
+        ${this.link && !this.#whyNoQrCode ? html`<sb-qr .address=${this.link}></sb-qr>` : nothing}
       </footer>`;
   }
 
   /** The reason why there is no QR code; empty if there is one. */
-  get #noCode(): string {
+  get #whyNoQrCode(): string {
     if (!isReachable(location)) return "No QR code: this page runs on this computer only, and phones cannot reach it.";
     if (this.link.length > LONGEST_ADDRESS)
       return "No QR code: the run is too long for one. Press s, and share it as a file.";
@@ -319,8 +326,8 @@ export class Present extends LitElement {
   protected override updated() {
     const { at, step, branch } = this.view.frame.moment;
     const moment = this.connection.playing ? "" : `${this.view.opened} ${branch} ${step} ${at}`;
-    if (moment === this.#linked || !isReachable(location)) return;
-    this.#linked = moment;
+    if (moment === this.#linkedMoment || !isReachable(location)) return;
+    this.#linkedMoment = moment;
     clearTimeout(this.#timer);
     if (moment) this.#timer = setTimeout(() => void this.#makeLink(moment), REST_MS);
   }
@@ -330,13 +337,13 @@ export class Present extends LitElement {
     const script = await this.connection.script().catch(() => null);
     // A run that is too long for a link is too long for a code as well.
     const code = script === null ? "" : await encode(script).catch(() => "-".repeat(LONGEST_ADDRESS));
-    if (moment === this.#linked) this.link = code && `${location.origin}${location.pathname}${PREFIX}${code}`;
+    if (moment === this.#linkedMoment) this.link = code && `${location.origin}${location.pathname}${PREFIX}${code}`;
   }
 
   /** Enlarges or shrinks the QR code. If there is none, shows or hides the reason. */
-  readonly #showCode = () => {
+  readonly #toggleQrCode = () => {
     if (this.qr) this.qr.large = !this.qr.large;
-    else this.wantsCode = !this.wantsCode;
+    else this.wantsQrCode = !this.wantsQrCode;
   };
 
   /** Goes to the next (1) or previous (-1) slide of the story, or by one step without a story. While playing, 1 skips to the next stop. */
@@ -364,7 +371,7 @@ export class Present extends LitElement {
   };
 
   /** Handles the presentation's keys, and blocks the page's shortcuts that are not in `PAGE_KEYS`. */
-  readonly #keys = (event: KeyboardEvent) => {
+  readonly #onKeyDown = (event: KeyboardEvent) => {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     // A dialog above the presentation has its keys for itself.
     if (event.composedPath().some((one) => one instanceof HTMLDialogElement)) return;
@@ -374,7 +381,7 @@ export class Present extends LitElement {
       ArrowLeft: () => this.#go(-1),
       PageUp: () => this.#go(-1),
       Escape: this.#leave,
-      q: this.#showCode,
+      q: this.#toggleQrCode,
     }[event.key];
     if (act) consume(event, act);
     else if (event.key.length === 1 && !PAGE_KEYS.includes(event.key)) event.stopPropagation();

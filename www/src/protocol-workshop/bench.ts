@@ -47,7 +47,7 @@ export class Bench {
   readonly details: Parts = { ...ALL, panels: ["steps", "checks"] };
   readonly #page: Host;
   /** The key of the source that was shown last. */
-  #key: string | null = null;
+  #sourceKey: string | null = null;
   #shelved: readonly Shelved[] = [];
   /** The protocol that is shown beside this one. */
   #rival: Shelved | null = null;
@@ -59,7 +59,7 @@ export class Bench {
     this.workshop.redraws(page);
     const root = page.renderRoot as ShadowRoot;
     if (benchStyle.styleSheet) root.adoptedStyleSheets = [...root.adoptedStyleSheets, benchStyle.styleSheet];
-    page.addController({ hostUpdate: () => this.#follow() });
+    page.addController({ hostUpdate: () => this.#syncWithRun() });
     // Without the shelf there is nothing to compare with.
     shelf().then(
       ({ protocols }) => {
@@ -74,32 +74,32 @@ export class Bench {
     return this.#page.parts.all;
   }
 
-  /** Keeps the workshop and the address in line with the run on the stage. */
-  #follow(): void {
+  /** Updates the workshop for the run shown. If that has another source, ends any comparison and writes the source's key into the URL. */
+  #syncWithRun(): void {
     const { workshop } = this;
     workshop.follow();
     const source = workshop.connection.view?.config.protocol ? workshop.source : null;
     const key = source?.key ?? null;
-    if (key === this.#key) return;
-    this.#key = key;
+    if (key === this.#sourceKey) return;
+    this.#sourceKey = key;
     this.#rival = null;
     if (source?.challenge) import("./challenge-view.js").catch(() => workshop.connection.say(NOT_FETCHED, "error"));
     // The address of a link or a story stays, because it holds more than the name of a protocol.
-    const isOurs = location.hash === "" || location.hash.startsWith(PROTOCOL);
+    const mayReplaceAddress = location.hash === "" || location.hash.startsWith(PROTOCOL);
     const isNamed = key !== null && !key.startsWith(OWN);
-    if (this.isLaboratory && (isOurs || (source && workshop.isChosen)))
+    if (this.isLaboratory && (mayReplaceAddress || (source && workshop.isChosen)))
       this.#page.setAddress(isNamed ? PROTOCOL + key : "");
   }
 
   // ── Drawing ────────────────────────────────────────────────────────────────────────────────────────────────────
 
-  /** Draws the top bar of the laboratory. */
+  /** Draws the page's top bar for a protocol: the menu of protocols, the number of nodes, and the buttons for requests and faults. */
   header(bar: Bar) {
     const { source, nodes, connection } = this.workshop;
     const sizes = [...new Set([...SIZES, nodes])].sort((a, b) => a - b);
     return html`<header class="bench">
       <button class="home" title="Back to the Raft cluster. Your text is kept" @click=${this.leave}>${LOGO}</button>
-      <button class="chosen" aria-haspopup="dialog" title="Choose a protocol or a challenge; open or save a file (l)" @click=${this.#choose}
+      <button class="chosen" aria-haspopup="dialog" title="Choose a protocol or a challenge; open or save a file (l)" @click=${this.#openMenu}
         ><span>${source?.title ?? "Protocol"}</span><span aria-hidden="true">▾</span></button>
       <select aria-label="Number of nodes" title="How many nodes run the program"
         @change=${(event: Event) => this.workshop.set({ nodes: Number(textOf(event)) })}
@@ -113,13 +113,14 @@ export class Bench {
 
   /** Draws the button that opens the dialog of prepared edits that break the protocol. */
   changeButton() {
-    return html`<button aria-haspopup="dialog" title=${this.withKey("Edits that break this protocol", "o")} @click=${this.#change}>Change one thing…</button>`;
+    return html`<button aria-haspopup="dialog" title=${this.withKey("Edits that break this protocol", "o")}
+      @click=${this.#openChangesDialog}>Change one thing…</button>`;
   }
 
   /** Draws the button that opens the dialog in which the client sends a request to a node. */
   requestButton() {
     const title = this.withKey("Let the client ask a node for something", "q");
-    return html`<button class="request" aria-haspopup="dialog" title=${title} @click=${this.#request}>Request…</button>`;
+    return html`<button class="request" aria-haspopup="dialog" title=${title} @click=${this.#openRequestDialog}>Request…</button>`;
   }
 
   /** Draws the button that searches for a run in which a claim breaks. A challenge has none. */
@@ -135,7 +136,7 @@ export class Bench {
     >Find a run that breaks it</button>`;
   }
 
-  /** Adds its key to a tooltip. Only the laboratory has keys. */
+  /** Appends the keyboard shortcut `key` to the tooltip `title`. An embedded cluster has no shortcuts, and gets `title` unchanged. */
   withKey(title: string, key: string): string {
     return this.isLaboratory ? `${title} (${key})` : title;
   }
@@ -171,11 +172,11 @@ export class Bench {
     const broken = view?.checks.find(({ violation }) => violation?.step === view.frame.moment.step);
     if (!this.isLaboratory || connection.story || !source || !broken?.violation) return null;
     const { step } = broken.violation;
-    const made = source.changes.find(
+    const appliedChange = source.changes.find(
       (change) => change.claim === broken.name && toggled(originalOf(source), working.code, change)?.isMade,
     );
     return html`<div class="say"><h1>This breaks “${broken.name}”.</h1>
-      <p>${made?.why ?? "The card below says what the claim has seen."}
+      <p>${appliedChange?.why ?? "The card below says what the claim has seen."}
         <button class="link" title="Walk up the causes (w)" @click=${(event: Event) => send(event.target, "sb-why", step)}>Why?</button></p></div>`;
   }
 
@@ -189,7 +190,7 @@ export class Bench {
       <option value="">Same faults, beside…</option>${rivals.map(({ name, title }) => html`<option value=${name}>${title}</option>`)}</select>`;
   }
 
-  /** Draws the card below the stage, or two protocols in place of both. */
+  /** Draws the card of claims below the cluster. During a comparison it draws the two protocols instead, which hide the cluster. */
   claims(view: View | null, theme: Theme) {
     const { all, controls } = this.#page.parts;
     const { connection, source } = this.workshop;
@@ -209,11 +210,11 @@ export class Bench {
   }
 
   /** Opens the menu of protocols and challenges. */
-  readonly #choose = () => this.#element<Dialog>("sb-protocol-menu")?.show();
+  readonly #openMenu = () => this.#element<Dialog>("sb-protocol-menu")?.show();
   /** Opens the dialog for a client's request. */
-  readonly #request = () => this.#element<Dialog>("sb-protocol-request")?.show();
+  readonly #openRequestDialog = () => this.#element<Dialog>("sb-protocol-request")?.show();
   /** Opens the dialog “Change one thing”, if the open protocol has prepared edits. */
-  readonly #change = () => {
+  readonly #openChangesDialog = () => {
     if (this.workshop.source?.changes.length) this.#element<Dialog>("sb-protocol-changes")?.show();
   };
 
@@ -243,25 +244,25 @@ export class Bench {
   /** Goes back to the visitor's Raft cluster, or to a new one. */
   readonly leave = () => {
     const { connection } = this.workshop;
-    const last = connection.left.at(-1);
+    const previousRun = connection.left.at(-1);
     const opening =
-      last && !protocolIn(last.script)
+      previousRun && !protocolIn(previousRun.script)
         ? connection.takeBack()
         : connection.defaults().then((config) => connection.open(config));
     opening.catch((error: unknown) => connection.tellError(error));
   };
 
-  /** The keys that the laboratory has besides its own. dialogs/help.ts lists them. */
+  /** Handles the shortcuts that the full application gains while it runs a protocol. dialogs/help.ts lists them. */
   readonly keys = keys({
-    l: (event) => consume(event, this.#choose),
-    o: (event) => consume(event, this.#change),
-    q: (event) => consume(event, this.#request),
+    l: (event) => consume(event, this.#openMenu),
+    o: (event) => consume(event, this.#openChangesDialog),
+    q: (event) => consume(event, this.#openRequestDialog),
     b: this.test,
     r: () => this.workshop.replay(),
     z: () => this.workshop.plan(),
     k: () => this.#element<Desk>("sb-desk")?.toggleWords(),
     g: (event) => consume(event, () => this.#element<Desk>("sb-desk")?.editor?.focus()),
-    // Only Raft has members, logs, keys, a history of those, jobs and rules.
+    // These keys open Raft's members, logs, keys, history, jobs and rules. A protocol has none of them, so the keys do nothing.
     ...Object.fromEntries([..."m12347"].map((key) => [key, consume])),
   });
 }

@@ -1,4 +1,6 @@
 // The search for a run that breaks a claim of a protocol: many runs under faults from time zero, and then the first broken one made small.
+// A protocol is a program that the user wrote for the nodes, and a claim is a property that it says must hold. A worker searches in
+// slices of `SLICE_MS`, and reports its progress between them.
 
 import type { HuntFind, SmallRun } from "splitbrain/extras";
 import { Search, SLICE_MS } from "../connection/search.js";

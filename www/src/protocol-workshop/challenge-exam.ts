@@ -11,16 +11,16 @@ const BETWEEN = "\n// ---- The exam ----\n;";
 export const withExam = (code: string, exam: string): string => BEFORE + code + BETWEEN + exam;
 
 /** Returns the visitor's part of a protocol; all of it if it has no exam. */
-export const withoutExam = (protocol: string): string => parted(protocol)?.code ?? protocol;
+export const withoutExam = (protocol: string): string => splitExam(protocol)?.code ?? protocol;
 
 /** Returns `code` under the exam that another protocol has; `code` itself if that has none. */
 export function underSameExam(code: string, protocol: string): string {
-  const parts = parted(protocol);
+  const parts = splitExam(protocol);
   return parts ? withExam(code, parts.exam) : code;
 }
 
 /** Splits a protocol that `withExam` has made into the visitor's code and the exam; null for any other protocol. */
-function parted(protocol: string): { code: string; exam: string } | null {
+function splitExam(protocol: string): { code: string; exam: string } | null {
   const end = protocol.lastIndexOf(BETWEEN);
   if (!protocol.startsWith(BEFORE) || end < 0) return null;
   return { code: protocol.slice(BEFORE.length, end), exam: protocol.slice(end + BETWEEN.length) };

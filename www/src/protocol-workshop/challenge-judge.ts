@@ -6,7 +6,7 @@ import type { Future, Terms } from "splitbrain/extras";
 import type { Extras } from "../worker/contract.js";
 import { type Challenge, examined, type Figure, type Level } from "./challenges.js";
 
-/** The last claim of every exam. It breaks when all others have held, and tells what the exam has measured: see proctor.js. */
+/** The exam's last check. It fails on purpose when all others have held, with the exam's figures as JSON in its reason: see proctor.js. */
 const OVER = "the exam is over";
 
 /** A rule that a run has broken. */
@@ -63,13 +63,13 @@ export async function judgeLevel(
   code: string,
   onRun: () => void = () => {},
 ): Promise<Verdict> {
-  const run = await open(extras, level, examined(code, challenge, level, false));
+  const run = await openCluster(extras, level, examined(code, challenge, level, false));
   const figures: Partial<Record<Figure, Reached>> = {};
   let breach: Breach | null = null;
   for (let seed = 1; seed <= level.runs && !breach; seed++) {
-    const [future] = (await extras.futures(run, termsOf(level), seed, 1)) as [Future];
+    const [future] = (await extras.futures(run, runSettingsOf(level), seed, 1)) as [Future];
     breach = breachIn(future);
-    for (const [figure, value] of breach ? [] : measured(future)) {
+    for (const [figure, value] of breach ? [] : figuresOf(future)) {
       if (value > (figures[figure]?.value ?? -1)) figures[figure] = { value, seed };
     }
     onRun();
@@ -80,27 +80,30 @@ export async function judgeLevel(
 
 /** Returns one run of a level as a script. It opens at the step that broke a rule, or else at its end. */
 export async function scriptOf(extras: Extras, challenge: Challenge, level: Level, code: string, seed: number) {
-  const run = await open(extras, level, examined(code, challenge, level, true));
-  const script = await extras.future(run, termsOf(level), seed);
+  const run = await openCluster(extras, level, examined(code, challenge, level, true));
+  const script = await extras.future(run, runSettingsOf(level), seed);
   await run.free();
   return script;
 }
 
-/** Opens the cluster of a level at its beginning. */
-function open(extras: Extras, { nodes, latency, loss = 0 }: Level, code: string) {
+/** Creates a simulation of the level's cluster at time zero, whose nodes run `code`. The caller must `free` it. */
+function openCluster(extras: Extras, { nodes, latency, loss = 0 }: Level, code: string) {
   const network = latency === undefined ? {} : { latency: [latency * 1000, latency * 1000] as [number, number] };
   const protocol = { nodes, script: { code } };
   return extras.Playground.open({ servers: 0, clients: 0, workers: 0, protocol, loss, ...network });
 }
 
 /** Returns the length (in microseconds) and the kinds of fault of a level's runs, as the engine takes them. */
-const termsOf = ({ lasts, troubles = [] }: Level): Terms => ({
+const runSettingsOf = ({ lasts, troubles = [] }: Level): Terms => ({
   lasts: lasts * 1000,
   troubles: [...troubles],
   busy: false,
 });
 
-/** Returns the rule that a run has broken; null if all held. A run with no broken claim, not even `OVER`, had too many steps: a breach. */
+/**
+ * Returns the rule that a run has broken; null if all held. Every run that reaches its end breaks at least `OVER`. So a run that broke
+ * nothing was given up for having too many steps, which counts as a breach too.
+ */
 function breachIn({ seed, broken, costs }: Future): Breach | null {
   if (broken) return broken.property === OVER ? null : { seed, rule: broken.property, why: broken.why };
   const why = `The run was given up after ${costs?.steps.toLocaleString("en")} steps. Send fewer messages, or set longer timers.`;
@@ -108,12 +111,12 @@ function breachIn({ seed, broken, costs }: Future): Breach | null {
 }
 
 /** Returns the figures of a run in which all rules held: those of the engine, and those of the exam. */
-function measured({ broken, costs, waited }: Future): [Figure, number][] {
+function figuresOf({ broken, costs, waited }: Future): [Figure, number][] {
   if (!broken || !costs) return [];
-  const ours = {
+  const engineFigures = {
     messages: costs.messages / costs.requests,
     medianWait: costs.median / 1000,
     longestWait: waited / 1000,
   };
-  return Object.entries({ ...JSON.parse(broken.why), ...ours }) as [Figure, number][];
+  return Object.entries({ ...JSON.parse(broken.why), ...engineFigures }) as [Figure, number][];
 }

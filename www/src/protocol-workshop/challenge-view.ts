@@ -1,4 +1,6 @@
 // A challenge beside the editor: its task, its levels with what the judge has found, and its hints.
+// A challenge is a programming exercise. Each level runs the visitor's code on several seeds under its own faults, and may set limits
+// (goals) for measurements (figures). A breach is a run with a wrong result. `Search.work` runs a job in a web worker.
 
 import { css, html, LitElement, nothing, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
@@ -67,11 +69,11 @@ class Judge extends Search {
       const refused = await refusal(extras, challenge, code);
       if (refused) throw new Error(refused);
       const of = challenge.levels.length;
-      for (const [place, level] of challenge.levels.entries()) {
+      for (const [index, level] of challenge.levels.entries()) {
         let runs = 0;
         /** Updates the progress bar, and counts one more run of this level. */
         const report = () =>
-          this.report({ words: `Level ${place + 1} of ${of}: ${level.name}`, done: place + runs++ / level.runs, of });
+          this.report({ words: `Level ${index + 1} of ${of}: ${level.name}`, done: index + runs++ / level.runs, of });
         report();
         const verdict = await judgeLevel(extras, challenge, level, code, report);
         this.verdicts.set(level, verdict);
@@ -188,7 +190,7 @@ export class ChallengeView extends LitElement {
   override willUpdate(changed: PropertyValues) {
     if (!changed.has("challenge")) return;
     this.hints = 0;
-    if (judge.isRunning && !this.#isJudged) judge.cancel();
+    if (judge.isRunning && !this.#hasResultsForChallenge) judge.cancel();
   }
 
   /** Draws the task with its requests, the button “Judge” with each level's result, and the hints. */
@@ -209,8 +211,8 @@ export class ChallengeView extends LitElement {
             aria-keyshortcuts="Control+Enter Meta+Enter" @click=${this.judge}>Judge <kbd aria-hidden="true">Ctrl ↵</kbd></button>
           <p role="status">${this.#summary()}</p>
         </div>
-        ${this.#isJudged ? statusOf(judge, { label: "Judging" }) : nothing}
-        <ol>${levels.map((level, place) => this.#level(level, place))}</ol>
+        ${this.#hasResultsForChallenge ? statusOf(judge, { label: "Judging" }) : nothing}
+        <ol>${levels.map((level, index) => this.#level(level, index))}</ol>
       </section>
       <section aria-label="Hints">
         <ol class="hints" aria-live="polite">${hints.slice(0, this.hints).map((hint) => html`<li>${withCode(hint)}</li>`)}</ol>
@@ -227,7 +229,7 @@ export class ChallengeView extends LitElement {
   }
 
   /** Whether the judge's results are about this challenge. */
-  get #isJudged(): boolean {
+  get #hasResultsForChallenge(): boolean {
     return judge.judged?.challenge === this.challenge;
   }
 
@@ -246,32 +248,32 @@ export class ChallengeView extends LitElement {
     return judge.judged?.code === this.code ? result : `${result} The code has changed since.`;
   }
 
-  /** Draws a level with its conditions, its goals and the judge's verdict. `place` is its index, from 0. */
-  #level(level: Level, place: number) {
+  /** Draws a level with its conditions, its goals and the judge's verdict. `index` counts from 0. */
+  #level(level: Level, index: number) {
     const verdict = judge.verdicts.get(level);
     const breach = verdict?.breach;
-    const isRemembered = hasPassed(this.challenge, level) && !(verdict && passes(level, verdict));
+    const wasOnlyPassedBefore = hasPassed(this.challenge, level) && !(verdict && passes(level, verdict));
     return html`<li class="level" aria-label=${level.name}>
-      <h3>${place + 1}. ${level.name}${isRemembered ? html` <span class="soft">passed before</span>` : nothing}</h3>
+      <h3>${index + 1}. ${level.name}${wasOnlyPassedBefore ? html` <span class="soft">passed before</span>` : nothing}</h3>
       <p class="fine">${conditions(level)}</p>
       <ul>
         <li class="goal">${mark(verdict && !breach)}
           <span>${breach ? html`Broken: <strong>${breach.rule}</strong>` : "The answers are right"}</span>
           <span class="number soft">${breach ? `in run ${breach.seed} of ${level.runs}` : count(level.runs, "run")}</span>
-          ${breach ? html`<div class="more"><p>${sentence(breach.why)}</p>${this.#opener(level, breach.seed)}</div>` : nothing}
+          ${breach ? html`<div class="more"><p>${sentence(breach.why)}</p>${this.#drawOpenRunButton(level, breach.seed)}</div>` : nothing}
         </li>
         ${goalsOf(level, verdict).map(({ figure, limit, reached, isMet }) => {
           const { name, title, shown } = FIGURES[figure];
           return html`<li class="goal" title=${title}>${mark(isMet)}<span>${name} under ${shown(limit)}</span>
             <strong class="number">${reached ? shown(reached.value) : nothing}</strong>
-            ${reached && !isMet ? html`<div class="more">${this.#opener(level, reached.seed)}</div>` : nothing}</li>`;
+            ${reached && !isMet ? html`<div class="more">${this.#drawOpenRunButton(level, reached.seed)}</div>` : nothing}</li>`;
         })}
       </ul>
     </li>`;
   }
 
   /** Draws the button that opens the run with this seed. It is disabled while the levels are being judged. */
-  #opener(level: Level, seed: number) {
+  #drawOpenRunButton(level: Level, seed: number) {
     const isJudging = judge.isRunning && judge.verdicts.size < this.challenge.levels.length;
     return html`<span class="small"><button title="Open this run on the stage, with the exam's requests and faults"
       ?disabled=${isJudging} @click=${() => void this.#open(level, seed)}>Open this run</button></span>`;

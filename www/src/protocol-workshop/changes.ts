@@ -53,19 +53,19 @@ export class Changes extends Dialog {
   /** Draws one edit as a diff, with a button that makes or undoes it. The button is disabled if the visitor has rewritten that code. */
   #change(change: Change) {
     const { workshop } = this.bench;
-    const next = toggled(workshop.source ? originalOf(workshop.source) : "", workshop.text, change);
+    const edited = toggled(workshop.source ? originalOf(workshop.source) : "", workshop.text, change);
     /** Closes the dialog, makes or undoes the edit in the editor, and scrolls to its line. */
-    const make = () => {
-      if (!next) return;
+    const applyEdit = () => {
+      if (!edited) return;
       this.close();
-      workshop.set({ text: next.text });
-      this.bench.reveal(next.line);
+      workshop.set({ text: edited.text });
+      this.bench.reveal(edited.line);
     };
-    const title = next?.isMade ? "Put back what stood there" : "Edit the program, and run it again";
+    const title = edited?.isMade ? "Put back what stood there" : "Edit the program, and run it again";
     return html`<li><p>${change.why}</p>
       <pre><del>− ${change.from.trim()}</del>${change.to.trim() ? html`<ins>+ ${change.to.trim()}</ins>` : nothing}</pre>
       <div class="row">
-        <p class="fine">${next ? `Line ${next.line}. It breaks “${change.claim}”.` : "You have rewritten this place."}</p>
-        <button ?disabled=${!next} title=${title} @click=${make}>${next?.isMade ? "Undo this change" : "Make this change"}</button></div></li>`;
+        <p class="fine">${edited ? `Line ${edited.line}. It breaks “${change.claim}”.` : "You have rewritten this place."}</p>
+        <button ?disabled=${!edited} title=${title} @click=${applyEdit}>${edited?.isMade ? "Undo this change" : "Make this change"}</button></div></li>`;
   }
 }

@@ -84,16 +84,16 @@ export class Claims extends LitElement {
 
   @property({ attribute: false }) bench!: Bench;
   @property({ attribute: false }) view: View | null = null;
-  /** What has become of the last copying. */
-  @state() private said: string | TemplateResult = "";
+  /** The result of the last attempt to copy a link or a test. */
+  @state() private copyStatus: string | TemplateResult = "";
 
   /** Whether this card is already registered for the workshop's redraws. */
-  #isDrawn = false;
+  #isSubscribed = false;
 
   /** Registers this card, once, to be redrawn whenever the workshop or its search changes. */
   override connectedCallback() {
-    if (!this.#isDrawn) this.bench.workshop.redraws(this);
-    this.#isDrawn = true;
+    if (!this.#isSubscribed) this.bench.workshop.redraws(this);
+    this.#isSubscribed = true;
     super.connectedCallback();
   }
 
@@ -104,19 +104,19 @@ export class Claims extends LitElement {
     const all = this.view?.checks ?? [];
     const checks = all.filter(({ name, holds }) => name !== NO_FAILURE || !holds || all.length === 1);
     const hasFaults = this.view?.marks.some(({ kind }) => kind === "fault");
-    // A lesson has its own controls.
-    const isTold = bench.isLaboratory && bench.workshop.connection.story !== null;
+    // A lesson has its own controls, so this card's buttons are hidden during one.
+    const isInLesson = bench.isLaboratory && bench.workshop.connection.story !== null;
     const cancel = "Stop the search. If a run is found already, the smallest one so far is shown";
-    if (!outcome) this.said = "";
+    if (!outcome) this.copyStatus = "";
     return html`<div class="scroll" tabindex="0" role="group" aria-label="Claims">
         <ul>${checks.map((check) => this.#claim(check))}</ul>
-        <div role="status">${outcome ? this.#outcome(outcome, all.length === 1) : this.#afterFix()}</div>
+        <div role="status">${outcome ? this.#outcome(outcome, all.length === 1) : this.#drawSearchAgainReminder()}</div>
       </div>
       <div class="small" ?hidden=${!search.progress && !search.problem}>${statusOf(search, { label: "Search", cancel, isStopping: search.isStopping })}</div>
-      <div class="row small" ?hidden=${search.isRunning || isTold}>
+      <div class="row small" ?hidden=${search.isRunning || isInLesson}>
         ${bench.isLaboratory ? nothing : bench.findButton()}
         <button title=${bench.withKey("Play this run again, with the same faults", "r")} @click=${replay}>From the start</button>
-        ${outcome?.found ? this.#keepsakes(outcome.found) : nothing}
+        ${outcome?.found ? this.#drawFoundRunButtons(outcome.found) : nothing}
         ${
           isVisiting || hasFaults
             ? html`<button title=${bench.withKey("Play the requests that the program plans, from the start", "z")} @click=${plan}
@@ -124,7 +124,7 @@ export class Claims extends LitElement {
             : nothing
         }
         ${bench.isLaboratory ? bench.rivals() : bench.requestButton()}
-        <span class="fine" role="status">${this.said}</span>
+        <span class="fine" role="status">${this.copyStatus}</span>
       </div>`;
   }
 
@@ -137,14 +137,14 @@ export class Claims extends LitElement {
           <p class="why soft">At ${span(violation.at)}: ${violation.why.replace(/[^.!?]$/, "$&.")}
             <button class="link" title="Walk up the causes of that step" @click=${() => send(this, "sb-why", violation.step)}>Why?</button></p></div>
         <button title="Go to the step that broke it" @click=${() => connection.goTo(violation.at, violation.step)}>Go there</button></li>`;
-    const soNow = claim?.soNow ?? null;
+    const isTrueNow = claim?.soNow ?? null;
     const mark =
-      holds && soNow !== false
+      holds && isTrueNow !== false
         ? html`<i class="good" role="img" aria-label="holds">✓</i>`
         : html`<i class="soft" role="img" aria-label="open">○</i>`;
     const when = "It is judged ten seconds after the last fault and the last request";
     return html`<li>${mark}<p>${name}
-      ${soNow === null ? nothing : html`<span class="fine" title=${when}>· eventually, ${soNow ? "true now" : "not true yet"}</span>`}</p></li>`;
+      ${isTrueNow === null ? nothing : html`<span class="fine" title=${when}>· eventually, ${isTrueNow ? "true now" : "not true yet"}</span>`}</p></li>`;
   }
 
   /** Draws the result of a search: the small run that breaks a claim, or how many runs broke nothing and how much that says. */
@@ -158,12 +158,12 @@ export class Claims extends LitElement {
     if (!found)
       return html`<p class="outcome">Nothing broke in ${count(tried, "run")} with crashes, partitions and lost messages, in ${time}. ${meaning}</p>`;
     return html`<div class="outcome ${this.bench.isLaboratory ? "in-desk" : ""}">
-      <p class="soft">Found in ${time}, among ${count(tried, "run")}. Made small: ${count(found.acts, "act")}. ${this.#changeMade()}</p>
+      <p class="soft">Found in ${time}, among ${count(tried, "run")}. Made small: ${count(found.acts, "act")}. ${this.#describeEdit()}</p>
       ${drawBeats(found.beats)}</div>`;
   }
 
   /** Says what the visitor has changed in the example, if that is one short stretch. */
-  #changeMade() {
+  #describeEdit() {
     const { source, working } = this.bench.workshop;
     const change = source && difference(originalOf(source), working.code);
     if (!change || change.is.length + change.was.length > LONGEST_QUOTE) return nothing;
@@ -173,7 +173,7 @@ export class Claims extends LitElement {
   }
 
   /** If edited code still runs under the acts that a search found, draws a reminder to search again. */
-  #afterFix() {
+  #drawSearchAgainReminder() {
     const { isFound, search } = this.bench.workshop;
     return isFound && !search.isRunning
       ? html`<p class="outcome soft">Your new code runs under the acts that broke the old one. Other acts may still break it: search again.</p>`
@@ -181,27 +181,27 @@ export class Claims extends LitElement {
   }
 
   /** Draws the buttons for the run that was found: go to its breaking step, copy its link, and copy it as a test. */
-  #keepsakes({ script, test }: NonNullable<Outcome["found"]>) {
+  #drawFoundRunButtons({ script, test }: NonNullable<Outcome["found"]>) {
     const { connection } = this.bench.workshop;
-    const end = this.view?.checks.every(({ holds }) => holds) ? savedMoment(script) : null;
+    const breakingMoment = this.view?.checks.every(({ holds }) => holds) ? savedMoment(script) : null;
     /** Copies a link to the found run, or shows it if copying fails. The result or the error appears beside the buttons. */
     const copyLink = async () => {
       try {
-        this.said = await copyOrShow(
+        this.copyStatus = await copyOrShow(
           `${location.origin}${location.pathname}${PREFIX}${await encode(script)}`,
           "Link to copy",
         );
       } catch (error) {
-        this.said = errorText(error);
+        this.copyStatus = errorText(error);
       }
     };
     /** Copies the found run as a test scenario, or shows it if copying fails. */
     const copyTest = async () => {
-      this.said = await copyOrShow(test, "Test to copy");
+      this.copyStatus = await copyOrShow(test, "Test to copy");
     };
     return html`${
-      end
-        ? html`<button title="Go to the step that breaks the claim" @click=${() => connection.goTo(end.at, end.step)}>Go there</button>`
+      breakingMoment
+        ? html`<button title="Go to the step that breaks the claim" @click=${() => connection.goTo(breakingMoment.at, breakingMoment.step)}>Go there</button>`
         : nothing
     }
       ${this.bench.isLaboratory ? html`<button title="The link holds the code and the small run" @click=${copyLink}>Copy the link</button>` : nothing}

@@ -1,4 +1,6 @@
 // What the editor offers while a protocol is typed, and what it says about the word under the pointer.
+// A protocol is a JavaScript program for the simulated nodes. The vocabulary is its built-in functions and variables (“words”), such as
+// `send`. The built-in `asked` holds the client's requests.
 
 import {
   autocompletion,
@@ -42,22 +44,25 @@ function complete({ vocabulary, fields, aboutField }: Knowledge, context: Comple
   if (names.length > 0)
     return { from: context.matchBefore(/[\w-]*/)?.from ?? pos, options: names.map((label) => ({ label })) };
   if (/Comment|String/.test(syntaxTree(state).resolveInner(pos, -1).name)) return null;
-  const [, owner, begun = ""] = /(?:(\w*)(?<!\.)\.)?(\w*)$/.exec(before) ?? [];
-  const from = pos - begun.length;
+  // For `state.va`, `owner` is "state" and `prefix` is "va". Without a dot, `owner` is undefined.
+  const [, owner, prefix = ""] = /(?:(\w*)(?<!\.)\.)?(\w*)$/.exec(before) ?? [];
+  const from = pos - prefix.length;
   if (owner === undefined)
-    return begun || context.explicit ? { from, options: vocabulary.groups.flat().map(option), validFor: WORD } : null;
-  const own = fields.filter((field) => field.startsWith(`${owner}.`));
-  const options = own.map((field) => ({ label: field.slice(owner.length + 1), info: aboutField(field) }));
+    return prefix || context.explicit
+      ? { from, options: vocabulary.groups.flat().map(wordCompletion), validFor: WORD }
+      : null;
+  const ownerFields = fields.filter((field) => field.startsWith(`${owner}.`));
+  const options = ownerFields.map((field) => ({ label: field.slice(owner.length + 1), info: aboutField(field) }));
   // A line that reads `asked` most likely goes on with a field of a request.
-  const isAsked = own.length === 0 && owner !== "asked" && /\basked\b/.test(before);
-  return { from, options: isAsked ? vocabulary.asked.map(option) : options, validFor: WORD };
+  const isRequestField = ownerFields.length === 0 && owner !== "asked" && /\basked\b/.test(before);
+  return { from, options: isRequestField ? vocabulary.asked.map(wordCompletion) : options, validFor: WORD };
 }
 
 /** Turns a built-in word into an entry of the suggestion list, with its parameters and its explanation. */
-const option = ({ name, usage, about }: Word): Completion => ({
+const wordCompletion = ({ name, usage, about }: Word): Completion => ({
   label: name,
   detail: usage.slice(name.length),
-  info: () => box(html`${withCode(about)}`),
+  info: () => renderPopup(html`${withCode(about)}`),
 });
 
 /** Returns the tooltip for the field or built-in word at the character offset `at`; null for any other text. */
@@ -71,7 +76,7 @@ function explain({ vocabulary, fields, aboutField }: Knowledge, { state }: Edito
     pos: from,
     end: to,
     above: true,
-    create: () => ({ dom: box(html`<b>${usage}</b><br />${about}`) }),
+    create: () => ({ dom: renderPopup(html`<b>${usage}</b><br />${about}`) }),
   });
   const field = `${/\w+\.$/.exec(state.sliceDoc(state.doc.lineAt(from).from, from))?.[0]}${name}`;
   if (fields.includes(field)) return tooltip(field, aboutField(field));
@@ -81,7 +86,7 @@ function explain({ vocabulary, fields, aboutField }: Knowledge, { state }: Edito
 }
 
 /** Renders an explanation into a new element, because CodeMirror's pop-ups take DOM nodes and no templates. */
-function box(content: TemplateResult): HTMLElement {
+function renderPopup(content: TemplateResult): HTMLElement {
   const dom = document.createElement("div");
   dom.className = "about";
   render(content, dom);

@@ -1,4 +1,6 @@
 // The left half of the workshop: the editor, a line that says what has become of the text, and the reference of all words.
+// The user edits a protocol, a JavaScript program for the simulated nodes. Its “words” are the built-in functions. `bench.workshop` holds
+// the text, what it began as (`source`), and the search for a failing run. An act is a fault or a request in the run.
 
 import { css, html, LitElement, nothing, type PropertyValues } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
@@ -103,17 +105,17 @@ export class Desk extends LitElement {
   @state() private words: Vocabulary | null = null;
   @state() private hasFailed = false;
   /** Whether the reference is open; null until the visitor has chosen. */
-  @state() private wantsWords: boolean | null = null;
+  @state() private wantsReference: boolean | null = null;
   @query("sb-protocol-code") editor!: ProtocolCode | null;
 
   #problem: ScriptProblem | null = null;
-  #outcome: Outcome | null = null;
-  #isDrawn = false;
+  #lastOutcome: Outcome | null = null;
+  #isSubscribed = false;
 
   /** Subscribes, once, to the workshop, which holds the text, its run and the search. Then starts to fetch the editor. */
   override connectedCallback() {
-    if (!this.#isDrawn) this.bench.workshop.redraws(this);
-    this.#isDrawn = true;
+    if (!this.#isSubscribed) this.bench.workshop.redraws(this);
+    this.#isSubscribed = true;
     super.connectedCallback();
     void this.#load();
   }
@@ -131,32 +133,35 @@ export class Desk extends LitElement {
   /** When a search has just found a failing run, closes the reference to make room for it, and scrolls to the visitor's first change. */
   protected override willUpdate() {
     const { search, source, text } = this.bench.workshop;
-    const isNew = search.outcome !== this.#outcome;
-    this.#outcome = search.outcome;
+    const isNew = search.outcome !== this.#lastOutcome;
+    this.#lastOutcome = search.outcome;
     if (!isNew || !search.outcome?.found) return;
-    if (this.wantsWords) this.wantsWords = null;
+    if (this.wantsReference) this.wantsReference = null;
     const line = source?.changes.length ? difference(originalOf(source), text)?.line : undefined;
     if (line) void this.updateComplete.then(() => this.editor?.reveal(line));
   }
 
-  /** Brings the running handler into sight after a single step. */
+  /** Scrolls the editor to the handler that has just run, after the user has made a single step forward or back. */
   protected override async updated(changed: PropertyValues<this>) {
-    const [before, { view, editor }] = [changed.get("view"), this];
+    const before = changed.get("view");
+    const { view, editor } = this;
     const line = view?.frame.protocol?.line;
     if (!before || !line || !editor || this.playing || before.opened !== view.opened) return;
     await editor.updateComplete;
-    if (view.before || view.frame.moment.step === before.frame.moment.step - 1) editor.reveal(line);
+    const hasSteppedForward = Boolean(view.before);
+    const hasSteppedBack = view.frame.moment.step === before.frame.moment.step - 1;
+    if (hasSteppedForward || hasSteppedBack) editor.reveal(line);
   }
 
   /** Opens or closes the reference. */
   readonly toggleWords = () => {
-    this.wantsWords = !this.#showsWords;
+    this.wantsReference = !this.#showsReference;
   };
 
   /** Whether the reference is open. Until the visitor chooses, it is open only for the starter program, while no failing run is found. */
-  get #showsWords(): boolean {
+  get #showsReference(): boolean {
     const { source, outcome } = this.bench.workshop;
-    return this.wantsWords ?? (source === STARTER && !outcome?.found);
+    return this.wantsReference ?? (source === STARTER && !outcome?.found);
   }
 
   /** Draws the editor, the status line with its buttons, and below them the reference or the failing run that a search has found. */
@@ -170,7 +175,7 @@ export class Desk extends LitElement {
     const editor = html`<sb-protocol-code
       .label=${`Program: ${source.title}`}
       .code=${text}
-      .known=${this.#known(this.words)}
+      .known=${this.#editorKnowledge(this.words)}
       .original=${isExample ? originalOf(source) : null}
       .running=${!this.playing && workshop.isCurrent ? (this.view?.frame.protocol?.line ?? null) : null}
       .problem=${this.#currentProblem()}
@@ -193,17 +198,17 @@ export class Desk extends LitElement {
             : html`<button title=${`Put back the code that this began as. Ctrl Z brings yours back${isLaboratory ? ", and so does the menu" : ""}`}
                 @click=${() => (isLaboratory ? workshop.replace(source.code) : workshop.set({ text: source.code }))}>Restore the original</button>`
         }
-        <button aria-expanded=${this.#showsWords} title=${this.bench.withKey("Every word that a protocol can use", "k")} @click=${this.toggleWords}
-          >Reference <span aria-hidden="true">${this.#showsWords ? "▾" : "▴"}</span></button>
+        <button aria-expanded=${this.#showsReference} title=${this.bench.withKey("Every word that a protocol can use", "k")} @click=${this.toggleWords}
+          >Reference <span aria-hidden="true">${this.#showsReference ? "▾" : "▴"}</span></button>
       </div>
       ${
-        this.#showsWords
+        this.#showsReference
           ? html`<div class="reference" role="group" aria-label="Reference" tabindex="0">${drawReference(this.words)}</div>`
           : nothing
       }
       ${
         // The reference takes its place when the visitor asks for that.
-        found && !this.#showsWords
+        found && !this.#showsReference
           ? html`<div class="found" role="group" aria-label="The small run" tabindex="0"><h3>The run that breaks it</h3>${drawBeats(found.beats)}</div>`
           : nothing
       }`;
@@ -239,7 +244,7 @@ export class Desk extends LitElement {
     return html`<span class="soft">Runs again at each pause in typing, with the same faults.</span>`;
   }
 
-  /** The mistake for the editor. It is the same object while it stays the same, so that the editor does not draw it again and again. */
+  /** Returns the error to mark in the editor; null if no line has one. An unchanged error is the same object, which avoids a redraw. */
   #currentProblem(): ScriptProblem | null {
     const { mistake, text } = this.bench.workshop;
     const line = mistake?.line ?? null;
@@ -251,7 +256,7 @@ export class Desk extends LitElement {
   }
 
   /** Returns what the editor needs for suggestions and tooltips: the built-in words, and the fields of a node's state. */
-  #known(words: Vocabulary): Knowledge {
+  #editorKnowledge(words: Vocabulary): Knowledge {
     const { fields, connection } = this.bench.workshop;
     /** Says whether a field is on the disk or in memory, and its current value at up to seven nodes. */
     const aboutField = (name: string) => {

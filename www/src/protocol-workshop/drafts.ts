@@ -52,13 +52,13 @@ export function keepDraft(key: string, draft: Draft): boolean {
 
 export function forgetDraft(key: string): void {
   unsaved.delete(key);
-  quietly(() => localStorage.removeItem(PREFIX + key));
+  tryStorage(() => localStorage.removeItem(PREFIX + key));
 }
 
 /** Returns the drafts whose keys begin with `prefix`, the latest first. */
 export function draftsUnder(prefix: string): (Draft & { readonly key: string })[] {
-  const kept = (quietly(() => Object.keys(localStorage)) ?? []).filter((name) => name.startsWith(PREFIX));
-  return [...new Set([...kept.map((name) => name.slice(PREFIX.length)), ...unsaved.keys()])]
+  const storageKeys = (tryStorage(() => Object.keys(localStorage)) ?? []).filter((name) => name.startsWith(PREFIX));
+  return [...new Set([...storageKeys.map((name) => name.slice(PREFIX.length)), ...unsaved.keys()])]
     .flatMap((key) => {
       const draft = key.startsWith(prefix) ? draftOf(key) : null;
       return draft ? [{ ...draft, key }] : [];
@@ -67,12 +67,12 @@ export function draftsUnder(prefix: string): (Draft & { readonly key: string })[
 }
 
 /** The key of what this tab had in its editor last. After a reload it tells to which draft the run belongs. */
-export const lastKey = (): string | null => quietly(() => sessionStorage.getItem(LAST));
+export const lastKey = (): string | null => tryStorage(() => sessionStorage.getItem(LAST));
 /** Remembers, for this tab, the key of the text that is now in the editor. `lastKey` reads it back. */
-export const keepLastKey = (key: string): void => void quietly(() => sessionStorage.setItem(LAST, key));
+export const keepLastKey = (key: string): void => void tryStorage(() => sessionStorage.setItem(LAST, key));
 
 /** Returns the result of `use`, which accesses the browser's storage; null if it throws, as it does when storage is forbidden. */
-function quietly<T>(use: () => T): T | null {
+function tryStorage<T>(use: () => T): T | null {
   try {
     return use();
   } catch {

@@ -135,6 +135,7 @@ export class ProtocolCode extends Code {
 
   /** Returns the CodeMirror extensions that this editor adds to `Code`: marked lines, coloured built-in calls, suggestions, tooltips. */
   protected override more(): Extension {
+    // Captures the name in a call such as `send(`. Comments and strings match too, so that calls inside them are skipped.
     const words = new MatchDecorator({
       regexp: /\/\/.*|"[^"]*"|(?<![\w.])(\w+)(?=\()/g,
       decoration: ([, name]) =>

@@ -23,16 +23,17 @@ export function difference(original: string, text: string): Difference | null {
   if (original === text) return null;
   /** Splits a text into words and single other characters, so that joining them gives the text again. */
   const wordsOf = (one: string): string[] => one.match(/\w+|\W/gu) ?? [];
-  const [was, is] = [wordsOf(original), wordsOf(text)];
-  const most = Math.min(was.length, is.length);
-  let before = 0;
-  while (before < most && was[before] === is[before]) before++;
-  let after = 0;
-  while (before + after < most && was.at(-1 - after) === is.at(-1 - after)) after++;
+  const [oldWords, newWords] = [wordsOf(original), wordsOf(text)];
+  const most = Math.min(oldWords.length, newWords.length);
+  let commonPrefix = 0;
+  while (commonPrefix < most && oldWords[commonPrefix] === newWords[commonPrefix]) commonPrefix++;
+  let commonSuffix = 0;
+  while (commonPrefix + commonSuffix < most && oldWords.at(-1 - commonSuffix) === newWords.at(-1 - commonSuffix))
+    commonSuffix++;
   /** Joins the words that lie between the common beginning and the common end of the two texts. */
-  const middle = (words: string[]) => words.slice(before, words.length - after).join("");
-  const line = lineAt(text, is.slice(0, before).join("").length);
-  return { line, was: middle(was).trim(), is: middle(is).trim() };
+  const middle = (words: string[]) => words.slice(commonPrefix, words.length - commonSuffix).join("");
+  const line = lineAt(text, newWords.slice(0, commonPrefix).join("").length);
+  return { line, was: middle(oldWords).trim(), is: middle(newWords).trim() };
 }
 
 /** A change that can be made to a text or, if it `isMade`, taken back. `text` is the result of that. */
@@ -43,8 +44,8 @@ export interface Toggled {
 }
 
 /**
- * Replaces `from` by `to` in `text`, or undoes that if it is already done. `original` is the example that `text` began as. Returns null if
- * the visitor has rewritten that place.
+ * Replaces `from` by `to` in `text`, or undoes that if it is already done (the result then has `isMade`). `original` is the example that
+ * `text` began as. Returns null if the visitor has rewritten that place.
  */
 export function toggled(original: string, text: string, { from, to }: Pick<Change, "from" | "to">): Toggled | null {
   /** Returns the result of replacing `old`, which is at index `at` of the text, by `next`. */
@@ -54,14 +55,14 @@ export function toggled(original: string, text: string, { from, to }: Pick<Chang
     text: text.slice(0, at) + next + text.slice(at + old.length),
   });
   /** Returns the index of `part` in the text; -1 unless it occurs exactly once. */
-  const placeOf = (part: string) => (text.indexOf(part) === text.lastIndexOf(part) ? text.indexOf(part) : -1);
-  if (to.includes(from) && placeOf(to) >= 0) return replaced(placeOf(to), to, from, true);
-  if (placeOf(from) >= 0) return replaced(placeOf(from), from, to, false);
-  // The new text may be empty or stand in other places too, so it is looked for with what stands around it.
+  const uniqueIndexOf = (part: string) => (text.indexOf(part) === text.lastIndexOf(part) ? text.indexOf(part) : -1);
+  if (to.includes(from) && uniqueIndexOf(to) >= 0) return replaced(uniqueIndexOf(to), to, from, true);
+  if (uniqueIndexOf(from) >= 0) return replaced(uniqueIndexOf(from), from, to, false);
+  // The new text may be empty or stand in other places too, so it is searched together with 60, 20 or 5 characters of context.
   const at = original.indexOf(from);
-  for (const around of at < 0 ? [] : [60, 20, 5]) {
-    const before = original.slice(Math.max(0, at - around), at);
-    const place = placeOf(before + to + original.slice(at + from.length, at + from.length + around));
+  for (const contextLength of at < 0 ? [] : [60, 20, 5]) {
+    const before = original.slice(Math.max(0, at - contextLength), at);
+    const place = uniqueIndexOf(before + to + original.slice(at + from.length, at + from.length + contextLength));
     if (place >= 0) return replaced(place + before.length, to, from, true);
   }
   return null;

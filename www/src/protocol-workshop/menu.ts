@@ -63,14 +63,14 @@ export class ProtocolMenu extends Dialog {
   @state() private credit = "";
   @state() private problem = "";
   /** The key of the draft whose button “Delete” was pressed once. */
-  @state() private doomed: string | null = null;
+  @state() private keyToDelete: string | null = null;
 
   /** Opens the dialog without the last error or a half-confirmed deletion, and fetches its entries. */
   override show() {
     this.problem = "";
-    this.doomed = null;
+    this.keyToDelete = null;
     super.show();
-    this.#list().catch((error: unknown) => {
+    this.#fetchEntries().catch((error: unknown) => {
       this.problem = errorText(error);
     });
   }
@@ -79,7 +79,7 @@ export class ProtocolMenu extends Dialog {
   protected override enter() {}
 
   /** Fetches the entries for the shelf (the example protocols) and for the challenges, with the visitor's progress in each challenge. */
-  async #list() {
+  async #fetchEntries() {
     const { protocols } = await shelf();
     this.shelved = protocols.map(({ name, title, about }) => ({ key: name, title, about }));
     const [{ CHALLENGES, credit }, { levelsPassed }] = await Promise.all([
@@ -128,14 +128,15 @@ export class ProtocolMenu extends Dialog {
     const notes = [note, draft && draft.text !== draft.original && "edited"].filter(Boolean).join(", ");
     /** Asks for confirmation at the first click, and deletes the draft at the second. */
     const forget = () => {
-      if (this.doomed === key) forgetDraft(key);
-      this.doomed = this.doomed === key ? null : key;
+      if (this.keyToDelete === key) forgetDraft(key);
+      this.keyToDelete = this.keyToDelete === key ? null : key;
     };
     return html`<li><button class="entry" aria-current=${isOpen} @click=${() => this.#choose(key)}>
         <span><b>${title}</b> ${notes ? html`<span class="fine">· ${notes}</span>` : nothing}</span> <span class="fine">${about}</span></button>
       ${
         isOwn && !isOpen
-          ? html`<button class="danger" title="Remove “${title}” from this browser" @click=${forget}>${this.doomed === key ? "Really?" : "Delete"}</button>`
+          ? html`<button class="danger" title="Remove “${title}” from this browser"
+            @click=${forget}>${this.keyToDelete === key ? "Really?" : "Delete"}</button>`
           : nothing
       }</li>`;
   }

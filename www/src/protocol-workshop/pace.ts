@@ -4,7 +4,7 @@ import type { Frame } from "splitbrain";
 import type { SlowStretch } from "../view-model/pace.js";
 
 /** A late message is followed for this many microseconds at each end of its way. */
-const FOLLOWED = 15_000;
+const SLOW_MICROS = 15_000;
 /** Only the latest messages are looked at. A protocol can have very many on their way. */
 const MOST_FLIGHTS = 200;
 
@@ -13,19 +13,19 @@ const MOST_FLIGHTS = 200;
  * is a span of length zero, because messages may leave then.
  */
 export function busyStretches({ flights, nodes }: Pick<Frame, "flights" | "nodes">): SlowStretch[] {
-  const ways = flights.slice(-MOST_FLIGHTS).flatMap(({ sentAt, arrivesAt }) =>
+  const flightStretches = flights.slice(-MOST_FLIGHTS).flatMap(({ sentAt, arrivesAt }) =>
     arrivesAt === null
       ? []
       : [
-          { from: sentAt, to: Math.min(arrivesAt, sentAt + FOLLOWED) },
-          { from: Math.max(sentAt, arrivesAt - FOLLOWED), to: arrivesAt },
+          { from: sentAt, to: Math.min(arrivesAt, sentAt + SLOW_MICROS) },
+          { from: Math.max(sentAt, arrivesAt - SLOW_MICROS), to: arrivesAt },
         ],
   );
-  const ends = nodes
+  const eventTimes = nodes
     .filter(({ status }) => status === "up")
     .flatMap(({ timers, writes }) => [
       ...timers.map(({ firesAt }) => firesAt),
       ...writes.flatMap(({ doneAt }) => doneAt ?? []),
     ]);
-  return [...ways, ...ends.map((at) => ({ from: at, to: at }))];
+  return [...flightStretches, ...eventTimes.map((at) => ({ from: at, to: at }))];
 }

@@ -1,4 +1,5 @@
 // What the editor can begin with: a protocol of the shelf, the starter, a challenge, a file, or the code of a run that came with a link.
+// A protocol is a program for the simulated nodes. The shelf is the example protocols, and a `Change` is a prepared edit that breaks one.
 
 import { cut } from "../parse-and-format/format.js";
 import type { Challenge } from "./challenges.js";
@@ -49,7 +50,7 @@ eventually("all nodes agree", () =>
 `,
 };
 
-/** The code against which lines are marked as changed. */
+/** Returns the code against which the editor marks lines as changed: the example that the source copies, or else its own first code. */
 export const originalOf = ({ example, code }: Source): string => example ?? code;
 
 /** Turns an example protocol that comes with the page (the “shelf”) into a source, with its name as the key. */
@@ -79,15 +80,16 @@ export async function sourceNamed(key: string): Promise<Source> {
 export async function ownSource(code: string, nodes: number, title?: string): Promise<Source> {
   const firstLine = (text: string) => text.split("\n", 1)[0];
   const listed = await shelf().catch(() => null);
-  const like = listed?.protocols.find((one) => firstLine(one.code) === firstLine(code));
-  if (like?.code === code && title === undefined && !draftOf(like.name)) return ofShelf(like);
+  const similarExample = listed?.protocols.find((one) => firstLine(one.code) === firstLine(code));
+  if (similarExample?.code === code && title === undefined && !draftOf(similarExample.name))
+    return ofShelf(similarExample);
   return {
     key: OWN + Date.now().toString(36),
-    title: title ?? (like ? `${like.title}, a copy` : "A shared protocol"),
+    title: title ?? (similarExample ? `${similarExample.title}, a copy` : "A shared protocol"),
     code,
     nodes,
-    changes: like?.changes ?? [],
-    example: like?.code,
-    task: like?.task,
+    changes: similarExample?.changes ?? [],
+    example: similarExample?.code,
+    task: similarExample?.task,
   };
 }

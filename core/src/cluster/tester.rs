@@ -16,7 +16,8 @@ use alloc::vec::Vec;
 pub fn written(view: &View<Command>, index: Index) -> Option<Bytes> {
     let mut bytes = index.to_le_bytes().to_vec();
     if let Some(snapshot) = &view.snapshot {
-        bytes.extend(snapshot.data.as_slice().get(8..)?);
+        let commands = snapshot.data.as_slice().get(size_of::<Index>()..)?;
+        bytes.extend(commands);
     }
     // A guest's log may be unknown, so its delivered commands are used.
     let log = view.delivered.as_ref().unwrap_or(&view.log);

@@ -2,6 +2,9 @@
 //!
 //! A *guest* (`config.program`) is a user's own Raft, which the servers run in place of ours. A user's *protocol* replaces the whole
 //! cluster, and its *claims* are the properties that it declares. A node's *view* is its visible state; a node that is down has none.
+//!
+//! An *act* is something that a user or a script does to the cluster. *News* are the latest events for the
+//! page's headline, and *feats* are instructive events that the user has caused, such as a split vote.
 
 use super::act::Act;
 use super::attempts::Attempts;
@@ -20,7 +23,7 @@ use super::tell::{Feats, News, tell};
 use crate::base::time::Time;
 use crate::check::claims::Claims;
 use crate::check::mapreduce::{self as jobs, CoordinatorStep};
-use crate::check::raft::{Cause as Why, Disks, Turn};
+use crate::check::raft::{Cause as RaftCause, Disks, Turn};
 use crate::check::{Moment, Property, Verdicts, guest, raft, service};
 use crate::node::{Effect, FileOp, Node, NodeId};
 use crate::protocols::kv::{
@@ -63,7 +66,7 @@ pub struct Watch {
     portable: bool,
     roster: Roster,
     /// The members at the beginning.
-    first: Members,
+    first_members: Members,
 }
 
 /// A notable event. A timeline keeps its marks for the whole run.
@@ -124,8 +127,8 @@ impl Watch {
         &self.verdicts
     }
 
-    /// Returns three checkers: of Raft, of the key/value service, and of the other kinds of node. These judge a step from the changed
-    /// node's views alone.
+    /// Returns the three checkers that need only the views of the node that a step changed: those of Raft, of
+    /// the key/value service, and of the other kinds of node.
     pub fn checkers(&self) -> (&raft::Checker<kv::Command>, &service::Checker, &Judges) {
         (&self.raft, &self.service, &self.judges)
     }
@@ -191,9 +194,9 @@ impl Watch {
         if self.config.program.is_some() { self.guests.delivered() } else { self.raft.applied_log() }
     }
 
-    /// Updates the records for the page from the world's last step, and appends the step's marks to `marks`. `known` is the number of
-    /// violations before that step.
-    fn record(&mut self, world: &World<Member>, known: usize, marks: &mut Vec<Mark>) {
+    /// Updates the records for the page from the world's last step, and appends the step's marks to `marks`.
+    /// `earlier_violations` is the number of violations before that step.
+    fn record(&mut self, world: &World<Member>, earlier_violations: usize, marks: &mut Vec<Mark>) {
         let first = marks.len();
         let answered = self.operations.observe(world);
         self.attempts.observe(world);
@@ -203,12 +206,12 @@ impl Watch {
         if let Some(change) = &step.change
             && let Some((before, after)) = views::<kv::Server>(change)
         {
-            let (was, is) = (lane(before), lane(after));
-            if was != is {
-                mark(Some(change.node), MarkKind::Role(is.0, is.1));
+            let (lane, term) = lane_and_term(after);
+            if lane_and_term(before) != (lane, term) {
+                mark(Some(change.node), MarkKind::Role(lane, term));
             }
             if let (Some(before), Some(after)) = (before, after)
-                && is.0 == Lane::Leader
+                && lane == Lane::Leader
                 && after.raft.commit_index > before.raft.commit_index
             {
                 mark(Some(change.node), MarkKind::Commit(after.raft.commit_index));
@@ -216,8 +219,8 @@ impl Watch {
         }
         if let Some(change) = &step.change
             && let Some((before, after)) = views::<Coordinator>(change)
-            && stage(before) != stage(after)
-            && let Some((_, stage)) = stage(after)
+            && job_stage(before) != job_stage(after)
+            && let Some((_, stage)) = job_stage(after)
         {
             mark(Some(change.node), MarkKind::Job(stage));
         }
@@ -231,7 +234,7 @@ impl Watch {
         if is_fault(step) {
             mark(step.node(), MarkKind::Act(tell(step, self.roster).text));
         }
-        for violation in &self.verdicts.violations()[known..] {
+        for violation in &self.verdicts.violations()[earlier_violations..] {
             mark(violation.nodes.first().copied(), MarkKind::Violation(violation.name()));
         }
         self.news.observe(world, self.roster, &marks[first..], answered);
@@ -243,7 +246,7 @@ impl Watch {
     }
 
     /// Runs all checkers on the world's last step. They add the violations that they find to `verdicts`.
-    fn judge(&mut self, world: &World<Member>) {
+    fn run_checkers(&mut self, world: &World<Member>) {
         let step = world.last_step();
         let verdicts = &mut self.verdicts;
         verdicts.begin_step(Moment { step: step.number, at: step.at });
@@ -252,32 +255,10 @@ impl Watch {
             return protocol::judge(claims, world, self.config.latency.1, verdicts);
         }
         if let Some(change) = &step.change {
-            self.judges.observe(change, verdicts);
-            if let Some((before, after)) = views::<kv::Server>(change) {
-                let rafts = (before.map(|view| &view.raft), after.map(|view| &view.raft));
-                if self.config.program.is_some() {
-                    self.guests.observe(change.node, rafts.0, rafts.1, verdicts);
-                } else {
-                    self.raft.observe(change.node, rafts.0, rafts.1, verdicts);
-                }
-                if self.config.host == Host::Service {
-                    let is_guest = self.config.program.is_some();
-                    let applied = if is_guest { self.guests.delivered() } else { self.raft.applied_log() };
-                    self.service.observe_server(change.node, before, after, applied, verdicts);
-                }
-            } else if let Some((before, after)) = views::<kv::Clerk>(change) {
-                self.service.observe_clerk(change.node, before, after, verdicts);
-            } else if let Some((before, after)) = views::<Coordinator>(change) {
-                let heard = heard(step);
-                let store = self.roster.store().and_then(|store| world.view(store)?.of::<mapreduce::Store>());
-                let step = CoordinatorStep { heard, before, after, store };
-                self.jobs.observe_coordinator(change.node, step, verdicts);
-            } else if let Some((before, after)) = views::<mapreduce::Store>(change) {
-                self.jobs.observe_store(change.node, touched(step), before, after, verdicts);
-            }
+            self.check_change(world, change);
         }
         if self.config.program.is_none() {
-            self.judge_turn(world);
+            self.check_raft_input(world);
         }
         let verdicts = &mut self.verdicts;
         for effect in &step.effects {
@@ -285,7 +266,42 @@ impl Watch {
                 self.guests.halted(node, why, verdicts);
             }
         }
-        for deed in &step.deeds {
+        self.check_sent_messages(world);
+    }
+
+    /// Passes the views of the node that the last step changed to the checkers for that kind of node.
+    fn check_change(&mut self, world: &World<Member>, change: &Change<Member>) {
+        let step = world.last_step();
+        let verdicts = &mut self.verdicts;
+        self.judges.observe(change, verdicts);
+        if let Some((before, after)) = views::<kv::Server>(change) {
+            let (raft_before, raft_after) = (before.map(|view| &view.raft), after.map(|view| &view.raft));
+            if self.config.program.is_some() {
+                self.guests.observe(change.node, raft_before, raft_after, verdicts);
+            } else {
+                self.raft.observe(change.node, raft_before, raft_after, verdicts);
+            }
+            if self.config.host == Host::Service {
+                let is_guest = self.config.program.is_some();
+                let applied = if is_guest { self.guests.delivered() } else { self.raft.applied_log() };
+                self.service.observe_server(change.node, before, after, applied, verdicts);
+            }
+        } else if let Some((before, after)) = views::<kv::Clerk>(change) {
+            self.service.observe_clerk(change.node, before, after, verdicts);
+        } else if let Some((before, after)) = views::<Coordinator>(change) {
+            let heard = heard(step);
+            let store = self.roster.store().and_then(|store| world.view(store)?.of::<mapreduce::Store>());
+            let step = CoordinatorStep { heard, before, after, store };
+            self.jobs.observe_coordinator(change.node, step, verdicts);
+        } else if let Some((before, after)) = views::<mapreduce::Store>(change) {
+            self.jobs.observe_store(change.node, touched(step), before, after, verdicts);
+        }
+    }
+
+    /// Checks each message that left a node in the last step, for example that a vote was on disk first.
+    fn check_sent_messages(&mut self, world: &World<Member>) {
+        let verdicts = &mut self.verdicts;
+        for deed in &world.last_step().deeds {
             if let Deed::Departed { from, to, body: Message::Kv(kv::Message::Raft(message)), .. } = deed {
                 if let crate::protocols::raft::Message::Guest(call) = message {
                     self.guests.departed(*from, *to, call, verdicts);
@@ -301,9 +317,9 @@ impl Watch {
 
     /// Tells Raft's checker how a server handled its input in the last step: what it wrote, whether it granted a vote, and whether it reset
     /// its election timer. These can break a rule even if the server's view did not change.
-    fn judge_turn(&mut self, world: &World<Member>) {
+    fn check_raft_input(&mut self, world: &World<Member>) {
         let step = world.last_step();
-        let Some((server, cause)) = turn(step) else { return };
+        let Some((server, cause)) = node_and_raft_cause(step) else { return };
         let Some(View::Server(view)) = world.view(server) else { return };
         let (mut timer_reset, mut granted) = (false, false);
         for effect in &step.effects {
@@ -335,31 +351,34 @@ impl Watch {
             self.raft.completed(server);
         }
         let is_quiet = step.change.is_none() && step.effects.is_empty();
-        if is_quiet && !matches!(cause, Why::Heard(..)) {
-            return; // Most writes complete so.
+        if is_quiet && !matches!(cause, RaftCause::Heard(..)) {
+            // There is nothing to check. Most steps in which a write completes end here.
+            return;
         }
         let before = match &step.change {
             Some(change) => change.views().0.and_then(View::of::<kv::Server>).map(|view| &view.raft),
             None => Some(&view.raft),
         };
         let turn = Turn { server, cause, before, after: &view.raft, timer_reset, granted };
-        let disks = Disks { first: &self.first, on: &|server| durable(world, server) };
+        let disks = Disks { first: &self.first_members, on: &|server| durable(world, server) };
         self.raft.turned(&turn, &disks, &mut self.verdicts);
     }
 }
 
 /// Returns the node of a step and its input, in the terms of Raft's checker; none if the step is at no node.
-fn turn(step: &Step<Member>) -> Option<(NodeId, Why<'_, kv::Command>)> {
+fn node_and_raft_cause(step: &Step<Member>) -> Option<(NodeId, RaftCause<'_, kv::Command>)> {
     let node = step.node()?;
     let why = match &step.cause {
         Cause::Arrival { from, body: Message::Kv(kv::Message::Raft(message)), .. } => {
-            Why::Heard(*from, message)
+            RaftCause::Heard(*from, message)
         }
         Cause::Alarm { timer: Timer::Server(crate::protocols::raft::Timer::Election), .. } => {
-            Why::ElectionTimer
+            RaftCause::ElectionTimer
         }
-        Cause::Alarm { timer: Timer::Server(crate::protocols::raft::Timer::Quorum), .. } => Why::QuorumTimer,
-        _ => Why::Other,
+        Cause::Alarm { timer: Timer::Server(crate::protocols::raft::Timer::Quorum), .. } => {
+            RaftCause::QuorumTimer
+        }
+        _ => RaftCause::Other,
     };
     Some((node, why))
 }
@@ -384,7 +403,7 @@ pub(super) fn heard(step: &Step<Member>) -> Option<&mapreduce::Message> {
 
 /// Returns false if a message reports a failure that another machine may not repeat: a program reached a limit that depends on the
 /// machine, or there was no interpreter.
-fn ends_alike_everywhere(message: &mapreduce::Message) -> bool {
+fn is_reproducible(message: &mapreduce::Message) -> bool {
     match message {
         mapreduce::Message::Report { ending: mapreduce::Ending::Failed(failure), .. } => {
             failure.kind.is_portable()
@@ -408,12 +427,12 @@ pub fn touched(step: &Step<Member>) -> impl Iterator<Item = mapreduce::FileName>
 }
 
 /// Returns the id and the stage of the coordinator's job; none if the coordinator is down or has no job.
-fn stage(view: Option<&mapreduce::CoordinatorView>) -> Option<(mapreduce::JobId, mapreduce::Stage)> {
+fn job_stage(view: Option<&mapreduce::CoordinatorView>) -> Option<(mapreduce::JobId, mapreduce::Stage)> {
     view?.job.as_ref().map(|job| (job.id, job.stage))
 }
 
 /// Returns a server's role, as the timeline shows it, and its term. A server without a view is down, with term 0.
-fn lane(view: Option<&kv::ServerView>) -> (Lane, Term) {
+fn lane_and_term(view: Option<&kv::ServerView>) -> (Lane, Term) {
     let Some(view) = view else { return (Lane::Down, Term(0)) };
     let lane = match view.raft.role {
         RaftRole::Follower => Lane::Follower,
@@ -452,7 +471,7 @@ impl Subject for Watch {
             is_shown: true,
             portable: true,
             roster: config.roster(),
-            first: config.roster().first_members(),
+            first_members: config.roster().first_members(),
         };
         Ok((watch, world))
     }
@@ -464,14 +483,14 @@ impl Subject for Watch {
 
     /// Checks the step that the world has just taken. Unless only verdicts are wanted, also records it for the page and appends its marks.
     fn observe(&mut self, world: &World<Member>, marks: &mut Vec<Mark>) {
-        let known = self.verdicts.violations().len();
-        self.judge(world);
+        let earlier_violations = self.verdicts.violations().len();
+        self.run_checkers(world);
         if self.config.program.is_some() {
             self.evidence.observe(world);
         }
-        self.portable &= heard(world.last_step()).is_none_or(ends_alike_everywhere);
+        self.portable &= heard(world.last_step()).is_none_or(is_reproducible);
         if self.is_shown {
-            self.record(world, known, marks);
+            self.record(world, earlier_violations, marks);
         }
     }
 

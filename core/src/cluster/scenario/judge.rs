@@ -1,7 +1,8 @@
 //! The judge of goals: replays a user's run from its script, and says whether it has reached the scenario's goal.
 //!
 //! A *script* is a saved run: its configuration, its acts and the moment at which it was saved. A `Stage` is a running scenario: its
-//! timeline, and the names that it has given to nodes.
+//! timeline, and the names that it has given to nodes. An *act* is something that is done to the cluster,
+//! such as a crash. A *fact* is a condition such as `S1 leads`. A `Place` is a time with a step number.
 
 use super::demand::demand;
 use super::goal::Goal;
@@ -45,7 +46,7 @@ pub struct Judged {
 pub struct Judge {
     goal: Goal,
     /// The number of acts that belong to the scenario.
-    given: usize,
+    scenario_acts: usize,
     /// The replay at the moment at which the goal begins.
     start: Progress,
     /// The replay where the last call left it.
@@ -57,28 +58,28 @@ pub struct Judge {
 struct Progress {
     stage: Stage,
     /// The time since which all facts of the goal have been true.
-    since: Option<Time>,
+    true_since: Option<Time>,
+    /// The moment at which the goal was reached; none before that.
     reached: Option<Place>,
 }
 
 impl Judge {
     /// Creates the judge of a scenario's goal, by running the scenario up to that goal. Fails if it has no goal, or if a line fails.
     pub fn new(scenario: &Scenario) -> Result<Judge, Failure> {
-        // The failure for a scenario without a goal.
-        let why = || Failure { line: 1, why: "this scenario has no goal".into() };
-        let goal = scenario.goal.clone().ok_or_else(why)?;
-        Ok(Judge::at(goal, run::up_to_the_goal(scenario)?))
+        let no_goal = || Failure { line: 1, why: "this scenario has no goal".into() };
+        let goal = scenario.goal.clone().ok_or_else(no_goal)?;
+        Ok(Judge::starting_at(goal, run::up_to_the_goal(scenario)?))
     }
 
     /// Creates the judge of a goal that begins at the stage's present moment.
-    pub(super) fn at(goal: Goal, stage: Stage) -> Judge {
-        let start = Progress { stage, since: None, reached: None };
-        let given = start.stage.timeline.script().acts.len();
-        Judge { goal, given, last: start.clone(), start }
+    pub(super) fn starting_at(goal: Goal, stage: Stage) -> Judge {
+        let start = Progress { stage, true_since: None, reached: None };
+        let scenario_acts = start.stage.timeline.script().acts.len();
+        Judge { goal, scenario_acts, last: start.clone(), start }
     }
 
     /// Returns the moment at which the goal begins.
-    fn begin(&self) -> Place {
+    fn goal_start(&self) -> Place {
         let begin = self.start.stage.timeline.now();
         Place { at: begin.at, step: begin.step }
     }
@@ -86,26 +87,25 @@ impl Judge {
     /// Replays the script up to the moment at which it was saved, and returns the verdict: solved, failed or still open. Keeps the replay,
     /// so that the next call can continue from there.
     pub fn judge(&mut self, script: &Script<Watch>) -> Judged {
-        let (begin, saved) = (self.begin(), script.saved);
+        let (begin, saved) = (self.goal_start(), script.saved);
         // Builds a verdict that has no `due` time.
         let judged = |standing, at, spent, why| Judged { standing, at, spent, why, due: None };
         if (saved.step, saved.at) < (begin.step, begin.at) {
             return judged(Standing::Open, saved, Vec::new(), format!("The task begins at {}.", begin.at));
         }
-        if !self.last.stage.timeline.go_on_as(script) {
-            self.last.clone_from(&self.start);
-            if !self.last.stage.timeline.go_on_as(script) {
-                let why = "This run differs from the lesson before the task begins. Open the lesson again.";
-                return judged(Standing::Failed, begin, Vec::new(), why.into());
-            }
+        if !self.adopt(script) {
+            let why = "This run differs from the lesson before the task begins. Open the lesson again.";
+            return judged(Standing::Failed, begin, Vec::new(), why.into());
         }
-        let acts = script.acts.get(self.given..).unwrap_or_default();
+        let acts = script.acts.get(self.scenario_acts..).unwrap_or_default();
+        // `refused` is the first act that the goal does not allow. The replay stops there, or at the
+        // deadline.
         let (spent, refused) = self.goal.count(acts, saved.step);
         let deadline = begin.at + self.goal.within;
-        let ends = refused.as_ref().map(|refused| refused.at);
+        let refused_at = refused.as_ref().map(|refused| refused.at);
         let until = Place {
-            at: ends.map_or(saved.at, |end| end.at).min(deadline),
-            step: ends.map_or(saved.step, |end| end.step),
+            at: refused_at.map_or(saved.at, |end| end.at).min(deadline),
+            step: refused_at.map_or(saved.step, |end| end.step),
         };
         if let Some(reached) = self.last.replay_until(&self.goal, until) {
             let (spent, _) = self.goal.count(acts, reached.step);
@@ -114,14 +114,24 @@ impl Judge {
         if let Some(refused) = refused.filter(|refused| refused.at.at <= deadline) {
             return judged(Standing::Failed, refused.at, spent, refused.why);
         }
-        let missing = self.last.missing(&self.goal, until.at);
+        let missing = self.last.describe_missing(&self.goal, until.at);
         if saved.at >= deadline {
             let at = Place { at: deadline, step: self.last.stage.timeline.now().step };
             let why = format!("The {} are over. {missing}", self.goal.within);
             return judged(Standing::Failed, at, spent, why);
         }
-        let due = self.last.since.map(|since| since + self.goal.lasting);
+        let due = self.last.true_since.map(|since| since + self.goal.lasting);
         Judged { due, ..judged(Standing::Open, saved, spent, missing) }
+    }
+
+    /// Makes the replay follow `script`: from where the last call left it if possible, or else from the
+    /// goal's beginning. Returns false if the script differs from the scenario before the goal begins.
+    fn adopt(&mut self, script: &Script<Watch>) -> bool {
+        if self.last.stage.timeline.go_on_as(script) {
+            return true;
+        }
+        self.last.clone_from(&self.start);
+        self.last.stage.timeline.go_on_as(script)
     }
 }
 
@@ -131,15 +141,15 @@ impl Progress {
     fn replay_until(&mut self, goal: &Goal, until: Place) -> Option<Place> {
         while self.reached.is_none() {
             let before = self.stage.timeline.now();
-            let holds = goal.reach.iter().all(|wanted| self.stage.is(&wanted.fact).unwrap_or(false));
-            self.since = if holds { self.since.or(Some(before.at)) } else { None };
-            let goes_on = before.step < until.step && self.stage.timeline.step(until.at);
-            self.stage.look(|_| {});
+            let holds = goal.reach.iter().all(|wanted| self.stage.holds(&wanted.fact).unwrap_or(false));
+            self.true_since = if holds { self.true_since.or(Some(before.at)) } else { None };
+            let has_stepped = before.step < until.step && self.stage.timeline.step(until.at);
+            self.stage.visit_new_steps(|_| {});
             // The facts were checked before the step, so they held up to the time of the step.
-            let now = if goes_on { self.stage.timeline.now().at } else { until.at };
-            let reached = self.since.map(|since| since + goal.lasting).filter(|&at| at <= now);
+            let now = if has_stepped { self.stage.timeline.now().at } else { until.at };
+            let reached = self.true_since.map(|since| since + goal.lasting).filter(|&at| at <= now);
             let reached = reached.map(|at| Place { at, step: before.step });
-            if !goes_on {
+            if !has_stepped {
                 // The result is not stored, because the run may still continue differently from this step.
                 return reached;
             }
@@ -149,16 +159,16 @@ impl Progress {
     }
 
     /// Returns a sentence that says what the goal still needs at this moment.
-    fn missing(&self, goal: &Goal, now: Time) -> String {
-        if let Some(since) = self.since {
+    fn describe_missing(&self, goal: &Goal, now: Time) -> String {
+        if let Some(since) = self.true_since {
             return match now.since(since) {
                 Span::ZERO => format!("This is so now, and must stay so for {}.", goal.lasting),
                 passed => format!("This has been so for {passed} of {}.", goal.lasting),
             };
         }
-        let missing = goal.reach.iter().filter(|wanted| !self.stage.is(&wanted.fact).unwrap_or(false));
+        let missing = goal.reach.iter().filter(|wanted| !self.stage.holds(&wanted.fact).unwrap_or(false));
         // The name by which the user knows a node.
-        let name = |word: &Word| self.stage.called(word);
+        let name = |word: &Word| self.stage.display_name(word);
         let missing: Vec<_> = missing.filter_map(|wanted| demand(&wanted.fact, &name)).collect();
         match missing[..] {
             [] => "It has not happened yet.".into(),

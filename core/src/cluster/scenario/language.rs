@@ -92,15 +92,17 @@ const WITH_A_PROTOCOL: [(&str, &str); 6] = [
     ("tell client fault replication", "`replication` tells each step in which a field changes"),
 ];
 
-/// Returns the chapters of the reference, in the order in which a scenario uses them.
+/// Returns the reference manual of the scenario language: its chapters, in the order in which a scenario uses
+/// them. Most entries come from the parser's tables, in which each form of line has an example and its
+/// meaning.
 pub fn language() -> Vec<Chapter> {
     let entry = |example: &str, means: &str| Entry { example: example.to_string(), means: means.to_string() };
     let chapter = |title, written, about, entries| Chapter { title, about, written, entries };
     // Turns a table of examples and their meanings into entries.
-    let fixed =
+    let entries_of =
         |entries: &[(&str, &str)]| entries.iter().map(|(example, means)| entry(example, means)).collect();
     let facts = FIXED.iter().map(|(example, means, _)| entry(example, means));
-    let plain = faults().map(|(word, fault)| {
+    let simple_faults = faults().map(|(word, fault)| {
         let means = fault.told(&|_| "S1".into());
         Entry { example: if fault.node().is_some() { format!("{word} S1") } else { word.into() }, means }
     });
@@ -127,19 +129,19 @@ pub fn language() -> Vec<Chapter> {
             "Deeds",
             Written::Lines,
             "What is done to the cluster. Several nodes may be named where the example has only one at its end, and before a timer.",
-            plain.chain(DEEDS.iter().map(|form| entry(form.example, form.means))).collect(),
+            simple_faults.chain(DEEDS.iter().map(|form| entry(form.example, form.means))).collect(),
         ),
         chapter(
             "Questions",
             Written::Lines,
             "A question is asked before the run gives the answer, and the run decides which answer is right.",
-            fixed(&QUESTION)
+            entries_of(&QUESTION)
         ),
         chapter(
             "A goal",
             Written::Lines,
             "A scenario may end with a task. The reader goes on from there, and a judge says when the goal is reached.",
-            fixed(&GOAL)
+            entries_of(&GOAL)
         ),
         chapter(
             "A protocol",
@@ -152,7 +154,7 @@ pub fn language() -> Vec<Chapter> {
             "Lines about a protocol",
             Written::Lines,
             "All faults, questions and goals work as above. The examples are about `protocol paxos`.",
-            fixed(&WITH_A_PROTOCOL)
+            entries_of(&WITH_A_PROTOCOL)
         ),
         chapter(
             "Facts about a protocol",

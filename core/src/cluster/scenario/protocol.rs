@@ -16,7 +16,7 @@ use alloc::string::{String, ToString as _};
 use alloc::vec::Vec;
 
 /// The length at which a sentence cuts a value off, in bytes.
-const IN_A_SENTENCE: usize = 200;
+const LONGEST_VALUE_SHOWN: usize = 200;
 
 /// The number of requests that an error lists.
 const REQUESTS_LISTED: usize = 8;
@@ -65,11 +65,11 @@ impl Expected {
     /// Returns true if `value` is as expected. A value that is not a number is never at least or at most a limit.
     fn accepts(&self, value: &Data) -> bool {
         // Compares the value with `limit`; none if the value is not a number.
-        let reaches = |limit: i64| Some(doubled(value.text())?.cmp(&(2 * i128::from(limit))));
+        let compare_with = |limit: i64| Some(parse_doubled(value.text())?.cmp(&(2 * i128::from(limit))));
         match self {
-            Expected::Exactly(expected) => is_same(expected, value),
-            Expected::AtLeast(least) => reaches(*least).is_some_and(|order| order.is_ge()),
-            Expected::AtMost(most) => reaches(*most).is_some_and(|order| order.is_le()),
+            Expected::Exactly(expected) => equals_ignoring_key_order(expected, value),
+            Expected::AtLeast(least) => compare_with(*least).is_some_and(|order| order.is_ge()),
+            Expected::AtMost(most) => compare_with(*most).is_some_and(|order| order.is_le()),
         }
     }
 }
@@ -85,11 +85,11 @@ impl ProtocolFact {
         match self {
             ProtocolFact::Field { node, field, path, is } => {
                 let value = match is {
-                    Expected::Exactly(value) => in_a_sentence(value),
+                    Expected::Exactly(value) => shorten(value),
                     Expected::AtLeast(least) => format!("at least {least}"),
                     Expected::AtMost(most) => format!("at most {most}"),
                 };
-                (format!("{} of {}", dotted(field, path), name(node)), format!("be {value}"))
+                (format!("{} of {}", format_path(field, path), name(node)), format!("be {value}"))
             }
             ProtocolFact::Broken(claim) => (format!("the claim “{claim}”"), "break".into()),
             ProtocolFact::True(claim) => (format!("the claim “{claim}”"), "be true".into()),
@@ -98,7 +98,7 @@ impl ProtocolFact {
                 (request(number), "get an answer".into())
             }
             ProtocolFact::Answered { request: number, with: Some(value) } => {
-                (request(number), format!("get the answer {}", in_a_sentence(value)))
+                (request(number), format!("get the answer {}", shorten(value)))
             }
         }
     }
@@ -111,7 +111,7 @@ impl Scene<'_> {
         let (client, verdicts) = (claims.client(), self.watch.verdicts());
         Ok(match fact {
             ProtocolFact::Field { node, field, path, is } => {
-                is.accepts(&self.field(claims, node, field, path)?)
+                is.accepts(&self.field_value(claims, node, field, path)?)
             }
             ProtocolFact::Broken(claim) => verdicts.named(claim).is_some(),
             ProtocolFact::True(claim) => {
@@ -128,7 +128,9 @@ impl Scene<'_> {
             ProtocolFact::Answered { request, with } => {
                 let asked = client.asked.get(&request.unwrap_or(client.requests));
                 let answer = asked.and_then(|asked| asked.answer.as_ref());
-                answer.is_some_and(|answer| with.as_ref().is_none_or(|with| is_same(with, &answer.value)))
+                answer.is_some_and(|answer| {
+                    with.as_ref().is_none_or(|with| equals_ignoring_key_order(with, &answer.value))
+                })
             }
         })
     }
@@ -138,18 +140,23 @@ impl Scene<'_> {
     pub(super) fn describe_protocol(&self, claims: &Claims, instead_of: &Fact) -> String {
         let roster = self.watch.roster();
         let mut parts = Vec::new();
-        self.describe_parts(claims, instead_of, &mut parts);
+        self.describe_named_state(claims, instead_of, &mut parts);
         parts.dedup();
         let down = self.world.ids().filter(|&node| self.world.view(node).is_none());
         parts.extend(down.map(|node| format!("{} is down", roster.name(node))));
         // Describes one request with its answer, or says that it waits.
-        let told = |(number, Asked { request, answer, .. }): (&u16, &Asked)| {
-            let answer =
-                answer.as_ref().map(|answer| format!("has the answer {}", answer.value.short(IN_A_SENTENCE)));
-            format!("r{number} ({}) {}", request.short(IN_A_SENTENCE), answer.as_deref().unwrap_or("waits"))
+        let describe_request = |(number, Asked { request, answer, .. }): (&u16, &Asked)| {
+            let answer = answer
+                .as_ref()
+                .map(|answer| format!("has the answer {}", answer.value.short(LONGEST_VALUE_SHOWN)));
+            format!(
+                "r{number} ({}) {}",
+                request.short(LONGEST_VALUE_SHOWN),
+                answer.as_deref().unwrap_or("waits")
+            )
         };
         let mut latest: Vec<String> =
-            claims.client().asked.iter().rev().take(REQUESTS_LISTED).map(told).collect();
+            claims.client().asked.iter().rev().take(REQUESTS_LISTED).map(describe_request).collect();
         latest.reverse();
         parts.extend(if latest.is_empty() { ["the client has asked nothing".into()].into() } else { latest });
         parts.extend(self.watch.verdicts().violations().iter().map(|violation| violation.to_string()));
@@ -157,10 +164,10 @@ impl Scene<'_> {
     }
 
     /// Adds to `parts` a clause with the actual state of each field, claim or message that a fact names, for an error message.
-    fn describe_parts(&self, claims: &Claims, fact: &Fact, parts: &mut Vec<String>) {
+    fn describe_named_state(&self, claims: &Claims, fact: &Fact, parts: &mut Vec<String>) {
         match fact {
-            Fact::Not(fact) => self.describe_parts(claims, fact, parts),
-            Fact::All(facts) => facts.iter().for_each(|fact| self.describe_parts(claims, fact, parts)),
+            Fact::Not(fact) => self.describe_named_state(claims, fact, parts),
+            Fact::All(facts) => facts.iter().for_each(|fact| self.describe_named_state(claims, fact, parts)),
             Fact::Flight { .. } => {
                 parts.push(format!("in flight are: {}", in_flight(self.world, self.watch.roster())))
             }
@@ -168,9 +175,11 @@ impl Scene<'_> {
                 parts.extend(self.shown(node).ok().flatten().map(|role| format!("{} is {role}", node.0)))
             }
             Fact::Protocol(ProtocolFact::Field { node, field, path, .. }) => {
-                let value = self.field(claims, node, field, path).map(|value| value.short(IN_A_SENTENCE));
-                parts
-                    .extend(value.ok().map(|value| format!("{} {} is {value}", node.0, dotted(field, path))));
+                let value =
+                    self.field_value(claims, node, field, path).map(|value| value.short(LONGEST_VALUE_SHOWN));
+                parts.extend(
+                    value.ok().map(|value| format!("{} {} is {value}", node.0, format_path(field, path))),
+                );
             }
             Fact::Protocol(ProtocolFact::Broken(claim)) if self.watch.verdicts().named(claim).is_none() => {
                 parts.push(format!("“{claim}” holds"));
@@ -184,7 +193,13 @@ impl Scene<'_> {
 
     /// Returns the value of a field of the node named `word`, or the part of it to which the keys in `path` lead. Fails if the node or the
     /// field is unknown, or the node is the client.
-    fn field(&self, claims: &Claims, word: &Word, field: &str, path: &[String]) -> Result<Data, String> {
+    fn field_value(
+        &self,
+        claims: &Claims,
+        word: &Word,
+        field: &str,
+        path: &[String],
+    ) -> Result<Data, String> {
         let (node, program) = ((self.resolve)(word)?, claims.program());
         if self.watch.roster().kind(node) == Some(Kind::Caller) {
             return Err("the client has no fields: write `client waits` or `client has the answer 1`".into());
@@ -201,12 +216,14 @@ impl Scene<'_> {
 }
 
 /// Writes a field with a path: `proposer.promises.N2`.
-fn dotted(field: &str, path: &[String]) -> String {
+fn format_path(field: &str, path: &[String]) -> String {
     path.iter().fold(field.into(), |text, key| format!("{text}.{key}"))
 }
 
-/// Returns twice a number, which is enough to compare it with whole numbers: every fraction counts as one half. None for other values.
-fn doubled(number: &str) -> Option<i128> {
+/// Parses the text of a JavaScript number, and returns twice its value as an integer; none if the text is no
+/// number. Any fractional part counts as one half, so 2.1 and 2.9 both give 5. That is exact enough to
+/// compare the number with integers, without floating point.
+fn parse_doubled(number: &str) -> Option<i128> {
     let (sign, digits) = number.strip_prefix('-').map_or((1, number), |digits| (-1, digits));
     if !digits.starts_with(|first: char| first.is_ascii_digit()) && digits != "Infinity" {
         return None;
@@ -221,27 +238,28 @@ fn doubled(number: &str) -> Option<i128> {
 }
 
 /// Returns true if two values are equal, in whatever order their objects have got their keys.
-fn is_same(expected: &str, value: &Data) -> bool {
+fn equals_ignoring_key_order(expected: &str, value: &Data) -> bool {
     let text = &**value.text();
-    expected == text || expected.len() == text.len() && sorted(expected) == sorted(text)
+    expected == text || expected.len() == text.len() && with_sorted_keys(expected) == with_sorted_keys(text)
 }
 
 /// Returns the text of a value, cut off for use in a sentence.
-fn in_a_sentence(value: &str) -> String {
-    Data::new(value.into()).short(IN_A_SENTENCE)
+fn shorten(value: &str) -> String {
+    Data::new(value.into()).short(LONGEST_VALUE_SHOWN)
 }
 
 /// Returns the text of a value with the keys of each object in alphabetical order.
-fn sorted(value: &str) -> String {
+fn with_sorted_keys(value: &str) -> String {
     // The comma-separated items between these brackets; none if the value is not enclosed in them.
     let inside =
         |open, close| value.strip_prefix(open)?.strip_suffix(close).map(|inner| split_outside(inner, ", "));
     if let Some(items) = inside('[', ']') {
-        return format!("[{}]", items.into_iter().map(sorted).collect::<Vec<_>>().join(", "));
+        return format!("[{}]", items.into_iter().map(with_sorted_keys).collect::<Vec<_>>().join(", "));
     }
     let Some(entries) = inside('{', '}') else { return value.into() };
     // One `key: value` of an object, with the objects inside it sorted too.
-    let entry = |entry| split_outside(entry, ": ").into_iter().map(sorted).collect::<Vec<_>>().join(": ");
+    let entry =
+        |entry| split_outside(entry, ": ").into_iter().map(with_sorted_keys).collect::<Vec<_>>().join(": ");
     let mut entries: Vec<String> = entries.into_iter().map(entry).collect();
     entries.sort();
     format!("{{{}}}", entries.join(", "))

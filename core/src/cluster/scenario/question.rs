@@ -45,67 +45,70 @@ pub struct Answered {
 }
 
 /// A question that is not answered yet. The facts of its answers are evaluated after every step.
-pub(super) struct Open {
+pub(super) struct OpenQuestion {
     pub(super) question: Question,
     pub(super) asked: Option<Moment>,
     /// For each answer, the step since which it has been true; none while it is false.
-    since: Vec<Option<u64>>,
+    true_since: Vec<Option<u64>>,
 }
 
-impl Open {
+impl OpenQuestion {
     /// Starts to track a question that is not asked yet. No answer counts as true so far.
-    pub(super) fn new(question: &Question) -> Open {
-        Open {
+    pub(super) fn new(question: &Question) -> OpenQuestion {
+        OpenQuestion {
             question: question.clone(),
             asked: None,
-            since: question.choices.iter().map(|_| None).collect(),
+            true_since: question.choices.iter().map(|_| None).collect(),
         }
     }
 
     /// Marks the question as asked now, and evaluates its answers. Replaces names such as `OLD` in its texts by the nodes that they mean.
     pub(super) fn ask(&mut self, stage: &Stage) {
         self.asked = Some(stage.timeline.now());
-        self.question.text = stage.told(&self.question.text);
+        self.question.text = stage.replace_names(&self.question.text);
         for choice in &mut self.question.choices {
-            choice.text = stage.told(&choice.text);
+            choice.text = stage.replace_names(&choice.text);
         }
-        self.look(stage);
+        self.evaluate_choices(stage);
     }
 
-    /// Evaluates the answers after a step, and updates `since`. An answer that uses a name that is not bound yet counts as false.
-    pub(super) fn look(&mut self, stage: &Stage) {
+    /// Evaluates the answers after a step, and updates `true_since`. An answer that uses a name that is not
+    /// bound yet counts as false.
+    pub(super) fn evaluate_choices(&mut self, stage: &Stage) {
         let now = stage.timeline.now().step;
-        for (choice, since) in self.question.choices.iter().zip(&mut self.since) {
-            *since = stage.is(&choice.fact).unwrap_or(false).then(|| since.unwrap_or(now));
+        for (choice, true_since) in self.question.choices.iter().zip(&mut self.true_since) {
+            *true_since = stage.holds(&choice.fact).unwrap_or(false).then(|| true_since.unwrap_or(now));
         }
     }
 
-    /// Returns the question with its right answer. Fails unless exactly one answer is true.
-    pub(super) fn answer(&self, asked: Moment, stage: &Stage) -> Result<Answered, String> {
+    /// Returns the question with the answer whose fact is true now. `asked` is the moment at which the
+    /// question was asked. Fails unless exactly one answer is true.
+    pub(super) fn find_right_answer(&self, asked: Moment, stage: &Stage) -> Result<Answered, String> {
         let mut right = Vec::new();
-        for (place, choice) in self.question.choices.iter().enumerate() {
-            if stage.is(&choice.fact)? {
-                right.push(place);
+        for (index, choice) in self.question.choices.iter().enumerate() {
+            if stage.holds(&choice.fact)? {
+                right.push(index);
             }
         }
         let answered = stage.timeline.now();
         match right[..] {
             [right] => {
-                let decided = self.since[right].unwrap_or(answered.step);
+                let decided = self.true_since[right].unwrap_or(answered.step);
                 let mut question = self.question.clone();
                 for choice in &mut question.choices {
-                    choice.why = choice.why.as_ref().map(|why| stage.told(why));
+                    choice.why = choice.why.as_ref().map(|why| stage.replace_names(why));
                 }
                 Ok(Answered { question, asked, answered, right: right as u32, decided })
             }
             _ => {
-                let told: Vec<&str> =
-                    right.into_iter().map(|place| self.question.choices[place].text.as_str()).collect();
-                let told = if told.is_empty() { "none is".into() } else { told.join("; ") };
+                let true_answers: Vec<&str> =
+                    right.into_iter().map(|index| self.question.choices[index].text.as_str()).collect();
+                let true_answers =
+                    if true_answers.is_empty() { "none is".into() } else { true_answers.join("; ") };
                 let facts =
                     Fact::All(self.question.choices.iter().map(|choice| choice.fact.clone()).collect());
-                let seen = stage.scene(|scene| scene.describe_state(&facts));
-                Err(format!("exactly one answer must be true here, and true are: {told}. {seen}"))
+                let state = stage.with_scene(|scene| scene.describe_state(&facts));
+                Err(format!("exactly one answer must be true here, and true are: {true_answers}. {state}"))
             }
         }
     }

@@ -5,12 +5,12 @@ use alloc::vec::Vec;
 /// Splits a text at each `separator` that is outside of all quotes and brackets.
 pub(super) fn split_outside<'a>(text: &'a str, separator: &str) -> Vec<&'a str> {
     let (mut parts, mut start, mut nesting) = (Vec::new(), 0, Nesting::default());
-    for (place, letter) in text.char_indices() {
-        if place >= start && nesting.is_outside() && text[place..].starts_with(separator) {
-            parts.push(&text[start..place]);
-            start = place + separator.len();
+    for (offset, letter) in text.char_indices() {
+        if offset >= start && nesting.is_outside() && text[offset..].starts_with(separator) {
+            parts.push(&text[start..offset]);
+            start = offset + separator.len();
         }
-        nesting.pass(letter);
+        nesting.advance(letter);
     }
     parts.push(&text[start..]);
     parts
@@ -19,11 +19,12 @@ pub(super) fn split_outside<'a>(text: &'a str, separator: &str) -> Vec<&'a str> 
 /// Splits a text at the last `separator` after which the rest has no open quote or bracket; none if there is no such separator. The text
 /// before it is not checked, because prose may have a lone apostrophe.
 pub(super) fn split_last<'a>(text: &'a str, separator: &str) -> Option<(&'a str, &'a str)> {
-    let mut splits =
-        text.rmatch_indices(separator).map(|(place, _)| (&text[..place], &text[place + separator.len()..]));
+    let mut splits = text
+        .rmatch_indices(separator)
+        .map(|(offset, _)| (&text[..offset], &text[offset + separator.len()..]));
     splits.find(|(_, after)| {
         let mut nesting = Nesting::default();
-        after.chars().for_each(|letter| nesting.pass(letter));
+        after.chars().for_each(|letter| nesting.advance(letter));
         nesting.is_outside()
     })
 }
@@ -44,7 +45,7 @@ impl Nesting {
     }
 
     /// Updates the open quotes and brackets for the next character of the text.
-    fn pass(&mut self, letter: char) {
+    fn advance(&mut self, letter: char) {
         match (self.quote, letter) {
             _ if self.is_escaped => self.is_escaped = false,
             (Some(_), '\\') => self.is_escaped = true,

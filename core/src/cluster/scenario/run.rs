@@ -2,14 +2,17 @@
 //!
 //! A `Beat` is a parsed line. A `Deed` is a line that acts on the cluster; it becomes `Act`s when the names of its nodes are resolved. The
 //! `Stage` holds the timeline and those names. A *note* is a node's reason for refusing or ignoring an input.
+//!
+//! A *fact* is a condition such as `S1 leads`. A *goal* is a task for the user at the end of a scenario. A
+//! *claim* is a property that a user's protocol declares. A *flight* is a message on its way.
 
 use super::fact;
 use super::flights::{Flights, in_flight};
 use super::goal::Goal;
 use super::judge::{Judge, Judged, Standing};
-use super::question::{Answered, Open, Question};
+use super::question::{Answered, OpenQuestion, Question};
 use super::stage::{self, Stage};
-use super::{Beat, Change, Deed, Ends, Line, NodeDeed, Scenario, ScenarioError, Who, Word};
+use super::{Beat, Change, Deed, Ends, Fact, Line, NodeDeed, Scenario, ScenarioError, Who, Word};
 use crate::base::time::{Span, Time};
 use crate::cluster::act::Act;
 use crate::cluster::member::Note;
@@ -82,25 +85,29 @@ const OTHERS: &str = "others";
 pub(super) struct Runner {
     pub(super) stage: Stage,
     /// The inputs of the next MapReduce job.
-    texts: Vec<Input>,
+    job_inputs: Vec<Input>,
     /// The topics whose steps go into the transcript.
-    told: Vec<Topic>,
-    tells_notes: bool,
+    topics: Vec<Topic>,
+    /// True if steps with a note also go into the transcript.
+    shows_notes: bool,
     /// All notes that nodes have left so far, without duplicates.
     notes: Vec<Note>,
     rules_off: Vec<AnyRule>,
+    /// The first `until` line that version 0.1.0 passed at once by mistake.
     corrected: Option<u32>,
+    /// The transcript so far.
     text: String,
+    /// Each paragraph of the narration so far, with its moment.
     said: Vec<(Moment, String)>,
     /// True if the previous line was narration, so that the next one continues its paragraph.
-    saying: bool,
+    is_in_paragraph: bool,
     /// The questions that are still to be answered.
-    open: VecDeque<Open>,
+    open: VecDeque<OpenQuestion>,
     answered: Vec<Answered>,
 }
 
-/// Runs a scenario. If its nodes run a user's program, also fails if that program keeps state outside of its declared fields, because the
-/// run could then not be replayed.
+/// Runs a scenario. If its nodes run a user's program, also fails if that program keeps state outside of its
+/// declared fields, because the run could then not be replayed.
 pub(super) fn run(scenario: &Scenario) -> Result<Telling, Failure> {
     let (Some(source), Ok(Some(program))) = (&scenario.source, scenario.config.loaded()) else {
         return play(scenario);
@@ -108,6 +115,7 @@ pub(super) fn run(scenario: &Scenario) -> Result<Telling, Failure> {
     if source.is_ours() {
         return play(scenario);
     }
+    // Only programs that do not come with the project are checked for hidden state.
     program.remembers_nothing(|| play(scenario)).unwrap_or_else(|mistake| {
         let ScenarioError { line, why } = source.blame(&mistake);
         Err(Failure { line, why })
@@ -117,15 +125,15 @@ pub(super) fn run(scenario: &Scenario) -> Result<Telling, Failure> {
 /// Runs a scenario and the solution of its goal. Also checks that every property and claim in `breaks` was broken.
 fn play(scenario: &Scenario) -> Result<Telling, Failure> {
     let mut runner = Runner::open(scenario)?;
-    runner.run(&scenario.lines, scenario)?;
+    runner.run_lines(&scenario.lines, scenario)?;
     let begin = runner.stage.clone();
     let solution = match &scenario.goal {
-        Some(goal) => Some(runner.solve(goal, scenario)?),
+        Some(goal) => Some(runner.play_solution(goal, scenario)?),
         None => None,
     };
     let verdicts = runner.stage.timeline.subject().verdicts();
-    if let Some(kept) = scenario.will_break().find(|name| verdicts.named(name).is_none()) {
-        let why = format!("`{kept}` should have been broken by the end, and holds");
+    if let Some(unbroken) = scenario.will_break().find(|name| verdicts.named(name).is_none()) {
+        let why = format!("`{unbroken}` should have been broken by the end, and holds");
         let last = scenario.goal.as_ref().map_or(&scenario.lines, |goal| &goal.solution).last();
         return Err(Failure { line: last.map_or(1, |line| line.number), why });
     }
@@ -137,7 +145,7 @@ fn play(scenario: &Scenario) -> Result<Telling, Failure> {
 /// Runs a scenario up to its goal, without the solution.
 pub(super) fn up_to_the_goal(scenario: &Scenario) -> Result<Stage, Failure> {
     let mut runner = Runner::open(scenario)?;
-    runner.run(&scenario.lines, scenario)?;
+    runner.run_lines(&scenario.lines, scenario)?;
     Ok(runner.goal_stage())
 }
 
@@ -159,41 +167,41 @@ impl Runner {
     pub(super) fn open(scenario: &Scenario) -> Result<Runner, Failure> {
         let timeline = Timeline::open(scenario.config.clone()).map_err(|why| Failure { line: 1, why })?;
         let questions = scenario.lines.iter().filter_map(|line| match &line.beat {
-            Beat::Question(question) => Some(Open::new(question)),
+            Beat::Question(question) => Some(OpenQuestion::new(question)),
             _ => None,
         });
         Ok(Runner {
             stage: Stage::new(timeline),
-            texts: Vec::new(),
-            told: alloc::vec![Topic::Election, Topic::Fault, Topic::Client],
-            tells_notes: false,
+            job_inputs: Vec::new(),
+            topics: alloc::vec![Topic::Election, Topic::Fault, Topic::Client],
+            shows_notes: false,
             notes: Vec::new(),
             rules_off: Vec::new(),
             corrected: None,
             text: format!("{} ({})\n", scenario.title, scenario.paper),
             said: Vec::new(),
-            saying: false,
+            is_in_paragraph: false,
             open: questions.collect(),
             answered: Vec::new(),
         })
     }
 
-    /// Runs lines in order. Fails if a property breaks that the scenario does not list in `breaks`, unless a rule was off.
-    /// Also remembers the first `until` that version 0.1.0 would wrongly have passed at once, so that the reader of an old story is told.
-    fn run(&mut self, lines: &[Line], scenario: &Scenario) -> Result<(), Failure> {
+    /// Runs lines in order. Fails if a property breaks that the scenario does not list in `breaks`, unless a
+    /// rule was off. Also sets `corrected`, so that the reader of an old scenario can be warned.
+    fn run_lines(&mut self, lines: &[Line], scenario: &Scenario) -> Result<(), Failure> {
         for line in lines {
             let failed = |why| Failure { line: line.number, why };
-            if matches!(&line.beat, Beat::Until(fact, _) if self.stage.was_mistaken(fact)) {
+            if matches!(&line.beat, Beat::Until(fact, _) if self.stage.held_only_in_old_release(fact)) {
                 self.corrected.get_or_insert(line.number);
             }
             self.beat(&line.beat).map_err(failed)?;
             self.collect_rules_off();
             let verdicts = self.stage.timeline.subject().verdicts();
             // True if a violation of this property is expected: the scenario lists it, or a rule has been off.
-            let foreseen =
+            let is_expected =
                 |name| !self.rules_off.is_empty() || scenario.will_break().any(|known| known == name);
-            let unforeseen = verdicts.violations().iter().find(|violation| !foreseen(violation.name()));
-            if let Some(violation) = unforeseen {
+            let unexpected = verdicts.violations().iter().find(|violation| !is_expected(violation.name()));
+            if let Some(violation) = unexpected {
                 return Err(failed(format!("{violation}")));
             }
         }
@@ -203,18 +211,18 @@ impl Runner {
     /// Returns a copy of the stage after the story's last line, from which its goal begins. The counts that facts such as `S3 noted …`
     /// read are cleared first, so that what the story has done cannot reach the goal.
     fn goal_stage(&mut self) -> Stage {
-        self.stage.noted.clear();
+        self.stage.note_counts.clear();
         self.stage.clone()
     }
 
     /// Runs the solution of a goal, and judges it like a user's run. Fails if a line fails, or the solution does not reach the goal.
-    fn solve(&mut self, goal: &Goal, scenario: &Scenario) -> Result<Played, Failure> {
-        self.text.push_str(&format!("\nTask: {}\n", self.stage.told(&goal.task)));
-        self.saying = false;
+    fn play_solution(&mut self, goal: &Goal, scenario: &Scenario) -> Result<Played, Failure> {
+        self.text.push_str(&format!("\nTask: {}\n", self.stage.replace_names(&goal.task)));
+        self.is_in_paragraph = false;
         let begin = self.goal_stage();
-        self.run(&goal.solution, scenario)?;
+        self.run_lines(&goal.solution, scenario)?;
         let timeline = self.stage.timeline.clone();
-        let judged = Judge::at(goal.clone(), begin).judge(&timeline.script());
+        let judged = Judge::starting_at(goal.clone(), begin).judge(&timeline.script());
         if judged.standing != Standing::Solved {
             let line = goal.solution.last().map_or(1, |line| line.number);
             let why = format!("the solution does not reach the goal. {}", judged.why);
@@ -223,139 +231,157 @@ impl Runner {
         Ok(Played { timeline, judged })
     }
 
-    /// Returns true if the line `beat` would do exactly this act at this moment. A run is written as a story by trying lines with
-    /// this. The line is not run, but a `submit` line takes its inputs out of `texts`, as running it would.
-    pub(super) fn means(&mut self, beat: &Beat, act: &Act) -> bool {
+    /// Returns true if the line `beat` would do exactly this act at this moment. The code that converts a
+    /// recorded run into a scenario tests its candidate lines with this. The line is not run, but a `submit`
+    /// line empties `job_inputs`, as running it would.
+    pub(super) fn would_do(&mut self, beat: &Beat, act: &Act) -> bool {
         match beat {
             Beat::Do(Deed::Flight(flights, fate)) => {
-                let between = self.stage.scene(|scene| scene.between(flights));
+                let between = self.stage.with_scene(|scene| scene.between(flights));
                 let found = between.map(|between| flights.find(between, self.stage.timeline.world()));
                 matches!(found.as_deref(), Ok([flight]) if *act == Fault::Flight { flight: *flight, fate: *fate }.into())
             }
-            // A line about a timer lets the steps of this moment go first.
+            // A line about a timer first takes the steps that are due now, so its act would come too late.
             Beat::Do(deed)
                 if deed.is_about_a_timer() && self.stage.is_step_due(self.stage.timeline.now().at) =>
             {
                 false
             }
-            Beat::Do(deed) => self.acts(deed).is_ok_and(|acts| acts == [act.clone()]),
+            Beat::Do(deed) => self.resolve_acts(deed).is_ok_and(|acts| acts == [act.clone()]),
             _ => false,
         }
     }
 
-    /// Executes one line, and adds its narration and its steps to the transcript. Fails if an act is not possible, or a fact does not come
-    /// true.
+    /// Executes one line, and adds its narration and its steps to the transcript. Fails if an act is not
+    /// possible, or a fact does not come true.
     pub(super) fn beat(&mut self, beat: &Beat) -> Result<(), String> {
-        if let Beat::Say(words) = beat {
-            let words = self.stage.told(words);
-            // Lines that follow each other are one paragraph.
-            let begins = if self.saying { "" } else { "\n" };
-            self.text.push_str(&format!("{begins}{words}\n"));
-            match self.said.last_mut().filter(|_| self.saying) {
-                Some((_, paragraph)) => {
-                    paragraph.push(' ');
-                    paragraph.push_str(&words);
-                }
-                None => self.said.push((self.stage.timeline.now(), words)),
-            }
-            self.saying = true;
-            self.stage.noted.clear();
-            return Ok(());
-        }
-        self.saying = false;
+        self.is_in_paragraph &= matches!(beat, Beat::Say(_));
         match beat {
-            Beat::Say(_) => Ok(()),
+            Beat::Say(words) => self.narrate(words),
             Beat::Tell { topics, notes } => {
-                self.told.clone_from(topics);
-                self.tells_notes = *notes;
-                Ok(())
+                self.topics.clone_from(topics);
+                self.shows_notes = *notes;
             }
-            Beat::Name(name, who) => self.name(name, who),
-            Beat::Wait(span) => {
-                let until = self.stage.timeline.now().at + *span;
-                while self.stage.timeline.step(until) {
-                    self.tell_new_steps();
-                }
-                Ok(())
+            Beat::Name(name, who) => self.bind_name(name, who)?,
+            Beat::Wait(span) => self.wait(*span),
+            Beat::WaitUpTo(Span::ZERO) => {}
+            Beat::WaitUpTo(span) => self.wait_up_to(*span),
+            Beat::Steps(count) => self.take_steps(*count)?,
+            Beat::Until(fact, time_limit) => self.wait_for_fact(fact, *time_limit)?,
+            Beat::Expect(fact) => self.assert_fact(fact)?,
+            Beat::Text { name, text } => self.job_inputs.push(Input::new(name, text)),
+            Beat::Question(_) => self.ask_question()?,
+            Beat::Answered => self.answer_question()?,
+            Beat::Do(Deed::Flight(flights, action)) => self.handle_flights(flights, *action)?,
+            Beat::Do(deed) => self.do_deed(deed)?,
+        }
+        Ok(())
+    }
+
+    /// Adds a line of narration to the transcript, and restarts the counts that facts such as `S3 noted …`
+    /// read. Lines that follow each other are one paragraph.
+    fn narrate(&mut self, words: &str) {
+        let words = self.stage.replace_names(words);
+        let separator = if self.is_in_paragraph { "" } else { "\n" };
+        self.text.push_str(&format!("{separator}{words}\n"));
+        match self.said.last_mut().filter(|_| self.is_in_paragraph) {
+            Some((_, paragraph)) => {
+                paragraph.push(' ');
+                paragraph.push_str(&words);
             }
-            Beat::WaitUpTo(Span::ZERO) => Ok(()),
-            Beat::WaitUpTo(span) => {
-                let at = self.stage.timeline.now().at + *span;
-                self.beat(&Beat::Wait(Span(span.0 - 1)))?;
-                let step = Some(self.stage.timeline.now().step);
-                self.stage.timeline.seek(Target { at, step }, &mut || true);
-                Ok(())
-            }
-            Beat::Steps(count) => {
-                for _ in 0..*count {
-                    if !self.stage.timeline.step(LATEST) {
-                        return Err("nothing else will ever happen here".into());
-                    }
-                    self.tell_new_steps();
-                }
-                Ok(())
-            }
-            Beat::Until(fact, patience) => {
-                let until = self.stage.timeline.now().at + *patience;
-                loop {
-                    if self.stage.is(fact)? {
-                        return Ok(());
-                    }
-                    if !self.stage.timeline.step(until) {
-                        let seen = self.stage.scene(|scene| scene.describe_state(fact));
-                        return Err(format!("this was not so within {patience}. {seen}"));
-                    }
-                    self.tell_new_steps();
-                }
-            }
-            Beat::Expect(fact) => {
-                if self.stage.is(fact)? {
-                    Ok(())
-                } else {
-                    Err(format!("this is not so. {}", self.stage.scene(|scene| scene.describe_state(fact))))
-                }
-            }
-            Beat::Text { name, text } => {
-                self.texts.push(Input::new(name, text));
-                Ok(())
-            }
-            Beat::Question(_) => {
-                let open = self.open.front_mut().ok_or("nothing was to be asked")?;
-                open.ask(&self.stage);
-                let Question { text, choices } = &open.question;
-                let choices: String = choices.iter().map(|choice| format!("  - {}\n", choice.text)).collect();
-                self.text.push_str(&format!("\nQuestion: {text}\n{choices}"));
-                Ok(())
-            }
-            Beat::Answered => {
-                let open = self.open.pop_front();
-                let (open, asked) =
-                    open.and_then(|open| open.asked.map(|asked| (open, asked))).ok_or("nothing was asked")?;
-                let answered = open.answer(asked, &self.stage)?;
-                self.text
-                    .push_str(&format!("Answer: {}\n", open.question.choices[answered.right as usize].text));
-                self.answered.push(answered);
-                Ok(())
-            }
-            Beat::Do(Deed::Flight(flights, action)) => self.handle_flights(flights, *action),
-            Beat::Do(deed) => {
-                if deed.is_about_a_timer() {
-                    // A server that boots at this very moment has yet to set its timers.
-                    while self.stage.timeline.step(self.stage.timeline.now().at) {
-                        self.tell_new_steps();
-                    }
-                }
-                for act in self.acts(deed)? {
-                    self.stage.timeline.act(act)?;
-                    self.tell_new_steps();
-                }
-                Ok(())
-            }
+            None => self.said.push((self.stage.timeline.now(), words)),
+        }
+        self.is_in_paragraph = true;
+        self.stage.note_counts.clear();
+    }
+
+    /// Takes all steps that are due within `span` from now, including those at its very end.
+    fn wait(&mut self, span: Span) {
+        let until = self.stage.timeline.now().at + span;
+        while self.stage.timeline.step(until) {
+            self.record_new_steps();
         }
     }
 
+    /// Advances the clock by `span`, which is not zero, but does not take the steps at its very end.
+    fn wait_up_to(&mut self, span: Span) {
+        let at = self.stage.timeline.now().at + span;
+        self.wait(Span(span.0 - 1));
+        let step = Some(self.stage.timeline.now().step);
+        self.stage.timeline.seek(Target { at, step }, &mut || true);
+    }
+
+    /// Takes this number of steps, however long they take. Fails if the cluster has no further step.
+    fn take_steps(&mut self, count: u32) -> Result<(), String> {
+        for _ in 0..count {
+            if !self.stage.timeline.step(LATEST) {
+                return Err("nothing else will ever happen here".into());
+            }
+            self.record_new_steps();
+        }
+        Ok(())
+    }
+
+    /// Takes steps until the fact holds. Fails if it does not within `time_limit`.
+    fn wait_for_fact(&mut self, fact: &Fact, time_limit: Span) -> Result<(), String> {
+        let until = self.stage.timeline.now().at + time_limit;
+        while !self.stage.holds(fact)? {
+            if !self.stage.timeline.step(until) {
+                let state = self.stage.with_scene(|scene| scene.describe_state(fact));
+                return Err(format!("this was not so within {time_limit}. {state}"));
+            }
+            self.record_new_steps();
+        }
+        Ok(())
+    }
+
+    /// Fails with a description of the cluster's state unless the fact holds now.
+    fn assert_fact(&self, fact: &Fact) -> Result<(), String> {
+        if self.stage.holds(fact)? {
+            return Ok(());
+        }
+        Err(format!("this is not so. {}", self.stage.with_scene(|scene| scene.describe_state(fact))))
+    }
+
+    /// Marks the first open question as asked, and adds it with its choices to the transcript.
+    fn ask_question(&mut self) -> Result<(), String> {
+        let open = self.open.front_mut().ok_or("nothing was to be asked")?;
+        open.ask(&self.stage);
+        let Question { text, choices } = &open.question;
+        let choices: String = choices.iter().map(|choice| format!("  - {}\n", choice.text)).collect();
+        self.text.push_str(&format!("\nQuestion: {text}\n{choices}"));
+        Ok(())
+    }
+
+    /// Closes the first open question, and adds its right answer to the transcript. Fails unless it was
+    /// asked and exactly one of its answers is true.
+    fn answer_question(&mut self) -> Result<(), String> {
+        let open = self.open.pop_front();
+        let (open, asked) =
+            open.and_then(|open| open.asked.map(|asked| (open, asked))).ok_or("nothing was asked")?;
+        let answered = open.find_right_answer(asked, &self.stage)?;
+        self.text.push_str(&format!("Answer: {}\n", open.question.choices[answered.right as usize].text));
+        self.answered.push(answered);
+        Ok(())
+    }
+
+    /// Does the acts of a deed to the cluster, in order. Fails at the first act that is not possible.
+    fn do_deed(&mut self, deed: &Deed) -> Result<(), String> {
+        if deed.is_about_a_timer() {
+            // A server that boots at this very moment has yet to set its timers.
+            while self.stage.timeline.step(self.stage.timeline.now().at) {
+                self.record_new_steps();
+            }
+        }
+        for act in self.resolve_acts(deed)? {
+            self.stage.timeline.act(act)?;
+            self.record_new_steps();
+        }
+        Ok(())
+    }
+
     /// Binds a name to the node that `who` selects at this moment. Fails if there is no such node.
-    fn name(&mut self, name: &str, who: &Who) -> Result<(), String> {
+    fn bind_name(&mut self, name: &str, who: &Who) -> Result<(), String> {
         let world = self.stage.timeline.world();
         let (node, what) = match who {
             Who::Leader => (leader(world), "leader"),
@@ -367,8 +393,9 @@ impl Runner {
         Ok(())
     }
 
-    /// Resolves the names in a deed, and returns its acts in order; no acts for a deed on messages. A job takes its inputs out of `texts`.
-    fn acts(&mut self, deed: &Deed) -> Result<Vec<Act>, String> {
+    /// Resolves the names in a deed, and returns its acts in order; no acts for a deed on messages. A job
+    /// takes its inputs out of `job_inputs`.
+    fn resolve_acts(&mut self, deed: &Deed) -> Result<Vec<Act>, String> {
         // Resolves names to nodes. `others` is left out, and `with_others` fills it in where it is allowed.
         let nodes = |words: &Vec<Word>| {
             let named = words.iter().filter(|word| word.0 != OTHERS);
@@ -387,9 +414,9 @@ impl Runner {
                 let links = self.links(ends)?.into_iter();
                 links.map(|(from, to)| Fault::Link { from, to, state: *state }.into()).collect()
             }
-            Deed::Quality(None, change) => alloc::vec![quality(None, *change)],
+            Deed::Quality(None, change) => alloc::vec![quality_act(None, *change)],
             Deed::Quality(Some(ends), change) => {
-                self.links(ends)?.into_iter().map(|link| quality(Some(link), *change)).collect()
+                self.links(ends)?.into_iter().map(|link| quality_act(Some(link), *change)).collect()
             }
             // `handle_flights` does these, so that the transcript has the scenario's words for the messages.
             Deed::Flight(..) => Vec::new(),
@@ -412,7 +439,7 @@ impl Runner {
                 alloc::vec![Act::Members { node, voters, single: true }]
             }
             Deed::Submit(spec) => {
-                let inputs = core::mem::take(&mut self.texts).into();
+                let inputs = core::mem::take(&mut self.job_inputs).into();
                 alloc::vec![Act::Submit { job: Job::from(Spec { inputs, ..spec.clone() }) }]
             }
             Deed::Plain(act) => alloc::vec![act.clone()],
@@ -442,7 +469,7 @@ impl Runner {
 
     /// Applies `fate` to the selected messages, and fails if there are none. The transcript names them as the scenario does, not by number.
     fn handle_flights(&mut self, flights: &Flights, fate: FlightAction) -> Result<(), String> {
-        let between = self.stage.scene(|scene| scene.between(flights))?;
+        let between = self.stage.with_scene(|scene| scene.between(flights))?;
         let found = flights.find(between, self.stage.timeline.world());
         if found.is_empty() {
             let seen = in_flight(self.stage.timeline.world(), self.stage.timeline.subject().roster());
@@ -453,7 +480,7 @@ impl Runner {
         }
         for flight in found {
             self.stage.timeline.act(Fault::Flight { flight, fate })?;
-            self.stage.seen = self.stage.timeline.now().step;
+            self.stage.last_visited_step = self.stage.timeline.now().step;
         }
         let at = format!("{}", self.stage.timeline.now().at);
         self.text.push_str(&format!("  {at:>9}  {}: {flights}.\n", upper(fate.done())));
@@ -476,17 +503,17 @@ impl Runner {
     }
 
     /// Adds the new steps of the chosen topics to the transcript, collects their notes, and evaluates the open questions.
-    fn tell_new_steps(&mut self) {
+    fn record_new_steps(&mut self) {
         let roster = self.stage.timeline.subject().roster();
-        let Runner { stage, told: topics, tells_notes, notes, text, .. } = self;
-        stage.look(|step| {
+        let Runner { stage, topics, shows_notes, notes, text, .. } = self;
+        stage.visit_new_steps(|step| {
             let told = tell(step, roster);
-            let noted = *tells_notes && step.notes().next().is_some();
-            if topics.contains(&told.topic) || noted {
+            let is_shown_for_note = *shows_notes && step.notes().next().is_some();
+            if topics.contains(&told.topic) || is_shown_for_note {
                 text.push_str(&format!("  {:>9}  {}\n", format!("{}", step.at), told.text));
             }
             for &note in step.notes() {
-                if noted {
+                if is_shown_for_note {
                     text.push_str(&format!("             {}\n", note.why()));
                 }
                 if !notes.contains(&note) {
@@ -495,7 +522,7 @@ impl Runner {
             }
         });
         for question in &mut self.open {
-            question.look(&self.stage);
+            question.evaluate_choices(&self.stage);
         }
     }
 
@@ -509,7 +536,7 @@ impl Runner {
     }
 }
 
-/// Returns the act that does a deed to this node.
+/// Returns the act that does a deed to this node. In a scenario's load, 500 of 1,000 operations are writes.
 fn node_act(node: NodeId, deed: NodeDeed) -> Act {
     match deed {
         NodeDeed::Fault(fault) => fault.at(node).into(),
@@ -529,7 +556,7 @@ fn node_act(node: NodeId, deed: NodeDeed) -> Act {
 }
 
 /// Returns the act that changes the quality of one link, or of all links if `link` is none.
-fn quality(link: Option<(NodeId, NodeId)>, change: Change) -> Act {
+fn quality_act(link: Option<(NodeId, NodeId)>, change: Change) -> Act {
     let (from, to) = link.unzip();
     let (mut latency, mut loss, mut duplication, mut reordering) = (None, None, None, None);
     match change {
@@ -544,7 +571,7 @@ fn quality(link: Option<(NodeId, NodeId)>, change: Change) -> Act {
 impl Telling {
     /// Replaces names such as `OLD` in a text by the nodes that they mean at the end of the story.
     pub fn told(&self, text: &str) -> String {
-        stage::told(text, &self.names, self.timeline.subject().roster())
+        stage::replace_names(text, &self.names, self.timeline.subject().roster())
     }
 
     /// Returns the moment at which the story ends, as the target of a seek.

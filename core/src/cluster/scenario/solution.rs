@@ -19,13 +19,13 @@ impl Played {
         let script = self.timeline.script();
         let saved = script.saved;
         let mut run = Timeline::<Watch>::from_script(script)?;
-        let mut told = Vec::new();
+        let mut sentences = Vec::new();
         while run.now().step < saved.step && run.step(saved.at) {
             let step = run.world().last_step();
             if step.number > after && matches!(step.cause, Cause::Action(_)) {
-                told.push(upper(&tell(step, run.subject().roster()).text));
+                sentences.push(upper(&tell(step, run.subject().roster()).text));
             }
         }
-        Ok(told)
+        Ok(sentences)
     }
 }

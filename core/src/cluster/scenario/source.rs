@@ -43,7 +43,8 @@ impl Source {
         shelf::with_code(&self.protocol.script.code).is_some()
     }
 
-    /// Returns a mistake of the program as an error at the line of the story that has it.
+    /// Converts a mistake in the program into an error at the story's line from which the faulty code came. A
+    /// mistake without a line is reported at the line that names the program.
     pub fn blame(&self, Mistake { line, message, .. }: &Mistake) -> ScenarioError {
         let Some(line) = line else { return ScenarioError { line: self.line, why: message.clone() } };
         let origin = line.checked_sub(1).and_then(|place| self.origins.get(place as usize));
@@ -56,14 +57,14 @@ impl Source {
 pub(super) fn head(Protocol { nodes, script, quiet }: &Protocol) -> Vec<String> {
     let code = &*script.code;
     // Writes the program as a change to this shelved one; none if no short change gives it.
-    let changed = |shelved: &Shelved| {
-        let (from, to) = change(shelved.code, code)?;
+    let as_change = |shelved: &Shelved| {
+        let (from, to) = short_change(shelved.code, code)?;
         let (from, to) = (quoted(from)?, quoted(to)?);
         Some(format!("protocol {}\nchange {from} to {to}", shelved.name))
     };
     let program = match shelf::with_code(code) {
         Some(shelved) => format!("protocol {}", shelved.name),
-        None => SHELF.iter().find_map(changed).unwrap_or_else(|| block(code)),
+        None => SHELF.iter().find_map(as_change).unwrap_or_else(|| program_block(code)),
     };
     let planned = (!quiet).then(|| "planned-requests on".into());
     [program, format!("nodes {nodes}")].into_iter().chain(planned).collect()
@@ -71,25 +72,29 @@ pub(super) fn head(Protocol { nodes, script, quiet }: &Protocol) -> Vec<String> 
 
 /// Returns the short change that turns `old` into `new`: whole lines that occur once in `old`, and what replaces them. Returns none if
 /// there is no such change within `LONGEST_CHANGE` bytes.
-fn change<'a>(old: &'a str, new: &'a str) -> Option<(&'a str, &'a str)> {
+fn short_change<'a>(old: &'a str, new: &'a str) -> Option<(&'a str, &'a str)> {
     // Returns the byte offset at which the line of `old` with the offset `place` begins.
-    let line_of = |place: usize| {
+    let line_start = |place: usize| {
         old.as_bytes()[..place].iter().rposition(|&byte| byte == b'\n').map_or(0, |end| end + 1)
     };
-    let same_start = old.bytes().zip(new.bytes()).take_while(|(a, b)| a == b).count();
-    let ends = old.bytes().skip(same_start).rev().zip(new.bytes().skip(same_start).rev());
-    let same_end = &old.as_bytes()[old.len() - ends.take_while(|(a, b)| a == b).count()..];
-    let kept = same_end.iter().skip_while(|&&byte| byte != b'\n').count();
-    let mut start = line_of(same_start);
+    let common_prefix_len = old.bytes().zip(new.bytes()).take_while(|(a, b)| a == b).count();
+    let bytes_from_end =
+        old.bytes().skip(common_prefix_len).rev().zip(new.bytes().skip(common_prefix_len).rev());
+    let common_suffix = &old.as_bytes()[old.len() - bytes_from_end.take_while(|(a, b)| a == b).count()..];
+    // The change extends to the end of the last line that differs.
+    let unchanged_tail_len = common_suffix.iter().skip_while(|&&byte| byte != b'\n').count();
+    let mut start = line_start(common_prefix_len);
+    // Add earlier lines until the replaced text occurs only once.
     loop {
-        let (from, to) = (&old[start..old.len() - kept], &new[start..new.len() - kept]);
+        let (from, to) =
+            (&old[start..old.len() - unchanged_tail_len], &new[start..new.len() - unchanged_tail_len]);
         if from.len() + to.len() > LONGEST_CHANGE {
             return None;
         }
         if places(old, from).eq([start]) {
             return Some((from, to));
         }
-        start = line_of(start.checked_sub(1)?);
+        start = line_start(start.checked_sub(1)?);
     }
 }
 
@@ -108,7 +113,7 @@ fn quoted(text: &str) -> Option<String> {
 }
 
 /// Writes a program between two marks that differ from all its lines.
-fn block(code: &str) -> String {
+fn program_block(code: &str) -> String {
     let mut mark = String::from("---");
     while code.lines().any(|line| line.trim() == mark) {
         mark.push('-');

@@ -25,14 +25,14 @@ pub(super) struct Stage {
     pub(super) timeline: Timeline<Watch>,
     pub(super) names: BTreeMap<String, NodeId>,
     /// The number of times that each node left each note since the scenario's last `>` line.
-    pub(super) noted: BTreeMap<(NodeId, Note), u64>,
-    /// The last step that [`Stage::look`] has seen.
-    pub(super) seen: u64,
+    pub(super) note_counts: BTreeMap<(NodeId, Note), u64>,
+    /// The last step that [`Stage::visit_new_steps`] has seen.
+    pub(super) last_visited_step: u64,
 }
 
 impl Stage {
     pub(super) fn new(timeline: Timeline<Watch>) -> Stage {
-        Stage { timeline, names: BTreeMap::new(), noted: BTreeMap::new(), seen: 0 }
+        Stage { timeline, names: BTreeMap::new(), note_counts: BTreeMap::new(), last_visited_step: 0 }
     }
 
     /// Returns the user's own protocol that the nodes run; none for a cluster of built-in nodes, such as Raft servers.
@@ -45,48 +45,49 @@ impl Stage {
         self.timeline.world().clone().step_until(by).is_some()
     }
 
-    /// Catches up with the run: passes each step since the last call to the callback `told`, oldest first, and counts its notes in `noted`.
-    pub(super) fn look(&mut self, mut told: impl FnMut(&Step<Member>)) {
-        let new = self.timeline.trace().rev().take_while(|step| step.number > self.seen).count();
+    /// Passes each step since the last call to `visit`, oldest first, and counts its notes in `note_counts`.
+    pub(super) fn visit_new_steps(&mut self, mut visit: impl FnMut(&Step<Member>)) {
+        let new = self.timeline.trace().rev().take_while(|step| step.number > self.last_visited_step).count();
         let known = self.timeline.trace().len() - new;
         for step in self.timeline.trace().skip(known) {
-            self.seen = step.number;
+            self.last_visited_step = step.number;
             for (node, &note) in
                 step.node().into_iter().flat_map(|node| step.notes().map(move |note| (node, note)))
             {
-                *self.noted.entry((node, note)).or_default() += 1;
+                *self.note_counts.entry((node, note)).or_default() += 1;
             }
-            told(step);
+            visit(step);
         }
     }
 
     /// Returns true if the fact holds now. Fails if it names an unknown node, or a node of the wrong kind.
-    pub(super) fn is(&self, fact: &Fact) -> Result<bool, String> {
-        self.scene(|scene| scene.is(fact))
+    pub(super) fn holds(&self, fact: &Fact) -> Result<bool, String> {
+        self.with_scene(|scene| scene.is(fact))
     }
 
     /// Returns true if the fact is false, but version 0.1.0 took it for true, because it accepted a client's answer to an earlier
     /// operation. This finds the `until` lines of old scenarios that now wait longer.
-    pub(super) fn was_mistaken(&self, fact: &Fact) -> bool {
-        // True if the fact holds; an error counts as false.
-        let is = |fact| self.is(fact) == Ok(true);
-        let was = match fact {
-            Fact::Answer { client, answer } => self.scene(|scene| scene.was_answered(client, answer)),
-            Fact::All(facts) => facts.iter().all(|fact| is(fact) || self.was_mistaken(fact)),
+    pub(super) fn held_only_in_old_release(&self, fact: &Fact) -> bool {
+        // An error counts as false.
+        let holds = |fact| self.holds(fact) == Ok(true);
+        let held_before = match fact {
+            Fact::Answer { client, answer } => self.with_scene(|scene| scene.was_answered(client, answer)),
+            Fact::All(facts) => facts.iter().all(|fact| holds(fact) || self.held_only_in_old_release(fact)),
             _ => false,
         };
-        was && !is(fact)
+        held_before && !holds(fact)
     }
 
-    /// Calls `look` with the present state of the cluster, in the form that evaluates facts.
-    pub(super) fn scene<T>(&self, look: impl FnOnce(Scene<'_>) -> T) -> T {
+    /// Calls `evaluate` with a `Scene`: the present state of the cluster, with the methods that evaluate and
+    /// describe facts.
+    pub(super) fn with_scene<T>(&self, evaluate: impl FnOnce(Scene<'_>) -> T) -> T {
         let resolve = |word: &Word| self.node(word);
         let (world, watch) = (self.timeline.world(), self.timeline.subject());
-        look(Scene { world, watch, noted: &self.noted, resolve: &resolve })
+        evaluate(Scene { world, watch, noted: &self.note_counts, resolve: &resolve })
     }
 
     /// Returns a node's name for the reader: `S1`. `leader` becomes `the leader`, because that node can change.
-    pub(super) fn called(&self, word: &Word) -> String {
+    pub(super) fn display_name(&self, word: &Word) -> String {
         match self.node(word) {
             _ if word.0 == LEADER => "the leader".into(),
             Ok(node) => self.timeline.subject().roster().name(node),
@@ -95,8 +96,8 @@ impl Stage {
     }
 
     /// Replaces names such as `OLD` in a text by the nodes that they mean at this moment.
-    pub(super) fn told(&self, text: &str) -> String {
-        told(text, &self.names, self.timeline.subject().roster())
+    pub(super) fn replace_names(&self, text: &str) -> String {
+        replace_names(text, &self.names, self.timeline.subject().roster())
     }
 
     /// Returns the node that a word means: a name from a `name` line, `leader`, or a node's own name such as `S1`. Fails if the word is
@@ -124,17 +125,17 @@ impl Stage {
 
 /// Replaces names such as `OLD` in a text by the names of their nodes. A name with lower-case letters, or of a single letter, is left
 /// alone, because it could be an ordinary word.
-pub(super) fn told(text: &str, names: &BTreeMap<String, NodeId>, roster: Roster) -> String {
+pub(super) fn replace_names(text: &str, names: &BTreeMap<String, NodeId>, roster: Roster) -> String {
     let ends_word = |letter: char| !letter.is_alphanumeric() && letter != '_';
     let is_name = |word: &str| word.chars().count() > 1 && !word.contains(char::is_lowercase);
-    let mut told = String::new();
+    let mut replaced = String::new();
     for part in text.split_inclusive(ends_word) {
         let word = part.trim_end_matches(ends_word);
         match names.get(word).filter(|_| is_name(word)) {
-            Some(&node) => told.push_str(&roster.name(node)),
-            None => told.push_str(word),
+            Some(&node) => replaced.push_str(&roster.name(node)),
+            None => replaced.push_str(word),
         }
-        told.push_str(&part[word.len()..]);
+        replaced.push_str(&part[word.len()..]);
     }
-    told
+    replaced
 }

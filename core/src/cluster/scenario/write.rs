@@ -76,30 +76,31 @@ fn write_lines(
     said: &[Said],
     expected: Option<&str>,
 ) -> Result<(String, String), String> {
-    let head = head(&script.config);
+    let head = head_lines(&script.config);
     let empty = Scenario::parse("title A").map_err(|error| error.to_string())?;
     let mut writer = Writer {
         runner: Runner::open(&Scenario { config: script.config.clone(), ..empty })
             .map_err(|failure| failure.why)?,
         text: String::new(),
-        said: said.iter(),
+        narration: said.iter(),
         awaited: Vec::new(),
     };
     // A script also has the acts that follow the moment it was saved at.
     for recorded in script.acts.iter().take_while(|recorded| recorded.after < script.saved.step) {
-        writer.go_to(Place { at: recorded.at, step: recorded.after })?;
-        writer.act(&recorded.act)?;
+        writer.write_waits(Place { at: recorded.at, step: recorded.after })?;
+        writer.write_act(&recorded.act)?;
     }
-    writer.go_to(script.saved)?;
+    writer.write_waits(script.saved)?;
     if let Some(name) = expected {
         let verdicts = writer.runner.stage.timeline.subject().verdicts();
         let last = verdicts
             .violations()
             .iter()
             .rfind(|broken| broken.name() == name || broken.property.name() == name);
-        let broken =
-            last.map(|broken| written(broken)).ok_or_else(|| format!("`{name}` holds in this run"))?;
-        writer.line(&format!("expect {broken} is broken"))?;
+        let broken = last
+            .map(|broken| name_in_scenario(broken))
+            .ok_or_else(|| format!("`{name}` holds in this run"))?;
+        writer.write_line(&format!("expect {broken} is broken"))?;
     }
     let Writer { runner, text, .. } = writer;
     let run = &runner.stage.timeline;
@@ -107,27 +108,27 @@ fn write_lines(
         return Err("this run takes another way as a story, so it cannot be written as one".into());
     }
     let mut broken: Vec<_> =
-        run.subject().verdicts().violations().iter().map(|broken| written(broken)).collect();
+        run.subject().verdicts().violations().iter().map(|broken| name_in_scenario(broken)).collect();
     broken.dedup();
     let breaks = if broken.is_empty() { String::new() } else { format!("breaks {}\n", broken.join(" ")) };
     Ok((format!("title {title}\n{}{breaks}", head.concat()), text))
 }
 
 /// Returns what is broken as a scenario names it: a property by its name, a claim in quotes.
-fn written(broken: &Violation) -> String {
+fn name_in_scenario(broken: &Violation) -> String {
     broken.claim.map_or_else(|| broken.property.name().into(), |claim| format!("\"{claim}\""))
 }
 
 /// Returns the lines that configure a cluster: `servers` or its protocol, `seed`, and each setting that differs from its default.
-fn head(config: &Config) -> Vec<String> {
-    let defaults = settings(&default_config());
+fn head_lines(config: &Config) -> Vec<String> {
+    let defaults = setting_lines(&default_config());
     let is_needed =
         |line: &String| line.starts_with("servers ") || line.starts_with("seed ") || !defaults.contains(line);
-    settings(config).into_iter().filter(is_needed).map(|line| line + "\n").collect()
+    setting_lines(config).into_iter().filter(is_needed).map(|line| line + "\n").collect()
 }
 
 /// Returns the line for each setting that has a value.
-fn settings(config: &Config) -> Vec<String> {
+fn setting_lines(config: &Config) -> Vec<String> {
     let mut lines = match &config.protocol {
         Some(protocol) => source::head(protocol),
         None => {
@@ -174,15 +175,15 @@ fn variant_name(choice: &impl Serialize) -> String {
 
 /// Formats a length of time without rounding: `300 ms`, `2.163591 s`.
 fn format_span(span: Span) -> String {
-    let (whole, part, unit) = match span.0 {
+    let (whole, fraction, unit) = match span.0 {
         0 => return "0 s".into(),
         us if us < 1_000 => return format!("{us} us"),
         us if us < 1_000_000 => (us / 1_000, format!("{:03}", us % 1_000), "ms"),
         us => (us / 1_000_000, format!("{:06}", us % 1_000_000), "s"),
     };
-    match part.trim_end_matches('0') {
+    match fraction.trim_end_matches('0') {
         "" => format!("{whole} {unit}"),
-        part => format!("{whole}.{part} {unit}"),
+        fraction => format!("{whole}.{fraction} {unit}"),
     }
 }
 
@@ -191,17 +192,17 @@ struct Writer<'a> {
     runner: Runner,
     text: String,
     /// The narration that is not written yet.
-    said: slice::Iter<'a, Said>,
+    narration: slice::Iter<'a, Said>,
     /// Facts that the last act may make true. They are candidates for the next `until` line.
     awaited: Vec<String>,
 }
 
 /// The result of looking ahead to the moment of the next act.
-struct Ahead {
+struct Lookahead {
     /// The last fact that becomes true before that moment, and the time from now until it does.
     fact: Option<(String, Span)>,
     /// True if more steps follow at the same virtual time. Then a plain `wait` would go past the moment.
-    crowded: bool,
+    has_more_steps: bool,
 }
 
 impl Writer<'_> {
@@ -211,83 +212,87 @@ impl Writer<'_> {
     }
 
     /// Runs a line and appends it to the text, followed by the narration that is due by then. Fails if the line is invalid or fails.
-    fn line(&mut self, line: &str) -> Result<(), String> {
+    fn write_line(&mut self, line: &str) -> Result<(), String> {
         self.runner.beat(&self.parse(line)?)?;
         self.text.push_str(line);
         self.text.push('\n');
         let now = self.runner.stage.timeline.now().step;
-        while let Some(said) = self.said.as_slice().first().filter(|said| said.step <= now) {
+        while let Some(said) = self.narration.as_slice().first().filter(|said| said.step <= now) {
             // A protocol's own words may have line breaks.
             self.text.push_str(&format!("> {}\n", said.text.replace(['\n', '\r'], " ")));
-            self.said.next();
+            self.narration.next();
         }
         Ok(())
     }
 
     /// Writes and runs the `until` and `wait` lines that advance the run to `place`, a time with a step number.
-    fn go_to(&mut self, place: Place) -> Result<(), String> {
-        let Ahead { fact, crowded } = self.look_ahead(place);
-        if let Some((fact, since)) = fact {
-            let patience = since.0.div_ceil(1_000_000);
-            let within = if patience > 10 { format!(" within {patience} s") } else { String::new() };
-            self.line(&format!("until {fact}{within}"))?;
+    fn write_waits(&mut self, place: Place) -> Result<(), String> {
+        let Lookahead { fact, has_more_steps } = self.look_ahead(place);
+        if let Some((fact, delay)) = fact {
+            let seconds = delay.0.div_ceil(1_000_000);
+            // Without `within`, an `until` line waits for at most 10 s.
+            let within = if seconds > 10 { format!(" within {seconds} s") } else { String::new() };
+            self.write_line(&format!("until {fact}{within}"))?;
         }
         let now = self.runner.stage.timeline.now();
         let steps = place.step.saturating_sub(now.step);
-        if steps > 0 && (place.at <= now.at || crowded) {
-            self.line(&format!("wait {steps} steps"))?;
+        // Steps are counted if a length of time cannot say where to stop.
+        if steps > 0 && (place.at <= now.at || has_more_steps) {
+            self.write_line(&format!("wait {steps} steps"))?;
         }
         let mut left = place.at.since(self.runner.stage.timeline.now().at).0;
         while left > 0 {
             let part = left.min(LONGEST_WAIT);
-            let up_to = if crowded && part == left { "up to " } else { "" };
-            self.line(&format!("wait {up_to}{}", format_span(Span(part))))?;
+            let up_to = if has_more_steps && part == left { "up to " } else { "" };
+            self.write_line(&format!("wait {up_to}{}", format_span(Span(part))))?;
             left -= part;
         }
         Ok(())
     }
 
-    /// Runs a copy of the run up to `place`, to find a fact that an `until` line can wait for.
-    fn look_ahead(&self, place: Place) -> Ahead {
+    /// Runs a copy of the run up to `place`, to find a fact that an `until` line can wait for. The candidates
+    /// are `S1 leads` for each server and the facts in `awaited`, if they are false now.
+    fn look_ahead(&self, place: Place) -> Lookahead {
         let mut stage = self.runner.stage.clone();
         let begin = stage.timeline.now().at;
         let servers = stage.timeline.subject().roster().servers();
-        let mut waiting: Vec<(String, Fact)> = servers
+        let mut false_facts: Vec<(String, Fact)> = servers
             .map(|server| format!("{} leads", self.name(server)))
             .chain(self.awaited.iter().cloned())
             .filter_map(|text| match self.parse(&format!("expect {text}")) {
                 Ok(Beat::Expect(fact)) => Some((text, fact)),
                 _ => None,
             })
-            .filter(|(_, fact)| stage.is(fact) == Ok(false))
+            .filter(|(_, fact)| stage.holds(fact) == Ok(false))
             .collect();
-        let mut last = None;
+        let mut last_to_come_true = None;
         while stage.timeline.now().step < place.step && stage.timeline.step(place.at) {
-            if let Some(found) = waiting.iter().position(|(_, fact)| stage.is(fact) == Ok(true)) {
-                last = Some((waiting.remove(found).0, stage.timeline.now().at.since(begin)));
+            if let Some(found) = false_facts.iter().position(|(_, fact)| stage.holds(fact) == Ok(true)) {
+                last_to_come_true = Some((false_facts.remove(found).0, stage.timeline.now().at.since(begin)));
             }
         }
-        Ahead { fact: last, crowded: stage.is_step_due(place.at) }
+        Lookahead { fact: last_to_come_true, has_more_steps: stage.is_step_due(place.at) }
     }
 
     /// Writes and runs an act: in the scenario language, or as `act` with JSON if no line would mean exactly the same.
-    fn act(&mut self, act: &Act) -> Result<(), String> {
+    fn write_act(&mut self, act: &Act) -> Result<(), String> {
         self.awaited = self.likely_awaited(act);
         if let Act::Submit { job } = act
-            && let Some(lines) = submit(job)
+            && let Some(lines) = submit_lines(job)
         {
-            return lines.iter().try_for_each(|line| self.line(line));
+            return lines.iter().try_for_each(|line| self.write_line(line));
         }
-        let first = self.format_act(act).filter(|words| !words.contains('\n'));
+        let usual_line = self.format_act(act).filter(|words| !words.contains('\n'));
         // Of several messages of one kind on a link, a line can name the first or the last.
         let is_flight = matches!(act, Act::Fault(Fault::Flight { .. }));
-        let last = first.as_ref().filter(|_| is_flight).map(|words| words.replacen(" the ", " the last ", 1));
-        let words = first
+        let line_for_last_message =
+            usual_line.as_ref().filter(|_| is_flight).map(|words| words.replacen(" the ", " the last ", 1));
+        let words = usual_line
             .into_iter()
-            .chain(last)
-            .find(|words| self.parse(words).is_ok_and(|beat| self.runner.means(&beat, act)));
+            .chain(line_for_last_message)
+            .find(|words| self.parse(words).is_ok_and(|beat| self.runner.would_do(&beat, act)));
         let line = words.map_or_else(|| serde_json::to_string(act).map(|json| format!("act {json}")), Ok);
-        self.line(&line.map_err(|error| error.to_string())?)
+        self.write_line(&line.map_err(|error| error.to_string())?)
     }
 
     /// Returns the facts that a user probably waits for after this act, in the scenario language.
@@ -315,6 +320,7 @@ impl Writer<'_> {
     fn format_act(&self, act: &Act) -> Option<String> {
         let name = |node: &NodeId| self.name(*node);
         let nodes = |nodes: &Vec<NodeId>| nodes.iter().map(name).collect::<Vec<_>>().join(" ");
+        // The first word of the act's line, such as `crash`.
         let verb = word(act);
         Some(match act {
             Act::Request { node, what, value } if value == "null" => format!("ask {} {what}", name(node)),
@@ -347,8 +353,8 @@ impl Writer<'_> {
                 format!("members {} by {}", nodes(voters), name(node))
             }
             Act::Members { node, voters, single: true } => {
-                let stage = &self.runner.stage.timeline;
-                let old = members_of(stage.world(), stage.subject().roster(), *node);
+                let timeline = &self.runner.stage.timeline;
+                let old = members_of(timeline.world(), timeline.subject().roster(), *node);
                 let added = voters.iter().find(|voter| !old.contains(voter));
                 let removed = || old.iter().find(|voter| !voters.contains(voter));
                 let (verb, who) = added.map(|who| ("add", who)).or_else(|| Some(("remove", removed()?)))?;
@@ -358,58 +364,63 @@ impl Writer<'_> {
             Act::Network { mode } => format!("network {}", variant_name(mode)),
             Act::Rule { rule, on } => format!("rule {rule} {}", if *on { "on" } else { "off" }),
             Act::Submit { .. } => return None,
-            Act::Fault(fault) => match fault {
-                Fault::Slow { node, by } => format!("slow {} by {}", name(node), format_span(*by)),
-                Fault::Drift { node, ppm } => format!("drift {} by {ppm} ppm", name(node)),
-                Fault::Fire { node, timer } => format!("fire {} {timer}", name(node)),
-                Fault::Postpone { node, timer, by } => {
-                    format!("postpone {} {timer} by {}", name(node), format_span(*by))
-                }
-                Fault::Disk { node, latency } => {
-                    format!("disk {} takes {}", name(node), format_range(*latency))
-                }
-                Fault::Partition { groups } => {
-                    format!("partition {}", groups.iter().map(nodes).collect::<Vec<_>>().join(" | "))
-                }
-                Fault::Link { from, to, .. } => format!("{verb} {} -> {}", name(from), name(to)),
-                Fault::Quality { from, to, latency, loss, duplication, reordering } => {
-                    let links = match (from, to) {
-                        (Some(from), Some(to)) => format!("link {} -> {}", name(from), name(to)),
-                        _ => "links".into(),
-                    };
-                    let shares = [("loses", loss), ("doubles", duplication), ("reorders", reordering)];
-                    let share =
-                        shares.into_iter().find_map(|(verb, share)| Some(format!("{verb} {}", (*share)?)));
-                    format!(
-                        "{links} {}",
-                        latency
-                            .as_ref()
-                            .map(|latency| format!("takes {}", format_range(*latency)))
-                            .or(share)?
-                    )
-                }
-                Fault::Flight { flight, fate } => {
-                    let world = self.runner.stage.timeline.world();
-                    let flight = world.flights().find(|one| one.id == *flight)?;
-                    let kind = flight.body.kind().name;
-                    let later = if let FlightAction::Delay(by) | FlightAction::Hurry(by) = fate {
-                        format!(" by {}", format_span(*by))
-                    } else {
-                        String::new()
-                    };
-                    format!("{verb} the {kind} from {} to {}{later}", name(&flight.from), name(&flight.to))
-                }
-                fault => match fault.node() {
-                    Some(node) => format!("{verb} {}", name(&node)),
-                    None => verb.into(),
-                },
+            Act::Fault(fault) => self.format_fault(verb, fault)?,
+        })
+    }
+
+    /// Formats a fault as one line of the scenario language, with `verb` as its usual first word. Returns
+    /// none if its message is not in flight, or if it is a change of quality that changes nothing.
+    fn format_fault(&self, verb: &str, fault: &Fault) -> Option<String> {
+        let name = |node: &NodeId| self.name(*node);
+        let nodes = |nodes: &Vec<NodeId>| nodes.iter().map(name).collect::<Vec<_>>().join(" ");
+        Some(match fault {
+            Fault::Slow { node, by } => format!("slow {} by {}", name(node), format_span(*by)),
+            Fault::Drift { node, ppm } => format!("drift {} by {ppm} ppm", name(node)),
+            Fault::Fire { node, timer } => format!("fire {} {timer}", name(node)),
+            Fault::Postpone { node, timer, by } => {
+                format!("postpone {} {timer} by {}", name(node), format_span(*by))
+            }
+            Fault::Disk { node, latency } => {
+                format!("disk {} takes {}", name(node), format_range(*latency))
+            }
+            Fault::Partition { groups } => {
+                format!("partition {}", groups.iter().map(nodes).collect::<Vec<_>>().join(" | "))
+            }
+            Fault::Link { from, to, .. } => format!("{verb} {} -> {}", name(from), name(to)),
+            Fault::Quality { from, to, latency, loss, duplication, reordering } => {
+                let links = match (from, to) {
+                    (Some(from), Some(to)) => format!("link {} -> {}", name(from), name(to)),
+                    _ => "links".into(),
+                };
+                let shares = [("loses", loss), ("doubles", duplication), ("reorders", reordering)];
+                let share =
+                    shares.into_iter().find_map(|(verb, share)| Some(format!("{verb} {}", (*share)?)));
+                format!(
+                    "{links} {}",
+                    latency.as_ref().map(|latency| format!("takes {}", format_range(*latency))).or(share)?
+                )
+            }
+            Fault::Flight { flight, fate } => {
+                let world = self.runner.stage.timeline.world();
+                let flight = world.flights().find(|one| one.id == *flight)?;
+                let kind = flight.body.kind().name;
+                let later = if let FlightAction::Delay(by) | FlightAction::Hurry(by) = fate {
+                    format!(" by {}", format_span(*by))
+                } else {
+                    String::new()
+                };
+                format!("{verb} the {kind} from {} to {}{later}", name(&flight.from), name(&flight.to))
+            }
+            fault => match fault.node() {
+                Some(node) => format!("{verb} {}", name(&node)),
+                None => verb.into(),
             },
         })
     }
 }
 
 /// Returns the `text` and `submit` lines for a job; none if the language cannot express the job.
-fn submit(job: &Job) -> Option<Vec<String>> {
+fn submit_lines(job: &Job) -> Option<Vec<String>> {
     let spec = job.spec();
     if !Program::PLAIN.contains(&spec.app) {
         return None;

@@ -55,7 +55,7 @@ pub(super) fn sentence(
 
 /// Describes a fault that changed nothing, because the cluster was in that state already.
 fn tell_no_change(fault: &Fault, names: Names<'_>) -> String {
-    let so = match fault {
+    let unchanged_state = match fault {
         Fault::Link { from, to, state } => {
             let is = match state {
                 Gate::Open => "is open",
@@ -70,10 +70,11 @@ fn tell_no_change(fault: &Fault, names: Names<'_>) -> String {
         Fault::Unstall { node } => format!("{}'s disk works", names.of(*node)),
         _ => "the network is split like this".into(),
     };
-    format!("Nothing changed: {so} already.")
+    format!("Nothing changed: {unchanged_state} already.")
 }
 
-/// Describes a node's new configuration: the rules that are off, or a worker's speed.
+/// Describes the new configuration of the node called `name`: a worker's unusual speed, or else which rules
+/// of the protocol are switched off.
 fn tell_configuration(name: &str, config: &MemberConfig) -> String {
     // A rule is switched for all nodes of a kind at once, and this sentence is about the last of them.
     let (who, keep) = match config {

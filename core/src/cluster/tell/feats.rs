@@ -5,7 +5,8 @@
 //! feat is reported after a rule was off or a property was broken, because the papers promise nothing about such a run.
 //!
 //! A *mark* is a notable event on the timeline, such as a new role or a commit. Each function that “recognises” a feat returns a
-//! description for the user if the feat happened in the scene's step, and none otherwise.
+//! description for the user if the feat happened in the scene's step, and none otherwise. A `Scene` is one
+//! step with its context. An *act* is something that the user does to the cluster, such as a crash.
 
 use crate::base::time::{Span, Time};
 use crate::cluster::member::coordinator::Coordinator;
@@ -26,7 +27,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 /// A feat counts only within this time after an act. It is long because a job that lost a worker may take half a minute more.
-const WITHIN: Span = Span::secs(60);
+const MAX_DELAY_AFTER_ACT: Span = Span::secs(60);
 
 /// A feat: what the page says about it, and how it is recognised.
 #[derive(Debug)]
@@ -41,15 +42,15 @@ pub struct Feat {
     pub hint: &'static str,
     /// Returns a description of the feat if it happened in this step, and none otherwise. The functions that recognise feats have this
     /// type.
-    happened: fn(&Scene<'_>) -> Option<String>,
+    recognise: fn(&Scene<'_>) -> Option<String>,
 }
 
 /// Declares the feats: for each its name, section, sentence and hint, and the function that recognises it.
 macro_rules! feats {
-    ($($name:literal $section:literal $sentence:literal $hint:literal $happened:ident;)+) => {
+    ($($name:literal $section:literal $sentence:literal $hint:literal $recognise:ident;)+) => {
         /// All feats.
         pub static FEATS: [Feat; [$($name),+].len()] =
-            [$(Feat { name: $name, section: $section, sentence: $sentence, hint: $hint, happened: $happened }),+];
+            [$(Feat { name: $name, section: $section, sentence: $sentence, hint: $hint, recognise: $recognise }),+];
     };
 }
 
@@ -94,27 +95,27 @@ pub struct Told {
 #[derive(Clone, Debug, Default)]
 pub struct Feats {
     /// The occurrence of each feat, in the order of [`FEATS`].
-    told: [Option<Rc<Told>>; FEATS.len()],
+    occurrences: [Option<Rc<Told>>; FEATS.len()],
     /// The time of the last act on the cluster.
-    acted: Option<Time>,
+    last_act_at: Option<Time>,
     /// True if a rule was off or a property was broken.
     disqualified: bool,
-    past: Past,
+    history: History,
 }
 
 /// The facts about earlier steps that some feats depend on.
 #[derive(Clone, Debug, Default)]
-struct Past {
+struct History {
     /// The highest term that had a leader.
-    led: Term,
+    last_led_term: Term,
     /// The time since which there has been no leader; none while there is one.
-    leaderless: Option<Time>,
+    leaderless_since: Option<Time>,
     /// The time since which no server has reached a majority; none while one does.
-    without_majority: Option<Time>,
+    without_majority_since: Option<Time>,
     /// The last time without a majority, from its beginning to its end.
-    standstill: Option<(Time, Time)>,
+    last_outage: Option<(Time, Time)>,
     /// The last worker that crashed during an attempt, and the job.
-    crashed: Option<(NodeId, JobId)>,
+    crashed_worker: Option<(NodeId, JobId)>,
 }
 
 /// A step, with the context that is needed to recognise feats in it.
@@ -125,78 +126,82 @@ struct Scene<'a> {
     operations: &'a Operations,
     /// The other marks of this step.
     marks: &'a [Mark],
-    past: &'a Past,
+    history: &'a History,
 }
 
 impl Feats {
     /// Returns all feats, each with its occurrence in this run, if any.
     pub fn iter(&self) -> impl Iterator<Item = (&'static Feat, Option<&Told>)> {
-        FEATS.iter().zip(self.told.iter().map(Option::as_deref))
+        FEATS.iter().zip(self.occurrences.iter().map(Option::as_deref))
     }
 
     /// Records each feat that first happened in the world's last step, and appends a mark for it. The step's other marks are
-    /// `marks[first..]`.
+    /// `marks[first_mark..]`.
     pub fn observe(
         &mut self,
         world: &World<Member>,
         roster: Roster,
         operations: &Operations,
         marks: &mut Vec<Mark>,
-        first: usize,
+        first_mark: usize,
     ) {
         let step = world.last_step();
         if is_fault(step) {
-            self.acted = Some(step.at);
+            self.last_act_at = Some(step.at);
         }
         if step.number == 1 || matches!(step.cause, Cause::Action(Action::Configure(..))) {
             self.disqualified |= AllRules::of(world).off().next().is_some();
         }
-        self.past.observe(world, roster, &marks[first..]);
-        if self.disqualified || self.acted.is_none_or(|acted| step.at.since(acted) > WITHIN) {
+        self.history.observe(world, roster, &marks[first_mark..]);
+        if self.disqualified
+            || self.last_act_at.is_none_or(|last_act_at| step.at.since(last_act_at) > MAX_DELAY_AFTER_ACT)
+        {
             return;
         }
-        let scene = Scene { world, step, roster, operations, marks: &marks[first..], past: &self.past };
-        let mut new = Vec::new();
-        for (feat, told) in FEATS.iter().zip(&mut self.told) {
-            if told.is_none()
-                && let Some(text) = (feat.happened)(&scene)
+        let scene =
+            Scene { world, step, roster, operations, marks: &marks[first_mark..], history: &self.history };
+        let mut announcements = Vec::new();
+        for (feat, occurrence) in FEATS.iter().zip(&mut self.occurrences) {
+            if occurrence.is_none()
+                && let Some(text) = (feat.recognise)(&scene)
             {
-                *told = Some(Rc::new(Told { step: step.number, text }));
-                new.push(feat.sentence);
+                *occurrence = Some(Rc::new(Told { step: step.number, text }));
+                announcements.push(feat.sentence);
             }
         }
         self.disqualified |= scene.marks.iter().any(|mark| matches!(mark.kind, MarkKind::Violation(_)));
         let mark =
             |sentence| Mark { at: step.at, step: step.number, node: None, kind: MarkKind::Feat(sentence) };
-        marks.extend(new.into_iter().map(mark));
+        marks.extend(announcements.into_iter().map(mark));
     }
 }
 
-impl Past {
+impl History {
     /// Updates what later feats depend on (leaders, times without a majority, crashed workers) from the world's last step and its marks.
     fn observe(&mut self, world: &World<Member>, roster: Roster, marks: &[Mark]) {
         let step = world.last_step();
         for mark in marks {
             if let MarkKind::Role(lane, term) = mark.kind {
-                self.led = if lane == Lane::Leader { self.led.max(term) } else { self.led };
-                let since = self.leaderless.unwrap_or(step.at);
-                self.leaderless = leader(world).is_none().then_some(since);
+                self.last_led_term =
+                    if lane == Lane::Leader { self.last_led_term.max(term) } else { self.last_led_term };
+                let since = self.leaderless_since.unwrap_or(step.at);
+                self.leaderless_since = leader(world).is_none().then_some(since);
             }
         }
         // Only acts change which servers can reach each other.
         if is_fault(step) {
             let quorum = Quorum::of(world, roster);
             if !roster.servers().any(|node| quorum.reaches(node)) {
-                self.without_majority = self.without_majority.or(Some(step.at));
-            } else if let Some(since) = self.without_majority.take() {
-                self.standstill = Some((since, step.at));
+                self.without_majority_since = self.without_majority_since.or(Some(step.at));
+            } else if let Some(since) = self.without_majority_since.take() {
+                self.last_outage = Some((since, step.at));
             }
         }
         if let Some(change) = &step.change
             && let Some((Some(before), None)) = views::<Worker>(change)
             && let Some(attempt) = &before.attempt
         {
-            self.crashed = Some((change.node, attempt.job));
+            self.crashed_worker = Some((change.node, attempt.job));
         }
     }
 }
@@ -239,7 +244,8 @@ fn leader_stepped_down(scene: &Scene<'_>) -> Option<String> {
     })
 }
 
-/// Recognises two leaders at a heartbeat of the newer one. Its election would be too early: many elections briefly leave two leaders.
+/// Recognises two servers that lead different terms. It checks when the newer leader's heartbeat timer runs
+/// out, and not at its election, because many ordinary elections briefly leave two leaders.
 fn two_lead(scene: &Scene<'_>) -> Option<String> {
     let Cause::Alarm { node, timer: Timer::Server(raft::Timer::Heartbeat), .. } = scene.step.cause else {
         return None;
@@ -256,7 +262,7 @@ fn two_lead(scene: &Scene<'_>) -> Option<String> {
 
 /// Recognises five seconds without a leader.
 fn nobody_led(scene: &Scene<'_>) -> Option<String> {
-    let since = scene.past.leaderless?;
+    let since = scene.history.leaderless_since?;
     (scene.step.at.since(since) >= Span::secs(5)).then(|| {
         "A server needs the votes of a majority to lead, and nothing is committed without a leader.".into()
     })
@@ -269,7 +275,7 @@ fn vote_was_split(scene: &Scene<'_>) -> Option<String> {
     };
     let (_, before, _) = scene.raft()?;
     let term = before.current_term;
-    if term <= scene.past.led {
+    if term <= scene.history.last_led_term {
         return None;
     }
     // The candidate for which a server has saved a vote in `term`, if any.
@@ -293,12 +299,13 @@ fn vote_was_split(scene: &Scene<'_>) -> Option<String> {
 
 /// Recognises the commit of a command that a client sent while no server reached a majority.
 fn waiting_was_committed(scene: &Scene<'_>) -> Option<String> {
-    let (from, to) = scene.past.standstill?;
+    let (outage_start, outage_end) = scene.history.last_outage?;
     scene.marks.iter().find(|mark| matches!(mark.kind, MarkKind::Commit(_)))?;
-    let mut since = scene.operations.latest().take_while(|operation| operation.called.at >= from);
-    let committed = since.find(|operation| {
+    let mut sent_since_outage =
+        scene.operations.latest().take_while(|operation| operation.called.at >= outage_start);
+    let committed = sent_since_outage.find(|operation| {
         let step = operation.committed.map(|station| station.moment.step);
-        operation.called.at < to && step == Some(scene.step.number)
+        operation.called.at < outage_end && step == Some(scene.step.number)
     })?;
     let client = scene.name(committed.session.client);
     Some(format!("{client} sent a command while no majority could answer. Now it is committed."))
@@ -308,6 +315,7 @@ fn waiting_was_committed(scene: &Scene<'_>) -> Option<String> {
 fn entry_was_overwritten(scene: &Scene<'_>) -> Option<String> {
     let (node, before, after) = scene.raft()?;
     let (index, term) = (before.log.last_index(), before.log.last_term());
+    // The entry is kept if a snapshot has it now, or if the hash of the log up to it is unchanged.
     let is_kept = index <= after.log.base_index() || after.log.chain_at(index) == Some(before.log.chain());
     (!is_kept).then(|| {
         let name = scene.name(node);
@@ -346,7 +354,7 @@ fn repeated_command_was_skipped(scene: &Scene<'_>) -> Option<String> {
 
 /// Recognises the end of a job in which a busy worker crashed.
 fn job_survived(scene: &Scene<'_>) -> Option<String> {
-    let (worker, job) = scene.past.crashed?;
+    let (worker, job) = scene.history.crashed_worker?;
     let (before, after) = scene.job()?;
     (after.id == job && before.stage != Stage::Done && after.stage == Stage::Done)
         .then(|| format!("{} crashed during a task. Another attempt did the task.", scene.name(worker)))

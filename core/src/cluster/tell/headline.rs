@@ -32,7 +32,7 @@ pub fn headline(world: &World<Member>, watch: &Watch) -> Headline {
     // The text of the first sentence whose condition holds now; empty if there is none.
     let first = |sentences: &[Sentence]| sentences.iter().find_map(|one| (one.say)(&now)).unwrap_or_default();
     let (text, hint) = (first(HEADLINES), first(HINTS));
-    let (section, step) = now.told.as_ref().map_or((None, None), |event| (event.section, Some(event.step)));
+    let (section, step) = now.event.as_ref().map_or((None, None), |event| (event.section, Some(event.step)));
     Headline { text, hint, section, step }
 }
 
@@ -63,19 +63,19 @@ sentences! {
     /// The headlines by priority: a recent event, then the reason for a standstill, then the normal state.
     HEADLINES(now) {
         "{event}"
-            when (let Some(Event { text: event, .. }) = &now.told);
+            when (let Some(Event { text: event, .. }) = &now.event);
         "Nothing committed for {seconds} s: {up} of {all} servers are up."
-            when (let Some(seconds) = now.standstill() && now.remedy() == Some(Remedy::Restart))
-            with (up = now.up(), all = now.all.len());
+            when (let Some(seconds) = now.seconds_without_commit() && now.remedy() == Some(Remedy::Restart))
+            with (up = now.members_up(), all = now.members.len());
         "Split vote in term {term}: {votes}. Nobody has a majority."
             when (let Some((term, votes)) = now.split_vote());
         "Nothing committed for {seconds} s: {leader} leads, but reaches only {reached} of {all} servers."
-            when (let Some(seconds) = now.standstill() && let Some(leader) = now.leader_without_majority())
-            with (leader = now.name(leader), reached = now.reached(leader), all = now.all.len());
+            when (let Some(seconds) = now.seconds_without_commit() && let Some(leader) = now.leader_without_majority())
+            with (leader = now.name(leader), reached = now.reached_count(leader), all = now.members.len());
         "Nothing committed for {seconds} s: no server reaches a majority."
-            when (let Some(seconds) = now.standstill() && now.none_reaches_majority());
+            when (let Some(seconds) = now.seconds_without_commit() && now.none_reaches_majority());
         "Nothing committed for {seconds} s: no candidate has had the votes of a majority."
-            when (let Some(seconds) = now.standstill() && now.leader.is_none());
+            when (let Some(seconds) = now.seconds_without_commit() && now.leader.is_none());
         "The store takes in the job's texts: it has {loaded} of {all}."
             when (let Some(JobView { stage: Stage::Loading, loaded, job, .. }) = now.job())
             with (all = job.map_tasks());
@@ -95,7 +95,7 @@ sentences! {
             when (let Some(leader) = now.leader && let Some(other) = now.member_in_later_term())
             with (leader = now.name(leader), term = now.term(leader), other = now.name(other), later = now.term(other));
         "{leader} leads term {term}. It is the only server."
-            when (let Some(leader) = now.leader && now.all.len() == 1)
+            when (let Some(leader) = now.leader && now.members.len() == 1)
             with (leader = now.name(leader), term = now.term(leader));
         "{leader} leads term {term}. Its heartbeats keep the others from standing for election."
             when (let Some(leader) = now.leader && now.missing_heartbeats().is_empty())
@@ -104,9 +104,9 @@ sentences! {
             when (let Some(leader) = now.leader)
             with (leader = now.name(leader), term = now.term(leader), others = now.names(&now.missing_heartbeats()));
         "Nothing happens at this moment."
-            when (now.all.is_empty() && now.world.flights().next().is_none());
+            when (now.members.is_empty() && now.world.flights().next().is_none());
         "Messages are on their way."
-            when (now.all.is_empty());
+            when (now.members.is_empty());
         "The servers wake up, and nobody leads yet."
             when (now.world.now() == Time::ZERO);
         "{candidate} asks for votes in term {term}."
@@ -121,9 +121,9 @@ sentences! {
     /// The hints by priority: necessary repairs, then what will happen by itself, then suggestions.
     HINTS(now) {
         "This claim was broken: {claim}."
-            when (let Some(claim) = now.broken().and_then(|violation| violation.claim));
+            when (let Some(claim) = now.last_violation().and_then(|violation| violation.claim));
         "This rule was broken: {property}"
-            when (let Some(violation) = now.broken())
+            when (let Some(violation) = now.last_violation())
             with (property = violation.property.sentence());
         "Without a majority nothing is committed. Restart a server."
             when (now.remedy() == Some(Remedy::Restart));
@@ -134,21 +134,21 @@ sentences! {
         "Wait: the others will elect a leader."
             when (now.leader_without_majority().is_some());
         "{leader} steps down when it hears of the later term."
-            when (let Some(leader) = now.leader && !now.commits)
+            when (let Some(leader) = now.leader && !now.leader_can_commit)
             with (leader = now.name(leader));
         "The next server whose election timer runs out asks the others for their votes."
-            when (now.leader.is_none() && !now.all.is_empty());
+            when (now.leader.is_none() && !now.members.is_empty());
         "It learns that by committing an entry of its own term. Let a client put a key."
             when (now.commits_unknown_to_leader().is_some() && now.has_clients());
         "{leader} reaches a majority, so it can commit without {others}."
             when (let Some(leader) = now.leader && !now.unreachable_members().is_empty())
             with (leader = now.name(leader), others = now.names(&now.unreachable_members()));
         "A majority is enough to go on. Restart a crashed server to see it catch up."
-            when (now.up() < now.all.len());
+            when (now.members_up() < now.members.len());
         "Try this: crash a worker half-way, and see its task go to another."
-            when (now.job().is_some_and(JobView::is_running) && now.workers() > 1);
+            when (now.job().is_some_and(JobView::is_running) && now.workers_up() > 1);
         "A server alone decides everything. Try this: let a client put a key, and see the store."
-            when (now.all.len() == 1 && now.has_clients());
+            when (now.members.len() == 1 && now.has_clients());
         "Try this: let a client put a key. A crash of either server would stop the cluster."
             when (!now.survives_leader_crash() && now.has_clients());
         "Try this: crash {leader}, the leader, and watch an election; or let a client put a key."
@@ -158,6 +158,6 @@ sentences! {
             when (let Some(leader) = now.leader && now.survives_leader_crash())
             with (leader = now.name(leader));
         "Select a node to see its state and what it can be asked for."
-            when (now.all.is_empty() || !now.has_clients());
+            when (now.members.is_empty() || !now.has_clients());
     }
 }

@@ -43,8 +43,8 @@ pub struct Told {
 /// Puts a step into words for the user: one sentence, with the fields that changed and the node's reasons. `roster` has the nodes' names
 /// and kinds.
 pub fn tell(step: &Step<Member>, roster: Roster) -> Told {
-    let of = |node| roster.name_in_sentence(node);
-    let names = Names(&of);
+    let name_of = |node| roster.name_in_sentence(node);
+    let names = Names(&name_of);
     let sentence = sentence(step, roster, names);
     let views = step.change.as_ref().and_then(|change| change.before.as_deref().zip(change.after.as_deref()));
     Told {
@@ -69,10 +69,10 @@ fn sentence(step: &Step<Member>, roster: Roster, names: Names<'_>) -> Sentence {
         return Sentence::plain(Topic::Fault, format!("{} crashed: {mistake}.", names.of(node)));
     }
     // The sentence that the node's own kind has for this step, if any.
-    let told = |node| roster.kind(node).and_then(|kind| kind.tell(step, node, names));
+    let by_node = |node| roster.kind(node).and_then(|kind| kind.tell(step, node, names));
     let told = match &step.cause {
         Cause::Action(action) => return action::sentence(action, step, roster, names),
-        Cause::Start { node, incarnation, .. } => return started(names, *node, *incarnation),
+        Cause::Start { node, incarnation, .. } => return describe_start(names, *node, *incarnation),
         Cause::Configured { node, .. } => {
             return Sentence::plain(Topic::Quiet, format!("{} follows the new rules.", names.of(*node)));
         }
@@ -85,9 +85,9 @@ fn sentence(step: &Step<Member>, roster: Roster, names: Names<'_>) -> Sentence {
             };
             return Sentence::plain(Topic::Quiet, format!("{what} from {from} was lost: {why}."));
         }
-        Cause::Durable { node, .. } => return durable(step, roster, names, *node),
-        Cause::Alarm { node, .. } => told(*node),
-        Cause::Arrival { to, .. } => told(*to),
+        Cause::Durable { node, .. } => return describe_durable_write(step, roster, names, *node),
+        Cause::Alarm { node, .. } => by_node(*node),
+        Cause::Arrival { to, .. } => by_node(*to),
     };
     told.unwrap_or_else(|| {
         Sentence::plain(Topic::Quiet, "A node ignored what was meant for another kind.".into())
@@ -95,7 +95,7 @@ fn sentence(step: &Step<Member>, roster: Roster, names: Names<'_>) -> Sentence {
 }
 
 /// Describes the first start of a node, or a restart. `incarnation` counts the node's starts, from 1.
-fn started(names: Names<'_>, node: NodeId, incarnation: u64) -> Sentence {
+fn describe_start(names: Names<'_>, node: NodeId, incarnation: u64) -> Sentence {
     let name = names.of(node);
     if incarnation == 1 {
         return Sentence::plain(Topic::Quiet, format!("{name} started."));
@@ -104,17 +104,17 @@ fn started(names: Names<'_>, node: NodeId, incarnation: u64) -> Sentence {
 }
 
 /// Describes a write that became durable, and the messages that had waited for it.
-fn durable(step: &Step<Member>, roster: Roster, names: Names<'_>, node: NodeId) -> Sentence {
+fn describe_durable_write(step: &Step<Member>, roster: Roster, names: Names<'_>, node: NodeId) -> Sentence {
     let name = names.of(node);
-    let left = step.deeds.iter().filter_map(|deed| match deed {
+    let sent = step.deeds.iter().filter_map(|deed| match deed {
         Deed::Departed { to, body, .. } => Some((*to, one(body))),
         _ => None,
     });
-    let left: Vec<(NodeId, String)> = left.collect();
-    let text = match &left[..] {
+    let sent: Vec<(NodeId, String)> = sent.collect();
+    let text = match &sent[..] {
         [] => format!("{name} has saved its state."),
         [(_, what), others @ ..] if others.iter().all(|(_, other)| other == what) => {
-            let to: Vec<String> = left.iter().map(|&(to, _)| names.of(to)).collect();
+            let to: Vec<String> = sent.iter().map(|&(to, _)| names.of(to)).collect();
             format!("{name} has saved its state, and now sends {what} to {}.", to.join(" "))
         }
         all => format!(

@@ -26,15 +26,15 @@ pub(super) struct Moment<'a> {
     pub(super) roster: Roster,
     quorum: Quorum<'a>,
     /// The members, in the order of their numbers.
-    pub(super) all: Vec<NodeId>,
+    pub(super) members: Vec<NodeId>,
     /// The running server that leads the highest term.
     pub(super) leader: Option<NodeId>,
     /// True if the leader reaches a majority that knows of no later term.
-    pub(super) commits: bool,
+    pub(super) leader_can_commit: bool,
     /// A server that can be elected without any repair. It is only looked for if the leader does not reach a majority.
-    pub(super) heir: Option<NodeId>,
+    pub(super) electable: Option<NodeId>,
     /// The step that the headline should describe, if any.
-    pub(super) told: Option<Event>,
+    pub(super) event: Option<Event>,
 }
 
 /// The description of a step for the headline.
@@ -57,27 +57,38 @@ impl<'a> Moment<'a> {
     pub(super) fn of(world: &'a World<Member>, watch: &'a Watch) -> Moment<'a> {
         let (roster, leader) = (watch.roster(), leader(world));
         let quorum = Quorum::of(world, roster);
-        let commits = leader.is_some_and(|leader| {
+        let leader_can_commit = leader.is_some_and(|leader| {
             let up_to_date = |node: &NodeId| term(world, *node) <= term(world, leader);
             quorum.members().decide(&mut quorum.reached(leader).into_iter().filter(up_to_date))
         });
-        let heir = if commits { None } else { quorum.heir() };
-        let all = quorum.members().all();
-        let mut moment = Moment { world, watch, roster, quorum, all, leader, commits, heir, told: None };
-        moment.told = moment.event();
+        let electable = if leader_can_commit { None } else { quorum.heir() };
+        let members = quorum.members().all();
+        let mut moment = Moment {
+            world,
+            watch,
+            roster,
+            quorum,
+            members,
+            leader,
+            leader_can_commit,
+            electable,
+            event: None,
+        };
+        moment.event = moment.choose_event();
         moment
     }
 
     /// Chooses and describes the step for the headline. None if there is no recent one, or if the cluster's state matters more.
-    fn event(&self) -> Option<Event> {
+    fn choose_event(&self) -> Option<Event> {
         let (news, now) = (self.watch.news(), self.world.now());
         let event = news.event(now);
-        // The headline about a split vote says more than the one about its last saved vote.
+        // A split vote has its own headline, which is better than one about the write that saved the last
+        // vote.
         if event.is_none_or(|step| matches!(step.cause, Cause::Durable { .. })) && self.split_vote().is_some()
         {
             return None;
         }
-        let step = event.or_else(|| news.other(now).filter(|_| self.standstill().is_none()))?;
+        let step = event.or_else(|| news.other(now).filter(|_| self.seconds_without_commit().is_none()))?;
         let mut violations = self.watch.verdicts().violations().iter().rev();
         let (text, section) = match violations.find(|violation| violation.moment.step == step.number) {
             Some(violation) => (upper(&violation.why), Some(violation.property.citation())),
@@ -90,7 +101,7 @@ impl<'a> Moment<'a> {
     }
 
     /// Returns the latest violation of a property.
-    pub(super) fn broken(&self) -> Option<&Violation> {
+    pub(super) fn last_violation(&self) -> Option<&Violation> {
         self.watch.verdicts().violations().last().map(|violation| &**violation)
     }
 
@@ -115,24 +126,24 @@ impl<'a> Moment<'a> {
     }
 
     /// Returns the number of members that are not down.
-    pub(super) fn up(&self) -> usize {
-        self.all.iter().filter(|&&node| self.is_up(node)).count()
+    pub(super) fn members_up(&self) -> usize {
+        self.members.iter().filter(|&&node| self.is_up(node)).count()
     }
 
     /// Returns for how many whole seconds the cluster has been unable to commit; none if it can commit, or in the first second.
-    pub(super) fn standstill(&self) -> Option<u64> {
+    pub(super) fn seconds_without_commit(&self) -> Option<u64> {
         let span = self.watch.news().standstill(self.world.now())?;
-        Some(span.0 / 1_000_000).filter(|&seconds| seconds > 0 && !self.commits)
+        Some(span.0 / 1_000_000).filter(|&seconds| seconds > 0 && !self.leader_can_commit)
     }
 
     /// Returns the number of members that can answer this server, itself included.
-    pub(super) fn reached(&self, node: NodeId) -> usize {
+    pub(super) fn reached_count(&self, node: NodeId) -> usize {
         self.quorum.reached(node).len()
     }
 
     /// Returns true if no member reaches a majority.
     pub(super) fn none_reaches_majority(&self) -> bool {
-        !self.all.iter().any(|&node| self.quorum.reaches(node))
+        !self.members.iter().any(|&node| self.quorum.reaches(node))
     }
 
     /// Returns the leader if it does not reach a majority; none if it does, or if there is no leader.
@@ -142,30 +153,44 @@ impl<'a> Moment<'a> {
 
     /// Returns the repair that is needed before a leader can reach a majority; none if the cluster needs no help.
     pub(super) fn remedy(&self) -> Option<Remedy> {
-        if self.all.is_empty() || self.commits || self.heir.is_some() || self.is_deposed() {
+        if self.members.is_empty()
+            || self.leader_can_commit
+            || self.electable.is_some()
+            || self.leader_is_outdated()
+        {
             return None;
         }
         let members = self.quorum.members();
-        let mut up = self.all.iter().copied().filter(|&node| self.is_up(node));
+        let mut up = self.members.iter().copied().filter(|&node| self.is_up(node));
         if !members.decide(&mut up) {
             return Some(Remedy::Restart);
         }
-        let mut working = self.all.iter().copied().filter(|&node| self.quorum.works(node));
-        let leads_on = self.leader.is_none_or(|leader| self.quorum.works(leader));
-        let is_cut =
-            self.all.iter().any(|&from| self.all.iter().any(|&to| self.world.gate(from, to) != Gate::Open));
-        Some(if members.decide(&mut working) && leads_on && is_cut { Remedy::Heal } else { Remedy::GoOn })
+        let mut working = self.members.iter().copied().filter(|&node| self.quorum.works(node));
+        let leader_works = self.leader.is_none_or(|leader| self.quorum.works(leader));
+        let is_any_link_closed = self
+            .members
+            .iter()
+            .any(|&from| self.members.iter().any(|&to| self.world.gate(from, to) != Gate::Open));
+        Some(if members.decide(&mut working) && leader_works && is_any_link_closed {
+            Remedy::Heal
+        } else {
+            Remedy::GoOn
+        })
     }
 
     /// Returns true if the leader reaches a majority, but cannot commit because some of those members are in a later term.
-    fn is_deposed(&self) -> bool {
-        !self.commits && self.leader.is_some_and(|leader| self.quorum.reaches(leader))
+    fn leader_is_outdated(&self) -> bool {
+        !self.leader_can_commit && self.leader.is_some_and(|leader| self.quorum.reaches(leader))
     }
 
     /// Returns the member with the highest term, if that term is later than the leader's.
     pub(super) fn member_in_later_term(&self) -> Option<NodeId> {
         let term = self.term(self.leader?);
-        self.all.iter().copied().filter(|&node| self.term(node) > term).max_by_key(|&node| self.term(node))
+        self.members
+            .iter()
+            .copied()
+            .filter(|&node| self.term(node) > term)
+            .max_by_key(|&node| self.term(node))
     }
 
     /// Returns the running members that do not receive the leader's heartbeats.
@@ -173,13 +198,13 @@ impl<'a> Moment<'a> {
         // True for the leader itself, and for a server that receives its heartbeats.
         let hears =
             |node| self.leader.is_some_and(|leader| node == leader || self.quorum.hears(node, leader));
-        self.all.iter().copied().filter(|&node| self.is_up(node) && !hears(node)).collect()
+        self.members.iter().copied().filter(|&node| self.is_up(node) && !hears(node)).collect()
     }
 
     /// Returns the running members that cannot answer the leader.
     pub(super) fn unreachable_members(&self) -> Vec<NodeId> {
         let reached = self.leader.map_or_else(Vec::new, |leader| self.quorum.reached(leader));
-        self.all.iter().copied().filter(|&node| self.is_up(node) && !reached.contains(&node)).collect()
+        self.members.iter().copied().filter(|&node| self.is_up(node) && !reached.contains(&node)).collect()
     }
 
     /// If the latest term has a split vote, returns that term and its votes as text: `S1 has 2, S2 has 2`. Returns none if there is a
@@ -188,7 +213,7 @@ impl<'a> Moment<'a> {
         let (term, votes) = if self.leader.is_some() { return None } else { self.quorum.split_vote()? };
         // The number of votes for a candidate.
         let count = |candidate| votes.iter().filter(|&&(_, voted)| voted == candidate).count();
-        let candidates = self.all.iter().map(|&node| (node, count(node))).filter(|&(_, votes)| votes > 0);
+        let candidates = self.members.iter().map(|&node| (node, count(node))).filter(|&(_, votes)| votes > 0);
         let each: Vec<String> =
             candidates.map(|(node, votes)| format!("{} has {votes}", self.name(node))).collect();
         Some((term, each.join(", ")))
@@ -196,11 +221,10 @@ impl<'a> Moment<'a> {
 
     /// Returns the candidate with the highest term.
     pub(super) fn candidate(&self) -> Option<NodeId> {
-        // True if the server is a candidate.
-        let stands = |&node: &NodeId| {
+        let is_candidate = |&node: &NodeId| {
             server(self.world, node).is_some_and(|view| matches!(view.raft.role, Role::Candidate { .. }))
         };
-        self.all.iter().copied().filter(stands).max_by_key(|&node| self.term(node))
+        self.members.iter().copied().filter(is_candidate).max_by_key(|&node| self.term(node))
     }
 
     /// Names the entries that are committed although the new leader cannot know it, as in `Entry 3 is`. The leader learns it only by
@@ -208,20 +232,22 @@ impl<'a> Moment<'a> {
     /// has no clients, because then no answer needs to be explained.
     pub(super) fn commits_unknown_to_leader(&self) -> Option<String> {
         self.roster.clients().next()?;
-        let view = server(self.world, self.leader.filter(|_| self.commits)?)?;
+        let view = server(self.world, self.leader.filter(|_| self.leader_can_commit)?)?;
         let (log, applied) = (&view.raft.log, self.watch.applied_log());
-        let (first, last) = (view.raft.commit_index + 1, applied.last_index());
-        if first > last
+        let (first_unknown, last_committed) = (view.raft.commit_index + 1, applied.last_index());
+        // There is nothing to say if the leader knows of all commits, has an entry of its own term already,
+        // or has a log whose hash differs from that of the applied entries.
+        if first_unknown > last_committed
             || log.last_term() == view.raft.current_term
-            || log.chain_at(last) != Some(applied.chain())
+            || log.chain_at(last_committed) != Some(applied.chain())
         {
             return None;
         }
-        let command = log.entry(last).and_then(|entry| entry.command());
+        let command = log.entry(last_committed).and_then(|entry| entry.command());
         Some(match command {
-            Some(command) if first == last => format!("“{}” is", client::op(&command.op)),
-            _ if first == last => format!("Entry {last} is"),
-            _ => format!("Entries {first} to {last} are"),
+            Some(command) if first_unknown == last_committed => format!("“{}” is", client::op(&command.op)),
+            _ if first_unknown == last_committed => format!("Entry {last_committed} is"),
+            _ => format!("Entries {first_unknown} to {last_committed} are"),
         })
     }
 
@@ -233,23 +259,23 @@ impl<'a> Moment<'a> {
     /// Describes the old and the new majority, each like `2 of S1 S2 S3`; none unless a joint membership change is under way.
     pub(super) fn joint_majorities(&self) -> Option<(String, String)> {
         // Describes a majority of these voters: `2 of S1 S2 S3`.
-        let half = |voters: &[NodeId]| {
+        let majority_of = |voters: &[NodeId]| {
             let names: Vec<String> = voters.iter().map(|&voter| self.name(voter)).collect();
             format!("{} of {}", voters.len() / 2 + 1, names.join(" "))
         };
         let members = self.quorum.members();
-        Some((half(&members.voters), half(members.next.as_ref()?)))
+        Some((majority_of(&members.voters), majority_of(members.next.as_ref()?)))
     }
 
     /// Returns true if a majority of the members would still work after a crash of the leader.
     pub(super) fn survives_leader_crash(&self) -> bool {
         let mut others =
-            self.all.iter().copied().filter(|&node| Some(node) != self.leader && self.quorum.works(node));
+            self.members.iter().copied().filter(|&node| Some(node) != self.leader && self.quorum.works(node));
         self.quorum.members().decide(&mut others)
     }
 
     /// Returns the number of workers that are not down.
-    pub(super) fn workers(&self) -> usize {
+    pub(super) fn workers_up(&self) -> usize {
         self.roster.workers().filter(|&node| self.is_up(node)).count()
     }
 
@@ -258,7 +284,7 @@ impl<'a> Moment<'a> {
     }
 }
 
-/// Returns true if a leader reaches a majority, or the cluster has no servers. Only acts, new roles and new members change that.
+/// Returns true if a leader reaches a majority, or the cluster has no servers.
 pub(super) fn can_commit(world: &World<Member>, roster: Roster) -> bool {
     roster.servers().next().is_none()
         || leader(world).is_some_and(|leader| Quorum::of(world, roster).reaches(leader))

@@ -4,6 +4,8 @@
 //! right after a seek, a step back and a new branch too, because the timeline keeps the news with its checkpoints.
 //!
 //! An *act* is something that a user or a script does to the cluster, such as a crash. An *event* is a step of a rank above `Other`.
+//! To *tell* a step is to show its sentence as the headline. A *mark* is a notable point on the timeline,
+//! such as a new role or a commit.
 
 use super::moment::can_commit;
 use super::{Topic, topic};
@@ -36,7 +38,7 @@ enum Rank {
     /// A server was elected.
     Leader,
     /// Something was done to the cluster, or came of that: an election, a split vote, a committed operation, the end of a job.
-    Deed,
+    Notable,
     /// Anything else that is not routine. It is told only while there is none of the events above.
     Other,
 }
@@ -47,9 +49,9 @@ pub struct News {
     /// The last step of each rank.
     latest: [Option<Rc<Step<Member>>>; 4],
     /// The time since which the cluster cannot commit; none while it can.
-    stopped: Option<Time>,
+    stalled_since: Option<Time>,
     /// The last term in which the votes were split.
-    split: Term,
+    last_split_term: Term,
 }
 
 impl News {
@@ -65,47 +67,52 @@ impl News {
             MarkKind::Role(..) if roster.servers().nth(1).is_none() => None,
             MarkKind::Role(Lane::Leader, _) => Some(Rank::Leader),
             // A leader that steps down is often the result of an act.
-            MarkKind::Role(Lane::Follower, _) if was_leader(step) => Some(Rank::Deed),
+            MarkKind::Role(Lane::Follower, _) if was_leader(step) => Some(Rank::Notable),
             MarkKind::Role(Lane::Candidate, _)
-            | MarkKind::Job(Stage::Reduce | Stage::Done | Stage::Failed) => Some(Rank::Deed),
+            | MarkKind::Job(Stage::Reduce | Stage::Done | Stage::Failed) => Some(Rank::Notable),
             _ => None,
         });
-        let is_deed =
-            acted || answered || changes_members(step) || self.was_fired(step) || self.splits(world, roster);
-        let rank = ranks.chain(is_deed.then_some(Rank::Deed)).min();
+        let is_notable = acted
+            || answered
+            || changes_members(step)
+            || self.is_forced_timer(step)
+            || self.detect_new_split_vote(world, roster);
+        let rank = ranks.chain(is_notable.then_some(Rank::Notable)).min();
         if let Some(rank) = rank.or_else(|| self.is_worth_telling(step, roster).then_some(Rank::Other)) {
             self.latest[rank as usize] = Some(step.clone());
         }
+        // A commit during a stall restarts the count of its length.
         if marks.iter().any(|mark| matches!(mark.kind, MarkKind::Commit(_))) {
-            self.stopped = self.stopped.map(|_| step.at);
+            self.stalled_since = self.stalled_since.map(|_| step.at);
         }
         // Only acts, new roles and new members change whether the cluster can commit.
-        let turned =
+        let roles_or_members_changed =
             marks.iter().any(|mark| matches!(mark.kind, MarkKind::Role(..))) || changes_members(step);
-        if acted || turned || step.number == 1 {
-            self.stopped = if can_commit(world, roster) { None } else { self.stopped.or(Some(step.at)) };
+        if acted || roles_or_members_changed || step.number == 1 {
+            self.stalled_since =
+                if can_commit(world, roster) { None } else { self.stalled_since.or(Some(step.at)) };
         }
     }
 
     /// Returns true if this step is a timer that an act has just made run out early. The headline tells such a step even if it changed
     /// nothing.
-    fn was_fired(&self, step: &Step<Member>) -> bool {
+    fn is_forced_timer(&self, step: &Step<Member>) -> bool {
         let Cause::Alarm { node, .. } = step.cause else { return false };
-        let deed = self.latest[Rank::Deed as usize].as_ref().filter(|deed| deed.at == step.at);
-        deed.is_some_and(|deed| matches!(&deed.cause, Cause::Action(Action::Fault(Fault::Fire { node: fired, .. })) if *fired == node))
+        let notable = self.latest[Rank::Notable as usize].as_ref().filter(|notable| notable.at == step.at);
+        notable.is_some_and(|notable| matches!(&notable.cause, Cause::Action(Action::Fault(Fault::Fire { node: fired, .. })) if *fired == node))
     }
 
-    /// Returns true if the last step, a completed write, has split the saved votes of a new term. Stores that term in `self.split`, so that
-    /// each split vote is told once.
-    fn splits(&mut self, world: &World<Member>, roster: Roster) -> bool {
-        if self.stopped.is_none()
+    /// Returns true if the last step, a completed write, has split the saved votes of a new term. Stores that
+    /// term in `last_split_term`, so that each split vote is told once.
+    fn detect_new_split_vote(&mut self, world: &World<Member>, roster: Roster) -> bool {
+        if self.stalled_since.is_none()
             || !matches!(world.last_step().cause, Cause::Durable { .. })
             || leader(world).is_some()
         {
             return false;
         }
         let split = Quorum::of(world, roster).split_vote().map(|(term, _)| term);
-        split.is_some_and(|term| core::mem::replace(&mut self.split, term) < term)
+        split.is_some_and(|term| core::mem::replace(&mut self.last_split_term, term) < term)
     }
 
     /// Returns true if a step should be told although it is no event: it is not routine, and the last such step was told long enough.
@@ -136,7 +143,7 @@ impl News {
 
     /// Returns for how long the cluster has been unable to commit; none if it can.
     pub fn standstill(&self, now: Time) -> Option<Span> {
-        self.stopped.map(|since| now.since(since))
+        self.stalled_since.map(|since| now.since(since))
     }
 }
 

@@ -34,23 +34,23 @@ pub struct Clerk {
     next_number: u64,
     pending: Option<Pending>,
     /// The number of requests since the operation began, or since the last pause.
-    asked: u32,
+    requests_in_round: u32,
     /// The servers that did not answer these requests. If another server names one of them as the leader, the client
     /// ignores that.
-    silent: BTreeSet<NodeId>,
+    unresponsive: BTreeSet<NodeId>,
     /// The server that is asked first. It is the one that answered last, or that another server named as the leader.
     leader: Option<NodeId>,
-    queue: Tree<u64, Wish>,
+    queue: Tree<u64, Work>,
     locks: Vec<Lock>,
     load: Option<Load>,
     /// When the pause of the load ends. Operations on locks do not make it longer.
-    rests_until: Time,
+    load_paused_until: Time,
     history: History,
 }
 
-/// What a client does when its turn comes.
+/// An item in the client's queue.
 #[derive(Clone, Debug, PartialEq, Eq)]
-enum Wish {
+enum Work {
     /// Execute this operation.
     Do(Op),
     /// Take this lock.
@@ -169,23 +169,23 @@ impl Node for Clerk {
     /// Creates the client at its first start or after a crash. After a crash it begins a new session, because it does not know which
     /// numbers it has used in the old one.
     fn boot(config: &Config, durable: &Files<Self>) -> Self {
-        let lived = durable.get(&File::Incarnation).map_or(0, |lives| lives.0);
+        let last_incarnation = durable.get(&File::Incarnation).map_or(0, |saved| saved.0);
         let incarnation = match config.rules.has(Rule::NewSessionAfterCrash) {
-            true => lived.saturating_add(1),
-            false => lived.max(1),
+            true => last_incarnation.saturating_add(1),
+            false => last_incarnation.max(1),
         };
         Clerk {
             config: config.clone(),
             session: Session { client: config.id, incarnation },
             next_number: 1,
             pending: None,
-            asked: 0,
-            silent: BTreeSet::new(),
+            requests_in_round: 0,
+            unresponsive: BTreeSet::new(),
             leader: None,
             queue: Tree::new(),
             locks: Vec::new(),
             load: None,
-            rests_until: Time::ZERO,
+            load_paused_until: Time::ZERO,
             history: History::default(),
         }
     }
@@ -198,12 +198,12 @@ impl Node for Clerk {
             Input::Start => {
                 out.write(vec![FileOp::Put(File::Incarnation, Incarnation(self.session.incarnation))]);
             }
-            Input::Call { request, key } => self.called(at, request, key, out),
-            Input::Timer(Timer::Retry) => self.retry_due(out),
-            Input::Timer(Timer::Load) => self.load_due(at, out),
-            Input::Timer(Timer::Lock) => self.lock_due(at, out),
+            Input::Call { request, key } => self.handle_request(at, request, key, out),
+            Input::Timer(Timer::Retry) => self.handle_retry_timer(out),
+            Input::Timer(Timer::Load) => self.handle_load_timer(at, out),
+            Input::Timer(Timer::Lock) => self.handle_lock_timer(at, out),
             Input::Message { from, body: Message::Reply { session, number, outcome } } => {
-                self.answered(at, from, session, number, outcome, out);
+                self.handle_reply(at, from, session, number, outcome, out);
             }
             Input::Message { .. } => out.note(Note::NotForClerk),
             Input::Configure(config) => self.config = config,
@@ -227,15 +227,15 @@ impl Node for Clerk {
 
 impl Clerk {
     /// Handles the host's request: queues work, or starts or stops the load. `key` is the random seed of a new load.
-    fn called(&mut self, at: Time, request: Request, key: u64, out: &mut impl Outbox<Self>) {
+    fn handle_request(&mut self, at: Time, request: Request, key: u64, out: &mut impl Outbox<Self>) {
         match request {
-            Request::Do(op) => self.enqueue(Wish::Do(op)),
-            Request::Lock { key } => self.enqueue(Wish::Lock(key)),
-            Request::Unlock { key } => self.enqueue(Wish::Unlock(key)),
+            Request::Do(op) => self.enqueue(Work::Do(op)),
+            Request::Lock { key } => self.enqueue(Work::Lock(key)),
+            Request::Unlock { key } => self.enqueue(Work::Unlock(key)),
             Request::Load { every, mix } => {
                 self.load = Some(Load { every: every.max(Span(1)), mix, key, begun: 0 });
                 if self.pending.is_none() {
-                    self.draw_work();
+                    self.generate_load_work();
                 }
             }
             Request::Quiet => {
@@ -244,57 +244,58 @@ impl Clerk {
                 return;
             }
         }
-        self.interrupt_rest(at, out);
+        self.begin_work_now(at, out);
     }
 
     /// Adds an operation, or the taking or release of a lock, to the end of the queue.
-    fn enqueue(&mut self, wish: Wish) {
-        let ticket = self.queue.last().map_or(0, |(ticket, _)| ticket + 1);
-        self.queue.insert(ticket, wish);
+    fn enqueue(&mut self, work: Work) {
+        let position = self.queue.last().map_or(0, |(position, _)| position + 1);
+        self.queue.insert(position, work);
     }
 
     /// Begins queued work at once, without waiting for the end of the load's pause. Does nothing while an operation is pending; if there is
     /// no work, the pause continues.
-    fn interrupt_rest(&mut self, at: Time, out: &mut impl Outbox<Self>) {
+    fn begin_work_now(&mut self, at: Time, out: &mut impl Outbox<Self>) {
         if self.pending.is_none() {
             if self.load.is_some() {
                 out.cancel_timer(Timer::Load);
             }
-            self.begin_next_or_rest(at, out);
+            self.begin_next_or_pause(at, out);
         }
     }
 
     /// Handles the end of the load's pause: draws the next work and begins it.
-    fn load_due(&mut self, at: Time, out: &mut impl Outbox<Self>) {
+    fn handle_load_timer(&mut self, at: Time, out: &mut impl Outbox<Self>) {
         match &self.load {
             Some(load) if self.pending.is_none() => {
-                self.rests_until = at + load.every;
-                self.draw_work();
-                self.begin_next_or_rest(at, out);
+                self.load_paused_until = at + load.every;
+                self.generate_load_work();
+                self.begin_next_or_pause(at, out);
             }
             _ => out.note(Note::TimerOutOfPlace),
         }
     }
 
-    /// Draws the next work of the load: a change of its lock, or else a random operation, which is queued. Queues nothing while a lock
-    /// needs an operation.
-    fn draw_work(&mut self) {
-        self.lock_or_unlock();
-        if self.next_of_lock().is_some() {
+    /// Generates the load's next work. The load may first decide to take or release its lock. Then a random
+    /// operation is queued, unless a lock needs an operation, which goes first.
+    fn generate_load_work(&mut self) {
+        self.toggle_load_lock();
+        if self.next_lock_operation().is_some() {
             return;
         }
         let Some(load) = &mut self.load else { return };
         let op = load.operation(load.begun, self.session, self.next_number, &self.history);
         load.begun = load.begun.saturating_add(1);
-        self.enqueue(Wish::Do(op));
+        self.enqueue(Work::Do(op));
     }
 
-    /// If the load's next work is about its lock, marks the lock as wanted, or as to be given back if it is held. Sends nothing.
-    fn lock_or_unlock(&mut self) {
+    /// Lets the load use its one lock, named `lock`, if its next random draw says so: the client then wants
+    /// that lock, or releases it if it holds it. This only changes `locks`; the requests are sent later.
+    fn toggle_load_lock(&mut self) {
         let Some(load) = self.load.as_mut().filter(|load| load.changes_lock()) else { return };
         load.begun = load.begun.saturating_add(1);
         let key = Text::from("lock");
-        match self.lock(&key) {
+        match self.find_lock(&key) {
             None => self.locks.push(Lock::new(key)),
             Some(lock) if lock.is_held() => lock.wanted = false,
             // The client waits for the lock, or gives it back already.
@@ -303,43 +304,43 @@ impl Clerk {
     }
 
     /// Handles the lock timer: reads those locks again that other clients held, to see if they are free now.
-    fn lock_due(&mut self, at: Time, out: &mut impl Outbox<Self>) {
+    fn handle_lock_timer(&mut self, at: Time, out: &mut impl Outbox<Self>) {
         for lock in self.locks.iter_mut().filter(|lock| lock.known == Known::Taken) {
             lock.known = Known::Nothing;
         }
-        self.interrupt_rest(at, out);
+        self.begin_work_now(at, out);
     }
 
     /// Returns this client's record of the lock named `key`, if it has one.
-    fn lock(&mut self, key: &Text) -> Option<&mut Lock> {
+    fn find_lock(&mut self, key: &Text) -> Option<&mut Lock> {
         self.locks.iter_mut().find(|lock| lock.key == *key)
     }
 
     /// Returns the next get or put that is needed to take or release a lock, with that lock's index in `locks`; none if no lock needs one.
-    fn next_of_lock(&self) -> Option<(usize, Op)> {
-        let next = |(place, lock): (usize, &Lock)| Some((place, lock.next(&self.me())?));
+    fn next_lock_operation(&self) -> Option<(usize, Op)> {
+        let next = |(index, lock): (usize, &Lock)| Some((index, lock.next_operation(&self.holder_name())?));
         self.locks.iter().enumerate().find_map(next)
     }
 
     /// The name under which this client holds locks.
-    fn me(&self) -> Text {
+    fn holder_name(&self) -> Text {
         format!("{}", self.session).into()
     }
 
     /// Begins the next operation. If there is none and a load runs, sets the timer for the end of the load's pause.
-    fn begin_next_or_rest(&mut self, at: Time, out: &mut impl Outbox<Self>) {
+    fn begin_next_or_pause(&mut self, at: Time, out: &mut impl Outbox<Self>) {
         self.begin_next(at, out);
         if self.pending.is_none() && self.load.is_some() {
-            let rest = self.rests_until.since(at).max(Span(1));
-            out.set_timer(Timer::Load, (rest, rest));
+            let pause = self.load_paused_until.since(at).max(Span(1));
+            out.set_timer(Timer::Load, (pause, pause));
         }
     }
 
     /// Begins the next operation on a lock, or else the first queued operation. A client has only one operation in progress, so the
     /// servers need to remember only one number for each session.
     fn begin_next(&mut self, at: Time, out: &mut impl Outbox<Self>) {
-        let last = self.leader.filter(|_| self.config.rules.has(Rule::AskLastLeader));
-        let Some(to) = last.or_else(|| self.config.servers.first().copied()) else {
+        let last_leader = self.leader.filter(|_| self.config.rules.has(Rule::AskLastLeader));
+        let Some(to) = last_leader.or_else(|| self.config.servers.first().copied()) else {
             out.note(Note::NobodyToAsk);
             return;
         };
@@ -349,36 +350,36 @@ impl Clerk {
         out.output(Output::Called { session: self.session, number, op: op.clone() });
         self.pending =
             Some(Pending { number, op, sent_as: number, since: at, attempt: 0, to, pausing: false });
-        self.asked = 0;
-        self.silent.clear();
-        self.ask(out);
+        self.requests_in_round = 0;
+        self.unresponsive.clear();
+        self.send_request(out);
     }
 
     /// Takes the next operation to send: one that a lock needs, which is then marked as `asked`, or else the first in the queue. Lock
     /// requests before it in the queue are applied to `locks`. Returns none if there is nothing to send.
     fn next_operation(&mut self, out: &mut impl Outbox<Self>) -> Option<Op> {
         loop {
-            if let Some((place, op)) = self.next_of_lock() {
-                self.locks[place].asked = true;
+            if let Some((index, op)) = self.next_lock_operation() {
+                self.locks[index].asked = true;
                 return Some(op);
             }
-            let (&ticket, _) = self.queue.first()?;
-            match self.queue.remove(&ticket)? {
-                Wish::Do(op) => return Some(op),
+            let (&position, _) = self.queue.first()?;
+            match self.queue.remove(&position)? {
+                Work::Do(op) => return Some(op),
                 // A lock that the client gives back is gone from the list by now.
-                Wish::Lock(key) if self.lock(&key).is_none() => self.locks.push(Lock::new(key)),
-                Wish::Lock(_) => {}
-                Wish::Unlock(key) => match self.lock(&key) {
+                Work::Lock(key) if self.find_lock(&key).is_none() => self.locks.push(Lock::new(key)),
+                Work::Lock(_) => {}
+                Work::Unlock(key) => match self.find_lock(&key) {
                     Some(lock) => lock.wanted = false,
                     None => out.note(Note::NoSuchLock),
                 },
             }
-            self.locks.retain(|lock| !lock.is_over());
+            self.locks.retain(|lock| !lock.can_be_forgotten());
         }
     }
 
     /// Sends a request for the pending operation to `pending.to`, and sets the retry timer. A retry keeps the first number.
-    fn ask(&mut self, out: &mut impl Outbox<Self>) {
+    fn send_request(&mut self, out: &mut impl Outbox<Self>) {
         let Some(pending) = &mut self.pending else { return };
         if pending.attempt > 0 && !self.config.rules.has(Rule::RetryKeepsNumber) {
             pending.sent_as = self.next_number;
@@ -386,59 +387,63 @@ impl Clerk {
         }
         pending.attempt = pending.attempt.saturating_add(1);
         pending.pausing = false;
-        self.asked = self.asked.saturating_add(1);
+        self.requests_in_round = self.requests_in_round.saturating_add(1);
         let (session, number, op) = (self.session, pending.sent_as, pending.op.clone());
         out.send(pending.to, Message::Request { session, number, op });
         out.set_timer(Timer::Retry, self.config.retry);
     }
 
     /// Handles the retry timer: sends the request after a pause, or asks another server if the last one did not answer.
-    fn retry_due(&mut self, out: &mut impl Outbox<Self>) {
+    fn handle_retry_timer(&mut self, out: &mut impl Outbox<Self>) {
         match &self.pending {
             None => out.note(Note::TimerOutOfPlace),
-            Some(pending) if pending.pausing => self.ask(out),
+            Some(pending) if pending.pausing => self.send_request(out),
             Some(pending) if self.config.rules.has(Rule::RetryUntilAnswered) => {
-                self.silent.insert(pending.to);
+                self.unresponsive.insert(pending.to);
                 self.leader = None;
-                self.ask_elsewhere(None, out);
+                self.ask_another_server(None, out);
             }
             Some(_) => {}
         }
     }
 
-    /// Asks `named`, the server that the last one named as the leader, or else the next server in order.
+    /// Asks `leader_hint`, the server that the last one named as the leader, or else the next server in
+    /// order.
     ///
     /// Two cases need care. Servers that have just lost their leader may name each other in circles, so a client pauses
     /// once it has sent as many requests as there are servers. And a leader that is cut off with a minority cannot
     /// answer, but its followers still name it. A client that believed them would never reach the majority, so it
     /// ignores the name of a server that did not answer.
-    fn ask_elsewhere(&mut self, named: Option<NodeId>, out: &mut impl Outbox<Self>) {
+    fn ask_another_server(&mut self, leader_hint: Option<NodeId>, out: &mut impl Outbox<Self>) {
         let Some(pending) = &mut self.pending else { return };
         let servers = &self.config.servers;
-        let named = named
-            .filter(|named| servers.contains(named) && *named != pending.to && !self.silent.contains(named));
-        let Some(to) = named.or_else(|| next_after(servers, pending.to)) else {
+        let leader_hint = leader_hint.filter(|leader_hint| {
+            servers.contains(leader_hint)
+                && *leader_hint != pending.to
+                && !self.unresponsive.contains(leader_hint)
+        });
+        let Some(to) = leader_hint.or_else(|| next_after(servers, pending.to)) else {
             out.note(Note::NobodyToAsk);
             return;
         };
         pending.to = to;
-        if u64::from(self.asked) < servers.len() as u64 {
-            self.ask(out);
+        if u64::from(self.requests_in_round) < servers.len() as u64 {
+            self.send_request(out);
         } else {
             // The pause is never zero. In the simulator, servers that answer at once would otherwise keep time from
             // advancing.
             let pauses = self.config.rules.has(Rule::PauseBetweenRounds);
             let pause = if pauses { self.config.pause } else { Span(1) };
             pending.pausing = true;
-            self.asked = 0;
-            self.silent.clear();
+            self.requests_in_round = 0;
+            self.unresponsive.clear();
             out.set_timer(Timer::Retry, (pause, pause));
         }
     }
 
     /// Handles a server's reply to the request `number` of `session`: finishes the operation, or asks another server.
     /// Ignores stale replies.
-    fn answered(
+    fn handle_reply(
         &mut self,
         at: Time,
         from: NodeId,
@@ -459,20 +464,21 @@ impl Clerk {
         match outcome {
             // The answer counts even if it comes late or from another server than the last one asked, because the
             // operation has taken effect.
-            Outcome::Done(reply) => self.returned(at, from, reply, out),
+            Outcome::Done(reply) => self.finish_operation(at, from, reply, out),
             Outcome::NotLeader { leader } if pending.to == from && !pending.pausing => {
                 self.leader = leader;
-                self.ask_elsewhere(leader, out);
+                self.ask_another_server(leader, out);
             }
             Outcome::NotLeader { .. } => out.note(Note::RedirectOutlived),
         }
     }
 
     /// Finishes the pending operation with the reply of the server `from`: records it, tells the host, and begins the next one.
-    fn returned(&mut self, at: Time, from: NodeId, reply: Reply, out: &mut impl Outbox<Self>) {
+    fn finish_operation(&mut self, at: Time, from: NodeId, reply: Reply, out: &mut impl Outbox<Self>) {
         let Some(Pending { number, op, since, attempt, .. }) = self.pending.take() else { return };
         self.leader = Some(from);
-        // Another copy of the put may have been done, before this one was refused or after it.
+        // If a put with a version was sent twice and is refused, its other copy may have taken effect. The
+        // client cannot know, so it answers `Maybe`.
         let is_refused = matches!((&op, &reply), (Op::PutAt { .. }, Reply::NotEqual | Reply::Value(None)));
         let is_unclear = attempt > 1 && is_refused;
         let reply =
@@ -487,30 +493,30 @@ impl Clerk {
         });
         out.cancel_timer(Timer::Retry);
         if self.locks.iter().any(|lock| lock.asked) {
-            self.learn_of_lock(&op, &reply, out);
+            self.update_lock(&op, &reply, out);
         } else if let Some(load) = &self.load {
-            self.rests_until = at + load.every;
+            self.load_paused_until = at + load.every;
         }
         out.output(Output::Returned { session: self.session, number, op, reply });
-        self.begin_next_or_rest(at, out);
+        self.begin_next_or_pause(at, out);
     }
 
     /// Records what the reply to `op` says about the lock that `op` was sent for, and forgets locks that are released. If another client
     /// holds a wanted lock, sets a timer to try again.
-    fn learn_of_lock(&mut self, op: &Op, reply: &Reply, out: &mut impl Outbox<Self>) {
-        let me = self.me();
+    fn update_lock(&mut self, op: &Op, reply: &Reply, out: &mut impl Outbox<Self>) {
+        let me = self.holder_name();
         let Some(lock) = self.locks.iter_mut().find(|lock| lock.asked) else { return };
-        lock.learn(op, reply, &me, self.config.rules);
+        lock.record_reply(op, reply, &me, self.config.rules);
         if lock.wanted && lock.known == Known::Taken {
             out.set_timer(Timer::Lock, (self.config.pause, self.config.pause + self.config.pause));
         }
-        self.locks.retain(|lock| !lock.is_over());
+        self.locks.retain(|lock| !lock.can_be_forgotten());
     }
 }
 
 /// Returns the server after `this` in the list; the first server if `this` is the last one or is not in the list. Returns none if the list
 /// is empty.
 fn next_after(servers: &[NodeId], this: NodeId) -> Option<NodeId> {
-    let after = servers.iter().position(|server| *server == this).map_or(0, |place| place + 1);
+    let after = servers.iter().position(|server| *server == this).map_or(0, |index| index + 1);
     servers.get(after).or(servers.first()).copied()
 }

@@ -35,7 +35,7 @@ pub struct History {
     earlier: Option<Rc<Link>>,
     count: u64,
     /// The hash of all operations so far, also of those that are no longer kept.
-    chain: u64,
+    hash_of_all: u64,
 }
 
 /// An operation in a list, with those that returned before it.
@@ -52,9 +52,9 @@ impl History {
     /// Records an operation that has returned. Each time that `latest` is full, it replaces `earlier`, so that memory stays bounded.
     pub fn push(&mut self, returned: Returned) {
         let mut hash = Fingerprint::default();
-        hash.word(self.chain);
+        hash.word(self.hash_of_all);
         hash.absorb(&returned);
-        self.chain = hash.value();
+        self.hash_of_all = hash.value();
         if self.count.is_multiple_of(History::KEPT as u64) {
             self.earlier = self.latest.take();
         }
@@ -83,7 +83,7 @@ impl History {
 /// Two histories are equal if they have counted equally many operations and the hashes of all of them are equal.
 impl PartialEq for History {
     fn eq(&self, other: &Self) -> bool {
-        self.count == other.count && self.chain == other.chain
+        self.count == other.count && self.hash_of_all == other.hash_of_all
     }
 }
 
@@ -95,7 +95,7 @@ impl Serialize for History {
         if serializer.is_human_readable() {
             serializer.collect_seq(self.recent())
         } else {
-            (self.count, self.chain).serialize(serializer)
+            (self.count, self.hash_of_all).serialize(serializer)
         }
     }
 }

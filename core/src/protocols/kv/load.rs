@@ -13,6 +13,14 @@ use crate::base::chance::{Chance, Ratio};
 use alloc::format;
 use serde::{Deserialize, Serialize};
 
+// Each decision about an operation has its own random draw. Other numbers here would change saved runs.
+const DRAW_KEY: u64 = 0;
+const DRAW_WRITE: u64 = 1;
+const DRAW_PUT_OR_APPEND: u64 = 2;
+const DRAW_KIND_OF_WRITE: u64 = 3;
+const DRAW_HOT: u64 = 4;
+const DRAW_LOCK: u64 = 5;
+
 /// The mix of operations in a load. All shares are in thousandths.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Mix {
@@ -59,7 +67,7 @@ fn is_false(flag: &bool) -> bool {
 impl Load {
     /// Returns true if the next work of the load is to take a lock or to give it back.
     pub(super) fn changes_lock(&self) -> bool {
-        Chance::new(self.key).key(self.begun).key(5).happens(Ratio::per_mille(self.mix.locks))
+        Chance::new(self.key).key(self.begun).key(DRAW_LOCK).happens(Ratio::per_mille(self.mix.locks))
     }
 
     /// Returns the operation number `n`, counted from zero. It depends on the load's key, on `n` and on what the client
@@ -69,11 +77,11 @@ impl Load {
     pub(super) fn operation(&self, n: u64, session: Session, number: u64, history: &History) -> Op {
         let Mix { keys, hot, writes, cas, deletes, versions, .. } = self.mix;
         let chance = Chance::new(self.key).key(n);
-        let is_hot = chance.key(4).happens(Ratio::per_mille(hot));
-        let place = if is_hot { 0 } else { chance.key(0).below(keys) };
-        let key = Text::from(format!("k{place}"));
+        let is_hot = chance.key(DRAW_HOT).happens(Ratio::per_mille(hot));
+        let key_number = if is_hot { 0 } else { chance.key(DRAW_KEY).below(keys) };
+        let key = Text::from(format!("k{key_number}"));
         let value = format!("{session}.{number}");
-        if !chance.key(1).happens(Ratio::per_mille(writes)) {
+        if !chance.key(DRAW_WRITE).happens(Ratio::per_mille(writes)) {
             return Op::Get { key };
         }
         if versions {
@@ -82,10 +90,12 @@ impl Load {
                 None => Op::Get { key },
             };
         }
-        match chance.key(3).below(1_000) {
-            kind if kind < cas => Op::Cas { expected: last_found(history, &key), key, value: value.into() },
+        match chance.key(DRAW_KIND_OF_WRITE).below(1_000) {
+            kind if kind < cas => {
+                Op::Cas { expected: last_known_value(history, &key), key, value: value.into() }
+            }
             kind if kind < cas.saturating_add(deletes) => Op::Delete { key },
-            _ if chance.key(2).below(2) == 0 => Op::Put { key, value: value.into() },
+            _ if chance.key(DRAW_PUT_OR_APPEND).below(2) == 0 => Op::Put { key, value: value.into() },
             _ => Op::Append { key, value: format!(",{value}").into() },
         }
     }
@@ -105,7 +115,7 @@ fn last_version(history: &History, key: &Text) -> Option<u64> {
 
 /// Returns the value that the client last read under a key, or wrote with a put or a compare-and-set. Returns none if the key was missing
 /// or deleted then, or if the history has no such operation.
-fn last_found(history: &History, key: &Text) -> Option<Text> {
+fn last_known_value(history: &History, key: &Text) -> Option<Text> {
     let found =
         history.recent().filter(|one| one.op.key() == key).filter_map(|one| match (&one.op, &one.reply) {
             (Op::Get { .. }, Reply::Value(value)) => Some(value.clone()),

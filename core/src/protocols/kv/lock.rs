@@ -49,12 +49,12 @@ impl Lock {
     }
 
     /// Returns true if the client can forget this record: it neither has the lock, nor wants it, nor is about to take it.
-    pub(super) fn is_over(&self) -> bool {
+    pub(super) fn can_be_forgotten(&self) -> bool {
         !self.wanted && !self.asked && matches!(self.known, Known::Free(_) | Known::Taken)
     }
 
     /// Returns the next operation that takes or releases the lock for the session named `me`; none if it is done or must wait.
-    pub(super) fn next(&self, me: &Text) -> Option<Op> {
+    pub(super) fn next_operation(&self, me: &Text) -> Option<Op> {
         // The put that replaces this version of the lock's key by `value`.
         let put = |value: Text, version| Some(Op::PutAt { key: self.key.clone(), value, version });
         match (self.wanted, self.known) {
@@ -66,20 +66,20 @@ impl Lock {
     }
 
     /// Updates `known` from the reply to `op`, and clears `asked`. `me` is the name under which this client holds locks.
-    pub(super) fn learn(&mut self, op: &Op, reply: &Reply, me: &Text, rules: Rules) {
+    pub(super) fn record_reply(&mut self, op: &Op, reply: &Reply, me: &Text, rules: Rules) {
         self.asked = false;
         // What the client knows if the lock's key has the value `holder` at this version.
-        let holds = |holder: &Text, version| match holder {
+        let known_from = |holder: &Text, version| match holder {
             holder if holder == me => Known::Own(version),
             holder if holder.is_empty() => Known::Free(version),
             _ => Known::Taken,
         };
         self.known = match (op, reply) {
             (Op::Get { .. }, Reply::Value(None)) => Known::Free(0),
-            (Op::Get { .. }, Reply::Versioned(holder, version)) => holds(holder, *version),
-            (Op::PutAt { value, version, .. }, Reply::Done) => holds(value, version.saturating_add(1)),
+            (Op::Get { .. }, Reply::Versioned(holder, version)) => known_from(holder, *version),
+            (Op::PutAt { value, version, .. }, Reply::Done) => known_from(value, version.saturating_add(1)),
             (Op::PutAt { value, version, .. }, Reply::Maybe) if !rules.has(Rule::LockReadAfterMaybe) => {
-                holds(value, version.saturating_add(1))
+                known_from(value, version.saturating_add(1))
             }
             _ => Known::Nothing,
         };

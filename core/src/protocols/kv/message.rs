@@ -44,7 +44,8 @@ pub enum Outcome {
     },
 }
 
-/// Raft's messages have the lowest classes, and some numbers after them are free for new ones.
+/// Each kind of message has a class (a number for the network's random draws), a name, and a letter for the
+/// page. Raft's messages have the lowest classes, and some numbers after them are free for new ones.
 impl node::Message for Message {
     node::kinds! {
         + Raft(raft::Message<Command>);
@@ -53,7 +54,9 @@ impl node::Message for Message {
         Message::Reply { .. } => reply(15, "answer", "–");
     }
 
-    /// Returns false for a put with a version, which the network must not duplicate: the refusal of the copy could reach the client first.
+    /// Returns false for a put with a version, which the network must not duplicate. The server would execute
+    /// one copy and refuse the other. If that refusal arrived first, the client would believe that its put
+    /// had failed.
     fn can_be_copied(&self) -> bool {
         !matches!(self, Message::Request { op: Op::PutAt { .. }, .. })
     }

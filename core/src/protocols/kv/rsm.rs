@@ -4,8 +4,8 @@
 //! committed. Only then, and only if the log kept it at its place, the client gets the result. Raft's messages, writes and
 //! timers become effects of the server. Raft's outputs do not leave the server, because they are used here at once.
 //!
-//! To *turn away* or *redirect* a client is to answer `NotLeader`, so that it asks another server. `rules` says which rules of the protocol
-//! are on; users switch rules off to see what breaks.
+//! To *redirect* (in notes, to *turn away*) a client is to answer `NotLeader`, so that it asks another
+//! server. `rules` says which rules of the protocol are on; users switch rules off to see what breaks.
 
 use super::guest::AnyRaft;
 use super::message::{Message, Outcome};
@@ -45,7 +45,7 @@ impl Rsm {
             service: config.service,
             host: config.host,
             max_raft_state: config.max_raft_state,
-            reading: Rc::default(),
+            readers: Rc::default(),
             next_read: 0,
             machine: snapshot.and_then(|snapshot| snapshot::decode(&snapshot.data)).unwrap_or_default(),
             last_applied: if is_service { raft.snapshot().map_or(0, |snapshot| snapshot.index) } else { 0 },
@@ -91,15 +91,15 @@ impl Rsm {
 
     /// Gives Raft one input and handles its effects. Then takes a snapshot if one is due, and redirects waiting clients
     /// if this server has lost its leadership.
-    pub(super) fn drive(&mut self, at: Time, input: Input<Raft<Command>>, out: &mut impl Outbox<Server>) {
+    pub(super) fn step_raft(&mut self, at: Time, input: Input<Raft<Command>>, out: &mut impl Outbox<Server>) {
         let Rsm { raft, executor } = self;
-        raft.handle(at, input, &mut Through(|effect| executor.take_over(effect, out)));
+        raft.handle(at, input, &mut Through(|effect| executor.handle_raft_effect(effect, out)));
         if let Some(request) = executor.snapshot_due(raft) {
             let input = Input::Call { request, key: 0 };
-            raft.handle(at, input, &mut Through(|effect| executor.take_over(effect, out)));
+            raft.handle(at, input, &mut Through(|effect| executor.handle_raft_effect(effect, out)));
         }
         if !executor.waiting.is_empty() && executor.rules.has(Rule::AnswerOnlyOwnOperation) {
-            executor.turn_away_from_other_terms(raft.leads(), raft.leader(), out);
+            executor.redirect_waiters_of_lost_terms(raft.leads(), raft.leader(), out);
         }
     }
 
@@ -107,7 +107,7 @@ impl Rsm {
     /// client.
     pub(super) fn submit(&mut self, at: Time, command: Command, out: &mut impl Outbox<Server>) {
         self.executor.proposing = Some(command.clone());
-        self.drive(at, Input::Call { request: raft::Request::Propose(command), key: 0 }, out);
+        self.step_raft(at, Input::Call { request: raft::Request::Propose(command), key: 0 }, out);
         self.executor.proposing = None;
     }
 
@@ -116,15 +116,15 @@ impl Rsm {
     pub(super) fn read(&mut self, at: Time, command: Command, out: &mut impl Outbox<Server>) {
         let request = self.executor.begin_read(&command);
         self.executor.proposing = Some(command);
-        self.drive(at, Input::Call { request, key: 0 }, out);
+        self.step_raft(at, Input::Call { request, key: 0 }, out);
         self.executor.proposing = None;
     }
 
     /// Returns true if this server has accepted this command already and still owes its client the answer, so that a retry needs no work.
     pub(super) fn is_awaited(&self, command: &Command) -> bool {
         let asked = (command.session, command.number);
-        let Executor { reading, waiting, .. } = &self.executor;
-        reading.iter().any(|reader| (reader.session, reader.number) == asked)
+        let Executor { readers, waiting, .. } = &self.executor;
+        readers.iter().any(|reader| (reader.session, reader.number) == asked)
             || waiting.iter().any(|waiter| (waiter.session, waiter.number) == asked)
     }
 }
@@ -138,14 +138,14 @@ struct Executor {
     host: Host,
     max_raft_state: Option<u64>,
     /// The reads that wait until Raft allows them, at most one for each session.
-    reading: Rc<Vec<Reader>>,
+    readers: Rc<Vec<Reader>>,
     next_read: u64,
     machine: StateMachine,
     last_applied: Index,
     /// The clients that wait for a command, sorted by log index. There is at most one for each session, so copying the
     /// list is cheap.
     waiting: Rc<Vec<Waiter>>,
-    /// The command that Raft is handling now; none between two inputs.
+    /// The command that Raft is handling now; none between two inputs. Raft's outputs do not repeat it.
     proposing: Option<Command>,
 }
 
@@ -160,7 +160,7 @@ struct Reader {
 
 impl Executor {
     /// Handles one effect of Raft: passes on writes, messages and timers, and acts on outputs such as a committed command.
-    fn take_over(&mut self, effect: Effect<Raft<Command>>, out: &mut impl Outbox<Server>) {
+    fn handle_raft_effect(&mut self, effect: Effect<Raft<Command>>, out: &mut impl Outbox<Server>) {
         match effect {
             Effect::Write(batch) => out.write(batch),
             Effect::Send { to, body } => out.send(to, Message::Raft(body)),
@@ -169,7 +169,7 @@ impl Executor {
             Effect::Note(note) => out.note(Note::Raft(note)),
             Effect::Halt(why) => out.effect(Effect::Halt(why)),
             Effect::Output(output) if self.host == Host::Tester => out.output(output),
-            Effect::Output(raft::Output::Accepted { index, term }) => self.accepted(index, term, out),
+            Effect::Output(raft::Output::Accepted { index, term }) => self.wait_for_entry(index, term, out),
             Effect::Output(raft::Output::NotLeader { leader }) => {
                 if let Some(command) = self.proposing.take() {
                     answer(&command, Outcome::NotLeader { leader }, out);
@@ -178,10 +178,12 @@ impl Executor {
             Effect::Output(raft::Output::Apply { index, term, command }) => {
                 self.apply(index, term, &command, out);
             }
-            Effect::Output(raft::Output::Members { index, .. }) => self.pass(index, out),
-            Effect::Output(raft::Output::Snapshot { index, data, .. }) => self.install(index, &data, out),
-            Effect::Output(raft::Output::Read { read, .. }) => self.read_now(read, true, out),
-            Effect::Output(raft::Output::ReadLost { read }) => self.read_now(read, false, out),
+            Effect::Output(raft::Output::Members { index, .. }) => self.skip_membership_entry(index, out),
+            Effect::Output(raft::Output::Snapshot { index, data, .. }) => {
+                self.install_snapshot(index, &data, out)
+            }
+            Effect::Output(raft::Output::Read { read, .. }) => self.finish_read(read, true, out),
+            Effect::Output(raft::Output::ReadLost { read }) => self.finish_read(read, false, out),
             // The server never sends this request: it installs snapshots at once, in the order in which they come.
             Effect::Output(raft::Output::CondInstall { .. }) => {}
         }
@@ -192,17 +194,18 @@ impl Executor {
         let Command { session, number, ref op } = *command;
         let read = self.next_read;
         self.next_read = self.next_read.wrapping_add(1);
-        let reading = Rc::make_mut(&mut self.reading);
-        reading.retain(|reader| reader.session != session);
-        reading.push(Reader { read, session, number, key: op.key().clone() });
+        let readers = Rc::make_mut(&mut self.readers);
+        readers.retain(|reader| reader.session != session);
+        readers.push(Reader { read, session, number, key: op.key().clone() });
         raft::Request::Read { read }
     }
 
-    /// Handles Raft's decision on the read numbered `read`: answers it from the store if `may` is true, or else redirects the client.
-    fn read_now(&mut self, read: u64, may: bool, out: &mut impl Outbox<Server>) {
-        let Some(place) = self.reading.iter().position(|reader| reader.read == read) else { return };
-        let Reader { session, number, key, .. } = Rc::make_mut(&mut self.reading).remove(place);
-        let outcome = match may {
+    /// Handles Raft's decision on the read numbered `read`: answers it from the store if `is_confirmed` is
+    /// true, or else redirects the client.
+    fn finish_read(&mut self, read: u64, is_confirmed: bool, out: &mut impl Outbox<Server>) {
+        let Some(position) = self.readers.iter().position(|reader| reader.read == read) else { return };
+        let Reader { session, number, key, .. } = Rc::make_mut(&mut self.readers).remove(position);
+        let outcome = match is_confirmed {
             true => Outcome::Done(self.machine.store.read(&key)),
             false if self.rules.has(Rule::ReleaseWaiters) => Outcome::NotLeader { leader: None },
             false => return,
@@ -214,10 +217,10 @@ impl Executor {
     /// snapshot must also free at least half of the limit: while nothing is committed, the log can grow beyond any limit, and a snapshot
     /// would not shorten it.
     fn snapshot_due(&self, raft: &AnyRaft) -> Option<raft::Request<Command>> {
-        let takes = self.host == Host::Service && self.rules.has(Rule::SnapshotNearLimit);
-        let limit = self.max_raft_state.filter(|_| takes)?;
-        let near = limit - limit / 8;
-        if raft.state_size() < near || raft.applied_size() < limit / 2 {
+        let takes_snapshots = self.host == Host::Service && self.rules.has(Rule::SnapshotNearLimit);
+        let limit = self.max_raft_state.filter(|_| takes_snapshots)?;
+        let near_limit = limit - limit / 8;
+        if raft.state_size() < near_limit || raft.applied_size() < limit / 2 {
             return None;
         }
         let data = snapshot::encode(&self.machine, self.rules);
@@ -226,7 +229,7 @@ impl Executor {
 
     /// Replaces the state machine with a snapshot from the leader. A client that waits for an index up to the
     /// snapshot's is redirected, because this server will never see which command was applied there.
-    fn install(&mut self, index: Index, data: &Bytes, out: &mut impl Outbox<Server>) {
+    fn install_snapshot(&mut self, index: Index, data: &Bytes, out: &mut impl Outbox<Server>) {
         match snapshot::decode(data) {
             Some(machine) => self.machine = machine,
             None => out.note(Note::SnapshotUnreadable),
@@ -235,14 +238,14 @@ impl Executor {
         let covered = self.waiting.partition_point(|waiter| waiter.index <= index);
         if covered > 0 {
             for waiter in Rc::make_mut(&mut self.waiting).drain(..covered) {
-                turn_away(&waiter, Note::TurnedAwayBySnapshot, None, self.rules, out);
+                redirect(&waiter, Note::TurnedAwayBySnapshot, None, self.rules, out);
             }
         }
     }
 
     /// Records that the command in `proposing` is now in the log at `index`, and makes its client wait for that entry. The client cannot be
     /// answered yet, because another command may replace the entry.
-    fn accepted(&mut self, index: Index, term: Term, out: &mut impl Outbox<Server>) {
+    fn wait_for_entry(&mut self, index: Index, term: Term, out: &mut impl Outbox<Server>) {
         let Some(command) = self.proposing.take() else { return };
         if !self.rules.has(Rule::AnswerAfterApply) {
             let reply = match &command.op {
@@ -256,24 +259,24 @@ impl Executor {
         // The client sends a new command only after the answer to the one before, so older waiters of its session can
         // go.
         waiting.retain(|waiter| waiter.session != session && waiter.index != index);
-        let place = waiting.partition_point(|waiter| waiter.index < index);
-        waiting.insert(place, Waiter { index, term, session, number });
+        let position = waiting.partition_point(|waiter| waiter.index < index);
+        waiting.insert(position, Waiter { index, term, session, number });
     }
 
     /// Marks the entry at `index`, a membership change, as applied. A client that waits for this index is redirected.
-    fn pass(&mut self, index: Index, out: &mut impl Outbox<Server>) {
+    fn skip_membership_entry(&mut self, index: Index, out: &mut impl Outbox<Server>) {
         self.last_applied = index;
-        if let Ok(place) = self.waiting.binary_search_by_key(&index, |waiter| waiter.index) {
-            let waiter = Rc::make_mut(&mut self.waiting).remove(place);
-            turn_away(&waiter, Note::TurnedAwayAtIndex, None, self.rules, out);
+        if let Ok(position) = self.waiting.binary_search_by_key(&index, |waiter| waiter.index) {
+            let waiter = Rc::make_mut(&mut self.waiting).remove(position);
+            redirect(&waiter, Note::TurnedAwayAtIndex, None, self.rules, out);
         }
     }
 
     /// Executes a committed command and answers the client that waits for this index.
     fn apply(&mut self, index: Index, term: Term, command: &Command, out: &mut impl Outbox<Server>) {
         self.last_applied = index;
-        let place = self.waiting.binary_search_by_key(&index, |waiter| waiter.index).ok();
-        let waiter = place.map(|place| Rc::make_mut(&mut self.waiting).remove(place));
+        let position = self.waiting.binary_search_by_key(&index, |waiter| waiter.index).ok();
+        let waiter = position.map(|position| Rc::make_mut(&mut self.waiting).remove(position));
         // True if the client waits for exactly this command, and not for one that it has replaced in the log.
         let is_own = |waiter: &Waiter| {
             (waiter.term, waiter.session, waiter.number) == (term, command.session, command.number)
@@ -292,28 +295,29 @@ impl Executor {
         };
         let Some(waiter) = waiter else { return };
         if !awaited && self.rules.has(Rule::AnswerOnlyOwnOperation) {
-            turn_away(&waiter, Note::TurnedAwayAtIndex, None, self.rules, out);
+            redirect(&waiter, Note::TurnedAwayAtIndex, None, self.rules, out);
         } else if let Some(reply) = reply {
             reply_to(&waiter, Outcome::Done(reply), out);
         }
     }
 
-    /// Redirects the clients that wait for a command of a term that this server no longer leads. `leads` is the term that it leads now, if
-    /// any, and `leader` is the server to name to the clients. Another leader may replace these commands, and this server would notice that
-    /// only when the next command is applied. The clients could wait for ever.
-    fn turn_away_from_other_terms(
+    /// Redirects the clients that wait for a command of a term that this server no longer leads. `led_term`
+    /// is the term that it leads now, if any, and `leader` is the server to name to the clients. Another
+    /// leader may replace these commands, and this server would notice that only when the next command is
+    /// applied. The clients could wait for ever.
+    fn redirect_waiters_of_lost_terms(
         &mut self,
-        leads: Option<Term>,
+        led_term: Option<Term>,
         leader: Option<NodeId>,
         out: &mut impl Outbox<Server>,
     ) {
         // True if the client's command was accepted in a term that this server does not lead now.
-        let lost = |waiter: &Waiter| Some(waiter.term) != leads;
+        let lost = |waiter: &Waiter| Some(waiter.term) != led_term;
         if !self.waiting.iter().any(lost) {
             return;
         }
         for waiter in self.waiting.iter().copied().filter(lost) {
-            turn_away(&waiter, Note::TurnedAwayFromTerm, leader, self.rules, out);
+            redirect(&waiter, Note::TurnedAwayFromTerm, leader, self.rules, out);
         }
         Rc::make_mut(&mut self.waiting).retain(|waiter| !lost(waiter));
     }
@@ -326,13 +330,7 @@ fn reply_to(waiter: &Waiter, outcome: Outcome, out: &mut impl Outbox<Server>) {
 }
 
 /// Tells a waiting client to ask another server, `leader` if known, and notes the reason. Does nothing if `release-waiters` is off.
-fn turn_away(
-    waiter: &Waiter,
-    why: Note,
-    leader: Option<NodeId>,
-    rules: Rules,
-    out: &mut impl Outbox<Server>,
-) {
+fn redirect(waiter: &Waiter, why: Note, leader: Option<NodeId>, rules: Rules, out: &mut impl Outbox<Server>) {
     if rules.has(Rule::ReleaseWaiters) {
         out.note(why);
         reply_to(waiter, Outcome::NotLeader { leader }, out);

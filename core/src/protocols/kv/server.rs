@@ -92,20 +92,20 @@ impl Node for Server {
     /// Handles a client's request or a new configuration, and passes Raft's messages, timers and calls on to Raft.
     fn handle(&mut self, at: Time, input: Input<Self>, out: &mut impl Outbox<Self>) {
         match input {
-            Input::Start => self.rsm.drive(at, Input::Start, out),
-            Input::Timer(which) => self.rsm.drive(at, Input::Timer(which), out),
+            Input::Start => self.rsm.step_raft(at, Input::Start, out),
+            Input::Timer(which) => self.rsm.step_raft(at, Input::Timer(which), out),
             Input::Message { from, body: Message::Raft(body) } => {
-                self.rsm.drive(at, Input::Message { from, body }, out);
+                self.rsm.step_raft(at, Input::Message { from, body }, out);
             }
             Input::Message { body: Message::Request { session, number, op }, .. } => {
-                self.requested(at, Command { session, number, op }, out);
+                self.handle_client_request(at, Command { session, number, op }, out);
             }
             Input::Message { body: Message::Reply { .. }, .. } => out.note(Note::NotForServer),
-            Input::Call { request, key } => self.rsm.drive(at, Input::Call { request, key }, out),
+            Input::Call { request, key } => self.rsm.step_raft(at, Input::Call { request, key }, out),
             Input::Configure(config) => {
                 self.rsm.configure(config.rules, config.max_raft_state);
                 self.reads = config.reads;
-                self.rsm.drive(at, Input::Configure(config.raft), out);
+                self.rsm.step_raft(at, Input::Configure(config.raft), out);
             }
         }
     }
@@ -124,7 +124,7 @@ impl Server {
 
     /// Handles a client's request: puts it into the log, or treats it as a read that needs no log entry. If the command has been executed
     /// already, this server answers at once, even if it does not lead, because the reply will not change.
-    fn requested(&mut self, at: Time, command: Command, out: &mut impl Outbox<Self>) {
+    fn handle_client_request(&mut self, at: Time, command: Command, out: &mut impl Outbox<Self>) {
         let (rules, machine) = (self.rsm.rules(), self.rsm.machine());
         if rules.has(Rule::DuplicateDetection) {
             match machine.executed(&command, rules) {
@@ -146,8 +146,8 @@ impl Server {
         }
         // A leader that has not committed an entry of its term cannot confirm reads yet. Such a read goes through the
         // log, and once it is committed, later reads need not.
-        let spares_log = matches!(self.reads, Reads::ReadIndex | Reads::Lease);
-        if spares_log && command.op.is_read() && self.rsm.raft().can_read() {
+        let reads_skip_log = matches!(self.reads, Reads::ReadIndex | Reads::Lease);
+        if reads_skip_log && command.op.is_read() && self.rsm.raft().can_read() {
             self.rsm.read(at, command, out);
         } else {
             self.rsm.submit(at, command, out);

@@ -54,19 +54,24 @@ impl Command {
     }
 }
 
-/// The size adds up the session, the number, the kind of operation, and the texts with their lengths.
 impl raft::Command for Command {
     /// Returns the encoded size in bytes: the session, the number, the kind of operation, and its arguments.
     fn size(&self) -> u64 {
-        let texts = match &self.op {
-            Op::Get { key } | Op::Delete { key } => 4 + key.len(),
-            Op::Put { key, value } | Op::Append { key, value } => 8 + key.len() + value.len(),
-            Op::PutAt { key, value, .. } => 16 + key.len() + value.len(),
+        // The client, its incarnation, the command's number and the kind of operation.
+        const HEADER: u64 = 2 + 8 + 8 + 1;
+        const LENGTH_PREFIX: u64 = 4;
+        const VERSION: u64 = 8;
+        const OPTION_TAG: u64 = 1;
+        let text_size = |text: &Text| LENGTH_PREFIX + text.len();
+        let arguments = match &self.op {
+            Op::Get { key } | Op::Delete { key } => text_size(key),
+            Op::Put { key, value } | Op::Append { key, value } => text_size(key) + text_size(value),
+            Op::PutAt { key, value, .. } => text_size(key) + text_size(value) + VERSION,
             Op::Cas { key, expected, value } => {
-                9 + key.len() + value.len() + expected.as_ref().map_or(0, |expected| 4 + expected.len())
+                text_size(key) + text_size(value) + OPTION_TAG + expected.as_ref().map_or(0, text_size)
             }
         };
-        2 + 8 + 8 + 1 + texts
+        HEADER + arguments
     }
 
     /// Encodes the command for a user's Raft: a tester's command as its value alone, and a client's as a short JSON array.

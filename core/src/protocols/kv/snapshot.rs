@@ -15,16 +15,24 @@ use crate::base::bytes::Bytes;
 use crate::node::NodeId;
 use alloc::vec::Vec;
 
-/// The first byte, for a store without and with versions.
-const FORMATS: [u8; 2] = [1, 2];
+// The first byte of a snapshot.
+const FORMAT_PLAIN: u8 = 1;
+const FORMAT_VERSIONED: u8 = 2;
+
+// The byte that says which kind of reply a session has stored.
+const REPLY_DONE: u8 = 0;
+const REPLY_TOO_LONG: u8 = 1;
+const REPLY_VALUE: u8 = 2;
+const REPLY_NO_VALUE: u8 = 3;
+const REPLY_NOT_EQUAL: u8 = 4;
 
 /// Encodes a state machine as a snapshot; the sessions are left out if the rule `sessions-in-snapshot` is off. This takes time in
 /// proportion to the whole state, so the caller decides how often it is worth it.
 pub fn encode(machine: &StateMachine, rules: Rules) -> Bytes {
     let mut bytes = Vec::new();
     let has_versions = machine.store.iter().next().is_some_and(|(_, held)| held.version > 0);
-    bytes.push(FORMATS[usize::from(has_versions)]);
-    bytes.extend(count(machine.store.len()).to_le_bytes());
+    bytes.push(if has_versions { FORMAT_VERSIONED } else { FORMAT_PLAIN });
+    bytes.extend(length_as_u32(machine.store.len()).to_le_bytes());
     for (key, held) in machine.store.iter() {
         put_text(&mut bytes, key);
         put_text(&mut bytes, &held.value);
@@ -32,22 +40,22 @@ pub fn encode(machine: &StateMachine, rules: Rules) -> Bytes {
             bytes.extend(held.version.to_le_bytes());
         }
     }
-    let none = Sessions::default();
-    let sessions = if rules.has(Rule::SessionsInSnapshot) { &machine.sessions } else { &none };
-    bytes.extend(count(sessions.len()).to_le_bytes());
+    let no_sessions = Sessions::default();
+    let sessions = if rules.has(Rule::SessionsInSnapshot) { &machine.sessions } else { &no_sessions };
+    bytes.extend(length_as_u32(sessions.len()).to_le_bytes());
     for (session, last) in sessions.iter() {
         bytes.extend(session.client.0.to_le_bytes());
         bytes.extend(session.incarnation.to_le_bytes());
         bytes.extend(last.number.to_le_bytes());
         match &last.reply {
-            Reply::Done => bytes.push(0),
-            Reply::TooLong => bytes.push(1),
+            Reply::Done => bytes.push(REPLY_DONE),
+            Reply::TooLong => bytes.push(REPLY_TOO_LONG),
             Reply::Value(Some(value)) => {
-                bytes.push(2);
+                bytes.push(REPLY_VALUE);
                 put_text(&mut bytes, value);
             }
-            Reply::Value(None) => bytes.push(3),
-            Reply::NotEqual => bytes.push(4),
+            Reply::Value(None) => bytes.push(REPLY_NO_VALUE),
+            Reply::NotEqual => bytes.push(REPLY_NOT_EQUAL),
             // A service with versions has no sessions.
             Reply::Versioned(..) | Reply::Maybe => bytes.push(u8::MAX),
         }
@@ -58,15 +66,15 @@ pub fn encode(machine: &StateMachine, rules: Rules) -> Bytes {
 /// Decodes a state machine; none if the bytes are not a valid encoding. Empty bytes stand for the state before the
 /// first command.
 pub fn decode(bytes: &Bytes) -> Option<StateMachine> {
-    let mut rest = Rest(bytes.as_slice());
+    let mut rest = Unread(bytes.as_slice());
     if bytes.is_empty() {
         return Some(StateMachine::default());
     }
-    let format = rest.byte()?;
-    let has_versions = format == FORMATS[1];
-    if !FORMATS.contains(&format) {
-        return None;
-    }
+    let has_versions = match rest.byte()? {
+        FORMAT_PLAIN => false,
+        FORMAT_VERSIONED => true,
+        _ => return None,
+    };
     let (mut store, mut last_key) = (Store::default(), None);
     for _ in 0..rest.u32()? {
         let (key, value) = (rest.text(KEY_LIMIT)?, rest.text(VALUE_LIMIT)?);
@@ -85,11 +93,11 @@ pub fn decode(bytes: &Bytes) -> Option<StateMachine> {
         let session = Session { client: NodeId(rest.u16()?), incarnation: rest.u64()? };
         let number = rest.u64()?;
         let reply = match rest.byte()? {
-            0 => Reply::Done,
-            1 => Reply::TooLong,
-            2 => Reply::Value(Some(rest.text(VALUE_LIMIT)?)),
-            3 => Reply::Value(None),
-            4 => Reply::NotEqual,
+            REPLY_DONE => Reply::Done,
+            REPLY_TOO_LONG => Reply::TooLong,
+            REPLY_VALUE => Reply::Value(Some(rest.text(VALUE_LIMIT)?)),
+            REPLY_NO_VALUE => Reply::Value(None),
+            REPLY_NOT_EQUAL => Reply::NotEqual,
             _ => return None,
         };
         if last_session.is_some_and(|last| last >= session) {
@@ -102,20 +110,20 @@ pub fn decode(bytes: &Bytes) -> Option<StateMachine> {
 }
 
 /// Converts a length to 32 bits; a larger one becomes `u32::MAX`. A store with that many entries would not fit into memory.
-fn count(len: u64) -> u32 {
+fn length_as_u32(len: u64) -> u32 {
     u32::try_from(len).unwrap_or(u32::MAX)
 }
 
 /// Appends a text to `bytes`: its length in four bytes, then its UTF-8.
 fn put_text(bytes: &mut Vec<u8>, text: &Text) {
-    bytes.extend(count(text.len()).to_le_bytes());
+    bytes.extend(length_as_u32(text.len()).to_le_bytes());
     bytes.extend(text.as_str().as_bytes());
 }
 
 /// The bytes that have not been decoded yet.
-struct Rest<'a>(&'a [u8]);
+struct Unread<'a>(&'a [u8]);
 
-impl<'a> Rest<'a> {
+impl<'a> Unread<'a> {
     /// Consumes the next `len` bytes; none if fewer are left.
     fn take(&mut self, len: usize) -> Option<&'a [u8]> {
         let (taken, rest) = self.0.split_at_checked(len)?;

@@ -32,7 +32,7 @@ impl StateMachine {
     /// this replica's answer, which matters only while the rule `sessions-on-every-replica` is off.
     pub fn apply(&mut self, command: &Command, awaited: bool, service: Service, rules: Rules) -> Executed {
         if service == Service::Versions {
-            return Executed::Now(self.apply_each_time(&command.op, rules));
+            return Executed::Now(self.apply_versioned(&command.op, rules));
         }
         if rules.has(Rule::DuplicateDetection)
             && let Some(executed) = self.executed(command, rules)
@@ -46,9 +46,11 @@ impl StateMachine {
         Executed::Now(reply)
     }
 
-    /// Executes an operation of the service with versions, each time that it is in the log. A put that took effect once is refused
-    /// after that, because its key then has another version.
-    fn apply_each_time(&mut self, op: &Op, rules: Rules) -> Reply {
+    /// Executes an operation of the service with versions, which has no duplicate detection. A put that took
+    /// effect once is refused after that, because its key then has another version. If the rule
+    /// `versions-checked` is off, every put is given the present version, so it is never refused for its
+    /// version.
+    fn apply_versioned(&mut self, op: &Op, rules: Rules) -> Reply {
         match op {
             Op::PutAt { key, value, .. } if !rules.has(Rule::VersionsChecked) => {
                 let (key, value, version) = (key.clone(), value.clone(), self.store.version(key));

@@ -200,13 +200,14 @@ impl Store {
         self.0.insert(key, held);
     }
 
-    /// Stores `beginning`, if any, followed by `value` under a key. Replies `TooLong` and changes nothing if the result exceeds the limit.
-    fn write(&mut self, key: &Text, beginning: Option<Text>, value: &Text) -> Reply {
+    /// Sets a key to `value`, or for an append to `old_value` followed by `value`. Replies `TooLong` and
+    /// changes nothing if the result exceeds the limit.
+    fn write(&mut self, key: &Text, old_value: Option<Text>, value: &Text) -> Reply {
         // The length is checked before the value is copied, so that a refusal does not cost more than a success.
-        if beginning.as_ref().map_or(0, Text::len).saturating_add(value.len()) > VALUE_LIMIT {
+        if old_value.as_ref().map_or(0, Text::len).saturating_add(value.len()) > VALUE_LIMIT {
             return Reply::TooLong;
         }
-        let value = beginning.map_or_else(|| value.clone(), |beginning| beginning.followed_by(value));
+        let value = old_value.map_or_else(|| value.clone(), |old_value| old_value.followed_by(value));
         self.0.insert(key.clone(), Held { value, version: 0 });
         Reply::Done
     }

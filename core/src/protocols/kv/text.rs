@@ -48,13 +48,13 @@ impl Text {
         let mut text = String::with_capacity(self.text.len() + tail.text.len());
         text.push_str(&self.text);
         text.push_str(&tail.text);
-        let hash = self.hash.wrapping_mul(power(tail.len())).wrapping_add(tail.hash);
+        let hash = self.hash.wrapping_mul(base_to_the(tail.len())).wrapping_add(tail.hash);
         Text { text: text.into(), hash }
     }
 }
 
 /// Returns `BASE` to the power of `n`, modulo 2^64.
-const fn power(mut n: u64) -> u64 {
+const fn base_to_the(mut n: u64) -> u64 {
     let (mut power, mut square) = (1u64, BASE);
     while n > 0 {
         if n & 1 == 1 {
@@ -68,12 +68,12 @@ const fn power(mut n: u64) -> u64 {
 
 /// Returns the hash of these bytes. Each byte counts as its value plus one, so that NUL bytes change the hash too. The
 /// loop takes eight bytes at a time, because the processor can then compute their products in parallel.
-fn polynomial(bytes: &[u8]) -> u64 {
+fn hash_bytes(bytes: &[u8]) -> u64 {
     const POWERS: [u64; 9] = {
         let mut powers = [1; 9];
         let mut n = 1;
         while n < 9 {
-            powers[n] = power(n as u64);
+            powers[n] = base_to_the(n as u64);
             n += 1;
         }
         powers
@@ -94,7 +94,7 @@ fn polynomial(bytes: &[u8]) -> u64 {
 
 impl From<&str> for Text {
     fn from(text: &str) -> Text {
-        Text { text: text.into(), hash: polynomial(text.as_bytes()) }
+        Text { text: text.into(), hash: hash_bytes(text.as_bytes()) }
     }
 }
 

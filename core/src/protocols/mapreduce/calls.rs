@@ -28,10 +28,10 @@ pub(super) struct Calls {
     incarnation: u64,
     /// Index of the coordinator that is believed to be in charge.
     coordinator: usize,
-    asked: u64,
+    last_number: u64,
     waiting: VecDeque<Question>,
     open: Tree<u64, Open>,
-    armed: bool,
+    is_timer_set: bool,
 }
 
 /// A request that was sent and has no answer yet.
@@ -40,14 +40,14 @@ struct Open {
     question: Question,
     /// How often the retry timer has run out since the request was first sent. The request is repeated from the second time
     /// on: it may have been sent just before the timer ran out the first time.
-    waited: u32,
+    timeouts: u32,
 }
 
 impl Calls {
     /// Creates an empty set of requests. `incarnation` identifies this boot of the node, so that answers from before a crash are ignored.
     pub(super) fn new(incarnation: u64) -> Calls {
         let (waiting, open) = (VecDeque::new(), Tree::new());
-        Calls { incarnation, coordinator: 0, asked: 0, waiting, open, armed: false }
+        Calls { incarnation, coordinator: 0, last_number: 0, waiting, open, is_timer_set: false }
     }
 
     /// Sends a request now, or later if too many are open.
@@ -92,29 +92,31 @@ impl Calls {
     where
         N: Node<Message = Message, Timer = Timer>,
     {
-        self.armed = false;
-        let silent =
-            self.open.iter().any(|(_, open)| open.waited > 0 && !matches!(open.question, Question::File(..)));
-        if silent {
+        self.is_timer_set = false;
+        let is_coordinator_silent = self
+            .open
+            .iter()
+            .any(|(_, open)| open.timeouts > 0 && !matches!(open.question, Question::File(..)));
+        if is_coordinator_silent {
             self.ask_another(config);
         }
         let (incarnation, coordinator) = (self.incarnation, self.coordinator);
-        let mut given_up = None;
+        let mut overdue_read = None;
         self.open.each_mut(|&number, open| {
-            if open.waited > 0 {
+            if open.timeouts > 0 {
                 let call = Call { incarnation, number };
                 out.send(open.question.addressee(config, coordinator), open.question.message(call));
             }
-            open.waited += 1;
+            open.timeouts += 1;
             if let Question::File(from, request @ FileRequest::Read { .. }) = &open.question
                 && *from != config.store
-                && open.waited > config.patience
+                && open.timeouts > config.patience
             {
-                given_up = Some(request.clone());
+                overdue_read = Some(request.clone());
             }
         });
-        self.arm(config, out);
-        given_up
+        self.start_retry_timer(config, out);
+        overdue_read
     }
 
     /// Sends waiting requests until `config.window` of them are open, and starts the retry timer.
@@ -125,21 +127,21 @@ impl Calls {
         while self.open.len() < u64::from(config.window.max(1))
             && let Some(question) = self.waiting.pop_front()
         {
-            self.asked += 1;
-            let call = Call { incarnation: self.incarnation, number: self.asked };
+            self.last_number += 1;
+            let call = Call { incarnation: self.incarnation, number: self.last_number };
             out.send(question.addressee(config, self.coordinator), question.message(call));
-            self.open.insert(call.number, Open { question, waited: 0 });
+            self.open.insert(call.number, Open { question, timeouts: 0 });
         }
-        self.arm(config, out);
+        self.start_retry_timer(config, out);
     }
 
     /// Starts the retry timer if a request is open and the timer is not running.
-    fn arm<N>(&mut self, config: &Config, out: &mut impl Outbox<N>)
+    fn start_retry_timer<N>(&mut self, config: &Config, out: &mut impl Outbox<N>)
     where
         N: Node<Message = Message, Timer = Timer>,
     {
-        if !self.armed && !self.open.is_empty() {
-            self.armed = true;
+        if !self.is_timer_set && !self.open.is_empty() {
+            self.is_timer_set = true;
             out.set_timer(Timer::Retry, config.retry);
         }
     }

@@ -67,11 +67,11 @@ impl Pair<'_> {
 
 /// Collects the pairs that a map emits. Each pair goes into the file of its reduce task, or first into a group if pairs are to
 /// be combined.
-struct Dealer<'a> {
+struct PairCollector<'a> {
     program: &'a Program,
     rules: Rules,
     /// The reduce task numbers that the user's `partition` function returned, by key.
-    given: Vec<(&'a str, u32)>,
+    user_partitions: Vec<(&'a str, u32)>,
     emitted: u32,
     files: Vec<Vec<u8>>,
     /// The pairs to combine, for each reduce task.
@@ -79,13 +79,13 @@ struct Dealer<'a> {
     counters: Counters,
 }
 
-impl Dealer<'_> {
+impl PairCollector<'_> {
     /// Counts an emitted pair, and returns the number of the reduce task that gets it.
     fn partition(&mut self, key: &str) -> usize {
         let reduces = self.files.len() as u32;
         let number = if self.rules.has(Rule::PartitionByHash) {
-            let given = self.given.binary_search_by(|(known, _)| (*known).cmp(key));
-            given.map_or_else(|_| self.program.partition(key, reduces), |place| self.given[place].1)
+            let found = self.user_partitions.binary_search_by(|(known, _)| (*known).cmp(key));
+            found.map_or_else(|_| self.program.partition(key, reduces), |index| self.user_partitions[index].1)
         } else {
             self.emitted % reduces
         };
@@ -94,7 +94,7 @@ impl Dealer<'_> {
     }
 }
 
-impl Sink for Dealer<'_> {
+impl Sink for PairCollector<'_> {
     /// Adds a pair to the file of its reduce task, or keeps it in memory if a combiner runs first.
     fn emit(&mut self, key: &str, value: &str) {
         let partition = self.partition(key);
@@ -124,88 +124,101 @@ impl Compute<'_> {
     /// files (§3.1). Fails if the program fails.
     pub(super) fn map(&self, name: &str, contents: &str, reduces: u32) -> Result<Computed, Failure> {
         let records = self.recipe.records.of(name, contents);
-        let taken: Vec<u32> = (0..records.len() as u32).filter(|place| !self.skip.contains(place)).collect();
+        let record_indexes: Vec<u32> =
+            (0..records.len() as u32).filter(|index| !self.skip.contains(index)).collect();
         // The key and the value of the record with this index.
-        let record = |&place: &u32| records.get(place as usize).map(|(key, value)| (&**key, *value));
+        let record = |&index: &u32| records.get(index as usize).map(|(key, value)| (&**key, *value));
         let answer = match self.recipe.program.code() {
             Some(code) => {
-                let records: Vec<(&str, &str)> = taken.iter().filter_map(record).collect();
+                let records: Vec<(&str, &str)> = record_indexes.iter().filter_map(record).collect();
                 let call = Call::Map { records: &records, skipping: false };
-                Some(self.ask(code, &call, &taken)?)
+                Some(self.call_user_code(code, &call, &record_indexes)?)
             }
             None => None,
         };
-        let mut dealer = self.dealer(answer.as_deref(), reduces)?;
+        let mut collector = self.new_collector(answer.as_deref(), reduces)?;
         let mut sleep = (Span::ZERO, Span::ZERO);
         match answer.as_deref() {
             Some(answer) => {
-                answer.pairs.iter().for_each(|(key, value)| dealer.emit(key, value));
-                answer.counters.iter().for_each(|(name, count)| dealer.counters.add(name, *count));
+                answer.pairs.iter().for_each(|(key, value)| collector.emit(key, value));
+                answer.counters.iter().for_each(|(name, count)| collector.counters.add(name, *count));
             }
             None => {
-                for place in &taken {
-                    let Some((key, value)) = record(place) else { continue };
+                for index in &record_indexes {
+                    let Some((key, value)) = record(index) else { continue };
                     let program = &self.recipe.program;
-                    program.map(key, value, &mut dealer).map_err(|why| complaint(why, *place))?;
-                    sleep = longer(sleep, program.sleep(Phase::Map, key));
+                    program.map(key, value, &mut collector).map_err(|why| failure_at(why, *index))?;
+                    sleep = add_ranges(sleep, program.sleep(Phase::Map, key));
                 }
             }
         }
-        dealer.counters.add(Counters::MAP_RECORDS, taken.len() as u64);
-        dealer.counters.add(Counters::MAP_PAIRS, u64::from(dealer.emitted));
-        dealer.counters.add(Counters::SKIPPED, (records.len() - taken.len()) as u64);
-        self.combine(&mut dealer)?;
-        let files = dealer.files.iter().map(|file| Bytes::new(file)).collect();
-        let records = taken.len() as u64;
-        Ok(Computed { files, counters: dealer.counters, records, sleep, whole: true })
+        collector.counters.add(Counters::MAP_RECORDS, record_indexes.len() as u64);
+        collector.counters.add(Counters::MAP_PAIRS, u64::from(collector.emitted));
+        collector.counters.add(Counters::SKIPPED, (records.len() - record_indexes.len()) as u64);
+        self.combine(&mut collector)?;
+        let files = collector.files.iter().map(|file| Bytes::new(file)).collect();
+        let records = record_indexes.len() as u64;
+        Ok(Computed { files, counters: collector.counters, records, sleep, whole: true })
     }
 
     /// Creates the collector of a map's pairs, for `reduces` reduce tasks. For a user's program, `answer` has the pairs that its map
     /// emitted, and the program's own `partition`, if there is one, is called for their keys. Fails if the user's program fails.
-    fn dealer<'b>(&'b self, answer: Option<&'b Answer>, reduces: u32) -> Result<Dealer<'b>, Failure> {
+    fn new_collector<'b>(
+        &'b self,
+        answer: Option<&'b Answer>,
+        reduces: u32,
+    ) -> Result<PairCollector<'b>, Failure> {
         let (program, reduces) = (&self.recipe.program, reduces.max(1));
         let mut combines = self.recipe.combine && program.combine(&[]).is_some();
-        let mut given = Vec::new();
+        let mut user_partitions = Vec::new();
         if let (Some(code), Some(answer)) = (program.code(), answer) {
-            let has = self.ask(code, &Call::Check, &[])?;
-            combines = self.recipe.combine && has.combine;
-            if has.partition {
+            let defined_functions = self.call_user_code(code, &Call::Check, &[])?;
+            combines = self.recipe.combine && defined_functions.combine;
+            if defined_functions.partition {
                 let mut keys: Vec<&str> = answer.pairs.iter().map(|(key, _)| &**key).collect();
                 keys.sort_unstable();
                 keys.dedup();
-                let numbers = self.ask(code, &Call::Partition { keys: &keys, reduces }, &[])?;
-                given = keys.into_iter().zip(numbers.numbers.iter().copied()).collect();
+                let numbers = self.call_user_code(code, &Call::Partition { keys: &keys, reduces }, &[])?;
+                user_partitions = keys.into_iter().zip(numbers.numbers.iter().copied()).collect();
             }
         }
         let pairs = combines.then(|| (0..reduces).map(|_| Vec::new()).collect());
         let files = vec![Vec::new(); reduces as usize];
-        Ok(Dealer { program, rules: self.rules, given, emitted: 0, files, pairs, counters: Counters::new() })
+        Ok(PairCollector {
+            program,
+            rules: self.rules,
+            user_partitions,
+            emitted: 0,
+            files,
+            pairs,
+            counters: Counters::new(),
+        })
     }
 
     /// Combines the values of each key and writes the results into the files (§4.3). Counts made by the combiner itself are ignored,
     /// because they depend on how the input was split. Does nothing if no combiner is used.
-    fn combine(&self, dealer: &mut Dealer<'_>) -> Result<(), Failure> {
-        let Some(mut gathered) = dealer.pairs.take() else { return Ok(()) };
+    fn combine(&self, collector: &mut PairCollector<'_>) -> Result<(), Failure> {
+        let Some(mut pairs_by_partition) = collector.pairs.take() else { return Ok(()) };
         let mut groups: Vec<(&str, Vec<&str>)> = Vec::new();
-        let mut parts = Vec::new();
-        for (part, pairs) in gathered.iter_mut().enumerate() {
+        let mut partitions = Vec::new();
+        for (partition, pairs) in pairs_by_partition.iter_mut().enumerate() {
             sort(pairs);
             for (key, values) in grouped(pairs) {
                 groups.push((key, values));
-                parts.push(part);
+                partitions.push(partition);
             }
         }
         let texts = match self.recipe.program.code() {
-            Some(code) => self.ask(code, &Call::Combine { groups: &groups }, &[])?.texts.clone(),
+            Some(code) => self.call_user_code(code, &Call::Combine { groups: &groups }, &[])?.texts.clone(),
             None => {
                 let combine = |(_, values): &(&str, Vec<&str>)| self.recipe.program.combine(values);
                 let texts: Result<_, _> = groups.iter().filter_map(combine).collect();
-                texts.map_err(|why| complaint(why, 0))?
+                texts.map_err(|why| failure_at(why, 0))?
             }
         };
-        dealer.counters.add(Counters::COMBINED_PAIRS, texts.len() as u64);
-        for ((part, (key, _)), text) in parts.iter().zip(&groups).zip(&texts) {
-            if let Some(file) = dealer.files.get_mut(*part) {
+        collector.counters.add(Counters::COMBINED_PAIRS, texts.len() as u64);
+        for ((partition, (key, _)), text) in partitions.iter().zip(&groups).zip(&texts) {
+            if let Some(file) = collector.files.get_mut(*partition) {
                 Pair::write(key, text, file);
             }
         }
@@ -232,13 +245,13 @@ impl Compute<'_> {
             sort(&mut pairs);
         }
         let mut groups: Vec<(&str, Vec<&str>)> = Vec::new();
-        let mut taken: Vec<u32> = Vec::new();
+        let mut record_indexes: Vec<u32> = Vec::new();
         let mut skipped = 0;
-        for (place, group) in (0..).zip(grouped(&pairs)) {
-            if self.skip.contains(&place) {
+        for (index, group) in (0..).zip(grouped(&pairs)) {
+            if self.skip.contains(&index) {
                 skipped += 1;
             } else {
-                taken.push(place);
+                record_indexes.push(index);
                 groups.push(group);
             }
         }
@@ -246,16 +259,20 @@ impl Compute<'_> {
         let mut sleep = (Span::ZERO, Span::ZERO);
         let texts = match self.recipe.program.code() {
             Some(code) => {
-                let answer = self.ask(code, &Call::Reduce { groups: &groups, skipping: false }, &taken)?;
+                let answer = self.call_user_code(
+                    code,
+                    &Call::Reduce { groups: &groups, skipping: false },
+                    &record_indexes,
+                )?;
                 answer.counters.iter().for_each(|(name, count)| counters.add(name, *count));
                 answer.texts.clone()
             }
             None => {
                 let mut texts = Vec::with_capacity(groups.len());
-                for (&place, (key, values)) in taken.iter().zip(&groups) {
+                for (&index, (key, values)) in record_indexes.iter().zip(&groups) {
                     let program = &self.recipe.program;
-                    texts.push(program.reduce(key, values).map_err(|why| complaint(why, place))?);
-                    sleep = longer(sleep, program.sleep(Phase::Reduce, key));
+                    texts.push(program.reduce(key, values).map_err(|why| failure_at(why, index))?);
+                    sleep = add_ranges(sleep, program.sleep(Phase::Reduce, key));
                 }
                 texts
             }
@@ -271,11 +288,16 @@ impl Compute<'_> {
         Ok(Computed { files, counters, records, sleep, whole })
     }
 
-    /// Calls the user's program. The call has only the records that are not skipped, and `taken` has each one's index in the task, so that
-    /// a failure names its record by that index.
-    fn ask(&self, code: &Bytes, call: &Call<'_>, taken: &[u32]) -> Result<Rc<Answer>, Failure> {
+    /// Calls the user's program. The call has only the records that are not skipped, and `record_indexes` has
+    /// each one's index in the task, so that a failure names its record by that index.
+    fn call_user_code(
+        &self,
+        code: &Bytes,
+        call: &Call<'_>,
+        record_indexes: &[u32],
+    ) -> Result<Rc<Answer>, Failure> {
         self.engine.ask(code, call).map_err(|mut failure| {
-            failure.record = failure.record.and_then(|place| taken.get(place as usize).copied());
+            failure.record = failure.record.and_then(|index| record_indexes.get(index as usize).copied());
             failure
         })
     }
@@ -295,11 +317,11 @@ fn grouped<'a>(pairs: &'a [Pair<'_>]) -> impl Iterator<Item = (&'a str, Vec<&'a 
 }
 
 /// Returns the sum of two ranges of time, each given as its shortest and its longest time.
-fn longer(one: (Span, Span), other: (Span, Span)) -> (Span, Span) {
+fn add_ranges(one: (Span, Span), other: (Span, Span)) -> (Span, Span) {
     (one.0 + other.0, one.1 + other.1)
 }
 
 /// Converts a built-in program's error message into a failure at the record with the index `record`.
-fn complaint(why: Complaint, record: u32) -> Failure {
+fn failure_at(why: Complaint, record: u32) -> Failure {
     Failure { record: Some(record), ..Failure::new(FailureKind::Thrown, why) }
 }

@@ -30,7 +30,7 @@ impl Counters {
 
     /// Returns the value of a counter, or zero if nothing was counted under this name.
     pub fn get(&self, name: &str) -> u64 {
-        self.place(name).map_or(0, |place| self.0[place].1)
+        self.search(name).map_or(0, |index| self.0[index].1)
     }
 
     /// Returns all counters with their values, sorted by name.
@@ -40,9 +40,9 @@ impl Counters {
 
     /// Adds `by` to a counter.
     pub fn add(&mut self, name: &str, by: u64) {
-        match self.place(name) {
-            Ok(place) => self.0[place].1 = self.0[place].1.saturating_add(by),
-            Err(place) if by > 0 => self.0.insert(place, (name.to_string(), by)),
+        match self.search(name) {
+            Ok(index) => self.0[index].1 = self.0[index].1.saturating_add(by),
+            Err(index) if by > 0 => self.0.insert(index, (name.to_string(), by)),
             Err(_) => {}
         }
     }
@@ -53,7 +53,7 @@ impl Counters {
     }
 
     /// Returns the index of a counter, or as an error the index at which it belongs.
-    fn place(&self, name: &str) -> Result<usize, usize> {
+    fn search(&self, name: &str) -> Result<usize, usize> {
         self.0.binary_search_by(|(known, _)| (**known).cmp(name))
     }
 }

@@ -15,37 +15,37 @@ use serde::{Serialize, Serializer};
 #[derive(Clone, Default)]
 pub struct Engine {
     interpreter: Option<Rc<dyn Interpreter>>,
-    answered: Rc<RefCell<Answered>>,
+    cache: Rc<RefCell<Cache>>,
 }
 
 /// The cached answers, by the hashes of code and call. With them, moving back and forth on a timeline does not run user code
 /// again.
 #[derive(Default)]
-struct Answered {
-    answers: Tree<(Hash, Hash), Known>,
+struct Cache {
+    answers: Tree<(Hash, Hash), CacheEntry>,
     bytes: u64,
 }
 
 #[derive(Clone)]
-struct Known {
+struct CacheEntry {
     /// The code itself is compared as well, because a user could write two programs with the same hash.
     code: Bytes,
     answer: Result<Rc<Answer>, Failure>,
 }
 
 /// Approximate size of a cache entry without its answer, in bytes.
-const ENTRY: u64 = 200;
+const ENTRY_OVERHEAD: u64 = 200;
 
 /// The size limit of a program in bytes. An interpreter reads a longer one for seconds, and cannot be stopped meanwhile.
 const LONGEST_PROGRAM: usize = 1 << 20;
 
 /// The cache is cleared when it would grow past this many bytes. Cleared answers are computed again when they are needed.
-const MOST_BYTES: u64 = 64 << 20;
+const CACHE_LIMIT: u64 = 64 << 20;
 
 impl Engine {
     /// Returns an engine that runs user code through this interpreter.
     pub fn new(interpreter: Rc<dyn Interpreter>) -> Engine {
-        Engine { interpreter: Some(interpreter), answered: Rc::default() }
+        Engine { interpreter: Some(interpreter), cache: Rc::default() }
     }
 
     /// Makes one call to the user's code and caches the result, or returns the cached result. Fails if the code fails or is too long, or if
@@ -58,9 +58,9 @@ impl Engine {
         }
         let key = (code.hash(), Hash(fingerprint(call)));
         // True if the cached answer is for this very code, and not for other code with the same hash.
-        let same = |known: &&Known| known.code.as_slice() == code.as_slice();
-        if let Some(known) = self.answered.borrow().answers.get(&key).filter(same) {
-            return known.answer.clone();
+        let same = |entry: &&CacheEntry| entry.code.as_slice() == code.as_slice();
+        if let Some(entry) = self.cache.borrow().answers.get(&key).filter(same) {
+            return entry.answer.clone();
         }
         let interpreter = self.interpreter.as_ref().ok_or_else(|| {
             Failure::new(FailureKind::Unavailable, "there is no interpreter for programs of your own here")
@@ -70,20 +70,21 @@ impl Engine {
         if answer.as_ref().is_err_and(|failure| failure.kind == FailureKind::Unavailable) {
             return answer;
         }
-        let mut answered = self.answered.borrow_mut();
+        let mut cache = self.cache.borrow_mut();
         let bytes =
             answer.as_ref().map_or_else(|failure| failure.message.len() as u64, |answer| size(answer))
-                + ENTRY;
-        if answered.bytes.saturating_add(bytes) > MOST_BYTES {
-            *answered = Answered::default();
+                + ENTRY_OVERHEAD;
+        if cache.bytes.saturating_add(bytes) > CACHE_LIMIT {
+            *cache = Cache::default();
         }
-        answered.bytes += bytes;
-        answered.answers.insert(key, Known { code: code.clone(), answer: answer.clone() });
+        cache.bytes += bytes;
+        cache.answers.insert(key, CacheEntry { code: code.clone(), answer: answer.clone() });
         answer
     }
 }
 
-/// Estimates the bytes that an answer takes in the cache.
+/// Estimates the bytes that an answer takes in the cache. Besides their contents, a string takes 24 bytes, so
+/// a pair takes 48 and a counter with its number 32. Any other number takes 4.
 fn size(answer: &Answer) -> u64 {
     let Answer { pairs, texts, numbers, skipped, counters, combine: _, partition: _ } = answer;
     let pairs = pairs.iter().map(|(key, value)| key.len() + value.len() + 48);

@@ -54,14 +54,14 @@ pub struct Spec {
     /// The program.
     pub app: Program,
     /// How an input is divided into records for the map function.
-    #[serde(default, skip_serializing_if = "is_usual")]
+    #[serde(default, skip_serializing_if = "is_default")]
     pub records: Records,
     /// True if a map task combines its pairs before it writes them, provided that the program can (§4.3).
-    #[serde(default, skip_serializing_if = "is_usual")]
+    #[serde(default, skip_serializing_if = "is_default")]
     pub combine: bool,
     /// True if a record is left out after the program has failed on it twice (§4.6). If false, repeated failures make the job
     /// fail.
-    #[serde(default, skip_serializing_if = "is_usual")]
+    #[serde(default, skip_serializing_if = "is_default")]
     pub skip_bad_records: bool,
     /// R: the number of reduce tasks, and so of output files.
     pub reduce_tasks: u32,
@@ -193,8 +193,9 @@ impl Job {
             return Err(JobError::Files(files));
         }
         // True for an input's name that is too long or has a line break.
-        let unfit = |name: &str| name.len() as u64 > u64::from(Job::MAX_NAME) || name.contains(['\n', '\r']);
-        match self.spec.inputs.iter().find(|input| unfit(&input.name)) {
+        let is_invalid =
+            |name: &str| name.len() as u64 > u64::from(Job::MAX_NAME) || name.contains(['\n', '\r']);
+        match self.spec.inputs.iter().find(|input| is_invalid(&input.name)) {
             Some(Input { name, .. }) => Err(JobError::Name(name.clone())),
             None => Ok(()),
         }
@@ -232,7 +233,7 @@ impl From<Spec> for Job {
 }
 
 /// Returns true for a default value, which scripts leave out.
-fn is_usual<T: Default + PartialEq>(value: &T) -> bool {
+fn is_default<T: Default + PartialEq>(value: &T) -> bool {
     *value == T::default()
 }
 

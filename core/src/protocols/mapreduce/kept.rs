@@ -114,6 +114,15 @@ pub(super) enum Event {
     Failed(JobFailure),
 }
 
+/// An event that the store has not recorded yet.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Proposal {
+    pub(super) event: Event,
+    /// True if the coordinator has applied the event already. This happens only while the rule
+    /// `kept-before-counted` is off.
+    pub(super) is_applied: bool,
+}
+
 impl SharedJob {
     /// Returns a job without completed tasks.
     pub(super) fn new(id: JobId, submitted_at: Time) -> SharedJob {
@@ -132,16 +141,16 @@ impl SharedJob {
 
 impl Shared {
     /// Returns the state that these events would give at the time `at`, as JSON for the store and as a value; `self` does not change.
-    /// `reduces` is the number of reduce tasks of the running job. The flag beside each event is ignored.
-    pub(super) fn with(&self, at: Time, events: &[(Event, bool)], reduces: u32) -> (Rc<str>, Shared) {
+    /// `reduces` is the number of reduce tasks of the running job.
+    pub(super) fn after_events(&self, at: Time, events: &[Proposal], reduces: u32) -> (Rc<str>, Shared) {
         let mut shared = self.clone();
-        events.iter().for_each(|(event, _)| shared.note(at, event, reduces));
+        events.iter().for_each(|proposal| shared.apply(at, &proposal.event, reduces));
         (shared.text(), shared)
     }
 
     /// Applies an event to the state; a job that has ended no longer changes. `reduces` is the number of reduce tasks of the running job,
     /// which ends when that many are completed.
-    fn note(&mut self, at: Time, event: &Event, reduces: u32) {
+    fn apply(&mut self, at: Time, event: &Event, reduces: u32) {
         if let Event::Claimed(_) = event {
             self.jobs = self.jobs.saturating_add(1);
             self.died = None;
@@ -157,6 +166,7 @@ impl Shared {
                 job.done.retain(|&(phase, number, ..)| (phase, number) != (task.phase, task.number));
                 let ran_before =
                     task.phase == Phase::Map && job.lost.iter().any(|&(map, _)| map == task.number);
+                // The counters of a task are added only at its first completion.
                 if job.done.len() == before && !ran_before {
                     job.counters.merge(counters);
                 }
@@ -168,8 +178,9 @@ impl Shared {
             }
             Event::Lost { map, attempt } => {
                 let before = job.done.len();
-                job.done
-                    .retain(|&(phase, number, _, by)| (phase, number, by) != (Phase::Map, *map, *attempt));
+                job.done.retain(|&(phase, number, _, by_attempt)| {
+                    (phase, number, by_attempt) != (Phase::Map, *map, *attempt)
+                });
                 if job.done.len() < before {
                     match job.lost.iter_mut().find(|(lost, _)| lost == map) {
                         Some((_, times)) => *times = times.saturating_add(1),

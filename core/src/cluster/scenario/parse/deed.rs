@@ -3,7 +3,7 @@
 //! A parameter `program` is the user's protocol that the nodes run, if any; it has the names of its messages. `Wrong::Form` is the error
 //! for a line that does not look like the examples.
 
-use super::form::{Form, Reader, Wrong, read};
+use super::form::{Form, Reader, Wrong, parse_by_first_word};
 use super::words::{ends, flights, nodes, number, range, span, split, switch, word};
 use super::{Loaded, Read};
 use crate::base::json;
@@ -22,12 +22,12 @@ use alloc::vec;
 use alloc::vec::Vec;
 use serde::de::value::MapDeserializer;
 
-type Done = Result<Deed, Wrong>;
+type DeedResult = Result<Deed, Wrong>;
 
 /// The forms of deeds. Faults without arguments, or with only a node, are not listed: they are parsed by their names in [`Fault`].
 pub(in crate::cluster::scenario) const DEEDS: &[Form<Reader<Deed>>] = &[
     Form::new("slow S1 by 20 ms", "everything that S1 does takes this much longer", |rest, _| {
-        fault(rest, |more| Ok(Fault::Slow { node: PLACEHOLDER, by: after("by ", more)? }))
+        fault(rest, |more| Ok(Fault::Slow { node: PLACEHOLDER, by: span_after("by ", more)? }))
     }),
     Form::new(
         "drift S1 by 100000 ppm",
@@ -41,12 +41,12 @@ pub(in crate::cluster::scenario) const DEEDS: &[Form<Reader<Deed>>] = &[
         },
     ),
     Form::new("fire S1 election", "a timer of S1 runs out now", |rest, _| {
-        timers(rest, |timer| Fault::Fire { node: PLACEHOLDER, timer })
+        timer_fault(rest, |timer| Fault::Fire { node: PLACEHOLDER, timer })
     }),
     Form::new("postpone S1 election by 2 s", "a timer of S1 runs out this much later", |rest, _| {
         let (which, more) = rest.split_at(rest.rfind("by ").ok_or(Wrong::Form)?);
-        let by = after("by ", more)?;
-        timers(which, |timer| Fault::Postpone { node: PLACEHOLDER, timer, by })
+        let by = span_after("by ", more)?;
+        timer_fault(which, |timer| Fault::Postpone { node: PLACEHOLDER, timer, by })
     }),
     Form::new("disk S1 takes 20 ms to 30 ms", "writes of S1 take this long", |rest, _| {
         fault(rest, |more| {
@@ -90,10 +90,10 @@ pub(in crate::cluster::scenario) const DEEDS: &[Form<Reader<Deed>>] = &[
         flight(what, program, FlightAction::Hurry(span(sooner)?))
     }),
     Form::new("links take 5 ms to 9 ms", "how long messages take on every link", |rest, _| {
-        Ok(Deed::Quality(None, change(rest)?))
+        Ok(Deed::Quality(None, quality_change(rest)?))
     }),
     Form::new("links lose 100", "of a thousand messages; also `double` and `reorder`", |rest, _| {
-        Ok(Deed::Quality(None, change(rest)?))
+        Ok(Deed::Quality(None, quality_change(rest)?))
     }),
     Form::new(
         "link S1 -> S2 takes 50 ms",
@@ -101,7 +101,7 @@ pub(in crate::cluster::scenario) const DEEDS: &[Form<Reader<Deed>>] = &[
         |rest, _| {
             let at = ["takes", "loses", "doubles", "reorders"].into_iter().find_map(|verb| rest.find(verb));
             let (link, rest) = rest.split_at(at.unwrap_or(rest.len()));
-            Ok(Deed::Quality(Some(ends(link)?), change(rest)?))
+            Ok(Deed::Quality(Some(ends(link)?), quality_change(rest)?))
         },
     ),
     Form::new(
@@ -122,16 +122,16 @@ pub(in crate::cluster::scenario) const DEEDS: &[Form<Reader<Deed>>] = &[
         },
     ),
     Form::new("get C1 x", "a client asks for a key", |rest, _| {
-        ask(rest, |key| Ok(Op::Get { key: key.into() }))
+        client_operation(rest, |key| Ok(Op::Get { key: key.into() }))
     }),
     Form::new("put C1 x 1", "a client sets a key", |rest, _| {
-        ask(rest, |more| {
+        client_operation(rest, |more| {
             let (key, value) = split(more);
             Ok(Op::Put { key: key.into(), value: value.into() })
         })
     }),
     Form::new("append C1 x 1", "a client appends to a key's value", |rest, _| {
-        ask(rest, |more| {
+        client_operation(rest, |more| {
             let (key, value) = split(more);
             Ok(Op::Append { key: key.into(), value: value.into() })
         })
@@ -139,13 +139,13 @@ pub(in crate::cluster::scenario) const DEEDS: &[Form<Reader<Deed>>] = &[
     Form::new("cas C1 x 1 2", "a client sets a key if it has the first value", cas),
     Form::new("cas C1 x nothing 1", "a client sets a key if it has no value", cas),
     Form::new("delete C1 x", "a client deletes a key", |rest, _| {
-        ask(rest, |key| Ok(Op::Delete { key: key.into() }))
+        client_operation(rest, |key| Ok(Op::Delete { key: key.into() }))
     }),
     Form::new(
         "put-at C1 x 0 1",
         "a client sets a key if it has this version, with `service versions`; 0 if it has no value",
         |rest, _| {
-            ask(rest, |more| {
+            client_operation(rest, |more| {
                 let (key, more) = split(more);
                 let (version, value) = split(more);
                 Ok(Op::PutAt { key: key.into(), value: value.into(), version: number(version)? })
@@ -155,13 +155,13 @@ pub(in crate::cluster::scenario) const DEEDS: &[Form<Reader<Deed>>] = &[
     Form::new(
         "lock C1 l",
         "a client takes a lock as soon as it is free, with `service versions`",
-        |rest, _| node(rest, |key| Ok(NodeDeed::Lock(key.into()))),
+        |rest, _| node_deed(rest, |key| Ok(NodeDeed::Lock(key.into()))),
     ),
     Form::new("unlock C1 l", "it gives the lock back", |rest, _| {
-        node(rest, |key| Ok(NodeDeed::Unlock(key.into())))
+        node_deed(rest, |key| Ok(NodeDeed::Unlock(key.into())))
     }),
     Form::new("load C1 every 10 ms over 5 keys", "a client sends operations without end", |rest, _| {
-        node(rest, |more| {
+        node_deed(rest, |more| {
             let (every, keys) = more.split_once(" over ").ok_or(Wrong::Form)?;
             let keys = keys.trim_end_matches("keys").trim_end_matches("key");
             Ok(NodeDeed::Load(span(every.trim_start_matches("every "))?, number(keys)?))
@@ -185,13 +185,13 @@ pub(in crate::cluster::scenario) const DEEDS: &[Form<Reader<Deed>>] = &[
         member(rest, false)
     }),
     Form::new("start S1 a", "a command is handed to a server, with `host tester`", |rest, _| {
-        node(rest, |command| Ok(NodeDeed::Start(command.into())))
+        node_deed(rest, |command| Ok(NodeDeed::Start(command.into())))
     }),
     Form::new(
         "snapshot S1 at 5",
         "a server replaces its log up to this index, with `host tester`",
         |rest, _| {
-            node(rest, |more| {
+            node_deed(rest, |more| {
                 let index = more.strip_prefix("at ").ok_or(Wrong::Form)?;
                 Ok(NodeDeed::Snapshot(number(index)?))
             })
@@ -208,10 +208,13 @@ pub(in crate::cluster::scenario) const DEEDS: &[Form<Reader<Deed>>] = &[
         submit,
     ),
     Form::new("speed W1 25", "a worker works this quickly, in per cent", |rest, _| {
-        node(rest, |more| Ok(NodeDeed::Speed(number(more)?)))
+        node_deed(rest, |more| Ok(NodeDeed::Speed(number(more)?)))
     }),
     Form::new("ask manager begin", "a node of another kind is asked for what it can do", |rest, program| {
-        node(rest, |more| if program.is_some() { request(more) } else { Ok(NodeDeed::Please(more.into())) })
+        node_deed(
+            rest,
+            |more| if program.is_some() { request(more) } else { Ok(NodeDeed::Please(more.into())) },
+        )
     }),
     Form::new("rule current-term-commit off", "every node works without this rule from now on", |rest, _| {
         let (name, state) = split(rest);
@@ -231,8 +234,8 @@ pub(in crate::cluster::scenario) const DEEDS: &[Form<Reader<Deed>>] = &[
 
 /// Parses a deed from its first word `verb` and the rest of its line; none if no deed begins with this verb.
 pub(super) fn deed(verb: &str, rest: &str, program: Loaded<'_>) -> Option<Read<Deed>> {
-    read(DEEDS, verb, |read| read(rest, program)).or_else(|| {
-        match (node_fault(verb), fault_without_arguments(verb)) {
+    parse_by_first_word(DEEDS, verb, |read| read(rest, program)).or_else(|| {
+        match (fault_with_only_a_node(verb), fault_without_arguments(verb)) {
             (Some(fault), _) => Some(nodes(rest).map(|nodes| Deed::Node(nodes, NodeDeed::Fault(fault)))),
             (None, Some(fault)) => Some(Ok(Deed::Plain(fault.into()))),
             (None, None) => None,
@@ -250,48 +253,50 @@ pub(super) fn verbs() -> String {
 
 /// Returns the faults that take no argument or only a node, with their names.
 pub(in crate::cluster::scenario) fn faults() -> impl Iterator<Item = (&'static str, Fault)> {
-    Fault::NAMES
-        .iter()
-        .filter_map(|name| Some((*name, node_fault(name).or_else(|| fault_without_arguments(name))?)))
+    Fault::NAMES.iter().filter_map(|name| {
+        Some((*name, fault_with_only_a_node(name).or_else(|| fault_without_arguments(name))?))
+    })
 }
 
 /// A placeholder for the node in a fault. The real node is known only when the scenario runs.
 const PLACEHOLDER: NodeId = NodeId(0);
 
-/// Returns the fault with this name, if its only argument is a node.
-fn node_fault(name: &str) -> Option<Fault> {
+/// Returns the fault with this name, such as `crash`, if its only argument is a node; otherwise none. It
+/// finds that out by deserialising the fault from a map with the single field `node`.
+fn fault_with_only_a_node(name: &str) -> Option<Fault> {
     let node: MapDeserializer<'_, _, json::Error> =
         MapDeserializer::new([("node", PLACEHOLDER.0)].into_iter());
     Fault::read(name, node).ok()
 }
 
-/// Returns the fault with this name, if it has no arguments. `quality` is excluded: its fields are optional, but it needs one.
+/// Returns the fault with this name, such as `heal`, if it can be deserialised from an empty map; otherwise
+/// none. `quality` is excluded: all its fields are optional, but it needs at least one.
 fn fault_without_arguments(name: &str) -> Option<Fault> {
     let nothing: MapDeserializer<'_, _, json::Error> = MapDeserializer::new([("", 0u16); 0].into_iter());
     Fault::read(name, nothing).ok().filter(|fault| !matches!(fault, Fault::Quality { .. }))
 }
 
 /// Parses a node's name, and then with `read` the deed for that node.
-fn node(rest: &str, read: impl FnOnce(&str) -> Result<NodeDeed, Wrong>) -> Done {
+fn node_deed(rest: &str, read: impl FnOnce(&str) -> Result<NodeDeed, Wrong>) -> DeedResult {
     let (name, more) = split(rest);
     Ok(Deed::Node(vec![word(name)?], read(more)?))
 }
 
 /// Parses a node's name, and then with `read` the fault for that node.
-fn fault(rest: &str, read: impl FnOnce(&str) -> Result<Fault, Wrong>) -> Done {
-    node(rest, |more| read(more).map(NodeDeed::Fault))
+fn fault(rest: &str, read: impl FnOnce(&str) -> Result<Fault, Wrong>) -> DeedResult {
+    node_deed(rest, |more| read(more).map(NodeDeed::Fault))
 }
 
 /// Parses nodes and a timer: `S2 S3 election`. `fault` makes the fault from the timer's name.
-fn timers(rest: &str, fault: impl FnOnce(String) -> Fault) -> Done {
+fn timer_fault(rest: &str, fault: impl FnOnce(String) -> Fault) -> DeedResult {
     let (names, timer) = rest.trim().rsplit_once(char::is_whitespace).ok_or(Wrong::Form)?;
     let names = names.split_whitespace().map(word).collect::<Result<_, _>>()?;
     Ok(Deed::Node(names, NodeDeed::Fault(fault(timer.into()))))
 }
 
 /// Parses a client's name, and then with `read` the operation for that client.
-fn ask(rest: &str, read: impl FnOnce(&str) -> Result<Op, Wrong>) -> Done {
-    node(rest, |more| read(more).map(NodeDeed::Ask))
+fn client_operation(rest: &str, read: impl FnOnce(&str) -> Result<Op, Wrong>) -> DeedResult {
+    node_deed(rest, |more| read(more).map(NodeDeed::Ask))
 }
 
 /// Parses a request to a protocol, which may have a value: `propose "red"`.
@@ -304,8 +309,8 @@ fn request(text: &str) -> Result<NodeDeed, Wrong> {
 }
 
 /// Parses a compare-and-set: `C1 x 1 2`, or `C1 x nothing 1`.
-fn cas(rest: &str, _: Loaded<'_>) -> Done {
-    ask(rest, |more| {
+fn cas(rest: &str, _: Loaded<'_>) -> DeedResult {
+    client_operation(rest, |more| {
         let (key, values) = split(more);
         let (expected, value) = split(values);
         if value.is_empty() {
@@ -317,30 +322,30 @@ fn cas(rest: &str, _: Loaded<'_>) -> Done {
 }
 
 /// Parses the addition (`added` is true) or the removal of one member: `S4 by S1`.
-fn member(rest: &str, added: bool) -> Done {
+fn member(rest: &str, added: bool) -> DeedResult {
     let (who, by) = rest.rsplit_once(" by ").ok_or(Wrong::Form)?;
     Ok(Deed::Member { by: word(by)?, who: word(who)?, added })
 }
 
 /// Parses the links that are put into this state: `S1 -> S2`.
-fn link(rest: &str, state: Gate) -> Done {
+fn link(rest: &str, state: Gate) -> DeedResult {
     Ok(Deed::Link(ends(rest)?, state))
 }
 
 /// Parses the messages to which this action is done: `the vote to S1`.
-fn flight(rest: &str, program: Loaded<'_>, action: FlightAction) -> Done {
+fn flight(rest: &str, program: Loaded<'_>, action: FlightAction) -> DeedResult {
     Ok(Deed::Flight(flights(rest, program)?, action))
 }
 
 /// Parses the links or the messages that follow `hold`.
-fn hold(rest: &str, program: Loaded<'_>) -> Done {
+fn hold(rest: &str, program: Loaded<'_>) -> DeedResult {
     if rest.contains("->") { link(rest, Gate::Hold) } else { flight(rest, program, FlightAction::Hold) }
 }
 
 /// Parses a job: `word-count into 3`, optionally with `by lines`, `combining` and `skipping` before `into`.
-fn submit(text: &str, _: Loaded<'_>) -> Done {
-    let (asked, reduces) = text.split_once(" into ").ok_or(Wrong::Form)?;
-    let mut words = asked.split_whitespace();
+fn submit(text: &str, _: Loaded<'_>) -> DeedResult {
+    let (job_words, reduces) = text.split_once(" into ").ok_or(Wrong::Form)?;
+    let mut words = job_words.split_whitespace();
     let name = words.next().unwrap_or_default();
     // The names of the built-in MapReduce programs, for the error message.
     let known = || Program::PLAIN.iter().map(Program::name).collect::<Vec<_>>().join(", ");
@@ -361,12 +366,12 @@ fn submit(text: &str, _: Loaded<'_>) -> Done {
 }
 
 /// Parses a length of time that follows `word`: `by 20 ms`.
-fn after(word: &str, text: &str) -> Result<Span, Wrong> {
+fn span_after(word: &str, text: &str) -> Result<Span, Wrong> {
     Ok(span(text.strip_prefix(word).ok_or(Wrong::Form)?)?)
 }
 
 /// Parses a change to the quality of links: `take 5 ms to 9 ms`, `loses 100`.
-fn change(text: &str) -> Result<Change, Wrong> {
+fn quality_change(text: &str) -> Result<Change, Wrong> {
     let (verb, how) = split(text);
     Ok(match verb {
         "take" | "takes" => Change::Latency(range(how)?),

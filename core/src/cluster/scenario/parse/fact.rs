@@ -80,7 +80,7 @@ pub(in crate::cluster::scenario) const FORMS: &[FactForm] = &[
     form(
         "S3 noted vote-refused-log-behind",
         "S3 gave this reason since the last words; also `… once` or `… 4 times`",
-        |text| text.split_once(" noted ").map(|(node, said)| noted(node, said)),
+        |text| text.split_once(" noted ").map(|(node, reason)| note_fact(node, reason)),
     ),
     form("S3 voted for S1", "S3 gave S1 its vote of the current term; also `voted for nobody`", |text| {
         let (node, candidate) = text.split_once(" voted for ")?;
@@ -114,6 +114,7 @@ pub(in crate::cluster::scenario) const FORMS: &[FactForm] = &[
         "log of S1 is 2",
         "the last index of its log; also `term`, `commit`, `applied` and `snapshot`, on its disk `saved term`, `saved log` and `saved snapshot`, and `is at least` or `is at most`",
         |text| {
+            // Each wording, and whether its number is a lower bound and an upper bound.
             let forms = [(" is at least ", true, false), (" is at most ", false, true), (" is ", true, true)];
             forms.into_iter().find_map(|(is, least, most)| {
                 let (what, value) = text.rsplit_once(is)?;
@@ -127,11 +128,11 @@ pub(in crate::cluster::scenario) const FORMS: &[FactForm] = &[
             })
         },
     ),
-    form("S1 leads", "in its own opinion", |text| of_a_node(text, " leads", Fact::Leads)),
-    form("S1 follows", "it is a follower", |text| of_a_node(text, " follows", Fact::Follows)),
-    form("S1 stands", "it is a candidate", |text| of_a_node(text, " stands", Fact::Stands)),
-    form("S1 crashed", "now or before", |text| of_a_node(text, " crashed", Fact::Crashed)),
-    form("C1 waits", "for an answer", |text| of_a_node(text, " waits", Fact::Waits)),
+    form("S1 leads", "in its own opinion", |text| node_with_suffix(text, " leads", Fact::Leads)),
+    form("S1 follows", "it is a follower", |text| node_with_suffix(text, " follows", Fact::Follows)),
+    form("S1 stands", "it is a candidate", |text| node_with_suffix(text, " stands", Fact::Stands)),
+    form("S1 crashed", "now or before", |text| node_with_suffix(text, " crashed", Fact::Crashed)),
+    form("C1 waits", "for an answer", |text| node_with_suffix(text, " waits", Fact::Waits)),
     form("x on S1 is 1", "a key in a server's store", |text| {
         let (what, value) = text.rsplit_once(" is ")?;
         let (key, node) = what.rsplit_once(" on ")?;
@@ -145,7 +146,7 @@ pub(in crate::cluster::scenario) const FORMS: &[FactForm] = &[
 
 /// Parses a fact, or several joined by `and`. Each may begin with `not`.
 pub(super) fn fact(text: &str, program: Loaded<'_>) -> Read<Fact> {
-    if let parts @ [_, _, ..] = &joined(text, program)[..] {
+    if let parts @ [_, _, ..] = &split_at_and(text, program)[..] {
         return parts.iter().map(|part| fact(part, program)).collect::<Read<_>>().map(Fact::All);
     }
     if let Some(text) = text.strip_prefix("not ") {
@@ -167,14 +168,15 @@ pub(super) fn fact(text: &str, program: Loaded<'_>) -> Read<Fact> {
     })
 }
 
-/// Splits a text into the facts that `and` joins. Only with a protocol do quotes and brackets have a meaning.
-pub(super) fn joined<'a>(text: &'a str, program: Loaded<'_>) -> Vec<&'a str> {
+/// Splits a text into the facts that `and` joins. With a protocol, an `and` inside quotes or brackets does
+/// not split, because it is part of a claim or a value.
+pub(super) fn split_at_and<'a>(text: &'a str, program: Loaded<'_>) -> Vec<&'a str> {
     if program.is_some() { split_outside(text, " and ") } else { text.split(" and ").collect() }
 }
 
-/// Parses a node's name followed by `said`, as in `S1 leads`; none if the text has another ending.
-fn of_a_node(text: &str, said: &str, fact: fn(Word) -> Fact) -> Option<Read<Fact>> {
-    text.strip_suffix(said).map(|node| word(node).map(fact))
+/// Parses a node's name followed by `suffix`, as in `S1 leads`; none if the text has another ending.
+fn node_with_suffix(text: &str, suffix: &str, fact: fn(Word) -> Fact) -> Option<Read<Fact>> {
+    text.strip_suffix(suffix).map(|node| word(node).map(fact))
 }
 
 /// Parses a fact about a message: `a vote from S3 to S1 is on its way`, `entries to S1 are held`. Returns none for a text of another form.
@@ -182,8 +184,8 @@ pub(super) fn flight(text: &str, program: Loaded<'_>) -> Option<Read<Fact>> {
     let forms =
         [(" is on its way", false), (" are on their way", false), (" is held", true), (" are held", true)];
     let (rest, held) = forms.into_iter().find_map(|(end, held)| Some((text.strip_suffix(end)?, held)))?;
-    let one = ["a ", "an "].into_iter().find_map(|article| rest.strip_prefix(article));
-    let rest = one.map(String::from).or_else(|| singular(rest, program))?;
+    let without_article = ["a ", "an "].into_iter().find_map(|article| rest.strip_prefix(article));
+    let rest = without_article.map(String::from).or_else(|| singular(rest, program))?;
     Some(addressed(&rest, Which::First, program).map(|flights| Fact::Flight { flights, held }))
 }
 
@@ -197,10 +199,12 @@ fn singular(text: &str, program: Loaded<'_>) -> Option<String> {
     })
 }
 
-/// Parses the parts before and after `noted`: `S3 noted entries-refused-conflict`, `… 4 times`.
-fn noted(node: &str, said: &str) -> Read<Fact> {
-    let (name, times) = match said.split_once(' ') {
-        None => (said, None),
+/// Parses the fact that a node has left a *note*, its reason for refusing or ignoring an input. `node` is the
+/// text before the word `noted`. `reason` is the text after it: the note's name, optionally with `once` or
+/// `4 times`.
+fn note_fact(node: &str, reason: &str) -> Read<Fact> {
+    let (name, times) = match reason.split_once(' ') {
+        None => (reason, None),
         Some((name, "once")) => (name, Some(1)),
         Some((name, times)) => {
             let times = times.strip_suffix(" times").ok_or_else(|| {

@@ -44,15 +44,16 @@ impl From<String> for Wrong {
     }
 }
 
-/// Finds the form that begins with `word`, and passes its parser to `read`; none if there is no such form. [`Wrong::Form`] becomes a
-/// message with all examples for that word.
-pub(super) fn read<F: Copy, T>(
+/// Parses a line with the first of `forms` whose example begins with `word`; none if there is no such form.
+/// `run_parser` gets that form's parser, and calls it with the rest of the line. The error [`Wrong::Form`]
+/// becomes a message that lists all examples for that word.
+pub(super) fn parse_by_first_word<F: Copy, T>(
     forms: &[Form<F>],
     word: &str,
-    read: impl FnOnce(F) -> Result<T, Wrong>,
+    run_parser: impl FnOnce(F) -> Result<T, Wrong>,
 ) -> Option<Read<T>> {
     let form = forms.iter().find(|form| form.word() == word)?;
-    Some(read(form.read).map_err(|wrong| match wrong {
+    Some(run_parser(form.read).map_err(|wrong| match wrong {
         Wrong::Why(why) => why,
         Wrong::Form => {
             let examples = forms.iter().filter(|form| form.word() == word);

@@ -1,4 +1,6 @@
-//! Parses the lines that describe a goal.
+//! Parses the lines that describe a goal: a task for the user at the end of a scenario, such as “keep the
+//! cluster without a leader”. A *fact* is a condition such as `S1 leads`. `Read` is a result whose error is
+//! a message for the author.
 
 use super::fact;
 use super::words::{number, span, split};
@@ -35,7 +37,7 @@ pub(super) fn line(goal: &mut Goal, word: &str, rest: &str, program: Loaded<'_>)
             let (facts, lasting) = lasting.unwrap_or((rest, Span(0)));
             // Parses one fact that the goal needs, and keeps its text.
             let wanted = |text: &str| Ok(Wanted { text: text.into(), fact: fact::fact(text, program)? });
-            goal.reach = fact::joined(facts, program).into_iter().map(wanted).collect::<Read<_>>()?;
+            goal.reach = fact::split_at_and(facts, program).into_iter().map(wanted).collect::<Read<_>>()?;
             goal.lasting = lasting;
         }
         "allow" => goal.allowance = rest.split(',').map(allowed).collect::<Read<_>>()?,
@@ -50,7 +52,8 @@ pub(super) fn line(goal: &mut Goal, word: &str, rest: &str, program: Loaded<'_>)
     Ok(())
 }
 
-/// Parses one item of `allow`: `crash 2`, or `heal` for any number.
+/// Parses one item of an `allow` line: an act that the user may do, and how often. `crash 2` allows two
+/// crashes, and `heal` without a number sets no limit.
 fn allowed(text: &str) -> Read<Allowed> {
     let (what, most) = split(text.trim());
     if !words().any(|word| word == what) {
@@ -63,13 +66,14 @@ fn allowed(text: &str) -> Read<Allowed> {
     Ok(Allowed { what: String::from(what), most })
 }
 
-/// Returns an error message if the goal is incomplete; none if it is complete. `solved` is true if it has a line `solution`.
-pub(super) fn missing_part(goal: &Goal, solved: bool) -> Option<&'static str> {
+/// Returns an error message if the goal is incomplete; none if it is complete. `has_solution_line` is true if
+/// it has a line `solution`.
+pub(super) fn missing_part(goal: &Goal, has_solution_line: bool) -> Option<&'static str> {
     if goal.reach.is_empty() {
         Some("a goal needs a fact: `reach no leader for 5 s`")
     } else if goal.allowance.is_empty() {
         Some("a goal needs what is allowed: `allow crash 1, heal`, or `allow anything`")
-    } else if !solved || goal.solution.is_empty() {
+    } else if !has_solution_line || goal.solution.is_empty() {
         Some("a goal needs a line `solution`, and after it what reaches the goal")
     } else {
         None

@@ -3,7 +3,7 @@
 use super::Read;
 use super::deed;
 use super::fact;
-use super::form::{Form, Wrong, read};
+use super::form::{Form, Wrong, parse_by_first_word};
 use super::program::PROGRAM;
 use super::protocol::claims;
 use super::words::{number, range, span, switch};
@@ -152,14 +152,15 @@ pub(in crate::cluster::scenario) const HEAD: &[Form<Setting>] = &[
 
 /// Parses a line of the head, stores its setting in `scenario`, and returns true. Returns false if the line does not belong to the head.
 /// `word` is the line's first word, `rest` the others.
-pub(super) fn header(word: &str, rest: &str, scenario: &mut Scenario) -> Read<bool> {
+pub(super) fn apply_setting(word: &str, rest: &str, scenario: &mut Scenario) -> Read<bool> {
     // `disk S1 takes …` is a deed, not a setting.
     if word == "disk" && rest.contains(" takes ") {
         return Ok(false);
     }
-    if let Some(set) = read(HEAD, word, |set| set(rest, scenario)) {
+    if let Some(set) = parse_by_first_word(HEAD, word, |set| set(rest, scenario)) {
         return set.map(|()| true);
     }
+    // A line can also give the number of nodes of another kind, by the plural of that kind's name.
     let kind = Kind::others().find(|kind| word.strip_suffix('s') == Some(kind.name()));
     if let Some(kind) = kind {
         scenario.config.others.insert(kind.name().into(), number(rest)?);

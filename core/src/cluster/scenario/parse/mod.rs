@@ -1,7 +1,8 @@
 //! The parser of scenarios. Every error names the line, the word that is wrong, and what would be right.
 //!
 //! The *head* is the lines at the beginning that describe the cluster. A `Beat` is a parsed line after the head. A *protocol* is a user's
-//! JavaScript that the nodes run: `Source` is its code with its origin, and `Program` is that code after loading.
+//! JavaScript that the nodes run: `Source` is its code with its origin, and `Program` is that code after
+//! loading. A *deed* is a line that acts on the cluster, and a *fact* is a condition such as `S1 leads`.
 
 mod form;
 mod program;
@@ -27,7 +28,7 @@ use form::{Form, Reader, Wrong};
 pub(super) use head::HEAD;
 pub use head::PANELS;
 pub(super) use program::PROGRAM;
-use program::Written;
+use program::StoryLine;
 pub(super) use protocol::PROTOCOL_FACTS;
 use words::{number, span, split};
 
@@ -78,16 +79,18 @@ pub(super) fn scenario(
         goal: None,
     };
     let mut part = Part::Story;
-    for Written { number, text: line, .. } in lines {
+    for StoryLine { number, text: line, .. } in lines {
         let failed = |why| ScenarioError { line: number, why };
         let (word, rest) = split(line);
-        if program::describes(word) || head::header(word, rest, &mut scenario).map_err(failed)? {
+        if program::is_protocol_setting(word)
+            || head::apply_setting(word, rest, &mut scenario).map_err(failed)?
+        {
             if scenario.lines.is_empty() {
                 continue;
             }
             return Err(failed(format!("`{line}` belongs to the beginning, before anything happens")));
         }
-        part = body(part, number, line, &mut scenario, program.as_ref()).map_err(failed)?;
+        part = parse_body_line(part, number, line, &mut scenario, program.as_ref()).map_err(failed)?;
     }
     let failed = |why: String| ScenarioError { line: 1, why };
     if scenario.title.is_empty() {
@@ -111,8 +114,15 @@ enum Part {
 
 /// Parses a line after the head into the scenario, and returns the part to which the next line belongs. `number` is the line's number, and
 /// `part` is the part that it is in.
-fn body(part: Part, number: u32, line: &str, scenario: &mut Scenario, program: Loaded<'_>) -> Read<Part> {
+fn parse_body_line(
+    part: Part,
+    number: u32,
+    line: &str,
+    scenario: &mut Scenario,
+    program: Loaded<'_>,
+) -> Read<Part> {
     let (word, rest) = split(line);
+    // `take` gives the conclusion that the student should remember. It may stand in any part.
     if word == "take" {
         scenario.take = Some(rest.into());
         return Ok(part);
@@ -128,16 +138,7 @@ fn body(part: Part, number: u32, line: &str, scenario: &mut Scenario, program: L
         _ => &mut scenario.lines,
     };
     if word == "answer" {
-        let Some(Line { beat: Beat::Question(question), .. }) = lines.last_mut() else {
-            return Err("an answer follows its question: begin with `question ...`".into());
-        };
-        let (text, fact) = last_part(rest, ": ", program)
-            .ok_or("an answer is `answer its words: the fact that makes it right`")?;
-        question.choices.push(Choice {
-            text: text.trim().into(),
-            fact: fact::fact(fact, program)?,
-            why: None,
-        });
+        attach_answer(lines, rest, program)?;
         return Ok(part);
     }
     if word == "because" {
@@ -153,6 +154,17 @@ fn body(part: Part, number: u32, line: &str, scenario: &mut Scenario, program: L
     }
     lines.push(Line { number, beat });
     Ok(part)
+}
+
+/// Parses what follows `answer`, and adds it as a choice to the last line. Fails if that is no question.
+fn attach_answer(lines: &mut [Line], rest: &str, program: Loaded<'_>) -> Read<()> {
+    let Some(Line { beat: Beat::Question(question), .. }) = lines.last_mut() else {
+        return Err("an answer follows its question: begin with `question ...`".into());
+    };
+    let (text, fact) = split_at_last(rest, ": ", program)
+        .ok_or("an answer is `answer its words: the fact that makes it right`")?;
+    question.choices.push(Choice { text: text.trim().into(), fact: fact::fact(fact, program)?, why: None });
+    Ok(())
 }
 
 /// Attaches the text of a `because` line to the last answer. Fails if the last line is no answer, or that answer has a reason already.
@@ -175,23 +187,23 @@ fn attach_reason(lines: &mut [Line], why: &str) -> Read<()> {
 
 /// Checks that each question is answered, and that the goal has all its parts. `part` is the part in which the text ended.
 fn check_complete(scenario: &Scenario, part: Part) -> Result<(), ScenarioError> {
-    let mut asked = None;
+    let mut open_question_line = None;
     for Line { number, beat } in &scenario.lines {
         let failed = |why: &str| ScenarioError { line: *number, why: why.into() };
-        match (beat, asked) {
+        match (beat, open_question_line) {
             (Beat::Question(question), None) if question.choices.len() < 2 => {
                 return Err(failed("a question needs two answers or more: `answer its words: a fact`"));
             }
-            (Beat::Question(_), None) => asked = Some(*number),
+            (Beat::Question(_), None) => open_question_line = Some(*number),
             (Beat::Question(_), Some(_)) => {
                 return Err(failed("the question before is still open: end it with `answered`"));
             }
             (Beat::Answered, None) => return Err(failed("no question is open here")),
-            (Beat::Answered, Some(_)) => asked = None,
+            (Beat::Answered, Some(_)) => open_question_line = None,
             _ => {}
         }
     }
-    if let Some(line) = asked {
+    if let Some(line) = open_question_line {
         return Err(ScenarioError {
             line,
             why: "this question is never answered: write `answered` where the run has decided it".into(),
@@ -259,7 +271,7 @@ fn try_beat(line: &str, program: Loaded<'_>) -> Option<Read<Beat>> {
     match word {
         "question" => Some(Ok(Beat::Question(Question { text: rest.into(), choices: Vec::new() }))),
         "answered" => Some(Ok(Beat::Answered)),
-        _ => form::read(BEATS, word, |read| read(rest, program))
+        _ => form::parse_by_first_word(BEATS, word, |read| read(rest, program))
             .or_else(|| deed::deed(word, rest, program).map(|deed| deed.map(Beat::Do))),
     }
 }
@@ -283,15 +295,15 @@ fn wait(rest: &str, _: Loaded<'_>) -> Result<Beat, Wrong> {
 
 /// Parses what follows `until`: a fact, optionally with `within 5 s`.
 fn until(rest: &str, program: Loaded<'_>) -> Result<Beat, Wrong> {
-    let (fact, patience) = match last_part(rest, " within ", program) {
-        Some((fact, patience)) => (fact, span(patience)?),
+    let (fact, time_limit) = match split_at_last(rest, " within ", program) {
+        Some((fact, time_limit)) => (fact, span(time_limit)?),
         None => (rest, DEFAULT_TIME_LIMIT),
     };
-    Ok(Beat::Until(fact::fact(fact, program)?, patience))
+    Ok(Beat::Until(fact::fact(fact, program)?, time_limit))
 }
 
 /// Splits a text at its last `separator`; none if it has none. With a protocol, a separator inside quotes or brackets does not count.
-fn last_part<'a>(text: &'a str, separator: &str, program: Loaded<'_>) -> Option<(&'a str, &'a str)> {
+fn split_at_last<'a>(text: &'a str, separator: &str, program: Loaded<'_>) -> Option<(&'a str, &'a str)> {
     if program.is_some() { split_last(text, separator) } else { text.rsplit_once(separator) }
 }
 

@@ -4,7 +4,7 @@
 //! A *story* is a scenario, and its *head* is the lines at the beginning that describe the cluster. The *program* is the protocol's
 //! JavaScript. The *shelf* is the list of built-in protocols.
 
-use super::form::{Form, Wrong, read};
+use super::form::{Form, Wrong, parse_by_first_word};
 use super::words::{number, split, switch};
 use crate::cluster::scenario::source::places;
 use crate::cluster::scenario::{ScenarioError, Source};
@@ -15,7 +15,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 /// A line of a story that is neither empty nor a comment.
-pub(in crate::cluster::scenario) struct Written<'a> {
+pub(in crate::cluster::scenario) struct StoryLine<'a> {
     /// Its number, from 1.
     pub(super) number: u32,
     /// Its text, trimmed.
@@ -28,22 +28,25 @@ pub(in crate::cluster::scenario) struct Written<'a> {
 #[derive(Default)]
 pub(in crate::cluster::scenario) struct Head {
     /// The program, with the number of the line that names it.
-    program: Option<(u32, Named)>,
+    program: Option<(u32, ProgramOrigin)>,
     nodes: Option<u16>,
     /// Each change: the number of its line, the old text and the new one.
     changes: Vec<(u32, String, String)>,
-    is_planned: bool,
+    has_planned_requests: bool,
 }
 
 /// The ways in which a head names its program.
-enum Named {
+enum ProgramOrigin {
+    /// `protocol paxos`: a built-in protocol.
     Shelf(&'static Shelved),
+    /// `program ---`: code in the story itself.
     Block(String),
+    /// `protocol given`: the caller supplies it.
     Given,
 }
 
 /// Parses what follows the first word of a line, and stores the result in the head.
-type Setting = fn(&str, &Written<'_>, &mut Head) -> Result<(), Wrong>;
+type Setting = fn(&str, &StoryLine<'_>, &mut Head) -> Result<(), Wrong>;
 
 /// The forms of the lines that describe a protocol.
 pub(in crate::cluster::scenario) const PROGRAM: &[Form<Setting>] = &[
@@ -56,7 +59,7 @@ pub(in crate::cluster::scenario) const PROGRAM: &[Form<Setting>] = &[
     Form::new(
         "program ---",
         "the program follows, up to a line that has only the same mark; any word can be the mark",
-        |_, line, head| head.name(line, Named::Block(line.block.into())),
+        |_, line, head| head.set_program(line, ProgramOrigin::Block(line.block.into())),
     ),
     Form::new(
         "nodes 5",
@@ -82,7 +85,7 @@ pub(in crate::cluster::scenario) const PROGRAM: &[Form<Setting>] = &[
         "planned-requests on",
         "the client also makes the requests that the program plans with `client(…)`; off if not said",
         |rest, _, head| {
-            head.is_planned = switch(rest)?;
+            head.has_planned_requests = switch(rest)?;
             Ok(())
         },
     ),
@@ -90,14 +93,14 @@ pub(in crate::cluster::scenario) const PROGRAM: &[Form<Setting>] = &[
 
 /// Splits a story into its lines, without empty lines and comments. The code of a program becomes the `block` of the line `program`. Fails
 /// if that code lacks its opening or closing mark.
-pub(super) fn lines(text: &str) -> Result<Vec<Written<'_>>, ScenarioError> {
+pub(super) fn lines(text: &str) -> Result<Vec<StoryLine<'_>>, ScenarioError> {
     let mut end = 0;
-    let mut all = (1..).zip(text.split_inclusive('\n')).map(|(number, line)| {
+    let mut numbered_lines = (1..).zip(text.split_inclusive('\n')).map(|(number, line)| {
         end += line.len();
         (number, line.trim(), end - line.len()..end)
     });
     let mut lines = Vec::new();
-    while let Some((number, line, place)) = all.next() {
+    while let Some((number, line, byte_range)) = numbered_lines.next() {
         let failed = |why| ScenarioError { line: number, why };
         let block = match split(line) {
             ("program", "") => {
@@ -106,76 +109,81 @@ pub(super) fn lines(text: &str) -> Result<Vec<Written<'_>>, ScenarioError> {
                 ));
             }
             ("program", mark) => {
-                let closing = all.find(|(_, line, _)| *line == mark);
+                let closing = numbered_lines.find(|(_, line, _)| *line == mark);
                 let (.., closing) = closing.ok_or_else(|| {
                     failed(format!("this program has no end: write `{mark}` on a line after it"))
                 })?;
-                text[place.end..closing.start].strip_suffix('\n').unwrap_or_default()
+                text[byte_range.end..closing.start].strip_suffix('\n').unwrap_or_default()
             }
             _ => "",
         };
         if !line.is_empty() && !line.starts_with('#') {
-            lines.push(Written { number, text: line, block });
+            lines.push(StoryLine { number, text: line, block });
         }
     }
     Ok(lines)
 }
 
 /// Returns true if a line that begins with this word describes the protocol.
-pub(super) fn describes(word: &str) -> bool {
+pub(super) fn is_protocol_setting(word: &str) -> bool {
     PROGRAM.iter().any(|form| form.word() == word)
 }
 
 /// Returns the protocol that a story names, with its `change` lines applied; none if there is no protocol. `given` is a protocol from
 /// outside. It replaces a program that the story has or takes from the shelf, and the `change` lines are then ignored.
 pub(super) fn source(
-    lines: &[Written<'_>],
+    lines: &[StoryLine<'_>],
     given: Option<&Protocol>,
 ) -> Result<Option<Source>, ScenarioError> {
-    let (mut head, mut first) = (Head::default(), None);
+    let (mut head, mut first_protocol_line) = (Head::default(), None);
     for line in lines {
         let (word, rest) = split(line.text);
-        if let Some(result) = read(PROGRAM, word, |set| set(rest, line, &mut head)) {
+        if let Some(result) = parse_by_first_word(PROGRAM, word, |set| set(rest, line, &mut head)) {
             result.map_err(|why| ScenarioError { line: line.number, why })?;
-            first.get_or_insert(line.number);
+            first_protocol_line.get_or_insert(line.number);
         }
     }
-    let line = head.program.as_ref().map(|(line, _)| *line).or(first).unwrap_or(1);
+    let line = head.program.as_ref().map(|(line, _)| *line).or(first_protocol_line).unwrap_or(1);
     let failed = |why: &str| Err(ScenarioError { line, why: why.into() });
     let named = head.program.as_ref().map(|(_, named)| named);
     let (code, nodes) = match (named, given) {
         (_, Some(given)) => (&*given.script.code, given.nodes),
-        (Some(Named::Shelf(shelved)), None) => (shelved.code, shelved.nodes),
-        (Some(Named::Block(code)), None) => (code.as_str(), Source::USUAL_NODES),
-        (Some(Named::Given), None) => {
+        (Some(ProgramOrigin::Shelf(shelved)), None) => (shelved.code, shelved.nodes),
+        (Some(ProgramOrigin::Block(code)), None) => (code.as_str(), Source::USUAL_NODES),
+        (Some(ProgramOrigin::Given), None) => {
             return failed("this story needs a program from outside, and none was given");
         }
-        (None, None) if first.is_some() => {
+        (None, None) if first_protocol_line.is_some() => {
             return failed("this line needs a protocol: add `protocol paxos`, or a `program`");
         }
         (None, None) => return Ok(None),
     };
-    let is_block = matches!((named, given), (Some(Named::Block(_)), None));
-    let is_replaced = given.is_some() && matches!(named, Some(Named::Shelf(_) | Named::Block(_)));
-    let shelved = if let Some(Named::Shelf(shelved)) = named { Some(*shelved) } else { None };
+    let is_block = matches!((named, given), (Some(ProgramOrigin::Block(_)), None));
+    let is_replaced =
+        given.is_some() && matches!(named, Some(ProgramOrigin::Shelf(_) | ProgramOrigin::Block(_)));
+    let shelved = if let Some(ProgramOrigin::Shelf(shelved)) = named { Some(*shelved) } else { None };
     let mut source = Source {
-        protocol: Protocol { quiet: !head.is_planned, ..Protocol::new(code, head.nodes.unwrap_or(nodes)) },
+        protocol: Protocol {
+            quiet: !head.has_planned_requests,
+            ..Protocol::new(code, head.nodes.unwrap_or(nodes))
+        },
         shelved,
         line,
+        // The story's line for each line of the code, for error messages.
         origins: (1..)
             .zip(code.split('\n'))
-            .map(|(place, _)| if is_block { line + place } else { line })
+            .map(|(code_line, _)| if is_block { line + code_line } else { line })
             .collect(),
     };
     for (line, from, to) in head.changes.iter().filter(|_| !is_replaced) {
-        change(&mut source, *line, from, to)?;
+        apply_change(&mut source, *line, from, to)?;
     }
     Ok(Some(source))
 }
 
 impl Head {
     /// Stores the program that a line names. Fails if an earlier line has named one.
-    fn name(&mut self, line: &Written<'_>, named: Named) -> Result<(), Wrong> {
+    fn set_program(&mut self, line: &StoryLine<'_>, named: ProgramOrigin) -> Result<(), Wrong> {
         match self.program.replace((line.number, named)) {
             Some((earlier, _)) => {
                 Err(format!("all nodes run the same program, and line {earlier} has named it already").into())
@@ -186,11 +194,12 @@ impl Head {
 }
 
 /// Parses the name after `protocol`, which is `given` or one from the shelf, and stores it in the head.
-fn protocol(name: &str, line: &Written<'_>, head: &mut Head) -> Result<(), Wrong> {
-    let named = shelf::named(name).map(Named::Shelf).or((name == "given").then_some(Named::Given));
+fn protocol(name: &str, line: &StoryLine<'_>, head: &mut Head) -> Result<(), Wrong> {
+    let named =
+        shelf::named(name).map(ProgramOrigin::Shelf).or((name == "given").then_some(ProgramOrigin::Given));
     // The names on the shelf, for the error message.
     let known = || SHELF.iter().map(|shelved| shelved.name).collect::<Vec<_>>().join(", ");
-    head.name(
+    head.set_program(
         line,
         named.ok_or_else(|| {
             format!("`{name}` is not on the shelf: use {}, or `given` for a program from outside", known())
@@ -212,11 +221,11 @@ fn quoted(text: &str) -> Option<(String, &str)> {
 
 /// Replaces `from` by `to` in the program. Fails unless `from` occurs exactly once.
 /// A mistake in the changed lines is then reported at `line`, the line of the change in the story.
-fn change(source: &mut Source, line: u32, from: &str, to: &str) -> Result<(), ScenarioError> {
+fn apply_change(source: &mut Source, line: u32, from: &str, to: &str) -> Result<(), ScenarioError> {
     let code = source.protocol.script.code.clone();
     let failed = |why| Err(ScenarioError { line, why });
-    let place = match places(&code, from).collect::<Vec<_>>()[..] {
-        [place] => place,
+    let offset = match places(&code, from).collect::<Vec<_>>()[..] {
+        [offset] => offset,
         [] => return failed(format!("`{from}` does not stand in the program")),
         ref all => {
             return failed(format!(
@@ -225,10 +234,12 @@ fn change(source: &mut Source, line: u32, from: &str, to: &str) -> Result<(), Sc
             ));
         }
     };
-    // The number of line breaks in a text.
-    let breaks = |text: &str| text.matches('\n').count();
-    let first = breaks(&code[..place]);
-    source.origins.splice(first..=first + breaks(from), core::iter::repeat_n(line, breaks(to) + 1));
+    let line_breaks = |text: &str| text.matches('\n').count();
+    let first_changed_line = line_breaks(&code[..offset]);
+    source.origins.splice(
+        first_changed_line..=first_changed_line + line_breaks(from),
+        core::iter::repeat_n(line, line_breaks(to) + 1),
+    );
     source.protocol.script.code = code.replacen(from, to, 1).into();
     Ok(())
 }

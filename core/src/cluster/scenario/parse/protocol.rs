@@ -115,12 +115,12 @@ fn about_claim(text: &str, program: &Program) -> Option<Read<Fact>> {
 
 /// Parses a fact about the client or one of its requests.
 fn about_request(text: &str, program: &Program) -> Option<Read<Fact>> {
-    let (who, said) = text.split_once(' ')?;
+    let (who, predicate) = text.split_once(' ')?;
     let request = if who == "client" { None } else { Some(who.strip_prefix('r')?.parse().ok()?) };
-    let fact = match said {
+    let fact = match predicate {
         "waits" => Ok(ProtocolFact::Waits(request)),
         "is answered" => Ok(ProtocolFact::Answered { request, with: None }),
-        _ => value(said.strip_prefix("has the answer ")?, program)
+        _ => value(predicate.strip_prefix("has the answer ")?, program)
             .map(|with| ProtocolFact::Answered { request, with: Some(with) }),
     };
     Some(fact.map(Fact::Protocol))
@@ -129,18 +129,17 @@ fn about_request(text: &str, program: &Program) -> Option<Read<Fact>> {
 /// Parses nodes, a field and its value: `N1 N2 acceptor.promised is at least 4`.
 fn about_field(text: &str, program: &Program) -> Option<Read<Fact>> {
     let subject = *split_outside(text, " is ").first()?;
-    let said = text[subject.len()..].strip_prefix(" is ")?;
-    let (names, place) = subject.rsplit_once(' ')?;
-    // Builds the fact. It is a closure so that `?` gives an error here, and not none.
-    let read = || {
-        let (field, path) = field(place, program)?;
-        let is = match (said.strip_prefix("at least "), said.strip_prefix("at most ")) {
+    let predicate = text[subject.len()..].strip_prefix(" is ")?;
+    let (names, field_text) = subject.rsplit_once(' ')?;
+    // This is a closure so that `?` gives an error here, and not none.
+    let build_fact = || {
+        let (field, path) = field(field_text, program)?;
+        let is = match (predicate.strip_prefix("at least "), predicate.strip_prefix("at most ")) {
             (Some(least), _) => Expected::AtLeast(number(least)?),
             (_, Some(most)) => Expected::AtMost(number(most)?),
-            _ => Expected::Exactly(value(said, program)?),
+            _ => Expected::Exactly(value(predicate, program)?),
         };
-        // The fact for one of the named nodes.
-        let at = |node| {
+        let fact_for_node = |node| {
             Fact::Protocol(ProtocolFact::Field {
                 node,
                 field: field.clone(),
@@ -148,9 +147,9 @@ fn about_field(text: &str, program: &Program) -> Option<Read<Fact>> {
                 is: is.clone(),
             })
         };
-        Ok(Fact::All(nodes(names)?.into_iter().map(at).collect()))
+        Ok(Fact::All(nodes(names)?.into_iter().map(fact_for_node).collect()))
     };
-    Some(read())
+    Some(build_fact())
 }
 
 /// Parses `proposer.promises.N2` or `promises.N2` into the full name of a field and the path in that field.
@@ -158,7 +157,8 @@ fn field(text: &str, program: &Program) -> Read<(String, Vec<String>)> {
     let keys: Vec<&str> = text.split(['.', '[', ']', '"']).filter(|key| !key.is_empty()).collect();
     // The full names of the program's fields.
     let all = || program.outline().fields.iter().map(|field| field.name.as_str());
-    // `skipped` is 1 if the text leaves out the name of the field's object.
+    // Finds the fields whose names, without their first `skipped` parts, begin the text. Each comes with the
+    // keys that are left. Full names are tried first (0), then names without their object (1).
     let matching = |skipped: usize| -> Vec<(&str, &[&str])> {
         let names = all().map(|name| (name, name.split('.').skip(skipped).collect::<Vec<_>>()));
         names.filter_map(|(name, parts)| Some((name, keys.strip_prefix(&parts[..])?))).collect()

@@ -96,17 +96,18 @@ pub(super) fn range(text: &str) -> Read<(Span, Span)> {
 pub(super) fn span(text: &str) -> Read<Span> {
     let wrong = || format!("`{text}` is not a length of time: write 300 ms, 2 s or 50 us");
     let (count, unit) = text.trim().split_once(' ').ok_or_else(wrong)?;
-    let digits = match unit {
+    // The number of decimal places between this unit and microseconds.
+    let decimals = match unit {
         "us" => 0,
         "ms" => 3,
         "s" => 6,
         _ => return Err(wrong()),
     };
-    let (whole, part) = count.split_once('.').unwrap_or((count, ""));
-    if part.len() > digits {
+    let (whole, fraction) = count.split_once('.').unwrap_or((count, ""));
+    if fraction.len() > decimals {
         return Err(wrong());
     }
-    match format!("{whole}{part:0<digits$}").parse() {
+    match format!("{whole}{fraction:0<decimals$}").parse() {
         Ok(micros) if micros <= 3_600_000_000 => Ok(Span(micros)),
         Ok(_) => Err(format!("`{text}` is longer than an hour")),
         Err(_) => Err(wrong()),

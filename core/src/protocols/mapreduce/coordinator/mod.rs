@@ -8,8 +8,10 @@
 //!
 //! A coordinator's *seat* is its role among its replicas: alone, on standby, taking over, or in charge.
 //!
-//! The *store* here is the shared file system, and a *split* is one input of a job as a file in it. To *propose* an event is to have it
-//! recorded by the replicas, if there are any; `commit` then applies it.
+//! The *store* here is the shared file system, and a *split* is one input of a job as a file in it. A job is
+//! *claimed* when a coordinator asks for a number for it. The *host* is the code that submits jobs and
+//! receives outputs. To *propose* an event is to have it recorded by the replicas, if there are any;
+//! `apply_event` then applies it.
 
 mod replica;
 mod reports;
@@ -28,7 +30,7 @@ use crate::base::tree::Tree;
 use crate::node::{Content, FileOp, Files, Input, Node, NodeId, Outbox};
 use alloc::rc::Rc;
 use replica::Replica;
-use reports::Named;
+use reports::ReportId;
 use serde::{Deserialize, Serialize};
 
 /// A coordinator.
@@ -97,31 +99,31 @@ impl Node for Coordinator {
                 if self.journal.died.is_some() {
                     out.note(Note::JobDied);
                 }
-                self.save(out);
+                self.save_journal(out);
                 self.start_replica(self.journal.incarnation == 1, out);
             }
             Input::Call { request: Request::Submit(job), .. } => self.submit(at, job, out),
-            Input::Call { request: Request::Kept(kept), .. } => self.kept(at, &kept, out),
+            Input::Call { request: Request::Kept(kept), .. } => self.handle_store_answer(at, &kept, out),
             Input::Message { body: Message::Ask { .. } | Message::Report { .. }, .. }
                 if !self.replica.leads() =>
             {
                 out.note(Note::NotInCharge);
             }
             Input::Message { from, body } => match body {
-                Message::Ask { call } => self.ask(at, from, call, out),
+                Message::Ask { call } => self.handle_task_request(at, from, call, out),
                 Message::Report { call, job, task, attempt, ending } => {
-                    if self.report(at, from, Named { call, job, task, attempt }, &ending, out) {
+                    if self.handle_report(at, from, ReportId { call, job, task, attempt }, &ending, out) {
                         out.send(from, Message::Reported { call });
                     }
                 }
-                Message::Alive { epoch } => self.heard_alive(from, epoch, out),
-                Message::FileReply { call, outcome } => self.file_reply(at, call, &outcome, out),
+                Message::Alive { epoch } => self.handle_alive(from, epoch, out),
+                Message::FileReply { call, outcome } => self.handle_file_reply(at, call, &outcome, out),
                 _ => out.note(Note::NotForMe),
             },
             Input::Timer(Timer::Retry) => drop(self.calls.retry(&self.config, out)),
-            Input::Timer(Timer::Overdue) => self.overdue(at, out),
-            Input::Timer(Timer::Alive) => self.say_so(at, out),
-            Input::Timer(Timer::TakeOver) => self.take_over(at, out),
+            Input::Timer(Timer::Overdue) => self.handle_task_timeout(at, out),
+            Input::Timer(Timer::Alive) => self.send_alive(at, out),
+            Input::Timer(Timer::TakeOver) => self.begin_take_over(at, out),
             Input::Timer(Timer::Poll | Timer::Work) => {}
             Input::Configure(config) => self.configure(at, config, out),
         }
@@ -136,7 +138,7 @@ impl Node for Coordinator {
             jobs: self.journal.jobs,
             job: self.job.as_ref().map(|job| job.view.clone()),
             died: self.journal.died,
-            is_claiming: self.replica.held.is_some() || self.replica.claiming().is_some(),
+            is_claiming: self.replica.held.is_some() || self.replica.unconfirmed_job().is_some(),
         }
     }
 }
@@ -147,29 +149,29 @@ impl Coordinator {
     /// in charge, and otherwise accepts it.
     fn submit(&mut self, at: Time, job: Job, out: &mut impl Outbox<Coordinator>) {
         let running = self.job.as_ref().filter(|job| job.view.is_running()).map(|job| job.view.id);
-        if let Some(running) = running.or_else(|| self.replica.claiming()) {
+        if let Some(running) = running.or_else(|| self.replica.unconfirmed_job()) {
             out.note(Note::JobRunning);
             out.output(Output::Refused(Refused::Running { job: running }));
             return;
         }
-        if let Err(why) = job.check(&self.config.engine).and_then(|()| self.check_recipe(&job)) {
+        if let Err(why) = job.check(&self.config.engine).and_then(|()| self.check_stored_size(&job)) {
             out.note(Note::JobUnfit);
             out.output(Output::Refused(Refused::Unfit(why)));
             return;
         }
         match self.replica.leads() {
             true => self.propose(at, Event::Claimed(job), out),
-            false => self.hold(job, out),
+            false => self.hold_job(job, out),
         }
     }
 
     /// Starts a submitted job once it is accepted: gives it its number, saves the journal, tells the host and begins to load the inputs.
-    fn claimed(&mut self, at: Time, job: Job, out: &mut impl Outbox<Coordinator>) {
-        let (id, submitted_at) = self.claim(at);
+    fn start_job(&mut self, at: Time, job: Job, out: &mut impl Outbox<Coordinator>) {
+        let (id, submitted_at) = self.accepted_job_id_and_time(at);
         // With replicated coordinators the job survives a crash, so the journal must not report it as lost.
         let running = (self.replica.seat == Seat::Alone).then_some(id);
         self.journal = Journal { jobs: id.0, running, died: None, ..self.journal };
-        self.save(out);
+        self.save_journal(out);
         out.output(Output::Accepted { job: id });
         self.calls.forget();
         for split in 0..job.map_tasks() {
@@ -185,7 +187,7 @@ impl Coordinator {
     }
 
     /// Handles the shared file system's answer to the request `call`: sends the next piece of the input that is being loaded.
-    fn file_reply(
+    fn handle_file_reply(
         &mut self,
         at: Time,
         call: Call,
@@ -199,10 +201,10 @@ impl Coordinator {
         self.calls.close(call, &self.config, out);
         match (request, outcome) {
             (FileRequest::Create { files, .. }, FileOutcome::Done) => {
-                files.iter().for_each(|&file| self.load(at, file, 0, out));
+                files.iter().for_each(|&file| self.load_next_chunk(at, file, 0, out));
             }
             (FileRequest::Append { file, chunk, .. }, FileOutcome::Done) => {
-                self.load(at, file, chunk + 1, out);
+                self.load_next_chunk(at, file, chunk + 1, out);
             }
             // The store no longer has the chunks that it acknowledged, because its disk was wiped: load the file from its
             // start.
@@ -213,7 +215,7 @@ impl Coordinator {
 
     /// Sends the piece number `chunk` of a split to the store, which already has the pieces before it. If there is no such piece, counts
     /// the split as loaded, and after the last split proposes `Event::Loaded`.
-    fn load(&mut self, at: Time, file: FileName, chunk: u32, out: &mut impl Outbox<Coordinator>) {
+    fn load_next_chunk(&mut self, at: Time, file: FileName, chunk: u32, out: &mut impl Outbox<Coordinator>) {
         let Some(job) = self.job.as_mut().filter(|job| job.view.id == file.job) else { return };
         let File::Split(split) = file.file else { return };
         let text = job.view.job.input(split).and_then(|input| input.text.as_ref());
@@ -230,26 +232,26 @@ impl Coordinator {
 
     /// Applies a proposed event that now counts: a new job, loaded inputs, a completed task, lost output or a failure. Events that arrive
     /// after the end of their job change nothing.
-    fn commit(&mut self, at: Time, event: Event, out: &mut impl Outbox<Coordinator>) {
+    fn apply_event(&mut self, at: Time, event: Event, out: &mut impl Outbox<Coordinator>) {
         let running = self.job.as_mut().filter(|job| job.view.is_running());
         match event {
-            Event::Claimed(job) => self.claimed(at, job, out),
+            Event::Claimed(job) => self.start_job(at, job, out),
             Event::Loaded => {
                 if let Some(job) = running {
                     job.view.stage = Stage::Map;
                 }
             }
             Event::Completed { worker, task, attempt, counters, .. } => {
-                self.completed(at, worker, task, attempt, &counters, out);
+                self.complete_task(at, worker, task, attempt, &counters, out);
             }
-            Event::Lost { map, attempt } => self.lost(map, attempt, out),
-            Event::Failed(failure) if running.is_some() => self.end(at, Some(failure), out),
+            Event::Lost { map, attempt } => self.rerun_lost_map(map, attempt, out),
+            Event::Failed(failure) if running.is_some() => self.end_job(at, Some(failure), out),
             Event::Failed(_) => {}
         }
     }
 
     /// Writes the journal to disk.
-    fn save(&self, out: &mut impl Outbox<Coordinator>) {
+    fn save_journal(&self, out: &mut impl Outbox<Coordinator>) {
         out.write([FileOp::Put(JournalFile, self.journal)].into());
     }
 }
@@ -257,7 +259,13 @@ impl Coordinator {
 /// Handing out tasks.
 impl Coordinator {
     /// Answers a worker's request for a task. A repeated request gets no second task, and an older one is ignored.
-    fn ask(&mut self, at: Time, worker: NodeId, call: Call, out: &mut impl Outbox<Coordinator>) {
+    fn handle_task_request(
+        &mut self,
+        at: Time,
+        worker: NodeId,
+        call: Call,
+        out: &mut impl Outbox<Coordinator>,
+    ) {
         let answer = match self.answered.get(&worker) {
             Some((last, _)) if call < *last => {
                 out.note(Note::AskStale);
@@ -265,7 +273,7 @@ impl Coordinator {
             }
             Some((last, answer)) if call == *last => {
                 out.note(Note::AskRepeated);
-                self.still(worker, answer)
+                self.repeat_answer(worker, answer)
             }
             _ => self.next_task(at, worker, out),
         };
@@ -274,7 +282,7 @@ impl Coordinator {
     }
 
     /// Returns the answer to a worker's repeated request: the earlier `answer`, or `Wait` if the attempt in it is no longer in progress.
-    fn still(&self, worker: NodeId, answer: &Answer) -> Answer {
+    fn repeat_answer(&self, worker: NodeId, answer: &Answer) -> Answer {
         let Answer::Run(assignment) = answer else { return answer.clone() };
         let job = self.job.as_ref().filter(|job| job.view.id == assignment.job);
         let waited_for = |job: &Running| job.is_in_progress(assignment.task, worker, assignment.attempt);
@@ -292,13 +300,13 @@ impl Coordinator {
         let Some(assignment) = task.and_then(|task| job.hand_out(task, worker, at, &self.config)) else {
             return Answer::Wait;
         };
-        arm(job, at, self.config.rules, out);
+        set_task_timer(job, at, self.config.rules, out);
         Answer::Run(assignment)
     }
 
     /// Handles the time-out of a task (§3.3; ten seconds in MIT's lab): the task becomes idle again. The slow worker may still
     /// finish; the first attempt that finishes completes the task.
-    fn overdue(&mut self, at: Time, out: &mut impl Outbox<Coordinator>) {
+    fn handle_task_timeout(&mut self, at: Time, out: &mut impl Outbox<Coordinator>) {
         let Some(job) = &mut self.job else { return };
         job.disarm();
         if !self.config.rules.has(Rule::ReissueAfterTimeout) {
@@ -309,21 +317,21 @@ impl Coordinator {
         if job.expire() {
             out.note(Note::Overdue);
         }
-        arm(job, at, self.config.rules, out);
+        set_task_timer(job, at, self.config.rules, out);
     }
 
     /// Switches to a new configuration. If it turns time-outs on, the timer is also set for the tasks that are in progress already.
     fn configure(&mut self, at: Time, config: Config, out: &mut impl Outbox<Coordinator>) {
         self.config = config;
         if let Some(job) = self.job.as_mut().filter(|job| job.view.is_running()) {
-            arm(job, at, self.config.rules, out);
+            set_task_timer(job, at, self.config.rules, out);
         }
     }
 }
 
 /// Sets the timer for the time-out of the oldest attempt. Does nothing if the timer is set already, if no attempt is in progress, or if the
 /// rule `reissue-after-timeout` is off.
-fn arm(job: &mut Running, at: Time, rules: Rules, out: &mut impl Outbox<Coordinator>) {
+fn set_task_timer(job: &mut Running, at: Time, rules: Rules, out: &mut impl Outbox<Coordinator>) {
     if rules.has(Rule::ReissueAfterTimeout)
         && let Some(left) = job.arm(at)
     {

@@ -11,7 +11,9 @@
 //! A coordinator's *seat* is its role among its replicas: alone, on standby, taking over, or in charge.
 //!
 //! The *store* here is the replicated key/value store: `Keep` is a request to it, and `Kept` its answer. An *event* is a change of the job,
-//! such as a completed task, and it *counts* once `commit` has applied it. The *epoch* grows by one with each take-over.
+//! such as a completed task, and it *counts* once `apply_event` has applied it. The *epoch* grows by one with
+//! each take-over. `Event::Claimed` is a submitted job that needs its number. `config.alive.1` is the range
+//! of time for which a coordinator waits for `Alive` before it takes over.
 
 use super::Coordinator;
 use crate::base::json;
@@ -20,10 +22,10 @@ use crate::node::{NodeId, Outbox};
 use crate::protocols::mapreduce::config::{Config, Output, Refused, Timer};
 use crate::protocols::mapreduce::counters::Counters;
 use crate::protocols::mapreduce::job::{Job, JobError, JobId, TaskId};
-use crate::protocols::mapreduce::kept::{Event, Keep, Kept, STATE, Shared, job_key};
+use crate::protocols::mapreduce::kept::{Event, Keep, Kept, Proposal, STATE, Shared, SharedJob, job_key};
 use crate::protocols::mapreduce::message::Message;
 use crate::protocols::mapreduce::note::Note;
-use crate::protocols::mapreduce::rules::Rule;
+use crate::protocols::mapreduce::rules::{Rule, Rules};
 use crate::protocols::mapreduce::running::Running;
 use crate::protocols::mapreduce::script::{Failure, FailureKind};
 use crate::protocols::mapreduce::view::{JobFailure, Seat, Stage};
@@ -38,36 +40,35 @@ pub(super) struct Replica {
     pub(super) seat: Seat,
     pub(super) shared: Shared,
     /// The value that the store holds, as far as this coordinator knows. The next compare-and-set expects it.
-    known: Option<Rc<str>>,
+    stored_value: Option<Rc<str>>,
     /// The job that was read from the store while taking over.
-    found: Option<Job>,
+    stored_job: Option<Job>,
     /// The open requests to the store, which answers them in order.
-    asked: VecDeque<Asked>,
+    open_requests: VecDeque<StoreRequest>,
     /// Since when the store has not answered an open request.
     silent_since: Option<Time>,
-    /// Events that are not yet recorded in the store. The flag is true if an event already counts; this happens only if the
-    /// rule `kept-before-counted` is off.
-    waiting: Vec<(Event, bool)>,
+    /// Events that are not yet recorded in the store.
+    waiting: Vec<Proposal>,
     /// A job that was submitted while this coordinator was not in charge.
     pub(super) held: Option<Job>,
     /// True if another coordinator has said that it is in charge since this one began to take over.
-    hears: bool,
+    has_heard_alive: bool,
 }
 
 /// What an open request to the store is for: to read the state, to read the job, to write or delete a job's description, to claim the next
 /// epoch, or to record events. `value` and `shared` are the new state, as text and parsed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-enum Asked {
-    State,
-    Job,
-    Recipe,
+enum StoreRequest {
+    ReadState,
+    ReadJob,
+    WriteJob,
     TakeOver { value: Rc<str>, shared: Shared },
-    Change { value: Rc<str>, shared: Shared, events: Vec<(Event, bool)> },
+    Change { value: Rc<str>, shared: Shared, events: Vec<Proposal> },
 }
 
 /// The size of the range of attempt numbers that each epoch has for a task. Separate ranges make attempt numbers unique across
 /// epochs.
-const ATTEMPTS: u32 = 100_000;
+const ATTEMPTS_PER_EPOCH: u32 = 100_000;
 
 impl Replica {
     /// Creates the state after a boot: on standby if coordinators are replicated, and otherwise alone.
@@ -76,13 +77,13 @@ impl Replica {
         Replica {
             seat,
             shared: Shared::default(),
-            known: None,
-            found: None,
-            asked: VecDeque::new(),
+            stored_value: None,
+            stored_job: None,
+            open_requests: VecDeque::new(),
             silent_since: None,
             waiting: Vec::new(),
             held: None,
-            hears: false,
+            has_heard_alive: false,
         }
     }
 
@@ -92,34 +93,34 @@ impl Replica {
     }
 
     /// Returns true if the job is newer than all jobs in the known state. Another coordinator must have accepted it.
-    pub(super) fn is_ahead(&self, job: JobId) -> bool {
+    pub(super) fn is_newer_than_known(&self, job: JobId) -> bool {
         self.seat != Seat::Alone && job.0 > self.shared.jobs
     }
 
     /// Returns true if the completion of the task `id` still waits to be recorded in the store, so that it need not be proposed again.
-    pub(super) fn is_keeping(&self, id: TaskId) -> bool {
-        self.on_their_way().any(|event| matches!(event, Event::Completed { task, .. } if *task == id))
+    pub(super) fn is_recording_completion(&self, id: TaskId) -> bool {
+        self.unconfirmed_events().any(|event| matches!(event, Event::Completed { task, .. } if *task == id))
     }
 
     /// Returns the number that a submitted job will get, while the store has not yet confirmed that job; otherwise none. No other job may
     /// be submitted until then.
-    pub(super) fn claiming(&self) -> Option<JobId> {
-        let is_claimed = self.on_their_way().any(|event| matches!(event, Event::Claimed(_)));
+    pub(super) fn unconfirmed_job(&self) -> Option<JobId> {
+        let is_claimed = self.unconfirmed_events().any(|event| matches!(event, Event::Claimed(_)));
         is_claimed.then(|| JobId(self.shared.jobs.saturating_add(1)))
     }
 
     /// Returns the events that the store has not confirmed yet.
-    fn on_their_way(&self) -> impl Iterator<Item = &Event> {
-        let asked = self.asked.iter().filter_map(|asked| match asked {
-            Asked::Change { events, .. } => Some(events),
+    fn unconfirmed_events(&self) -> impl Iterator<Item = &Event> {
+        let asked = self.open_requests.iter().filter_map(|asked| match asked {
+            StoreRequest::Change { events, .. } => Some(events),
             _ => None,
         });
-        asked.flatten().chain(&self.waiting).map(|(event, _)| event)
+        asked.flatten().chain(&self.waiting).map(|proposal| &proposal.event)
     }
 }
 
 /// Returns a job as it is written to the store: as JSON, without its texts.
-fn recipe(job: &Job) -> String {
+fn job_json(job: &Job) -> String {
     serde_json::to_string(&job.without_texts(|_| false)).unwrap_or_default()
 }
 
@@ -127,48 +128,50 @@ fn recipe(job: &Job) -> String {
 const LONGEST_STATE: u64 = Job::MAX_RECIPE - (16 << 10);
 
 /// Returns the failure of a job whose state no longer fits into the replicated store.
-fn too_long() -> Failure {
+fn state_too_long_failure() -> Failure {
     let message = "what the job's tasks have counted is longer than replicated coordinators keep: count under fewer names, or have a \
                    plain coordinator";
     Failure::new(FailureKind::Output, message)
 }
 
 /// Refuses a job, because this coordinator is not in charge. The client can submit it to another coordinator, or try again.
-fn refuse(out: &mut impl Outbox<Coordinator>) {
+fn refuse_job(out: &mut impl Outbox<Coordinator>) {
     out.note(Note::NotInCharge);
     out.output(Output::Refused(Refused::NotInCharge));
 }
 
 /// Refuses the submitted job among events that will not be recorded, if there is one.
-fn refuse_claims(events: &[(Event, bool)], out: &mut impl Outbox<Coordinator>) {
-    if events.iter().any(|(event, _)| matches!(event, Event::Claimed(_))) {
-        refuse(out);
+fn refuse_submitted_job(events: &[Proposal], out: &mut impl Outbox<Coordinator>) {
+    if events.iter().any(|proposal| matches!(proposal.event, Event::Claimed(_))) {
+        refuse_job(out);
     }
 }
 
 /// Recording events in the store.
 impl Coordinator {
     /// Checks that the job without its texts is short enough for the replicated store, if there is one.
-    pub(super) fn check_recipe(&self, job: &Job) -> Result<(), JobError> {
-        let bytes = if self.replica.seat == Seat::Alone { 0 } else { recipe(job).len() as u64 };
+    pub(super) fn check_stored_size(&self, job: &Job) -> Result<(), JobError> {
+        let bytes = if self.replica.seat == Seat::Alone { 0 } else { job_json(job).len() as u64 };
         if bytes > Job::MAX_RECIPE { Err(JobError::Recipe(bytes)) } else { Ok(()) }
     }
 
     /// Submits a change of the job. A coordinator that works alone applies it at once. The coordinator in charge records it in the store
     /// first. A coordinator that is not in charge drops it.
     pub(super) fn propose(&mut self, at: Time, event: Event, out: &mut impl Outbox<Coordinator>) {
-        let hurried = match event {
+        // Without `kept-before-counted`, a completion counts before it is recorded, so a take-over can lose
+        // it.
+        let is_applied = match event {
             Event::Completed { .. } => !self.config.rules.has(Rule::KeptBeforeCounted),
             _ => false,
         };
         match self.replica.seat {
-            Seat::Alone => self.commit(at, event, out),
+            Seat::Alone => self.apply_event(at, event, out),
             Seat::InCharge => {
-                if hurried {
-                    self.commit(at, event.clone(), out);
+                if is_applied {
+                    self.apply_event(at, event.clone(), out);
                 }
-                self.replica.waiting.push((event, hurried));
-                self.keep(at, out);
+                self.replica.waiting.push(Proposal { event, is_applied });
+                self.record_waiting_events(at, out);
             }
             Seat::Standby | Seat::TakingOver => {}
         }
@@ -176,66 +179,68 @@ impl Coordinator {
 
     /// Sends all waiting events to the store in one compare-and-set, unless another one is still open. If the new state would be too long,
     /// the failure of the job is sent instead.
-    fn keep(&mut self, at: Time, out: &mut impl Outbox<Coordinator>) {
+    fn record_waiting_events(&mut self, at: Time, out: &mut impl Outbox<Coordinator>) {
         let replica = &mut self.replica;
-        let is_changing = replica.asked.iter().any(|asked| matches!(asked, Asked::Change { .. }));
+        let is_changing =
+            replica.open_requests.iter().any(|asked| matches!(asked, StoreRequest::Change { .. }));
         if is_changing || replica.waiting.is_empty() {
             return;
         }
         let mut events = core::mem::take(&mut replica.waiting);
         let reduces = self.job.as_ref().map_or(0, |job| job.view.job.reduce_tasks());
-        let (mut value, mut shared) = replica.shared.with(at, &events, reduces);
-        let completed = events.iter().find_map(|(event, _)| match event {
+        let (mut value, mut shared) = replica.shared.after_events(at, &events, reduces);
+        let completed = events.iter().find_map(|proposal| match &proposal.event {
             Event::Completed { task, .. } => Some(*task),
             _ => None,
         });
         if let Some(task) = completed.filter(|_| value.len() as u64 > LONGEST_STATE) {
             // The state is too long. Let the job fail now, while there is still room to record the failure.
-            events = [(Event::Failed(JobFailure { task, failure: too_long() }), false)].into();
-            (value, shared) = replica.shared.with(at, &events, reduces);
+            let event = Event::Failed(JobFailure { task, failure: state_too_long_failure() });
+            events = [Proposal { event, is_applied: false }].into();
+            (value, shared) = replica.shared.after_events(at, &events, reduces);
         }
         let change =
-            Keep::Change { key: STATE.into(), expected: replica.known.clone(), value: value.clone() };
-        self.ask_store(at, change, Asked::Change { value, shared, events }, out);
+            Keep::Change { key: STATE.into(), expected: replica.stored_value.clone(), value: value.clone() };
+        self.ask_store(at, change, StoreRequest::Change { value, shared, events }, out);
     }
 
     /// Sends the request `keep` to the replicated store, and remembers in `asked` what its answer will mean.
-    fn ask_store(&mut self, at: Time, keep: Keep, asked: Asked, out: &mut impl Outbox<Coordinator>) {
+    fn ask_store(&mut self, at: Time, keep: Keep, asked: StoreRequest, out: &mut impl Outbox<Coordinator>) {
         out.output(Output::Keep(keep));
         self.replica.silent_since.get_or_insert(at);
-        self.replica.asked.push_back(asked);
+        self.replica.open_requests.push_back(asked);
     }
 
     /// Applies an event that the store has recorded. Also stores the description of a new job, or acknowledges the report of a completed
     /// task.
-    fn count(&mut self, at: Time, event: Event, out: &mut impl Outbox<Coordinator>) {
-        let mut receipt = None;
+    fn apply_recorded_event(&mut self, at: Time, event: Event, out: &mut impl Outbox<Coordinator>) {
+        let mut report_to_acknowledge = None;
         match &event {
             // The job's number is reserved now, so its description can be stored under this number without overwriting that of
             // another job. The description of the previous job is deleted.
             Event::Claimed(job) => {
                 let number = self.replica.shared.jobs;
-                let put = Keep::Put { key: job_key(JobId(number)), value: recipe(job).into() };
-                self.ask_store(at, put, Asked::Recipe, out);
+                let put = Keep::Put { key: job_key(JobId(number)), value: job_json(job).into() };
+                self.ask_store(at, put, StoreRequest::WriteJob, out);
                 if let Some(before) = number.checked_sub(1).filter(|&before| before > 0) {
                     let delete = Keep::Delete { key: job_key(JobId(before)) };
-                    self.ask_store(at, delete, Asked::Recipe, out);
+                    self.ask_store(at, delete, StoreRequest::WriteJob, out);
                 }
             }
-            Event::Completed { worker, call, .. } => receipt = Some((*worker, *call)),
+            Event::Completed { worker, call, .. } => report_to_acknowledge = Some((*worker, *call)),
             Event::Loaded | Event::Lost { .. } | Event::Failed(_) => {}
         }
-        self.commit(at, event, out);
-        if let Some((worker, call)) = receipt {
+        self.apply_event(at, event, out);
+        if let Some((worker, call)) = report_to_acknowledge {
             out.send(worker, Message::Reported { call });
         }
     }
 
     /// Holds a submitted job while this coordinator is not in charge; refuses it if another job is held already. The job starts if this
     /// coordinator takes charge, and is refused if another one says that it is in charge.
-    pub(super) fn hold(&mut self, job: Job, out: &mut impl Outbox<Coordinator>) {
+    pub(super) fn hold_job(&mut self, job: Job, out: &mut impl Outbox<Coordinator>) {
         if self.replica.held.is_some() {
-            refuse(out);
+            refuse_job(out);
         } else {
             self.replica.held = Some(job);
         }
@@ -243,29 +248,33 @@ impl Coordinator {
 
     /// Handles the replicated store's answer to the oldest open request: continues a take-over, or applies the events that were recorded.
     /// If the store refused a change, this coordinator goes on standby.
-    pub(super) fn kept(&mut self, at: Time, kept: &Kept, out: &mut impl Outbox<Coordinator>) {
-        let Some(asked) = self.replica.asked.pop_front() else { return };
-        self.replica.silent_since = (!self.replica.asked.is_empty()).then_some(at);
+    pub(super) fn handle_store_answer(&mut self, at: Time, kept: &Kept, out: &mut impl Outbox<Coordinator>) {
+        let Some(asked) = self.replica.open_requests.pop_front() else { return };
+        self.replica.silent_since = (!self.replica.open_requests.is_empty()).then_some(at);
         match (asked, kept) {
-            (Asked::State, Kept::Value(value)) => self.read_state(at, value.as_ref(), out),
-            (Asked::Job, Kept::Value(value)) => {
+            (StoreRequest::ReadState, Kept::Value(value)) => self.handle_state_read(at, value.as_ref(), out),
+            (StoreRequest::ReadJob, Kept::Value(value)) => {
                 let read = value.as_ref().and_then(|text| json::read(text).ok());
-                self.replica.found = read.filter(|job: &Job| job.check_sizes().is_ok());
-                self.take_charge(at, out);
+                self.replica.stored_job = read.filter(|job: &Job| job.check_sizes().is_ok());
+                self.claim_next_epoch(at, out);
             }
-            (Asked::TakeOver { value, shared }, Kept::Done) => self.in_charge(at, value, shared, out),
-            (Asked::Change { value, shared, events }, Kept::Done) if self.replica.seat == Seat::InCharge => {
-                (self.replica.known, self.replica.shared) = (Some(value), shared);
-                for (event, counts) in events {
-                    if !counts {
-                        self.count(at, event, out);
+            (StoreRequest::TakeOver { value, shared }, Kept::Done) => {
+                self.finish_take_over(at, value, shared, out)
+            }
+            (StoreRequest::Change { value, shared, events }, Kept::Done)
+                if self.replica.seat == Seat::InCharge =>
+            {
+                (self.replica.stored_value, self.replica.shared) = (Some(value), shared);
+                for Proposal { event, is_applied } in events {
+                    if !is_applied {
+                        self.apply_recorded_event(at, event, out);
                     }
                 }
-                self.keep(at, out);
+                self.record_waiting_events(at, out);
             }
-            (Asked::Recipe, _) => {}
-            (Asked::Change { events, .. }, _) => {
-                refuse_claims(&events, out);
+            (StoreRequest::WriteJob, _) => {}
+            (StoreRequest::Change { events, .. }, _) => {
+                refuse_submitted_job(&events, out);
                 if self.replica.seat == Seat::InCharge {
                     self.stand_by(out);
                 }
@@ -291,41 +300,41 @@ impl Coordinator {
 
     /// Begins to take over, because no `Alive` message has arrived for a while: reads the shared state from the store. Does nothing unless
     /// this coordinator is on standby.
-    pub(super) fn take_over(&mut self, at: Time, out: &mut impl Outbox<Coordinator>) {
+    pub(super) fn begin_take_over(&mut self, at: Time, out: &mut impl Outbox<Coordinator>) {
         if self.replica.seat == Seat::Standby {
             self.replica.seat = Seat::TakingOver;
-            self.replica.hears = false;
-            self.ask_store(at, Keep::Get { key: STATE.into() }, Asked::State, out);
+            self.replica.has_heard_alive = false;
+            self.ask_store(at, Keep::Get { key: STATE.into() }, StoreRequest::ReadState, out);
         }
     }
 
     /// Continues a take-over with the state that the store returned: stands by if another coordinator was faster, and
     /// otherwise reads the stored job, if there is one, and claims the next epoch.
-    fn read_state(&mut self, at: Time, value: Option<&Rc<str>>, out: &mut impl Outbox<Coordinator>) {
+    fn handle_state_read(&mut self, at: Time, value: Option<&Rc<str>>, out: &mut impl Outbox<Coordinator>) {
         let replica = &mut self.replica;
-        let knew = replica.shared.epoch;
-        replica.known = value.cloned();
+        let known_epoch = replica.shared.epoch;
+        replica.stored_value = value.cloned();
         replica.shared = value.map(|text| Shared::read(text)).unwrap_or_default();
-        replica.found = None;
+        replica.stored_job = None;
         // Another coordinator took charge in the meantime. Give it time to send `Alive`.
-        if replica.shared.epoch > knew {
+        if replica.shared.epoch > known_epoch {
             self.stand_by(out);
             return;
         }
         match &replica.shared.job {
             Some(job) if job.loaded => {
                 let key = job_key(job.id);
-                self.ask_store(at, Keep::Get { key }, Asked::Job, out);
+                self.ask_store(at, Keep::Get { key }, StoreRequest::ReadJob, out);
             }
-            _ => self.take_charge(at, out),
+            _ => self.claim_next_epoch(at, out),
         }
     }
 
     /// Tries to write the state with the next epoch, which puts this coordinator in charge. Stands by instead if another
     /// coordinator has sent `Alive` meanwhile.
-    fn take_charge(&mut self, at: Time, out: &mut impl Outbox<Coordinator>) {
+    fn claim_next_epoch(&mut self, at: Time, out: &mut impl Outbox<Coordinator>) {
         let replica = &mut self.replica;
-        if replica.hears {
+        if replica.has_heard_alive {
             self.stand_by(out);
             return;
         }
@@ -333,50 +342,42 @@ impl Coordinator {
         shared.epoch = shared.epoch.saturating_add(1);
         // Only the coordinator that accepted the job had the inputs. If they were not fully loaded when it crashed, the job is
         // lost.
-        if let Some(lost) = shared.job.take_if(|_| replica.found.is_none()) {
+        if let Some(lost) = shared.job.take_if(|_| replica.stored_job.is_none()) {
             shared.died = Some(lost.id);
         }
         let value = shared.text();
-        let (key, expected) = (STATE.into(), replica.known.clone());
+        let (key, expected) = (STATE.into(), replica.stored_value.clone());
         let change = Keep::Change { key, expected, value: value.clone() };
-        self.ask_store(at, change, Asked::TakeOver { value, shared }, out);
+        self.ask_store(at, change, StoreRequest::TakeOver { value, shared }, out);
     }
 
     /// Completes a take-over, after the store has accepted the state `shared`, whose text is `value`. Rebuilds the job from that state,
     /// tells the other coordinators, and submits a job that was held.
-    fn in_charge(&mut self, at: Time, value: Rc<str>, shared: Shared, out: &mut impl Outbox<Coordinator>) {
+    fn finish_take_over(
+        &mut self,
+        at: Time,
+        value: Rc<str>,
+        shared: Shared,
+        out: &mut impl Outbox<Coordinator>,
+    ) {
         out.note(Note::TookOver);
         self.journal.died = shared.died;
         if shared.died != self.replica.shared.died {
             out.note(Note::JobDied);
         }
         self.replica.seat = Seat::InCharge;
-        self.replica.known = Some(value);
+        self.replica.stored_value = Some(value);
         self.answered.clear();
-        let attempts = (shared.epoch - 1).saturating_mul(ATTEMPTS);
-        let found = self.replica.found.take().zip(shared.job.as_ref());
-        self.job = found.map(|(job, known)| {
-            let mut running = Running::new(known.id, job, attempts, known.submitted_at);
-            running.view.stage = Stage::Map;
-            for &(phase, number, worker, attempt) in &known.done {
-                let task = TaskId { phase, number };
-                running.complete(task, worker, attempt, &Counters::new(), self.config.rules);
-            }
-            known.lost.iter().for_each(|&(map, _)| running.has_counted(TaskId::map(map)));
-            running.view.loaded = running.view.job.map_tasks();
-            running.view.lost = known.lost.iter().fold(0, |sum: u32, &(_, times)| sum.saturating_add(times));
-            running.view.counters = Rc::new(known.counters.clone());
-            if let Some(at) = known.over_at {
-                running.end(at, known.failure.clone());
-            }
-            running
-        });
+        let attempt_base = (shared.epoch - 1).saturating_mul(ATTEMPTS_PER_EPOCH);
+        let stored_job = self.replica.stored_job.take().zip(shared.job.as_ref());
+        self.job =
+            stored_job.map(|(job, recorded)| restore_job(job, recorded, attempt_base, self.config.rules));
         self.journal.jobs = shared.jobs;
         self.replica.shared = shared;
-        self.say_so(at, out);
+        self.send_alive(at, out);
         // If the job has ended, the previous coordinator may have crashed before it removed the temporary files.
         if let Some(over) = self.job.as_ref().filter(|job| !job.view.is_running()).map(|job| job.view.id) {
-            self.clear_up(over, out);
+            self.remove_temporary_files(over, out);
         }
         if let Some(job) = self.replica.held.take() {
             self.submit(at, job, out);
@@ -392,7 +393,7 @@ impl Coordinator {
             out.cancel_timer(Timer::Overdue);
         }
         self.replica.seat = Seat::Standby;
-        refuse_claims(&core::mem::take(&mut self.replica.waiting), out);
+        refuse_submitted_job(&core::mem::take(&mut self.replica.waiting), out);
         self.job = None;
         self.calls.forget();
         out.set_timer(Timer::TakeOver, self.config.alive.1);
@@ -402,47 +403,67 @@ impl Coordinator {
     ///
     /// It stays silent if the store has not answered for longer than the others wait for `Alive`. Without the store it cannot
     /// record anything, so another coordinator should take over.
-    pub(super) fn say_so(&mut self, at: Time, out: &mut impl Outbox<Coordinator>) {
+    pub(super) fn send_alive(&mut self, at: Time, out: &mut impl Outbox<Coordinator>) {
         let Replica { seat, silent_since, .. } = self.replica;
         if seat != Seat::InCharge {
             return;
         }
         let epoch = self.replica.shared.epoch;
-        if silent_since.is_none_or(|since| at.since(since) < self.config.alive.1.1) {
+        let (interval, (_, longest_wait)) = self.config.alive;
+        if silent_since.is_none_or(|since| at.since(since) < longest_wait) {
             let others = self.config.coordinators.iter().filter(|&&other| other != self.config.id);
             others.for_each(|&other| out.send(other, Message::Alive { epoch }));
         }
-        out.set_timer(Timer::Alive, (self.config.alive.0, self.config.alive.0));
+        out.set_timer(Timer::Alive, (interval, interval));
     }
 
     /// Handles the `Alive` message of another coordinator: this one steps back or delays its take-over, and refuses a job that it holds. A
     /// message of an earlier epoch is ignored.
-    pub(super) fn heard_alive(&mut self, from: NodeId, epoch: u32, out: &mut impl Outbox<Coordinator>) {
-        let (seat, knows) = (self.replica.seat, self.replica.shared.epoch);
+    pub(super) fn handle_alive(&mut self, from: NodeId, epoch: u32, out: &mut impl Outbox<Coordinator>) {
+        let (seat, known_epoch) = (self.replica.seat, self.replica.shared.epoch);
         if seat == Seat::Alone {
             return out.note(Note::NotForMe);
         }
         let is_other = self.config.coordinators.contains(&from) && from != self.config.id;
-        if !is_other || epoch < knows || epoch == knows && seat == Seat::InCharge {
+        if !is_other || epoch < known_epoch || epoch == known_epoch && seat == Seat::InCharge {
             return;
         }
         match seat {
             Seat::Alone | Seat::InCharge => self.stand_by(out),
             Seat::Standby => out.set_timer(Timer::TakeOver, self.config.alive.1),
-            Seat::TakingOver => self.replica.hears = true,
+            Seat::TakingOver => self.replica.has_heard_alive = true,
         }
         self.replica.shared.epoch = epoch;
         if self.replica.held.take().is_some() {
-            refuse(out);
+            refuse_job(out);
         }
     }
 
     /// Returns the number and the submission time for the job that is being accepted. Replicated coordinators take both from the shared
     /// state; a coordinator that works alone uses its next number and `at`.
-    pub(super) fn claim(&self, at: Time) -> (JobId, Time) {
+    pub(super) fn accepted_job_id_and_time(&self, at: Time) -> (JobId, Time) {
         match &self.replica.shared.job {
             Some(kept) => (kept.id, kept.submitted_at),
             None => (JobId(self.journal.jobs.saturating_add(1)), at),
         }
     }
+}
+
+/// Rebuilds the table of tasks of `job` from the progress that the store has `recorded`. The inputs are
+/// loaded already. New attempts get numbers above `attempt_base`.
+fn restore_job(job: Job, recorded: &SharedJob, attempt_base: u32, rules: Rules) -> Running {
+    let mut running = Running::new(recorded.id, job, attempt_base, recorded.submitted_at);
+    running.view.stage = Stage::Map;
+    for &(phase, number, worker, attempt) in &recorded.done {
+        let task = TaskId { phase, number };
+        running.complete(task, worker, attempt, &Counters::new(), rules);
+    }
+    recorded.lost.iter().for_each(|&(map, _)| running.has_counted(TaskId::map(map)));
+    running.view.loaded = running.view.job.map_tasks();
+    running.view.lost = recorded.lost.iter().fold(0, |sum: u32, &(_, times)| sum.saturating_add(times));
+    running.view.counters = Rc::new(recorded.counters.clone());
+    if let Some(at) = recorded.over_at {
+        running.end(at, recorded.failure.clone());
+    }
+    running
 }

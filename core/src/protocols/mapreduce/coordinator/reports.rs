@@ -21,7 +21,7 @@ use crate::protocols::mapreduce::view::{JobFailure, Seat, Stage, TaskState};
 
 /// The attempt that a report is about, and the number of the report.
 #[derive(Clone, Copy)]
-pub(super) struct Named {
+pub(super) struct ReportId {
     pub(super) call: Call,
     pub(super) job: JobId,
     pub(super) task: TaskId,
@@ -30,18 +30,19 @@ pub(super) struct Named {
 
 /// Handling of reports.
 impl Coordinator {
-    /// Handles a worker's report that the attempt in `named` has ended. Returns true if the report may be acknowledged now.
-    pub(super) fn report(
+    /// Handles a worker's report that the attempt in `report_id` has ended. Returns true if the report may be
+    /// acknowledged now.
+    pub(super) fn handle_report(
         &mut self,
         at: Time,
         worker: NodeId,
-        named: Named,
+        report_id: ReportId,
         ending: &Ending,
         out: &mut impl Outbox<Coordinator>,
     ) -> bool {
         let rules = self.config.rules;
-        let Named { call, job: id, mut task, attempt } = named;
-        if self.replica.is_ahead(id) {
+        let ReportId { call, job: id, mut task, attempt } = report_id;
+        if self.replica.is_newer_than_known(id) {
             // Another coordinator has accepted this job. The report must reach that coordinator, so the worker has to send it
             // again.
             out.note(Note::NotInCharge);
@@ -58,46 +59,46 @@ impl Coordinator {
             out.note(Note::ReportOfOtherJob);
             return true;
         }
-        let known = job.view.task(task);
-        if known
-            .is_none_or(|known| rules.has(Rule::ReportsMatched) && !(1..=known.attempts).contains(&attempt))
-        {
+        let known_task = job.view.task(task);
+        if known_task.is_none_or(|known_task| {
+            rules.has(Rule::ReportsMatched) && !(1..=known_task.attempts).contains(&attempt)
+        }) {
             out.note(Note::ReportUnmatched);
             // Another replica may have handed out this attempt after it took charge. The report is not acknowledged, so the
             // worker sends it again until it reaches that replica.
-            return known.is_none() || self.replica.seat == Seat::Alone;
+            return known_task.is_none() || self.replica.seat == Seat::Alone;
         }
         match ending {
             Ending::Completed(counters) => {
-                if self.is_over(task) {
-                    self.completed(at, worker, task, attempt, counters, out);
-                } else if !self.replica.is_keeping(task) {
+                if self.needs_no_more_work(task) {
+                    self.complete_task(at, worker, task, attempt, counters, out);
+                } else if !self.replica.is_recording_completion(task) {
                     let counters = counters.clone();
                     self.propose(at, Event::Completed { worker, call, task, attempt, counters }, out);
                 }
                 // A completion is acknowledged only when it counts. Until then the worker repeats its report, to another
                 // coordinator if the one in charge has changed.
-                self.is_over(task)
+                self.needs_no_more_work(task)
             }
             Ending::Failed(failure) => {
-                self.failed(at, worker, task, attempt, failure, out);
+                self.handle_failed_attempt(at, worker, task, attempt, failure, out);
                 true
             }
-            Ending::Unread { map, attempt: sought } => {
-                self.unread(at, task, attempt, *map, *sought, out);
+            Ending::Unread { map, attempt: map_attempt } => {
+                self.handle_unreadable_output(at, task, attempt, *map, *map_attempt, out);
                 true
             }
         }
     }
 
     /// Returns true if a task needs no more work, because it is completed or the job has ended.
-    fn is_over(&self, task: TaskId) -> bool {
+    fn needs_no_more_work(&self, task: TaskId) -> bool {
         let completed = |job: &Running| job.view.task(task).is_none_or(|task| task.is_completed());
         self.job.as_ref().is_none_or(|job| !job.view.is_running() || completed(job))
     }
 
     /// Counts a task as completed by this attempt, and ends the job after its last reduce. A second completion is only noted as late.
-    pub(super) fn completed(
+    pub(super) fn complete_task(
         &mut self,
         at: Time,
         worker: NodeId,
@@ -108,9 +109,9 @@ impl Coordinator {
     ) {
         let rules = self.config.rules;
         let Some(job) = &mut self.job else { return };
-        let again = job.view.task(task).is_some_and(|task| task.is_completed());
-        job.view.late_reports += u32::from(again);
-        if !job.view.is_running() || again && rules.has(Rule::FirstCompletionWins) {
+        let is_repeat = job.view.task(task).is_some_and(|task| task.is_completed());
+        job.view.late_reports += u32::from(is_repeat);
+        if !job.view.is_running() || is_repeat && rules.has(Rule::FirstCompletionWins) {
             if job.view.is_running() && !rules.has(Rule::CountersOnce) {
                 job.count(task, counters, rules);
             }
@@ -119,12 +120,12 @@ impl Coordinator {
         }
         job.complete(task, worker, attempt, counters, rules);
         if job.view.reduces_completed >= job.view.job.reduce_tasks() {
-            self.end(at, None, out);
+            self.end_job(at, None, out);
         }
     }
 
     /// Handles a failure of the program. The task is tried again; after too many failures the job fails.
-    fn failed(
+    fn handle_failed_attempt(
         &mut self,
         at: Time,
         worker: NodeId,
@@ -140,11 +141,11 @@ impl Coordinator {
             return;
         };
         out.note(Note::AttemptFailed);
-        let (again, skips) = job.fail(task, attempt, failure, &self.config);
-        if skips {
+        let (will_retry, skips_record) = job.fail(task, attempt, failure, &self.config);
+        if skips_record {
             out.note(Note::RecordSkipped);
         }
-        if !again {
+        if !will_retry {
             out.note(Note::JobFailed);
             self.propose(at, Event::Failed(JobFailure { task, failure: failure.clone() }), out);
         }
@@ -152,25 +153,26 @@ impl Coordinator {
 
     /// Handles a report that a reduce could not read a map's output from the map's worker (§3.3). The map runs again, and then
     /// the reduce.
-    /// `task` and `attempt` identify the reduce. `sought` is the attempt of the map task `map` whose output it tried to read.
-    fn unread(
+    /// `task` and `attempt` identify the reduce. `map_attempt` is the attempt of the map task `map` whose
+    /// output it tried to read.
+    fn handle_unreadable_output(
         &mut self,
         at: Time,
         task: TaskId,
         attempt: u32,
         map: u32,
-        sought: u32,
+        map_attempt: u32,
         out: &mut impl Outbox<Coordinator>,
     ) {
         let Some(job) = self.job.as_mut().filter(|job| job.view.is_running()) else { return };
         job.end_run(task, attempt);
-        if self.is_completed_by(map, sought) && self.config.rules.has(Rule::RerunLostMaps) {
-            self.propose(at, Event::Lost { map, attempt: sought }, out);
+        if self.is_completed_by(map, map_attempt) && self.config.rules.has(Rule::RerunLostMaps) {
+            self.propose(at, Event::Lost { map, attempt: map_attempt }, out);
         }
     }
 
     /// Handles the loss of the output of this attempt at the map task `map`: the task runs again if this attempt had completed it.
-    pub(super) fn lost(&mut self, map: u32, attempt: u32, out: &mut impl Outbox<Coordinator>) {
+    pub(super) fn rerun_lost_map(&mut self, map: u32, attempt: u32, out: &mut impl Outbox<Coordinator>) {
         if self.is_completed_by(map, attempt)
             && let Some(job) = self.job.as_mut().filter(|job| job.view.is_running())
         {
@@ -179,33 +181,38 @@ impl Coordinator {
         }
     }
 
-    /// Returns true if the map task `map` counts as completed by the attempt with the number `sought`.
-    fn is_completed_by(&self, map: u32, sought: u32) -> bool {
+    /// Returns true if the map task `map` counts as completed by the attempt with the number `map_attempt`.
+    fn is_completed_by(&self, map: u32, map_attempt: u32) -> bool {
         let state = self.job.as_ref().and_then(|job| job.view.task(TaskId::map(map))).map(|task| task.state);
-        matches!(state, Some(TaskState::Completed { attempt, .. }) if attempt == sought)
+        matches!(state, Some(TaskState::Completed { attempt, .. }) if attempt == map_attempt)
     }
 
     /// Ends the job, as failed if `failure` is given and otherwise as done: saves the journal, tells the host, and removes the temporary
     /// files.
-    pub(super) fn end(&mut self, at: Time, failure: Option<JobFailure>, out: &mut impl Outbox<Coordinator>) {
+    pub(super) fn end_job(
+        &mut self,
+        at: Time,
+        failure: Option<JobFailure>,
+        out: &mut impl Outbox<Coordinator>,
+    ) {
         let Some(job) = &mut self.job else { return };
         let id = job.view.id;
         let output =
             if failure.is_some() { Output::JobFailed { job: id } } else { Output::JobDone { job: id } };
         // Replicated coordinators use the end time in the shared state, so that all of them show the same time.
-        let kept = self.replica.shared.job.as_ref().and_then(|kept| kept.over_at);
-        job.end(kept.unwrap_or(at), failure);
+        let shared_end = self.replica.shared.job.as_ref().and_then(|job| job.over_at);
+        job.end(shared_end.unwrap_or(at), failure);
         if job.disarm() {
             out.cancel_timer(Timer::Overdue);
         }
         self.journal.running = None;
-        self.save(out);
+        self.save_journal(out);
         out.output(output);
-        self.clear_up(id, out);
+        self.remove_temporary_files(id, out);
     }
 
     /// Asks the shared file system to remove the temporary files that attempts of the job `id` have left behind.
-    pub(super) fn clear_up(&mut self, id: JobId, out: &mut impl Outbox<Coordinator>) {
+    pub(super) fn remove_temporary_files(&mut self, id: JobId, out: &mut impl Outbox<Coordinator>) {
         let request = FileRequest::RemoveTemporary { job: id };
         self.calls.ask(Question::File(self.config.store, request), &self.config, out);
     }

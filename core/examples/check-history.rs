@@ -27,6 +27,7 @@ Ends with 0 if the history is linearizable, 1 if it is not, 2 if it is undecided
 
 struct Args {
     options: Options,
+    /// The memory limit of the search, in MiB.
     memory: u64,
     steps: u64,
     porcupine: Option<PathBuf>,
@@ -34,9 +35,9 @@ struct Args {
 }
 
 fn main() -> ExitCode {
-    match args().and_then(|args| check(&args)) {
-        Ok((told, code)) => {
-            print!("{told}");
+    match parse_args().and_then(|args| check(&args)) {
+        Ok((report, code)) => {
+            print!("{report}");
             ExitCode::from(code)
         }
         Err(why) => {
@@ -46,7 +47,9 @@ fn main() -> ExitCode {
     }
 }
 
-fn args() -> Result<Args, String> {
+/// Parses the command line, whose options are `--flag value` or `--flag=value`. The error is a message for
+/// the user.
+fn parse_args() -> Result<Args, String> {
     let (mut options, mut steps, mut memory, mut porcupine, mut file) =
         (Options::default(), 100_000_000, 1024, None, None);
     let mut args = std::env::args_os().skip(1);
@@ -67,7 +70,7 @@ fn args() -> Result<Args, String> {
                 .and_then(|text| text.parse().map_err(|_| format!("{flag} is a whole number, not `{text}`")))
         };
         match flag {
-            "--model" => options.model = Some(model(&text()?)?),
+            "--model" => options.model = Some(parse_model(&text()?)?),
             "--initial" => options.initial = Some(text()?),
             "--nil" if matches!(text()?.as_str(), "absent" | "unknown") => {
                 options.nil_is_unknown = text()? == "unknown"
@@ -84,7 +87,7 @@ fn args() -> Result<Args, String> {
     Ok(Args { options, memory, steps, porcupine, file })
 }
 
-fn model(name: &str) -> Result<Model, String> {
+fn parse_model(name: &str) -> Result<Model, String> {
     history::model_named(name).ok_or_else(|| {
         format!(
             "there is no model `{name}`: there are {}. A model in JavaScript needs `splitbrain check`",
@@ -94,7 +97,7 @@ fn model(name: &str) -> Result<Model, String> {
 }
 
 /// Reads a file, or joins the files of all clients in the folder of a report of etcd. Stops soon after the limit of size.
-fn bytes_of(path: &Path) -> io::Result<Vec<u8>> {
+fn read_history(path: &Path) -> io::Result<Vec<u8>> {
     let mut files = vec![path.to_owned()];
     if path.is_dir() {
         files = path
@@ -111,8 +114,8 @@ fn bytes_of(path: &Path) -> io::Result<Vec<u8>> {
     }
     let mut bytes = Vec::new();
     for file in files {
-        let room = history::LONGEST + 1 - bytes.len();
-        std::fs::File::open(file)?.take(room as u64).read_to_end(&mut bytes)?;
+        let bytes_left = history::LONGEST + 1 - bytes.len();
+        std::fs::File::open(file)?.take(bytes_left as u64).read_to_end(&mut bytes)?;
     }
     Ok(bytes)
 }
@@ -120,7 +123,7 @@ fn bytes_of(path: &Path) -> io::Result<Vec<u8>> {
 /// Checks the history and returns the text to print and the exit code.
 fn check(args: &Args) -> Result<(String, u8), String> {
     let shown = args.file.display();
-    let bytes = bytes_of(&args.file).map_err(|why| format!("{shown}: {why}"))?;
+    let bytes = read_history(&args.file).map_err(|why| format!("{shown}: {why}"))?;
     let file = File::read(&bytes, &args.options).map_err(|why| format!("{shown}: {why}"))?;
     drop(bytes);
     let mut judge = file.judge().within(args.memory.saturating_mul(1 << 20));

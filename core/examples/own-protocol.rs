@@ -22,6 +22,7 @@ struct Counts([u32; NODES]);
 impl Content for Counts {}
 
 impl Message for Counts {
+    /// Describes the only kind of message to the simulator: a request named "counts".
     fn kind(&self) -> &'static Kind {
         const { &Kind::request(0, "counts", "C") }
     }
@@ -48,6 +49,7 @@ impl<const SAVES_FIRST: bool> Node for Counter<SAVES_FIRST> {
     type View = Counts;
     type Note = ();
 
+    /// Starts the node with the number `me` from the counts in its only file, whose name is `()`.
     fn boot(&me: &u16, disk: &Files<Self>) -> Self {
         Counter { me: me.into(), counts: disk.get(&()).copied().unwrap_or_default() }
     }
@@ -89,10 +91,13 @@ impl<const SAVES_FIRST: bool> System for Counters<SAVES_FIRST> {
         (0..NODES as u16).collect()
     }
 
+    /// Chooses the next client request of a random run: an increment at a random node.
     fn request(_: &World<Self::Node>, dice: &mut Dice) -> Option<(NodeId, Increment)> {
         Some((NodeId(dice.below(NODES as u32) as u16), Increment))
     }
 
+    /// Runs after each step. Counts the "done" outputs that nodes handed to clients, and reports a violation
+    /// if a running node counts fewer of its own increments than it has confirmed.
     fn check(&mut self, world: &World<Self::Node>, verdicts: &mut Verdicts) {
         for deed in &world.last_step().deeds {
             if let Deed::Handed { node, .. } = deed {
@@ -109,6 +114,8 @@ impl<const SAVES_FIRST: bool> System for Counters<SAVES_FIRST> {
     }
 }
 
+/// Simulates five seconds of random faults for each of 1,000 seeds. Returns a run that breaks the property,
+/// if there is one.
 fn search<const SAVES_FIRST: bool>() -> Option<Finding<Counters<SAVES_FIRST>>> {
     find(0..1_000, Span::secs(5))
 }

@@ -11,10 +11,10 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 /// The time after which a client gives up a request.
-const PERSISTENCE: Duration = Duration::from_secs(15);
+const GIVE_UP_AFTER: Duration = Duration::from_secs(15);
 
 /// The time-out for a single answer. The election of a new leader takes less time.
-const ANSWER: Duration = Duration::from_millis(1_000);
+const ANSWER_TIMEOUT: Duration = Duration::from_millis(1_000);
 
 pub(crate) struct Client {
     pub(crate) servers: Vec<SocketAddr>,
@@ -33,7 +33,7 @@ impl Client {
         let mut stream = TcpStream::connect_timeout(&address, PATIENCE)?;
         stream.set_nodelay(true)?;
         stream.set_write_timeout(Some(PATIENCE))?;
-        stream.set_read_timeout(Some(ANSWER))?;
+        stream.set_read_timeout(Some(ANSWER_TIMEOUT))?;
         write_frame(&mut stream, &encode(&hello))?;
         Ok(stream)
     }
@@ -42,7 +42,7 @@ impl Client {
     pub(crate) fn put(&mut self, key: &str, value: &str) -> Result<Index, Failure> {
         let ask = Ask::Put(Put { key: key.into(), value: value.into() });
         let began = Instant::now();
-        while began.elapsed() < PERSISTENCE {
+        while began.elapsed() < GIVE_UP_AFTER {
             let next = (self.leader + 1) % self.servers.len();
             let next = match self.ask(self.leader, &ask) {
                 Ok(Answer::Done(index)) => return Ok(index),
@@ -56,9 +56,11 @@ impl Client {
             (self.leader, self.connection) = (next, None);
             thread::sleep(Duration::from_millis(20));
         }
-        Err(format!("nobody has taken {key} for {} s", PERSISTENCE.as_secs()).into())
+        Err(format!("nobody has taken {key} for {} s", GIVE_UP_AFTER.as_secs()).into())
     }
 
+    /// Sends a request and waits for its answer. Uses the open connection if there is one, and otherwise
+    /// connects to `server`.
     fn ask(&mut self, server: usize, ask: &Ask) -> Result<Answer, Failure> {
         let stream = match &mut self.connection {
             Some(stream) => stream,

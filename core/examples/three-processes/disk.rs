@@ -21,7 +21,7 @@ pub(crate) struct Disk(PathBuf);
 
 type Op = FileOp<File, HardState<Put>>;
 
-fn name(file: File) -> &'static str {
+fn file_name(file: File) -> &'static str {
     match file {
         File::State => "state",
         File::Snapshot => "snapshot",
@@ -34,7 +34,7 @@ impl Disk {
         fs::create_dir_all(&folder)?;
         let mut files = Files::<Raft<Put>>::new();
         for file in [File::State, File::Snapshot] {
-            let path = folder.join(name(file));
+            let path = folder.join(file_name(file));
             match fs::read(&path) {
                 Ok(bytes) => {
                     // A server that starts without its saved state could vote twice in one term. So a damaged file
@@ -62,17 +62,18 @@ impl Disk {
             };
         }
         for (file, state) in puts {
-            self.replace(name(file), &encode(&state))?;
+            self.replace(file_name(file), &encode(&state))?;
         }
         Ok(())
     }
 
+    /// Replaces a file atomically and durably, by way of a temporary file.
     fn replace(&self, name: &str, bytes: &[u8]) -> Result<(), Failure> {
-        let (path, beside) = (self.0.join(name), self.0.join(format!("{name}.new")));
-        let mut file = fs::File::create(&beside)?;
+        let (path, temporary) = (self.0.join(name), self.0.join(format!("{name}.new")));
+        let mut file = fs::File::create(&temporary)?;
         file.write_all(bytes)?;
         file.sync_all()?;
-        fs::rename(&beside, &path)?;
+        fs::rename(&temporary, &path)?;
         // On other systems a folder cannot be opened like a file. There the example relies on the file system to keep
         // the new name.
         if cfg!(unix) {
@@ -82,6 +83,9 @@ impl Disk {
     }
 }
 
+/// The length of a file's first line: 16 hexadecimal digits and a line break.
+const HASH_LINE_BYTES: usize = 17;
+
 /// Encodes a state after a line with its hash. The hash detects damage, because a disk can return other bytes than those that were
 /// written.
 fn encode(state: &HardState<Put>) -> Vec<u8> {
@@ -89,10 +93,11 @@ fn encode(state: &HardState<Put>) -> Vec<u8> {
     [format!("{}\n", Bytes::new(&body).hash()).as_bytes(), &body].concat()
 }
 
+/// Decodes what `encode` wrote. Returns none if the file is damaged.
 fn decode(bytes: &[u8]) -> Option<HardState<Put>> {
-    let (hash, body) = bytes.split_at_checked(17)?;
-    let sound = hash == format!("{}\n", Bytes::new(body).hash()).as_bytes();
-    wire::decode(body).ok().filter(|_| sound)
+    let (hash, body) = bytes.split_at_checked(HASH_LINE_BYTES)?;
+    let hash_matches = hash == format!("{}\n", Bytes::new(body).hash()).as_bytes();
+    wire::decode(body).ok().filter(|_| hash_matches)
 }
 
 #[cfg(test)]
@@ -119,7 +124,7 @@ mod tests {
     }
 
     #[test]
-    fn a_state_comes_back_as_it_was_saved_and_no_damage_passes_for_one() {
+    fn a_state_round_trips_and_any_damaged_or_truncated_file_is_rejected() {
         for state in [state(), HardState::default()] {
             let bytes = encode(&state);
             assert_eq!(decode(&bytes), Some(state));
@@ -133,7 +138,7 @@ mod tests {
     }
 
     #[test]
-    fn of_several_puts_the_last_is_found_and_nothing_else_is_left() {
+    fn only_the_last_put_is_stored_and_no_temporary_file_remains() {
         let folder = std::env::temp_dir().join(format!("splitbrain-disk-{}", std::process::id()));
         let (disk, files) = Disk::open(folder.clone()).unwrap();
         assert!(files.is_empty());

@@ -33,20 +33,22 @@ pub(crate) struct Host {
     /// The start of this process. The server's clock counts from here.
     began: Instant,
     timers: BTreeMap<Timer, Instant>,
+    /// The source of random time-outs. `draws` counts them, so that each gets another random number.
     chance: Chance,
     draws: u64,
     store: Store,
     applied: Index,
+    /// The number of snapshots received from leaders since the start.
     installed: u64,
     /// Clients whose commands Raft has not accepted or refused yet, in the order of their requests.
-    asked: VecDeque<Answering>,
+    proposing: VecDeque<ReplyChannel>,
     /// Clients whose commands are in the log but not applied yet, with the term of each log entry.
-    waiting: BTreeMap<Index, (Term, Answering)>,
-    led: bool,
+    waiting: BTreeMap<Index, (Term, ReplyChannel)>,
+    was_leader: bool,
 }
 
 /// The channel for the answer to a client.
-type Answering = Sender<Vec<u8>>;
+type ReplyChannel = Sender<Vec<u8>>;
 
 /// The host takes a snapshot when Raft's state reaches this many bytes.
 const MAX_STATE: u64 = 4_096;
@@ -89,9 +91,9 @@ impl Host {
             draws: 0,
             store,
             installed: 0,
-            asked: VecDeque::new(),
+            proposing: VecDeque::new(),
             waiting: BTreeMap::new(),
-            led: false,
+            was_leader: false,
         })
     }
 
@@ -102,40 +104,41 @@ impl Host {
         loop {
             self.carry_out(std::mem::take(&mut effects))?;
             self.take_snapshot_if_large()?;
-            self.tell_of_leading();
+            self.print_if_newly_leader();
             match inbox.recv_timeout(self.until_next_timer()) {
-                Ok(event) => self.take(event, &mut effects),
+                Ok(event) => self.handle_event(event, &mut effects),
                 Err(RecvTimeoutError::Timeout) => {}
                 Err(RecvTimeoutError::Disconnected) => return Ok(()),
             }
             for event in inbox.try_iter().take(BATCH) {
-                self.take(event, &mut effects);
+                self.handle_event(event, &mut effects);
             }
-            while let Some(timer) = self.due() {
+            while let Some(timer) = self.pop_expired_timer() {
                 self.handle(Input::Timer(timer), &mut effects);
             }
         }
     }
 
+    /// Gives one input to Raft with the current time, and appends the resulting effects to `effects`.
     fn handle(&mut self, input: Input<Server>, effects: &mut Vec<Effect<Server>>) {
         let at = u64::try_from(self.began.elapsed().as_micros()).unwrap_or(u64::MAX);
         self.raft.handle(Time(at), input, effects);
     }
 
     /// Handles one frame from a peer or a client. Malformed frames are dropped, as if the network had lost them.
-    fn take(&mut self, event: Event, effects: &mut Vec<Effect<Server>>) {
+    fn handle_event(&mut self, event: Event, effects: &mut Vec<Effect<Server>>) {
         match event {
             Event::Peer(from, frame) => {
                 if let Ok(body) = wire::decode_message(&frame) {
                     self.handle(Input::Message { from, body }, effects);
                 }
             }
-            Event::Client(frame, answering) => match wire::decode(&frame) {
+            Event::Client(frame, reply_to) => match wire::decode(&frame) {
                 Ok(Ask::Put(command)) => {
-                    self.asked.push_back(answering);
+                    self.proposing.push_back(reply_to);
                     self.handle(Input::Call { request: Request::Propose(command), key: 0 }, effects);
                 }
-                Ok(Ask::Status) => answer(&answering, &Answer::Status(self.status())),
+                Ok(Ask::Status) => answer(&reply_to, &Answer::Status(self.status())),
                 Err(_) => {}
             },
         }
@@ -157,7 +160,7 @@ impl Host {
                 // Our Raft never ends by itself.
                 Effect::Write(_) | Effect::Note(_) | Effect::Halt(_) => {}
                 Effect::Send { to, body } => self.peers.send(to, wire::encode_message(body)),
-                Effect::Output(output) => self.output(output)?,
+                Effect::Output(output) => self.handle_output(output)?,
                 Effect::SetTimer { which, within } => {
                     self.draws += 1;
                     let delay = self.chance.key(self.draws).within(within);
@@ -171,26 +174,31 @@ impl Host {
         Ok(())
     }
 
-    fn output(&mut self, output: Output<Put>) -> Result<(), Failure> {
+    /// Applies a committed command or a snapshot to the store, and answers the clients that wait for this
+    /// output.
+    fn handle_output(&mut self, output: Output<Put>) -> Result<(), Failure> {
         match output {
             // Raft answers each proposal at once with one of these two outputs, so the outputs come in the order of the
             // requests.
             Output::Accepted { index, term } => {
-                if let Some(answering) = self.asked.pop_front() {
-                    self.waiting.insert(index, (term, answering));
+                if let Some(reply_to) = self.proposing.pop_front() {
+                    self.waiting.insert(index, (term, reply_to));
                 }
             }
             Output::NotLeader { leader } => {
-                if let Some(answering) = self.asked.pop_front() {
-                    answer(&answering, &Answer::Elsewhere(leader));
+                if let Some(reply_to) = self.proposing.pop_front() {
+                    answer(&reply_to, &Answer::Elsewhere(leader));
                 }
             }
             Output::Apply { index, term, command } => {
                 self.store.apply(command);
                 self.applied = index;
-                if let Some((taken_in, answering)) = self.waiting.remove(&index) {
+                if let Some((accepted_term, reply_to)) = self.waiting.remove(&index) {
                     // Another leader may have put another command at this index.
-                    answer(&answering, &if taken_in == term { Answer::Done(index) } else { Answer::Lost });
+                    answer(
+                        &reply_to,
+                        &if accepted_term == term { Answer::Done(index) } else { Answer::Lost },
+                    );
                 }
             }
             Output::Snapshot { index, data, .. } => {
@@ -198,8 +206,8 @@ impl Host {
                 self.applied = index;
                 self.installed += 1;
                 let still_waiting = self.waiting.split_off(&(index + 1));
-                for (_, answering) in std::mem::replace(&mut self.waiting, still_waiting).into_values() {
-                    answer(&answering, &Answer::Lost);
+                for (_, reply_to) in std::mem::replace(&mut self.waiting, still_waiting).into_values() {
+                    answer(&reply_to, &Answer::Lost);
                 }
             }
             Output::Members { index, .. } => self.applied = index,
@@ -228,7 +236,7 @@ impl Host {
     }
 
     /// Returns a timer that has run out, if there is one, and disarms it.
-    fn due(&mut self) -> Option<Timer> {
+    fn pop_expired_timer(&mut self) -> Option<Timer> {
         let now = Instant::now();
         let due = self.timers.iter().filter(|&(_, &at)| at <= now).min_by_key(|&(_, &at)| at);
         let timer = due.map(|(&timer, _)| timer)?;
@@ -249,17 +257,17 @@ impl Host {
         }
     }
 
-    fn tell_of_leading(&mut self) {
+    fn print_if_newly_leader(&mut self) {
         let view = self.raft.view();
         let leads = matches!(view.role, Role::Leader { .. });
-        if leads && !self.led {
+        if leads && !self.was_leader {
             eprintln!("    S{}: leads in term {}", self.id.0 + 1, view.current_term);
         }
-        self.led = leads;
+        self.was_leader = leads;
     }
 }
 
 /// Sends an answer to a client. If the client has disconnected, the answer is dropped.
-fn answer(answering: &Answering, answer: &Answer) {
-    answering.send(wire::encode(answer)).ok();
+fn answer(reply_to: &ReplyChannel, answer: &Answer) {
+    reply_to.send(wire::encode(answer)).ok();
 }

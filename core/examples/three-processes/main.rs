@@ -82,19 +82,21 @@ fn run(args: Args) -> Result<(), Failure> {
 /// prints the address to its standard output. The parent process then writes `peers A B C` to the server's standard
 /// input. The server exits when that input is closed.
 fn serve(node: NodeId, peers: &[SocketAddr], dir: PathBuf) -> Result<(), Failure> {
-    let own = peers.get(node.index()).copied();
+    let own_address = peers.get(node.index()).copied();
     let (events, inbox) = std::sync::mpsc::channel();
-    let address = sockets::listen(own.unwrap_or_else(|| SocketAddr::from(([127, 0, 0, 1], 0))), events)?;
+    let address =
+        sockets::listen(own_address.unwrap_or_else(|| SocketAddr::from(([127, 0, 0, 1], 0))), events)?;
     let peers = sockets::Peers::new(node, peers.to_vec());
-    if own.is_none() {
+    if own_address.is_none() {
         println!("listening on {address}");
         io::stdout().flush()?;
         let known = peers.addresses();
         thread::spawn(move || {
             for line in io::stdin().lock().lines().map_while(Result::ok) {
-                let told = line.strip_prefix("peers ").map(|list| list.split(' ').map(str::parse).collect());
-                if let (Some(Ok(told)), Ok(mut known)) = (told, known.lock()) {
-                    *known = told;
+                let addresses =
+                    line.strip_prefix("peers ").map(|list| list.split(' ').map(str::parse).collect());
+                if let (Some(Ok(addresses)), Ok(mut known)) = (addresses, known.lock()) {
+                    *known = addresses;
                 }
             }
             process::exit(0);

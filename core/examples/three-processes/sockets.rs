@@ -25,10 +25,13 @@ pub(crate) enum Event {
 }
 
 /// The maximum length of a frame in bytes.
-const LONGEST: u32 = 16 << 20;
+const MAX_FRAME_BYTES: u32 = 16 << 20;
 
 pub(crate) fn write_frame(stream: &mut TcpStream, body: &[u8]) -> io::Result<()> {
-    let len = u32::try_from(body.len()).ok().filter(|&len| len <= LONGEST).ok_or(ErrorKind::InvalidInput)?;
+    let len = u32::try_from(body.len())
+        .ok()
+        .filter(|&len| len <= MAX_FRAME_BYTES)
+        .ok_or(ErrorKind::InvalidInput)?;
     stream.write_all(&[&len.to_le_bytes(), body].concat())
 }
 
@@ -37,7 +40,7 @@ pub(crate) fn read_frame(stream: &mut TcpStream) -> io::Result<Vec<u8>> {
     let mut len = [0; 4];
     stream.read_exact(&mut len)?;
     let len = u32::from_le_bytes(len);
-    if len > LONGEST {
+    if len > MAX_FRAME_BYTES {
         return Err(ErrorKind::InvalidData.into());
     }
     let mut body = Vec::new();
@@ -60,6 +63,8 @@ pub(crate) fn listen(address: SocketAddr, events: Sender<Event>) -> Result<Socke
     Ok(address)
 }
 
+/// Serves one incoming connection until it fails: passes each frame to `events`, and writes the answers back
+/// to a client.
 fn receive(mut stream: TcpStream, events: &Sender<Event>) -> Result<(), Failure> {
     stream.set_nodelay(true)?;
     match decode(&read_frame(&mut stream)?)? {
@@ -114,6 +119,8 @@ impl Peers {
     }
 }
 
+/// Sends each queued frame from the server `own` to `peer`, and connects when needed. A frame that cannot be
+/// sent is dropped.
 fn send_all(own: NodeId, peer: NodeId, addresses: &Addresses, frames: &Receiver<Vec<u8>>) {
     let mut connection: Option<(SocketAddr, TcpStream)> = None;
     for frame in frames {

@@ -20,8 +20,9 @@ use std::{env, fs, process, thread};
 const DEADLINE: Duration = Duration::from_secs(60);
 
 /// The time-out for the election of a leader, and for all servers to apply equal commands.
-const PATIENCE: Duration = Duration::from_secs(10);
+const WAIT_TIMEOUT: Duration = Duration::from_secs(10);
 
+/// Runs the demonstration in a temporary folder, which is kept only if the demonstration fails.
 pub(crate) fn tell() -> Result<(), Failure> {
     thread::spawn(|| {
         thread::sleep(DEADLINE);
@@ -29,12 +30,12 @@ pub(crate) fn tell() -> Result<(), Failure> {
         process::exit(1);
     });
     let folder = env::temp_dir().join(format!("splitbrain-three-processes-{}", process::id()));
-    let told = Story::begin(&folder).and_then(Story::go_on);
-    match &told {
+    let result = Story::begin(&folder).and_then(Story::run_scenario);
+    match &result {
         Ok(()) => fs::remove_dir_all(&folder)?,
         Err(_) => eprintln!("three-processes: what the servers had saved is in {}", folder.display()),
     }
-    told
+    result
 }
 
 struct Story {
@@ -68,8 +69,8 @@ impl Server {
             .stdout(Stdio::piped())
             .spawn()?;
         let mut line = String::new();
-        let said = process.stdout.take().ok_or("a server has no standard output")?;
-        BufReader::new(said).read_line(&mut line)?;
+        let output = process.stdout.take().ok_or("a server has no standard output")?;
+        BufReader::new(output).read_line(&mut line)?;
         let address = line.trim().strip_prefix("listening on ").map(str::parse);
         match address {
             Some(Ok(address)) => Ok(Server { folder, process, address, running: true }),
@@ -95,13 +96,23 @@ impl Story {
             .map(|id| Server::start(id, folder.join(format!("s{}", id + 1))))
             .collect::<Result<Vec<_>, _>>()?;
         let mut story = Story { servers, client: Client::new(Vec::new()), acknowledged: BTreeMap::new() };
-        story.introduce()?;
+        story.share_addresses()?;
         println!("Three servers are running, each a process of its own.");
         Ok(story)
     }
 
-    fn go_on(mut self) -> Result<(), Failure> {
-        let leader = self.leader()?;
+    fn run_scenario(mut self) -> Result<(), Failure> {
+        self.kill_leader()?;
+        self.kill_follower_during_writes()?;
+        self.send_garbage()?;
+        println!("Strangers have sent noise, a frame of 4 GB and messages that are none; nobody minded.");
+        self.put("after-the-noise", 50)?;
+        self.kill_all()
+    }
+
+    /// Kills the leader and writes without it. After its restart it must catch up by a snapshot.
+    fn kill_leader(&mut self) -> Result<(), Failure> {
+        let leader = self.wait_for_leader()?;
         println!("They have elected S{}.", leader + 1);
         self.put("calm", 200)?;
 
@@ -112,15 +123,19 @@ impl Story {
         println!("The next command was committed {} ms later.", began.elapsed().as_millis());
         self.put("two-of-three", 200)?;
         self.restart(leader)?;
-        self.agree()?;
+        self.check_agreement()?;
         if self.client.status(leader)?.installed == 0 {
             return Err(
                 format!("S{} was not sent a snapshot, though its entries are gone", leader + 1).into()
             );
         }
         println!("What S{} had missed was no longer in any log: it was sent a snapshot.", leader + 1);
+        Ok(())
+    }
 
-        let follower = (self.leader()? + 1) % self.servers.len();
+    /// Kills a follower from another thread while the client writes. After its restart it must catch up.
+    fn kill_follower_during_writes(&mut self) -> Result<(), Failure> {
+        let follower = (self.wait_for_leader()? + 1) % self.servers.len();
         let (halfway, signal) = mpsc::channel();
         thread::scope(|scope| {
             let victim = &mut self.servers[follower];
@@ -136,12 +151,11 @@ impl Story {
             follower + 1
         );
         self.restart(follower)?;
-        self.agree()?;
+        self.check_agreement()
+    }
 
-        self.insult()?;
-        println!("Strangers have sent noise, a frame of 4 GB and messages that are none; nobody minded.");
-        self.put("after-the-noise", 50)?;
-
+    /// Kills and restarts all servers. No acknowledged write may be lost.
+    fn kill_all(&mut self) -> Result<(), Failure> {
         for server in &mut self.servers {
             server.kill()?;
         }
@@ -149,15 +163,15 @@ impl Story {
         for id in 0..self.servers.len() {
             self.restart(id)?;
         }
-        self.leader()?;
+        self.wait_for_leader()?;
         self.put("after-all", 50)?;
-        self.agree()?;
+        self.check_agreement()?;
         println!("Nothing that was acknowledged is lost, and all three logs agree.");
         Ok(())
     }
 
     /// Tells the client and all running servers the addresses of all servers.
-    fn introduce(&mut self) -> Result<(), Failure> {
+    fn share_addresses(&mut self) -> Result<(), Failure> {
         self.client.servers = self.servers.iter().map(|server| server.address).collect();
         let addresses: Vec<String> = self.client.servers.iter().map(SocketAddr::to_string).collect();
         for server in self.servers.iter_mut().filter(|server| server.running) {
@@ -171,26 +185,29 @@ impl Story {
         let folder = self.servers[id].folder.clone();
         self.servers[id] = Server::start(id as u16, folder)?;
         println!("S{} is started again.", id + 1);
-        self.introduce()
+        self.share_addresses()
     }
 
     /// Waits for a leader and returns it. If several servers claim to lead, the one with the latest term counts.
-    fn leader(&self) -> Result<usize, Failure> {
-        until("a leader", || {
+    fn wait_for_leader(&self) -> Result<usize, Failure> {
+        poll_until("a leader", || {
             let known = self.statuses().into_iter().flatten();
             let leaders = known.filter(|(_, status)| status.leads);
             leaders.max_by_key(|(_, status)| status.term).map(|(id, _)| id)
         })
     }
 
+    /// Asks each server for its status. Returns it with the number of the server; none for a server that does
+    /// not answer.
     fn statuses(&self) -> Vec<Option<(usize, Status)>> {
         let ids = 0..self.servers.len();
         ids.map(|id| self.client.status(id).ok().map(|status| (id, status))).collect()
     }
 
-    fn put(&mut self, about: &str, count: u32) -> Result<(), Failure> {
+    /// Writes `count` new keys that begin with `key_prefix`. Prints the time taken if there are several.
+    fn put(&mut self, key_prefix: &str, count: u32) -> Result<(), Failure> {
         let began = Instant::now();
-        put(&mut self.client, &mut self.acknowledged, about, count)?;
+        put(&mut self.client, &mut self.acknowledged, key_prefix, count)?;
         if count > 1 {
             println!(
                 "{count} commands were committed, one after the other, in {} ms.",
@@ -201,8 +218,8 @@ impl Story {
     }
 
     /// Waits until all servers have applied equal histories. Then checks that these contain every acknowledged write.
-    fn agree(&self) -> Result<(), Failure> {
-        let all = until("three servers that have applied the same", || {
+    fn check_agreement(&self) -> Result<(), Failure> {
+        let all = poll_until("three servers that have applied the same", || {
             let known = self.statuses().into_iter().collect::<Option<Vec<_>>>()?;
             let first = (known[0].1.applied, known[0].1.chain);
             known.iter().all(|(_, status)| (status.applied, status.chain) == first).then_some(known)
@@ -226,7 +243,7 @@ impl Story {
     }
 
     /// Sends invalid data to each server, because any program that knows a port can do so.
-    fn insult(&self) -> Result<(), Failure> {
+    fn send_garbage(&self) -> Result<(), Failure> {
         for (n, server) in (0..).zip(&self.servers) {
             let noise: Vec<u8> = (0..1_000).map(|place| Chance::new(n).key(place).draw() as u8).collect();
             // The server may close the connection before it has read everything.
@@ -242,28 +259,29 @@ impl Story {
     }
 }
 
+/// Writes the keys `<key_prefix>-1` to `<key_prefix>-<count>`, and records each in `acknowledged`.
 fn put(
     client: &mut Client,
     acknowledged: &mut BTreeMap<String, String>,
-    about: &str,
+    key_prefix: &str,
     count: u32,
 ) -> Result<(), Failure> {
     for n in 1..=count {
-        let (key, value) = (format!("{about}-{n}"), format!("{n} of {count}"));
+        let (key, value) = (format!("{key_prefix}-{n}"), format!("{n} of {count}"));
         client.put(&key, &value)?;
         acknowledged.insert(key, value);
     }
     Ok(())
 }
 
-/// Calls `look` again and again until it returns a value. Fails after a time-out.
-fn until<T>(what: &str, mut look: impl FnMut() -> Option<T>) -> Result<T, Failure> {
+/// Calls `poll` again and again until it returns a value. Fails after a time-out.
+fn poll_until<T>(what: &str, mut poll: impl FnMut() -> Option<T>) -> Result<T, Failure> {
     let began = Instant::now();
-    while began.elapsed() < PATIENCE {
-        if let Some(found) = look() {
+    while began.elapsed() < WAIT_TIMEOUT {
+        if let Some(found) = poll() {
             return Ok(found);
         }
         thread::sleep(Duration::from_millis(20));
     }
-    Err(format!("there was not {what} for {} s", PATIENCE.as_secs()).into())
+    Err(format!("there was not {what} for {} s", WAIT_TIMEOUT.as_secs()).into())
 }

@@ -1,5 +1,8 @@
 //! Agreement on one command, like the function `one` of MIT's tester: the command is offered to the servers until a
 //! leader accepts it, and then the tester waits until enough servers deliver it.
+//!
+//! A server *delivers* a command when it hands it to its state machine as committed. `tester.stalled` adds to
+//! an error message which server is stuck.
 
 use super::stage::Try;
 use super::tester::Tester;
@@ -8,10 +11,10 @@ use splitbrain::protocols::kv::Text;
 use splitbrain::protocols::raft::log::{Index, Term};
 
 /// How long a command is offered to the servers.
-const PATIENCE: Span = Span::secs(10);
+const OFFER_TIMEOUT: Span = Span::secs(10);
 
 /// How long the tester waits for the delivery of a command that a leader accepted.
-const TAKEN: Span = Span::secs(2);
+const DELIVERY_TIMEOUT: Span = Span::secs(2);
 
 /// An agreement that is not finished yet.
 #[derive(Clone, Debug)]
@@ -22,17 +25,18 @@ pub(super) struct One {
     /// True if the command is offered again when it was accepted but not delivered in time.
     retry: bool,
     /// When the tester stops offering the command.
-    until: Time,
+    deadline: Time,
     /// The server that was asked last.
-    asked: usize,
-    taken: Option<Taken>,
+    last_asked: usize,
+    accepted: Option<Accepted>,
 }
 
+/// Where a leader has put the command, and until when the tester waits for its delivery.
 #[derive(Clone, Copy, Debug)]
-struct Taken {
+struct Accepted {
     index: Index,
     term: Term,
-    until: Time,
+    deadline: Time,
 }
 
 /// The progress of an agreement.
@@ -47,57 +51,70 @@ pub(super) enum Look {
 impl One {
     /// Begins an agreement on `command`, which at least `servers` servers must deliver. With `retry`, a failed attempt is repeated.
     pub(super) fn new(tester: &Tester, command: Text, servers: usize, retry: bool) -> One {
-        One { command, servers, retry, until: tester.now() + PATIENCE, asked: 0, taken: None }
+        One { command, servers, retry, deadline: tester.now() + OFFER_TIMEOUT, last_asked: 0, accepted: None }
     }
 
     /// Takes the next step of the agreement: checks whether the accepted command was delivered, or offers it to the
     /// servers. Fails the test when the time is up.
     pub(super) fn look(&mut self, tester: &mut Tester) -> Try<Look> {
         let now = tester.now();
-        if let Some(taken) = self.taken {
-            if tester.n_committed(taken.index) >= self.servers
-                && tester.delivered(taken.index) == Some(&self.command)
+        if let Some(accepted) = self.accepted {
+            if tester.n_committed(accepted.index) >= self.servers
+                && tester.delivered(accepted.index) == Some(&self.command)
             {
-                return Ok(Look::Done(taken.index));
+                return Ok(Look::Done(accepted.index));
             }
-            if now < taken.until {
+            if now < accepted.deadline {
                 return Ok(Look::Again(now + Span::millis(20)));
             }
             if !self.retry {
-                let connected = (0..tester.servers()).filter(|&server| tester.is_connected(server));
-                let overtaken =
-                    connected.filter_map(|server| tester.term(server)).any(|term| term > taken.term);
-                return tester.fail_perhaps_unlucky(overtaken, || {
-                    let (index, term) = (taken.index, taken.term);
-tester.stalled(&alloc::format!(
-                        "{} was taken at index {index} in term {term} and is not delivered by {} servers after 2 s",
-                        cut(&self.command),
-                        self.servers
-))
-                });
+                return self.fail_undelivered(tester, accepted);
             }
-            // A leader that asks again at once sends more with each heartbeat. The remaining seconds would take a minute.
+            // Fail early in a livelock: a leader that resends at once sends more with each heartbeat, so
+            // simulating the remaining seconds would take a minute.
             if tester.watch().evidence().is_livelocked(tester.world()) {
                 return tester.fail(|| {
-                    tester.stalled(&alloc::format!("there was no agreement on {}", cut(&self.command)))
+                    tester.stalled(&alloc::format!("there was no agreement on {}", shortened(&self.command)))
                 });
             }
-            self.taken = None;
+            self.accepted = None;
         }
-        if now >= self.until {
+        if now >= self.deadline {
             return tester.fail(|| {
-                tester
-                    .stalled(&alloc::format!("there was no agreement on {} within 10 s", cut(&self.command)))
+                tester.stalled(&alloc::format!(
+                    "there was no agreement on {} within 10 s",
+                    shortened(&self.command)
+                ))
             });
         }
+        self.offer(tester, now)
+    }
+
+    /// Fails the test because an accepted command was not delivered in time. If a later term has begun, a
+    /// correct Raft may fail so too, and the failure is marked as unlucky.
+    fn fail_undelivered(&self, tester: &Tester, accepted: Accepted) -> Try<Look> {
+        let Accepted { index, term, .. } = accepted;
+        let connected = (0..tester.servers()).filter(|&server| tester.is_connected(server));
+        let has_later_term = connected.filter_map(|server| tester.term(server)).any(|other| other > term);
+        tester.fail_perhaps_unlucky(has_later_term, || {
+            let (command, servers) = (shortened(&self.command), self.servers);
+            tester.stalled(&alloc::format!(
+                "{command} was taken at index {index} in term {term} and is not delivered by {servers} servers after 2 s"
+            ))
+        })
+    }
+
+    /// Offers the command to each connected server in turn, until one accepts it. Returns when to check
+    /// again.
+    fn offer(&mut self, tester: &mut Tester, now: Time) -> Try<Look> {
         let servers = tester.servers();
         for _ in 0..servers {
-            self.asked = (self.asked + 1) % servers;
-            if !tester.is_connected(self.asked) {
+            self.last_asked = (self.last_asked + 1) % servers;
+            if !tester.is_connected(self.last_asked) {
                 continue;
             }
-            if let Some((index, term)) = tester.start(self.asked, &self.command)? {
-                self.taken = Some(Taken { index, term, until: now + TAKEN });
+            if let Some((index, term)) = tester.start(self.last_asked, &self.command)? {
+                self.accepted = Some(Accepted { index, term, deadline: now + DELIVERY_TIMEOUT });
                 return Ok(Look::Again(now + Span::millis(20)));
             }
         }
@@ -106,7 +123,7 @@ tester.stalled(&alloc::format!(
 }
 
 /// Shortens a command for an error message.
-fn cut(command: &Text) -> &str {
+fn shortened(command: &Text) -> &str {
     let text = command.as_str();
     text.char_indices().nth(20).map_or(text, |(end, _)| &text[..end])
 }

@@ -1,6 +1,8 @@
 //! A user of the service with sessions: it appends to keys and reads them.
 //!
 //! A *user* is a loop that runs in parallel with the test and calls operations through one client of the service.
+//!
+//! `clerk` is the node of that client. `thought` returns a short random pause.
 
 use super::appends;
 use super::service::ServiceTester;
@@ -21,33 +23,33 @@ pub(super) struct Appender {
     /// How many texts it has written.
     pub(super) written: u32,
     /// The value that its own key must have; `None` before the first operation.
-    known: Option<String>,
+    expected: Option<String>,
     /// True if it has called an operation and has not handled the reply yet.
-    waits: bool,
+    awaits_reply: bool,
 }
 
 impl Appender {
     /// Creates the user with the number `me`. `work` says which keys it uses.
     pub(super) fn new(me: u32, work: Work) -> Appender {
-        Appender { me, work, written: 0, known: None, waits: false }
+        Appender { me, work, written: 0, expected: None, awaits_reply: false }
     }
 
     /// Returns what the user does next. After an answer it checks the answer and pauses; otherwise it calls its next
     /// operation.
     pub(super) fn next(&mut self, tester: &mut ServiceTester, clerk: NodeId) -> Try<Next> {
-        if self.waits {
-            self.waits = false;
+        if self.awaits_reply {
+            self.awaits_reply = false;
             self.check(tester, clerk)?;
             let is_quick = matches!(self.work, Work::Append(_));
             return Ok(Next::Pause(if is_quick { Span::ZERO } else { thought(tester) }));
         }
-        let Some(op) = self.operation(tester) else { return Ok(Next::End) };
-        self.waits = true;
+        let Some(op) = self.choose_operation(tester) else { return Ok(Next::End) };
+        self.awaits_reply = true;
         Ok(Next::Ask(Act::ask(clerk, op)))
     }
 
     /// Chooses the next operation; none if the user's work is done.
-    fn operation(&mut self, tester: &mut ServiceTester) -> Option<Op> {
+    fn choose_operation(&mut self, tester: &mut ServiceTester) -> Option<Op> {
         match self.work {
             Work::Append(times) => (self.written < times).then(|| self.append("k".into())),
             _ if tester.clients_stop => None,
@@ -55,14 +57,16 @@ impl Appender {
                 let key = key(tester.draw(keys));
                 Some(match tester.draw(1_000) {
                     0..500 => self.append(key),
-                    500..550 => Op::Put { key, value: self.write() },
+                    500..550 => Op::Put { key, value: self.next_text() },
                     _ => Op::Get { key },
                 })
             }
-            _ if self.known.is_none() => {
-                self.known = Some(String::new());
+            // The remaining arms are for a user with its own key, which it empties first.
+            _ if self.expected.is_none() => {
+                self.expected = Some(String::new());
                 Some(Op::Put { key: key(self.me), value: Text::default() })
             }
+            // An append in 500 of 1,000 cases, otherwise a read.
             _ if tester.happens(500) => Some(self.append(key(self.me))),
             _ => Some(Op::Get { key: key(self.me) }),
         }
@@ -70,15 +74,15 @@ impl Appender {
 
     /// Returns an operation that appends this user's next text to `key`.
     fn append(&mut self, key: Text) -> Op {
-        Op::Append { key, value: self.write() }
+        Op::Append { key, value: self.next_text() }
     }
 
-    /// Returns the next text to write.
-    fn write(&mut self) -> Text {
+    /// Returns the next text to write, counts it, and adds it to the expected value of the user's own key.
+    fn next_text(&mut self) -> Text {
         let text = appends::text(self.me, self.written);
         self.written += 1;
-        if let Some(known) = &mut self.known {
-            known.push_str(&text);
+        if let Some(expected) = &mut self.expected {
+            expected.push_str(&text);
         }
         text.into()
     }
@@ -86,15 +90,16 @@ impl Appender {
     /// Checks the value that the user has read from its own key. No other client writes to that key, so the user knows its
     /// value.
     fn check(&self, tester: &ServiceTester, clerk: NodeId) -> Try<()> {
-        let (Some(known), Some(Reply::Value(value))) = (&self.known, tester.answer(clerk)) else {
+        let (Some(expected), Some(Reply::Value(value))) = (&self.expected, tester.answer(clerk)) else {
             return Ok(());
         };
         let value = value.as_ref().map_or("", Text::as_str);
-        tester.expect(value == known, || {
-            let same = value.bytes().zip(known.bytes()).take_while(|(read, wrote)| read == wrote).count();
-            let then = |text: &str| text.chars().skip(same).take(20).collect::<String>();
-            let (me, read, wrote) = (self.me, then(value), then(known));
-            format!("client {me} reads its own key, and after {same} bytes it is {read:?} where it wrote {wrote:?}")
+        tester.expect(value == expected, || {
+            let pairs = value.bytes().zip(expected.bytes());
+            let matching = pairs.take_while(|(read, wrote)| read == wrote).count();
+            let excerpt = |text: &str| text.chars().skip(matching).take(20).collect::<String>();
+            let (me, read, wrote) = (self.me, excerpt(value), excerpt(expected));
+            format!("client {me} reads its own key, and after {matching} bytes it is {read:?} where it wrote {wrote:?}")
         })
     }
 }

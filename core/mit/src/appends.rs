@@ -12,23 +12,23 @@ pub(super) fn text(client: u32, j: u32) -> String {
 /// Checks that a value contains the first `count` texts of a client, each exactly once and in order. Texts of other clients
 /// may be in between. The error says what is wrong.
 pub(super) fn check(value: &str, client: u32, count: u32) -> Result<(), String> {
-    let mut after = None;
+    let mut previous_position = None;
     for j in 0..count {
         let wanted = text(client, j);
-        let Some(place) = value.find(&wanted) else {
+        let Some(position) = value.find(&wanted) else {
             return Err(format!(
                 "an append is lost: of {count} appends of client {client}, `{wanted}` is missing"
             ));
         };
-        if value.rfind(&wanted) != Some(place) {
+        if value.rfind(&wanted) != Some(position) {
             return Err(format!("an append took effect twice: `{wanted}`"));
         }
-        if Some(place) < after {
+        if Some(position) < previous_position {
             return Err(format!(
                 "appends are out of order: `{wanted}` stands before the one that was called first"
             ));
         }
-        after = Some(place);
+        previous_position = Some(position);
     }
     Ok(())
 }
@@ -46,8 +46,8 @@ mod tests {
             ("x 0 0 yx 0 1 yx 0 0 y", "twice"),
             ("x 0 1 yx 0 0 y", "out of order"),
         ] {
-            let said = check(value, 0, 2).unwrap_err();
-            assert!(said.contains(why), "{value}: {said}");
+            let error = check(value, 0, 2).unwrap_err();
+            assert!(error.contains(why), "{value}: {error}");
         }
     }
 }

@@ -8,7 +8,7 @@ use splitbrain::protocols::kv::Text;
 use splitbrain::protocols::raft::log::Index;
 
 /// How long the client waits after each check whether its command was delivered, in milliseconds.
-const LOOKS: [u64; 5] = [10, 20, 50, 100, 200];
+const POLL_DELAYS_MS: [u64; 5] = [10, 20, 50, 100, 200];
 
 /// A client.
 #[derive(Clone, Debug)]
@@ -19,11 +19,12 @@ pub(super) struct Churn {
     seen: Vec<Text>,
 }
 
+/// A command that a leader accepted at `index`, and how often the client has checked for its delivery.
 #[derive(Clone, Debug)]
 struct Waiting {
     command: Text,
     index: Index,
-    looks: usize,
+    polls: usize,
 }
 
 impl Churn {
@@ -36,13 +37,14 @@ impl Churn {
     pub(super) fn look(&mut self, tester: &mut Tester) -> Try<Option<Time>> {
         loop {
             if let Some(waiting) = &mut self.waiting {
-                let delivered = tester.delivered(waiting.index).filter(|_| waiting.looks < LOOKS.len());
+                let delivered =
+                    tester.delivered(waiting.index).filter(|_| waiting.polls < POLL_DELAYS_MS.len());
                 if delivered == Some(&waiting.command) {
                     self.seen.push(waiting.command.clone());
                 }
-                if delivered.is_none() && waiting.looks < LOOKS.len() {
-                    waiting.looks += 1;
-                    return Ok(Some(tester.now() + Span::millis(LOOKS[waiting.looks - 1])));
+                if delivered.is_none() && waiting.polls < POLL_DELAYS_MS.len() {
+                    waiting.polls += 1;
+                    return Ok(Some(tester.now() + Span::millis(POLL_DELAYS_MS[waiting.polls - 1])));
                 }
                 self.waiting = None;
             }
@@ -51,7 +53,8 @@ impl Churn {
             }
             let command = tester.random_command();
             match tester.start_everywhere(&command, |_, _| true)? {
-                Some((_, index)) => self.waiting = Some(Waiting { command, index, looks: 0 }),
+                Some((_, index)) => self.waiting = Some(Waiting { command, index, polls: 0 }),
+                // No server leads. Each client waits for a different time before it tries again.
                 None => return Ok(Some(tester.now() + Span::millis(79 + 17 * self.me))),
             }
         }

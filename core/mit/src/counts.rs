@@ -30,7 +30,8 @@ impl Counts {
         Counts { rpcs: 0, bytes: 0, incoming: vec![0; usize::from(nodes)], copies: None }
     }
 
-    /// Counts the messages that a step sent and received.
+    /// Counts the messages of one step of the simulation: the one whose arrival caused the step, and the
+    /// requests that departed in it.
     pub(super) fn see(&mut self, step: &Step<Member>) {
         if let Cause::Arrival { to, body, .. } = &step.cause {
             if body.kind().is_reply {
@@ -43,13 +44,13 @@ impl Counts {
             if let Deed::Departed { to, body, .. } = deed
                 && !body.kind().is_reply
             {
-                self.sent(*to, body);
+                self.count_request(*to, body);
             }
         }
     }
 
     /// Counts a request, its bytes, and the log entries that it carries.
-    fn sent(&mut self, to: NodeId, body: &Message) {
+    fn count_request(&mut self, to: NodeId, body: &Message) {
         self.rpcs += 1;
         self.bytes += wire::size(body);
         if let Some(copies) = &mut self.copies

@@ -20,7 +20,7 @@ pub(super) struct Deliveries {
     /// The command at each index, from index 1, as the first server delivered it.
     agreed: Vec<Text>,
     /// The highest index that each server has ever delivered.
-    reached: Vec<Index>,
+    highest: Vec<Index>,
     /// The index that each server delivered last since it booted.
     last: Vec<Index>,
 }
@@ -29,7 +29,7 @@ impl Deliveries {
     /// Creates the record for a cluster of `servers` servers that have delivered nothing.
     pub(super) fn new(servers: u16) -> Deliveries {
         let zeros = vec![0; usize::from(servers)];
-        Deliveries { agreed: Vec::new(), reached: zeros.clone(), last: zeros }
+        Deliveries { agreed: Vec::new(), highest: zeros.clone(), last: zeros }
     }
 
     /// Checks and records a command or a snapshot that a server delivers. With `may_repeat`, a snapshot may end exactly at
@@ -42,7 +42,7 @@ impl Deliveries {
     ) -> Result<(), String> {
         match output {
             Output::Apply { index, command, .. } => match command.op.value() {
-                Some(value) => self.command(server, *index, value),
+                Some(value) => self.record_command(server, *index, value),
                 None => Err(format!("S{} delivered what the tester never handed in", server + 1)),
             },
             Output::Snapshot { index, data, .. } => {
@@ -53,7 +53,7 @@ impl Deliveries {
                         server + 1
                     ));
                 }
-                self.snapshot(server, *index, data)
+                self.record_snapshot(server, *index, data)
             }
             Output::Accepted { .. } | Output::NotLeader { .. } | Output::Members { .. } => Ok(()),
             Output::CondInstall { .. } | Output::Read { .. } | Output::ReadLost { .. } => Ok(()),
@@ -61,7 +61,7 @@ impl Deliveries {
     }
 
     /// Checks and records a command that a server delivers. The error says what is wrong with it.
-    fn command(&mut self, server: usize, index: Index, command: &Text) -> Result<(), String> {
+    fn record_command(&mut self, server: usize, index: Index, command: &Text) -> Result<(), String> {
         let name = server + 1;
         let expected = self.last[server] + 1;
         if index != expected {
@@ -77,19 +77,19 @@ impl Deliveries {
             None => self.agreed.push(command.clone()),
         }
         self.last[server] = index;
-        self.reached[server] = self.reached[server].max(index);
+        self.highest[server] = self.highest[server].max(index);
         Ok(())
     }
 
     /// Records that a server boots. It continues after its snapshot, or begins with the first index if it has no snapshot.
     pub(super) fn booted(&mut self, server: usize, snapshot: Option<&Snapshot>) -> Result<(), String> {
         self.last[server] = 0;
-        snapshot.map_or(Ok(()), |snapshot| self.snapshot(server, snapshot.index, &snapshot.data))
+        snapshot.map_or(Ok(()), |snapshot| self.record_snapshot(server, snapshot.index, &snapshot.data))
     }
 
     /// Checks and records a snapshot, which replaces the commands that a server delivered. It must contain every command up to
     /// its index.
-    fn snapshot(&mut self, server: usize, index: Index, data: &Bytes) -> Result<(), String> {
+    fn record_snapshot(&mut self, server: usize, index: Index, data: &Bytes) -> Result<(), String> {
         let name = server + 1;
         let Some((upto, commands)) = tester::read(data) else {
             return Err(format!("the snapshot of S{name} up to {index} is none that the tester took"));
@@ -112,13 +112,13 @@ impl Deliveries {
             }
         }
         self.last[server] = index;
-        self.reached[server] = self.reached[server].max(index);
+        self.highest[server] = self.highest[server].max(index);
         Ok(())
     }
 
     /// Returns how many servers have delivered this index.
     pub(super) fn committed(&self, index: Index) -> usize {
-        self.reached.iter().filter(|&&reached| reached >= index).count()
+        self.highest.iter().filter(|&&highest| highest >= index).count()
     }
 
     /// Returns the command that was delivered at this index.

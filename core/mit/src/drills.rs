@@ -1,9 +1,14 @@
 //! Tests that MIT's labs do not have: rare situations, acted out step by step. Random faults need minutes to come
 //! across them, if they ever do.
 //!
-//! `t.one(command, n, retry)` and `t.one_random(n, retry)` give a command to the leader and wait until `n` servers deliver it.
+//! `t.one(command, n, RETRY)` and `t.one_random(n, RETRY)` give a command to the leader, wait until `n`
+//! servers deliver (apply) it, and return its index. With `RETRY` they offer it again if it is not committed
+//! in time.
+//! `t.start` and `t.start_many` only propose commands to one server, and do not wait.
+//! `t.after(server, n)` is the `n`-th next server, in a circle. `t.check_one_leader()` waits for the leader.
 //! `t.interesting()` marks the moment at which the page opens the recorded run of a test.
 
+use super::primitives::RETRY;
 use super::stage::Try;
 use super::tester::Tester;
 use super::{Program, Test};
@@ -21,12 +26,12 @@ pub const FIGURE_8: Test = Test {
 };
 
 /// Long enough for a leader to reach all servers twice.
-const REACH: Span = Span::millis(400);
+const REPLICATION_TIME: Span = Span::millis(400);
 
 /// Acts out [`FIGURE_8`]. The letters are those of the figure. S1 and S5 are not numbers here: they are the first leader
 /// and the second one.
 fn figure_8(t: &mut Tester) -> Try<()> {
-    t.one_random(5, true)?;
+    t.one_random(5, RETRY)?;
     // (a) S1 leads and gives an entry to S2 alone.
     let s1 = t.check_one_leader()?;
     let [s2, three, four, five] = [1, 2, 3, 4].map(|by| t.after(s1, by));
@@ -35,7 +40,7 @@ fn figure_8(t: &mut Tester) -> Try<()> {
     }
     let command = t.random_command();
     t.start(s1, &command)?;
-    t.sleep(REACH)?;
+    t.sleep(REPLICATION_TIME)?;
     t.crash(s1)?;
     t.disconnect(s2)?;
     // (b) Another server becomes leader and appends a different entry at the same index. The entry is not replicated,
@@ -63,17 +68,17 @@ fn figure_8(t: &mut Tester) -> Try<()> {
     }
     t.check_one_leader()?;
     t.interesting();
-    t.sleep(REACH)?;
+    t.sleep(REPLICATION_TIME)?;
     // (d) S5 returns while S1 and S2 are away. Its last entry has the later term, so it leads and overwrites the first entry.
     t.crash(s1)?;
     t.disconnect(s2)?;
     t.restart(s5)?;
     t.connect(s5)?;
-    t.one_random(3, true)?;
+    t.one_random(3, RETRY)?;
     t.restart(s1)?;
     t.connect(s1)?;
     t.connect(s2)?;
-    t.one_random(5, true).map(drop)
+    t.one_random(5, RETRY).map(drop)
 }
 
 /// Two leaders write the same command at the same index. Only the terms tell the two entries apart (§5.3).
@@ -89,34 +94,34 @@ pub const SAME_COMMAND: Test = Test {
 
 /// Acts out `SAME_COMMAND`: a follower must replace an entry that has the leader's command but an older term.
 fn same_command(t: &mut Tester) -> Try<()> {
-    t.one_random(5, true)?;
+    t.one_random(5, RETRY)?;
     let (same, other) = (t.random_command(), t.random_command());
     // Two leaders in turn take a command that reaches no follower.
-    let mut alone = |command| {
+    let mut isolate_leader_with = |command| {
         let leader = t.check_one_leader()?;
         t.disconnect(leader)?;
         t.start(leader, command)?;
         t.sleep(Span::millis(20))?;
         t.crash(leader).map(|()| leader)
     };
-    let (first, second) = (alone(&same)?, alone(&other)?);
+    let (first, second) = (isolate_leader_with(&same)?, isolate_leader_with(&other)?);
     // A third one commits the first command in its own term, with the first leader as a part of its majority.
     let third = t.check_one_leader()?;
     let mut rest = (0..5).filter(|server| ![first, second, third].contains(server));
     let (Some(helper), Some(unaware)) = (rest.next(), rest.next()) else { return Ok(()) };
     t.crash(unaware)?;
     t.start(third, &same)?;
-    t.sleep(REACH)?;
-    comes_back(t, &[first])?;
-    t.sleep(REACH + REACH)?;
+    t.sleep(REPLICATION_TIME)?;
+    restart_and_connect(t, &[first])?;
+    t.sleep(REPLICATION_TIME + REPLICATION_TIME)?;
     t.interesting();
     // If the first leader has kept its entry of the old term, it now votes for the second, which overwrites the committed one.
     t.crash(third)?;
     t.crash(helper)?;
-    comes_back(t, &[second, unaware])?;
-    t.one_random(3, true)?;
-    comes_back(t, &[third, helper])?;
-    t.one_random(5, true).map(drop)
+    restart_and_connect(t, &[second, unaware])?;
+    t.one_random(3, RETRY)?;
+    restart_and_connect(t, &[third, helper])?;
+    t.one_random(5, RETRY).map(drop)
 }
 
 /// A server with a long log of its own gets a snapshot that ends within that log, and then takes part in an election (§7).
@@ -132,25 +137,26 @@ pub const LONG_LOG: Test = Test {
 
 /// Acts out `LONG_LOG`: an old leader with 40 uncommitted entries gets a snapshot and stands for election. All must still agree.
 fn long_log(t: &mut Tester) -> Try<()> {
-    t.one_random(3, true)?;
+    t.one_random(3, RETRY)?;
     let first = t.check_one_leader()?;
     t.disconnect(first)?;
     t.start_many(first, 40)?;
     // The others commit several commands at once, and end with a snapshot. So no entry follows it that would repair the long log.
     let second = t.check_one_leader()?;
     t.start_many(second, 14)?;
-    while (t.one_random(2, true)? + 1) % 10 != 0 {}
+    // The tester takes a snapshot at the indexes 9, 19, 29 and so on.
+    while (t.one_random(2, RETRY)? + 1) % 10 != 0 {}
     t.connect(first)?;
-    t.sleep(REACH + REACH)?;
+    t.sleep(REPLICATION_TIME + REPLICATION_TIME)?;
     t.interesting();
     // The third server restarts late, so that the one with the long log stands for election first.
     let others = [1, 2].map(|by| t.after(first, by));
     others.into_iter().try_for_each(|server| t.crash(server))?;
-    t.sleep(REACH + REACH)?;
-    comes_back(t, &others[..1])?;
-    t.one_random(2, true)?;
-    comes_back(t, &others[1..])?;
-    t.one_random(3, true).map(drop)
+    t.sleep(REPLICATION_TIME + REPLICATION_TIME)?;
+    restart_and_connect(t, &others[..1])?;
+    t.one_random(2, RETRY)?;
+    restart_and_connect(t, &others[1..])?;
+    t.one_random(3, RETRY).map(drop)
 }
 
 /// A new leader finds a follower whose log conflicts with its own in the leader's only entry of a term (end of §5.3).
@@ -166,23 +172,23 @@ pub const CONFLICT: Test = Test {
 
 /// Acts out `CONFLICT`: an old leader returns with three uncommitted entries, which the new leader must replace.
 fn conflict(t: &mut Tester) -> Try<()> {
-    t.one_random(3, true)?;
+    t.one_random(3, RETRY)?;
     let first = t.check_one_leader()?;
     t.disconnect(first)?;
     t.start_many(first, 3)?;
-    t.one_random(2, true)?;
+    t.one_random(2, RETRY)?;
     // The third leader begins at the end of its own log, which is the entry in conflict.
     let second = t.check_one_leader()?;
     t.disconnect(second)?;
     t.connect(first)?;
     t.interesting();
-    t.one_random(2, true)?;
+    t.one_random(2, RETRY)?;
     t.connect(second)?;
-    t.one_random(3, true).map(drop)
+    t.one_random(3, RETRY).map(drop)
 }
 
 /// Restarts these servers and connects them.
-fn comes_back(t: &mut Tester, servers: &[usize]) -> Try<()> {
+fn restart_and_connect(t: &mut Tester, servers: &[usize]) -> Try<()> {
     servers.iter().try_for_each(|&server| t.restart(server).and_then(|()| t.connect(server)))
 }
 

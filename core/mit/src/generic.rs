@@ -58,12 +58,12 @@ impl Generic {
     pub(super) fn run(self, t: &mut ServiceTester) -> Try<()> {
         let users = u32::from(self.users);
         let work = match (self.has_versions, self.random_keys) {
-            (true, any) => Work::Put(if any { 100 } else { 1 }),
+            (true, random_keys) => Work::Put(if random_keys { 100 } else { 1 }),
             (false, true) => Work::AnyKey(users),
             (false, false) => Work::OwnKey,
         };
         // MIT's users work for a second where keys have versions, and for five seconds in the older labs.
-        let half = Span::millis(if self.has_versions { 500 } else { 2_500 });
+        let half_round = Span::millis(if self.has_versions { 500 } else { 2_500 });
         let mut written = Written::default();
         for round in 0..3 {
             t.begin_users(users, work)?;
@@ -71,11 +71,11 @@ impl Generic {
                 t.sleep(Span::secs(1))?;
                 t.begin_partitioner();
             }
-            t.sleep(half)?;
+            t.sleep(half_round)?;
             if round == 1 {
                 t.interesting();
             }
-            t.sleep(half)?;
+            t.sleep(half_round)?;
             t.clients_stop = true;
             if self.partitions {
                 t.join_partitioner()?;
@@ -124,8 +124,8 @@ impl Generic {
         let reader = t.client(u32::from(self.users));
         let reply = t.call(reader, Op::Get { key: putter::key(0) })?;
         let version = if let Reply::Versioned(_, version) = reply { version } else { 0 };
-        let unclear = if self.restarts || self.partitions || !t.is_reliable() { maybe } else { 0 };
-        t.expect((u64::from(done)..=u64::from(done + unclear)).contains(&version), || {
+        let allowed_extra = if self.restarts || self.partitions || !t.is_reliable() { maybe } else { 0 };
+        t.expect((u64::from(done)..=u64::from(done + allowed_extra)).contains(&version), || {
             format!(
                 "the key has version {version}, but {done} puts were done, and {maybe} more may have been"
             )

@@ -56,7 +56,7 @@ impl History {
 
     /// Records a reply. It is an error if the client does not wait for this operation.
     fn returned(&mut self, client: NodeId, op: &Op, reply: &Reply, at: Time) -> Result<(), String> {
-        let last = self.last.get(&client).and_then(|&place| self.operations.get_mut(place));
+        let last = self.last.get(&client).and_then(|&index| self.operations.get_mut(index));
         match last.filter(|last| last.returned.is_none() && last.op == *op) {
             Some(last) => last.returned = Some((reply.clone(), at)),
             None => return Err(format!("{client} is answered and had not asked")),
@@ -72,7 +72,7 @@ impl History {
 
     /// Returns the last operation of a client, if it was called since the client's last crash.
     pub(super) fn last(&self, client: NodeId) -> Option<&Operation> {
-        self.last.get(&client).and_then(|&place| self.operations.get(place))
+        self.last.get(&client).and_then(|&index| self.operations.get(index))
     }
 
     /// Returns how many operations have returned.
@@ -87,19 +87,20 @@ impl History {
 }
 
 /// The largest number of steps for a linearizability check. This is more than a hundred times what any test has needed.
-const STEPS: u64 = 100_000_000;
+const MAX_STEPS: u64 = 100_000_000;
 
 /// Checks that the history is linearizable: a single store that handles one operation after the other could have given all
 /// these replies. MIT's tests also pass if their checker finds no answer within a second; here an unfinished check is
 /// an error.
 pub(super) fn judge_history(history: &History, service: Service) -> Result<(), String> {
-    let seen = |operation: &Operation| {
+    // Converts an operation to the form that the linearizability checker reads.
+    let convert = |operation: &Operation| {
         let returned = operation.returned.as_ref().map(|(reply, at)| (reply, at.0));
         seen(operation.client.0.into(), &operation.op, operation.called.0, returned)
     };
-    let operations: Vec<linearizable::Operation> = history.operations.iter().filter_map(seen).collect();
+    let operations: Vec<linearizable::Operation> = history.operations.iter().filter_map(convert).collect();
     let model = if service == Service::Versions { Model::Versions } else { Model::KeyValue };
-    let judge = linearizable::judge(&operations, model, STEPS);
+    let judge = linearizable::judge(&operations, model, MAX_STEPS);
     match (judge.is_linearizable(), judge.failed()) {
         (_, Some((_, failure))) => {
             let blamed = &operations[failure.blamed as usize];
@@ -134,7 +135,7 @@ mod tests {
     }
 
     #[test]
-    fn a_read_that_no_order_explains_is_told_with_who_saw_it() {
+    fn the_error_for_an_impossible_read_names_the_read_and_its_client() {
         let mut history = History::default();
         let put = || Op::Put { key: "x".into(), value: "2".into() };
         let session = Session { client: NodeId(4), incarnation: 1 };
@@ -150,7 +151,7 @@ mod tests {
     }
 
     #[test]
-    fn an_operation_is_called_and_returns_and_only_then_another_is() {
+    fn a_client_has_at_most_one_open_operation() {
         let mut history = History::default();
         history.handed(CLIENT, &called(), Time(1)).unwrap();
         assert!(history.clone().handed(CLIENT, &called(), Time(2)).is_err());
@@ -170,7 +171,7 @@ mod tests {
     }
 
     #[test]
-    fn nobody_is_answered_who_has_not_asked() {
+    fn a_reply_without_a_call_is_an_error() {
         assert!(History::default().handed(CLIENT, &returned(), Time(1)).is_err());
     }
 }

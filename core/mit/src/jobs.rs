@@ -1,4 +1,8 @@
 //! The tester of lab 1. It starts a job and its workers, records what each worker does, and checks the files.
+//!
+//! An `Act` is an action of the tester on the simulated world. A `View` is the visible state of a node; a
+//! node that is down has none. A worker has *left* once it was told that there is no more work.
+//! `self.interesting()` marks the moment at which the web page opens the recorded run.
 
 use super::stage::{Lab, Stage, Try};
 use super::{LIMIT, Options, Test};
@@ -39,27 +43,29 @@ const JOB: JobId = JobId(1);
 /// What the tester records besides the simulated world.
 pub(super) struct Lab1 {
     job: Job,
-    works: Vec<Work>,
+    computations: Vec<Computation>,
     /// The length and hash of each final file when it was first seen.
     files: BTreeMap<FileName, (u64, Hash)>,
     /// How many completions of tasks the coordinator has counted.
     completed: u64,
     /// The workers that were told, since they last booted, that there is no more work.
-    left: BTreeSet<NodeId>,
+    dismissed: BTreeSet<NodeId>,
     /// The files at the time when the first worker was told that there is no more work.
-    when_the_first_left: Option<StoreView>,
+    files_at_first_dismissal: Option<StoreView>,
     /// Random numbers for the crash test, which decide before each call of map and reduce whether the worker crashes or
     /// sleeps.
-    dice: Option<Chance>,
-    drawn: u64,
-    agenda: BTreeMap<(Time, u64), Act>,
+    crash_chance: Option<Chance>,
+    draws: u64,
+    /// The crashes and restarts to come, by time and then by a serial number.
+    planned_faults: BTreeMap<(Time, u64), Act>,
     /// True if checks that MIT's tester does not make are skipped.
     course_only: bool,
+    /// The actions to do right after the current step.
     due: Vec<Act>,
 }
 
 /// The consecutive calls of map or reduce that a worker makes in one attempt at a task.
-pub(super) struct Work {
+pub(super) struct Computation {
     worker: NodeId,
     task: TaskId,
     calls: u64,
@@ -75,12 +81,12 @@ impl Lab for Lab1 {
         let node = &change.node;
         match change.views() {
             (Some(View::Worker(_)), None) => {
-                self.left.remove(node);
-                self.stops_working(*node, step.at);
+                self.dismissed.remove(node);
+                self.record_end_of_work(*node, step.at);
             }
             (before, Some(View::Worker(after))) => {
                 let before = if let Some(View::Worker(before)) = before { Some(before) } else { None };
-                self.worker(world, *node, before, after);
+                self.record_worker_change(world, *node, before, after);
             }
             (Some(View::Coordinator(before)), Some(View::Coordinator(after))) => {
                 let completed = |job: &Option<JobView>| {
@@ -90,7 +96,7 @@ impl Lab for Lab1 {
             }
             (_, Some(View::Store(after))) => {
                 for name in watch::touched(step).filter(|name| name.file.task().is_some()) {
-                    self.final_file(name, after)?;
+                    self.check_final_file(name, after)?;
                 }
             }
             _ => {}
@@ -105,17 +111,17 @@ impl Lab for Lab1 {
 
     /// Returns the time of the next planned crash or restart. In this lab these take the place of clients.
     fn next_client(&self) -> Option<Time> {
-        self.agenda.first_key_value().map(|(&(at, _), _)| at)
+        self.planned_faults.first_key_value().map(|(&(at, _), _)| at)
     }
 
     /// Does the next planned crash or restart.
     fn ask_client(stage: &mut JobTester) -> Try<()> {
-        stage.lab.agenda.pop_first().map_or(Ok(()), |(_, act)| stage.act(act))
+        stage.lab.planned_faults.pop_first().map_or(Ok(()), |(_, act)| stage.act(act))
     }
 
     /// Returns true if no crash or restart is planned any more.
     fn clients_have_ended(&self) -> bool {
-        self.agenda.is_empty()
+        self.planned_faults.is_empty()
     }
 
     /// Returns the number of completed tasks, which the report shows as commits.
@@ -142,36 +148,36 @@ impl Lab for Lab1 {
 /// Recording of what happens in the simulated world.
 impl Lab1 {
     /// Records that a worker begins or stops to compute, or is told that there is no more work.
-    fn worker(
+    fn record_worker_change(
         &mut self,
         world: &World<Member>,
         node: NodeId,
         before: Option<&WorkerView>,
         after: &WorkerView,
     ) {
-        let works = |view: &WorkerView| matches!(view.doing, Doing::Working { .. });
-        if before.is_some_and(works) && !works(after) {
-            self.stops_working(node, world.now());
+        let is_working = |view: &WorkerView| matches!(view.doing, Doing::Working { .. });
+        if before.is_some_and(is_working) && !is_working(after) {
+            self.record_end_of_work(node, world.now());
         }
         if let Doing::Working { records: calls, .. } = after.doing
-            && !before.is_some_and(works)
+            && !before.is_some_and(is_working)
             && let Some(attempt) = &after.attempt
         {
             let (task, from) = (attempt.task, world.now());
-            self.works.push(Work { worker: node, task, calls, from, until: None });
-            self.before_calls(node, calls, from);
+            self.computations.push(Computation { worker: node, task, calls, from, until: None });
+            self.draw_crash_or_sleep(node, calls, from);
         }
         if after.doing == Doing::Resting {
-            self.left.insert(node);
-            if self.when_the_first_left.is_none() {
-                self.when_the_first_left = Some(files(world).cloned().unwrap_or_default());
+            self.dismissed.insert(node);
+            if self.files_at_first_dismissal.is_none() {
+                self.files_at_first_dismissal = Some(files(world).cloned().unwrap_or_default());
             }
         }
     }
 
     /// Records the end of a worker's latest computation, unless it has ended before.
-    fn stops_working(&mut self, node: NodeId, at: Time) {
-        let last = self.works.iter_mut().rev().find(|work| work.worker == node);
+    fn record_end_of_work(&mut self, node: NodeId, at: Time) {
+        let last = self.computations.iter_mut().rev().find(|work| work.worker == node);
         if let Some(work) = last {
             work.until = work.until.or(Some(at));
         }
@@ -179,32 +185,32 @@ impl Lab1 {
 
     /// Checks that a final file never changes. A file must be complete when it appears, and every attempt must write the same
     /// contents.
-    fn final_file(&mut self, name: FileName, store: &StoreView) -> Result<(), String> {
+    fn check_final_file(&mut self, name: FileName, store: &StoreView) -> Result<(), String> {
         let Some(file) = store.files.get(&name) else { return Ok(()) };
-        let is = (file.len(), file.hash());
-        let was = *self.files.entry(name).or_insert(is);
-        if was == is || self.course_only {
+        let current = (file.len(), file.hash());
+        let first_seen = *self.files.entry(name).or_insert(current);
+        if first_seen == current || self.course_only {
             Ok(())
         } else {
-            Err(format!("{} was seen with {} bytes, and is seen with {}", name.file, was.0, is.0))
+            Err(format!("{} was seen with {} bytes, and is seen with {}", name.file, first_seen.0, current.0))
         }
     }
 
     /// Does what MIT's `crash` application does. Before each call, the worker's process exits with a probability of
     /// 0.33, or sleeps for up to ten seconds, also with a probability of 0.33.
-    fn before_calls(&mut self, node: NodeId, calls: u64, now: Time) {
-        let Some(dice) = self.dice else { return };
+    fn draw_crash_or_sleep(&mut self, node: NodeId, calls: u64, now: Time) {
+        let Some(crash_chance) = self.crash_chance else { return };
         let mut slept = Span::ZERO;
         for _ in 0..calls {
-            self.drawn += 1;
-            let dice = dice.key(self.drawn);
-            match dice.key(1).below(1_000) {
+            self.draws += 1;
+            let call_chance = crash_chance.key(self.draws);
+            match call_chance.key(1).below(1_000) {
                 0..330 => {
-                    self.at(now + slept, Fault::Crash { node });
-                    self.at(now + slept + SECOND, Fault::Restart { node });
+                    self.plan_fault(now + slept, Fault::Crash { node });
+                    self.plan_fault(now + slept + SECOND, Fault::Restart { node });
                     break;
                 }
-                330..660 => slept = slept + Span::millis(u64::from(dice.key(2).below(10_000))),
+                330..660 => slept = slept + Span::millis(u64::from(call_chance.key(2).below(10_000))),
                 _ => {}
             }
         }
@@ -214,9 +220,9 @@ impl Lab1 {
     }
 
     /// Plans a fault for this time.
-    fn at(&mut self, at: Time, fault: Fault) {
-        self.drawn += 1;
-        self.agenda.insert((at, self.drawn), fault.into());
+    fn plan_fault(&mut self, at: Time, fault: Fault) {
+        self.draws += 1;
+        self.planned_faults.insert((at, self.draws), fault.into());
     }
 }
 
@@ -232,18 +238,18 @@ impl JobTester {
         options: &Options,
     ) -> Result<JobTester, String> {
         let config = Config { servers: 1, clients: 0, workers, ..Config::default() };
-        let dice = (program == Program::Crash).then(|| Chance::new(seed).key(place).key(2));
+        let crash_chance = (program == Program::Crash).then(|| Chance::new(seed).key(place).key(2));
         let job = Job::new(program, REDUCES, inputs(test, &options.chapters)?);
         let lab = Lab1 {
             job,
-            works: Vec::new(),
+            computations: Vec::new(),
             files: BTreeMap::new(),
             completed: 0,
-            left: BTreeSet::new(),
-            when_the_first_left: None,
-            dice,
-            drawn: 0,
-            agenda: BTreeMap::new(),
+            dismissed: BTreeSet::new(),
+            files_at_first_dismissal: None,
+            crash_chance,
+            draws: 0,
+            planned_faults: BTreeMap::new(),
             course_only: options.course_only,
             due: Vec::new(),
         };
@@ -275,15 +281,15 @@ impl JobTester {
             self.expect(self.now() < Time::ZERO + LIMIT, || "the job was not done after 120 s".into())?;
             self.sleep(SECOND)?;
             let stage = self.job().map(|job| job.stage);
-            if stage == Some(JobStage::Map) || self.lab.works.len() == 1 {
+            if stage == Some(JobStage::Map) || self.lab.computations.len() == 1 {
                 self.interesting();
             }
         }
         self.sleep(SECOND)?;
         let equal = self.watch().output_is_equal(JOB);
         self.expect(equal == Some(true), || "the output is not that of a sequential run".into())?;
-        let left = self.lab.when_the_first_left.as_ref();
-        let early = left.is_some_and(|left| !left.outputs(JOB).eq(self.outputs()));
+        let files_then = self.lab.files_at_first_dismissal.as_ref();
+        let early = files_then.is_some_and(|files| !files.outputs(JOB).eq(self.outputs()));
         self.expect(!early, || "a worker was told that there is no more to do before the job was done".into())
     }
 
@@ -291,8 +297,8 @@ impl JobTester {
     pub(super) fn all_have_left(&self) -> Try<()> {
         let roster = self.config().roster();
         let runs = |node: NodeId| self.world().view(node).is_some();
-        let stays = roster.workers().find(|&node| runs(node) && !self.lab.left.contains(&node));
-        match stays {
+        let not_dismissed = roster.workers().find(|&node| runs(node) && !self.lab.dismissed.contains(&node));
+        match not_dismissed {
             None => Ok(()),
             Some(node) => {
                 self.fail(|| format!("{} was not told that there is no more to do", roster.name(node)))
@@ -318,7 +324,7 @@ impl JobTester {
 
     /// Returns true if at least one worker was told that there is no more work.
     pub(super) fn one_has_left(&self) -> bool {
-        self.lab.when_the_first_left.is_some()
+        self.lab.files_at_first_dismissal.is_some()
     }
 
     /// Returns the job's output files with their names; nothing while the shared file system is down.
@@ -336,12 +342,12 @@ impl JobTester {
 
     /// Returns how many attempts at tasks of a phase have begun to call map or reduce.
     pub(super) fn executions(&self, phase: Phase) -> usize {
-        self.works(phase).count()
+        self.computations(phase).count()
     }
 
     /// Returns how many different workers have executed tasks of a phase.
     pub(super) fn executors(&self, phase: Phase) -> usize {
-        let mut workers: Vec<NodeId> = self.works(phase).map(|work| work.worker).collect();
+        let mut workers: Vec<NodeId> = self.computations(phase).map(|work| work.worker).collect();
         workers.sort_unstable();
         workers.dedup();
         workers.len()
@@ -350,25 +356,25 @@ impl JobTester {
     /// Returns how many calls of a phase began while another worker was also executing one. MIT's tester detects this with
     /// marker files that exist during a call.
     pub(super) fn calls_beside_others(&self, phase: Phase) -> usize {
-        let calls = self.works(phase).flat_map(|work| {
-            let each = work.until(self.now()).since(work.from).0 / work.calls.max(1);
-            (0..work.calls).map(move |call| (work.worker, work.from + Span(each * call)))
+        let calls = self.computations(phase).flat_map(|work| {
+            let call_duration = work.until(self.now()).since(work.from).0 / work.calls.max(1);
+            (0..work.calls).map(move |call| (work.worker, work.from + Span(call_duration * call)))
         });
-        let beside = |&(worker, at): &(NodeId, Time)| {
-            self.works(phase).any(|other| {
+        let overlaps_another = |&(worker, at): &(NodeId, Time)| {
+            self.computations(phase).any(|other| {
                 other.worker != worker && other.calls > 0 && other.from <= at && at < other.until(self.now())
             })
         };
-        calls.filter(beside).count()
+        calls.filter(overlaps_another).count()
     }
 
     /// Returns the recorded computations of a phase.
-    fn works(&self, phase: Phase) -> impl Iterator<Item = &Work> {
-        self.lab.works.iter().filter(move |work| work.task.phase == phase)
+    fn computations(&self, phase: Phase) -> impl Iterator<Item = &Computation> {
+        self.lab.computations.iter().filter(move |work| work.task.phase == phase)
     }
 }
 
-impl Work {
+impl Computation {
     /// Returns when the computation ended, or `now` if it still goes on.
     fn until(&self, now: Time) -> Time {
         self.until.unwrap_or(now)

@@ -1,4 +1,7 @@
 //! The tests of lab 1, MapReduce.
+//!
+//! `t.begin(n)` submits the job and starts `n` workers. `t.until_done()` waits for the job and checks its
+//! output. `t.all_have_left()` checks that every worker was told that there is no more work.
 
 use super::jobs::JobTester;
 use super::stage::Try;
@@ -42,16 +45,18 @@ fn same_output(t: &mut JobTester) -> Try<()> {
 /// Tests that both workers execute map tasks, and that some map calls overlap in time.
 fn map_parallelism(t: &mut JobTester) -> Try<()> {
     same_output(t)?;
-    let (executors, beside) = (t.executors(Phase::Map), t.calls_beside_others(Phase::Map));
+    let (executors, overlapping) = (t.executors(Phase::Map), t.calls_beside_others(Phase::Map));
     t.expect(executors == 2, || format!("{executors} workers executed maps; both should have"))?;
-    t.expect(beside > 0, || "no two maps were executed at the same time".into())
+    t.expect(overlapping > 0, || "no two maps were executed at the same time".into())
 }
 
 /// Tests that at least two reduce calls begin while another worker also executes one.
 fn reduce_parallelism(t: &mut JobTester) -> Try<()> {
     same_output(t)?;
-    let beside = t.calls_beside_others(Phase::Reduce);
-    t.expect(beside >= 2, || format!("{beside} reduces were executed beside another; there should be 2"))
+    let overlapping = t.calls_beside_others(Phase::Reduce);
+    t.expect(overlapping >= 2, || {
+        format!("{overlapping} reduces were executed beside another; there should be 2")
+    })
 }
 
 /// Tests that each of the eight map tasks is executed exactly once if no worker fails.

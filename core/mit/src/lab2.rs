@@ -8,6 +8,7 @@ use super::service::ServiceTester;
 use super::stage::Try;
 use super::user::{Work, Written};
 use super::{ServiceLab, Test, putter};
+use LockStep::{Acquire, Release};
 use alloc::format;
 use splitbrain::base::time::Span;
 use splitbrain::protocols::kv::state_machine::StateMachine;
@@ -48,7 +49,7 @@ pub(super) const TESTS: &[Test] = &[
         .handout_without_bytes(40, 268, 422)
         .unreliable(),
     test("Test: a single Acquire and Release (reliable network)", "TestReliableBasic", 1, |t| {
-        locks(t, &[(true, "a"), (false, "a")])
+        locks(t, &[(Acquire, "a"), (Release, "a")])
     })
     .handout_without_bytes(0, 4, 4),
     test("Test: one client, two locks (reliable network)", "TestReliableNested", 1, |t| locks(t, &NESTED))
@@ -78,9 +79,11 @@ fn get(key: &str) -> Op {
 /// Runs `op` on the first client, and fails the test unless the reply equals `expected`.
 fn expect(t: &mut ServiceTester, op: Op, expected: &Reply) -> Try<()> {
     let client = t.client(0);
-    let told = format!("{op:?}");
+    let description = format!("{op:?}");
     let reply = t.call(client, op)?;
-    t.expect(reply == *expected, || format!("{told} returned {reply:?}; it should return {expected:?}"))
+    t.expect(reply == *expected, || {
+        format!("{description} returned {reply:?}; it should return {expected:?}")
+    })
 }
 
 /// Tests that a put succeeds only at the key's current version, and that a refused put creates no key.
@@ -115,16 +118,17 @@ fn race(t: &mut ServiceTester) -> Try<()> {
 
 /// A thousand clients put a long value, one after the other. The server must not remember them.
 fn memory_of_many_clients(t: &mut ServiceTester) -> Try<()> {
-    const LIVES: u64 = 1_000;
-    const VALUE: usize = 1_000;
+    const CLIENTS: u64 = 1_000;
+    const VALUE_BYTES: usize = 1_000;
     // What MIT's tester allows for each client.
-    const ALLOWED: u64 = 200;
-    let value = "v".repeat(VALUE);
-    // The server leads once it answers this. Before that a put must be sent again, and may be done.
+    const OVERHEAD_BYTES: u64 = 200;
+    let value = "v".repeat(VALUE_BYTES);
+    // This read waits until the server leads. An earlier put would be resent, and could return “maybe”.
     t.get(t.client(0), "k")?;
     expect(t, put("k", "", 1), &Reply::Value(None))?;
-    for version in 0..LIVES {
+    for version in 0..CLIENTS {
         let client = t.client((version % 20) as u32);
+        // There are only 20 client nodes. A restart makes one a new client to the server.
         if version >= 20 {
             t.act(Fault::Crash { node: client })?;
             t.act(Fault::Restart { node: client })?;
@@ -132,16 +136,16 @@ fn memory_of_many_clients(t: &mut ServiceTester) -> Try<()> {
         }
         let reply = t.call(client, put("k", &value, version))?;
         t.expect(reply == Reply::Done, || format!("the put at version {version} returned {reply:?}"))?;
-        if version == LIVES / 2 {
+        if version == CLIENTS / 2 {
             t.interesting();
         }
     }
-    let kept = t.view(0).map_or(0, |view| {
+    let state_bytes = t.view(0).map_or(0, |view| {
         let machine = StateMachine { store: view.store.clone(), sessions: view.sessions.clone() };
         snapshot::encode(&machine, Rules::ALL).len()
     });
-    t.expect(kept <= VALUE as u64 + ALLOWED, || {
-        format!("after {LIVES} clients the server keeps {kept} bytes; one value has {VALUE}")
+    t.expect(state_bytes <= VALUE_BYTES as u64 + OVERHEAD_BYTES, || {
+        format!("after {CLIENTS} clients the server keeps {state_bytes} bytes; one value has {VALUE_BYTES}")
     })
 }
 
@@ -172,13 +176,21 @@ fn unreliable_puts(t: &mut ServiceTester) -> Try<()> {
     t.expect(maybes > 0, || "no put returned “maybe”, although messages are lost".into())
 }
 
-/// Lets the first client take and release locks. Each pair in `program` is true to take or false to release, and the lock's name.
-fn locks(t: &mut ServiceTester, program: &[(bool, &str)]) -> Try<()> {
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum LockStep {
+    Acquire,
+    Release,
+}
+
+/// Lets the first client take and release the named locks in order, and waits for each step to finish.
+fn locks(t: &mut ServiceTester, program: &[(LockStep, &str)]) -> Try<()> {
     use splitbrain::cluster::Act;
     let client = t.client(0);
-    for &(takes, lock) in program {
+    for &(step, lock) in program {
+        let takes = step == Acquire;
         let key = lock.into();
         t.act(if takes { Act::Lock { client, key } } else { Act::Unlock { client, key } })?;
+        // `has_lock` is none once the client neither holds the lock nor wants it.
         let expected = takes.then_some(true);
         let latest = t.now() + Span::secs(10);
         let done = t.wait_until(latest, |t| t.has_lock(client, lock) == expected)?;
@@ -193,17 +205,17 @@ fn locks(t: &mut ServiceTester, program: &[(bool, &str)]) -> Try<()> {
 }
 
 /// Two locks, each held while the other is taken and given back.
-const NESTED: [(bool, &str); 10] = [
-    (true, "a"),
-    (true, "b"),
-    (false, "b"),
-    (false, "a"),
-    (true, "b"),
-    (true, "a"),
-    (false, "a"),
-    (true, "a"),
-    (false, "b"),
-    (false, "a"),
+const NESTED: [(LockStep, &str); 10] = [
+    (Acquire, "a"),
+    (Acquire, "b"),
+    (Release, "b"),
+    (Release, "a"),
+    (Acquire, "b"),
+    (Acquire, "a"),
+    (Release, "a"),
+    (Acquire, "a"),
+    (Release, "b"),
+    (Release, "a"),
 ];
 
 /// Tests that no two clients hold a lock at once, while all clients compete for it for two seconds.

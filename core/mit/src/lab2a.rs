@@ -1,6 +1,9 @@
 //! The tests of lab 2A, leader election.
 //!
 //! `t.interesting()` marks the moment at which the page opens the recorded run of a test.
+//!
+//! `t.after(server, n)` is the `n`-th next server, in a circle. `t.check_one_leader()` waits for the leader
+//! and returns it.
 
 use super::primitives::RAFT_ELECTION_TIMEOUT;
 use super::stage::Try;
@@ -65,8 +68,8 @@ fn election_after_network_failure(t: &mut Tester) -> Try<()> {
 fn multiple_elections(t: &mut Tester) -> Try<()> {
     t.check_one_leader()?;
     for round in 1..10 {
-        let cut = [t.any_server(), t.any_server(), t.any_server()];
-        for server in cut {
+        let disconnected = [t.any_server(), t.any_server(), t.any_server()];
+        for server in disconnected {
             t.disconnect(server)?;
         }
         if round == 5 {
@@ -74,7 +77,7 @@ fn multiple_elections(t: &mut Tester) -> Try<()> {
         }
         // At least four of the seven servers are connected, so the old leader remains or a new one is elected.
         t.check_one_leader()?;
-        for server in cut {
+        for server in disconnected {
             t.connect(server)?;
         }
     }

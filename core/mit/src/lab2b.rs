@@ -1,9 +1,16 @@
 //! The tests of lab 2B, log replication.
 //!
-//! `t.one(command, n, retry)` and `t.one_random(n, retry)` give a command to the leader and wait until `n` servers deliver it.
+//! `t.one(command, n, RETRY)` and `t.one_random(n, RETRY)` give a command to the leader, wait until `n`
+//! servers deliver (apply) it, and return its index. With `RETRY` they offer it again if it is not committed
+//! in time.
+//! `t.start` and `t.start_many` only propose commands to one server, and do not wait.
+//! `t.after(server, n)` is the `n`-th next server, in a circle. `t.check_one_leader()` waits for the leader.
 //! `t.interesting()` marks the moment at which the page opens the recorded run of a test.
+//!
+//! `t.n_committed(index)` counts the servers that have delivered an index. `t.counts.incoming()` counts the
+//! requests that have arrived at any server.
 
-use super::primitives::{RAFT_ELECTION_TIMEOUT, Waited};
+use super::primitives::{NO_RETRY, RAFT_ELECTION_TIMEOUT, RETRY, Waited};
 use super::stage::Try;
 use super::tester::Tester;
 use super::{Program, Test};
@@ -50,7 +57,7 @@ fn basic_agreement(t: &mut Tester) -> Try<()> {
         t.expect(early == 0, || {
             format!("{early} servers delivered index {index} before anything was proposed")
         })?;
-        let at = t.one(format!("{}", index * 100), 3, false)?;
+        let at = t.one(format!("{}", index * 100), 3, NO_RETRY)?;
         t.expect(at == index, || format!("the command has index {at}; it should have {index}"))?;
         if index == 1 {
             t.interesting();
@@ -62,12 +69,12 @@ fn basic_agreement(t: &mut Tester) -> Try<()> {
 /// Agrees on ten long commands, and checks that they are not sent more often than needed.
 fn rpc_byte_count(t: &mut Tester) -> Try<()> {
     const SIZE: u64 = 5_000;
-    t.one("99", 3, false)?;
+    t.one("99", 3, NO_RETRY)?;
     t.counts.count_copies();
     let before = t.counts.bytes();
     for index in 2..12 {
         let command = random_text(t, SIZE);
-        let at = t.one(command, 3, false)?;
+        let at = t.one(command, 3, NO_RETRY)?;
         t.expect(at == index, || format!("the command has index {at}; it should have {index}"))?;
         if index == 2 {
             t.interesting();
@@ -92,13 +99,13 @@ fn random_text(t: &mut Tester, size: u64) -> String {
 
 /// Tests that a leader commits with one of its two followers, and commits nothing with neither.
 fn followers_fail(t: &mut Tester) -> Try<()> {
-    t.one("101", 3, false)?;
+    t.one("101", 3, NO_RETRY)?;
     let first = t.check_one_leader()?;
     t.disconnect(t.after(first, 1))?;
     // The leader and the other follower must agree without the disconnected one.
-    t.one("102", 2, false)?;
+    t.one("102", 2, NO_RETRY)?;
     t.sleep(RAFT_ELECTION_TIMEOUT)?;
-    t.one("103", 2, false)?;
+    t.one("103", 2, NO_RETRY)?;
     let second = t.check_one_leader()?;
     t.disconnect(t.after(second, 1))?;
     t.disconnect(t.after(second, 2))?;
@@ -106,54 +113,54 @@ fn followers_fail(t: &mut Tester) -> Try<()> {
     t.expect(index == 4, || format!("the command has index {index}; it should have 4"))?;
     t.sleep(RAFT_ELECTION_TIMEOUT + RAFT_ELECTION_TIMEOUT)?;
     t.interesting();
-    nobody_delivered(t, index)
+    check_not_delivered(t, index)
 }
 
 /// Tests that a new leader commits after the first is disconnected, and that nothing is committed after the second is too.
 fn leaders_fail(t: &mut Tester) -> Try<()> {
-    t.one("101", 3, false)?;
+    t.one("101", 3, NO_RETRY)?;
     let first = t.check_one_leader()?;
     t.disconnect(first)?;
     // The other two servers must elect a new leader and agree.
-    t.one("102", 2, false)?;
+    t.one("102", 2, NO_RETRY)?;
     t.interesting();
     t.sleep(RAFT_ELECTION_TIMEOUT)?;
-    t.one("103", 2, false)?;
+    t.one("103", 2, NO_RETRY)?;
     let second = t.check_one_leader()?;
     t.disconnect(second)?;
     t.start_everywhere(&"104".into(), |_, _| true)?;
     t.sleep(RAFT_ELECTION_TIMEOUT + RAFT_ELECTION_TIMEOUT)?;
-    nobody_delivered(t, 4)
+    check_not_delivered(t, 4)
 }
 
 /// Checks that no server has delivered this index.
-fn nobody_delivered(t: &Tester, index: u64) -> Try<()> {
+fn check_not_delivered(t: &Tester, index: u64) -> Try<()> {
     let servers = t.n_committed(index);
     t.expect(servers == 0, || format!("{servers} servers delivered index {index} without a majority"))
 }
 
 /// Tests that a follower that has missed commands catches up after it reconnects.
 fn follower_reconnects(t: &mut Tester) -> Try<()> {
-    t.one("101", 3, false)?;
+    t.one("101", 3, NO_RETRY)?;
     let leader = t.check_one_leader()?;
     let follower = t.after(leader, 1);
     t.disconnect(follower)?;
-    t.one("102", 2, false)?;
-    t.one("103", 2, false)?;
+    t.one("102", 2, NO_RETRY)?;
+    t.one("103", 2, NO_RETRY)?;
     t.sleep(RAFT_ELECTION_TIMEOUT)?;
-    t.one("104", 2, false)?;
-    t.one("105", 2, false)?;
+    t.one("104", 2, NO_RETRY)?;
+    t.one("105", 2, NO_RETRY)?;
     // The follower reconnects with a later term than the others have. All servers must agree again.
     t.connect(follower)?;
     t.interesting();
-    t.one("106", 3, true)?;
+    t.one("106", 3, RETRY)?;
     t.sleep(RAFT_ELECTION_TIMEOUT)?;
-    t.one("107", 3, true).map(drop)
+    t.one("107", 3, RETRY).map(drop)
 }
 
 /// Tests that nothing is committed while three of five servers are disconnected, and that all agree after they return.
 fn too_many_followers_disconnect(t: &mut Tester) -> Try<()> {
-    t.one("10", 5, false)?;
+    t.one("10", 5, NO_RETRY)?;
     let leader = t.check_one_leader()?;
     for by in 1..=3 {
         t.disconnect(t.after(leader, by))?;
@@ -161,7 +168,7 @@ fn too_many_followers_disconnect(t: &mut Tester) -> Try<()> {
     let (index, _) = t.must_start(leader, "20")?;
     t.expect(index == 2, || format!("the command has index {index}; it should have 2"))?;
     t.sleep(RAFT_ELECTION_TIMEOUT + RAFT_ELECTION_TIMEOUT)?;
-    nobody_delivered(t, index)?;
+    check_not_delivered(t, index)?;
     for by in 1..=3 {
         t.connect(t.after(leader, by))?;
     }
@@ -170,7 +177,7 @@ fn too_many_followers_disconnect(t: &mut Tester) -> Try<()> {
     let second = t.check_one_leader()?;
     let (index, _) = t.must_start(second, "30")?;
     t.expect((2..=3).contains(&index), || format!("the command has index {index}; it should have 2 or 3"))?;
-    t.one("1000", 5, true).map(drop)
+    t.one("1000", 5, RETRY).map(drop)
 }
 
 /// Gives a leader five commands at once. Tries up to five times, until the term stays the same.
@@ -197,14 +204,14 @@ fn try_concurrent_starts(t: &mut Tester) -> Try<bool> {
     while !commands.is_empty() {
         let place = t.draw(commands.len() as u32) as usize;
         let command: Text = format!("{}", commands.remove(place)).into();
-        if let Some((index, same)) = t.start(leader, &command)?
-            && same == term
+        if let Some((index, accepted_term)) = t.start(leader, &command)?
+            && accepted_term == term
         {
             indexes.push(index);
         }
     }
     t.interesting();
-    if t.terms().any(|now| now != term) {
+    if t.terms().any(|server_term| server_term != term) {
         return Ok(false);
     }
     let mut delivered = Vec::new();
@@ -224,7 +231,7 @@ fn try_concurrent_starts(t: &mut Tester) -> Try<bool> {
 
 /// Tests that all servers agree after an old leader returns with entries that it could not commit.
 fn leader_rejoins(t: &mut Tester) -> Try<()> {
-    t.one("101", 3, true)?;
+    t.one("101", 3, RETRY)?;
     let first = t.check_one_leader()?;
     t.disconnect(first)?;
     // The old leader accepts commands that it cannot commit.
@@ -232,40 +239,40 @@ fn leader_rejoins(t: &mut Tester) -> Try<()> {
         t.start(first, &command.into())?;
     }
     // The other two servers commit another command at index 2.
-    t.one("103", 2, true)?;
+    t.one("103", 2, RETRY)?;
     let second = t.check_one_leader()?;
     t.disconnect(second)?;
     t.connect(first)?;
     t.interesting();
-    t.one("104", 2, true)?;
+    t.one("104", 2, RETRY)?;
     t.connect(second)?;
-    t.one("105", 3, true).map(drop)
+    t.one("105", 3, RETRY).map(drop)
 }
 
 /// Tests that a leader repairs, in time, the logs of followers that have 50 conflicting entries.
 fn leader_backs_up(t: &mut Tester) -> Try<()> {
-    t.one_random(5, true)?;
+    t.one_random(5, RETRY)?;
     // The leader is left with one follower, and accepts many commands that it cannot commit.
     let first = t.check_one_leader()?;
-    let small = [first, t.after(first, 1)];
-    let large = [t.after(first, 2), t.after(first, 3), t.after(first, 4)];
-    for server in large {
+    let minority = [first, t.after(first, 1)];
+    let majority = [t.after(first, 2), t.after(first, 3), t.after(first, 4)];
+    for server in majority {
         t.disconnect(server)?;
     }
     t.start_many(first, 50)?;
     t.sleep(Span::millis(500))?;
-    for server in small {
+    for server in minority {
         t.disconnect(server)?;
     }
-    for server in large {
+    for server in majority {
         t.connect(server)?;
     }
     for _ in 0..50 {
-        t.one_random(3, true)?;
+        t.one_random(3, RETRY)?;
     }
     // Do the same again with the three remaining servers: disconnect one of them, so that the leader cannot commit.
     let second = t.check_one_leader()?;
-    let other = if large[0] == second { t.after(second, 1) } else { large[0] };
+    let other = if majority[0] == second { t.after(second, 1) } else { majority[0] };
     t.disconnect(other)?;
     t.start_many(second, 50)?;
     t.sleep(Span::millis(500))?;
@@ -273,25 +280,25 @@ fn leader_backs_up(t: &mut Tester) -> Try<()> {
     for server in 0..5 {
         t.disconnect(server)?;
     }
-    for server in [small[0], small[1], other] {
+    for server in [minority[0], minority[1], other] {
         t.connect(server)?;
     }
     t.interesting();
     for _ in 0..50 {
-        t.one_random(3, true)?;
+        t.one_random(3, RETRY)?;
     }
     for server in 0..5 {
         t.connect(server)?;
     }
-    t.one_random(5, true).map(drop)
+    t.one_random(5, RETRY).map(drop)
 }
 
 /// Checks the numbers of RPCs for the first election, for ten commands, and for an idle second.
 fn rpc_counts(t: &mut Tester) -> Try<()> {
     t.check_one_leader()?;
-    let elected = t.counts.incoming();
-    t.expect((1..=30).contains(&elected), || {
-        format!("{elected} RPCs were needed to elect the first leader; 1 to 30 are")
+    let election_rpcs = t.counts.incoming();
+    t.expect((1..=30).contains(&election_rpcs), || {
+        format!("{election_rpcs} RPCs were needed to elect the first leader; 1 to 30 are")
     })?;
     for attempt in 0..5 {
         if attempt > 0 {
@@ -318,7 +325,7 @@ fn try_rpc_counts(t: &mut Tester) -> Try<Option<u64>> {
     for place in 1..COMMANDS + 2 {
         let command = t.random_command();
         match t.start(leader, &command)? {
-            Some((index, same)) if same == term => {
+            Some((index, accepted_term)) if accepted_term == term => {
                 t.expect(index == first + place, || {
                     format!("a command has index {index}; it should have {}", first + place)
                 })?;
@@ -336,9 +343,10 @@ fn try_rpc_counts(t: &mut Tester) -> Try<Option<u64>> {
             })?,
         }
     }
-    if t.terms().any(|now| now != term) {
+    if t.terms().any(|server_term| server_term != term) {
         return Ok(None);
     }
+    // The limit is that of MIT's test.
     let (used, limit) = (t.counts.incoming() - before, (COMMANDS + 1 + 3) * 3);
     t.expect(used <= limit, || format!("{used} RPCs for {COMMANDS} commands; {limit} are enough"))?;
     Ok(Some(t.counts.incoming()))

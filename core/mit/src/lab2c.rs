@@ -1,9 +1,16 @@
 //! The tests of lab 2C, persistence.
 //!
-//! `t.one(command, n, retry)` and `t.one_random(n, retry)` give a command to the leader and wait until `n` servers deliver it.
+//! `t.one(command, n, RETRY)` and `t.one_random(n, RETRY)` give a command to the leader, wait until `n`
+//! servers deliver (apply) it, and return its index. With `RETRY` they offer it again if it is not committed
+//! in time.
+//! `t.after(server, n)` is the `n`-th next server, in a circle. `t.check_one_leader()` waits for the leader.
 //! `t.interesting()` marks the moment at which the page opens the recorded run of a test.
+//!
+//! `t.happens(n)` is true in `n` of 1,000 cases, and `t.draw(n)` is a random number below `n`.
+//! `t.start_everywhere(command, filter)` proposes to all servers, and returns a leader that accepted and
+//! passes the filter. `t.up()` and `t.connected()` count servers. `t.restart` leaves a server disconnected.
 
-use super::primitives::{RAFT_ELECTION_TIMEOUT, Waited};
+use super::primitives::{RAFT_ELECTION_TIMEOUT, RETRY, Waited};
 use super::stage::Try;
 use super::tester::Tester;
 use super::{Program, Test};
@@ -45,7 +52,7 @@ pub(super) const TESTS: &[Test] = &[
 
 /// Tests that agreement continues after restarts of all servers, of the leader, and of a follower.
 fn basic_persistence(t: &mut Tester) -> Try<()> {
-    t.one("11", 3, true)?;
+    t.one("11", 3, RETRY)?;
     // Crash and restart all servers.
     for server in 0..3 {
         t.restart(server)?;
@@ -55,15 +62,15 @@ fn basic_persistence(t: &mut Tester) -> Try<()> {
         t.connect(server)?;
     }
     t.interesting();
-    t.one("12", 3, true)?;
+    t.one("12", 3, RETRY)?;
     let first = t.check_one_leader()?;
     t.disconnect(first)?;
     t.restart(first)?;
     t.connect(first)?;
-    t.one("13", 3, true)?;
+    t.one("13", 3, RETRY)?;
     let second = t.check_one_leader()?;
     t.disconnect(second)?;
-    t.one("14", 2, true)?;
+    t.one("14", 2, RETRY)?;
     t.restart(second)?;
     t.connect(second)?;
     // The server that missed the command must have it before the next server crashes.
@@ -71,10 +78,10 @@ fn basic_persistence(t: &mut Tester) -> Try<()> {
     let leader = t.check_one_leader()?;
     let third = t.after(leader, 1);
     t.disconnect(third)?;
-    t.one("15", 2, true)?;
+    t.one("15", 2, RETRY)?;
     t.restart(third)?;
     t.connect(third)?;
-    t.one("16", 3, true).map(drop)
+    t.one("16", 3, RETRY).map(drop)
 }
 
 /// Tests in five rounds that a committed entry survives if only one server of a restarted majority has it.
@@ -85,12 +92,12 @@ fn more_persistence(t: &mut Tester) -> Try<()> {
         format!("{}", command - 1)
     };
     for round in 0..5 {
-        t.one(next(), 5, true)?;
+        t.one(next(), 5, RETRY)?;
         let leader = t.check_one_leader()?;
         let others = [1, 2, 3, 4].map(|by| t.after(leader, by));
         t.disconnect(others[0])?;
         t.disconnect(others[1])?;
-        t.one(next(), 3, true)?;
+        t.one(next(), 3, RETRY)?;
         t.disconnect(leader)?;
         t.disconnect(others[2])?;
         t.disconnect(others[3])?;
@@ -105,20 +112,20 @@ fn more_persistence(t: &mut Tester) -> Try<()> {
         if round == 0 {
             t.interesting();
         }
-        t.one(next(), 3, true)?;
+        t.one(next(), 3, RETRY)?;
         t.connect(others[3])?;
         t.connect(leader)?;
     }
-    t.one("1000", 5, true).map(drop)
+    t.one("1000", 5, RETRY).map(drop)
 }
 
 /// Tests that a committed entry survives if both servers that have it crash, and at first only the leader restarts.
 fn leader_restarts(t: &mut Tester) -> Try<()> {
-    t.one("101", 3, true)?;
+    t.one("101", 3, RETRY)?;
     let leader = t.check_one_leader()?;
     let (next, last) = (t.after(leader, 1), t.after(leader, 2));
     t.disconnect(last)?;
-    t.one("102", 2, true)?;
+    t.one("102", 2, RETRY)?;
     t.crash(leader)?;
     t.crash(next)?;
     // One of the two servers does not have the second command; the other one has it on disk.
@@ -126,10 +133,10 @@ fn leader_restarts(t: &mut Tester) -> Try<()> {
     t.restart(leader)?;
     t.connect(leader)?;
     t.interesting();
-    t.one("103", 2, true)?;
+    t.one("103", 2, RETRY)?;
     t.restart(next)?;
     t.connect(next)?;
-    t.one("104", 3, true).map(drop)
+    t.one("104", 3, RETRY).map(drop)
 }
 
 /// Sleeps between two faults in the tests of Figure 8 (Raft paper, §5.4.2): under 13 ms, or in one case of ten under 500 ms.
@@ -141,7 +148,7 @@ fn pause(t: &mut Tester) -> Try<()> {
 
 /// Crashes leaders soon after they took a command, in a thousand rounds (Raft paper, §5.4.2). Then all servers must agree.
 fn figure_8(t: &mut Tester) -> Try<()> {
-    t.one_random(1, true)?;
+    t.one_random(1, RETRY)?;
     for round in 0..1_000 {
         let command = t.random_command();
         let leader = t.start_everywhere(&command, |_, _| true)?;
@@ -166,26 +173,26 @@ fn figure_8(t: &mut Tester) -> Try<()> {
             t.connect(server)?;
         }
     }
-    t.one_random(5, true).map(drop)
+    t.one_random(5, RETRY).map(drop)
 }
 
 /// Tests agreement on five concurrent commands in each of 49 rounds, on a network that loses messages.
 fn unreliable_agreement(t: &mut Tester) -> Try<()> {
     for round in 1..50 {
         for client in 0..4 {
-            t.begin_one(format!("{}", 100 * round + client).into(), 1, true);
+            t.begin_one(format!("{}", 100 * round + client).into(), 1, RETRY);
         }
-        t.one(format!("{round}"), 1, true)?;
+        t.one(format!("{round}"), 1, RETRY)?;
     }
     t.interesting();
     t.network(MitNetwork::Reliable)?;
     t.join_clients()?;
-    t.one("100", 5, true).map(drop)
+    t.one("100", 5, RETRY).map(drop)
 }
 
 /// Like [`figure_8`], but leaders are disconnected instead of crashed, and messages are lost and reordered.
 fn figure_8_unreliable(t: &mut Tester) -> Try<()> {
-    small_random(t, 1)?;
+    agree_on_small_number(t, 1)?;
     for round in 0..1_000 {
         if round == 200 {
             t.network(MitNetwork::Reordering)?;
@@ -213,13 +220,13 @@ fn figure_8_unreliable(t: &mut Tester) -> Try<()> {
     // In the remaining ten seconds the leader has to find out where the logs agree, although late replies from earlier
     // attempts still arrive.
     t.interesting();
-    small_random(t, 5)
+    agree_on_small_number(t, 5)
 }
 
 /// Reaches agreement on a random number below 10,000, which at least `servers` servers must deliver.
-fn small_random(t: &mut Tester, servers: usize) -> Try<()> {
+fn agree_on_small_number(t: &mut Tester, servers: usize) -> Try<()> {
     let command = format!("{}", t.draw(10_000));
-    t.one(command, servers, true).map(drop)
+    t.one(command, servers, RETRY).map(drop)
 }
 
 /// Crashes and disconnects random servers while three clients give commands. No command that was delivered may be lost.
@@ -261,7 +268,7 @@ fn churn(t: &mut Tester) -> Try<()> {
     t.clients_stop = true;
     t.join_clients()?;
     t.sleep(RAFT_ELECTION_TIMEOUT)?;
-    let last = t.one_random(5, true)?;
+    let last = t.one_random(5, RETRY)?;
     let mut log = BTreeSet::new();
     for index in 1..=last {
         if let Waited::Delivered(command) = t.wait(index, 5, None)? {

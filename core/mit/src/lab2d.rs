@@ -1,8 +1,13 @@
 //! The tests of lab 2D, log compaction. The tester takes a snapshot every ten entries.
 //!
-//! `t.one(command, n, retry)` and `t.one_random(n, retry)` give a command to the leader and wait until `n` servers deliver it.
+//! `t.one(command, n, RETRY)` and `t.one_random(n, RETRY)` give a command to the leader, wait until `n`
+//! servers deliver (apply) it, and return its index. With `RETRY` they offer it again if it is not committed
+//! in time.
+//! `t.start` and `t.start_many` only propose commands to one server, and do not wait.
+//! `t.after(server, n)` is the `n`-th next server, in a circle. `t.check_one_leader()` waits for the leader.
 //! `t.interesting()` marks the moment at which the page opens the recorded run of a test.
 
+use super::primitives::RETRY;
 use super::stage::Try;
 use super::tester::Tester;
 use super::{Program, Test};
@@ -53,34 +58,34 @@ enum Victim {
 
 /// The body of five tests. Each round has so many entries that a server that misses the round needs a snapshot from the
 /// leader.
-/// `fate` says what happens to one server during each round.
-fn snapshots(t: &mut Tester, fate: Victim) -> Try<()> {
-    t.one_random(3, true)?;
+/// `fault` says what happens to one server during each round.
+fn snapshots(t: &mut Tester, fault: Victim) -> Try<()> {
+    t.one_random(3, RETRY)?;
     let mut leader = t.check_one_leader()?;
     for round in 0..30 {
         let next = t.after(leader, 1);
         let (victim, sender) = if round % 3 == 1 { (leader, next) } else { (next, leader) };
-        match fate {
+        match fault {
             Victim::None => {}
             Victim::Disconnected => {
                 t.disconnect(victim)?;
-                t.one_random(2, true)?;
+                t.one_random(2, RETRY)?;
             }
             Victim::Crashed => {
                 t.crash(victim)?;
-                t.one_random(2, true)?;
+                t.one_random(2, RETRY)?;
             }
         }
         // This may be enough entries for a snapshot.
         let commands = 5 + t.draw(10);
         t.start_many(sender, commands)?;
         // Let all connected servers catch up, so that the size of the log is not measured before it was compacted.
-        t.one_random(if fate == Victim::None { 3 } else { 2 }, true)?;
+        t.one_random(if fault == Victim::None { 3 } else { 2 }, RETRY)?;
         let size = t.log_size();
         t.expect(size < MAX_LOG_SIZE, || {
             format!("a log takes {size} bytes; it should be below {MAX_LOG_SIZE}")
         })?;
-        match fate {
+        match fault {
             Victim::None => {
                 if round == 15 {
                     t.interesting();
@@ -95,7 +100,7 @@ fn snapshots(t: &mut Tester, fate: Victim) -> Try<()> {
         if round == 15 {
             t.interesting();
         }
-        t.one_random(3, true)?;
+        t.one_random(3, RETRY)?;
         leader = t.check_one_leader()?;
     }
     Ok(())
@@ -103,18 +108,18 @@ fn snapshots(t: &mut Tester, fate: Victim) -> Try<()> {
 
 /// Tests in five rounds that log indexes keep growing after all servers crash and restart from their snapshots.
 fn crash_all(t: &mut Tester) -> Try<()> {
-    t.one_random(3, true)?;
+    t.one_random(3, RETRY)?;
     for round in 0..5 {
         let commands = 5 + t.draw(10);
         for _ in 0..commands {
-            t.one_random(3, true)?;
+            t.one_random(3, RETRY)?;
         }
-        let before = t.one_random(3, true)?;
+        let before = t.one_random(3, RETRY)?;
         restart_all(t)?;
         if round == 2 {
             t.interesting();
         }
-        let after = t.one_random(3, true)?;
+        let after = t.one_random(3, RETRY)?;
         t.expect(after > before, || format!("the index went from {before} to {after} over a crash"))?;
     }
     Ok(())
@@ -134,14 +139,14 @@ fn restart_all(t: &mut Tester) -> Try<()> {
 
 /// Tests that a restarted server keeps its snapshot when it next saves its state.
 fn initialization_after_crash(t: &mut Tester) -> Try<()> {
-    t.one_random(3, true)?;
+    t.one_random(3, RETRY)?;
     for _ in 0..11 {
-        t.one_random(3, true)?;
+        t.one_random(3, RETRY)?;
     }
     restart_all(t)?;
     // One more command makes the servers persist their state. They must not lose the snapshot when they do so.
-    t.one_random(3, true)?;
+    t.one_random(3, RETRY)?;
     restart_all(t)?;
     t.interesting();
-    t.one_random(3, true).map(drop)
+    t.one_random(3, RETRY).map(drop)
 }

@@ -1,6 +1,10 @@
 //! The tests of lab 3A, a key/value service without snapshots.
 //!
 //! `t.interesting()` marks the moment at which the page opens the recorded run of a test.
+//!
+//! `t.check(client, key, value)` reads a key and fails the test if it has another value.
+//! `t.client_of(n, servers)` connects client `n` to these servers only. `t.begins_here()` excludes all
+//! earlier work from the reported figures.
 
 use super::generic::of;
 use super::primitives::RAFT_ELECTION_TIMEOUT;
@@ -39,12 +43,12 @@ pub(super) const TESTS: &[Test] = &[
     .handout_without_bytes(17, 103, 2),
     LAB.test("Test: no progress in minority (3A)", "TestOnePartition3A", 4, |t| {
         let sides = progress_in_majority(t)?;
-        no_progress_in_minority(t, &sides, put())
+        no_progress_in_minority(t, &sides, minority_put())
     })
     .handout_without_bytes(10, 102, 3),
     LAB.test("Test: completion after heal (3A)", "TestOnePartition3A", 4, |t| {
         let sides = progress_in_majority(t)?;
-        no_progress_in_minority(t, &sides, put())?;
+        no_progress_in_minority(t, &sides, minority_put())?;
         heal(t, Span::secs(3))?;
         let client = t.client(ALL);
         t.check(client, "1", "15")
@@ -126,7 +130,7 @@ fn append_to_one_key(t: &mut ServiceTester) -> Try<()> {
 }
 
 /// Returns the put that a client sends to the minority side of a partition.
-fn put() -> Op {
+fn minority_put() -> Op {
     Op::Put { key: "1".into(), value: "15".into() }
 }
 
@@ -181,11 +185,11 @@ pub(super) fn no_progress_in_minority(t: &mut ServiceTester, sides: &Sides, writ
     // Both requests must have reached the old leader. Otherwise the missing answers would prove nothing. If messages are lost, the
     // minority can end without a leader, and then no server there could answer.
     let old_leader = sides.minority.last().copied().unwrap_or_default();
-    let both = |t: &ServiceTester| {
+    let both_wait_or_deposed = |t: &ServiceTester| {
         t.view(old_leader).is_some_and(|view| view.waiting.len() == 2) || !t.leads(old_leader)
     };
-    let wait = t.wait_until(t.now() + Span::secs(10), both)?;
-    t.expect(wait, || "the leader that was cut off does not let both clients wait".into())?;
+    let reached_leader = t.wait_until(t.now() + Span::secs(10), both_wait_or_deposed)?;
+    t.expect(reached_leader, || "the leader that was cut off does not let both clients wait".into())?;
     t.sleep(Span::secs(1))?;
     for client in [writer, reader] {
         t.expect(t.answer(client).is_none(), || format!("{} was answered by a minority", t.name(client)))?;

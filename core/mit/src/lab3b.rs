@@ -1,6 +1,10 @@
 //! The tests of lab 3B, a key/value service whose servers take a snapshot when their log reaches about a thousand bytes.
 //!
 //! `t.interesting()` marks the moment at which the page opens the recorded run of a test.
+//!
+//! `t.check(client, key, value)` reads a key and fails the test if it has another value.
+//! `t.client_of(n, servers)` connects client `n` to these servers only. `check_sizes` checks that logs are
+//! short and that a snapshot was taken.
 
 use super::generic::{check_sizes, of};
 use super::lab3a::fast_enough;
@@ -64,13 +68,13 @@ pub(super) fn install_snapshot(t: &mut ServiceTester) -> Try<()> {
     t.put(client, "a", "A")?;
     t.check(client, "a", "A")?;
     t.partition(&[0, 1], &[2])?;
-    let one = t.client_of(1, &[0, 1])?;
+    let first_client = t.client_of(1, &[0, 1])?;
     for i in 0..50 {
         let number = format!("{i}");
-        t.put(one, &number, &number)?;
+        t.put(first_client, &number, &number)?;
     }
     t.sleep(Span::secs(1))?;
-    t.put(one, "b", "B")?;
+    t.put(first_client, "b", "B")?;
     check_sizes(t)?;
     // All fifty entries together would be within the size limit. So the test also checks directly that the entries were
     // discarded.
@@ -83,11 +87,11 @@ pub(super) fn install_snapshot(t: &mut ServiceTester) -> Try<()> {
     }
     t.partition(&[0, 2], &[1])?;
     t.interesting();
-    let other = t.client_of(2, &[0, 2])?;
-    t.put(other, "c", "C")?;
-    t.put(other, "d", "D")?;
+    let second_client = t.client_of(2, &[0, 2])?;
+    t.put(second_client, "c", "C")?;
+    t.put(second_client, "d", "D")?;
     for (key, value) in [("a", "A"), ("b", "B"), ("1", "1"), ("49", "49")] {
-        t.check(other, key, value)?;
+        t.check(second_client, key, value)?;
     }
     t.connect_all()?;
     t.put(client, "e", "E")?;
@@ -104,9 +108,9 @@ fn snapshot_size(t: &mut ServiceTester) -> Try<()> {
     snapshots_stay_small(t, 43)
 }
 
-/// Makes many operations with one key and one client. No snapshot may then be larger than `all_there_is`, the exact size of
-/// the service's state in bytes.
-pub(super) fn snapshots_stay_small(t: &mut ServiceTester, all_there_is: u64) -> Try<()> {
+/// Makes many operations with one key and one client. No snapshot may then be larger than `state_bytes`, the
+/// exact size of the service's state in bytes.
+pub(super) fn snapshots_stay_small(t: &mut ServiceTester, state_bytes: u64) -> Try<()> {
     // MIT's limit, which is made for MIT's encoding.
     const LIMIT: u64 = 500;
     let client = t.client(0);
@@ -121,7 +125,7 @@ pub(super) fn snapshots_stay_small(t: &mut ServiceTester, all_there_is: u64) -> 
     }
     check_sizes(t)?;
     let largest = t.largest_snapshot();
-    for limit in [LIMIT, all_there_is] {
+    for limit in [LIMIT, state_bytes] {
         t.expect(largest <= limit, || format!("a snapshot takes {largest} bytes; {limit} are enough"))?;
     }
     t.expect(t.now().since(Time::ZERO) < Span::secs(20), || "800 operations took twenty seconds".into())

@@ -36,8 +36,8 @@ pub(super) const TESTS: &[Test] = &[
     test(LAB, "Test RSM basic (reliable network)", "TestBasic4A", |t| increments(t, 10))
         .handout_without_bytes(42, 50, 10),
     test(LAB, "Test concurrent submit (reliable network)", "TestConcurrent4A", |t| {
-        at_once(t, 50, &increment())?;
-        t.join()?;
+        begin_concurrently(t, 50, &increment())?;
+        t.wait_for_all_answers()?;
         t.check_counter(50, 3)
     })
     .handout_without_bytes(10, 28, 50),
@@ -79,13 +79,13 @@ fn counter(count: usize) -> Text {
 }
 
 /// Returns the node of the client that takes no part in the parallel operations.
-fn alone(t: &ServiceTester) -> NodeId {
+fn solo_client(t: &ServiceTester) -> NodeId {
     t.client(CLIENTS)
 }
 
 impl ServiceTester {
     /// Waits until all clients are answered.
-    fn join(&mut self) -> Try<()> {
+    fn wait_for_all_answers(&mut self) -> Try<()> {
         let latest = self.now() + Span::secs(10);
         let answered = self.wait_until(latest, |t| {
             (0..=CLIENTS).all(|client| t.last(t.client(client)).is_none_or(|last| last.returned.is_some()))
@@ -129,11 +129,11 @@ pub(super) fn one_more(t: &mut ServiceTester, count: usize) -> Try<()> {
 /// Raises the counter from `count - 1` to `count` by a compare-and-set. The test fails if the counter had another value.
 fn count_to(t: &mut ServiceTester, count: usize) -> Try<()> {
     let expected = (count > 1).then(|| counter(count - 1));
-    t.write(alone(t), Op::Cas { key: "counter".into(), expected, value: counter(count) })
+    t.write(solo_client(t), Op::Cas { key: "counter".into(), expected, value: counter(count) })
 }
 
 /// Starts `op` `operations` times, spread evenly over the clients, and does not wait for the answers.
-fn at_once(t: &mut ServiceTester, operations: u32, op: &Op) -> Try<()> {
+fn begin_concurrently(t: &mut ServiceTester, operations: u32, op: &Op) -> Try<()> {
     for _ in 0..operations / CLIENTS {
         for client in 0..CLIENTS {
             let client = t.client(client);
@@ -149,7 +149,7 @@ fn leader_fails(t: &mut ServiceTester) -> Try<()> {
     let leader = t.leader().unwrap_or_default();
     let others: Vec<usize> = (0..t.servers()).filter(|&server| server != leader).collect();
     t.partition(&[leader], &others)?;
-    let client = alone(t);
+    let client = solo_client(t);
     t.connect_client(client, &others)?;
     t.interesting();
     count_to(t, 2)?;
@@ -169,7 +169,7 @@ fn leader_is_cut_off(t: &mut ServiceTester) -> Try<()> {
     for &client in &clients {
         t.connect_client(client, &[leader])?;
     }
-    // A client that comes back sends a command of its own again, so the leader has four of each.
+    // A restarted client is a new client and can send another command. So the leader gets four from each.
     for round in 0..4 {
         for &client in &clients {
             if round > 0 {
@@ -179,25 +179,28 @@ fn leader_is_cut_off(t: &mut ServiceTester) -> Try<()> {
             }
             t.begin(client, decrement.clone())?;
         }
-        let taken = |t: &ServiceTester| t.view(leader).map_or(0, |view| view.waiting.len());
+        let waiting_commands = |t: &ServiceTester| t.view(leader).map_or(0, |view| view.waiting.len());
         let all = clients.len() * (round + 1);
-        let took = t.wait_until(t.now() + Span::secs(10), |t| taken(t) == all)?;
-        t.expect(took, || {
-            format!("the leader that was cut off has taken {} commands; it should be {all}", taken(t))
+        let all_arrived = t.wait_until(t.now() + Span::secs(10), |t| waiting_commands(t) == all)?;
+        t.expect(all_arrived, || {
+            format!(
+                "the leader that was cut off has taken {} commands; it should be {all}",
+                waiting_commands(t)
+            )
         })?;
     }
-    let one = alone(t);
-    t.connect_client(one, &others)?;
+    let client = solo_client(t);
+    t.connect_client(client, &others)?;
     count_to(t, 2)?;
     t.sleep(Span::secs(1))?;
     t.interesting();
     let answered = clients.iter().filter(|client| t.answer(**client).is_some()).count();
     t.expect(answered == 0, || format!("a minority has answered {answered} clients"))?;
     t.connect_all()?;
-    // It learns of the new term in one step, and then tells them all.
+    // The old leader learns of the new term, and refuses all waiting commands in that same step.
     let released = |t: &ServiceTester| {
-        let is_told = |note: &&Note| matches!(note, Note::Kv(kv::Note::TurnedAwayFromTerm));
-        t.world().last_step().notes().filter(is_told).count() == 4 * clients.len()
+        let is_refusal = |note: &&Note| matches!(note, Note::Kv(kv::Note::TurnedAwayFromTerm));
+        t.world().last_step().notes().filter(is_refusal).count() == 4 * clients.len()
     };
     let soon = t.wait_until(t.now() + Span::secs(1), released)?;
     t.expect(soon, || "the old leader lets clients wait for a second after the partition was healed".into())?;
@@ -213,15 +216,15 @@ pub(super) fn restart_all(t: &mut ServiceTester) -> Try<()> {
 
 /// Stops all servers while a hundred reads are on their way. Once the servers are back, every client must be answered.
 fn stop_while_clients_wait(t: &mut ServiceTester) -> Try<()> {
-    at_once(t, 100, &Op::Get { key: "nothing".into() })?;
-    let half = |t: &ServiceTester| {
+    begin_concurrently(t, 100, &Op::Get { key: "nothing".into() })?;
+    let most_clients_wait = |t: &ServiceTester| {
         t.leader()
             .and_then(|leader| t.view(leader))
             .is_some_and(|view| view.waiting.len() > CLIENTS as usize / 2)
     };
-    let wait = t.wait_until(t.now() + Span::secs(1), half)?;
+    let wait = t.wait_until(t.now() + Span::secs(1), most_clients_wait)?;
     t.expect(wait, || "the clients do not wait for the leader".into())?;
     t.interesting();
     restart_all(t)?;
-    t.join()
+    t.wait_for_all_answers()
 }

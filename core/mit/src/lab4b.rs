@@ -40,13 +40,13 @@ pub(super) const TESTS: &[Test] = &[
     .unreliable(),
     LAB.test("Test: no progress in minority (4B) (unreliable network)", "TestOnePartition4B", 4, |t| {
         let sides = progress_in_majority(t)?;
-        no_progress_in_minority(t, &sides, put())
+        no_progress_in_minority(t, &sides, minority_put())
     })
     .handout_without_bytes(18, 110, 7)
     .unreliable(),
     LAB.test("Test: completion after heal (4B) (unreliable network)", "TestOnePartition4B", 4, |t| {
         let sides = progress_in_majority(t)?;
-        no_progress_in_minority(t, &sides, put())?;
+        no_progress_in_minority(t, &sides, minority_put())?;
         // MIT's clients notice a lost message much sooner: see the crate's documentation.
         heal(t, Span::secs(10))?;
         // Another put has taken the version, so the client puts again.
@@ -111,7 +111,7 @@ pub(super) const TESTS: &[Test] = &[
 ];
 
 /// Returns the put that a client sends to the minority side of a partition. It names version 2, because two puts were done before.
-fn put() -> Op {
+fn minority_put() -> Op {
     Op::PutAt { key: "1".into(), value: "15".into(), version: 2 }
 }
 

@@ -202,7 +202,7 @@ enum Program {
     Raft { snapshots: bool, program: fn(&mut Tester) -> Try<()> },
     /// A key/value service with this number of clients.
     Service { clients: u16, lab: ServiceLab, program: fn(&mut ServiceTester) -> Try<()> },
-    /// Such a service with clients that write while this happens to its servers.
+    /// A key/value service whose clients write in parallel during the faults that `users` names.
     Users { users: Generic, lab: ServiceLab },
     /// A MapReduce cluster with this number of workers and a job that runs this application.
     Jobs { workers: u16, app: fn() -> mapreduce::Program, program: fn(&mut JobTester) -> Try<()> },
@@ -281,7 +281,7 @@ impl ServiceLab {
 
 /// Returns all tests in MIT's order.
 pub fn all() -> impl Iterator<Item = &'static Test> {
-    lab1::TESTS.iter().chain(with_servers()).chain(of_today())
+    lab1::TESTS.iter().chain(with_servers()).chain(labs_since_2025())
 }
 
 /// Returns the tests of labs 2 and 3 as they were until 2023. Those of lab 2 are lab 3 today, and have not changed.
@@ -290,7 +290,7 @@ fn with_servers() -> impl Iterator<Item = &'static Test> {
 }
 
 /// Returns the tests that are new since 2025.
-fn of_today() -> impl Iterator<Item = &'static Test> {
+fn labs_since_2025() -> impl Iterator<Item = &'static Test> {
     [lab2::TESTS, lab4a::TESTS, lab4b::TESTS, lab4c::TESTS].into_iter().flatten()
 }
 
@@ -309,7 +309,7 @@ impl Test {
     /// # Errors
     /// If there is no rule with a name in `options.without`, or if this is a test of lab 1 and there are no chapters.
     pub fn run(&self, seed: u64, options: &Options) -> Result<Outcome, String> {
-        self.run_given(seed, options.into())
+        self.run_with(seed, options.into())
     }
 
     /// Runs the test with a seed and with servers that run a user's program.
@@ -322,49 +322,49 @@ impl Test {
         options: &Options,
         program: &(config::Program, Guests),
     ) -> Result<Outcome, String> {
-        self.run_given(seed, Given { options, program: Some(program) })
+        self.run_with(seed, Given { options, program: Some(program) })
     }
 
     /// Creates the tester for this kind of test, and runs the test with it.
-    fn run_given(&self, seed: u64, options: Given<'_>) -> Result<Outcome, String> {
+    fn run_with(&self, seed: u64, options: Given<'_>) -> Result<Outcome, String> {
         // Random numbers depend on the test's position in this list. What was added later is put last here, so that each seed
         // still gives the same run for the other tests.
-        let places = with_servers().chain(lab1::TESTS).chain(of_today());
+        let places = with_servers().chain(lab1::TESTS).chain(labs_since_2025());
         let place = places.take_while(|test| test.name != self.name).count() as u64;
         match self.program {
-            Program::Jobs { workers, app, program } => Ok(self.play(
+            Program::Jobs { workers, app, program } => Ok(self.run_and_report(
                 seed,
                 JobTester::new(self, (workers, app()), place, seed, options.options)?,
                 program,
             )),
             Program::Raft { snapshots, program } => {
-                Ok(self.play(seed, Tester::new(self, snapshots, place, seed, options)?, program))
+                Ok(self.run_and_report(seed, Tester::new(self, snapshots, place, seed, options)?, program))
             }
             Program::Service { clients, lab, program } => {
                 let tester = ServiceTester::new(self, (clients, lab), place, seed, options)?;
-                Ok(self.play(seed, tester, program))
+                Ok(self.run_and_report(seed, tester, program))
             }
             Program::Users { users, lab } => {
                 // One more client reads what the users have written.
                 let tester = ServiceTester::new(self, (users.users + 1, lab), place, seed, options)?;
-                Ok(self.play(seed, tester, |tester| users.run(tester)))
+                Ok(self.run_and_report(seed, tester, |tester| users.run(tester)))
             }
         }
     }
 
     /// Runs the test's `program` and the final checks, and collects the report, the script and the history.
-    fn play<L: Lab>(
+    fn run_and_report<L: Lab>(
         &self,
         seed: u64,
         mut tester: Stage<L>,
         program: impl FnOnce(&mut Stage<L>) -> Try<()>,
     ) -> Outcome {
-        let ended = tester.network(self.network).and_then(|()| program(&mut tester)).and_then(|()| {
+        let result = tester.network(self.network).and_then(|()| program(&mut tester)).and_then(|()| {
             tester.lab.judge().or_else(|why| tester.fail(|| why))?;
             tester
                 .expect(tester.now().since(Time::ZERO) <= LIMIT, || "the test took longer than 120 s".into())
         });
-        let verdict = match ended {
+        let verdict = match result {
             Ok(()) => Verdict::Passed,
             Err(failure) if failure.unlucky => Verdict::Unlucky(failure),
             Err(failure) => Verdict::Failed(failure),

@@ -17,83 +17,100 @@ const LOCKS: [&str; 2] = ["l1", "l2"];
 const GUARDED: &str = "l0";
 
 /// How long a user holds the lock, besides its operations.
-const HOLDS: Span = Span::millis(10);
+const HOLD_TIME: Span = Span::millis(10);
 
 /// A user of locks.
 #[derive(Clone, Debug)]
 pub(super) struct Locker {
     me: u32,
-    /// The place in its program.
-    place: usize,
+    /// The step that it has begun last.
+    step: Step,
     /// The version of the guarded key.
     version: u64,
     /// How often it has held the lock.
     pub(super) held: u32,
 }
 
-/// Where the part of the program begins that a user repeats.
-const AGAIN: usize = 5;
+/// The steps of a user, in order. After `EmptyGuarded` it releases the first lock and returns to `Idle`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Step {
+    Start,
+    LockFirst,
+    LockSecond,
+    UnlockFirst,
+    UnlockSecond,
+    /// Between two rounds. Before the first round, the user tries to create the guarded key here.
+    Idle,
+    LockForRound,
+    ReadGuarded,
+    WriteGuarded,
+    Hold,
+    EmptyGuarded,
+}
 
 impl Locker {
     /// Creates the user with the number `me`, at the first step of its program.
     pub(super) fn new(me: u32) -> Locker {
-        Locker { me, place: 0, version: 0, held: 0 }
+        Locker { me, step: Step::Start, version: 0, held: 0 }
     }
 
     /// Returns what the user does next: waits if a lock is not taken or given back yet, or else takes the next step of its
     /// program.
     pub(super) fn next(&mut self, tester: &ServiceTester, client: NodeId) -> Try<Next> {
-        let lock = |key: &str| Act::Lock { client, key: key.into() };
-        let unlock = |key: &str| Act::Unlock { client, key: key.into() };
-        let put = |value: &str, version| {
-            Act::ask(client, Op::PutAt { key: GUARDED.into(), value: value.into(), version })
-        };
-        // What the client was asked for before may take more than one operation.
-        let is_locked = |key: &str| tester.has_lock(client, key);
-        let waits = match self.place {
-            1 | 6 => is_locked(LOCKS[0]) != Some(true),
-            2 => is_locked(LOCKS[1]) != Some(true),
-            3 => is_locked(LOCKS[0]).is_some(),
-            4 => is_locked(LOCKS[1]).is_some(),
-            AGAIN => self.held > 0 && is_locked(LOCKS[0]).is_some(),
-            _ => false,
-        };
-        if waits {
+        if self.waits_for_lock(tester, client) {
             return Ok(Next::Wait);
         }
-        // Unlike in MIT's tests, every user must have had the lock.
-        if self.place == AGAIN && tester.clients_stop && self.held > 0 {
-            return Ok(Next::End);
-        }
-        self.place += 1;
-        Ok(match self.place {
-            1 => Next::Ask(lock(LOCKS[0])),
-            2 => Next::Ask(lock(LOCKS[1])),
-            3 => Next::Ask(unlock(LOCKS[0])),
-            4 => Next::Ask(unlock(LOCKS[1])),
-            5 => Next::Ask(put("", 0)),
-            6 => Next::Ask(lock(LOCKS[0])),
-            7 => Next::Ask(Act::Get { client, key: GUARDED.into() }),
-            8 => {
-                self.version = self.guarded(tester, client)?;
-                Next::Ask(put(&format!("{}", self.me), self.version))
+        let lock = |key: &str| Next::Ask(Act::Lock { client, key: key.into() });
+        let unlock = |key: &str| Next::Ask(Act::Unlock { client, key: key.into() });
+        let put = |value: &str, version| {
+            Next::Ask(Act::ask(client, Op::PutAt { key: GUARDED.into(), value: value.into(), version }))
+        };
+        let (step, next) = match self.step {
+            Step::Start => (Step::LockFirst, lock(LOCKS[0])),
+            Step::LockFirst => (Step::LockSecond, lock(LOCKS[1])),
+            Step::LockSecond => (Step::UnlockFirst, unlock(LOCKS[0])),
+            Step::UnlockFirst => (Step::UnlockSecond, unlock(LOCKS[1])),
+            Step::UnlockSecond => (Step::Idle, put("", 0)),
+            // Unlike in MIT's tests, every user must have had the lock.
+            Step::Idle if tester.clients_stop && self.held > 0 => return Ok(Next::End),
+            Step::Idle => (Step::LockForRound, lock(LOCKS[0])),
+            Step::LockForRound => (Step::ReadGuarded, Next::Ask(Act::Get { client, key: GUARDED.into() })),
+            Step::ReadGuarded => {
+                self.version = self.version_of_empty_key(tester, client)?;
+                (Step::WriteGuarded, put(&format!("{}", self.me), self.version))
             }
-            9 => {
-                self.has_put(tester, client)?;
-                Next::Pause(HOLDS)
+            Step::WriteGuarded => {
+                self.check_put(tester, client)?;
+                (Step::Hold, Next::Pause(HOLD_TIME))
             }
-            10 => Next::Ask(put("", self.version + 1)),
-            _ => {
-                self.has_put(tester, client)?;
+            Step::Hold => (Step::EmptyGuarded, put("", self.version + 1)),
+            Step::EmptyGuarded => {
+                self.check_put(tester, client)?;
                 self.held += 1;
-                self.place = AGAIN;
-                Next::Ask(unlock(LOCKS[0]))
+                (Step::Idle, unlock(LOCKS[0]))
             }
-        })
+        };
+        self.step = step;
+        Ok(next)
     }
 
-    /// Returns the version of the guarded key, which must be empty.
-    fn guarded(&self, tester: &ServiceTester, client: NodeId) -> Try<u64> {
+    /// Returns true while the client is still taking or releasing a lock, which may need several operations.
+    fn waits_for_lock(&self, tester: &ServiceTester, client: NodeId) -> bool {
+        let is_held = |key: &str| tester.has_lock(client, key) == Some(true);
+        let is_released = |key: &str| tester.has_lock(client, key).is_none();
+        match self.step {
+            Step::LockFirst | Step::LockForRound => !is_held(LOCKS[0]),
+            Step::LockSecond => !is_held(LOCKS[1]),
+            Step::UnlockFirst => !is_released(LOCKS[0]),
+            Step::UnlockSecond => !is_released(LOCKS[1]),
+            Step::Idle => self.held > 0 && !is_released(LOCKS[0]),
+            _ => false,
+        }
+    }
+
+    /// Returns the version of the guarded key that the client has just read. Fails the test unless the key is
+    /// empty.
+    fn version_of_empty_key(&self, tester: &ServiceTester, client: NodeId) -> Try<u64> {
         match tester.answer(client) {
             Some(Reply::Versioned(value, version)) if value.is_empty() => Ok(*version),
             other => {
@@ -103,7 +120,7 @@ impl Locker {
     }
 
     /// Checks that no other client wrote the guarded key while this one held the lock.
-    fn has_put(&self, tester: &ServiceTester, client: NodeId) -> Try<()> {
+    fn check_put(&self, tester: &ServiceTester, client: NodeId) -> Try<()> {
         let reply = tester.answer(client);
         tester.expect(matches!(reply, Some(Reply::Done | Reply::Maybe)), || {
             format!("client {} has the lock, but its put was refused: {reply:?}", self.me)

@@ -1,5 +1,8 @@
 //! The basic functions with which MIT's tests are written, such as [`Tester::one`] and [`Tester::check_one_leader`].
 //! Their time limits are MIT's, in virtual time.
+//!
+//! A server *delivers* a command when it hands it to its state machine as committed. Servers are numbered
+//! from 0. `stalled` adds to an error message which server is stuck.
 
 use super::agreement::{Look, One};
 use super::stage::Try;
@@ -12,6 +15,11 @@ use splitbrain::protocols::raft::log::{Index, Term};
 
 /// The election time-out that the tests assume. It is not a setting of the servers.
 pub(super) const RAFT_ELECTION_TIMEOUT: Span = Span::millis(1_000);
+
+/// The values of the argument `retry` of [`Tester::one`]: whether a command that a leader accepted but did
+/// not commit is offered again.
+pub(super) const RETRY: bool = true;
+pub(super) const NO_RETRY: bool = false;
 
 /// The result of [`Tester::wait`].
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -119,7 +127,7 @@ impl Tester {
     /// Gives a command to a leader, which must accept it. Returns the command's index and term.
     pub(super) fn must_start(&mut self, server: usize, command: &str) -> Try<(Index, Term)> {
         match self.start(server, &command.into())? {
-            Some(taken) => Ok(taken),
+            Some(accepted) => Ok(accepted),
             None => self.fail(|| self.stalled(&format!("S{} leads and did not take a command", server + 1))),
         }
     }

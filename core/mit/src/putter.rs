@@ -1,6 +1,8 @@
 //! A user of the service with versions: it puts keys that others put too, and reads them.
 //!
 //! A *user* is a loop that runs in parallel with the test and calls operations through one client of the service.
+//!
+//! `clerk` is the node of that client. `thought` returns a short random pause.
 
 use super::service::ServiceTester;
 use super::stage::Try;
@@ -20,56 +22,56 @@ pub(super) struct Putter {
     versions: Vec<u64>,
     /// The number of the key that it puts.
     key: usize,
-    /// What came of its last put; `None` before that.
-    put: Option<Reply>,
+    /// The reply to its last put; `None` before the first one.
+    put_reply: Option<Reply>,
     stage: Stage,
     pub(super) written: Written,
 }
 
 #[derive(Clone, Copy, Debug)]
 enum Stage {
-    Thinks,
-    Puts,
-    Reads,
+    Paused,
+    Putting,
+    Reading,
 }
 
 impl Putter {
     /// Creates the user with the number `me`, which chooses among `keys` keys and assumes version 0 for each.
     pub(super) fn new(me: u32, keys: u32) -> Putter {
         let versions = vec![0; keys as usize];
-        Putter { me, versions, key: 0, put: None, stage: Stage::Thinks, written: Written::default() }
+        Putter { me, versions, key: 0, put_reply: None, stage: Stage::Paused, written: Written::default() }
     }
 
     /// Returns what the user does next in its cycle: put a random key, read it back, pause.
     pub(super) fn next(&mut self, tester: &mut ServiceTester, clerk: NodeId) -> Try<Next> {
         match self.stage {
-            Stage::Thinks if tester.clients_stop => Ok(Next::End),
-            Stage::Thinks => {
+            Stage::Paused if tester.clients_stop => Ok(Next::End),
+            Stage::Paused => {
                 self.key = tester.draw(self.versions.len() as u32) as usize;
-                Ok(self.put(clerk))
+                Ok(self.begin_put(clerk))
             }
-            Stage::Puts => {
-                self.put = tester.answer(clerk).cloned();
-                self.stage = Stage::Reads;
+            Stage::Putting => {
+                self.put_reply = tester.answer(clerk).cloned();
+                self.stage = Stage::Reading;
                 Ok(Next::Ask(Act::Get { client: clerk, key: key(self.key) }))
             }
-            Stage::Reads => {
+            Stage::Reading => {
                 self.check(tester, clerk)?;
-                match self.put {
+                match self.put_reply {
                     Some(Reply::Done) => self.written.done += 1,
                     Some(Reply::Maybe) => self.written.maybe += 1,
                     // Like MIT's users it tries again until the put takes effect, or may have.
-                    _ => return Ok(self.put(clerk)),
+                    _ => return Ok(self.begin_put(clerk)),
                 }
-                self.stage = Stage::Thinks;
+                self.stage = Stage::Paused;
                 Ok(Next::Pause(thought(tester)))
             }
         }
     }
 
     /// Asks the client to put the chosen key at the version that the user knows.
-    fn put(&mut self, client: NodeId) -> Next {
-        self.stage = Stage::Puts;
+    fn begin_put(&mut self, client: NodeId) -> Next {
+        self.stage = Stage::Putting;
         let version = self.versions[self.key];
         Next::Ask(Act::ask(client, Op::PutAt { key: key(self.key), value: self.text(), version }))
     }
@@ -86,7 +88,7 @@ impl Putter {
             return tester.fail(|| format!("client {me} has put a key, and reads nothing there"));
         };
         // The first put at a version is the only one that takes effect.
-        let is_own = self.put == Some(Reply::Done) && *version == before + 1;
+        let is_own = self.put_reply == Some(Reply::Done) && *version == before + 1;
         tester.expect(*version >= before && (!is_own || *value == self.text()), || {
             format!("client {me} has put a key at version {before}, and reads {value:?} at version {version}")
         })?;

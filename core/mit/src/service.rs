@@ -38,6 +38,7 @@ impl Lab for Clients {
     /// Adds the calls and replies of the last step to the history, and wakes the users that were answered.
     fn see(&mut self, world: &World<Member>) -> Result<(), String> {
         let step = world.last_step();
+        // A node that has no state after the step has crashed.
         if let Some(change) = step.change.as_ref().filter(|change| change.after.is_none()) {
             self.history.crashed(change.node);
         }
@@ -62,12 +63,13 @@ impl Lab for Clients {
     fn ask_client(stage: &mut ServiceTester) -> Try<()> {
         let next = stage.lab.next_client();
         if stage.lab.partitioner == next {
-            return stage.draw_sides();
+            return stage.partition_at_random();
         }
-        let Some(place) = stage.lab.users.iter().position(|user| user.due == next) else { return Ok(()) };
-        let mut user = stage.lab.users.remove(place);
-        if user.look(stage)? {
-            stage.lab.users.insert(place, user);
+        let Some(index) = stage.lab.users.iter().position(|user| user.due == next) else { return Ok(()) };
+        let mut user = stage.lab.users.remove(index);
+        let goes_on = user.look(stage)?;
+        if goes_on {
+            stage.lab.users.insert(index, user);
         } else {
             stage.lab.written[user.me as usize] = user.written();
         }
@@ -175,12 +177,12 @@ impl ServiceTester {
 
     /// Runs an operation and returns its reply.
     pub(super) fn call(&mut self, client: NodeId, op: Op) -> Try<Reply> {
-        let told = format!("{op:?}");
+        let description = format!("{op:?}");
         self.begin(client, op)?;
         self.returns_by(client, Time::ZERO + LIMIT)?;
         match self.answer(client).cloned() {
             Some(reply) => Ok(reply),
-            None => self.fail(|| format!("{told} has not returned after 120 s")),
+            None => self.fail(|| format!("{description} has not returned after 120 s")),
         }
     }
 
@@ -218,7 +220,8 @@ impl ServiceTester {
         }
     }
 
-    /// Returns whether a client holds a lock; `None` if it neither has the lock nor wants it.
+    /// Returns `Some(true)` if the client holds the lock, `Some(false)` if it is still taking or releasing
+    /// it, and `None` if it neither has the lock nor wants it.
     pub(super) fn has_lock(&self, client: NodeId, key: &str) -> Option<bool> {
         let Some(View::Client(view)) = self.world().view(client) else { return None };
         view.locks.iter().find(|lock| lock.key.as_str() == key).map(|lock| lock.is_held())
@@ -285,7 +288,7 @@ impl ServiceTester {
     }
 
     /// Makes a random partition: each server goes to one of two groups. All servers may go to the same group.
-    fn draw_sides(&mut self) -> Try<()> {
+    fn partition_at_random(&mut self) -> Try<()> {
         if self.clients_stop {
             self.lab.partitioner = None;
             return Ok(());

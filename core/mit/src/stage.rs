@@ -3,6 +3,10 @@
 //! MIT's tester is a program with threads that sleeps in real time. This tester is also a program, but while it sleeps,
 //! the simulated world takes its steps and the test's clients do their work. Everything that the tester does is recorded as an
 //! [`Act`], so a test is an ordinary run that the page can open. The parts that differ between the labs implement [`Lab`].
+//!
+//! The *page* is the web page that replays runs. The `Watch` runs this project's own safety checks after each
+//! step. A *guest* is a user's own Raft program that the servers run. A *flight* is a message on its way. The
+//! *figures* are the numbers that a test reports: time, RPCs, bytes and commits.
 
 use super::counts::Counts;
 use super::history::Operation;
@@ -78,9 +82,10 @@ pub(super) struct Stage<L> {
     pub(super) clients_stop: bool,
     pub(super) counts: Counts,
     /// The moment at which the page opens this test, with the fingerprint of the run up to it.
-    interest: Option<(Place, u64)>,
+    opening_moment: Option<(Place, u64)>,
     /// The figures at the time when the actual test began.
-    before: Figures,
+    figures_before_test: Figures,
+    /// True if only MIT's conditions decide, and violations found by `watch` are ignored.
     course_only: bool,
     pub(super) lab: L,
 }
@@ -110,6 +115,7 @@ impl<L: Lab> Stage<L> {
             without: given.options.without.clone(),
             ..config
         };
+        // `seating` has the options for a guest. They apply only if the servers run one.
         let (program, guests) = given.program.cloned().unzip();
         let seating = program.as_ref().map(|_| config.seating).unwrap_or_default();
         let config = Config { program, seating, guests, ..config };
@@ -123,8 +129,8 @@ impl<L: Lab> Stage<L> {
             chance: chance.key(1),
             draws: 0,
             clients_stop: false,
-            interest: None,
-            before: Figures::default(),
+            opening_moment: None,
+            figures_before_test: Figures::default(),
             course_only: given.options.course_only,
             lab,
         })
@@ -198,18 +204,19 @@ impl<L: Lab> Stage<L> {
 
     /// Marks the present moment as the one at which the page opens this test. The last call counts.
     pub(super) fn interesting(&mut self) {
-        self.interest = Some(self.place());
+        self.opening_moment = Some(self.current_moment());
     }
 
     /// Returns the present moment, with the fingerprint of the run up to it.
-    fn place(&self) -> (Place, u64) {
+    fn current_moment(&self) -> (Place, u64) {
         (Place { at: self.world.now(), step: self.world.steps() }, self.world.fingerprint())
     }
 
     /// Returns the run as a script, and all operations of clients. The script opens at the marked moment, or at the end of the
     /// run if the test failed or marked no moment.
     pub(super) fn into_run(self, failed: bool) -> (Script<Watch>, Vec<Operation>) {
-        let (saved, fingerprint) = self.interest.filter(|_| !failed).unwrap_or_else(|| self.place());
+        let (saved, fingerprint) =
+            self.opening_moment.filter(|_| !failed).unwrap_or_else(|| self.current_moment());
         let script = Script {
             engine: env!("CARGO_PKG_VERSION").into(),
             config: self.config,
@@ -222,22 +229,22 @@ impl<L: Lab> Stage<L> {
 
     /// Marks the beginning of the actual test. Everything before it was preparation and is not counted in the figures.
     pub(super) fn begins_here(&mut self) {
-        self.before = self.counted();
+        self.figures_before_test = self.total_figures();
     }
 
     /// Returns the figures that the tester reports.
     pub(super) fn figures(&self) -> Figures {
-        self.counted().since(&self.before)
+        self.total_figures().since(&self.figures_before_test)
     }
 
     /// Returns the figures since the beginning of the run, including the test's preparation.
-    fn counted(&self) -> Figures {
-        let counted = self.counts.figures();
+    fn total_figures(&self) -> Figures {
+        let network = self.counts.figures();
         Figures {
             took: self.world.now().since(Time::ZERO),
             commits: self.lab.commits(),
-            bytes: self.lab.bytes(counted.bytes),
-            ..counted
+            bytes: self.lab.bytes(network.bytes),
+            ..network
         }
     }
 }
@@ -251,9 +258,9 @@ impl<L: Lab> Stage<L> {
 
     /// Lets time pass while the clients do their work, until a condition is true, but not longer than until `latest`. Returns
     /// whether the condition is true.
-    pub(super) fn wait_until(&mut self, latest: Time, is_so: impl Fn(&Self) -> bool) -> Try<bool> {
+    pub(super) fn wait_until(&mut self, latest: Time, condition: impl Fn(&Self) -> bool) -> Try<bool> {
         loop {
-            if is_so(self) {
+            if condition(self) {
                 return Ok(true);
             }
             let client = self.lab.next_client().filter(|&due| due <= latest);
@@ -284,13 +291,13 @@ impl<L: Lab> Stage<L> {
         if self.world.step_until(latest).is_none() {
             return Ok(false);
         }
-        self.look()?;
-        self.do_what_is_due()?;
+        self.observe_step()?;
+        self.run_follow_up_acts()?;
         Ok(true)
     }
 
     /// Observes the last step: runs all checks, and counts what MIT's tester counts.
-    fn look(&mut self) -> Try<()> {
+    fn observe_step(&mut self) -> Try<()> {
         self.watch.observe(&self.world, &mut Vec::new());
         if let Some(violation) = self.watch.verdicts().violations().first()
             && !self.course_only
@@ -302,7 +309,7 @@ impl<L: Lab> Stage<L> {
     }
 
     /// Does the acts that the lab's tester wants right after the last step, such as taking a snapshot.
-    fn do_what_is_due(&mut self) -> Try<()> {
+    fn run_follow_up_acts(&mut self) -> Try<()> {
         self.lab.due().into_iter().try_for_each(|act| self.act(act))
     }
 
@@ -318,9 +325,9 @@ impl<L: Lab> Stage<L> {
             if let Err(why) = self.world.act(action).map(drop) {
                 return self.fail(|| format!("{why}"));
             }
-            self.look()?;
+            self.observe_step()?;
         }
-        self.do_what_is_due()
+        self.run_follow_up_acts()
     }
 }
 
@@ -328,8 +335,8 @@ impl<L: Lab> Stage<L> {
 impl<L: Lab> Stage<L> {
     /// Returns true if the test has never made the network unreliable.
     pub(super) fn is_reliable(&self) -> bool {
-        let loses = |act: &Act| matches!(act, Act::Network { mode } if *mode != MitNetwork::Reliable);
-        !self.acts.iter().any(|one| loses(&one.act))
+        let is_unreliable = |act: &Act| matches!(act, Act::Network { mode } if *mode != MitNetwork::Reliable);
+        !self.acts.iter().any(|one| is_unreliable(&one.act))
     }
 
     /// Changes how the network delays and loses messages.
@@ -346,14 +353,14 @@ impl<L: Lab> Stage<L> {
     /// their way to the server are lost, and so are its replies on their way to others.
     pub(super) fn end(&mut self, server: usize) -> Try<()> {
         let node = id(server);
-        let dies = self
+        let doomed = self
             .world
             .flights()
             .filter(|flight| !flight.lost)
             .filter(|flight| flight.to == node || flight.from == node && flight.body.kind().is_reply);
-        let mut dies: Vec<_> = dies.map(|flight| flight.id).collect();
-        dies.sort_unstable();
-        for flight in dies {
+        let mut doomed: Vec<_> = doomed.map(|flight| flight.id).collect();
+        doomed.sort_unstable();
+        for flight in doomed {
             self.act(Fault::Flight { flight, fate: FlightAction::Drop })?;
         }
         if self.is_up(server) {

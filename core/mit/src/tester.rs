@@ -1,4 +1,7 @@
 //! The tester of lab 2. It controls and observes a Raft cluster, and acts as the host of its servers.
+//!
+//! A server *delivers* a command when it hands it to its state machine as committed. Servers are numbered
+//! from 0. An `Act` is an action of the tester on the simulated world.
 
 use super::agreement::{Look, One};
 use super::churn::Churn;
@@ -51,7 +54,8 @@ impl Lab for Lab2 {
         }
         for deed in &step.deeds {
             let Deed::Handed { node, output: Output::Server(output) } = deed else { continue };
-            // MIT's tester lets a Raft deliver the snapshot again at which its service stands, as many do after a restart.
+            // A user's own Raft (a guest) may deliver a snapshot that ends at the last delivered index. Many
+            // do so after a restart, and MIT's tester allows it.
             let may_repeat = splitbrain::cluster::evidence::guest(world, *node).is_some();
             self.deliveries.handed(node.index(), output, may_repeat)?;
             if let raft::Output::Apply { index, .. } = output
@@ -80,14 +84,14 @@ impl Lab for Lab2 {
         let next = clients.iter().enumerate().map(|(place, &(due, _))| (due, place)).min();
         let Some((_, place)) = next else { return Ok(()) };
         let (_, mut client) = clients.remove(place);
-        let again = match &mut client {
+        let next_turn = match &mut client {
             Client::One(one) => match one.look(stage)? {
                 Look::Again(at) => Some(at),
                 Look::Done(_) => None,
             },
             Client::Churn(churn) => churn.look(stage)?,
         };
-        match (again, client) {
+        match (next_turn, client) {
             (Some(at), client) => stage.lab.clients.insert(place, (at, client)),
             (None, Client::Churn(churn)) => stage.lab.seen_by_clients.extend(churn.seen()),
             (None, Client::One(_)) => {}
@@ -210,22 +214,22 @@ impl Tester {
         Ok(accepted)
     }
 
-    /// Gives a command to every running server. Returns the last server that accepted it and for which `counts` is true, with
-    /// the command's index.
+    /// Gives a command to every running server. Returns the last server that accepted it and for which
+    /// `is_eligible` is true, with the command's index.
     pub(super) fn start_everywhere(
         &mut self,
         command: &Text,
-        counts: impl Fn(&Tester, usize) -> bool,
+        is_eligible: impl Fn(&Tester, usize) -> bool,
     ) -> Try<Option<(usize, Index)>> {
-        let mut taken = None;
+        let mut last_accepted = None;
         for server in 0..self.servers() {
             if let Some((index, _)) = self.start(server, command)?
-                && counts(self, server)
+                && is_eligible(self, server)
             {
-                taken = Some((server, index));
+                last_accepted = Some((server, index));
             }
         }
-        Ok(taken)
+        Ok(last_accepted)
     }
 
     /// Starts a parallel client that offers `command` and waits for `servers` servers to deliver it. With `retry` it tries repeatedly.

@@ -19,17 +19,17 @@ const SESSION: u64 = NODE + NUMBER;
 pub(super) fn size(message: &Message) -> u64 {
     let Message::Kv(message) = message else { return 0 };
     KIND + match message {
-        kv::Message::Raft(message) => of_raft(message),
+        kv::Message::Raft(message) => raft_message_size(message),
         // A request has the size of the command that it becomes in the log.
         kv::Message::Request { session, number, op } => {
             kv::Command { session: *session, number: *number, op: op.clone() }.size()
         }
-        kv::Message::Reply { outcome, .. } => SESSION + NUMBER + KIND + of_outcome(outcome),
+        kv::Message::Reply { outcome, .. } => SESSION + NUMBER + KIND + outcome_size(outcome),
     }
 }
 
 /// Returns the size of a reply's outcome in bytes.
-fn of_outcome(outcome: &Outcome) -> u64 {
+fn outcome_size(outcome: &Outcome) -> u64 {
     match outcome {
         Outcome::Done(Reply::Value(Some(value))) => KIND + LENGTH + value.len(),
         Outcome::Done(Reply::Versioned(value, _)) => KIND + LENGTH + value.len() + NUMBER,
@@ -41,7 +41,7 @@ fn of_outcome(outcome: &Outcome) -> u64 {
 }
 
 /// Returns the size of a Raft message in bytes.
-fn of_raft(message: &raft::Message<kv::Command>) -> u64 {
+fn raft_message_size(message: &raft::Message<kv::Command>) -> u64 {
     match message {
         raft::Message::RequestVote { .. } => 3 * NUMBER + KIND,
         raft::Message::RequestPreVote { .. } => 3 * NUMBER,

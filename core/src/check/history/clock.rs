@@ -19,25 +19,27 @@ pub(super) struct Moment {
 
 /// Translates what a page has as `Start` and `End` into times since the earliest moment.
 pub(super) struct Clock {
-    /// The ranks whose time is known, in order; empty if no translation is needed.
+    /// Pairs of a rank and its time, sorted; empty if the page has no ranks with times.
     known: Vec<(i64, i64)>,
+    /// The time that becomes 0.
     first: i64,
-    /// The length of what all operations take. What comes before or after them is drawn in a fraction of it.
-    length: i64,
+    /// The time from the earliest to the latest known moment.
+    duration: i64,
     last_rank: i64,
-    /// What one unit of the result is in `Start` and `End`.
+    /// The divisor of converted times: 100 if the page has only ranks, otherwise 1.
     unit: i64,
     times: Times,
 }
 
-/// JavaScript counts exactly up to 2^53. Half of it are 52 days in nanoseconds, which leaves room for what is drawn before.
-const LONGEST: i64 = 1 << 52;
+/// The limit for the duration of a test: 52 days in nanoseconds. JavaScript counts exactly up to twice as
+/// much, which leaves room for the margins.
+const MAX_DURATION: i64 = 1 << 52;
 
 /// The distance of two ranks.
-const RANK: i64 = 100;
+const RANK_STEP: i64 = 100;
 
 /// A test takes longer than this, in nanoseconds. Smaller numbers only count events.
-const SHORTEST: i64 = 1_000_000;
+const MIN_DURATION: i64 = 1_000_000;
 
 impl Clock {
     /// Creates the clock from the moments of all operations, and the `Start` and `End` of each note. Returns none if the
@@ -53,34 +55,25 @@ impl Clock {
         known.sort_unstable();
         known.dedup_by_key(|(rank, _)| *rank);
         let last_rank = notes.iter().copied().max().unwrap_or(0);
-        // The earliest and the latest of some times; none if there are no times.
-        let extent = |times: &mut dyn Iterator<Item = i64>| {
-            times.fold(None, |extent: Option<(i64, i64)>, at| {
-                let (first, last) = extent.unwrap_or((at, at));
-                Some((first.min(at), last.max(at)))
-            })
-        };
-        let (first, last) = if known.is_empty() {
-            extent(&mut moments.iter().map(|one| one.at).chain(notes.iter().copied()))
-        } else {
-            extent(&mut moments.iter().map(|one| one.at))
-        }
-        .unwrap_or((0, 0));
-        let length = last.checked_sub(first).filter(|&length| length < LONGEST)?;
+        // Notes have real times only on pages without ranks.
+        let note_times = if known.is_empty() { &notes[..] } else { &[] };
+        let all_times = moments.iter().map(|moment| moment.at).chain(note_times.iter().copied());
+        let (first, last) = (all_times.clone().min().unwrap_or(0), all_times.max().unwrap_or(0));
+        let duration = last.checked_sub(first).filter(|&duration| duration < MAX_DURATION)?;
         // Ranks are multiples of 100, and there are at most two for each note.
         let are_ranks = moments.is_empty()
-            && notes.iter().all(|at| at % RANK == 0)
-            && last_rank <= notes.len() as i64 * RANK;
+            && notes.iter().all(|at| at % RANK_STEP == 0)
+            && last_rank <= notes.len() as i64 * RANK_STEP;
         let mut clock = Clock {
-            times: match (are_ranks || length < SHORTEST, known.is_empty()) {
+            times: match (are_ranks || duration < MIN_DURATION, known.is_empty()) {
                 (true, _) => Times::Order,
                 (false, true) => Times::Exact,
                 (false, false) => Times::Estimated,
             },
-            unit: if are_ranks { RANK } else { 1 },
+            unit: if are_ranks { RANK_STEP } else { 1 },
             known,
             first,
-            length,
+            duration,
             last_rank,
         };
         // Notes before the first operation are drawn before it.
@@ -106,11 +99,11 @@ impl Clock {
         let at = match (after.checked_sub(1).map(|place| self.known[place]), self.known.get(after)) {
             (None, None) => rank,
             (_, Some(&(known, at))) if known == rank => at,
-            (Some(before), Some(&after)) => between(before, after, rank),
-            (None, Some(&after)) => between((0, self.first), after, rank),
+            (Some(before), Some(&after)) => interpolate(before, after, rank),
+            (None, Some(&after)) => interpolate((0, self.first), after, rank),
             (Some(before), None) => {
                 let end = (self.last_rank, before.1.saturating_add(self.margin()));
-                between(before, end, rank)
+                interpolate(before, end, rank)
             }
         };
         self.since_first(at)
@@ -118,12 +111,12 @@ impl Clock {
 
     /// Returns the time that is set aside for notes before the first operation, and for those after the last.
     fn margin(&self) -> i64 {
-        self.length / 16 + 1
+        self.duration / 16 + 1
     }
 }
 
 /// Interpolates the time of `rank` between two pairs of a rank and its time.
-fn between((low, from): (i64, i64), (high, to): (i64, i64), rank: i64) -> i64 {
+fn interpolate((low, from): (i64, i64), (high, to): (i64, i64), rank: i64) -> i64 {
     let part = i128::from(to - from) * i128::from(rank - low) / i128::from((high - low).max(1));
     from.saturating_add(i64::try_from(part).unwrap_or(0))
 }

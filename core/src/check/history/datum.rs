@@ -8,7 +8,7 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::fmt::{self, Display};
 
-/// What a file says wrongly: what was expected and what was found.
+/// A parse error without a position: what was expected, and what was found.
 pub(super) type Wrong = (String, String);
 
 /// One parsed value of a history file. EDN is Clojure's notation for data, in which Jepsen writes histories.
@@ -87,12 +87,7 @@ impl<'a> Datum<'a> {
             Datum::Text(text) => quoted(text),
             Datum::Word(word @ ("true" | "false")) => (*word).into(),
             Datum::Word(word) => match number::plain(word) {
-                Some(plain)
-                    if plain.contains('.')
-                        || plain.parse::<i64>().is_ok_and(|whole| whole.unsigned_abs() < 1 << 53) =>
-                {
-                    plain.into()
-                }
+                Some(plain) if plain.contains('.') || is_safe_integer(&plain) => plain.into(),
                 Some(plain) => quoted(&plain),
                 None => quoted(self.name().unwrap_or(word)),
             },
@@ -137,6 +132,11 @@ impl Display for Datum<'_> {
             ),
         }
     }
+}
+
+/// Returns true for a whole number that JavaScript represents exactly.
+fn is_safe_integer(number: &str) -> bool {
+    number.parse::<i64>().is_ok_and(|whole| whole.unsigned_abs() < 1 << 53)
 }
 
 /// Returns `text` as a string literal, with quotes and escapes, that is valid in both JSON and EDN.

@@ -1,4 +1,7 @@
 //! The files `operations.json` of etcd's robustness tests. A report has one for each client; they are read joined.
+//!
+//! A `Reading` collects the operations and warnings of one file. A `Datum` is a parsed JSON value. A `Wrong`
+//! is an error, which `datum.is_not(expected)` creates: what was expected, and what was found.
 
 use super::Malformed;
 use super::datum::{Datum, Wrong};
@@ -32,6 +35,7 @@ pub(super) fn read_into(reading: &mut Reading<'_>) -> Result<(), Malformed> {
         ));
     }
     reading.records("an operation of etcd as JSON", &mut |reading, record, offset| {
+        // Any other field is ignored, with a warning.
         reading.pass_over(record, &["ClientId", "Input", "Call", "Output", "Return", "Metadata"], None);
         // A field that the record must have.
         let field = |name: &str| {
@@ -63,7 +67,7 @@ pub(super) fn read_into(reading: &mut Reading<'_>) -> Result<(), Malformed> {
 
 /// Parses the `Input` of an operation into a call. Fails if it is not a complete request of a known kind.
 pub(super) fn call(input: &Datum<'_>) -> Result<Call, Wrong> {
-    let request: Request = typed(input, "a request to etcd")?;
+    let request: Request = deserialize(input, "a request to etcd")?;
     let expected = "a request to etcd: range, txn, leaseGrant, leaseRevoke, compact or defragment";
     request.is_whole().then(|| Call::Etcd(Rc::new(request))).ok_or_else(|| input.is_not(expected))
 }
@@ -71,7 +75,7 @@ pub(super) fn call(input: &Datum<'_>) -> Result<Call, Wrong> {
 /// Parses the `Output` of an operation. Returns none if the client did not learn the outcome.
 /// Fails if it is no response of etcd, or one that etcd's checker made up from the servers' logs.
 pub(super) fn reply(output: &Datum<'_>) -> Result<Option<Reply>, Wrong> {
-    let response: Response = typed(output, "a response of etcd")?;
+    let response: Response = deserialize(output, "a response of etcd")?;
     if response.is_patched() {
         return Err((
             "a response that a client saw".into(),
@@ -82,12 +86,12 @@ pub(super) fn reply(output: &Datum<'_>) -> Result<Option<Reply>, Wrong> {
 }
 
 /// Deserializes a datum. `expected` is what an error calls a `T`.
-fn typed<T: DeserializeOwned>(datum: &Datum<'_>, expected: &str) -> Result<T, Wrong> {
-    json::understand(plain(datum)).map_err(|error| (expected.into(), in_plain_words(&error.to_string())))
+fn deserialize<T: DeserializeOwned>(datum: &Datum<'_>, expected: &str) -> Result<T, Wrong> {
+    json::understand(to_json(datum)).map_err(|error| (expected.into(), in_plain_words(&error.to_string())))
 }
 
 /// Converts a datum to a JSON value. Fields that are null are left out, since Go writes that for what is absent.
-fn plain(datum: &Datum<'_>) -> Value {
+fn to_json(datum: &Datum<'_>) -> Value {
     match datum {
         Datum::Nil => Value::Null,
         Datum::Text(text) => (&**text).into(),
@@ -98,10 +102,10 @@ fn plain(datum: &Datum<'_>) -> Value {
                 .or_else(|| datum.truth().map(Value::from))
                 .unwrap_or_else(|| (*word).into())
         }
-        Datum::List(items) | Datum::Set(items) => items.iter().map(plain).collect(),
+        Datum::List(items) | Datum::Set(items) => items.iter().map(to_json).collect(),
         Datum::Map(fields) => {
             let present = fields.iter().filter(|(_, value)| *value != Datum::Nil);
-            present.map(|(name, value)| (name.name().unwrap_or("?"), plain(value))).collect()
+            present.map(|(name, value)| (name.name().unwrap_or("?"), to_json(value))).collect()
         }
     }
 }

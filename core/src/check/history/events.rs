@@ -45,6 +45,7 @@ enum Keys {
 #[derive(Default)]
 pub(super) struct Events {
     open: BTreeMap<u64, Open>,
+    /// The number of events so far. It serves as the time of calls and answers.
     count: u64,
     /// Known from the first event on.
     keys: Option<Keys>,
@@ -62,15 +63,20 @@ impl Events {
         let f = if reading.model == Model::Own { event.f.into() } else { models::lower(event.f) };
         let event = &Event { kind: &models::lower(event.kind), f: &f, ..*event };
         match event.kind {
-            "invoke" => self.invoked(reading, event, offset),
-            "ok" | "fail" | "info" => self.completed(reading, event, offset),
+            "invoke" => self.handle_invoke(reading, event, offset),
+            "ok" | "fail" | "info" => self.handle_completion(reading, event, offset),
             other => Err((":invoke, :ok, :fail or :info as :type".into(), format!(":{other}"))),
         }
     }
 
     /// Handles an `:invoke`: stores the call as the open operation of its process.
     /// Fails if the process already has an open operation, or if the call is not valid for the model.
-    fn invoked(&mut self, reading: &mut Reading<'_>, event: &Event<'_>, offset: usize) -> Result<(), Wrong> {
+    fn handle_invoke(
+        &mut self,
+        reading: &mut Reading<'_>,
+        event: &Event<'_>,
+        offset: usize,
+    ) -> Result<(), Wrong> {
         let Event { process, f, .. } = *event;
         if self.open.contains_key(&process) {
             let expected = format!("the end of what process {process} has under way");
@@ -92,19 +98,20 @@ impl Events {
 
     /// Ends the open operation of a process: `:ok` adds it to `reading` with its answer, `:info` adds it without one, `:fail` drops it.
     /// A `:drain` is added as one dequeue for each value. Fails if the event does not match an open call.
-    fn completed(
+    fn handle_completion(
         &mut self,
         reading: &mut Reading<'_>,
         event: &Event<'_>,
         offset: usize,
     ) -> Result<(), Wrong> {
         let Event { process, kind, f, .. } = *event;
-        let Some(Open { mut operation, f: begun, offset: called }) = self.open.remove(&process) else {
+        let Some(Open { mut operation, f: invoked_f, offset: call_offset }) = self.open.remove(&process)
+        else {
             return Err((format!("an :invoke of process {process} first"), format!(":{kind} :{f}")));
         };
-        if begun != f {
+        if invoked_f != f {
             return Err((
-                format!("the end of :{begun}, which process {process} has under way"),
+                format!("the end of :{invoked_f}, which process {process} has under way"),
                 format!(":{f}"),
             ));
         }
@@ -115,22 +122,9 @@ impl Events {
         }
         match kind {
             "fail" => Ok(()),
-            "info" if is_drain(reading, f) => Err(endless_drain()),
-            _ if is_drain(reading, f) => {
-                reading.note("A drain is taken as one dequeue for each of its values, in any order. It need not leave the queue empty.");
-                self.answer(&operation, event.value)?.scalars()?.into_iter().try_for_each(|value| {
-                    reading
-                        .add(
-                            Operation {
-                                returned: Some((self.count, Reply::Value(value))),
-                                ..operation.clone()
-                            },
-                            offset,
-                        )
-                        .map(drop)
-                })
-            }
-            "info" => reading.add(operation, called).map(drop),
+            "info" if is_drain(reading, f) => Err(unanswered_drain_error()),
+            _ if is_drain(reading, f) => self.add_drain(reading, &operation, event.value, offset),
+            "info" => reading.add(operation, call_offset).map(drop),
             _ => {
                 operation.returned = Some((self.count, self.reply(reading.model, &operation, event.value)?));
                 reading.add(operation, offset).map(drop)
@@ -138,18 +132,35 @@ impl Events {
         }
     }
 
-    /// Returns an event's key (nil if it has none) and its value. If `splits` is true, a pair is read as `[key value]`.
-    /// Remembers where the first event has its key, and fails if a later event has it elsewhere.
+    /// Adds a completed `:drain` to `reading`, as one copy of `dequeue` for each value in the list `values`.
+    fn add_drain(
+        &self,
+        reading: &mut Reading<'_>,
+        dequeue: &Operation,
+        values: &Datum<'_>,
+        offset: usize,
+    ) -> Result<(), Wrong> {
+        reading.note("A drain is taken as one dequeue for each of its values, in any order. It need not leave the queue empty.");
+        for value in self.strip_key(dequeue, values)?.scalars()? {
+            let returned = Some((self.count, Reply::Value(value)));
+            reading.add(Operation { returned, ..dequeue.clone() }, offset)?;
+        }
+        Ok(())
+    }
+
+    /// Returns an event's key (nil if it has none) and its value. If `may_split_pair` is true, a pair is read
+    /// as `[key value]`. Remembers where the first event has its key, and fails if a later event has it
+    /// elsewhere.
     fn key_and_value<'a>(
         &mut self,
         event: &Event<'a>,
-        splits: bool,
+        may_split_pair: bool,
     ) -> Result<(&'a Datum<'a>, &'a Datum<'a>), Wrong> {
         let is_cas = matches!(event.f, "cas" | "compare-and-set");
         let (found, key, value) = match (event.key, event.value.pair()) {
             (Some(key), _) => (Keys::InFields, key, event.value),
             // [old new] is a pair without a key; [key [old new]] is one with a key.
-            (None, Some([key, value])) if splits && (!is_cas || matches!(value, Datum::List(_))) => {
+            (None, Some([key, value])) if may_split_pair && (!is_cas || matches!(value, Datum::List(_))) => {
                 (Keys::InValues, key, value)
             }
             (None, _) => (Keys::Nowhere, &Datum::Nil, event.value),
@@ -165,21 +176,23 @@ impl Events {
 
     /// Converts the value of an `:ok` to the kind of reply that the operation's call has.
     fn reply(&self, model: Model, operation: &Operation, value: &Datum<'_>) -> Result<Reply, Wrong> {
-        let answer = || self.answer(operation, value);
+        let answer = || self.strip_key(operation, value);
         Ok(match &operation.call {
             Call::Own(..) => Reply::Own(value.json().into()),
             Call::Read if model == Model::Set => Reply::Values(answer()?.scalars()?),
             Call::Read | Call::Dequeue | Call::Pop | Call::Poll | Call::Peek => {
                 Reply::Value(answer()?.scalar()?)
             }
-            Call::Add(asked) | Call::Remove(asked)
-                if *value == Datum::Nil || answer()?.scalar().as_ref() == Ok(asked) =>
+            // An answer that is nil or only repeats the element does not say whether the set changed.
+            Call::Add(element) | Call::Remove(element)
+                if *value == Datum::Nil || answer()?.scalar().as_ref() == Ok(element) =>
             {
                 Reply::Done
             }
-            Call::Add(asked) | Call::Remove(asked) | Call::Contains(asked) => {
+            // Otherwise a set answers true or false, alone or as `[element answer]`.
+            Call::Add(element) | Call::Remove(element) | Call::Contains(element) => {
                 let truth = match answer()?.pair() {
-                    Some([about, truth]) if about.scalar()? == *asked => truth,
+                    Some([answered_element, truth]) if answered_element.scalar()? == *element => truth,
                     _ => answer()?,
                 };
                 Reply::Whether(
@@ -197,7 +210,7 @@ impl Events {
 
     /// Returns the value of an `:ok`. If values are `[key value]` in this history, strips the key, and fails unless it is that of
     /// `operation`.
-    fn answer<'a>(&self, operation: &Operation, value: &'a Datum<'a>) -> Result<&'a Datum<'a>, Wrong> {
+    fn strip_key<'a>(&self, operation: &Operation, value: &'a Datum<'a>) -> Result<&'a Datum<'a>, Wrong> {
         match (self.keys, value.pair()) {
             (Some(Keys::InValues), Some([key, answer])) if key.scalar()? == operation.key => Ok(answer),
             (Some(Keys::InValues), Some([key, _])) => Err(key.is_not("the key of the call")),
@@ -211,7 +224,7 @@ impl Events {
     pub(super) fn finish(self, reading: &mut Reading<'_>) -> Result<(), Malformed> {
         for Open { operation, f, offset } in self.open.into_values() {
             if is_drain(reading, &f) {
-                return Err(reading.at(offset, endless_drain()));
+                return Err(reading.at(offset, unanswered_drain_error()));
             }
             reading.add(operation, offset).map_err(|wrong| reading.at(offset, wrong))?;
         }
@@ -228,7 +241,7 @@ fn is_drain(reading: &Reading<'_>, f: &str) -> bool {
 }
 
 /// Returns the error for a `:drain` without an answer.
-fn endless_drain() -> Wrong {
+fn unanswered_drain_error() -> Wrong {
     ("a :drain that tells its values".into(), "one without an answer: judge the history before it".into())
 }
 

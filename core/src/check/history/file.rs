@@ -79,17 +79,16 @@ impl File {
         }
         let mut notes = Vec::new();
         let text = encoding::text_of(bytes, &mut notes)?;
-        let read = if record::is_one(&text) { File::of_record } else { File::of_text };
+        let read = if record::is_one(&text) { File::parse_porcupine_page } else { File::parse_history };
         let mut file = read(&text, options).map_err(|why| why.to_string())?;
         file.notes.append(&mut notes);
         if file.record.is_some() && options.model == Some(Model::Own) {
             return Err("a page of Porcupine is judged by the model of its test, not by your own".into());
         }
         let operations = &file.history.operations;
-        if let Some(key) = options
-            .key
-            .as_ref()
-            .filter(|_| !operations.is_empty() && operations.iter().all(|one| one.key.is_none()))
+        let lacks_keys = !operations.is_empty() && operations.iter().all(|one| one.key.is_none());
+        if let Some(key) = &options.key
+            && lacks_keys
         {
             return Err(format!("no call has a field `{key}` that could be its key"));
         }
@@ -138,7 +137,7 @@ impl File {
     }
 
     /// Parses an HTML page of Porcupine, or its JSON data. If any operation is not understood, the history is left empty.
-    fn of_record(text: &str, options: &Options) -> Result<File, Malformed> {
+    fn parse_porcupine_page(text: &str, options: &Options) -> Result<File, Malformed> {
         let mut record = record::read(text)?;
         let (model, operations) = match &mut record.history {
             Ok((model, operations)) => (*model, core::mem::take(operations)),
@@ -154,7 +153,7 @@ impl File {
     }
 
     /// Parses a history for the model in `options`, or for the first model that fits. If none fits, returns the error furthest in the text.
-    fn of_text(text: &str, options: &Options) -> Result<File, Malformed> {
+    fn parse_history(text: &str, options: &Options) -> Result<File, Malformed> {
         // One attempt to parse the whole text as a history for this model.
         let read = |model: Model| -> Result<File, Malformed> {
             let mut reading = Reading::new(text, model);
@@ -175,10 +174,10 @@ impl File {
             Ok(file) => return Ok(file),
             Err(wrong) => wrong,
         };
-        for &(model, _, what, _) in &MODELS[1..] {
+        for &(model, _name, description, _calls) in &MODELS[1..] {
             match read(model) {
                 Ok(mut file) => {
-                    file.notes.insert(0, format!("By its calls, this is a history of {what}."));
+                    file.notes.insert(0, format!("By its calls, this is a history of {description}."));
                     return Ok(file);
                 }
                 Err(wrong) if (wrong.line, wrong.column) > (furthest.line, furthest.column) => {

@@ -23,6 +23,10 @@
 //!
 //! Events happen in the order in which they stand; `:index`, where it is given, must go up with it. Values are numbers, strings,
 //! keywords, symbols, `true`, `false` and `nil`. A number and the string of its digits are taken for the same.
+//!
+//! A `Reading` collects the operations and warnings (*notes*) of one file. A `Datum` is a parsed EDN or JSON
+//! value. A `Wrong` is an error, which `datum.is_not(expected)` creates: what was expected, and what was
+//! found.
 
 use super::datum::{Datum, Wrong, quoted, shown};
 use super::events::{Event, Events};
@@ -49,9 +53,9 @@ pub fn read(text: &str, model: Model) -> Result<History, Malformed> {
 pub(super) fn read_into(reading: &mut Reading<'_>) -> Result<(), Malformed> {
     let (mut events, mut last_index, mut has_values) = (Events::default(), None, false);
     // Handles the map of one event: checks its `:index`, remembers its unknown fields, and adds it to `events` if a client made it.
-    let mut take = |reading: &mut Reading<'_>, map: &Datum<'_>, offset: usize| {
-        in_order(map, &mut last_index)?;
-        let Some(event) = event_of(reading, map)? else { return Ok(()) };
+    let mut add_event = |reading: &mut Reading<'_>, map: &Datum<'_>, offset: usize| {
+        check_index_order(map, &mut last_index)?;
+        let Some(event) = parse_event(reading, map)? else { return Ok(()) };
         has_values |= *event.value != Datum::Nil;
         reading.pass_over(
             map,
@@ -63,15 +67,16 @@ pub(super) fn read_into(reading: &mut Reading<'_>) -> Result<(), Malformed> {
     if let Some(reader) = Reader::of_records(reading.text) {
         reading.records(
             if reader.is_json { "an event as a JSON object" } else { "an event as an EDN map" },
-            &mut take,
+            &mut add_event,
         )?;
     } else if let Some(table) = Table::of(reading.text) {
-        table.read(reading, take)?;
+        table.read(reading, add_event)?;
     } else {
         has_values = true;
         read_log(reading, &mut events)?;
     }
-    // If the values are in a field of another name, everything would be nil, and so linearizable.
+    // Refuse a history whose values seem to be in an ignored field. All its values would be nil, so it would
+    // wrongly pass as linearizable.
     if !has_values
         && !matches!(reading.model, Model::Lock | Model::Own)
         && let Some(other) = reading.passed_over()
@@ -88,7 +93,7 @@ pub(super) fn read_into(reading: &mut Reading<'_>) -> Result<(), Malformed> {
 }
 
 /// Checks that an event's `:index`, if it has one, is above `last_index`, and stores it there.
-fn in_order(map: &Datum<'_>, last_index: &mut Option<u64>) -> Result<(), Wrong> {
+fn check_index_order(map: &Datum<'_>, last_index: &mut Option<u64>) -> Result<(), Wrong> {
     // Jepsen writes -1 for an event that has no index yet.
     let Some(index) = map.field("index").filter(|index| !matches!(index, Datum::Nil | Datum::Word("-1")))
     else {
@@ -103,7 +108,7 @@ fn in_order(map: &Datum<'_>, last_index: &mut Option<u64>) -> Result<(), Wrong> 
 
 /// Parses a map as a client's event. Returns none for an event of the nemesis, the process with which Jepsen injects faults.
 /// Also returns none, and adds a note to `reading`, if the process is another keyword.
-fn event_of<'a>(reading: &mut Reading<'_>, map: &'a Datum<'a>) -> Result<Option<Event<'a>>, Wrong> {
+fn parse_event<'a>(reading: &mut Reading<'_>, map: &'a Datum<'a>) -> Result<Option<Event<'a>>, Wrong> {
     if !matches!(map, Datum::Map(_)) {
         return Err(map.is_not("an event as a map"));
     }
@@ -141,7 +146,7 @@ fn read_log(reading: &mut Reading<'_>, events: &mut Events) -> Result<(), Malfor
     for line in text.split_inclusive('\n') {
         let start = offset;
         offset += line.len();
-        let Some((process, kind, f, value)) = columns_of(line.trim_start_matches('\u{feff}')) else {
+        let Some((process, kind, f, value)) = split_log_line(line.trim_start_matches('\u{feff}')) else {
             continue;
         };
         let value = Reader::new(value)
@@ -159,12 +164,12 @@ fn read_log(reading: &mut Reading<'_>, events: &mut Events) -> Result<(), Malfor
 }
 
 /// Splits a log line such as `… 0 :invoke :write 1` into process, type, call and value; none if the line has no event.
-fn columns_of(line: &str) -> Option<(u64, &str, &str, &str)> {
-    let (mut before, mut rest) = word(line);
+fn split_log_line(line: &str) -> Option<(u64, &str, &str, &str)> {
+    let (mut before, mut rest) = split_first_word(line);
     while !rest.is_empty() {
-        let (next, after) = word(rest);
+        let (next, after) = split_first_word(rest);
         if let (Ok(process), Some(kind)) = (before.parse(), next.strip_prefix(':')) {
-            let (f, value) = word(after);
+            let (f, value) = split_first_word(after);
             let value = value.trim();
             return Some((process, kind, f.strip_prefix(':')?, if value.is_empty() { "nil" } else { value }));
         }
@@ -174,7 +179,7 @@ fn columns_of(line: &str) -> Option<(u64, &str, &str, &str)> {
 }
 
 /// Splits a text into its first word and the rest.
-fn word(text: &str) -> (&str, &str) {
+fn split_first_word(text: &str) -> (&str, &str) {
     let text = text.trim_start();
     text.split_at(text.find(char::is_whitespace).unwrap_or(text.len()))
 }
@@ -183,27 +188,28 @@ fn word(text: &str) -> (&str, &str) {
 /// user's model, cannot be parsed again from this format; use [`lines`](super::lines) for them.
 pub fn write(operations: &[Operation]) -> String {
     let keyed = operations.iter().any(|operation| operation.key.is_some());
+    // Each event is its time, true for a completion, and the position of its operation.
     let mut events: Vec<(u64, bool, usize)> = Vec::new();
-    for (place, operation) in operations.iter().enumerate() {
-        events.push((operation.called, false, place));
-        events.extend(operation.returned.as_ref().map(|&(at, _)| (at, true, place)));
+    for (position, operation) in operations.iter().enumerate() {
+        events.push((operation.called, false, position));
+        events.extend(operation.returned.as_ref().map(|&(at, _)| (at, true, position)));
     }
     // What happens at one time overlaps, so calls come first.
     events.sort_unstable();
     let processes = sequential_processes(operations, &events);
     let mut text = String::new();
-    for (index, (at, is_end, place)) in events.into_iter().enumerate() {
-        let operation = &operations[place];
+    for (index, (at, is_completion, position)) in events.into_iter().enumerate() {
+        let operation = &operations[position];
         let kind = match operation.reply() {
-            _ if !is_end => "invoke",
+            _ if !is_completion => "invoke",
             Some(Reply::Refused) if !Model::Lock.has(&operation.call) => "fail",
             Some(Reply::Value(None)) if matches!(operation.call, Call::Put(..)) => "fail",
             Some(Reply::Maybe) => "info",
             _ => "ok",
         };
-        let (f, value) = f_and_value(operation, is_end);
+        let (f, value) = f_and_value(operation, is_completion);
         let value = if keyed { format!("[{} {value}]", written(&operation.key)) } else { value };
-        let process = processes[place];
+        let process = processes[position];
         // Writing to a string cannot fail.
         let _ = writeln!(
             text,
@@ -217,41 +223,43 @@ pub fn write(operations: &[Operation]) -> String {
 /// answer goes on under a new number. `events` are sorted; each is a time, true for an answer, and its operation's index.
 fn sequential_processes(operations: &[Operation], events: &[(u64, bool, usize)]) -> Vec<u64> {
     let mut processes: Vec<u64> = operations.iter().map(|operation| operation.process).collect();
-    let taken: BTreeSet<u64> = processes.iter().copied().collect();
-    let mut unused = (0..).filter(|number| !taken.contains(number));
+    let used: BTreeSet<u64> = processes.iter().copied().collect();
+    let mut unused = (0..).filter(|number| !used.contains(number));
+    // The number under which each client goes on now, and the numbers that have an open call.
     let (mut current, mut open) = (BTreeMap::new(), BTreeSet::new());
-    for &(_, is_end, place) in events {
-        if is_end {
-            open.remove(&processes[place]);
+    for &(_, is_completion, position) in events {
+        if is_completion {
+            open.remove(&processes[position]);
             continue;
         }
-        let process = current.entry(processes[place]).or_insert(processes[place]);
+        let process = current.entry(processes[position]).or_insert(processes[position]);
         while !open.insert(*process) {
             *process = unused.next().expect("there are more numbers than operations");
         }
-        processes[place] = *process;
+        processes[position] = *process;
     }
     processes
 }
 
-/// Returns the `:f` and the `:value` to write for an operation's call or, with `is_end`, for its completion.
-fn f_and_value(operation: &Operation, is_end: bool) -> (&str, String) {
+/// Returns the `:f` and the `:value` to write for an operation's call or, with `is_completion`, for its
+/// completion.
+fn f_and_value(operation: &Operation, is_completion: bool) -> (&str, String) {
     let answer = match operation.reply() {
-        Some(Reply::Value(value)) if is_end => written(value),
-        Some(Reply::Versioned(value, version)) if is_end => {
+        Some(Reply::Value(value)) if is_completion => written(value),
+        Some(Reply::Versioned(value, version)) if is_completion => {
             format!("[{} {version}]", written(&Some(value.clone())))
         }
-        Some(Reply::Values(values)) if is_end => {
+        Some(Reply::Values(values)) if is_completion => {
             format!("[{}]", values.iter().map(written).collect::<Vec<_>>().join(" "))
         }
-        Some(Reply::Refused) if is_end => "false".into(),
-        Some(Reply::Etcd(response)) if is_end => quoted(&response.to_string()),
-        Some(Reply::Own(answer)) if is_end => quoted(answer.as_str()),
+        Some(Reply::Refused) if is_completion => "false".into(),
+        Some(Reply::Etcd(response)) if is_completion => quoted(&response.to_string()),
+        Some(Reply::Own(answer)) if is_completion => quoted(answer.as_str()),
         _ => "nil".into(),
     };
     // The `:value` of a call on a set: the element, or `[element answer]` in a completion that says true or false.
-    let of_set = |value: &Value| match operation.reply() {
-        Some(Reply::Whether(answer)) if is_end => format!("[{} {answer}]", written(value)),
+    let set_value = |value: &Value| match operation.reply() {
+        Some(Reply::Whether(answer)) if is_completion => format!("[{} {answer}]", written(value)),
         _ => written(value),
     };
     match &operation.call {
@@ -264,16 +272,18 @@ fn f_and_value(operation: &Operation, is_end: bool) -> (&str, String) {
         Call::Dequeue => ("dequeue", answer),
         Call::Push(value) => ("push", written(value)),
         Call::Insert(value) => ("insert", written(value)),
-        Call::Add(value) => ("add", of_set(value)),
-        Call::Remove(value) => ("remove", of_set(value)),
-        Call::Contains(value) => ("contains", of_set(value)),
+        Call::Add(value) => ("add", set_value(value)),
+        Call::Remove(value) => ("remove", set_value(value)),
+        Call::Contains(value) => ("contains", set_value(value)),
         Call::Pop => ("pop", answer),
         Call::Poll => ("poll", answer),
         Call::Peek => ("peek", answer),
         Call::Acquire => ("acquire", answer),
         Call::Release => ("release", answer),
-        Call::Etcd(request) => ("etcd", if is_end { answer } else { quoted(&request.to_string()) }),
-        Call::Own(name, argument) => (name.as_str(), if is_end { answer } else { quoted(argument.as_str()) }),
+        Call::Etcd(request) => ("etcd", if is_completion { answer } else { quoted(&request.to_string()) }),
+        Call::Own(name, argument) => {
+            (name.as_str(), if is_completion { answer } else { quoted(argument.as_str()) })
+        }
         Call::Put(value, version) => ("put", format!("[{} {version}]", written(value))),
     }
 }

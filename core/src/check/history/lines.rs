@@ -7,6 +7,10 @@
 //! ```
 //!
 //! The lines may also be the items of an array. Times are numbers in any unit. `returned` is null if the client never learned the outcome.
+//!
+//! A `Reading` collects the operations and warnings (*notes*) of one file. A `Datum` is a parsed JSON value.
+//! A `Wrong` is an error, which `datum.is_not(expected)` creates: what was expected, and what was found.
+//! `Own` stands for a user's own model.
 
 use super::datum::{Datum, Wrong};
 use super::reading::Reading;
@@ -32,18 +36,18 @@ pub(super) fn read_into(reading: &mut Reading<'_>) -> Result<(), Malformed> {
     let mut times: Vec<Time> = Vec::new();
     reading.records("an operation as a line of JSON", &mut |reading, record, offset| {
         reading.pass_over(record, &["process", "call", "called", "returned"], Some(offset));
-        let (operation, [called, returned]) = operation(reading, record)?;
+        let (operation, [called, returned]) = parse_operation(reading, record)?;
         let in_order =
             if returned < called { Err("an answer that comes after the call".into()) } else { Ok(()) };
         in_order
-            .and_then(|()| fits(&operation, reading.model))
+            .and_then(|()| check_reply_kind(&operation, reading.model))
             .map_err(|expected| (expected, format!("`{operation}`")))?;
         if reading.add(operation, offset)? {
             times.extend([called, returned]);
         }
         Ok(())
     })?;
-    // If the answers are in a field of another name, nothing would need an explanation.
+    // Refuse a history whose answers seem to be in an ignored field. Without answers it would always pass.
     if let Some(other) = reading.passed_over()
         && reading.operations.iter().all(|(one, _)| one.returned.is_none())
     {
@@ -56,33 +60,39 @@ pub(super) fn read_into(reading: &mut Reading<'_>) -> Result<(), Malformed> {
     }
     if times.iter().any(|(_, fraction)| !fraction.is_empty()) {
         reading.note("Times with a decimal point are replaced by their ranks, which keeps their order.");
-        let mut sorted: Vec<&Time> = times.iter().collect();
-        sorted.sort_unstable();
-        // The number of times in the file that are earlier than this one.
-        let rank = |time: &Time| sorted.partition_point(|&other| other < time) as u64;
-        for ((operation, _), both) in reading.operations.iter_mut().zip(times.chunks(2)) {
-            operation.called = rank(&both[0]);
-            operation.returned.iter_mut().for_each(|(at, _)| *at = rank(&both[1]));
-        }
+        replace_times_by_ranks(&mut reading.operations, &times);
     }
     Ok(())
 }
 
+/// Replaces each time of the operations by its rank. `times` has two entries for each operation, in the same
+/// order: the time of its call and that of its answer.
+fn replace_times_by_ranks(operations: &mut [(Operation, usize)], times: &[Time]) {
+    let mut sorted: Vec<&Time> = times.iter().collect();
+    sorted.sort_unstable();
+    // The number of times in the file that are earlier than this one.
+    let rank = |time: &Time| sorted.partition_point(|&other| other < time) as u64;
+    for ((operation, _), both) in operations.iter_mut().zip(times.chunks(2)) {
+        operation.called = rank(&both[0]);
+        operation.returned.iter_mut().for_each(|(at, _)| *at = rank(&both[1]));
+    }
+}
+
 /// Parses one line. Returns the operation, and the times of its call and its answer with their fractions.
 /// If `returned` is missing or null, both times are that of the call.
-fn operation(reading: &mut Reading<'_>, record: &Datum<'_>) -> Result<(Operation, [Time; 2]), Wrong> {
+fn parse_operation(reading: &mut Reading<'_>, record: &Datum<'_>) -> Result<(Operation, [Time; 2]), Wrong> {
     let field =
         |name: &str| record.field(name).ok_or_else(|| record.is_not(format!("an operation with `{name}`")));
     let process = field("process")?;
     let process = process.whole().ok_or_else(|| process.is_not("a whole number as `process`"))?;
     let key = record.field(reading.key).map_or(Ok(None), Datum::scalar)?;
-    let (call, called) = (call(reading.model, field("call")?)?, time(reading, field("called")?)?);
+    let (call, called) = (parse_call(reading.model, field("call")?)?, parse_time(reading, field("called")?)?);
     let (end, reply) = match record.field("returned") {
         None | Some(Datum::Nil) => (called.clone(), None),
         Some(returned) => {
             let [at, answer] =
                 returned.pair().ok_or_else(|| returned.is_not("[time, answer] or null as `returned`"))?;
-            (time(reading, at)?, reply(reading.model, answer)?)
+            (parse_time(reading, at)?, parse_reply(reading.model, answer)?)
         }
     };
     Ok((
@@ -92,7 +102,7 @@ fn operation(reading: &mut Reading<'_>, record: &Datum<'_>) -> Result<(Operation
 }
 
 /// Parses a time. Adds a note to `reading` if the time has an exponent, since it may have been rounded.
-fn time(reading: &mut Reading<'_>, datum: &Datum<'_>) -> Result<Time, Wrong> {
+fn parse_time(reading: &mut Reading<'_>, datum: &Datum<'_>) -> Result<Time, Wrong> {
     let written = datum.name().unwrap_or_default();
     if written.contains(['e', 'E']) {
         reading.note("Some times have an exponent. If they were rounded, operations seem to overlap, which can hide an error.");
@@ -106,7 +116,7 @@ fn time(reading: &mut Reading<'_>, datum: &Datum<'_>) -> Result<Time, Wrong> {
 }
 
 /// Splits `{"name": content}` into the name and the content. The content of a plain `"name"` is nil. None for any other shape.
-fn named<'a>(datum: &'a Datum<'a>) -> Option<(&'a str, &'a Datum<'a>)> {
+fn split_variant<'a>(datum: &'a Datum<'a>) -> Option<(&'a str, &'a Datum<'a>)> {
     match datum.fields() {
         [(name, content)] => Some((name.name()?, content)),
         _ => Some((datum.name()?, &Datum::Nil)),
@@ -114,9 +124,9 @@ fn named<'a>(datum: &'a Datum<'a>) -> Option<(&'a str, &'a Datum<'a>)> {
 }
 
 /// Parses the field `call`, such as `"read"` or `{"write": 1}`. Fails if `model` has no such call.
-fn call(model: Model, datum: &Datum<'_>) -> Result<Call, Wrong> {
+fn parse_call(model: Model, datum: &Datum<'_>) -> Result<Call, Wrong> {
     let (name, argument) =
-        named(datum).ok_or_else(|| datum.is_not("a call such as \"read\" or {\"write\": 1}"))?;
+        split_variant(datum).ok_or_else(|| datum.is_not("a call such as \"read\" or {\"write\": 1}"))?;
     match (name, model, argument.pair()) {
         ("etcd", Model::Etcd, _) => etcd::call(argument),
         ("own", Model::Own, Some([Datum::Text(name), Datum::Text(json)])) => {
@@ -127,9 +137,9 @@ fn call(model: Model, datum: &Datum<'_>) -> Result<Call, Wrong> {
 }
 
 /// Parses the answer in the field `returned`; none if it is a response of etcd that leaves the outcome unknown.
-fn reply(model: Model, datum: &Datum<'_>) -> Result<Option<Reply>, Wrong> {
+fn parse_reply(model: Model, datum: &Datum<'_>) -> Result<Option<Reply>, Wrong> {
     let wrong = || datum.is_not("an answer such as \"done\", \"refused\" or {\"value\": 1}");
-    Ok(Some(match (named(datum), model) {
+    Ok(Some(match (split_variant(datum), model) {
         (Some(("own", Datum::Text(json))), Model::Own) => Reply::Own((&**json).into()),
         (Some(("value", value)), Model::Own) => Reply::Own(value.json().into()),
         (_, Model::Own) => Reply::Own(datum.json().into()),
@@ -160,7 +170,7 @@ pub fn write(operations: &[Operation]) -> String {
 }
 
 /// Checks that the operation's answer, if it has one, is of a kind that its call can get. The error describes the expected kind.
-fn fits(operation: &Operation, model: Model) -> Result<(), String> {
+fn check_reply_kind(operation: &Operation, model: Model) -> Result<(), String> {
     let Some(reply) = operation.reply() else { return Ok(()) };
     let (fits, expected) = match &operation.call {
         Call::Read if model == Model::Versions => {

@@ -29,23 +29,25 @@ pub(super) const MODELS: [(Model, &str, &str, &str); 10] = [
 
 /// Returns the model with this name, as users type it.
 pub fn model_named(name: &str) -> Option<Model> {
-    MODELS.iter().find(|row| row.1 == name).map(|row| row.0)
+    MODELS.iter().find(|&&(_, known, ..)| known == name).map(|&(model, ..)| model)
 }
 
 /// Returns the name of a model; `own` for a user's own.
 pub fn name_of(model: Model) -> &'static str {
-    MODELS.iter().find(|row| row.0 == model).map_or("own", |row| row.1)
+    MODELS.iter().find(|&&(known, ..)| known == model).map_or("own", |&(_, name, ..)| name)
 }
 
 /// Returns the names of the built-in models, as a list for people.
 pub fn model_names() -> String {
-    MODELS.map(|row| row.1).join(", ")
+    MODELS.map(|(_, name, ..)| name).join(", ")
 }
 
 /// Returns the error for the call `name`, which `model` does not have. The error lists the calls that the model has.
 pub(super) fn foreign(model: Model, name: &str) -> Wrong {
-    let (what, calls) =
-        MODELS.iter().find(|row| row.0 == model).map_or(("your model", "a name"), |row| (row.2, row.3));
+    let (what, calls) = MODELS
+        .iter()
+        .find(|&&(known, ..)| known == model)
+        .map_or(("your model", "a name"), |&(_, _, what, calls)| (what, calls));
     let advice = match name {
         "txn" => "transactions need a model of your own, or Elle",
         _ => "choose another model, or write your own",

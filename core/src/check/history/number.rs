@@ -15,6 +15,7 @@ pub(super) fn plain(word: &str) -> Option<Cow<'_, str>> {
     if let Some(hex) = word.strip_prefix("0x") {
         return Some((sign.to_string() + &u128::from_str_radix(hex, 16).ok()?.to_string()).into());
     }
+    // Clojure, Java and JavaScript mark big numbers with a letter.
     let word = word.strip_suffix(['N', 'M', 'L', 'n']).unwrap_or(word);
     let (mantissa, exponent) = word.split_once(['e', 'E']).unwrap_or((word, "0"));
     let exponent = exponent.parse::<i64>().ok().filter(|exponent| (-400..=400).contains(exponent))?;
@@ -22,9 +23,11 @@ pub(super) fn plain(word: &str) -> Option<Cow<'_, str>> {
     if !are_digits(whole) || !are_digits(fraction) || whole.len() + fraction.len() == 0 {
         return None;
     }
+    // Pad the digits with zeros on both sides, and move the decimal point by the exponent.
     let zeros = "0".repeat(exponent.unsigned_abs() as usize);
     let digits = [&zeros, whole, fraction, &zeros].concat();
-    let (whole, fraction) = digits.split_at(((zeros.len() + whole.len()) as i64 + exponent) as usize);
+    let point = (zeros.len() + whole.len()) as i64 + exponent;
+    let (whole, fraction) = digits.split_at(point as usize);
     Some(match (whole.trim_start_matches('0'), fraction.trim_end_matches('0')) {
         ("", "") => "0".into(),
         (whole, "") => format!("{sign}{whole}").into(),

@@ -14,6 +14,9 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use serde::Serialize;
 
+/// The distance of two neighbouring ranks in `Start` and `End`.
+const RANK_STEP: u64 = 100;
+
 #[derive(Serialize)]
 #[serde(rename_all = "PascalCase")]
 struct Drawing {
@@ -51,18 +54,21 @@ struct Point {
 
 /// Returns the JSON that Porcupine's page draws: the operations of `history`, and the orders that `judge` has found for them.
 pub fn write(history: &[Operation], judge: &Judge<'_>) -> String {
-    let ends = history
+    let all_times = history
         .iter()
         .flat_map(|operation| [operation.called, operation.returned.as_ref().map_or(0, |&(at, _)| at)]);
     // If the end of an operation is unknown, its bar reaches past all others.
-    let end = ends.clone().max().unwrap_or_default().saturating_add(1);
-    let ranks = [ranked(ends.chain([end])), ranked(history.iter().map(|operation| operation.process))];
+    let end = all_times.clone().max().unwrap_or_default().saturating_add(1);
+    let ranks = [
+        sorted_distinct(all_times.chain([end])),
+        sorted_distinct(history.iter().map(|operation| operation.process)),
+    ];
     let partitions = judge.parts().iter().map(|part| partition(history, judge, part, end, &ranks)).collect();
     serde_json::to_string(&Drawing { partitions, annotations: [] }).unwrap_or_default()
 }
 
 /// Sorts numbers and removes repetitions, so that a number's index is its rank.
-fn ranked(numbers: impl Iterator<Item = u64>) -> Vec<u64> {
+fn sorted_distinct(numbers: impl Iterator<Item = u64>) -> Vec<u64> {
     let mut numbers: Vec<u64> = numbers.collect();
     numbers.sort_unstable();
     numbers.dedup();
@@ -86,9 +92,9 @@ fn partition(
         let (client_id, end) = (rank(clients, operation.process), operation.returned_at().min(end));
         Bar {
             client_id,
-            start: 100 * rank(times, operation.called),
+            start: RANK_STEP * rank(times, operation.called),
             original_start: operation.called.to_string(),
-            end: 100 * rank(times, end),
+            end: RANK_STEP * rank(times, end),
             original_end: end.to_string(),
             metadata: if client_id == operation.process {
                 String::new()
@@ -107,15 +113,16 @@ fn partition(
     let mut largest = BTreeMap::new();
     // Converts an order to its linearization points. Also records in `largest` the first, and so longest, order with each operation.
     let points = |(number, order): (usize, &&[u32])| -> Vec<Point> {
-        // Builds the point of one operation. `held` is what the object holds after it.
-        let point = |(&place, held): (&u32, Vec<Value>)| {
+        // Builds the point of one operation. `contents` is what the object holds after it.
+        let point = |(&place, contents): (&u32, Vec<Value>)| {
             let index = part.operations.partition_point(|&other| other < place);
             largest.entry(index.to_string()).or_insert(number);
-            let held: Vec<String> = held.iter().map(|value| Shown(value).to_string()).collect();
-            Point { index, state_description: held.join(" ") }
+            let contents: Vec<String> = contents.iter().map(|value| Shown(value).to_string()).collect();
+            Point { index, state_description: contents.join(" ") }
         };
+        // The contents of the object after each operation, from the first on.
         let mut states = Vec::new();
-        judge.glimpses(order, 1, |held| states.push(held));
+        judge.glimpses(order, 1, |contents| states.push(contents));
         order.iter().zip(states).map(point).collect()
     };
     Partition {

@@ -18,7 +18,7 @@ use alloc::vec::Vec;
 pub(super) const FORMS: &str = "Jepsen's events (EDN, JSON, CSV or its log), a line of JSON for each operation, etcd's operations.json, or a page of Porcupine";
 
 /// Files that people take for histories: a field of their first record, and what they are.
-const OTHERS: [(&str, &str); 6] = [
+const NOT_HISTORIES: [(&str, &str); 6] = [
     ("valid?", "Jepsen's results.edn: take the history.edn beside it"),
     ("Responses", "etcd's watch.json: take the files operations.json"),
     ("caller", "a server's log or a trace of etcd's Raft, which has no operations of clients"),
@@ -44,23 +44,23 @@ pub(super) struct Reading<'a> {
     /// True if calls are `:get` and `:put`, as of a store in which a missing key reads as the empty string.
     pub(super) empty_is_nil: bool,
     pub(super) notes: BTreeSet<String>,
-    fields: BTreeMap<String, Field>,
+    ignored_fields: BTreeMap<String, IgnoredField>,
     /// The operations, each with the offset of its answer, or of its call if it has none.
     pub(super) operations: Vec<(Operation, usize)>,
 }
 
 /// A field that was passed over.
 #[derive(Default)]
-struct Field {
-    first: Option<String>,
+struct IgnoredField {
+    first_value: Option<String>,
     /// The offset of the first call in which it has another value. Then it could be a key.
-    differs: Option<usize>,
+    first_difference: Option<usize>,
 }
 
 impl<'a> Reading<'a> {
     /// Begins to read `text` as a history for `model`, with the default settings.
     pub(super) fn new(text: &'a str, model: Model) -> Reading<'a> {
-        let (notes, fields, operations) = Default::default();
+        let (notes, ignored_fields, operations) = Default::default();
         Reading {
             text,
             model,
@@ -69,7 +69,7 @@ impl<'a> Reading<'a> {
             has_events: false,
             empty_is_nil: false,
             notes,
-            fields,
+            ignored_fields,
             operations,
         }
     }
@@ -89,12 +89,12 @@ impl<'a> Reading<'a> {
         } else if has("process") || has("f") {
             jepsen::read_into(self)
         } else {
-            let other = OTHERS.iter().find(|(field, _)| has(field));
+            let other = NOT_HISTORIES.iter().find(|(field, _)| has(field));
             Err(Malformed::at(
                 self.text,
                 first.offset,
                 FORMS,
-                other.map_or_else(|| shown(&first.datum), |other| other.1.into()),
+                other.map_or_else(|| shown(&first.datum), |&(_, advice)| advice.into()),
             ))
         }
     }
@@ -140,25 +140,33 @@ impl<'a> Reading<'a> {
         Ok(true)
     }
 
-    /// Remembers a record's unknown fields, to warn about them later. `read` names the fields that the parser knows.
-    /// `call` is the record's byte offset if the record is a call. A field that differs between calls could be a key.
-    pub(super) fn pass_over(&mut self, record: &Datum<'_>, read: &[&str], call: Option<usize>) {
+    /// Remembers a record's unknown fields, to warn about them later. `known_fields` names the fields that
+    /// the parser knows. `call_offset` is the record's byte offset if the record is a call. A field that
+    /// differs between calls could be a key.
+    pub(super) fn pass_over(
+        &mut self,
+        record: &Datum<'_>,
+        known_fields: &[&str],
+        call_offset: Option<usize>,
+    ) {
         for (name, value) in record.fields() {
             let name = name.name().unwrap_or("?");
-            if name == self.key || read.contains(&name) || IRRELEVANT.contains(&name) {
+            if name == self.key || known_fields.contains(&name) || IRRELEVANT.contains(&name) {
                 continue;
             }
-            let field = self.fields.entry(name.into()).or_default();
-            if call.is_some() && field.differs.is_none() {
+            let field = self.ignored_fields.entry(name.into()).or_default();
+            if call_offset.is_some() && field.first_difference.is_none() {
                 let value = value.to_string();
-                field.differs = call.filter(|_| *field.first.get_or_insert_with(|| value.clone()) != value);
+                if *field.first_value.get_or_insert_with(|| value.clone()) != value {
+                    field.first_difference = call_offset;
+                }
             }
         }
     }
 
     /// Returns the name of one unknown field that the parser ignored, if there was any.
     pub(super) fn passed_over(&self) -> Option<&String> {
-        self.fields.keys().next()
+        self.ignored_fields.keys().next()
     }
 
     /// Runs the parser `read` and returns the history without notes. An unknown field that could be a key is then an error,
@@ -169,7 +177,7 @@ impl<'a> Reading<'a> {
     ) -> Result<History, Malformed> {
         read(&mut self)?;
         if let Some((name, offset)) =
-            self.fields.iter().find_map(|(name, field)| Some((name, field.differs?)))
+            self.ignored_fields.iter().find_map(|(name, field)| Some((name, field.first_difference?)))
         {
             let found = format!("`{name}`: call it :key if it says which object is meant, or else remove it");
             return Err(Malformed::at(
@@ -185,31 +193,47 @@ impl<'a> Reading<'a> {
     /// Returns the history, sorted by call and with a line number for each operation, and the warnings, including those about ignored
     /// fields.
     pub(super) fn finish(mut self) -> (History, Vec<String>) {
-        for (differs, why) in [
+        self.note_ignored_fields();
+        self.operations.sort_unstable_by_key(|(operation, offset)| (operation.called, *offset));
+        let lines = self.line_numbers();
+        let operations = self.operations.into_iter().map(|(operation, _)| operation).collect();
+        (History { operations, lines }, self.notes.into_iter().collect())
+    }
+
+    /// Adds up to two warnings: one lists the ignored fields that cannot be keys, the other those that could.
+    fn note_ignored_fields(&mut self) {
+        const MOST_NAMES: usize = 12;
+        for (could_be_key, why) in [
             (false, "What is the same in all calls, or only in answers, cannot be a key."),
             (
                 true,
                 "If such a field says which object a call is about, name it as the key: the verdict depends on that.",
             ),
         ] {
-            let mut fields = self.fields.iter().filter(|(_, field)| field.differs.is_some() == differs);
-            let names: Vec<String> = fields.by_ref().take(12).map(|(name, _)| shown(name)).collect();
+            let mut fields = self
+                .ignored_fields
+                .iter()
+                .filter(|(_, field)| field.first_difference.is_some() == could_be_key);
+            let names: Vec<String> = fields.by_ref().take(MOST_NAMES).map(|(name, _)| shown(name)).collect();
             let more = if fields.next().is_some() { " and more" } else { "" };
-            self.notes.extend(
-                (!names.is_empty()).then(|| format!("Passed over: {}{more}. {why}", names.join(", "))),
-            );
+            if !names.is_empty() {
+                self.notes.insert(format!("Passed over: {}{more}. {why}", names.join(", ")));
+            }
         }
-        self.operations.sort_unstable_by_key(|(operation, offset)| (operation.called, *offset));
+    }
+
+    /// Returns the line of each operation, from 1. Visits the operations by offset, to scan the text only
+    /// once.
+    fn line_numbers(&self) -> Vec<u32> {
         let mut offsets: Vec<(usize, usize)> =
             self.operations.iter().map(|&(_, offset)| offset).zip(0..).collect();
         offsets.sort_unstable();
-        let (mut lines, mut line, mut counted) = (alloc::vec![0; offsets.len()], 1, 0);
-        for (offset, place) in offsets {
-            line += self.text[counted..offset].matches('\n').count() as u32;
-            (lines[place], counted) = (line, offset);
+        let (mut lines, mut line, mut scanned) = (alloc::vec![0; offsets.len()], 1, 0);
+        for (offset, index) in offsets {
+            line += self.text[scanned..offset].matches('\n').count() as u32;
+            (lines[index], scanned) = (line, offset);
         }
-        let operations = self.operations.into_iter().map(|(operation, _)| operation).collect();
-        (History { operations, lines }, self.notes.into_iter().collect())
+        lines
     }
 }
 

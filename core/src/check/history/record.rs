@@ -175,13 +175,14 @@ pub fn read(text: &str) -> Result<Record, Malformed> {
     if text.len() > super::LONGEST {
         return Err(Malformed::too_long());
     }
-    let (data, begin) = data_of(text)?;
+    let (data, begin) = parse_page_data(text)?;
     let mut elements = Vec::new();
     for partition in data.partitions.unwrap_or_default() {
         elements.extend(partition.history.unwrap_or_default());
     }
     let mut annotations = data.annotations.unwrap_or_default();
-    // When the tester ends a fault that is not there, it writes one without words that begins in 1970.
+    // Drop a quirk of MIT's tester: if it ends a fault while none is active, it writes a fault without a
+    // description that begins in 1970.
     annotations.retain(|one| !(one.tag == FAULT && one.description.is_empty()));
     // An error about the data as a whole, placed at its beginning.
     let wrong = |expected: &str, found: &str| Malformed::at(text, begin, expected, found);
@@ -210,9 +211,9 @@ pub fn read(text: &str) -> Result<Record, Malformed> {
     let mut bars: Vec<Bar> = elements.into_iter().zip(times).map(bar).collect();
     bars.sort_by_key(|bar| bar.called);
     Ok(Record {
-        test: annotations.iter().find_map(test_of),
-        history: operations_of(&bars),
-        notes: notes(annotations, last_call, &clock),
+        test: annotations.iter().find_map(test_name),
+        history: parse_operations(&bars),
+        notes: to_notes(annotations, last_call, &clock),
         times: clock.times(),
         clients,
         bars,
@@ -220,15 +221,18 @@ pub fn read(text: &str) -> Result<Record, Malformed> {
 }
 
 /// Finds and parses the JSON data of a page. Returns it with the byte offset at which it begins.
-fn data_of(text: &str) -> Result<(Data, usize), Malformed> {
+fn parse_page_data(text: &str) -> Result<(Data, usize), Malformed> {
     // The offset of the JSON after a `const data` at `place`; none unless `=` and an opening bracket follow.
-    let after = |(place, name): (usize, &str)| {
+    let json_after = |(place, name): (usize, &str)| {
         let rest = text[place + name.len()..].trim_start().strip_prefix('=')?.trim_start();
         rest.starts_with(['{', '[']).then_some(text.len() - rest.len())
     };
-    let is_plain = !text.trim_start_matches('\u{feff}').trim_start().starts_with('<');
-    let begin =
-        if is_plain { text.find(['{', '[']) } else { text.match_indices("const data").find_map(after) };
+    let is_bare_json = !text.trim_start_matches('\u{feff}').trim_start().starts_with('<');
+    let begin = if is_bare_json {
+        text.find(['{', '['])
+    } else {
+        text.match_indices("const data").find_map(json_after)
+    };
     let begin = begin.ok_or_else(|| {
         let expected = "`const data = {…}`, as in the pages porcupine-*.html that the course's tests write";
         Malformed::at(
@@ -271,7 +275,7 @@ impl Element {
 }
 
 /// Parses the descriptions of the bars into operations, and chooses their model. Fails if any is not understood.
-fn operations_of(bars: &[Bar]) -> Result<(Model, Vec<Operation>), Unclear> {
+fn parse_operations(bars: &[Bar]) -> Result<(Model, Vec<Operation>), Unclear> {
     let mut told: Vec<Option<told::Told>> = bars.iter().map(|bar| told::read(&bar.description)).collect();
     let has_versions = told.iter().flatten().any(told::Told::has_version);
     // A test has one service, so a put without a version is not understood beside puts with versions.
@@ -302,7 +306,7 @@ const GREEN: &str = "#C8E6C9";
 const RED: &str = "#FFCDD2";
 
 /// Returns the test's function, if the annotation names it: `TestReElection3A (3 servers)`.
-fn test_of(annotation: &Annotation) -> Option<String> {
+fn test_name(annotation: &Annotation) -> Option<String> {
     let name = annotation.description.split(' ').next()?;
     let is_function = name.len() > 4 && name.chars().all(char::is_alphanumeric);
     (annotation.tag == TEST && name.starts_with("Test") && is_function).then(|| name.to_string())
@@ -310,8 +314,8 @@ fn test_of(annotation: &Annotation) -> Option<String> {
 
 /// Converts annotations to notes, sorted by their beginnings, and adds a note “healed” wherever all faults have ended.
 /// `last_call` is the `Start` of the last operation.
-fn notes(annotations: Vec<Annotation>, last_call: i64, clock: &Clock) -> Vec<Note> {
-    let mut notes: Vec<(i64, Note)> = healed_at(&annotations, last_call)
+fn to_notes(annotations: Vec<Annotation>, last_call: i64, clock: &Clock) -> Vec<Note> {
+    let mut notes: Vec<(i64, Note)> = heal_times(&annotations, last_call)
         .into_iter()
         .map(|at| {
             let (from, text) = (clock.of_rank(at), "healed: no partition and no crash".into());
@@ -344,11 +348,13 @@ fn notes(annotations: Vec<Annotation>, last_call: i64, clock: &Clock) -> Vec<Not
 /// Returns the moments at which the cluster was healed, since the page has no annotation for them: the `End` of each fault at which no
 /// other fault starts. Leaves out a fault that lasts until the end of the test. Such a fault ends after `last_call`, the `Start` of the
 /// last operation, and after the `Start` of all annotations but at most one.
-fn healed_at(annotations: &[Annotation], last_call: i64) -> Vec<i64> {
+fn heal_times(annotations: &[Annotation], last_call: i64) -> Vec<i64> {
     let faults = || annotations.iter().filter(|one| one.tag == FAULT);
     let mut starts: Vec<i64> = annotations.iter().map(|one| one.start).collect();
     starts.sort_unstable();
-    let last = starts.len().checked_sub(2).map_or(i64::MIN, |place| starts[place]).max(last_call);
-    let heals = faults().filter(|one| one.end <= last && !faults().any(|next| next.start == one.end));
+    let second_last_start = starts.len().checked_sub(2).map_or(i64::MIN, |place| starts[place]);
+    let last_activity = second_last_start.max(last_call);
+    let heals =
+        faults().filter(|one| one.end <= last_activity && !faults().any(|next| next.start == one.end));
     heals.map(|one| one.end).collect()
 }

@@ -13,7 +13,7 @@ use alloc::string::{String, ToString};
 use core::fmt::{self, Display};
 
 /// The number of operations that are listed beside the blamed one.
-const OTHERS: usize = 20;
+const MOST_LISTED: usize = 20;
 
 /// An assumption on which the verdict “not linearizable” may rest.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -84,13 +84,13 @@ impl File {
     pub fn doubt(&self, judge: &Judge<'_>) -> Option<Doubt> {
         let (part, failure) =
             judge.failed().filter(|_| self.is_of_values() && !self.history.lines.is_empty())?;
-        let at = |&place: &u32| &self.history.operations[place as usize];
-        let blamed = at(&failure.blamed);
+        let operation_at = |&place: &u32| &self.history.operations[place as usize];
+        let blamed = operation_at(&failure.blamed);
         // True if `other` may have changed the value, and was answered before the blamed operation was called.
         let wrote_before = |other: &Operation| !other.call.is_read() && other.returned_at() < blamed.called;
         match (&blamed.call, blamed.reply()?) {
             _ if reads_nil(blamed) => (!self.empty_is_nil).then_some(Doubt::Nil),
-            _ if self.initial.is_some() || part.operations.iter().map(at).any(wrote_before) => None,
+            _ if self.initial.is_some() || part.operations.iter().map(operation_at).any(wrote_before) => None,
             (Call::CompareAndSet(seen, _), Reply::Done) | (_, Reply::Value(seen)) => {
                 seen.clone().map(Doubt::Initial)
             }
@@ -101,36 +101,39 @@ impl File {
     /// Describes a failure in lines of text: the blamed operation, the others that fit into no order either, and the last five of the
     /// longest order that explains its answers. One of the others that was answered before the blamed one may be the real mistake.
     fn explain(&self, part: &Part, failure: &Failure) -> String {
-        let mut text = format!("nothing explains {}\n", self.operation(failure.blamed));
+        let mut text = format!("nothing explains {}\n", self.describe_operation(failure.blamed));
         // The time at which an operation was answered.
-        let at = |place: u32| self.history.operations[place as usize].returned_at();
-        for &place in failure.unplaced.iter().filter(|&&place| place != failure.blamed).take(OTHERS) {
-            let how =
-                if at(place) < at(failure.blamed) { "perhaps wrong before it:" } else { "nor, with it," };
-            text += &format!("  {how} {}\n", self.operation(place));
+        let answered_at = |place: u32| self.history.operations[place as usize].returned_at();
+        for &place in failure.unplaced.iter().filter(|&&place| place != failure.blamed).take(MOST_LISTED) {
+            let how = if answered_at(place) < answered_at(failure.blamed) {
+                "perhaps wrong before it:"
+            } else {
+                "nor, with it,"
+            };
+            text += &format!("  {how} {}\n", self.describe_operation(place));
         }
-        if failure.unplaced.len() > OTHERS + 1 {
-            text += &format!("  and {} more\n", failure.unplaced.len() - OTHERS - 1);
+        if failure.unplaced.len() > MOST_LISTED + 1 {
+            text += &format!("  and {} more\n", failure.unplaced.len() - MOST_LISTED - 1);
         }
         let longest = failure.partial.first().map_or(&[][..], |order| order);
-        let (explained, of) = (longest.len(), part.operations.len());
-        text += &format!("explained before it: {explained} of {of} operations, the last of them\n");
+        let (explained, total) = (longest.len(), part.operations.len());
+        text += &format!("explained before it: {explained} of {total} operations, the last of them\n");
         for &place in longest.iter().skip(explained.saturating_sub(5)) {
-            text += &format!("  {}\n", self.operation(place));
+            text += &format!("  {}\n", self.describe_operation(place));
         }
         text
     }
 
     /// Describes the operation at this place of the history, with its line and its client.
-    fn operation(&self, place: u32) -> String {
+    fn describe_operation(&self, place: u32) -> String {
         let operation = &self.history.operations[place as usize];
         // The record of a test has all operations on one line.
         let line =
             self.history.lines.get(place as usize).map(|line| format!("line {line}: ")).unwrap_or_default();
-        let told = short(operation.to_string());
+        let description = short(operation.to_string());
         match self.record.as_ref().and_then(|record| record.clients.get(operation.process as usize)) {
-            Some(client) => format!("{line}client {client}: {told}"),
-            None => format!("{line}process {}: {told}", operation.process),
+            Some(client) => format!("{line}client {client}: {description}"),
+            None => format!("{line}process {}: {description}", operation.process),
         }
     }
 }

@@ -14,12 +14,13 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 /// The most levels of brackets.
-const DEEPEST: u32 = 100;
+const MAX_DEPTH: u32 = 100;
 
 /// A place in a text.
 #[derive(Clone)]
 pub(super) struct Reader<'a> {
     text: &'a str,
+    /// The byte offset of the next character to read.
     pub(super) at: usize,
     pub(super) is_json: bool,
     /// The bracket that ends the list of records, while the reader is in one.
@@ -41,14 +42,16 @@ impl<'a> Reader<'a> {
     /// Creates a reader for a sequence or a list of maps, and detects from the first map whether they are JSON or EDN.
     /// Returns none if the text begins with something else, such as a table or a log.
     pub(super) fn of_records(text: &'a str) -> Option<Reader<'a>> {
-        let mut look = Reader::new(text);
-        if matches!(look.peek_at_top(), Some('[' | '(')) {
-            look.at += 1;
+        let mut lookahead = Reader::new(text);
+        if matches!(lookahead.peek_at_top(), Some('[' | '(')) {
+            lookahead.at += 1;
         }
-        let is_json = match look.peek_at_top() {
+        let is_json = match lookahead.peek_at_top() {
             Some('{') => {
-                look.at += 1;
-                matches!(look.peek(), Some('"' | '\'' | '}' | 'a'..='z' | '/'))
+                lookahead.at += 1;
+                // A key in EDN begins with `:`. A quote, a bare name, a `//` comment or an empty map means
+                // JSON.
+                matches!(lookahead.peek(), Some('"' | '\'' | '}' | 'a'..='z' | '/'))
             }
             None | Some('#' | ']' | ')') => false,
             _ => return None,
@@ -64,6 +67,7 @@ impl<'a> Reader<'a> {
             self.at += 1;
         }
         let next = self.peek_at_top();
+        // A list of records must end with its closing bracket, and nothing may follow it.
         if let Some(closing) = self.closing.filter(|&closing| next.is_none_or(|next| next == closing)) {
             self.at += usize::from(next.is_some());
             let found = match (next, self.peek_at_top()) {
@@ -94,8 +98,8 @@ impl<'a> Reader<'a> {
 
     /// Reads the next value, which is nested inside `depth` brackets. The error says what was found instead.
     pub(super) fn datum(&mut self, depth: u32) -> Result<Datum<'a>, String> {
-        if depth > DEEPEST {
-            return Err(format!("more than {DEEPEST} brackets inside each other"));
+        if depth > MAX_DEPTH {
+            return Err(format!("more than {MAX_DEPTH} brackets inside each other"));
         }
         match self.peek().ok_or("the end of the text")? {
             '[' => self.items(']', depth).map(Datum::List),
@@ -138,7 +142,11 @@ impl<'a> Reader<'a> {
         while self.peek() != Some(closing) {
             let is_discarded = self.rest().starts_with("#_");
             self.at += if is_discarded { 2 } else { 0 };
-            items.extend(Some(self.datum(depth + 1)?).filter(|_| !is_discarded));
+            let item = self.datum(depth + 1)?;
+            if !is_discarded {
+                items.push(item);
+            }
+            // In a JSON object a colon follows each key.
             if self.is_json && closing == '}' && items.len() % 2 == 1 {
                 if self.peek().ok_or("the end of the text")? != ':' {
                     return Err(format!("no `:` after {}", shown(&items[items.len() - 1])));
@@ -176,7 +184,7 @@ impl<'a> Reader<'a> {
                 return Ok(Datum::Text(text));
             }
             // An escape that means nothing, as in a regular expression, stays as it is.
-            let (character, length) = escaped(after).unwrap_or(('\\', 1));
+            let (character, length) = decode_escape(after).unwrap_or(('\\', 1));
             text.to_mut().push(character);
             rest = &after[length..];
         }
@@ -186,14 +194,14 @@ impl<'a> Reader<'a> {
     fn word(&mut self) -> &'a str {
         let rest = self.rest();
         // True for a character that ends a word.
-        let ends = |c: char| {
+        let ends_word = |c: char| {
             c.is_whitespace()
                 || matches!(c, ',' | '[' | ']' | '(' | ')' | '{' | '}' | '"' | ';')
                 || c == ':' && self.is_json
         };
         // `\(` is a character.
         let mut after = rest.char_indices().skip(if rest.starts_with('\\') { 2 } else { 1 });
-        let length = after.find(|&(_, c)| ends(c)).map_or(rest.len(), |(at, _)| at);
+        let length = after.find(|&(_, c)| ends_word(c)).map_or(rest.len(), |(at, _)| at);
         self.at += length;
         &rest[..length]
     }
@@ -240,7 +248,7 @@ impl<'a> Reader<'a> {
 }
 
 /// Decodes the backslash escape at the beginning of `text` into its character and its length in bytes; none if it is no known escape.
-fn escaped(text: &str) -> Option<(char, usize)> {
+fn decode_escape(text: &str) -> Option<(char, usize)> {
     let character = match text.as_bytes().get(1)? {
         b'n' => '\n',
         b't' => '\t',

@@ -26,7 +26,7 @@ impl<'a> Table<'a> {
                 // A header cell as a column name: in lower case, without spaces around it or a leading colon.
                 let name = |cell: &String| cell.trim().trim_start_matches(':').to_ascii_lowercase();
                 let names: Vec<String> =
-                    cells(&mut { line }, separator).unwrap_or_default().iter().map(name).collect();
+                    take_row(&mut { line }, separator).unwrap_or_default().iter().map(name).collect();
                 if ["process", "type", "f"].iter().all(|wanted| names.iter().any(|name| name == wanted)) {
                     return Some(Table { names, separator, rows });
                 }
@@ -49,7 +49,7 @@ impl<'a> Table<'a> {
             let offset = reading.text.len() - self.rows.len();
             // An error at the beginning of this row.
             let wrong = |expected: String, found: &str| Malformed::at(reading.text, offset, expected, found);
-            let row = cells(&mut self.rows, self.separator)
+            let row = take_row(&mut self.rows, self.separator)
                 .ok_or_else(|| wrong("a closing quotation mark".into(), "the end of the text"))?;
             match row.iter().rposition(|cell| !cell.trim().is_empty()) {
                 None => continue,
@@ -63,7 +63,7 @@ impl<'a> Table<'a> {
             }
             let fields = self.names.iter().zip(&row).filter(|(_, cell)| !cell.trim().is_empty());
             let map =
-                Datum::Map(fields.map(|(name, cell)| (Datum::Word(name), datum(cell.trim()))).collect());
+                Datum::Map(fields.map(|(name, cell)| (Datum::Word(name), parse_cell(cell.trim()))).collect());
             take(reading, &map, offset).map_err(|wrong| reading.at(offset, wrong))?;
         }
         Ok(())
@@ -71,7 +71,7 @@ impl<'a> Table<'a> {
 }
 
 /// Parses a cell. The usual spellings of a missing value become nil, and a cell in brackets is read as EDN.
-fn datum(cell: &str) -> Datum<'_> {
+fn parse_cell(cell: &str) -> Datum<'_> {
     match cell {
         "nil" | "null" | "NULL" | "None" | "NA" | "N/A" | "#N/A" | "NaN" => Datum::Nil,
         _ if cell.starts_with(['[', '(', '{', '#']) => Reader::only(cell).unwrap_or(Datum::Word(cell)),
@@ -86,6 +86,7 @@ fn is_ambiguous(cell: &str) -> bool {
     let groups: Vec<&str> = cell.trim_start_matches('-').split(SEPARATORS).collect();
     let is_plain = match groups[..] {
         [whole] => whole == "0" || !whole.starts_with('0'),
+        // `1.500` could be 1.5 or 1500, but `0.500`, `1234.500` and `1.50` are clear.
         [whole, fraction] => cell.contains('.') && (whole == "0" || whole.len() > 3 || fraction.len() != 3),
         _ => false,
     };
@@ -93,7 +94,7 @@ fn is_ambiguous(cell: &str) -> bool {
 }
 
 /// Removes the first CSV row (RFC 4180) from `text` and returns its cells; none if a quotation mark is not closed.
-fn cells(text: &mut &str, separator: char) -> Option<Vec<String>> {
+fn take_row(text: &mut &str, separator: char) -> Option<Vec<String>> {
     let (mut row, mut cell, mut is_quoted) = (Vec::new(), String::new(), false);
     let mut characters = text.chars();
     while let Some(character) = characters.next() {

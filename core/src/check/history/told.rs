@@ -54,7 +54,7 @@ pub(super) fn read(text: &str) -> Option<Told> {
 
 /// Parses what follows `get(`: `'x') -> ('a', '1', 'OK')`, `'x') -> 'a'`, or `) -> 'a'` for an object without keys.
 fn get(text: &str) -> Option<Told> {
-    let (key, answer) = divided(text, ") -> ")?;
+    let (key, answer) = split_exactly_once(text, ") -> ")?;
     let key = if key.is_empty() { None } else { Some(unquoted(key).into()) };
     let with_version = answer.strip_prefix('(').and_then(|inside| {
         let (rest, error) = inside.strip_suffix(')')?.rsplit_once(", ")?;
@@ -92,11 +92,11 @@ fn key_and_value(text: &str) -> Option<(Value, &str)> {
     if !inside.contains("', '") {
         return Some((None, inside));
     }
-    divided(inside, "', '").map(|(key, value)| (Some(key.into()), value))
+    split_exactly_once(inside, "', '").map(|(key, value)| (Some(key.into()), value))
 }
 
 /// Splits a text at `separator`; none unless the separator occurs exactly once, because the split would be a guess.
-fn divided<'a>(text: &'a str, separator: &str) -> Option<(&'a str, &'a str)> {
+fn split_exactly_once<'a>(text: &'a str, separator: &str) -> Option<(&'a str, &'a str)> {
     text.split_once(separator).filter(|(_, after)| !after.contains(separator))
 }
 

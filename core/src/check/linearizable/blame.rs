@@ -21,16 +21,17 @@ pub(super) fn times(history: &[Operation], places: &[u32]) -> Vec<u64> {
 /// Builds the failure that blames an operation which was answered at `time`; panics if there is no such operation.
 /// `order` has the places of a linearization that explains all earlier answers.
 pub(super) fn failure(history: &[Operation], places: &[u32], time: u64, mut order: Vec<u32>) -> Failure {
-    let at = |place: u32| history[place as usize].returned_at();
-    // What follows the last earlier answer explains nothing.
-    order.truncate(order.iter().rposition(|&place| at(place) < time).map_or(0, |last| last + 1));
+    let answered_at = |place: u32| history[place as usize].returned_at();
+    // Cut the order after the last operation that was answered before `time`.
+    order.truncate(order.iter().rposition(|&place| answered_at(place) < time).map_or(0, |last| last + 1));
     let mut placed = order.clone();
     placed.sort_unstable();
     let is_placed = |place: &u32| placed.binary_search(place).is_ok();
     // The operations that were answered by `time`, which a linearization would have to contain.
     let due = || places.iter().copied().filter(|&place| history[place as usize].is_answered_by(time));
+    // Of the operations answered at `time`, prefer one that the order does not contain.
     let blamed = due()
-        .filter(|&place| at(place) == time)
+        .filter(|&place| answered_at(place) == time)
         .min_by_key(is_placed)
         .expect("the time is that of an answer");
     let unplaced = due().filter(|place| *place == blamed || !is_placed(place)).collect();

@@ -63,6 +63,7 @@ impl Object for Collection {
         if !self.fits(operation) {
             return None;
         }
+        // The index at which the contents change, if they do, and the value to insert there. None removes.
         let (place, added) = match &operation.call {
             Call::Enqueue(value) => (Some(self.held.len()), Some(value)),
             Call::Push(value) => (Some(0), Some(value)),
@@ -82,7 +83,8 @@ impl Object for Collection {
 
     /// Estimates the bytes that this state has allocated, for the search's memory limit.
     fn bytes(&self) -> usize {
-        80 + self.held.capacity() * size_of::<Value>()
+        const OVERHEAD: usize = 80;
+        OVERHEAD + self.held.capacity() * size_of::<Value>()
     }
 
     fn hash(&self) -> u64 {
@@ -112,22 +114,33 @@ pub(super) fn first_of(mut values: impl Iterator<Item = Value>) -> Vec<Value> {
 /// Compares two values by the order in which a priority queue of this `model` gives them out: `Less` comes out first.
 /// Only identical values compare as equal.
 pub(super) fn priority(model: Model, one: &Value, other: &Value) -> Ordering {
-    let by_number = match (number(one), number(other)) {
-        (Some((true, one)), Some((true, other))) => one.cmp(&other),
-        (Some((false, one)), Some((false, other))) => other.cmp(&one),
-        (Some((one, _)), Some((other, _))) => one.cmp(&other),
+    let by_number = match (parse_decimal(one), parse_decimal(other)) {
+        (Some(one), Some(other)) => match (one.is_negative, other.is_negative) {
+            (false, false) => one.magnitude.cmp(&other.magnitude),
+            (true, true) => other.magnitude.cmp(&one.magnitude),
+            (true, false) => Ordering::Less,
+            (false, true) => Ordering::Greater,
+        },
+        // Numbers are smaller than all other values.
         (one, other) => one.is_none().cmp(&other.is_none()),
     };
     let rising = by_number.then_with(|| one.cmp(other));
     if model == Model::MaxPriorityQueue { rising.reverse() } else { rising }
 }
 
-/// Parses a decimal number into true if it has no minus sign, and a key that sorts by its magnitude. None if it is not a number.
-fn number(value: &Value) -> Option<(bool, (usize, &str))> {
+/// A decimal number in a form that can be compared without converting it.
+struct Decimal<'a> {
+    is_negative: bool,
+    /// The number of digits before the point, and the text without its sign and leading zeros.
+    magnitude: (usize, &'a str),
+}
+
+/// Parses a value as a decimal number; none if it is not one.
+fn parse_decimal(value: &Value) -> Option<Decimal<'_>> {
     let text = value.as_ref()?.as_str();
     let digits = text.strip_prefix('-').unwrap_or(text);
     let is_number = !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.');
     let digits = digits.trim_start_matches('0');
-    is_number
-        .then(|| (!text.starts_with('-'), (digits.bytes().take_while(u8::is_ascii_digit).count(), digits)))
+    let whole_digits = digits.bytes().take_while(u8::is_ascii_digit).count();
+    is_number.then(|| Decimal { is_negative: text.starts_with('-'), magnitude: (whole_digits, digits) })
 }

@@ -15,7 +15,7 @@ use alloc::collections::{BTreeMap, VecDeque};
 use alloc::vec::Vec;
 
 /// The number of steps for one key before the next key has its turn.
-const TURN: u64 = 2_000;
+const STEPS_PER_TURN: u64 = 2_000;
 
 /// The verdict on a history, or on the operations of one key.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -59,8 +59,8 @@ pub struct Judge<'a> {
     steps: u64,
     /// The bytes that the checks may hold, that they hold, and that they had to forget.
     memory: usize,
-    held: usize,
-    forgotten: u64,
+    used_bytes: usize,
+    freed_bytes: u64,
     is_stuck: bool,
 }
 
@@ -91,41 +91,42 @@ impl<'a> Judge<'a> {
         let direct = |places: &[u32]| direct::check(history, places, model);
         match model {
             Model::Register | Model::KeyValue => Judge::starting_at(history, &None),
-            Model::Versions => Judge::of(history, Versions::new(), |_| None),
-            Model::Lock => Judge::of(history, Lock(false), direct),
-            Model::Etcd => Judge::of(history, etcd::Store::default(), |places| {
+            Model::Versions => Judge::with_checks(history, Versions::new(), |_| None),
+            Model::Lock => Judge::with_checks(history, Lock(false), direct),
+            Model::Etcd => Judge::with_checks(history, etcd::Store::default(), |places| {
                 Some(Box::new(etcd::Check::new(history, places)))
             }),
-            Model::Own => Judge { is_stuck: true, ..Judge::of(history, Cell::Unseen, |_| None) },
-            _ => Judge::of(history, Collection::new(model), direct),
+            Model::Own => Judge { is_stuck: true, ..Judge::with_checks(history, Cell::Unseen, |_| None) },
+            _ => Judge::with_checks(history, Collection::new(model), direct),
         }
     }
 
     /// Creates a judge for a register or a key/value store in which every key holds this value at first.
     pub fn starting_at(history: &'a [Operation], initial: &Value) -> Judge<'a> {
-        Judge::of(history, Cell::Holds(initial.clone()), |places| {
+        Judge::with_checks(history, Cell::Holds(initial.clone()), |places| {
             Some(Box::new(traceable::judge(history, places, initial)?))
         })
     }
 
     /// Creates a judge that searches by a user's own model. Each key has an object of its own.
     pub fn with<S: Specification>(history: &'a [Operation], specification: &'a S) -> Judge<'a> {
-        Judge::of(history, Own::new(specification), |_| None)
+        Judge::with_checks(history, Own::new(specification), |_| None)
     }
 
-    /// Creates a judge with one check for each key. `special` gets the places of a key's operations, sorted by call, and may return a
-    /// faster check. If it returns none, the key is searched, starting from the state `initial`.
-    fn of<S: Object + 'a>(
+    /// Creates a judge with one check for each key. `fast_check` gets the places of a key's operations,
+    /// sorted by call, and may return a faster check. If it returns none, the key is searched, starting from
+    /// the state `initial`.
+    fn with_checks<S: Object + 'a>(
         history: &'a [Operation],
         initial: S,
-        special: impl Fn(&[u32]) -> Option<Check<'a>>,
+        fast_check: impl Fn(&[u32]) -> Option<Check<'a>>,
     ) -> Judge<'a> {
-        let parts = parts_of(history);
-        // Creates the check of one key: the special one if there is one, otherwise a search.
+        let parts = group_by_key(history);
+        // Creates the check of one key: the fast one if there is one, otherwise a search.
         let check = |part: &Part| {
             let places =
                 in_order_of_calls(history, &part.operations, &|operation| initial.only_looked(operation));
-            special(&places).unwrap_or_else(|| Box::new(Search::new(history, places, initial.clone())))
+            fast_check(&places).unwrap_or_else(|| Box::new(Search::new(history, places, initial.clone())))
         };
         Judge {
             history,
@@ -135,8 +136,8 @@ impl<'a> Judge<'a> {
             failed: None,
             steps: 0,
             memory: usize::MAX,
-            held: 0,
-            forgotten: 0,
+            used_bytes: 0,
+            freed_bytes: 0,
             is_stuck: false,
         }
     }
@@ -154,25 +155,26 @@ impl<'a> Judge<'a> {
         while !self.is_over()
             && let Some((part, mut check)) = self.checks.pop_front()
         {
-            let turn = left.min(TURN);
+            let turn = left.min(STEPS_PER_TURN);
             let mut unused = turn;
-            self.held -= check.bytes();
-            match check.advance(&mut unused, self.memory.saturating_sub(self.held)) {
+            self.used_bytes -= check.bytes();
+            match check.advance(&mut unused, self.memory.saturating_sub(self.used_bytes)) {
                 Found::Order(order) => self.parts[part].verdict = Verdict::Yes(order),
+                // No order exists.
                 Found::None(failure) => {
                     self.parts[part].verdict = Verdict::No(failure);
                     self.failed = Some(part);
                 }
                 Found::NotYet => {
-                    self.held += check.bytes();
+                    self.used_bytes += check.bytes();
                     // A key that got no step keeps its turn.
                     if left == 0 {
                         self.checks.push_front((part, check));
                     } else {
                         self.checks.push_back((part, check));
                     }
-                    if self.held > self.memory {
-                        self.forget();
+                    if self.used_bytes > self.memory {
+                        self.drop_caches();
                     }
                     if left == 0 {
                         break;
@@ -186,19 +188,21 @@ impl<'a> Judge<'a> {
     }
 
     /// Frees every search's cache of tried states. Marks the judge as stuck if 7/8 of the memory limit or more is still in use.
-    fn forget(&mut self) {
+    fn drop_caches(&mut self) {
         self.checks.iter_mut().for_each(|(_, check)| check.forget());
-        let kept = self.checks.iter().map(|(_, check)| check.bytes()).sum();
-        self.forgotten += (self.held - kept) as u64;
-        self.held = kept;
+        let remaining = self.checks.iter().map(|(_, check)| check.bytes()).sum();
+        self.freed_bytes += (self.used_bytes - remaining) as u64;
+        self.used_bytes = remaining;
         // With less room than this, the search would do little else than forget.
-        self.is_stuck = kept >= self.memory / 8 * 7;
+        self.is_stuck = remaining >= self.memory / 8 * 7;
     }
 
     /// Returns how much memory the searches needed, and whether they are stuck; none if the memory limit never made them drop a cache.
     pub fn shortage(&self) -> Option<Shortage> {
-        (self.forgotten > 0)
-            .then_some(Shortage { needed: self.forgotten + self.held as u64, is_stuck: self.is_stuck })
+        (self.freed_bytes > 0).then_some(Shortage {
+            needed: self.freed_bytes + self.used_bytes as u64,
+            is_stuck: self.is_stuck,
+        })
     }
 
     /// Returns `Some(true)` if every key is linearizable, `Some(false)` if one is not, and none if that is not decided yet.
@@ -225,10 +229,10 @@ impl<'a> Judge<'a> {
         all
     }
 
-    /// Executes `order`, and calls `look` with the key's contents after the first `from` operations and after each further one.
-    /// Of a large collection, `look` gets only the first values and `…`.
-    pub fn glimpses(&self, order: &[u32], from: u32, mut look: impl FnMut(Vec<Value>)) {
-        self.initial.replay(self.history, order, from, false, &mut look);
+    /// Executes `order`, and calls `visit` with the key's contents after the first `from` operations and
+    /// after each further one. Of a large collection, `visit` gets only the first values and `…`.
+    pub fn glimpses(&self, order: &[u32], from: u32, mut visit: impl FnMut(Vec<Value>)) {
+        self.initial.replay(self.history, order, from, false, &mut visit);
     }
 
     /// Returns the number of steps taken. The check of a key without a search counts as one step.
@@ -243,20 +247,24 @@ impl<'a> Judge<'a> {
 }
 
 /// Returns the places in `of_key`, sorted by the time of the call. Leaves out reads without an answer, because they fit everywhere.
-/// `reads` returns true for an operation that changes nothing.
-fn in_order_of_calls(history: &[Operation], of_key: &[u32], reads: &dyn Fn(&Operation) -> bool) -> Vec<u32> {
+/// `is_read` returns true for an operation that changes nothing.
+fn in_order_of_calls(
+    history: &[Operation],
+    of_key: &[u32],
+    is_read: &dyn Fn(&Operation) -> bool,
+) -> Vec<u32> {
     // False for a read without an answer, which says nothing about the object.
-    let says = |&place: &u32| {
+    let is_informative = |&place: &u32| {
         let operation = &history[place as usize];
-        operation.returned.is_some() || !reads(operation)
+        operation.returned.is_some() || !is_read(operation)
     };
-    let mut places: Vec<u32> = of_key.iter().copied().filter(says).collect();
+    let mut places: Vec<u32> = of_key.iter().copied().filter(is_informative).collect();
     places.sort_by_key(|&place| (history[place as usize].called, place));
     places
 }
 
 /// Groups the operations by key.
-fn parts_of(history: &[Operation]) -> Vec<Part> {
+fn group_by_key(history: &[Operation]) -> Vec<Part> {
     let mut keys: BTreeMap<&Value, Vec<u32>> = BTreeMap::new();
     for (place, operation) in (0..).zip(history) {
         keys.entry(&operation.key).or_default().push(place);
@@ -268,32 +276,33 @@ fn parts_of(history: &[Operation]) -> Vec<Part> {
 
 /// The initial state of an object of any kind, on which an order can be executed.
 trait Replay {
-    /// Executes `order`, and calls `look` with the contents after `from` operations and after each further one. Large
-    /// contents are shortened unless `whole` is true. Stops at an operation that does not fit.
+    /// Executes `order`, and calls `visit` with the contents after `from` operations and after each further
+    /// one. Large contents are shortened unless `whole` is true. Stops at an operation that does not fit.
     fn replay(
         &self,
         history: &[Operation],
         order: &[u32],
         from: u32,
         whole: bool,
-        look: &mut dyn FnMut(Vec<Value>),
+        visit: &mut dyn FnMut(Vec<Value>),
     );
 }
 
 impl<S: Object> Replay for S {
-    /// Executes `order`, and calls `look` with each state's contents from operation number `from` on, shortened unless `whole` is true.
+    /// Executes `order`, and calls `visit` with each state's contents from operation number `from` on,
+    /// shortened unless `whole` is true.
     fn replay(
         &self,
         history: &[Operation],
         order: &[u32],
         from: u32,
         whole: bool,
-        look: &mut dyn FnMut(Vec<Value>),
+        visit: &mut dyn FnMut(Vec<Value>),
     ) {
         let mut object = self.clone();
         for done in 0.. {
             if done >= from {
-                look(if whole { object.held() } else { object.glimpse() });
+                visit(if whole { object.held() } else { object.glimpse() });
             }
             let Some(next) =
                 order.get(done as usize).and_then(|&place| object.into_next(&history[place as usize]))

@@ -11,32 +11,41 @@ use crate::check::linearizable::{Call, Operation, Reply};
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 
+/// The states of the lock. Each is also the index of the pending calls that lead to it.
+const FREE: usize = 0;
+const HELD: usize = 1;
+
 /// Returns the places of a lock's operations in an order that explains all answers up to the time `until`, or `Impossible` if no order
 /// does. `places` must be sorted by the time of the call.
 pub(super) fn order(history: &[Operation], places: &[u32], until: u64) -> Result<Vec<u32>, NoOrder> {
-    let at = |place: u32| &history[place as usize];
+    let operation = |place: u32| &history[place as usize];
     let mut answers: Vec<u32> =
-        places.iter().copied().filter(|&place| at(place).is_answered_by(until)).collect();
-    answers.sort_by_key(|&place| at(place).returned_at());
+        places.iter().copied().filter(|&place| operation(place).is_answered_by(until)).collect();
+    answers.sort_by_key(|&place| operation(place).returned_at());
     // The key by which open calls are sorted: the earliest answer first, and calls without an answer last.
-    let urgency = |place: u32| (at(place).returned_at(), at(place).returned.is_none(), place);
-    // The state that a call asks for, as in `held`: 1 for an acquire, 0 for a release. It is also the index into `open`.
-    let wants = |place: u32| usize::from(at(place).call == Call::Acquire);
+    let urgency = |place: u32| (operation(place).returned_at(), operation(place).returned.is_none(), place);
+    // The state in which a call leaves the lock if it succeeds.
+    let target_state = |place: u32| if operation(place).call == Call::Acquire { HELD } else { FREE };
     let mut calls = places.iter().copied().peekable();
     // The releases and the acquires that are not placed, and the refused calls that wait for the lock to change.
-    let (mut open, mut refused) = ([BTreeSet::new(), BTreeSet::new()], BTreeSet::new());
-    let (mut held, mut order) = (0, Vec::new());
+    let (mut pending, mut refused) = ([BTreeSet::new(), BTreeSet::new()], BTreeSet::new());
+    let (mut state, mut order) = (FREE, Vec::new());
     for due in answers {
-        while let Some(place) = calls.next_if(|&place| at(place).called <= at(due).returned_at()) {
-            match at(place).reply() {
-                Some(Reply::Refused) if wants(place) == held => order.push(place),
+        // Take in all calls that began by the time of this answer.
+        while let Some(place) =
+            calls.next_if(|&place| operation(place).called <= operation(due).returned_at())
+        {
+            match operation(place).reply() {
+                Some(Reply::Refused) if target_state(place) == state => order.push(place),
                 Some(Reply::Refused) => _ = refused.insert(place),
-                _ => _ = open[wants(place)].insert(urgency(place)),
+                _ => _ = pending[target_state(place)].insert(urgency(place)),
             }
         }
-        while refused.contains(&due) || open[wants(due)].contains(&urgency(due)) {
-            held = 1 - held;
-            order.push(open[held].pop_first().ok_or(NoOrder::Impossible)?.2);
+        // Switch the lock until the operation whose answer is due has been placed.
+        while refused.contains(&due) || pending[target_state(due)].contains(&urgency(due)) {
+            state = if state == HELD { FREE } else { HELD };
+            let (_, _, most_urgent) = pending[state].pop_first().ok_or(NoOrder::Impossible)?;
+            order.push(most_urgent);
             order.extend(core::mem::take(&mut refused));
         }
     }

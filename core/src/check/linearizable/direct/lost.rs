@@ -28,9 +28,9 @@ pub(super) fn by_deadline(
     if model == Model::Queue {
         return Some(lost);
     }
-    let mut deadlines = before_takes(model, items, empty, end)?;
+    let mut deadlines = deadlines_from_takes(model, items, empty, end)?;
     if model == Model::Stack {
-        before_those_below(items, &lost, end, &mut deadlines);
+        tighten_stack_deadlines(items, &lost, end, &mut deadlines);
     }
     lost.iter_mut().for_each(|(point, item)| *point = deadlines[*item]);
     lost.sort_by_key(|&(deadline, _)| deadline);
@@ -41,12 +41,13 @@ pub(super) fn by_deadline(
 /// before a priority queue gives out a value that comes after it.
 /// Returns none if such an operation is impossible at each of its points, because of items that are not lost.
 /// The result has one deadline for each of `items`: `end` if nothing limits it.
-fn before_takes(model: Model, items: &[Item], empty: &[Span], end: u32) -> Option<Vec<u32>> {
+fn deadlines_from_takes(model: Model, items: &[Item], empty: &[Span], end: u32) -> Option<Vec<u32>> {
+    // `free` has the points at which none of the items visited so far is surely in the collection.
     let mut free = Free::new(end);
-    let mut earliest = vec![0; items.len()];
+    let mut earliest_take = vec![0; items.len()];
     for (item, Item { add, take }) in items.iter().enumerate().filter(|(_, item)| !item.is_lost()) {
         if model != Model::Stack {
-            earliest[item] = free.first_in(take)?;
+            earliest_take[item] = free.first_in(take)?;
         }
         free.block(add.last, take.first, |_| {});
     }
@@ -54,10 +55,12 @@ fn before_takes(model: Model, items: &[Item], empty: &[Span], end: u32) -> Optio
     for span in empty {
         takes.add(free.first_in(span)?, span.last);
     }
+    // Go from the lowest priority up. An item must be gone by the end of each take that surely follows its
+    // addition.
     let mut deadlines = vec![end; items.len()];
     for (item, Item { add, take }) in items.iter().enumerate().rev() {
-        deadlines[item] = takes.first_end(add.last + 1).unwrap_or(end);
-        takes.add(earliest[item], take.last);
+        deadlines[item] = takes.earliest_end_from(add.last + 1).unwrap_or(end);
+        takes.add(earliest_take[item], take.last);
     }
     Some(deadlines)
 }
@@ -68,13 +71,13 @@ struct Takes(BTreeMap<u32, u32>);
 
 impl Takes {
     /// Returns the smallest last point among the spans that begin at the point `from` or later; none if there is no such span.
-    fn first_end(&self, from: u32) -> Option<u32> {
+    fn earliest_end_from(&self, from: u32) -> Option<u32> {
         self.0.range(from..).next().map(|(_, &last)| last)
     }
 
     /// Adds the span from the point `first` to the point `last`, unless it encloses a stored span. Removes the spans that enclose it.
     fn add(&mut self, first: u32, last: u32) {
-        if self.first_end(first).is_some_and(|other| other <= last) {
+        if self.earliest_end_from(first).is_some_and(|other| other <= last) {
             return;
         }
         while let Some((&wider, _)) = self.0.range(..first).next_back().filter(|(_, other)| **other >= last) {
@@ -87,20 +90,25 @@ impl Takes {
 /// Lowers the `deadlines` of the lost values on a stack: a value must be popped before each value that is surely on the stack when it is
 /// pushed. The push is assumed at the point that gives the latest deadline.
 /// `lost` has the last point of the push and the index of each lost item, sorted by that point.
-fn before_those_below(items: &[Item], lost: &[(u32, usize)], end: u32, deadlines: &mut [u32]) {
-    let (mut free, mut if_pushed_at) = (Free::new(end), vec![end; end as usize]);
+fn tighten_stack_deadlines(items: &[Item], lost: &[(u32, usize)], end: u32, deadlines: &mut [u32]) {
+    let (mut free, mut deadline_if_pushed_at) = (Free::new(end), vec![end; end as usize]);
+    // Give each point the earliest deadline of the values that are surely on the stack then.
     for (last, item) in sorted(items, |item| item.take.last) {
-        free.block(items[item].add.last, items[item].take.first, |point| if_pushed_at[point as usize] = last);
+        free.block(items[item].add.last, items[item].take.first, |point| {
+            deadline_if_pushed_at[point as usize] = last
+        });
     }
-    // The points so far that are better than all after them.
-    let mut best: Vec<(u32, u32)> = Vec::new();
-    let mut points = (0..).zip(if_pushed_at).peekable();
+    // Pairs of a point and its deadline, for a maximum over a range: each has a later deadline than all
+    // points after it so far.
+    let mut candidates: Vec<(u32, u32)> = Vec::new();
+    let mut points = (0..).zip(deadline_if_pushed_at).peekable();
     for &(last, item) in lost {
         while let Some((point, deadline)) = points.next_if(|&(point, _)| point <= last) {
-            while best.pop_if(|(_, other)| *other <= deadline).is_some() {}
-            best.push((point, deadline));
+            while candidates.pop_if(|(_, other)| *other <= deadline).is_some() {}
+            candidates.push((point, deadline));
         }
-        let (_, deadline) = best[best.partition_point(|&(point, _)| point < items[item].add.first)];
+        let (_, deadline) =
+            candidates[candidates.partition_point(|&(point, _)| point < items[item].add.first)];
         deadlines[item] = deadlines[item].min(deadline);
     }
 }

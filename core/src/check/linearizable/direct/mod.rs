@@ -9,6 +9,9 @@
 //!
 //! A *place* is an index into `history`. `places` selects the operations that are judged together.
 //! An *order* is a linearization: a sequence of the operations that respects their times and explains their answers.
+//!
+//! A check reports `Found::Order` for a linearization, `Found::None` if there is none, and `Found::NotYet` if
+//! it is undecided.
 
 mod values;
 mod queues;
@@ -24,6 +27,10 @@ use super::operation::{Call, Operation};
 use super::search::{Advance, Found, Search};
 use alloc::boxed::Box;
 use alloc::vec::Vec;
+
+/// The limits of the search that may find an earlier answer to blame.
+const SHORT_SEARCH_STEPS: u64 = 10_000;
+const SHORT_SEARCH_BYTES: usize = 1 << 20;
 
 /// Why a check returns no linearization.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -46,17 +53,17 @@ pub(super) fn check<'a>(
         return None;
     }
     // Runs `judge` with the function that orders this kind of object up to a given time.
-    let judged = |order: &dyn Fn(u64) -> Result<Vec<u32>, NoOrder>| judge(history, places, model, order);
+    let judge_with = |order: &dyn Fn(u64) -> Result<Vec<u32>, NoOrder>| judge(history, places, model, order);
     Some(Box::new(match model {
-        Model::Lock => judged(&|until| lock::order(history, places, until))?,
+        Model::Lock => judge_with(&|until| lock::order(history, places, until))?,
         Model::Set if calls.any(|call| *call == Call::Read) => {
             let set = set::Growing::new(history, places)?;
-            judged(&|until| set.order(until))?
+            judge_with(&|until| set.order(until))?
         }
         Model::Set => return Some(Box::new(set::ByValue::new(history, places))),
         _ => {
             let values = values::Values::new(history, places, model)?;
-            judged(&|until| values.order(until))?
+            judge_with(&|until| values.order(until))?
         }
     }))
 }
@@ -75,20 +82,22 @@ fn judge(
         Err(NoOrder::Impossible) => {}
     }
     let times = blame::times(history, places);
-    let first = times.partition_point(|&time| order(time) != Err(NoOrder::Impossible)).min(times.len() - 1);
+    let first_failing =
+        times.partition_point(|&time| order(time) != Err(NoOrder::Impossible)).min(times.len() - 1);
     // An order that explains the answers at the first `end` of `times`.
-    let before = |end: usize| times[..end].last().map_or(Ok(Vec::new()), |&time| order(time));
-    let partial = match before(first) {
+    let order_of_prefix = |end: usize| times[..end].last().map_or(Ok(Vec::new()), |&time| order(time));
+    let partial = match order_of_prefix(first_failing) {
         Ok(order) => order,
         // The verdict is certain, but an earlier answer may be wrong as well. A short search may tell.
         Err(_) => match Search::new(history, places.to_vec(), Collection::new(model))
-            .advance(&mut 10_000, 1 << 20)
+            .advance(&mut { SHORT_SEARCH_STEPS }, SHORT_SEARCH_BYTES)
         {
             Found::NotYet => {
-                before(times[..first].partition_point(|&time| order(time).is_ok())).unwrap_or_default()
+                order_of_prefix(times[..first_failing].partition_point(|&time| order(time).is_ok()))
+                    .unwrap_or_default()
             }
             found => return Some(found),
         },
     };
-    Some(Found::None(blame::failure(history, places, times[first], partial)))
+    Some(Found::None(blame::failure(history, places, times[first_failing], partial)))
 }

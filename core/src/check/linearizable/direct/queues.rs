@@ -3,6 +3,9 @@
 //! An *order* is a linearization: a sequence of the operations that respects their times and explains their answers.
 //! An *item* is a value with the operations that add and take it. A *point* is the rank of a time; `end` is the point after all others.
 //! A `Step` says at which point an item is added or taken.
+//!
+//! An item's `add` and `take` each have the `first` and the `last` point at which they can take effect: those
+//! of the call and of the answer.
 
 use super::values::{Free, Item, Step, sorted};
 use alloc::collections::VecDeque;
@@ -13,27 +16,36 @@ use alloc::vec::Vec;
 /// A value can be the next if no remaining value must be added before it or taken before it.
 pub(super) fn first_in_first_out(items: &[Item]) -> Option<Vec<Step>> {
     // The items' indexes, each with the point that `point` selects, sorted by that point.
-    let by = |point| sorted(items, point).into_iter().peekable();
+    let sorted_by = |point| sorted(items, point).into_iter().peekable();
+    // One side for the enqueues and one for the dequeues. Each lists the items by call and by answer.
     let mut sides = [
-        (by(|item| item.add.first), by(|item| item.add.last)),
-        (by(|item| item.take.first), by(|item| item.take.last)),
+        (sorted_by(|item| item.add.first), sorted_by(|item| item.add.last)),
+        (sorted_by(|item| item.take.first), sorted_by(|item| item.take.last)),
     ];
+    // An item is ready on a side if its call comes no later than the earliest answer of all unplaced items.
+    // It can be placed when it is ready on both sides.
     let (mut ready_sides, mut is_placed) = (vec![0u8; items.len()], vec![false; items.len()]);
     let (mut ready, mut steps) = (VecDeque::new(), Vec::new());
-    let (mut added, mut taken) = (0, 0);
+    let (mut add_point, mut take_point) = (0, 0);
     for _ in items {
         for (calls, answers) in &mut sides {
             while answers.next_if(|&(_, item)| is_placed[item]).is_some() {}
             let &(deadline, _) = answers.peek()?;
             while let Some((_, item)) = calls.next_if(|&(point, _)| point <= deadline) {
                 ready_sides[item] += 1;
-                ready.extend((ready_sides[item] == 2).then_some(item));
+                if ready_sides[item] == 2 {
+                    ready.push_back(item);
+                }
             }
         }
         let item = ready.pop_front()?;
         is_placed[item] = true;
-        (added, taken) = (items[item].add.first.max(added), items[item].take.first.max(taken));
-        steps.extend([Step { point: added, item, takes: false }, Step { point: taken, item, takes: true }]);
+        (add_point, take_point) =
+            (items[item].add.first.max(add_point), items[item].take.first.max(take_point));
+        steps.extend([
+            Step { point: add_point, item, takes: false },
+            Step { point: take_point, item, takes: true },
+        ]);
     }
     steps.sort_by_key(|step| step.point);
     Some(steps)
@@ -43,6 +55,7 @@ pub(super) fn first_in_first_out(items: &[Item]) -> Option<Vec<Step>> {
 /// priority. Each value is taken at the first point at which no more urgent value is in the queue, and is added as late as possible. So it
 /// hinders the less urgent values no more than it must.
 pub(super) fn by_priority(items: &[Item], end: u32) -> Option<Vec<Step>> {
+    // The points at which no more urgent value is in the queue.
     let mut free = Free::new(end);
     let (mut steps, mut staying) = (Vec::new(), Vec::new());
     for (item, Item { add, take }) in items.iter().enumerate() {

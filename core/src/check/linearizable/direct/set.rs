@@ -2,6 +2,9 @@
 //!
 //! A *place* is an index into `history`. `places` selects the operations that are judged together.
 //! An *order* is a linearization: a sequence of the operations that respects their times and explains their answers.
+//!
+//! A search reports `Found::Order` for a linearization, `Found::None` if there is none, and `Found::NotYet`
+//! if it is undecided.
 
 use super::NoOrder;
 use crate::check::linearizable::blame;
@@ -17,12 +20,13 @@ use alloc::vec::Vec;
 pub(super) struct ByValue<'a> {
     history: &'a [Operation],
     places: Vec<u32>,
-    waiting: Vec<Vec<u32>>,
+    /// For each value that is not searched yet, the places of its operations.
+    unsearched: Vec<Vec<u32>>,
     search: Option<Search<'a, Collection>>,
     /// The operations of the values that are done, each with the time at which it takes effect.
     placed: Vec<(u64, u32)>,
     /// The time of the earliest answer found so far that no order explains.
-    failed: Option<u64>,
+    first_failure: Option<u64>,
 }
 
 impl<'a> ByValue<'a> {
@@ -36,18 +40,25 @@ impl<'a> ByValue<'a> {
                 values.entry(value).or_default().push(place);
             }
         }
-        let waiting = values.into_values().collect();
-        ByValue { history, places: places.to_vec(), waiting, search: None, placed: Vec::new(), failed: None }
+        let unsearched = values.into_values().collect();
+        ByValue {
+            history,
+            places: places.to_vec(),
+            unsearched,
+            search: None,
+            placed: Vec::new(),
+            first_failure: None,
+        }
     }
 
     /// Merges the orders of all values by time. Returns that order, or, if some value has none, a failure that blames the earliest answer
     /// that cannot be explained.
-    fn merged(&mut self) -> Found {
+    fn merge_orders(&mut self) -> Found {
         self.placed.sort_by_key(|&(time, _)| time);
-        let until = self.failed.unwrap_or(u64::MAX);
+        let until = self.first_failure.unwrap_or(u64::MAX);
         let order: Vec<u32> =
             self.placed.iter().filter(|&&(time, _)| time <= until).map(|&(_, place)| place).collect();
-        match self.failed {
+        match self.first_failure {
             None => Found::Order(order),
             Some(time) => Found::None(blame::failure(self.history, &self.places, time, order)),
         }
@@ -61,20 +72,21 @@ impl Advance for ByValue<'_> {
         loop {
             if self.search.is_none() {
                 self.search = self
-                    .waiting
+                    .unsearched
                     .pop()
                     .map(|places| Search::new(self.history, places, Collection::new(Model::Set)));
             }
-            let Some(search) = &mut self.search else { return self.merged() };
+            let Some(search) = &mut self.search else { return self.merge_orders() };
             let order = match search.advance(budget, room) {
                 Found::NotYet => return Found::NotYet,
                 Found::Order(order) => order,
                 Found::None(mut failure) => {
                     let time = self.history[failure.blamed as usize].returned_at();
-                    self.failed = Some(time.min(self.failed.unwrap_or(time)));
+                    self.first_failure = Some(time.min(self.first_failure.unwrap_or(time)));
                     failure.partial.swap_remove(0)
                 }
             };
+            // An operation takes effect at the latest call among it and those before it in the order.
             let mut time = 0;
             for place in order {
                 time = self.history[place as usize].called.max(time);
@@ -108,13 +120,13 @@ pub(super) struct Growing<'a> {
 impl<'a> Growing<'a> {
     /// Collects the additions and the reads. Returns none if there are other operations, or if a value is added twice.
     pub(super) fn new(history: &'a [Operation], places: &[u32]) -> Option<Growing<'a>> {
-        let (mut adds, mut reads, mut numbers) = (Vec::new(), Vec::new(), BTreeMap::new());
+        let (mut adds, mut reads, mut add_indexes) = (Vec::new(), Vec::new(), BTreeMap::new());
         for &place in places {
             match (&history[place as usize].call, history[place as usize].reply()) {
                 (Call::Add(value), None | Some(Reply::Done | Reply::Whether(true)))
-                    if !numbers.contains_key(value) =>
+                    if !add_indexes.contains_key(value) =>
                 {
-                    numbers.insert(value, adds.len() as u32);
+                    add_indexes.insert(value, adds.len() as u32);
                     adds.push(place);
                 }
                 (Call::Read, Some(Reply::Values(values))) => reads.push((place, values)),
@@ -124,7 +136,8 @@ impl<'a> Growing<'a> {
         reads.sort_by_key(|(_, values)| values.len());
         // For the values of one read, the indexes of their additions in `adds`, sorted; none for a value that was never added.
         let seen = |values: &[Value]| {
-            let mut seen: Vec<Option<u32>> = values.iter().map(|value| numbers.get(value).copied()).collect();
+            let mut seen: Vec<Option<u32>> =
+                values.iter().map(|value| add_indexes.get(value).copied()).collect();
             seen.sort_unstable();
             seen
         };
@@ -137,9 +150,9 @@ impl<'a> Growing<'a> {
 
     /// Returns the places of the operations in an order that explains all answers up to the time `until`, or `Impossible` if no order does.
     pub(super) fn order(&self, until: u64) -> Result<Vec<u32>, NoOrder> {
-        let at = |place: u32| &self.history[place as usize];
+        let operation = |place: u32| &self.history[place as usize];
         let (mut is_added, mut size, mut order) = (vec![false; self.adds.len()], 0, Vec::new());
-        for (read, seen) in self.reads.iter().filter(|(read, _)| at(*read).is_answered_by(until)) {
+        for (read, seen) in self.reads.iter().filter(|(read, _)| operation(*read).is_answered_by(until)) {
             for add in seen {
                 let add = add.ok_or(NoOrder::Impossible)? as usize;
                 if !core::mem::replace(&mut is_added[add], true) {
@@ -147,22 +160,24 @@ impl<'a> Growing<'a> {
                     size += 1;
                 }
             }
+            // A read must contain every value added so far, and none twice.
             if size != seen.len() || seen.windows(2).any(|two| two[0] == two[1]) {
                 return Err(NoOrder::Impossible);
             }
             order.push(*read);
         }
+        // Answered additions that no read saw come last.
         let unseen = self
             .adds
             .iter()
             .zip(is_added)
-            .filter(|&(&add, is_added)| !is_added && at(add).is_answered_by(until));
+            .filter(|&(&add, is_added)| !is_added && operation(add).is_answered_by(until));
         order.extend(unseen.map(|(add, _)| add));
         let mut last_call = 0;
         // Goes along the order. False for an operation that was answered before an earlier one in the order was called.
         let in_time = |&place: &u32| {
-            last_call = at(place).called.max(last_call);
-            at(place).returned_at() >= last_call
+            last_call = operation(place).called.max(last_call);
+            operation(place).returned_at() >= last_call
         };
         order.iter().all(in_time).then_some(order).ok_or(NoOrder::Impossible)
     }

@@ -14,8 +14,8 @@ use crate::check::linearizable::collection::priority;
 use crate::check::linearizable::{Call, Model, Operation, Reply, Value};
 use alloc::vec::Vec;
 
-/// The place of the operation that takes a value which stays to the end.
-const NOBODY: u32 = u32::MAX;
+/// Stands for the place of the taking operation if no operation takes the value. Such a value is *lost*.
+const NEVER_TAKEN: u32 = u32::MAX;
 
 /// An operation: its place in the history, and the first and last point at which it can take effect.
 #[derive(Clone, Copy)]
@@ -43,7 +43,7 @@ impl Item {
 
     /// Returns true if no answer shows that the value was taken.
     pub(super) fn is_lost(&self) -> bool {
-        self.take.place == NOBODY
+        self.take.place == NEVER_TAKEN
     }
 }
 
@@ -78,7 +78,8 @@ impl Values {
         times.dedup();
         // The rank of a time among all times of these operations.
         let point = |time: u64| times.partition_point(|&other| other < time) as u32;
-        let mut named: Vec<(&Value, bool, Span)> = Vec::new();
+        // Each operation that names a value: the value, true if the operation adds it, and its span.
+        let mut with_value: Vec<(&Value, bool, Span)> = Vec::new();
         let (mut empty, mut unanswered) = (Vec::new(), Vec::new());
         for (place, operation) in operations() {
             let last = operation.returned.as_ref().map_or(times.len() as u32, |&(at, _)| point(at));
@@ -87,22 +88,24 @@ impl Values {
                 _ if span.last < span.first => return None,
                 (Call::Enqueue(None) | Call::Push(None) | Call::Insert(None) | Call::Peek, _) => return None,
                 (Call::Enqueue(value) | Call::Push(value) | Call::Insert(value), _) => {
-                    named.push((value, true, span))
+                    with_value.push((value, true, span))
                 }
                 (_, Some(Reply::Value(None))) => empty.push(span),
-                (_, Some(Reply::Value(value))) => named.push((value, false, span)),
+                (_, Some(Reply::Value(value))) => with_value.push((value, false, span)),
                 (_, None) => unanswered.push(span),
                 _ => return None,
             }
         }
         let has_priorities = model.has(&Call::Poll);
-        named.sort_by(
+        with_value.sort_by(
             |one, other| if has_priorities { priority(model, one.0, other.0) } else { one.0.cmp(other.0) },
         );
         let mut values = Vec::new();
-        for same in named.chunk_by(|one, other| one.0 == other.0) {
+        for same_value in with_value.chunk_by(|one, other| one.0 == other.0) {
             // The operations that add this value, or, if `adds` is false, those that returned it.
-            let spans = |adds: bool| same.iter().filter(move |one| one.1 == adds).map(|one| one.2);
+            let spans = |adds: bool| {
+                same_value.iter().filter(move |&&(_, is_add, _)| is_add == adds).map(|&(_, _, span)| span)
+            };
             if spans(true).count() > 1 {
                 return None;
             }
@@ -115,22 +118,22 @@ impl Values {
     /// Fails with `Impossible` if no order does, and with `Unknown` if that depends on which unanswered operation took which value.
     pub(super) fn order(&self, until: u64) -> Result<Vec<u32>, NoOrder> {
         let end = self.times.partition_point(|&time| time <= until) as u32;
-        let items = self.items(end).ok_or(NoOrder::Impossible)?;
+        let items = self.items_before(end).ok_or(NoOrder::Impossible)?;
         let empty: Vec<Span> = self.empty.iter().copied().filter(|span| span.last < end).collect();
-        let takers: Vec<Span> = self.unanswered.iter().filter_map(|span| cut(span, end)).collect();
+        let takers: Vec<Span> = self.unanswered.iter().filter_map(|span| clip(span, end)).collect();
         if takers.is_empty() {
-            return self.complete(&items, &empty, end).ok_or(NoOrder::Impossible);
+            return self.linearize(&items, &empty, end).ok_or(NoOrder::Impossible);
         }
         let lost = lost::by_deadline(self.model, &items, &empty, end).ok_or(NoOrder::Impossible)?;
         // Tries to linearize with these unanswered operations taking the lost values, one each, the most urgent value first.
-        let taken_by = |takers: &mut dyn Iterator<Item = &Span>| {
+        let linearize_with = |takers: &mut dyn Iterator<Item = &Span>| {
             let mut items = items.clone();
             lost.iter()
                 .zip(takers)
                 .for_each(|(&(_, item), &take)| items[item] = Item::new(items[item].add, take));
-            self.complete(&items, &empty, end)
+            self.linearize(&items, &empty, end)
         };
-        taken_by(&mut takers.iter()).ok_or_else(|| {
+        linearize_with(&mut takers.iter()).ok_or_else(|| {
             // True if the n-th lost value must be gone before the n-th unanswered operation is called.
             let is_late = |(n, &(deadline, _)): (usize, &(u32, usize))| {
                 deadline < takers.get(n).map_or(end, |take| take.first)
@@ -138,7 +141,7 @@ impl Values {
             // No choice of takers can do better than if the earliest of them took every lost value.
             let is_certain = self.model == Model::Queue
                 || lost.iter().enumerate().any(is_late)
-                || taken_by(&mut core::iter::repeat(&takers[0])).is_none();
+                || linearize_with(&mut core::iter::repeat(&takers[0])).is_none();
             if is_certain { NoOrder::Impossible } else { NoOrder::Unknown }
         })
     }
@@ -146,12 +149,12 @@ impl Values {
     /// Returns an item for each value whose addition or removal was answered before the point `end`. If the operation that will return the
     /// value is still under way at `end`, the item names it as the taker.
     /// Returns none if a value is taken twice, or is taken without having been added by then.
-    fn items(&self, end: u32) -> Option<Vec<Item>> {
+    fn items_before(&self, end: u32) -> Option<Vec<Item>> {
         let mut items = Vec::new();
         for (add, takes) in &self.values {
             let mut answered = takes.iter().filter(|take| take.last < end);
-            let take = answered.next().or(takes.first()).and_then(|take| cut(take, end));
-            let take = take.unwrap_or(Span { place: NOBODY, first: end, last: end });
+            let take = answered.next().or(takes.first()).and_then(|take| clip(take, end));
+            let take = take.unwrap_or(Span { place: NEVER_TAKEN, first: end, last: end });
             if take.last < end || add.is_some_and(|add| add.last < end) {
                 let add = add.filter(|add| add.first <= take.last && answered.next().is_none())?;
                 items.push(Item::new(add, take));
@@ -162,34 +165,36 @@ impl Values {
 
     /// Linearizes the operations of `items` and those in `empty`, which found the collection empty, and returns their places in order.
     /// Each value is taken by the operation that its item names. Returns none if no such order exists.
-    fn complete(&self, items: &[Item], empty: &[Span], end: u32) -> Option<Vec<u32>> {
+    fn linearize(&self, items: &[Item], empty: &[Span], end: u32) -> Option<Vec<u32>> {
         let mut free = Free::new(end);
         items.iter().for_each(|item| free.block(item.add.last, item.take.first, |_| {}));
-        let mut cuts: Vec<(u32, u32)> =
+        // For each answer "empty": its first point at which no value is surely inside, and its place.
+        let mut empty_answers: Vec<(u32, u32)> =
             empty.iter().map(|span| Some((free.first_in(span)?, span.place))).collect::<Option<_>>()?;
-        cuts.sort_unstable();
+        empty_answers.sort_unstable();
         let steps = match self.model {
             Model::Queue => queues::first_in_first_out(items)?,
             Model::Stack => stack::order(items)?,
             _ => queues::by_priority(items, end)?,
         };
-        // A cut is an answer "empty". Returns the number of cuts that come before the step's value, and the place of the step's operation.
-        let between_cuts = |step: &Step| {
+        // Returns how many answers "empty" come before the step's value, and the place of the step's
+        // operation.
+        let position_of = |step: &Step| {
             let Item { add, take } = items[step.item];
             (
-                cuts.partition_point(|&(point, _)| point <= add.last),
+                empty_answers.partition_point(|&(point, _)| point <= add.last),
                 if step.takes { take.place } else { add.place },
             )
         };
-        let mut order: Vec<(usize, u32)> = steps.iter().map(between_cuts).collect();
-        order.extend(cuts.iter().map(|&(_, place)| place).enumerate());
-        order.sort_by_key(|&(cuts_before, _)| cuts_before);
-        Some(order.into_iter().map(|(_, place)| place).take_while(|&place| place != NOBODY).collect())
+        let mut order: Vec<(usize, u32)> = steps.iter().map(position_of).collect();
+        order.extend(empty_answers.iter().map(|&(_, place)| place).enumerate());
+        order.sort_by_key(|&(empties_before, _)| empties_before);
+        Some(order.into_iter().map(|(_, place)| place).take_while(|&place| place != NEVER_TAKEN).collect())
     }
 }
 
 /// Clips a span at the point `end`; none if it does not begin before that point.
-fn cut(span: &Span, end: u32) -> Option<Span> {
+fn clip(span: &Span, end: u32) -> Option<Span> {
     (span.first < end).then_some(Span { last: span.last.min(end), ..*span })
 }
 
@@ -204,21 +209,22 @@ impl Free {
 
     /// Returns the first point of `span` that is not blocked; none if all its points are blocked.
     pub(super) fn first_in(&mut self, span: &Span) -> Option<u32> {
-        Some(self.next(span.first)).filter(|&point| point <= span.last)
+        Some(self.next_free(span.first)).filter(|&point| point <= span.last)
     }
 
-    /// Blocks the points strictly between `after` and `before`, and calls `tell` with each that was free until now.
-    pub(super) fn block(&mut self, after: u32, before: u32, mut tell: impl FnMut(u32)) {
-        let mut point = self.next(after + 1);
+    /// Blocks the points strictly between `after` and `before`, and calls `on_blocked` with each that was
+    /// free until now.
+    pub(super) fn block(&mut self, after: u32, before: u32, mut on_blocked: impl FnMut(u32)) {
+        let mut point = self.next_free(after + 1);
         while point < before {
-            tell(point);
+            on_blocked(point);
             self.0[point as usize] = point + 1;
-            point = self.next(point);
+            point = self.next_free(point);
         }
     }
 
     /// Returns the first free point from this one on, and shortens the path to it.
-    fn next(&mut self, mut point: u32) -> u32 {
+    fn next_free(&mut self, mut point: u32) -> u32 {
         while self.0[point as usize] != point {
             let further = self.0[self.0[point as usize] as usize];
             self.0[point as usize] = further;

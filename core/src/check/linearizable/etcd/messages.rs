@@ -88,7 +88,7 @@ impl Txn {
     }
 
     /// Returns true if a branch has only range reads: the failure branch if `failure` is true, otherwise the success branch.
-    fn reads(&self, failure: bool) -> bool {
+    fn branch_only_reads(&self, failure: bool) -> bool {
         self.branch(failure).iter().all(|action| action.r#type == Kind::Range)
     }
 }
@@ -104,14 +104,17 @@ impl Request {
             ("compact", self.compact.is_some()),
             ("defragment", self.defragment.is_some()),
         ];
-        parts.iter().filter(|part| part.1).map(|part| part.0).eq([self.r#type.as_str()])
+        parts.iter().filter(|&&(_, is_set)| is_set).map(|&(name, _)| name).eq([self.r#type.as_str()])
     }
 
     /// Returns true if the request cannot change a key: a range read, a defragmentation, or a transaction that only reads.
     pub(crate) fn is_read(&self) -> bool {
         self.range.is_some()
             || self.defragment.is_some()
-            || self.txn.as_ref().is_some_and(|txn| txn.reads(false) && txn.reads(true))
+            || self
+                .txn
+                .as_ref()
+                .is_some_and(|txn| txn.branch_only_reads(false) && txn.branch_only_reads(true))
     }
 
     /// Returns true if the response shows that the request changed nothing.
@@ -140,9 +143,13 @@ impl Display for Request {
         match self {
             Request { range: Some(range), .. } => range.fmt(f),
             Request { txn: Some(txn), .. } => {
-                joined(f, "if ", list(&txn.conditions))?;
-                joined(f, if list(&txn.conditions).is_empty() { "" } else { " then " }, txn.branch(false))?;
-                joined(f, " else ", txn.branch(true))
+                write_list(f, "if ", list(&txn.conditions))?;
+                write_list(
+                    f,
+                    if list(&txn.conditions).is_empty() { "" } else { " then " },
+                    txn.branch(false),
+                )?;
+                write_list(f, " else ", txn.branch(true))
             }
             Request { lease_grant: Some(lease), .. } => write!(f, "grant lease {}", lease.id),
             Request { lease_revoke: Some(lease), .. } => write!(f, "revoke lease {}", lease.id),
@@ -165,14 +172,14 @@ impl Display for Response {
         }
         let mut results = self.range.iter().chain(self.txn.iter().flat_map(|txn| list(&txn.results)));
         results.try_for_each(|result| match result.deleted {
-            0 => joined(f, ", ", list(&result.pairs)),
+            0 => write_list(f, ", ", list(&result.pairs)),
             deleted => write!(f, ", {deleted} deleted"),
         })
     }
 }
 
 /// Writes `before` and then the items with commas between them. Writes nothing if there are no items.
-fn joined<T: Display>(f: &mut fmt::Formatter<'_>, before: &str, all: &[T]) -> fmt::Result {
+fn write_list<T: Display>(f: &mut fmt::Formatter<'_>, before: &str, all: &[T]) -> fmt::Result {
     all.iter().enumerate().try_for_each(|(n, one)| write!(f, "{}{one}", if n == 0 { before } else { ", " }))
 }
 

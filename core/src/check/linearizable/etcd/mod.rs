@@ -6,6 +6,9 @@
 //!
 //! A *place* is an index into `history`. `places` selects the operations that are judged together.
 //! An *order* is a linearization: a sequence of the operations that respects their times and explains their answers.
+//!
+//! A *revision* is etcd's counter of changes. A search reports `Found::Order` for a linearization,
+//! `Found::None` if there is none, and `Found::NotYet` if it is undecided.
 
 mod messages;
 mod store;
@@ -20,7 +23,7 @@ use super::search::{Advance, Found, Search};
 use alloc::vec::Vec;
 
 /// Once the verdict is certain, a search for the answer to blame is given up after so many steps, and ten more for each operation.
-const PATIENCE: u64 = 300_000;
+const BLAME_STEPS: u64 = 300_000;
 
 /// The search of a history of etcd. A wrong fact stops the search at the revision that it is about, which may be long before
 /// the answer that told it. So after a failure, shorter parts of the history are searched to find that answer.
@@ -32,14 +35,14 @@ pub(super) struct Check<'a> {
     /// The length of the longest prefix of `times` whose answers are explained, and the order that explains them.
     explained: (usize, Vec<u32>),
     /// The lengths of the shortest and of the longest prefix of `times` whose search was given up.
-    unclear: usize,
-    given_up: usize,
+    shortest_given_up: usize,
+    longest_given_up: usize,
     /// The steps that are left for the current search.
-    patience: u64,
+    steps_left: u64,
     /// The length of the shortest prefix of `times` whose answers are known not to be linearizable.
     failed: Option<usize>,
     /// The length of the prefix of `times` that the current search is about.
-    tried: usize,
+    prefix_len: usize,
     search: Search<'a, Store>,
 }
 
@@ -47,41 +50,57 @@ impl<'a> Check<'a> {
     /// Prepares the check of the operations at `places`. If an answer's revision goes backwards, only earlier answers are searched.
     pub(super) fn new(history: &'a [Operation], places: &[u32]) -> Check<'a> {
         let times = blame::times(history, places);
-        let failed = turns_back(history, places).map(|time| times.partition_point(|&other| other <= time));
+        let failed = first_revision_decrease(history, places)
+            .map(|time| times.partition_point(|&other| other <= time));
         // An earlier answer has the higher revision, so there is a time before the one that failed.
-        let tried = failed.map_or(times.len(), |failed| failed - 1);
-        let search = search(history, places, times[..tried].last().copied().unwrap_or(0));
+        let prefix_len = failed.map_or(times.len(), |failed| failed - 1);
+        let search = search_until(history, places, times[..prefix_len].last().copied().unwrap_or(0));
         Check {
             history,
             places: places.to_vec(),
             times,
             explained: (0, Vec::new()),
-            unclear: usize::MAX,
-            given_up: 0,
-            patience: patience(places),
+            shortest_given_up: usize::MAX,
+            longest_given_up: 0,
+            steps_left: step_limit(places),
             failed,
-            tried,
+            prefix_len,
             search,
         }
+    }
+
+    /// Chooses the length of the next prefix of `times` to search, by bisection; none if no search is left to
+    /// do. `failed` is the shortest length known to fail. After the first failure (`is_first`), the shortest
+    /// prefix that is still open is tried.
+    fn next_prefix_len(&self, failed: usize, is_first: bool) -> Option<usize> {
+        let (explained, _) = self.explained;
+        let shortest_open = explained.max(self.longest_given_up) + 1;
+        if shortest_open < failed {
+            return Some(if is_first { shortest_open } else { shortest_open.midpoint(failed) });
+        }
+        // The blame is settled. What is left is to find how much of the history has an order.
+        let limit = self.shortest_given_up.min(failed);
+        (explained + 1 < limit).then(|| explained.midpoint(limit))
     }
 }
 
 /// Returns the number of steps after which one search for the answer to blame is given up.
-fn patience(places: &[u32]) -> u64 {
-    PATIENCE + 10 * places.len() as u64
+fn step_limit(places: &[u32]) -> u64 {
+    BLAME_STEPS + 10 * places.len() as u64
 }
 
 /// Finds the first answer at which the revision goes backwards, and returns its time; none if there is no such answer.
 /// The revision goes backwards if it is lower than one that a client had received before this operation was called.
-fn turns_back(history: &[Operation], places: &[u32]) -> Option<u64> {
+fn first_revision_decrease(history: &[Operation], places: &[u32]) -> Option<u64> {
     let operations = places.iter().map(|&place| &history[place as usize]);
     let mut answers: Vec<(u64, u64, i64)> = operations
         .filter_map(|one| Some((one.returned_at(), one.called, store::revision_of(one)?)))
         .collect();
     answers.sort_unstable();
+    // `highest[n]` is the highest revision in the first `n` answers.
     let mut highest = alloc::vec![i64::MIN];
     for (n, &(returned, called, revision)) in answers.iter().enumerate() {
-        if revision < highest[answers[..n].partition_point(|earlier| earlier.0 < called)] {
+        if revision < highest[answers[..n].partition_point(|&(answered, ..)| answered < called)] {
             return Some(returned);
         }
         highest.push(revision.max(highest[n]));
@@ -91,7 +110,7 @@ fn turns_back(history: &[Operation], places: &[u32]) -> Option<u64> {
 
 /// Creates a search that explains the answers up to the time `until`, with the operations that were called by then.
 /// `places` must be sorted by the time of the call.
-fn search<'a>(history: &'a [Operation], places: &[u32], until: u64) -> Search<'a, Store> {
+fn search_until<'a>(history: &'a [Operation], places: &[u32], until: u64) -> Search<'a, Store> {
     let called = &places[..places.partition_point(|&place| history[place as usize].called <= until)];
     let store = Store::new(called.iter().map(|&place| &history[place as usize]), until);
     Search::new(history, called.to_vec(), store).until(until)
@@ -105,18 +124,22 @@ impl Advance for Check<'_> {
             let is_first = self.failed.is_none();
             let before = *budget;
             let found = self.search.advance(budget, room);
-            self.patience = self.patience.saturating_sub(before - *budget);
+            self.steps_left = self.steps_left.saturating_sub(before - *budget);
+            // The shortest prefix known to fail, and the prefix that this search has explained, with its
+            // order.
             let (failed, explained) = match (found, self.failed) {
-                (Found::NotYet, Some(failed)) if self.patience == 0 => {
-                    (self.unclear, self.given_up) =
-                        (self.unclear.min(self.tried), self.given_up.max(self.tried));
+                (Found::NotYet, Some(failed)) if self.steps_left == 0 => {
+                    (self.shortest_given_up, self.longest_given_up) = (
+                        self.shortest_given_up.min(self.prefix_len),
+                        self.longest_given_up.max(self.prefix_len),
+                    );
                     (failed, (0, Vec::new()))
                 }
-                (Found::Order(order), Some(failed)) => (failed, (self.tried, order)),
+                (Found::Order(order), Some(failed)) => (failed, (self.prefix_len, order)),
                 (Found::None(mut failure), _) => {
                     let time = self.history[failure.blamed as usize].returned_at();
                     (
-                        self.tried,
+                        self.prefix_len,
                         (self.times.partition_point(|&other| other < time), failure.partial.swap_remove(0)),
                     )
                 }
@@ -126,25 +149,18 @@ impl Advance for Check<'_> {
             if explained.0 > self.explained.0 {
                 self.explained = explained;
             }
-            let next = self.explained.0.max(self.given_up) + 1;
-            let (explained, unclear) = (self.explained.0, self.unclear);
-            self.tried = match next < failed {
-                true if is_first => next,
-                true => next.midpoint(failed),
-                // The blame is settled. What is left is to find how much of the history has an order.
-                false if explained + 1 < unclear.min(failed) => explained.midpoint(unclear.min(failed)),
-                false => {
-                    let order = core::mem::take(&mut self.explained.1);
-                    return Found::None(blame::failure(
-                        self.history,
-                        &self.places,
-                        self.times[failed - 1],
-                        order,
-                    ));
-                }
+            let Some(prefix_len) = self.next_prefix_len(failed, is_first) else {
+                let order = core::mem::take(&mut self.explained.1);
+                return Found::None(blame::failure(
+                    self.history,
+                    &self.places,
+                    self.times[failed - 1],
+                    order,
+                ));
             };
-            self.patience = patience(&self.places);
-            self.search = search(self.history, &self.places, self.times[self.tried - 1]);
+            self.prefix_len = prefix_len;
+            self.steps_left = step_limit(&self.places);
+            self.search = search_until(self.history, &self.places, self.times[self.prefix_len - 1]);
         }
     }
 

@@ -50,27 +50,31 @@ impl Store {
     /// Returns true if reading `range` from the current contents gives `result`. Ignores the revision that `range` asks for.
     pub(super) fn shows(&self, range: &Range, result: &Outcome) -> bool {
         // As in etcd, an empty `end` asks for one key, and a zero byte for all keys from `start` on.
-        let is_inside = |pair: &&Pair| match range.end.as_str() {
+        let is_in_range = |pair: &&Pair| match range.end.as_str() {
             "" => pair.key == range.start,
             "\0" => true,
             _ => pair.key < range.end,
         };
-        let inside: Vec<&Pair> =
-            self.keys.range(range.start.clone()..).map(|(_, (pair, _))| pair).take_while(is_inside).collect();
+        let in_range: Vec<&Pair> = self
+            .keys
+            .range(range.start.clone()..)
+            .map(|(_, (pair, _))| pair)
+            .take_while(is_in_range)
+            .collect();
         // True if a pair in the answer matches the stored one. Older files have no versions and say 0.
         let is_same = |(seen, held): (&Pair, &Pair)| {
             (&seen.key, seen.mod_revision) == (&held.key, held.mod_revision)
                 && (range.keys_only || seen.value == held.value)
                 && (seen.version == 0 || seen.version == held.version)
         };
-        let (count, seen) = (inside.len() as u64, list(&result.pairs));
+        let (count, seen) = (in_range.len() as u64, list(&result.pairs));
         result.count == count
             && seen.len() as u64 == if range.limit == 0 { count } else { count.min(range.limit) }
-            && seen.iter().zip(inside).all(is_same)
+            && seen.iter().zip(in_range).all(is_same)
     }
 
     /// Returns a word that etcd's error message must contain if etcd refuses this request now; none if it accepts the request.
-    fn refusal(&self, request: &Request) -> Option<&'static str> {
+    fn expected_error(&self, request: &Request) -> Option<&'static str> {
         let (revision, oldest) = match (&request.range, &request.compact) {
             (Some(range), _) if range.revision > 0 => (range.revision, self.compacted),
             (_, Some(compact)) => (compact.revision, self.compacted + 1),
@@ -81,7 +85,7 @@ impl Store {
 
     /// Returns false if a read of `range` cannot give `result`. Checks only reads of the current revision and of revision 1, the empty
     /// store. A read that asks for revision 2 or later gives true, because `Facts` checked it when that revision was made.
-    fn read(&self, range: &Range, result: &Outcome) -> bool {
+    fn read_is_possible(&self, range: &Range, result: &Outcome) -> bool {
         match range.revision {
             ..=0 => self.shows(range, result),
             1 => Store::default().shows(range, result),
@@ -92,7 +96,7 @@ impl Store {
 
     /// Returns true if a transaction's condition is met. Compares the key's version if the condition expects one, otherwise the revision
     /// that last wrote the key. Both are 0 for a missing key.
-    fn holds(&self, condition: &Condition) -> bool {
+    fn condition_holds(&self, condition: &Condition) -> bool {
         let (revision, version) =
             self.pair(&condition.key).map_or((0, 0), |pair| (pair.mod_revision, pair.version));
         if condition.expected_version > 0 {
@@ -105,7 +109,7 @@ impl Store {
     /// Executes a transaction, without advancing the revision. Returns the keys that it changed, or none if `response` differs from the
     /// outcome; the store may then be half changed. `response` is none if the client got no answer, and then any outcome fits.
     fn transact(&mut self, txn: &Txn, response: Option<&Response>) -> Option<Vec<Text>> {
-        let failure = !list(&txn.conditions).iter().all(|condition| self.holds(condition));
+        let failure = !list(&txn.conditions).iter().all(|condition| self.condition_holds(condition));
         let actions = txn.branch(failure);
         let results = match response {
             Some(response) => {
@@ -180,12 +184,15 @@ impl Object for Store {
             (Call::Etcd(request), None) => (&**request, None),
             _ => return None,
         };
-        let named = revision_of(operation);
-        if named.is_some_and(|named| named != self.revision && named != self.revision + 1) {
+        let answered_revision = revision_of(operation);
+        // One request raises the revision by at most one.
+        if answered_revision
+            .is_some_and(|revision| revision != self.revision && revision != self.revision + 1)
+        {
             return None;
         }
         let (mut next, mut changed) = (self.clone(), Vec::new());
-        if let Some(word) = self.refusal(request) {
+        if let Some(word) = self.expected_error(request) {
             return response
                 .is_none_or(|response| response.client_error.as_str().contains(word))
                 .then_some(next);
@@ -193,7 +200,7 @@ impl Object for Store {
         match (request, response) {
             (_, Some(response)) if !response.client_error.is_empty() => return None,
             (Request { range: Some(range), .. }, Some(response))
-                if !self.read(range, response.range.as_ref()?) =>
+                if !self.read_is_possible(range, response.range.as_ref()?) =>
             {
                 return None;
             }
@@ -203,31 +210,34 @@ impl Object for Store {
                 next.leases.insert_mut(lease.id)
             }
             (Request { lease_revoke: Some(lease), .. }, _) if self.leases.contains(&lease.id) => {
+                // Revoking a lease deletes its keys.
                 next.leases.remove_mut(&lease.id);
                 changed.extend(
                     self.keys
                         .iter()
-                        .filter(|(_, (_, of))| *of == lease.id)
+                        .filter(|(_, (_, key_lease))| *key_lease == lease.id)
                         .filter_map(|(key, _)| next.delete(key)),
                 );
             }
             _ => {}
         }
         next.revision += i64::from(!changed.is_empty());
-        let fits = named.is_none_or(|named| named == next.revision);
+        let fits = answered_revision.is_none_or(|revision| revision == next.revision);
         (fits && (changed.is_empty() || self.facts.allow(self, &next, &changed, response.is_some())))
             .then_some(next)
     }
 
     /// Returns true if the operation's answer names an older revision than the store's, so that it can never fit again.
     fn is_past(&self, operation: &Operation) -> bool {
-        revision_of(operation).is_some_and(|named| named < self.revision)
+        revision_of(operation).is_some_and(|revision| revision < self.revision)
     }
 
     /// Estimates the bytes that only this state holds. States share their trees, except for the paths to the keys that
     /// changed.
     fn bytes(&self) -> usize {
-        256 + 128 * (self.keys.size() + 1).ilog2() as usize
+        const FIXED: usize = 256;
+        const PER_TREE_LEVEL: usize = 128;
+        FIXED + PER_TREE_LEVEL * (self.keys.size() + 1).ilog2() as usize
     }
 
     fn hash(&self) -> u64 {

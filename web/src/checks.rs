@@ -1,4 +1,6 @@
 //! The properties that are checked during a run, with their present state.
+//!
+//! The timeline's *subject*, also called the *watch*, holds the checkers and records that observe the run. Its *roster* names the nodes.
 
 use crate::frame::watched;
 use crate::moment::Micros;
@@ -68,12 +70,14 @@ pub(crate) fn checks(run: &Run) -> Vec<Check> {
         Check { name, sentence, citation, holds: violation.is_none(), violation, claim }
     };
     let Some(claims) = watch.claims() else {
-        return watched(watch).map(|one| check(one.name(), one.sentence(), one.citation(), None)).collect();
+        return watched(watch)
+            .map(|property| check(property.name(), property.sentence(), property.citation(), None))
+            .collect();
     };
     let program = claims.program();
-    let own =
-        (0..=u8::MAX).zip(&program.outline().claims).zip(program.claims()).map(|((place, claim), &name)| {
-            let so_now = (!claim.is_always).then(|| claims.is_true(place));
+    let claim_checks =
+        (0..=u8::MAX).zip(&program.outline().claims).zip(program.claims()).map(|((index, claim), &name)| {
+            let so_now = (!claim.is_always).then(|| claims.is_true(index));
             check(
                 name,
                 name,
@@ -81,6 +85,7 @@ pub(crate) fn checks(run: &Run) -> Vec<Check> {
                 Some(Claim { line: claim.line, so_now }),
             )
         });
-    own.chain([check(NO_NODE_FAILS, "No handler throws an error or passes a limit.", "always", None)])
+    claim_checks
+        .chain([check(NO_NODE_FAILS, "No handler throws an error or passes a limit.", "always", None)])
         .collect()
 }

@@ -4,7 +4,7 @@
 use crate::moment::Micros;
 use serde::Serialize;
 use splitbrain::cluster::Roster;
-use splitbrain::cluster::member::client::{locked, op};
+use splitbrain::cluster::member::client::{locked as describe_lock, op as describe_op};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::{ClerkView, Mix};
 use tsify::Tsify;
@@ -92,11 +92,15 @@ pub(crate) fn client(view: &ClerkView, roster: Roster) -> Client {
             Load { every: load.every.0, keys, hot, writes, cas, deletes, locks }
         }),
         locks: (view.locks.iter())
-            .map(|lock| Lock { key: lock.key.as_str().to_owned(), state: locked(lock), held: lock.is_held() })
+            .map(|lock| Lock {
+                key: lock.key.as_str().to_owned(),
+                state: describe_lock(lock),
+                held: lock.is_held(),
+            })
             .collect(),
         pending: view.pending.as_ref().map(|pending| Pending {
             number: pending.number,
-            text: op(&pending.op),
+            text: describe_op(&pending.op),
             attempt: pending.attempt,
             to: pending.to,
             since: pending.since.0,

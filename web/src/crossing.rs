@@ -34,13 +34,13 @@ extern "C" {
 /// Converts a JavaScript value to a `T`. Fails if it is not plain data of that type, or is too large or too deeply nested. `what` names the
 /// value in the error, for example "an action".
 pub(crate) fn take<T: DeserializeOwned>(what: &str, value: &JsValue) -> Result<T, Mistake> {
-    let wrong = |why: String| Mistake(format!("this is not {what}: {why}"));
-    let copy = structured_clone(value).map_err(|_| wrong("it cannot be copied as plain data".into()))?;
+    let mistake = |why: String| Mistake(format!("this is not {what}: {why}"));
+    let copy = structured_clone(value).map_err(|_| mistake("it cannot be copied as plain data".into()))?;
     // TypeScript's optional fields may be `undefined` or `null`: both are taken as left out.
     let limits = Limits { levels: DEEPEST, values: MOST, nulls: false };
     let value = json::plain(serde_wasm_bindgen::Deserializer::from(copy), limits)
-        .map_err(|error| wrong(error.to_string().trim_start_matches("Error: ").into()))?;
-    json::understand(value).map_err(|error| wrong(error.to_string()))
+        .map_err(|error| mistake(error.to_string().trim_start_matches("Error: ").into()))?;
+    json::understand(value).map_err(|error| mistake(error.to_string()))
 }
 
 /// Converts a value into a JavaScript value. `None` becomes `null`. A map becomes a `Map`, because a key such as `__proto__` would do
@@ -52,8 +52,9 @@ pub(crate) fn give<T: Serialize + ?Sized>(value: &T) -> Result<JsValue, Mistake>
 
 /// Reads a string from JavaScript. Fails for another type, or if it is longer than `LONGEST`. `what` names the value in the error.
 pub(crate) fn text(what: &str, value: &JsValue) -> Result<String, Mistake> {
-    let text: &JsString =
-        value.dyn_ref().ok_or_else(|| Mistake(format!("{what} must be a string, and is {}", kind(value))))?;
+    let text: &JsString = value
+        .dyn_ref()
+        .ok_or_else(|| Mistake(format!("{what} must be a string, and is {}", describe_value(value))))?;
     if text.length() > LONGEST {
         return Err(Mistake(format!(
             "{what} is {} characters long: at most {LONGEST} are read",
@@ -67,9 +68,10 @@ pub(crate) fn text(what: &str, value: &JsValue) -> Result<String, Mistake> {
 pub(crate) fn whole(what: &str, value: &JsValue) -> Result<u64, Mistake> {
     match value.as_f64() {
         Some(number) if (0.0..=SAFE).contains(&number) && number.trunc() == number => Ok(number as u64),
-        _ => {
-            Err(Mistake(format!("{what} must be a whole number from 0 to 2^53 - 1, and is {}", kind(value))))
-        }
+        _ => Err(Mistake(format!(
+            "{what} must be a whole number from 0 to 2^53 - 1, and is {}",
+            describe_value(value)
+        ))),
     }
 }
 
@@ -82,12 +84,15 @@ pub(crate) fn whole_if_any(what: &str, value: &JsValue) -> Result<Option<u64>, M
 pub(crate) fn budget(value: &JsValue) -> Result<f64, Mistake> {
     match value.as_f64() {
         Some(ms) if (0.0..=600_000.0).contains(&ms) => Ok(ms),
-        _ => Err(Mistake(format!("a budget must be from 0 to 600000 milliseconds, and is {}", kind(value)))),
+        _ => Err(Mistake(format!(
+            "a budget must be from 0 to 600000 milliseconds, and is {}",
+            describe_value(value)
+        ))),
     }
 }
 
 /// Describes a value for an error message: a number as JavaScript writes it, otherwise the type.
-fn kind(value: &JsValue) -> String {
+fn describe_value(value: &JsValue) -> String {
     if value.is_null() {
         "null".to_owned()
     } else if let Some(number) = value.dyn_ref::<js_sys::Number>() {

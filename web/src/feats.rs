@@ -1,4 +1,6 @@
 //! Feats: instructive events that a user can cause in free play, and which of them have happened in a run.
+//!
+//! The timeline's *subject*, also called the *watch*, holds the checkers and records that observe the run. Its *roster* names the nodes.
 
 use crate::run::Run;
 use serde::Serialize;
@@ -31,12 +33,13 @@ pub struct Managed {
 /// Returns all feats, each with its occurrence in this run, if any.
 pub(crate) fn feats(run: &Run) -> Vec<Feat> {
     let all = run.timeline().subject().feats().iter();
-    all.map(|(feat, told)| Feat {
+    all.map(|(feat, occurrence)| Feat {
         name: feat.name,
         section: feat.section,
         sentence: feat.sentence,
         hint: feat.hint,
-        managed: told.map(|told| Managed { step: told.step, text: told.text.clone() }),
+        managed: occurrence
+            .map(|occurrence| Managed { step: occurrence.step, text: occurrence.text.clone() }),
     })
     .collect()
 }

@@ -124,8 +124,9 @@ pub struct Verdict {
 pub(crate) fn frame(run: &Run) -> Frame {
     let timeline = run.timeline();
     let (world, watch) = (timeline.world(), timeline.subject());
-    let told = headline(world, watch);
+    let latest_event = headline(world, watch);
     let broken = watch.verdicts().violations().len() as u32;
+    // A user's protocol has its own properties (claims), and one more: that no node fails.
     let checked =
         watch.claims().map_or(watched(watch).count(), |claims| claims.program().claims().len() + 1) as u32;
     Frame {
@@ -133,10 +134,10 @@ pub(crate) fn frame(run: &Run) -> Frame {
         end: timeline.end().into(),
         leader: leader(world),
         members: members(world, watch),
-        headline: told.text,
-        hint: told.hint,
-        section: told.section,
-        headline_step: told.step,
+        headline: latest_event.text,
+        hint: latest_event.hint,
+        section: latest_event.section,
+        headline_step: latest_event.step,
         rules_off: AllRules::of(world).off().map(|rule| rule.name()).collect(),
         mismatch: timeline.mismatch().map(|mismatch| mismatch.to_string()),
         nodes: node::nodes(world, watch),

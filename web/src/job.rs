@@ -202,23 +202,23 @@ pub(crate) fn job(world: &World<Member>, watch: &Watch) -> Option<Job> {
         code: spec.app.code().map(|code| code.text().into_owned()),
         phase: view.stage,
         loaded: view.loaded,
-        maps: view.maps.iter().map(|(&number, known)| task(*known, input(number))).collect(),
+        maps: view.maps.iter().map(|(&number, state)| task(*state, input(number))).collect(),
         reduces: view
             .reduces
             .iter()
-            .map(|(&number, known)| task(*known, File::Output(number).to_string()))
+            .map(|(&number, state)| task(*state, File::Output(number).to_string()))
             .collect(),
         submitted_at: view.submitted_at.0,
         done_at: view.done_at.map(|at| at.0),
         reissued: view.reissued,
         backups: view.backups,
         lost: view.lost,
-        failure: view.failure.as_deref().map(|known| Failure {
-            message: known.failure.message.clone(),
-            task: known.task.to_string(),
-            kind: known.failure.kind,
-            line: known.failure.line,
-            column: known.failure.column,
+        failure: view.failure.as_deref().map(|failed| Failure {
+            message: failed.failure.message.clone(),
+            task: failed.task.to_string(),
+            kind: failed.failure.kind,
+            line: failed.failure.line,
+            column: failed.failure.column,
         }),
         counters: view
             .counters
@@ -239,7 +239,7 @@ pub(crate) fn worker(view: &WorkerView) -> Worker {
             attempt: attempt.attempt,
             started_at: view.since.0,
         }),
-        doing: doing(view.doing),
+        doing: describe_activity(view.doing),
         done: view.done,
         speed: view.speed,
     }
@@ -263,7 +263,7 @@ fn task(task: mapreduce::Task, input: String) -> Task {
 }
 
 /// Describes a worker's activity in a few words.
-fn doing(doing: Doing) -> String {
+fn describe_activity(doing: Doing) -> String {
     match doing {
         Doing::Asking => "asks for a task".to_owned(),
         Doing::Waiting => "waits for a task".to_owned(),

@@ -1,4 +1,6 @@
 //! The methods of [`Playground`] for MapReduce jobs.
+//!
+//! The timeline's *subject*, also called the *watch*, holds the checkers and records that observe the run. Its *roster* names the nodes.
 
 use crate::crossing::{give, take, text, whole};
 use crate::engine::engine;
@@ -38,13 +40,15 @@ impl Playground {
     #[wasm_bindgen(js_name = tryJob, unchecked_return_type = "ScriptProblem | undefined")]
     pub fn try_job(&self, #[wasm_bindgen(unchecked_param_type = "JobInput")] job: &JsValue) -> Answer {
         let input: job::JobInput = take("a job", job)?;
-        let skips = input.skip_bad_records;
+        let skips_bad_records = input.skip_bad_records;
         let job = input.job();
         if let Err(size @ (JobError::ReduceTasks(_) | JobError::Files(_))) = job.check(&Engine::default()) {
             return Err(Mistake(size.to_string()).into());
         }
         match local::run(&job, &engine()) {
-            Err(Failure { kind, message, line, column, .. }) if !(skips && kind.is_of_a_record()) => {
+            Err(Failure { kind, message, line, column, .. })
+                if !(skips_bad_records && kind.is_of_a_record()) =>
+            {
                 Ok(give(&ScriptProblem { message, line, column })?)
             }
             _ => Ok(JsValue::UNDEFINED),
@@ -180,17 +184,17 @@ pub struct OutputFile {
 /// Returns the attempts at the tasks of the last job, in the order in which they began.
 fn attempts(run: &Run) -> Vec<Attempt> {
     let all = run.timeline().subject().attempts().iter();
-    all.map(|known| Attempt {
-        phase: known.task.phase,
-        number: known.task.number,
-        attempt: known.attempt,
-        worker: known.worker,
-        backup: known.backup,
-        from: known.from.0,
-        to: known.to.map(|at| at.0),
-        overdue_at: known.overdue_at.map(|at| at.0),
-        end: known.end,
-        note: known.why.clone(),
+    all.map(|attempt| Attempt {
+        phase: attempt.task.phase,
+        number: attempt.task.number,
+        attempt: attempt.attempt,
+        worker: attempt.worker,
+        backup: attempt.backup,
+        from: attempt.from.0,
+        to: attempt.to.map(|at| at.0),
+        overdue_at: attempt.overdue_at.map(|at| at.0),
+        end: attempt.end,
+        note: attempt.why.clone(),
     })
     .collect()
 }
@@ -199,10 +203,10 @@ fn attempts(run: &Run) -> Vec<Attempt> {
 fn files(run: &Run) -> Vec<StoredFile> {
     let world = run.timeline().world();
     // Yields the node with its disk, or nothing if it has no files to show.
-    let on = |at: NodeId| disk(world, at).into_iter().map(move |store| (at, store));
+    let node_with_disk = |at: NodeId| disk(world, at).into_iter().map(move |store| (at, store));
     let all = world
         .ids()
-        .flat_map(on)
+        .flat_map(node_with_disk)
         .flat_map(|(at, store)| store.files.iter().map(move |(name, file)| (at, *name, file.len())));
     all.filter(|(_, name, _)| !matches!(name.file, File::Split(_)))
         .map(|(at, name, bytes)| StoredFile { name: name.to_string(), at, bytes })
@@ -212,11 +216,12 @@ fn files(run: &Run) -> Vec<StoredFile> {
 /// Returns up to `count` bytes of a file of the node `at` as text, starting with byte `from`; empty if the file does not exist.
 fn file(run: &Run, at: NodeId, name: &str, from: u64, count: u64) -> String {
     let files = disk(run.timeline().world(), at).map(|store| &store.files);
-    let found = files.and_then(|files| files.iter().find(|(known, _)| known.to_string() == name));
+    let found = files.and_then(|files| files.iter().find(|(file_name, _)| file_name.to_string() == name));
     let text = found.map(|(_, file)| file.text()).unwrap_or_default();
     // Moves a byte offset back into the text and to the start of a character.
-    let place = |at: u64| text.floor_char_boundary(usize::try_from(at).unwrap_or(usize::MAX).min(text.len()));
-    text[place(from)..place(from.saturating_add(count))].to_owned()
+    let char_boundary =
+        |at: u64| text.floor_char_boundary(usize::try_from(at).unwrap_or(usize::MAX).min(text.len()));
+    text[char_boundary(from)..char_boundary(from.saturating_add(count))].to_owned()
 }
 
 /// Returns the files of the node `at` if it is a worker or the store, which is the shared file system; none for other nodes, and while the

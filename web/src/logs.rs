@@ -1,4 +1,6 @@
 //! A section of every server's log. The entries of all servers are aligned by index.
+//!
+//! The timeline's *subject*, also called the *watch*, holds the checkers and records that observe the run. Its *roster* names the nodes.
 
 use crate::moment::Micros;
 use crate::run::Run;
@@ -70,10 +72,11 @@ pub struct Entry {
 /// Returns up to `count` entries of each server's log, starting with index `from`. `count` is limited to `MOST`.
 pub(crate) fn logs(run: &Run, from: u64, count: u64) -> Vec<LogRow> {
     let (world, roster) = (run.timeline().world(), run.timeline().subject().roster());
+    // The section has the entries whose index is above `after` and at most `upto`.
     let after = from.saturating_sub(1);
     let upto = after.saturating_add(count.min(MOST));
     let losses = run.timeline().subject().losses();
-    let none = Log::new();
+    let empty_log = Log::new();
     let name = |node| roster.name(node);
     let names = Names(&name);
     // Builds one server's row: from its memory if it is up, otherwise from its disk. A guest is a user's own Raft program. Only it can read
@@ -81,7 +84,7 @@ pub(crate) fn logs(run: &Run, from: u64, count: u64) -> Vec<LogRow> {
     let row = |server: NodeId| {
         let state = durable(world, server);
         let (disk, is_guest) =
-            (state.map_or(&none, |state| &state.log), state.is_some_and(HardState::is_hosted));
+            (state.map_or(&empty_log, |state| &state.log), state.is_some_and(HardState::is_hosted));
         let (log, commit_index, last_applied) = match world.view(server) {
             Some(View::Server(view)) => (&view.raft.log, view.raft.commit_index, view.last_applied),
             _ => (disk, 0, 0),
@@ -92,15 +95,16 @@ pub(crate) fn logs(run: &Run, from: u64, count: u64) -> Vec<LogRow> {
             last_index: log.last_index(),
             commit_index,
             last_applied,
+            // `agreed` returns the highest index up to which two logs are the same.
             durable_index: if is_guest { log.last_index() } else { log.agreed(disk) },
             entries: log.range(after, upto).into_iter().map(|link| entry(link, names)).collect(),
             lost: losses.of(server).and_then(|loss| {
-                let gone = loss.log.range(log.agreed(&loss.log).max(after), upto);
-                (!gone.is_empty()).then(|| Lost {
+                let lost_entries = loss.log.range(log.agreed(&loss.log).max(after), upto);
+                (!lost_entries.is_empty()).then(|| Lost {
                     at: loss.moment.at.0,
                     step: loss.moment.step,
                     leader: loss.leader,
-                    entries: gone.into_iter().map(|link| entry(link, names)).collect(),
+                    entries: lost_entries.into_iter().map(|link| entry(link, names)).collect(),
                 })
             }),
         }

@@ -1,4 +1,6 @@
 //! The marks on the timeline: events that users may want to find.
+//!
+//! The timeline's *subject*, also called the *watch*, holds the checkers and records that observe the run. Its *roster* names the nodes.
 
 use crate::moment::Micros;
 use crate::run::Run;
@@ -6,7 +8,7 @@ use serde::Serialize;
 use splitbrain::base::time::Time;
 use splitbrain::cluster::Kind;
 use splitbrain::cluster::watch::Lane;
-use splitbrain::cluster::{Mark as Seen, MarkKind, Roster};
+use splitbrain::cluster::{Mark as CoreMark, MarkKind, Roster};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::mapreduce::Stage;
 use splitbrain::sim::timeline::LATEST;
@@ -48,49 +50,51 @@ pub struct Ahead {
 pub(crate) fn ahead(run: &Run, at: Time, mut keep_going: impl FnMut() -> bool) -> Ahead {
     let (until, marks) = run.timeline().ahead(at.min(LATEST), &mut keep_going);
     let roster = run.timeline().subject().roster();
-    Ahead { until: until.0, marks: marks.iter().map(|seen| mark(seen, roster)).collect() }
+    Ahead { until: until.0, marks: marks.iter().map(|event| mark(event, roster)).collect() }
 }
 
 /// Returns the timeline's marks on the current branch of the run, without the first `since`, so that the page can fetch only new ones.
 pub(crate) fn marks(run: &Run, since: u64) -> Vec<Mark> {
     let roster = run.timeline().subject().roster();
     let since = usize::try_from(since).unwrap_or(usize::MAX);
-    run.timeline().marks().skip(since).map(|seen| mark(seen, roster)).collect()
+    run.timeline().marks().skip(since).map(|event| mark(event, roster)).collect()
 }
 
 /// Converts a mark for the page, and adds its text.
-fn mark(seen: &Seen, roster: Roster) -> Mark {
-    let name = seen.node.map_or_else(String::new, |node| roster.name(node));
+fn mark(event: &CoreMark, roster: Roster) -> Mark {
+    let name = event.node.map_or_else(String::new, |node| roster.name(node));
     // Builds this event's mark without a term and a role.
-    let plain = |kind, text| Mark {
-        at: seen.at.0,
-        step: seen.step,
+    let basic_mark = |kind, text| Mark {
+        at: event.at.0,
+        step: event.step,
         kind,
-        node: seen.node,
+        node: event.node,
         term: None,
         role: None,
         text,
     };
-    let is_protocol = roster.all(Kind::Scripted).next().is_some();
-    match &seen.kind {
-        MarkKind::Role(Lane::Follower, _) if is_protocol => {
-            Mark { role: Some(Lane::Follower), ..plain("role", format!("{name} is up")) }
+    let runs_user_protocol = roster.all(Kind::Scripted).next().is_some();
+    match &event.kind {
+        MarkKind::Role(Lane::Follower, _) if runs_user_protocol => {
+            Mark { role: Some(Lane::Follower), ..basic_mark("role", format!("{name} is up")) }
         }
-        MarkKind::Violation(claim) if is_protocol => plain("violation", format!("“{claim}” is broken")),
-        MarkKind::Role(lane, term) => {
-            let (kind, text) = match lane {
+        MarkKind::Violation(claim) if runs_user_protocol => {
+            basic_mark("violation", format!("“{claim}” is broken"))
+        }
+        MarkKind::Role(role, term) => {
+            let (kind, text) = match role {
                 Lane::Candidate => ("election", format!("{name} stands for election in term {term}")),
                 Lane::Leader => ("leader", format!("{name} leads term {term}")),
                 Lane::Follower => ("role", format!("{name} follows in term {term}")),
                 Lane::Down => ("role", format!("{name} is down")),
             };
-            let term = (*lane != Lane::Down).then_some(term.0);
-            Mark { term, role: Some(*lane), ..plain(kind, text) }
+            let term = (*role != Lane::Down).then_some(term.0);
+            Mark { term, role: Some(*role), ..basic_mark(kind, text) }
         }
-        MarkKind::Commit(index) => plain("commit", format!("{name} committed up to entry {index}")),
-        MarkKind::Act(did) => plain("fault", did.clone()),
+        MarkKind::Commit(index) => basic_mark("commit", format!("{name} committed up to entry {index}")),
+        MarkKind::Act(description) => basic_mark("fault", description.clone()),
         MarkKind::Violation(property) => {
-            plain("violation", format!("{} is broken", property.replace('-', " ")))
+            basic_mark("violation", format!("{} is broken", property.replace('-', " ")))
         }
         MarkKind::Job(stage) => {
             let text = match stage {
@@ -100,9 +104,9 @@ fn mark(seen: &Seen, roster: Roster) -> Mark {
                 Stage::Done => "the job is done",
                 Stage::Failed => "the job failed",
             };
-            plain("job", text.into())
+            basic_mark("job", text.into())
         }
-        MarkKind::Feat(sentence) => plain("feat", (*sentence).into()),
+        MarkKind::Feat(sentence) => basic_mark("feat", (*sentence).into()),
     }
 }
 
@@ -114,8 +118,8 @@ mod tests {
     #[test]
     fn the_end_of_a_job_says_whether_it_failed() {
         let text = |stage| {
-            let seen = Seen { at: Time(1), step: 1, node: None, kind: MarkKind::Job(stage) };
-            mark(&seen, Config::default().roster()).text
+            let event = CoreMark { at: Time(1), step: 1, node: None, kind: MarkKind::Job(stage) };
+            mark(&event, Config::default().roster()).text
         };
         assert_eq!(text(Stage::Done), "the job is done");
         assert_eq!(text(Stage::Failed), "the job failed");

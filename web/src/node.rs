@@ -151,7 +151,8 @@ pub(crate) fn nodes(world: &World<Member>, watch: &Watch) -> Vec<Node> {
         let (view, kind) = (world.view(id), roster.kind(id)?);
         let claims = watch.claims().filter(|_| kind == Kind::Scripted);
         // A node of a user's protocol that is down is shown as it would start again.
-        let kept = claims.map(|claims| View::Scripted(claims.view(id)));
+        let view_after_restart = claims.map(|claims| View::Scripted(claims.view(id)));
+        // The user can ask a node for what its kind offers, and for what a user's protocol has a request handler for.
         let requests = claims.into_iter().flat_map(|claims| claims.program().handlers(Event::Request));
         let asks = kind.asks().into_iter().map(|ask| Asked { name: ask.name, title: ask.title });
         Some(Node {
@@ -177,7 +178,7 @@ pub(crate) fn nodes(world: &World<Member>, watch: &Watch) -> Vec<Node> {
                 .map(|view| server::server(view, server::durable(world, id))),
             client: view.and_then(View::of::<kv::Clerk>).map(|view| client::client(view, roster)),
             shown: view
-                .or(kept.as_ref())
+                .or(view_after_restart.as_ref())
                 .and_then(|view| view.show(Names(&|node| roster.name(node))))
                 .map(|member::part::Shown { role, number, fields }| Shown { role, number, fields }),
             asks: asks.chain(requests.map(|(_, name)| Asked { name: name.0, title: name.0 })).collect(),

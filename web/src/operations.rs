@@ -1,4 +1,6 @@
 //! The latest operations of clients, each with its path through the cluster. The page draws that path.
+//!
+//! The timeline's *subject*, also called the *watch*, holds the checkers and records that observe the run. Its *roster* names the nodes.
 
 use crate::moment::Micros;
 use crate::run::Run;
@@ -123,23 +125,23 @@ pub(crate) fn service(run: &Run) -> Service {
 /// Returns the latest operations, at most `count`, newest first.
 pub(crate) fn operations(run: &Run, count: u64) -> Vec<Way> {
     let latest = run.timeline().subject().operations().latest();
-    latest.take(usize::try_from(count).unwrap_or(usize::MAX)).map(way).collect()
+    latest.take(usize::try_from(count).unwrap_or(usize::MAX)).map(operation_with_path).collect()
 }
 
 /// Converts an operation and its path through the cluster for the page.
-fn way(operation: &operations::Operation) -> Way {
+fn operation_with_path(operation: &operations::Operation) -> Way {
     // These three convert a node on the path, an entry in a log and a server's reply for the page.
     let station = |&operations::Station { node, moment }: &operations::Station| Station {
         node,
         at: moment.at.0,
         step: moment.step,
     };
-    let logged = |place: &operations::Logged| Logged {
-        node: place.server,
-        index: place.index,
-        term: place.term.0,
-        at: place.moment.at.0,
-        step: place.moment.step,
+    let logged = |entry: &operations::Logged| Logged {
+        node: entry.server,
+        index: entry.index,
+        term: entry.term.0,
+        at: entry.moment.at.0,
+        step: entry.moment.step,
     };
     let answer = |answer: &operations::Answer| Answer {
         node: answer.server,

@@ -6,6 +6,9 @@
 //!
 //! A *step* is one event of the simulation. A *script* is a recorded run as JSON, and its `saved` is the moment at which it was recorded. A
 //! *branch* is one course of the run; acting in the past begins a new one.
+//!
+//! `take`, `text`, `whole` and `budget` read and check an argument; a text before the argument names it in the error. `give` converts a
+//! result to a JavaScript value.
 
 use crate::clock::Deadline;
 use crate::crossing::{budget, give, take, text, whole, whole_if_any};

@@ -26,14 +26,14 @@ pub struct Rule {
 
 /// Returns all rules, and whether each is on at the present moment.
 pub(crate) fn rules(run: &Run) -> Vec<Rule> {
-    let kept = AllRules::of(run.timeline().world());
+    let rules_on = AllRules::of(run.timeline().world());
     let rule = |rule: AnyRule| Rule {
         name: rule.name(),
         section: rule.about().citation,
         sentence: rule.about().meaning,
         protocol: rule.protocol(),
         kind: rule.about().promise,
-        on: kept.has(rule),
+        on: rules_on.has(rule),
     };
     AnyRule::all().map(rule).collect()
 }

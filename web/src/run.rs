@@ -1,4 +1,8 @@
 //! A run as the page uses it. [`crate::Playground`] adds the conversion from and to JavaScript.
+//!
+//! The timeline's *subject*, also called the *watch*, holds the checkers and records that observe the run. Its *roster* names the nodes.
+//! The *timeline* holds the simulated cluster and its past. An *act* is something done to the cluster, such as a crash, and a *script* is a
+//! recorded run as JSON. A *branch* is one course of the run; acting in the past begins a new one.
 
 use crate::engine::engine;
 use crate::error::Mistake;
@@ -14,7 +18,7 @@ use splitbrain::sim::timeline::{LATEST, Script, Target, Timeline};
 use std::collections::BTreeSet;
 
 /// If nothing happens for this long, the run has no next step.
-const PATIENCE: Span = Span::secs(3_600);
+const LONGEST_IDLE: Span = Span::secs(3_600);
 
 /// A run, with some data for the page that the timeline does not keep.
 pub struct Run {
@@ -40,7 +44,7 @@ impl Run {
         config.engine = engine();
         config.guests = current_guest();
         config.runtime = runtime();
-        Ok(Run::of(Timeline::open(config)?, BTreeSet::new()))
+        Ok(Run::from_timeline(Timeline::open(config)?, BTreeSet::new()))
     }
 
     /// Opens a recorded run at its beginning. If the script contains only the hash of a text, the text is taken from `texts`. If the script
@@ -56,8 +60,8 @@ impl Run {
             script.config.runtime = runtime();
         }
         script.config.guests = current_guest();
-        let bundled = resolve(&mut script, texts)?;
-        Ok(Run::of(Timeline::from_script(script)?, bundled))
+        let bundled = resolve_texts(&mut script, texts)?;
+        Ok(Run::from_timeline(Timeline::from_script(script)?, bundled))
     }
 
     /// Creates a branch named `label` with the acts of a script, and goes to the moment at which it leaves the present branch. The
@@ -67,7 +71,7 @@ impl Run {
         let config = self.timeline.config();
         (script.config.engine, script.config.guests) = (config.engine.clone(), config.guests.clone());
         script.config.runtime = config.runtime.clone();
-        self.bundled.extend(resolve(&mut script, texts)?);
+        self.bundled.extend(resolve_texts(&mut script, texts)?);
         self.seeking = None;
         self.timeline.branch(script)?;
         self.labels.push(label);
@@ -80,7 +84,7 @@ impl Run {
     }
 
     /// Wraps a timeline that has only its first branch. `bundled` has the hashes of the page's own texts that its jobs read.
-    fn of(timeline: Timeline<Watch>, bundled: BTreeSet<Hash>) -> Run {
+    fn from_timeline(timeline: Timeline<Watch>, bundled: BTreeSet<Hash>) -> Run {
         Run { timeline, labels: Vec::new(), bundled, seeking: None }
     }
 
@@ -97,8 +101,10 @@ impl Run {
     /// Takes one step. Does nothing if no step will ever follow.
     pub fn step(&mut self) -> Moment {
         let (now, end) = (self.timeline.now(), self.timeline.end());
+        // A copy of the cluster finds the time of its next event. Recorded acts may come up to the end of the branch, so the limit covers
+        // both.
         let next =
-            self.timeline.world().clone().step_until(LATEST.min(now.at + PATIENCE)).map(|step| step.at);
+            self.timeline.world().clone().step_until(LATEST.min(now.at + LONGEST_IDLE)).map(|step| step.at);
         let limit = next.unwrap_or(now.at).max(end.at);
         // A recorded act that is no longer possible is passed over without a step.
         while self.timeline.step(limit) && self.timeline.now().step == now.step {}
@@ -127,27 +133,28 @@ impl Run {
             )));
         }
         let now = self.timeline.now();
-        let behind = to.at < now.at || to.step.is_some_and(|step| step < now.step);
+        let is_in_the_past = to.at < now.at || to.step.is_some_and(|step| step < now.step);
         let from = match self.seeking.take() {
             Some(seeking) if seeking.to == to => seeking.from,
-            _ if behind => (Time::ZERO, 0),
+            _ if is_in_the_past => (Time::ZERO, 0),
             _ => (now.at, now.step),
         };
         let done = self.timeline.seek(to, &mut keep_going);
-        let thousandths = if done { 1_000 } else { self.thousandths(from, to) };
+        let thousandths = if done { 1_000 } else { self.progress_in_thousandths(from, to) };
         self.seeking = (!done).then_some(Seek { to, from });
         Ok(Progress { done, moment: self.now(), thousandths })
     }
 
     /// Returns how much of the way from `from` (a time and a step number) to `to` is done, in thousandths. It is measured in steps if the
     /// target names a later step, otherwise in time.
-    fn thousandths(&self, from: (Time, u64), to: Target) -> u32 {
+    fn progress_in_thousandths(&self, from: (Time, u64), to: Target) -> u32 {
         let now = self.timeline.now();
-        let (gone, all) = match to.step {
-            Some(step) if step > from.1 => (now.step.saturating_sub(from.1), step - from.1),
-            _ => (now.at.since(from.0).0, to.at.since(from.0).0),
+        let (from_time, from_step) = from;
+        let (done, total) = match to.step {
+            Some(step) if step > from_step => (now.step.saturating_sub(from_step), step - from_step),
+            _ => (now.at.since(from_time).0, to.at.since(from_time).0),
         };
-        (gone.saturating_mul(1_000) / all.max(1)).min(1_000) as u32
+        (done.saturating_mul(1_000) / total.max(1)).min(1_000) as u32
     }
 
     /// Does an action at the present moment. In the past, this creates a new branch.
@@ -155,11 +162,12 @@ impl Run {
         self.timeline.act(act)?;
         self.seeking = None;
         let branch = self.timeline.now().branch as usize;
+        // A branch without a label is new: it is labelled with the description of this action and its time.
         if branch > self.labels.len() {
-            let told =
+            let description =
                 self.timeline.trace().next_back().map(|step| tell(step, self.timeline.subject().roster()));
-            let what = told.map_or(String::new(), |told| told.text);
-            self.labels.push(format!("{} ({})", what.trim_end_matches('.'), self.timeline.now().at));
+            let action_text = description.map_or(String::new(), |description| description.text);
+            self.labels.push(format!("{} ({})", action_text.trim_end_matches('.'), self.timeline.now().at));
         }
         Ok(self.now())
     }
@@ -194,17 +202,17 @@ impl Run {
 
     /// Returns the current branch as a script, the JSON from which a run is replayed. Its field `saved` is the present moment.
     pub fn script(&self) -> Result<String, Mistake> {
-        self.write(self.timeline.script())
+        self.script_to_json(self.timeline.script())
     }
 
     /// Returns any branch as a script, with its furthest moment as `saved`.
     pub fn script_of(&self, branch: u32) -> Result<String, Mistake> {
         let script = self.timeline.script_of(branch);
-        self.write(script.ok_or_else(|| Mistake(format!("there is no branch {branch}")))?)
+        self.script_to_json(script.ok_or_else(|| Mistake(format!("there is no branch {branch}")))?)
     }
 
     /// Writes a script as JSON, with hashes in place of the bundled texts.
-    fn write(&self, mut script: Script<Watch>) -> Result<String, Mistake> {
+    fn script_to_json(&self, mut script: Script<Watch>) -> Result<String, Mistake> {
         for recorded in &mut script.acts {
             if let Act::Submit { job } = &mut recorded.act {
                 *job = job.without_texts(|input| !self.bundled.contains(&input.hash));
@@ -215,7 +223,7 @@ impl Run {
 }
 
 /// Adds to the jobs of a script those of `texts` that it names only by their hashes, and returns these hashes. Fails if a text is missing.
-fn resolve(script: &mut Script<Watch>, texts: Vec<String>) -> Result<BTreeSet<Hash>, Mistake> {
+fn resolve_texts(script: &mut Script<Watch>, texts: Vec<String>) -> Result<BTreeSet<Hash>, Mistake> {
     let texts: Vec<Bytes> = texts.iter().map(|text| Bytes::from(text.as_str())).collect();
     let mut bundled = BTreeSet::new();
     for recorded in &mut script.acts {

@@ -184,7 +184,7 @@ pub(crate) fn server(view: &ServerView, durable: Option<&HardState<Command>>) ->
             .store
             .iter()
             .take(KEYS)
-            .map(|(key, held)| (cut(key.as_str()), cut(held.value.as_str()), held.version))
+            .map(|(key, stored)| (cut(key.as_str()), cut(stored.value.as_str()), stored.version))
             .collect(),
         sessions: sessions(view),
         waiting: view
@@ -206,13 +206,13 @@ fn ballots(votes: &[(NodeId, Vote)]) -> Vec<Ballot> {
         Vote::Granted => "granted",
         Vote::Refused => "refused",
     };
-    votes.iter().map(|&(voter, said)| Ballot { voter, vote: vote(said) }).collect()
+    votes.iter().map(|&(voter, reply)| Ballot { voter, vote: vote(reply) }).collect()
 }
 
 /// Converts a leader's records of its followers for the page.
 fn follower_progress(progress: &[(NodeId, raft::Progress)]) -> Vec<FollowerProgress> {
     // Converts the leader's record of one follower.
-    let known = |&(peer, progress): &(NodeId, raft::Progress)| FollowerProgress {
+    let follower = |&(peer, progress): &(NodeId, raft::Progress)| FollowerProgress {
         peer,
         next_index: progress.next_index,
         match_index: progress.match_index,
@@ -222,7 +222,7 @@ fn follower_progress(progress: &[(NodeId, raft::Progress)]) -> Vec<FollowerProgr
             Sending::Installing { .. } => "installing",
         },
     };
-    progress.iter().map(known).collect()
+    progress.iter().map(follower).collect()
 }
 
 /// Returns the latest session of each client. A client that crashed begins a new session. This relies on `view.sessions` being sorted by

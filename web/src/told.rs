@@ -1,4 +1,6 @@
 //! Steps as sentences, and the search for the causes of a step.
+//!
+//! The timeline's *subject*, also called the *watch*, holds the checkers and records that observe the run. Its *roster* names the nodes.
 
 use crate::error::Mistake;
 use crate::moment::Micros;
@@ -46,10 +48,10 @@ pub struct ToldStep {
 pub(crate) fn since(run: &Run, step: u64, limit: u64) -> Vec<ToldStep> {
     let roster = run.timeline().subject().roster();
     let limit = limit.min(MOST) as usize;
-    let newest = run.timeline().trace().rev().take_while(|told| told.number > step).take(limit);
-    let mut told: Vec<ToldStep> = newest.map(|step| told_step(step, roster)).collect();
-    told.reverse();
-    told
+    let newest = run.timeline().trace().rev().take_while(|traced| traced.number > step).take(limit);
+    let mut steps: Vec<ToldStep> = newest.map(|step| describe_step(step, roster)).collect();
+    steps.reverse();
+    steps
 }
 
 /// Returns a step, then the step that caused it, then the cause of that one, and so on. Stops when `keep_going` returns false,
@@ -64,32 +66,32 @@ pub(crate) fn why(
     let first = timeline.step_at(step).ok_or_else(|| {
         Mistake(format!("there is no step {step} in this branch: it has 1 to {}", timeline.end().step))
     })?;
-    let mut told = vec![told_step(&first, roster)];
+    let mut steps = vec![describe_step(&first, roster)];
     let mut cause = first.caused_by();
     while let Some(step) = cause.and_then(|cause| timeline.step_at(cause))
-        && told.len() < CAUSES
+        && steps.len() < CAUSES
     {
-        told.push(told_step(&step, roster));
+        steps.push(describe_step(&step, roster));
         cause = step.caused_by();
         if !keep_going() {
             break;
         }
     }
-    Ok(told)
+    Ok(steps)
 }
 
 /// Describes a step for the page.
-fn told_step(step: &Step<Member>, roster: Roster) -> ToldStep {
-    let told = tell(step, roster);
+fn describe_step(step: &Step<Member>, roster: Roster) -> ToldStep {
+    let description = tell(step, roster);
     ToldStep {
         number: step.number,
         at: step.at.0,
         node: step.node(),
-        text: told.text,
-        kind: told.topic,
-        section: told.section,
+        text: description.text,
+        kind: description.topic,
+        section: description.section,
         cause: step.caused_by(),
-        changes: told.changes,
-        notes: told.notes,
+        changes: description.changes,
+        notes: description.notes,
     }
 }

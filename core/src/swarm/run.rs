@@ -1,7 +1,8 @@
 //! One run: it carries out a plan, with every checker and counter.
 //!
 //! The *plan* has the cluster and the faults that a seed has drawn, and the *adversary* causes these faults. A *script* is the record from
-//! which a run can be replayed.
+//! which a run can be replayed. An *act* is one thing that the adversary does, such as a crash. The *calm* is the time after the last
+//! fault.
 
 use super::calm::{Calm, Standing};
 use super::effect::{Counts, Effects};
@@ -24,22 +25,28 @@ use alloc::vec::Vec;
 /// A run at one moment.
 #[derive(Clone, Debug)]
 pub struct Run {
+    /// The simulated cluster (`world`), its own checkers (`watch`), the plan and the adversary.
     play: Play,
-    seen: Seen,
+    observers: Observers,
 }
 
-/// What a sweep counts and judges besides what every run does.
+/// The counters and checkers that a run with random faults has in addition to the cluster's own checkers.
 #[derive(Clone, Debug)]
-struct Seen {
+struct Observers {
+    /// Counts the faults that changed an outcome.
     effects: Effects,
     counter: Counter,
+    /// Checks that the cluster makes progress in the calm; none until the calm begins.
     calm: Option<Calm>,
     standing: Option<Standing>,
+    /// Checks the key/value service against a second, simple store.
     plain: Plain,
+    /// Limits the steps in a simulated second. Too many violate `PacedRetries`.
     pace: Pace,
+    /// Checks that each transfer of leadership ends.
     hand_overs: HandOvers,
     /// The violations that the checkers above have found. All other checkers report to `watch`.
-    overdue: Verdicts,
+    verdicts: Verdicts,
 }
 
 /// The outcome of a run.
@@ -77,7 +84,7 @@ impl Run {
             Ok(opened) => opened,
             Err(why) => panic!("seed {} draws a cluster that cannot be: {why}", plan.seed),
         };
-        let seen = Seen {
+        let observers = Observers {
             effects: Effects::new(&plan),
             counter: Counter::new(&plan.config),
             calm: None,
@@ -85,9 +92,9 @@ impl Run {
             plain: Plain::default(),
             pace: Pace::default(),
             hand_overs: HandOvers::new(&plan.config),
-            overdue: Verdicts::new(),
+            verdicts: Verdicts::new(),
         };
-        Run { play: Play::new(plan, watch.only_checks(), world, Vec::new()), seen }
+        Run { play: Play::new(plan, watch.only_checks(), world, Vec::new()), observers }
     }
 
     /// Runs until the plan's end.
@@ -95,9 +102,9 @@ impl Run {
         self.until(|_| false)
     }
 
-    /// Runs until the plan's end, or until a property is violated for which `counts` returns true.
-    pub fn until(mut self, counts: impl Fn(Property) -> bool) -> Outcome {
-        self.go_until(counts);
+    /// Runs until the plan's end, or until a property is violated for which `stops_at` returns true.
+    pub fn until(mut self, stops_at: impl Fn(Property) -> bool) -> Outcome {
+        self.advance_until(stops_at);
         self.outcome()
     }
 
@@ -107,9 +114,9 @@ impl Run {
         self.trial_until(|_| true)
     }
 
-    /// Like [`trial`](Run::trial), but only a property for which `counts` returns true ends the run.
-    pub fn trial_until(mut self, counts: impl Fn(Property) -> bool) -> (Outcome, Script<Watch>) {
-        self.go_until(counts);
+    /// Like [`trial`](Run::trial), but only a property for which `stops_at` returns true ends the run.
+    pub fn trial_until(mut self, stops_at: impl Fn(Property) -> bool) -> (Outcome, Script<Watch>) {
+        self.advance_until(stops_at);
         let script = self.play.script();
         (self.outcome(), script)
     }
@@ -120,11 +127,11 @@ impl Run {
         self.play.script()
     }
 
-    /// Advances until the run ends, or until a property is violated for which `counts` returns true.
-    fn go_until(&mut self, counts: impl Fn(Property) -> bool) {
+    /// Advances until the run ends, or until a property is violated for which `stops_at` returns true.
+    fn advance_until(&mut self, stops_at: impl Fn(Property) -> bool) {
         while self.advance() {
-            if !(self.play.watch.verdicts().all_hold() && self.seen.overdue.all_hold())
-                && self.violations().any(|violation| counts(violation.property))
+            if !(self.play.watch.verdicts().all_hold() && self.observers.verdicts.all_hold())
+                && self.violations().any(|violation| stops_at(violation.property))
             {
                 break;
             }
@@ -133,7 +140,8 @@ impl Run {
 
     /// Returns the violations so far: first those of the cluster's own checkers, then those of this run's additional checks.
     fn violations(&self) -> impl Iterator<Item = &Violation> {
-        let found = self.play.watch.verdicts().violations().iter().chain(self.seen.overdue.violations());
+        let found =
+            self.play.watch.verdicts().violations().iter().chain(self.observers.verdicts.violations());
         found.map(|violation| &**violation)
     }
 
@@ -142,7 +150,8 @@ impl Run {
     fn outcome(self) -> Outcome {
         let mut violations: Vec<Violation> = self.violations().cloned().collect();
         violations.sort_by_key(|violation| violation.moment);
-        let (Play { plan, world, watch, .. }, Seen { counter, effects, calm, .. }) = (&self.play, &self.seen);
+        let (Play { plan, world, watch, .. }, Observers { counter, effects, calm, .. }) =
+            (&self.play, &self.observers);
         let mut trace = Vec::new();
         if let Some(first) = violations.first_mut().filter(|_| plan.config.program.is_some()) {
             trace = watch.evidence().trace(world, watch.roster());
@@ -167,29 +176,29 @@ impl Run {
     /// Takes one step of the world or does one act of the adversary, and starts the checks of progress once all faults are over.
     /// Returns false at the end of the run, or if it takes so many steps per second that it might never end.
     fn advance(&mut self) -> bool {
-        let Run { play, seen } = self;
-        if seen.overdue.of(Property::PacedRetries).is_some() {
+        let Run { play, observers } = self;
+        if observers.verdicts.of(Property::PacedRetries).is_some() {
             return false;
         }
-        let turn = play.turn(seen);
+        let turn = play.turn(observers);
         if turn == Turn::Stepped {
             return true;
         }
         let Play { plan, world, adversary, .. } = play;
-        let mended = adversary.is_calm() && adversary.due() > world.now();
-        if mended && seen.calm.is_none() && plan.calm_from.is_some() {
-            seen.calm = Some(Calm::new(plan, world));
+        let faults_are_over = adversary.is_calm() && adversary.due() > world.now();
+        if faults_are_over && observers.calm.is_none() && plan.calm_from.is_some() {
+            observers.calm = Some(Calm::new(plan, world));
         }
         if turn == Turn::Over
-            && let Some(calm) = &mut seen.calm
+            && let Some(calm) = &mut observers.calm
         {
-            calm.judge(world, &mut seen.overdue);
+            calm.judge(world, &mut observers.verdicts);
         }
         turn != Turn::Over
     }
 }
 
-impl Onlooker for Seen {
+impl Onlooker for Observers {
     /// Shows a fault's act, before it is done, to the counter of faults that have an effect.
     fn before(&mut self, act: &Act, kind: Kind, world: &World<Member>) {
         self.effects.before(act, kind, world);
@@ -197,17 +206,17 @@ impl Onlooker for Seen {
 
     /// Shows the last step to each of this run's counters and additional checkers.
     fn see(&mut self, world: &World<Member>, watch: &Watch) {
-        self.overdue.begin_step(Moment { step: world.steps(), at: world.now() });
-        self.pace.see(&mut self.overdue);
-        self.plain.see(world, watch.applied_log(), &mut self.overdue);
-        self.hand_overs.see(world, &mut self.overdue);
+        self.verdicts.begin_step(Moment { step: world.steps(), at: world.now() });
+        self.pace.see(&mut self.verdicts);
+        self.plain.see(world, watch.applied_log(), &mut self.verdicts);
+        self.hand_overs.see(world, &mut self.verdicts);
         self.effects.see(world);
         self.counter.see(world.last_step());
         if let Some(standing) = &mut self.standing {
-            standing.see(world, self.calm.is_some().then_some(&mut self.overdue));
+            standing.see(world, self.calm.is_some().then_some(&mut self.verdicts));
         }
         if let Some(calm) = &mut self.calm {
-            calm.see(world, &mut self.overdue);
+            calm.see(world, &mut self.verdicts);
         }
     }
 }

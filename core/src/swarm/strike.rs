@@ -4,6 +4,9 @@
 //! describes: the caller does the acts. It returns no acts if there is nothing now to which the fault could be done.
 //!
 //! The *last interesting event* is the one that the fault has waited for, such as a vote or an election. Its node is `actor`.
+//!
+//! `dice` draws the random numbers. Probabilities are in thousandths: `dice.happens(700)` is true in 70% of the calls. A range of times
+//! in the configuration, such as `latency`, is a pair of the shortest and the longest time.
 
 use super::dice::Dice;
 use super::kind::Kind;
@@ -57,13 +60,13 @@ impl Strike<'_> {
     /// Crashes a running node of this kind, and restarts it after a while.
     pub(super) fn crash(&mut self, role: NodeKind) -> Acts {
         let node = self.target(Some(role));
-        node.map_or_else(Acts::new, |node| self.down_for_a_while(node, Span::ZERO))
+        node.map_or_else(Acts::new, |node| self.crash_and_restart(node, Span::ZERO))
     }
 
-    /// Crashes a node after the delay `from`, and restarts it a random time later.
-    fn down_for_a_while(&mut self, node: NodeId, from: Span) -> Acts {
-        let until = from + self.span();
-        vec![(from, Fault::Crash { node }.into()), (until, Fault::Restart { node }.into())]
+    /// Crashes a node after the delay `delay`, and restarts it a random time later.
+    fn crash_and_restart(&mut self, node: NodeId, delay: Span) -> Acts {
+        let restart_after = delay + self.span();
+        vec![(delay, Fault::Crash { node }.into()), (restart_after, Fault::Restart { node }.into())]
     }
 
     /// Replaces a worker's machine by one with an empty disk.
@@ -89,8 +92,9 @@ impl Strike<'_> {
     /// Returns true if a worker is slow, or still works on a task that it began when it was slow.
     fn is_slow(&self, node: NodeId) -> bool {
         let soon = self.world.now() + Span::millis(500);
-        let late = self.world.timers(node).any(|(timer, armed)| timer.name() == "work" && armed.due > soon);
-        late || matches!(self.world.view(node), Some(View::Worker(view)) if view.speed < 100)
+        let has_long_work =
+            self.world.timers(node).any(|(timer, armed)| timer.name() == "work" && armed.due > soon);
+        has_long_work || matches!(self.world.view(node), Some(View::Worker(view)) if view.speed < 100)
     }
 
     /// Returns acts that crash all servers at nearly the same time, and restart each after a random time.
@@ -99,8 +103,8 @@ impl Strike<'_> {
         let jitter = self.plan.spans.short.1;
         let mut acts = Acts::new();
         for node in servers {
-            let from = self.dice.within(Span::ZERO, jitter);
-            acts.extend(self.down_for_a_while(node, from));
+            let delay = self.dice.within(Span::ZERO, jitter);
+            acts.extend(self.crash_and_restart(node, delay));
         }
         acts
     }
@@ -108,7 +112,7 @@ impl Strike<'_> {
     /// Crashes a node in the middle of a write. If `large` is true, the write must be large enough to be torn.
     pub(super) fn crash_writing(&mut self, large: bool) -> Acts {
         // True if the node's disk is in the middle of a write that suits this fault.
-        let writes = |node: &NodeId| {
+        let is_writing = |node: &NodeId| {
             let pending = self.world.disk(*node).and_then(|disk| disk.pending.front());
             pending.is_some_and(|write| {
                 !large
@@ -117,19 +121,19 @@ impl Strike<'_> {
                     })
             })
         };
-        let writing: Vec<NodeId> = self.world.ids().filter(writes).collect();
+        let writing: Vec<NodeId> = self.world.ids().filter(is_writing).collect();
         let node = self.actor.filter(|actor| writing.contains(actor)).or_else(|| self.dice.pick(&writing));
-        node.map_or_else(Acts::new, |node| self.down_for_a_while(node, Span::ZERO))
+        node.map_or_else(Acts::new, |node| self.crash_and_restart(node, Span::ZERO))
     }
 
-    /// Picks a running node, and asks `both_ends` for two faults: one to do now, and one that undoes it a random time
+    /// Picks a running node, and asks `fault_and_undo` for two faults: one to do now, and one that undoes it a random time
     /// later.
     pub(super) fn for_a_while(
         &mut self,
-        both_ends: impl FnOnce(NodeId, &mut Self) -> (Fault, Fault),
+        fault_and_undo: impl FnOnce(NodeId, &mut Self) -> (Fault, Fault),
     ) -> Acts {
         let Some(node) = self.target(None) else { return Acts::new() };
-        let (begin, end) = both_ends(node, self);
+        let (begin, end) = fault_and_undo(node, self);
         vec![(Span::ZERO, begin.into()), (self.span(), end.into())]
     }
 
@@ -182,21 +186,21 @@ impl Strike<'_> {
     /// Cuts a leader off for a while, with too few followers to commit anything. Clients and other nodes are on either side.
     pub(super) fn minority(&mut self) -> Acts {
         let leaders = self.leaders();
-        let acted = self.actor.filter(|actor| leaders.contains(actor));
-        let Some(leader) = acted.or_else(|| self.dice.pick(&leaders)) else { return Acts::new() };
-        let mut few = vec![leader];
-        let mut many = self.nodes_of(Some(NodeKind::Server));
-        many.retain(|&node| node != leader);
-        for _ in 0..self.dice.below((many.len() as u32).div_ceil(2)) {
-            let follower = self.dice.below(many.len() as u32) as usize;
-            few.push(many.swap_remove(follower));
+        let actor_if_leader = self.actor.filter(|actor| leaders.contains(actor));
+        let Some(leader) = actor_if_leader.or_else(|| self.dice.pick(&leaders)) else { return Acts::new() };
+        let mut minority = vec![leader];
+        let mut majority = self.nodes_of(Some(NodeKind::Server));
+        majority.retain(|&node| node != leader);
+        for _ in 0..self.dice.below((majority.len() as u32).div_ceil(2)) {
+            let follower = self.dice.below(majority.len() as u32) as usize;
+            minority.push(majority.swap_remove(follower));
         }
         let roster = self.plan.config.roster();
         for node in self.world.ids().filter(|&node| roster.kind(node) != Some(NodeKind::Server)) {
-            if self.dice.happens(500) { few.push(node) } else { many.push(node) }
+            if self.dice.happens(500) { minority.push(node) } else { majority.push(node) }
         }
         vec![
-            (Span::ZERO, Fault::Partition { groups: vec![few, many] }.into()),
+            (Span::ZERO, Fault::Partition { groups: vec![minority, majority] }.into()),
             (self.span(), Fault::Heal.into()),
         ]
     }
@@ -210,33 +214,37 @@ impl Strike<'_> {
         vec![(Span::ZERO, Act::Transfer { node, to })]
     }
 
-    /// Makes the other servers stop hearing one server, in most cases a leader, while clients still reach all of them.
-    /// That server may hear the others for some time longer, or their messages may be held and arrive all at once, before
-    /// this direction is cut too.
+    /// Cuts one server, in most cases a leader, off from the other servers for a while. Clients still reach all of them.
+    ///
+    /// In 40% of the cases both directions are cut at once. Otherwise the server's outgoing links are cut first and its incoming links
+    /// later. Until then the incoming messages either arrive as usual, or are held and arrive all at once.
     pub(super) fn sever(&mut self) -> Acts {
         let leaders = self.leaders();
-        let one = if self.dice.happens(800) { self.dice.pick(&leaders) } else { None };
-        let Some(one) = one.or_else(|| self.target(Some(NodeKind::Server))) else { return Acts::new() };
+        let server = if self.dice.happens(800) { self.dice.pick(&leaders) } else { None };
+        let Some(server) = server.or_else(|| self.target(Some(NodeKind::Server))) else { return Acts::new() };
         let mut others = self.nodes_of(Some(NodeKind::Server));
-        others.retain(|&node| node != one);
+        others.retain(|&node| node != server);
         let config = &self.plan.config;
-        let (hears, queues) = (self.dice.happens(600), self.dice.happens(600));
-        let until = if hears { self.dice.within(Span::ZERO, config.election_timeout.0) } else { Span::ZERO };
-        let heard = if hears { self.dice.within(Span::ZERO, config.heartbeat) } else { Span::ZERO };
-        let back = if hears { until.max(heard) + config.latency.1 } else { Span::ZERO };
+        let (keeps_hearing, holds_incoming) = (self.dice.happens(600), self.dice.happens(600));
+        let hears_until =
+            if keeps_hearing { self.dice.within(Span::ZERO, config.election_timeout.0) } else { Span::ZERO };
+        let cut_outgoing_at =
+            if keeps_hearing { self.dice.within(Span::ZERO, config.heartbeat) } else { Span::ZERO };
+        let cut_incoming_at =
+            if keeps_hearing { hears_until.max(cut_outgoing_at) + config.latency.1 } else { Span::ZERO };
         let mut acts = Acts::new();
         for other in others {
             // Plans to open, hold or cut one direction of a link after a delay.
-            let mut gate =
+            let mut set_link =
                 |after, from, to, state| acts.push((after, Fault::Link { from, to, state }.into()));
-            if hears && queues {
-                gate(Span::ZERO, other, one, Gate::Hold);
-                gate(until.max(heard), other, one, Gate::Open);
+            if keeps_hearing && holds_incoming {
+                set_link(Span::ZERO, other, server, Gate::Hold);
+                set_link(hears_until.max(cut_outgoing_at), other, server, Gate::Open);
             }
-            gate(heard, one, other, Gate::Cut);
-            gate(back, other, one, Gate::Cut);
+            set_link(cut_outgoing_at, server, other, Gate::Cut);
+            set_link(cut_incoming_at, other, server, Gate::Cut);
         }
-        acts.push((back + self.span(), Fault::Heal.into()));
+        acts.push((cut_incoming_at + self.span(), Fault::Heal.into()));
         acts
     }
 
@@ -251,29 +259,30 @@ impl Strike<'_> {
         let leaders = self.leaders();
         let Some(leader) = self.dice.pick(&leaders) else { return Acts::new() };
         let config = &self.plan.config;
-        let (latency, longest) = (config.latency.1, config.election_timeout.1);
-        let cut = self.dice.within(latency, config.heartbeat + config.heartbeat + latency);
-        let answered = cut + latency + config.disk_latency.1;
-        let late = answered + self.dice.within(longest + longest, Span(6 * longest.0));
+        let (latency, longest_timeout) = (config.latency.1, config.election_timeout.1);
+        let cut_outgoing_at = self.dice.within(latency, config.heartbeat + config.heartbeat + latency);
+        let cut_incoming_at = cut_outgoing_at + latency + config.disk_latency.1;
+        let deliver_at = cut_incoming_at
+            + self.dice.within(longest_timeout + longest_timeout, Span(6 * longest_timeout.0));
         let mut acts = Acts::new();
         for other in self.nodes_of(Some(NodeKind::Server)).into_iter().filter(|&node| node != leader) {
             // Plans to open, hold or cut one direction of a link after a delay.
-            let mut gate =
+            let mut set_link =
                 |after, from, to, state| acts.push((after, Fault::Link { from, to, state }.into()));
-            gate(Span::ZERO, other, leader, Gate::Hold);
-            gate(cut, leader, other, Gate::Cut);
-            gate(answered, other, leader, Gate::Cut);
-            gate(late, other, leader, Gate::Open);
+            set_link(Span::ZERO, other, leader, Gate::Hold);
+            set_link(cut_outgoing_at, leader, other, Gate::Cut);
+            set_link(cut_incoming_at, other, leader, Gate::Cut);
+            set_link(deliver_at, other, leader, Gate::Open);
         }
-        acts.push((late + latency, Fault::Heal.into()));
+        acts.push((deliver_at + latency, Fault::Heal.into()));
         acts
     }
 
     /// Splits the nodes for a while into two groups that do not hear each other, and one server that hears both.
     pub(super) fn bridge(&mut self) -> Acts {
-        let Some(between) = self.target(Some(NodeKind::Server)) else { return Acts::new() };
+        let Some(bridge) = self.target(Some(NodeKind::Server)) else { return Acts::new() };
         let mut groups = vec![Vec::new(); 2];
-        for node in self.world.ids().filter(|&node| node != between) {
+        for node in self.world.ids().filter(|&node| node != bridge) {
             groups[self.dice.below(2) as usize].push(node);
         }
         vec![(Span::ZERO, Fault::Partition { groups }.into()), (self.span(), Fault::Heal.into())]
@@ -293,7 +302,7 @@ impl Strike<'_> {
     }
 
     /// Picks the sender and the receiver of a link, preferring nodes that talk to each other; none if there are no two such nodes.
-    fn pair(&mut self) -> Option<(NodeId, NodeId)> {
+    fn pick_link(&mut self) -> Option<(NodeId, NodeId)> {
         let one = self.target(None)?;
         let role = self.plan.config.roster().kind(one);
         let mut others = self.nodes_of(Some(NodeKind::Server));
@@ -309,7 +318,7 @@ impl Strike<'_> {
 
     /// Cuts one direction of a random link or holds its messages, as `state` says, and opens it again after a while.
     pub(super) fn link(&mut self, state: Gate) -> Acts {
-        let Some((from, to)) = self.pair() else { return Acts::new() };
+        let Some((from, to)) = self.pick_link() else { return Acts::new() };
         vec![
             (Span::ZERO, Fault::Link { from, to, state }.into()),
             (self.span(), Fault::Link { from, to, state: Gate::Open }.into()),
@@ -323,11 +332,11 @@ impl Strike<'_> {
             0 => (None, None),
             1 => (self.target(None), None),
             2 => (None, self.target(None)),
-            _ => self.pair().map_or((None, None), |(from, to)| (Some(from), Some(to))),
+            _ => self.pick_link().map_or((None, None), |(from, to)| (Some(from), Some(to))),
         };
         let config = &self.plan.config;
-        // Builds the fault that sets the quality of the chosen links, for the worse or back. `None` leaves a setting as it is.
-        let worse = |latency, loss, duplication, reordering| Fault::Quality {
+        // Builds the fault that sets the quality of the chosen links. `None` leaves a setting as it is. Rates are in thousandths.
+        let set_quality = |latency, loss, duplication, reordering| Fault::Quality {
             from,
             to,
             latency,
@@ -337,20 +346,20 @@ impl Strike<'_> {
         };
         let (begin, end) = match kind {
             Kind::Latency => (
-                worse(Some(self.slower(config.latency)), None, None, None),
-                worse(Some(config.latency), None, None, None),
+                set_quality(Some(self.slower(config.latency)), None, None, None),
+                set_quality(Some(config.latency), None, None, None),
             ),
             Kind::Loss => (
-                worse(None, Some(self.dice.between(50, 600)), None, None),
-                worse(None, Some(config.loss), None, None),
+                set_quality(None, Some(self.dice.between(50, 600)), None, None),
+                set_quality(None, Some(config.loss), None, None),
             ),
             Kind::Duplication => (
-                worse(None, None, Some(self.dice.between(50, 600)), None),
-                worse(None, None, Some(config.duplication), None),
+                set_quality(None, None, Some(self.dice.between(50, 600)), None),
+                set_quality(None, None, Some(config.duplication), None),
             ),
             _ => (
-                worse(None, None, None, Some(self.dice.between(50, 600))),
-                worse(None, None, None, Some(config.reordering)),
+                set_quality(None, None, None, Some(self.dice.between(50, 600))),
+                set_quality(None, None, None, Some(config.reordering)),
             ),
         };
         vec![(Span::ZERO, begin.into()), (self.span(), end.into())]
@@ -362,16 +371,11 @@ impl Strike<'_> {
         &mut self,
         fate: impl FnOnce(&mut Self) -> (FlightAction, Option<(Span, FlightAction)>),
     ) -> Acts {
-        // Returns the messages in flight from or to this node.
-        let close = |node: NodeId| {
-            // True for a message from or to the node.
-            let about = move |flight: &&_| -> bool {
-                let flight: &crate::sim::Flight<Member> = flight;
-                flight.from == node || flight.to == node
-            };
-            self.world.flights().filter(about).map(|flight| flight.id).collect::<Vec<FlightId>>()
+        let flights_from_or_to = |node: NodeId| {
+            let flights = self.world.flights().filter(|flight| flight.from == node || flight.to == node);
+            flights.map(|flight| flight.id).collect::<Vec<FlightId>>()
         };
-        let mut flights = self.actor.map_or_else(Vec::new, close);
+        let mut flights = self.actor.map_or_else(Vec::new, flights_from_or_to);
         if flights.is_empty() || self.dice.happens(200) {
             flights = self.world.flights().map(|flight| flight.id).collect();
         }

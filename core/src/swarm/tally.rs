@@ -77,14 +77,16 @@ pub struct Counter {
     tally: Tally,
     costs: Costs,
     servers: u64,
-    pause: Span,
-    message: Span,
+    /// How long a client pauses after it has asked all servers in vain.
+    client_pause: Span,
+    longest_latency: Span,
     max_raft_state: Option<u64>,
+    /// The highest commit index of any server so far.
     committed: u64,
     /// For each leader and follower, the number of steps back since their logs last agreed.
     steps_back: BTreeMap<(NodeId, NodeId), u64>,
     /// For each client that waits for a server: the server, and since when it no longer leads.
-    asking: BTreeMap<NodeId, (NodeId, Option<Time>)>,
+    awaited_servers: BTreeMap<NodeId, (NodeId, Option<Time>)>,
 }
 
 impl Counter {
@@ -94,13 +96,12 @@ impl Counter {
             tally: Tally::default(),
             costs: Costs::default(),
             servers: u64::from(config.servers + config.spares),
-            // The length of a client's pause.
-            pause: config.heartbeat,
-            message: config.latency.1,
+            client_pause: config.heartbeat,
+            longest_latency: config.latency.1,
             max_raft_state: config.max_raft_state,
             committed: 0,
             steps_back: BTreeMap::new(),
-            asking: BTreeMap::new(),
+            awaited_servers: BTreeMap::new(),
         }
     }
 
@@ -120,20 +121,20 @@ impl Counter {
         let node = &change.node;
         match change.views() {
             (Some(View::Server(before)), Some(View::Server(after))) => {
-                self.server(&before.raft, &after.raft);
-                self.snapshots(step, &before.raft, &after.raft);
-                self.searches(*node, &before.raft, &after.raft);
-                self.ceases(step.at, *node, &before.raft, &after.raft);
+                self.count_raft_events(&before.raft, &after.raft);
+                self.count_snapshot(step, &before.raft, &after.raft);
+                self.measure_steps_back(*node, &before.raft, &after.raft);
+                self.record_step_down(step.at, *node, &before.raft, &after.raft);
             }
             (Some(View::Client(before)), Some(View::Client(after))) => {
-                self.client(step.at, before, after);
-                self.waits(step.at, *node, after);
+                self.count_client_events(step.at, before, after);
+                self.measure_stranded_wait(step.at, *node, after);
             }
             (Some(View::Coordinator(before)), Some(View::Coordinator(after))) => {
                 if let (Some(before), Some(after)) = (&before.job, &after.job)
                     && before.id == after.id
                 {
-                    self.job(before, after);
+                    self.count_job_events(before, after);
                 }
             }
             _ => {}
@@ -141,13 +142,13 @@ impl Counter {
     }
 
     /// Counts what has happened to a job between two views, and measures its duration when it is done.
-    fn job(&mut self, before: &JobView, after: &JobView) {
+    fn count_job_events(&mut self, before: &JobView, after: &JobView) {
         // Returns by how much one of the job's counters has grown in this step.
-        let more = |count: fn(&JobView) -> u32| u64::from(count(after).saturating_sub(count(before)));
-        self.tally.reissues += more(|job| job.reissued);
-        self.tally.backups += more(|job| job.backups);
-        self.tally.lost += more(|job| job.lost);
-        self.tally.late += more(|job| job.late_reports);
+        let increase = |count: fn(&JobView) -> u32| u64::from(count(after).saturating_sub(count(before)));
+        self.tally.reissues += increase(|job| job.reissued);
+        self.tally.backups += increase(|job| job.backups);
+        self.tally.lost += increase(|job| job.lost);
+        self.tally.late += increase(|job| job.late_reports);
         if let (Stage::Done, Some(done_at)) = (after.stage, after.done_at)
             && before.stage != Stage::Done
         {
@@ -158,7 +159,7 @@ impl Counter {
     }
 
     /// Counts a server's election, commits and truncation between two views, and measures the size of its log.
-    fn server(&mut self, before: &raft::View<kv::Command>, after: &raft::View<kv::Command>) {
+    fn count_raft_events(&mut self, before: &raft::View<kv::Command>, after: &raft::View<kv::Command>) {
         let leads = matches!(after.role, Role::Leader { .. });
         if leads && !matches!(before.role, Role::Leader { .. }) {
             self.tally.elections += 1;
@@ -170,35 +171,35 @@ impl Counter {
         if let Some(limit) = self.max_raft_state {
             self.costs.state = self.costs.state.max(after.log.bytes() / limit.max(1));
         }
-        let known = after.log.base_index() <= before.log.last_index();
-        if known && !after.log.extends(&before.log) {
+        let logs_overlap = after.log.base_index() <= before.log.last_index();
+        if logs_overlap && !after.log.extends(&before.log) {
             self.tally.truncations += 1;
         }
     }
 
     /// Counts a new snapshot, as installed from a leader or as taken by the server itself.
-    fn snapshots(
+    fn count_snapshot(
         &mut self,
         step: &Step<Member>,
         before: &raft::View<kv::Command>,
         after: &raft::View<kv::Command>,
     ) {
         if after.log.base_index() > before.log.base_index() {
-            let sent = matches!(
+            let is_from_leader = matches!(
                 &step.cause,
                 Cause::Arrival {
                     body: Message::Kv(kv::Message::Raft(raft::Message::InstallSnapshot { .. })),
                     ..
                 }
             );
-            let count = if sent { &mut self.tally.installs } else { &mut self.tally.snapshots };
+            let count = if is_from_leader { &mut self.tally.installs } else { &mut self.tally.snapshots };
             *count += 1;
         }
     }
 
     /// Counts how often a leader steps back in a follower's log to find where their logs agree (§5.3), and keeps the highest count as the
     /// cost `steps_back`. Each step back is a round trip.
-    fn searches(
+    fn measure_steps_back(
         &mut self,
         leader: NodeId,
         before: &raft::View<kv::Command>,
@@ -218,8 +219,9 @@ impl Counter {
         }
     }
 
-    /// If this server has just stopped leading, records the time for each client that waits for it. `waits` measures from that time.
-    fn ceases(
+    /// If this server has just stopped leading, records the time for each client that waits for it. `measure_stranded_wait` measures from
+    /// that time.
+    fn record_step_down(
         &mut self,
         now: Time,
         server: NodeId,
@@ -228,37 +230,37 @@ impl Counter {
     ) {
         let leads = |view: &raft::View<kv::Command>| matches!(view.role, Role::Leader { .. });
         if leads(before) && !leads(after) {
-            let waiting = self.asking.values_mut().filter(|(asked, _)| *asked == server);
+            let waiting = self.awaited_servers.values_mut().filter(|(asked, _)| *asked == server);
             waiting.for_each(|(_, since)| *since = since.or(Some(now)));
         }
     }
 
     /// Records which server a client waits for. When it stops waiting for a former leader, updates the cost `stranded` with the time lost.
-    fn waits(&mut self, now: Time, clerk: NodeId, after: &kv::ClerkView) {
-        let asked = after.pending.as_ref().filter(|pending| !pending.pausing).map(|pending| pending.to);
-        let known = self.asking.get(&clerk).copied();
-        if let Some((server, Some(since))) = known
-            && asked != Some(server)
+    fn measure_stranded_wait(&mut self, now: Time, clerk: NodeId, after: &kv::ClerkView) {
+        let awaited_now = after.pending.as_ref().filter(|pending| !pending.pausing).map(|pending| pending.to);
+        let awaited_before = self.awaited_servers.get(&clerk).copied();
+        if let Some((server, Some(since))) = awaited_before
+            && awaited_now != Some(server)
         {
-            self.costs.stranded = self.costs.stranded.max(now.since(since).0 / self.message.0.max(1));
+            self.costs.stranded = self.costs.stranded.max(now.since(since).0 / self.longest_latency.0.max(1));
         }
-        match asked {
-            Some(server) if known.is_some_and(|(known, _)| known == server) => {}
-            Some(server) => drop(self.asking.insert(clerk, (server, None))),
-            None => drop(self.asking.remove(&clerk)),
+        match awaited_now {
+            Some(server) if awaited_before.is_some_and(|(earlier, _)| earlier == server) => {}
+            Some(server) => drop(self.awaited_servers.insert(clerk, (server, None))),
+            None => drop(self.awaited_servers.remove(&clerk)),
         }
     }
 
-    /// Counts a client's answers and retries between two views. Also updates the cost `rounds`, which shows whether the client pauses after
-    /// it has asked all servers.
-    fn client(&mut self, now: Time, before: &kv::ClerkView, after: &kv::ClerkView) {
+    /// Counts a client's answers and retries between two views. Also updates the cost `rounds`: how often the operation was sent to all
+    /// servers, divided by the number of pauses that fit into its time. The cost is high if the client retries without pausing.
+    fn count_client_events(&mut self, now: Time, before: &kv::ClerkView, after: &kv::ClerkView) {
         self.tally.answers += after.history.count().saturating_sub(before.history.count());
         if let (Some(before), Some(after)) = (&before.pending, &after.pending)
             && before.number == after.number
             && after.attempt > before.attempt
         {
             self.tally.retries += 1;
-            let pauses = now.since(after.since).0 / self.pause.0.max(1) + 1;
+            let pauses = now.since(after.since).0 / self.client_pause.0.max(1) + 1;
             let rounds = u64::from(after.attempt) / (self.servers * pauses);
             self.costs.rounds = self.costs.rounds.max(rounds);
         }

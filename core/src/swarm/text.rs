@@ -1,4 +1,4 @@
-//! Random texts for jobs.
+//! Random MapReduce jobs and their input texts. Probabilities are in thousandths: `dice.happens(400)` is true in 40% of the calls.
 
 use super::dice::Dice;
 use crate::protocols::mapreduce::{Input, Job, Program, Records, Spec};

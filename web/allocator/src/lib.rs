@@ -32,7 +32,7 @@ unsafe impl<A> Sync for FreeLists<A> {}
 
 /// Returns the size of a layout in grains, which is the number of its list; none if no list has such blocks.
 #[inline]
-fn grains(layout: Layout) -> Option<usize> {
+fn size_in_grains(layout: Layout) -> Option<usize> {
     (layout.size() <= LARGEST && layout.align() <= GRAIN).then(|| layout.size().div_ceil(GRAIN))
 }
 
@@ -72,7 +72,7 @@ unsafe impl<A: GlobalAlloc> GlobalAlloc for FreeLists<A> {
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
         // SAFETY: the caller's promises are passed on, and `push` has written an address into each block of a list.
         unsafe {
-            let Some(grains) = grains(layout) else { return self.general.alloc(layout) };
+            let Some(grains) = size_in_grains(layout) else { return self.general.alloc(layout) };
             let block = self.first[grains].get();
             if block.is_null() {
                 return self.refill(grains);
@@ -86,7 +86,7 @@ unsafe impl<A: GlobalAlloc> GlobalAlloc for FreeLists<A> {
     unsafe fn dealloc(&self, block: *mut u8, layout: Layout) {
         // SAFETY: the caller got the block with this layout, and no longer uses it.
         unsafe {
-            match grains(layout) {
+            match size_in_grains(layout) {
                 Some(grains) => self.push(block, grains),
                 None => self.general.dealloc(block, layout),
             }
@@ -97,7 +97,7 @@ unsafe impl<A: GlobalAlloc> GlobalAlloc for FreeLists<A> {
         // SAFETY: the caller got the block with the old layout, and promises that the new size is valid for its alignment.
         unsafe {
             let new = Layout::from_size_align_unchecked(size, old.align());
-            if grains(old).is_none() && grains(new).is_none() {
+            if size_in_grains(old).is_none() && size_in_grains(new).is_none() {
                 return self.general.realloc(block, old, size); // It may grow in place.
             }
             let moved = self.alloc(new);

@@ -6,7 +6,7 @@ use crate::give;
 use js_sys::{Array, Float64Array, Object, Uint8Array, Uint16Array, Uint32Array};
 use serde::Serialize;
 use splitbrain::base::time::Time;
-use splitbrain::cluster::diagram::{Counts, Diagram as Core, Event, Stretch, What};
+use splitbrain::cluster::diagram::{Counts, Diagram as CoreDiagram, Event, Stretch, What};
 use splitbrain::node::NodeId;
 use splitbrain::sim::timeline::Target;
 use splitbrain_web::run::Run;
@@ -59,12 +59,12 @@ export interface DiagramTold {
 "#;
 
 /// The largest number of steps of one call. They take less than a tenth of a second.
-const SLICE: u64 = 16_000;
+const STEPS_PER_CALL: u64 = 16_000;
 
 /// The diagram of a run up to some moment.
 #[wasm_bindgen]
 pub struct Diagram {
-    diagram: Core,
+    diagram: CoreDiagram,
 }
 
 /// What the numbers in `DiagramEvents` mean.
@@ -102,7 +102,7 @@ impl Diagram {
     /// If the text is not a script.
     pub fn open(script: &str, texts: Vec<String>, programs: bool) -> Result<Diagram, JsError> {
         let run = Run::from_script(script, texts, programs)?.into_timeline();
-        Ok(Diagram { diagram: Core::new(run) })
+        Ok(Diagram { diagram: CoreDiagram::new(run) })
     }
 
     /// Switches to the changed run in `script`.
@@ -121,7 +121,7 @@ impl Diagram {
     #[wasm_bindgen(js_name = goOn)]
     pub fn go_on(&mut self, at: f64, step: f64) -> bool {
         let to = Target { at: Time(at as u64), step: Some(step as u64) };
-        self.diagram.go_on(to, SLICE)
+        self.diagram.go_on(to, STEPS_PER_CALL)
     }
 
     /// Returns the virtual time at which the diagram ends so far, in microseconds.
@@ -174,7 +174,7 @@ impl Diagram {
     /// None that a caller could cause.
     #[wasm_bindgen(unchecked_return_type = "DiagramWords")]
     pub fn words() -> Result<JsValue, JsError> {
-        words(Core::kinds())
+        names_for_page(CoreDiagram::kinds())
     }
 
     /// Like `words`, but the kinds of message also include those of this run's protocol, if a user has written it.
@@ -183,12 +183,12 @@ impl Diagram {
     /// None that a caller could cause.
     #[wasm_bindgen(js_name = ownWords, unchecked_return_type = "DiagramWords")]
     pub fn own_words(&self) -> Result<JsValue, JsError> {
-        words(self.diagram.own_kinds())
+        names_for_page(self.diagram.own_kinds())
     }
 }
 
 /// Builds the `DiagramWords` for the page: the names of all kinds of event, and of these kinds of message.
-fn words(kinds: Vec<&'static splitbrain::node::Kind>) -> Result<JsValue, JsError> {
+fn names_for_page(kinds: Vec<&'static splitbrain::node::Kind>) -> Result<JsValue, JsError> {
     let kinds = kinds.into_iter().map(|kind| DiagramKind {
         name: kind.name,
         letter: kind.letter,
@@ -200,32 +200,33 @@ fn words(kinds: Vec<&'static splitbrain::node::Kind>) -> Result<JsValue, JsError
 /// Converts events to a JavaScript object with one typed array for each field. A missing value is -1, or the largest unsigned value.
 fn columns(events: &[Event]) -> Result<Object, JsValue> {
     // Returns the event's message, with its other end and its times; none if the event has no message.
-    let way = |event: &Event| event.message;
+    let message = |event: &Event| event.message;
     // Each of these three builds one column, from a function that picks the value of an event.
-    let floats = |value: &dyn Fn(&Event) -> Option<u64>| -> JsValue {
-        let column: Vec<f64> = events.iter().map(|event| value(event).map_or(-1.0, |it| it as f64)).collect();
+    let float_column = |value: &dyn Fn(&Event) -> Option<u64>| -> JsValue {
+        let column: Vec<f64> =
+            events.iter().map(|event| value(event).map_or(-1.0, |number| number as f64)).collect();
         Float64Array::from(column.as_slice()).into()
     };
-    let nodes = |value: &dyn Fn(&Event) -> Option<NodeId>| -> JsValue {
+    let node_column = |value: &dyn Fn(&Event) -> Option<NodeId>| -> JsValue {
         let column: Vec<u16> =
             events.iter().map(|event| value(event).map_or(u16::MAX, |node| node.0)).collect();
         Uint16Array::from(column.as_slice()).into()
     };
-    let bytes = |value: &dyn Fn(&Event) -> u8| -> JsValue {
+    let byte_column = |value: &dyn Fn(&Event) -> u8| -> JsValue {
         let column: Vec<u8> = events.iter().map(value).collect();
         Uint8Array::from(column.as_slice()).into()
     };
     object(&[
-        ("step", floats(&|event| Some(event.step))),
-        ("at", floats(&|event| Some(event.at.0))),
-        ("cause", floats(&|event| event.cause)),
-        ("what", bytes(&|event| event.what as u8)),
-        ("node", nodes(&|event| event.node)),
-        ("other", nodes(&|event| way(event).map(|way| way.other))),
-        ("sent", floats(&|event| way(event).map(|way| way.sent.0))),
-        ("due", floats(&|event| way(event)?.due.map(|at| at.0))),
-        ("kind", bytes(&|event| way(event).map_or(u8::MAX, |way| way.kind))),
-        ("term", floats(&|event| way(event)?.term)),
+        ("step", float_column(&|event| Some(event.step))),
+        ("at", float_column(&|event| Some(event.at.0))),
+        ("cause", float_column(&|event| event.cause)),
+        ("what", byte_column(&|event| event.what as u8)),
+        ("node", node_column(&|event| event.node)),
+        ("other", node_column(&|event| message(event).map(|message| message.other))),
+        ("sent", float_column(&|event| message(event).map(|message| message.sent.0))),
+        ("due", float_column(&|event| message(event)?.due.map(|at| at.0))),
+        ("kind", byte_column(&|event| message(event).map_or(u8::MAX, |message| message.kind))),
+        ("term", float_column(&|event| message(event)?.term)),
     ])
 }
 

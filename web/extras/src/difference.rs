@@ -1,9 +1,11 @@
 //! The first difference between two branches of a run.
+//!
+//! A *script* is a recorded run as JSON. An *act* is something done to the cluster, such as a crash.
 
 use crate::give;
 use crate::guest::guests;
 use crate::run::read;
-use splitbrain::cluster::difference::difference as first;
+use splitbrain::cluster::difference::difference as first_difference;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
 
@@ -40,7 +42,9 @@ export interface DifferentStep {
 #[wasm_bindgen(unchecked_return_type = "Difference | null")]
 pub fn difference(here: &str, there: &str, texts: Vec<String>, programs: bool) -> Result<JsValue, JsError> {
     let (mut here, mut there) = (read(here, &texts, programs)?, read(there, &texts, programs)?);
-    here.config.guests = here.config.program.as_ref().and_then(|_| guests(true));
+    // Both runs share the runner of a user's own Raft (`guests`) and the interpreter of MapReduce programs (`engine`).
+    let rewinds = true;
+    here.config.guests = here.config.program.as_ref().and_then(|_| guests(rewinds));
     (there.config.engine, there.config.guests) = (here.config.engine.clone(), here.config.guests.clone());
-    give(&first(here, there).map_err(|why| JsError::new(&why))?)
+    give(&first_difference(here, there).map_err(|why| JsError::new(&why))?)
 }

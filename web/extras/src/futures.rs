@@ -1,7 +1,8 @@
 //! The futures of a run from the moment at which it stands.
 //!
 //! A *future* is one way in which the run could continue, under faults drawn from a seed.
-//! `terms` gives its duration and the allowed faults.
+//! `terms` gives its duration and the allowed faults. `Here` is the moment at which all futures begin. `give` converts a Rust value to a
+//! JavaScript value.
 
 use crate::{give, seed_of};
 use serde::Serialize;
@@ -99,7 +100,7 @@ pub fn futures(
     from: f64,
     count: u32,
 ) -> Result<JsValue, JsError> {
-    let (terms, from, here) = (read(terms)?, seed_of(from)?, Here::at(run.run().timeline()));
+    let (terms, from, here) = (parse_terms(terms)?, seed_of(from)?, Here::at(run.run().timeline()));
     let futures =
         (from..from + u64::from(count)).map(|seed| {
             let future = here.future(&terms, seed);
@@ -127,7 +128,7 @@ pub fn future(
     #[wasm_bindgen(unchecked_param_type = "Terms")] terms: JsValue,
     seed: f64,
 ) -> Result<String, JsError> {
-    Ok(Here::at(run.run().timeline()).script(&read(terms)?, seed_of(seed)?).to_json()?)
+    Ok(Here::at(run.run().timeline()).script(&parse_terms(terms)?, seed_of(seed)?).to_json()?)
 }
 
 /// Estimates the probability of each outcome, with its bounds. `hits` has each outcome's count among a total of `of` futures.
@@ -140,7 +141,7 @@ pub fn shares(hits: Vec<u32>, of: u32) -> Result<JsValue, JsError> {
 }
 
 /// Parses the settings of the futures from a JavaScript object.
-fn read(terms: JsValue) -> Result<Terms, JsError> {
+fn parse_terms(terms: JsValue) -> Result<Terms, JsError> {
     serde_wasm_bindgen::from_value(terms)
         .map_err(|error| JsError::new(&format!("these are no terms of a search: {error}")))
 }

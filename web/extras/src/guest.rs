@@ -83,8 +83,10 @@ pub fn set_guest_program(hash: String, program: GuestProgram) {
 
 /// Returns a runner for the registered program; none if there is none. With `rewinds`, it caches states so that runs can go back fast.
 pub(crate) fn guests(rewinds: bool) -> Option<Guests> {
-    let set = PROGRAM.with_borrow(Option::clone);
-    set.map(|(hash, program)| Guests::new(Rc::new(Program::new(&hash, Rc::new(Page(program)), rewinds))))
+    let registered = PROGRAM.with_borrow(Option::clone);
+    registered.map(|(hash, program)| {
+        Guests::new(Rc::new(Program::new(&hash, Rc::new(JsProgram(program)), rewinds)))
+    })
 }
 
 /// Returns what a new run needs to use the registered program: its entry for the configuration (`name` and the file's hash), and a runner
@@ -97,21 +99,21 @@ pub(crate) fn named_guest(name: String) -> Result<(config::Program, Guests), JsE
     Ok((config::Program { name, hash: guests.program().to_owned() }, guests))
 }
 
-struct Page(GuestProgram);
+struct JsProgram(GuestProgram);
 
-impl Machine for Page {
+impl Machine for JsProgram {
     /// Starts a new process of the user's program. All its random numbers come from `seed`.
     fn boot(&self, seed: u32) -> Box<dyn Instance> {
-        Box::new(Running { program: self.0.clone(), instance: self.0.boot(seed) })
+        Box::new(JsProcess { program: self.0.clone(), instance: self.0.boot(seed) })
     }
 }
 
-struct Running {
+struct JsProcess {
     program: GuestProgram,
     instance: GuestInstance,
 }
 
-impl Instance for Running {
+impl Instance for JsProcess {
     /// Delivers an encoded event to the process, and returns the program's encoded answer.
     fn feed(&mut self, at: Time, event: &[u8]) -> Vec<u8> {
         self.instance.feed(at.0 as f64, event)
@@ -119,26 +121,26 @@ impl Instance for Running {
 
     /// Copies the memory of the process, so that it can be restored later.
     fn save(&mut self) -> Rc<dyn Saved> {
-        Rc::new(Copy { program: self.program.clone(), saved: self.instance.save() })
+        Rc::new(JsSavedProcess { program: self.program.clone(), saved: self.instance.save() })
     }
 }
 
-impl Drop for Running {
+impl Drop for JsProcess {
     /// Tells the page that this process is no longer needed.
     fn drop(&mut self) {
         self.instance.release();
     }
 }
 
-struct Copy {
+struct JsSavedProcess {
     program: GuestProgram,
     saved: GuestSaved,
 }
 
-impl Saved for Copy {
+impl Saved for JsSavedProcess {
     /// Creates a process that continues from a saved copy of its memory.
     fn restore(&self) -> Box<dyn Instance> {
-        Box::new(Running { program: self.program.clone(), instance: self.program.restore(&self.saved) })
+        Box::new(JsProcess { program: self.program.clone(), instance: self.program.restore(&self.saved) })
     }
 
     /// Returns the number of bytes that this copy of the memory does not share with earlier copies.

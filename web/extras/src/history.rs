@@ -3,7 +3,8 @@
 //!
 //! A history is *linearizable* if its operations can be put in one order that respects their times and explains every answer. The *model*
 //! says how the object behaves, such as a register or a queue. A *step* is one step of the search for that order, except in the origin of
-//! an operation, where it is a step of the run.
+//! an operation, where it is a step of the run. The *judge* does this search, separately for each key; the operations of one key are a
+//! *part*. *Porcupine* is another checker, whose page can draw a history. `give` converts a Rust value to a JavaScript value.
 
 use crate::give;
 use crate::own_model::{OwnModel, Scripted};
@@ -27,7 +28,7 @@ export type HistoryProgress = (steps: number, decided: number, of: number) => vo
 "#;
 
 /// The number of steps between two reports of progress.
-const SLICE: u64 = 50_000;
+const STEPS_PER_REPORT: u64 = 50_000;
 
 /// The usual and the largest limit for the states of a search, in MiB. WebAssembly has 4 GiB for everything.
 const MEMORY: u64 = 1024;
@@ -42,6 +43,7 @@ pub struct History {
     file: File,
     /// In the history of a run, the origin of each operation.
     origins: Option<Vec<Origin>>,
+    /// The user's model in JavaScript, if one replaces the built-in model.
     own: Option<Scripted>,
     /// The limit for the states of the search, in MiB.
     memory: u64,
@@ -178,7 +180,7 @@ impl History {
         text: &str,
         #[wasm_bindgen(unchecked_param_type = "HistoryModel")] model: &str,
     ) -> Result<History, JsError> {
-        History::of_bytes(
+        History::parse_file(
             text.as_bytes(),
             HistoryOptions { model: Some(model.into()), ..HistoryOptions::default() },
             None,
@@ -196,9 +198,9 @@ impl History {
         own: Option<OwnModel>,
     ) -> Result<History, JsValue> {
         let json = js_sys::JSON::stringify(options)?.as_string().unwrap_or_else(|| "{}".into());
-        let asked = splitbrain::base::json::read(&json)
+        let options = splitbrain::base::json::read(&json)
             .map_err(|why| JsError::new(&format!("the options: {why}")))?;
-        Ok(History::of_bytes(bytes, asked, own)?)
+        Ok(History::parse_file(bytes, options, own)?)
     }
 
     /// Returns the operations in the order of their calls.
@@ -210,7 +212,7 @@ impl History {
         if let Some(record) = &self.file.record {
             return give(&crate::record::operations(record, &self.file.history.operations));
         }
-        let drawn = |(place, operation): (usize, &Operation)| self.drawn(place, operation);
+        let drawn = |(place, operation): (usize, &Operation)| self.operation_for_page(place, operation);
         give(&self.file.history.operations.iter().enumerate().map(drawn).collect::<Vec<_>>())
     }
 
@@ -236,11 +238,11 @@ impl History {
         steps: f64,
         #[wasm_bindgen(unchecked_param_type = "HistoryProgress")] progress: &Function,
     ) -> Result<JsValue, JsValue> {
-        let judge = self.judged(steps, progress)?;
+        let judge = self.run_judge(steps, progress)?;
         let answer = JudgedHistory {
-            verdict: verdict(&judge),
+            verdict: verdict_word(&judge),
             steps: judge.steps(),
-            keys: judge.parts().iter().map(|part| key(&judge, part)).collect(),
+            keys: judge.parts().iter().map(|part| judged_key(&judge, part)).collect(),
             model: history::name_of(self.file.model),
             notes: self.file.notes.clone(),
             doubt: self
@@ -266,9 +268,9 @@ impl History {
         draws: bool,
         #[wasm_bindgen(unchecked_param_type = "HistoryProgress")] progress: &Function,
     ) -> Result<JsValue, JsValue> {
-        let (file, judge) = (&self.file, self.judged(steps, progress)?);
+        let (file, judge) = (&self.file, self.run_judge(steps, progress)?);
         let drawing = draws.then(|| porcupine::write(&file.history.operations, &judge));
-        Ok(give(&HistoryReport { verdict: verdict(&judge), text: file.report(&judge), drawing })?)
+        Ok(give(&HistoryReport { verdict: verdict_word(&judge), text: file.report(&judge), drawing })?)
     }
 
     /// Returns the history as Jepsen's EDN, as lines of JSON, or as the data for Porcupine's visualization. The last form
@@ -286,7 +288,7 @@ impl History {
             "edn" => Ok(jepsen::write(&self.file.history.operations)),
             "lines" => Ok(lines::write(&self.file.history.operations)),
             "porcupine" => {
-                Ok(porcupine::write(&self.file.history.operations, &self.judged(steps, progress)?))
+                Ok(porcupine::write(&self.file.history.operations, &self.run_judge(steps, progress)?))
             }
             _ => Err(JsError::new("a history is written as edn, lines or porcupine").into()),
         }
@@ -300,9 +302,9 @@ impl History {
         History { file, origins: Some(origins), own: None, memory: MEMORY }
     }
 
-    /// Parses a history file with the user's options `asked`. A user's model `own` replaces the model that the options name.
-    fn of_bytes(bytes: &[u8], asked: HistoryOptions, own: Option<OwnModel>) -> Result<History, JsError> {
-        let HistoryOptions { model, initial, nil_is_unknown, key, memory } = asked;
+    /// Parses a history file with the user's `options`. A user's model `own` replaces the model that the options name.
+    fn parse_file(bytes: &[u8], options: HistoryOptions, own: Option<OwnModel>) -> Result<History, JsError> {
+        let HistoryOptions { model, initial, nil_is_unknown, key, memory } = options;
         if memory > Some(MOST_MEMORY) {
             return Err(JsError::new(&format!(
                 "a search can have at most {MOST_MEMORY} MiB here; the program check-history takes more"
@@ -318,7 +320,7 @@ impl History {
     /// Checks the history for linearizability in at most `steps` steps, and returns the judge, which holds the verdict. Calls `progress`
     /// after each slice of steps. Fails if the file cannot be judged, or if `progress` or the user's model throws. To stop the check early,
     /// the page terminates the worker that runs it.
-    fn judged(&self, steps: f64, progress: &Function) -> Result<Judge<'_>, JsValue> {
+    fn run_judge(&self, steps: f64, progress: &Function) -> Result<Judge<'_>, JsValue> {
         if let Some(why) = self.file.obstacle().filter(|_| self.origins.is_none()) {
             return Err(JsError::new(&why).into());
         }
@@ -328,22 +330,23 @@ impl History {
             .map_or_else(|| self.file.judge(), |own| Judge::with(&self.file.history.operations, own));
         let mut judge = judge.within(self.memory << 20);
         // A value that is not a number becomes zero, and a value that is too large becomes the largest possible number.
-        let most = steps as u64;
+        let most_steps = steps as u64;
         loop {
-            let is_over = judge.advance(SLICE.min(most.saturating_sub(judge.steps())));
+            let is_over = judge.advance(STEPS_PER_REPORT.min(most_steps.saturating_sub(judge.steps())));
             self.own.iter().try_for_each(Scripted::check)?;
-            if is_over || judge.steps() >= most {
+            if is_over || judge.steps() >= most_steps {
                 return Ok(judge);
             }
-            let of = judge.parts().len();
+            let keys = judge.parts().len();
             let decided = judge.parts().iter().filter(|part| part.verdict != Verdict::Undecided).count();
-            let [steps, decided, of] = [judge.steps() as f64, decided as f64, of as f64].map(JsValue::from);
-            progress.call3(&JsValue::NULL, &steps, &decided, &of)?;
+            let [steps, decided, keys] =
+                [judge.steps() as f64, decided as f64, keys as f64].map(JsValue::from);
+            progress.call3(&JsValue::NULL, &steps, &decided, &keys)?;
         }
     }
 
     /// Converts the operation at the index `place` of the history to the form that the page draws.
-    fn drawn(&self, place: usize, operation: &Operation) -> HistoryOperation {
+    fn operation_for_page(&self, place: usize, operation: &Operation) -> HistoryOperation {
         let mut drawn = HistoryOperation {
             process: operation.process as f64,
             key: operation.key.as_ref().map(|key| cut(key.as_str())),
@@ -378,7 +381,7 @@ fn model_named(name: &str) -> Result<Model, JsError> {
 }
 
 /// Returns the judge's verdict as the word that the page expects: `yes` (linearizable), `no` or `undecided`.
-fn verdict(judge: &Judge<'_>) -> &'static str {
+fn verdict_word(judge: &Judge<'_>) -> &'static str {
     match judge.is_linearizable() {
         Some(true) => "yes",
         Some(false) => "no",
@@ -388,7 +391,7 @@ fn verdict(judge: &Judge<'_>) -> &'static str {
 
 /// Converts the verdict on one key for the page: its linearization or, if there is none, the longest partial ones and the operation to
 /// blame.
-fn key(judge: &Judge<'_>, part: &splitbrain::check::linearizable::Part) -> JudgedKey {
+fn judged_key(judge: &Judge<'_>, part: &splitbrain::check::linearizable::Part) -> JudgedKey {
     let mut key = JudgedKey {
         key: part.key.as_ref().map(|key| cut(key.as_str())),
         operations: part.operations.len() as u32,
@@ -410,8 +413,9 @@ fn key(judge: &Judge<'_>, part: &splitbrain::check::linearizable::Part) -> Judge
             key.blamed = Some(failure.blamed);
             key.unplaced.clone_from(&failure.unplaced);
             let (longest, mut held) = (key.orders.first().map_or(&[][..], |order| order), Vec::new());
+            // Replays the longest partial linearization to learn what the object holds at its end.
             judge.glimpses(longest, longest.len() as u32, |last| held = last);
-            key.held = Some(if held.is_empty() { "nil".to_owned() } else { told(&held) });
+            key.held = Some(if held.is_empty() { "nil".to_owned() } else { format_values(&held) });
         }
         Verdict::Undecided => {}
     }
@@ -419,14 +423,14 @@ fn key(judge: &Judge<'_>, part: &splitbrain::check::linearizable::Part) -> Judge
 }
 
 /// Formats the values that the checked object (a register, a queue and so on) holds, separated by spaces and shortened for display.
-fn told(held: &[Value]) -> String {
+fn format_values(held: &[Value]) -> String {
     // Formats one value, so that a missing value and an empty text can be seen.
-    let one = |value: &Value| match value {
+    let format_value = |value: &Value| match value {
         None => "nil".to_owned(),
         Some(text) if text.is_empty() => "\"\"".to_owned(),
         Some(text) => cut(text.as_str()),
     };
-    cut(&held.iter().map(one).collect::<Vec<_>>().join(" "))
+    cut(&held.iter().map(format_value).collect::<Vec<_>>().join(" "))
 }
 
 /// Shortens a text to `SHOWN` characters and an ellipsis, if it is longer.

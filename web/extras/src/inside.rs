@@ -38,8 +38,8 @@ struct Printed<'a> {
 #[wasm_bindgen(unchecked_return_type = "Inside | null")]
 pub fn inside(run: &Playground, node: u16) -> Result<JsValue, JsError> {
     let world = run.run().timeline().world();
-    let told = guest(world, NodeId(node)).map(|guest| guest.tell(world.now()));
-    give(&told.as_ref().map(|[state, goroutines]| Inside {
+    let dump = guest(world, NodeId(node)).map(|guest| guest.tell(world.now()));
+    give(&dump.as_ref().map(|[state, goroutines]| Inside {
         state,
         goroutines,
         stacks: goroutines::read(goroutines),
@@ -53,9 +53,14 @@ pub fn inside(run: &Playground, node: u16) -> Result<JsValue, JsError> {
 /// None that a caller could cause.
 #[wasm_bindgen(unchecked_return_type = "Printed[]")]
 pub fn printed(run: &Playground, node: u16) -> Result<JsValue, JsError> {
-    let all = run.run().timeline().subject().evidence().printed(NodeId(node));
+    let texts = run.run().timeline().subject().evidence().printed(NodeId(node));
     give(
-        &all.map(|one| Printed { at: one.moment.at.0, step: one.moment.step, text: &one.text })
+        &texts
+            .map(|printed| Printed {
+                at: printed.moment.at.0,
+                step: printed.moment.step,
+                text: &printed.text,
+            })
             .collect::<Vec<_>>(),
     )
 }

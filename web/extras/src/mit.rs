@@ -1,4 +1,6 @@
-//! MIT's tests: the list of all tests, and running one of them.
+//! The tests of MIT's course on distributed systems: the list of all tests, and running one of them.
+//!
+//! A *script* is a recorded run as JSON. `give` converts a Rust value to a JavaScript value.
 
 use crate::guest::named_guest;
 use crate::{give, seed_of};
@@ -71,13 +73,13 @@ struct LabOutcome {
 #[wasm_bindgen(unchecked_return_type = "LabTest[]")]
 pub fn tests() -> Result<JsValue, JsError> {
     // Converts a test to its entry in the page's list.
-    let known = |test: &'static mit::Test| LabTest {
+    let list_entry = |test: &'static mit::Test| LabTest {
         suite: test.suite,
         name: test.name,
         function: test.function,
         handout: test.handout,
     };
-    give(&mit::all().map(known).collect::<Vec<_>>())
+    give(&mit::all().map(list_entry).collect::<Vec<_>>())
 }
 
 /// Runs the test called `name` with this seed, and returns its report and the recorded run. The rules of the protocols that `without` names

@@ -30,9 +30,9 @@ export interface OrderLimits {
 "#;
 
 /// The number of states between two looks at the clock.
-const SLICE: u32 = 500;
+const STATES_PER_SLICE: u32 = 500;
 
-/// How long a run goes on for a moment at which no message is in flight. Under load there may be none.
+/// The longest time to wait for a moment at which no message is in flight. Under load there may be no such moment.
 const QUIET_WITHIN: Span = Span::millis(200);
 
 /// A search through every order of events from the moment at which a run was saved.
@@ -94,9 +94,9 @@ impl Orders {
         if quiet {
             let latest = run.now().at + QUIET_WITHIN;
             // True if a message is on its way. A held message does not count, because it has no time of arrival.
-            let is_flying =
+            let has_message_in_flight =
                 |run: &Timeline<Watch>| run.world().flights().any(|flight| flight.arrives_at.is_some());
-            while is_flying(&run) && run.step(latest) {}
+            while has_message_in_flight(&run) && run.step(latest) {}
         }
         let from = run.now().at.0;
         let search = Search::open(run, limits).map_err(|why| JsError::new(&why))?;
@@ -109,7 +109,7 @@ impl Orders {
     /// If the run of a violation cannot be made.
     #[wasm_bindgen(unchecked_return_type = "OrdersProgress")]
     pub fn advance(&mut self, milliseconds: f64) -> Result<JsValue, JsError> {
-        work_for(milliseconds, || !self.search.advance(SLICE));
+        work_for(milliseconds, || !self.search.advance(STATES_PER_SLICE));
         let progress = self.search.progress();
         let found = self.search.found().map_err(|why| JsError::new(&why))?.map(OrdersFind::of).transpose()?;
         let (states, depth, done, complete) =

@@ -41,6 +41,9 @@ extern "C" {
 /// The cache of answers is cleared when it grows past this many bytes.
 const CACHE: usize = 8 << 20;
 
+/// The bytes that an entry of the cache counts for besides its texts.
+const ENTRY_OVERHEAD: usize = 64;
+
 /// A model with its first error. After an error, no verdict counts.
 pub(crate) struct Scripted {
     model: OwnModel,
@@ -66,22 +69,22 @@ impl Scripted {
         self.error.borrow().clone().map_or(Ok(()), Err)
     }
 
-    /// Asks the user's model about `operation` in `state`, through a cache: the argument `ask` makes the real call, with the operation as
+    /// Asks the user's model about `operation` in `state`, through a cache: `call_model` makes the real call, with the operation as
     /// JSON. If the model throws, the exception is stored for `check`, and this call and all later ones return none. Also returns none for
     /// an operation that belongs to a built-in model.
-    fn ask(
+    fn ask_cached(
         &self,
         state: &str,
         operation: &Operation,
-        ask: &dyn Fn(&str) -> Result<Option<String>, JsValue>,
+        call_model: &dyn Fn(&str) -> Result<Option<String>, JsValue>,
     ) -> Option<String> {
         self.check().ok()?;
-        let json = json(operation)?;
-        let (question, mut cache) = ([state, "\n", &json].concat(), self.cache.borrow_mut());
-        if let Some(answer) = cache.answers.get(&question) {
+        let json = operation_json(operation)?;
+        let (cache_key, mut cache) = ([state, "\n", &json].concat(), self.cache.borrow_mut());
+        if let Some(answer) = cache.answers.get(&cache_key) {
             return answer.clone();
         }
-        let answer = ask(&json).unwrap_or_else(|thrown| {
+        let answer = call_model(&json).unwrap_or_else(|thrown| {
             if let Some(error) = thrown.dyn_ref::<js_sys::Error>() {
                 error.set_message(&format!(
                     "{} (at `{}`)",
@@ -95,8 +98,8 @@ impl Scripted {
         if cache.bytes > CACHE {
             *cache = Cache::default();
         }
-        cache.bytes += 64 + question.len() + answer.as_ref().map_or(0, String::len);
-        cache.answers.insert(question, answer.clone());
+        cache.bytes += ENTRY_OVERHEAD + cache_key.len() + answer.as_ref().map_or(0, String::len);
+        cache.answers.insert(cache_key, answer.clone());
         answer
     }
 }
@@ -111,12 +114,13 @@ impl Specification for Scripted {
 
     /// Returns the state after `operation`; none if the user's model rejects its answer or throws.
     fn step(&self, state: &String, operation: &Operation) -> Option<String> {
-        self.ask(state, operation, &|json| self.model.step(state, json))
+        self.ask_cached(state, operation, &|json| self.model.step(state, json))
     }
 
     /// Returns true if the user's model says that `operation` changes no state.
     fn reads(&self, operation: &Operation) -> bool {
-        self.ask("", operation, &|json| Ok(self.model.reads(json)?.then(String::new))).is_some()
+        // The cache holds optional texts, so true is stored as an empty text and false as none.
+        self.ask_cached("", operation, &|json| Ok(self.model.reads(json)?.then(String::new))).is_some()
     }
 
     /// Returns the state's text, shortened for display.
@@ -131,7 +135,7 @@ impl Specification for Scripted {
 }
 
 /// Formats an operation as the JSON object that a user's model receives; none for a call of a built-in model.
-fn json(operation: &Operation) -> Option<String> {
+fn operation_json(operation: &Operation) -> Option<String> {
     let Operation { call: Call::Own(name, input), process, key, .. } = operation else { return None };
     let (name, key) = (serde_json::to_string(name).ok()?, serde_json::to_string(key).ok()?);
     let end = match operation.reply() {

@@ -71,8 +71,11 @@ struct ProtocolTrial {
 #[wasm_bindgen(js_name = tryProtocol, unchecked_return_type = "ProtocolTrial")]
 pub fn try_protocol(code: &str, nodes: u16) -> Result<JsValue, JsError> {
     let config = Config::of_protocol(Protocol::new(code, nodes), &runtime());
-    let (runs, mistake) =
-        trial(&config).map_or_else(|refusal| (false, Some(refusal)), |failure| (true, failure));
+    let (runs, mistake) = match trial(&config) {
+        Ok(first_mistake) => (true, first_mistake),
+        Err(why_it_cannot_run) => (false, Some(why_it_cannot_run)),
+    };
+    // The outline lists what the protocol declares. Its plan has the requests of clients, with times in milliseconds.
     let outline =
         runs.then(|| config.loaded().ok().flatten()).flatten().map(|program| program.outline().clone());
     let outline = outline.unwrap_or_default();
@@ -102,6 +105,7 @@ struct Rerun {
 #[wasm_bindgen(js_name = withProtocol, unchecked_return_type = "Rerun")]
 pub fn with_protocol(script: &str, code: &str, nodes: u16) -> Result<JsValue, JsError> {
     let script = read(script, &[], true)?;
+    // With `quiet`, a run leaves out the requests that the protocol plans. The new run keeps this setting.
     let quiet =
         script.config.protocol.as_ref().ok_or_else(|| JsError::new("this run has no protocol"))?.quiet;
     let config =

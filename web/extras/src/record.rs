@@ -45,18 +45,18 @@ pub(crate) struct TestRecord<'a> {
 }
 
 /// Returns the divisor that converts a record's times to the page's microseconds; 1 if the times only give an order.
-fn unit(record: &Record) -> u64 {
+fn time_divisor(record: &Record) -> u64 {
     if record.times == Times::Order { 1 } else { 1_000 }
 }
 
 /// Converts a test's name, clients and notes to the form that the page draws.
 pub(crate) fn drawn_record(record: &Record, model: Model) -> TestRecord<'_> {
-    let unit = unit(record);
+    let time_divisor = time_divisor(record);
     // Converts a note's times to the page's unit, and shortens the name of its row.
     let note = |note: &Note| Note {
         tag: cut(&note.tag),
-        from: note.from / unit,
-        to: note.to / unit,
+        from: note.from / time_divisor,
+        to: note.to / time_divisor,
         ..note.clone()
     };
     TestRecord {
@@ -71,20 +71,20 @@ pub(crate) fn drawn_record(record: &Record, model: Model) -> TestRecord<'_> {
 /// Converts a record's operations for the page. `understood` has their parsed forms, in the same order. An operation without a parsed form
 /// shows the test's own description.
 pub(crate) fn operations(record: &Record, understood: &[Operation]) -> Vec<HistoryOperation> {
-    let unit = unit(record);
+    let time_divisor = time_divisor(record);
     // Converts the operation at the index `place` for the page.
-    let drawn = |(place, bar): (usize, &splitbrain::check::history::record::Bar)| {
+    let for_page = |(place, bar): (usize, &splitbrain::check::history::record::Bar)| {
         let operation = understood.get(place);
         HistoryOperation {
             process: bar.client as f64,
             key: operation.and_then(|operation| operation.key.as_ref()).map(|key| cut(key.as_str())),
             text: cut(&operation.map_or_else(|| bar.description.clone(), ToString::to_string)),
             reads: operation.is_some_and(|operation| operation.call.is_read()),
-            called: (bar.called / unit) as f64,
-            returned: Some((bar.returned / unit) as f64),
+            called: (bar.called / time_divisor) as f64,
+            returned: Some((bar.returned / time_divisor) as f64),
             line: None,
             origin: None,
         }
     };
-    record.bars.iter().enumerate().map(drawn).collect()
+    record.bars.iter().enumerate().map(for_page).collect()
 }

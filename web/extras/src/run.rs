@@ -17,7 +17,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
 
 /// The number of steps between two reports of progress.
-const SLICE: u64 = 20_000;
+const STEPS_PER_REPORT: u64 = 20_000;
 
 #[wasm_bindgen]
 impl History {
@@ -48,12 +48,13 @@ impl History {
                 continue;
             }
             operations.observe(timeline.world());
-            if before % SLICE == 0 {
+            if before % STEPS_PER_REPORT == 0 {
                 let [done, all] = [before as f64, saved.step as f64].map(JsValue::from);
                 progress.call3(&JsValue::NULL, &done, &all, &all)?;
             }
         }
-        let seen = operations.iter().filter_map(|operation| {
+        // `seen` converts an operation to the checker's form. It leaves out one that the store refused as too long.
+        let with_origins = operations.iter().filter_map(|operation| {
             let origin = Origin {
                 session: operation.session,
                 number: operation.number,
@@ -62,7 +63,7 @@ impl History {
             };
             Some((operation.seen()?, origin))
         });
-        let (operations, origins) = seen.unzip();
+        let (operations, origins) = with_origins.unzip();
         let has_versions = timeline.config().service == Service::Versions;
         let model = if has_versions { Model::Versions } else { Model::KeyValue };
         Ok(History::with_origins(model, operations, origins))

@@ -9,7 +9,7 @@ use crate::give;
 use serde::Serialize;
 use splitbrain::cluster::Watch;
 use splitbrain::cluster::scenario::{
-    self, Answered, Goal as Asked, Judge, Played, Scenario, Source, Standing,
+    self, Answered, Goal as ScenarioGoal, Judge, Played, Scenario, Source, Standing,
 };
 use splitbrain::protocols::scripted::Protocol;
 use splitbrain::search::story::trial_of_story;
@@ -159,7 +159,7 @@ struct StoryProgram {
 /// If a line of the head that describes the protocol is wrong.
 #[wasm_bindgen(js_name = storyProgram, unchecked_return_type = "StoryProgram | null")]
 pub fn story_program(text: &str, code: Option<String>, nodes: Option<u16>) -> Result<JsValue, JsError> {
-    give(&Source::read(text, given(code, nodes).as_ref())?.map(|source| StoryProgram {
+    give(&Source::read(text, supplied_protocol(code, nodes).as_ref())?.map(|source| StoryProgram {
         code: source.protocol.script.code.to_string(),
         nodes: source.protocol.nodes,
         shelf: source.shelved.map(|shelved| shelved.name),
@@ -168,24 +168,24 @@ pub fn story_program(text: &str, code: Option<String>, nodes: Option<u16>) -> Re
 }
 
 /// Builds the protocol that a caller supplies for a story, on `nodes` nodes or the usual number; none if the caller gave no `code`.
-fn given(code: Option<String>, nodes: Option<u16>) -> Option<Protocol> {
+fn supplied_protocol(code: Option<String>, nodes: Option<u16>) -> Option<Protocol> {
     code.map(|code| Protocol::new(&code, nodes.unwrap_or(Source::USUAL_NODES)))
 }
 
-/// Parses a scenario, and checks in short trial runs that its protocol hides no state. `given` is a protocol that the caller supplies. A
+/// Parses a scenario, and checks in short trial runs that its protocol hides no state. `supplied` is a protocol that the caller supplies. A
 /// protocol that is not ours is refused unless `programs` is true.
-fn parse(text: &str, programs: Option<bool>, given: Option<&Protocol>) -> Result<Scenario, JsError> {
-    if programs != Some(true) && Source::read(text, given)?.is_some_and(|source| !source.is_ours()) {
+fn parse(text: &str, programs: Option<bool>, supplied: Option<&Protocol>) -> Result<Scenario, JsError> {
+    if programs != Some(true) && Source::read(text, supplied)?.is_some_and(|source| !source.is_ours()) {
         return Err(JsError::new("this story has a program of its own, which was not allowed to run"));
     }
-    let scenario = Scenario::parse_with(text, &runtime(), given)?;
+    let scenario = Scenario::parse_with(text, &runtime(), supplied)?;
     trial_of_story(&scenario)?;
     Ok(scenario)
 }
 
 /// Parses the script of a run that the page already has open, and attaches the interpreter of protocols. It asks for no permission: a
 /// protocol was allowed to run when the run was opened.
-fn open_run(script: &str) -> Result<Script<Watch>, JsError> {
+fn parse_script(script: &str) -> Result<Script<Watch>, JsError> {
     let mut script = Script::<Watch>::from_json(script)?;
     script.config.runtime = runtime();
     Ok(script)
@@ -207,13 +207,15 @@ pub fn story(
     code: Option<String>,
     nodes: Option<u16>,
 ) -> Result<JsValue, JsError> {
-    let scenario = parse(text, programs, given(code, nodes).as_ref())?;
+    let scenario = parse(text, programs, supplied_protocol(code, nodes).as_ref())?;
+    // `telling` has the finished run, and the texts and questions with their moments. Its method `told` replaces names
+    // such as `OLD` in a text by the nodes that they stand for.
     let telling = scenario.run()?;
     let Moment { at, step, .. } = telling.timeline.now();
     // Converts one text of the story, with the moment at which it is said, for the page.
     let beat = |(moment, text): (Moment, String)| Beat { at: moment.at.0, step: moment.step, text };
-    let take = scenario.take.map(|take| telling.told(&take));
-    let goal = scenario.goal.map(|goal| Asked {
+    let takeaway = scenario.take.map(|text| telling.told(&text));
+    let goal = scenario.goal.map(|goal| ScenarioGoal {
         task: telling.told(&goal.task),
         hints: goal.hints.iter().map(|hint| telling.told(hint)).collect(),
         ..goal
@@ -226,12 +228,12 @@ pub fn story(
         beats: telling.said.into_iter().map(beat).collect(),
         end: StoryEnd { at: at.0, step },
         script: telling.timeline.script().to_json()?,
-        questions: telling.questions.into_iter().map(question).collect(),
-        take,
+        questions: telling.questions.into_iter().map(question_for_page).collect(),
+        take: takeaway,
         corrected: telling.corrected.map(|line| {
             format!("Line {line} of this story waits for a new answer. Before version 1.0.0 it took the earlier one.")
         }),
-        goal: goal.map(|(asked, played)| self::goal(StoryEnd { at: at.0, step }, asked, &played)).transpose()?,
+        goal: goal.map(|(asked, played)| goal_for_page(StoryEnd { at: at.0, step }, asked, &played)).transpose()?,
     })
 }
 
@@ -241,7 +243,7 @@ pub fn story(
 /// If the script is not a run, or if the run cannot be written as a scenario that leads to the same state.
 #[wasm_bindgen(js_name = writeStory)]
 pub fn write_story(script: &str, title: &str) -> Result<String, JsError> {
-    scenario::write(&open_run(script)?, title).map_err(|why| JsError::new(&why))
+    scenario::write(&parse_script(script)?, title).map_err(|why| JsError::new(&why))
 }
 
 /// Translates one line of a scenario, such as `crash leader`, to acts for the moment at which `script` was saved.
@@ -250,7 +252,7 @@ pub fn write_story(script: &str, title: &str) -> Result<String, JsError> {
 /// If the script is not a run, or the line is not a deed that can be done at that moment.
 #[wasm_bindgen(unchecked_return_type = "Action[]")]
 pub fn acts(script: &str, line: &str) -> Result<JsValue, JsError> {
-    give(&scenario::acts(open_run(script)?, line).map_err(|why| JsError::new(&why))?)
+    give(&scenario::acts(parse_script(script)?, line).map_err(|why| JsError::new(&why))?)
 }
 
 /// Returns every form of line that a scenario can have, with examples, as a reference for authors.
@@ -260,7 +262,7 @@ pub fn language() -> Result<JsValue, JsError> {
 }
 
 /// Converts a story's multiple-choice question for the page, with the right choice and the moments of question and answer.
-fn question(answered: Answered) -> Question {
+fn question_for_page(answered: Answered) -> Question {
     let choices = answered.question.choices.into_iter().enumerate();
     Question {
         at: answered.asked.at.0,
@@ -280,7 +282,11 @@ fn question(answered: Answered) -> Question {
 }
 
 /// Converts a story's final task for the page. `asked` has the task and its limits, and `played` is the run of the sample solution.
-fn goal(StoryEnd { at, step }: StoryEnd, asked: Asked, played: &Played) -> Result<Goal, JsError> {
+fn goal_for_page(
+    StoryEnd { at, step }: StoryEnd,
+    asked: ScenarioGoal,
+    played: &Played,
+) -> Result<Goal, JsError> {
     let allowance = asked.allowance.into_iter();
     Ok(Goal {
         at,
@@ -296,11 +302,11 @@ fn goal(StoryEnd { at, step }: StoryEnd, asked: Asked, played: &Played) -> Resul
 }
 
 /// The arguments that decide which scenario is judged: its text, whether programs may run, and the protocol from outside.
-type Asking = (String, Option<bool>, Option<Protocol>);
+type JudgeKey = (String, Option<bool>, Option<Protocol>);
 
 thread_local! {
     /// The judge of the scenario that was asked about last. A run that has only grown since then costs it only the new steps.
-    static JUDGE: RefCell<Option<(Asking, Judge)>> = const { RefCell::new(None) };
+    static JUDGE: RefCell<Option<(JudgeKey, Judge)>> = const { RefCell::new(None) };
 }
 
 /// Judges how far a run has come with the goal of a scenario. `text` is the scenario, and `script` the run, which must begin as the
@@ -316,14 +322,14 @@ pub fn judge(
     code: Option<String>,
     nodes: Option<u16>,
 ) -> Result<JsValue, JsError> {
-    let asking: Asking = (text.into(), programs, given(code, nodes));
+    let key: JudgeKey = (text.into(), programs, supplied_protocol(code, nodes));
     let script = Script::from_json(script)?;
-    JUDGE.with_borrow_mut(|known| {
-        if known.as_ref().is_none_or(|(same, _)| *same != asking) {
-            let judge = Judge::new(&parse(text, programs, asking.2.as_ref())?)?;
-            *known = Some((asking, judge));
+    JUDGE.with_borrow_mut(|cached| {
+        if cached.as_ref().is_none_or(|(cached_key, _)| *cached_key != key) {
+            let judge = Judge::new(&parse(text, programs, key.2.as_ref())?)?;
+            *cached = Some((key, judge));
         }
-        let Some((_, judge)) = known else { return Err(JsError::new("there is no judge")) };
+        let Some((_, judge)) = cached else { return Err(JsError::new("there is no judge")) };
         let judged = judge.judge(&script);
         let Place { at, step } = judged.at;
         let state = match judged.standing {

@@ -24,13 +24,13 @@ const LATE_VOTES: Profile = Profile {
 /// Like [`RAFT`], but the faults always stop, so that progress is judged.
 const CALMS: Profile = Profile { name: "calms", calm: 1_000, ..RAFT };
 
-/// Random faults, or a situation that these do not find soon.
+/// What a run tests: random faults drawn from a profile, or a *drill*, a scripted test of a situation that random faults rarely reach.
 enum Source {
     Faults(&'static Profile),
     Drill(&'static Test),
 }
 
-/// What the seeds are drawn from, in turn. Elections need little time, so more seeds are about them.
+/// The seed modulo the length of this list chooses what a run tests. Elections need little time, so more seeds are about them.
 const SOURCES: [Source; 12] = [
     Source::Faults(&VOTES),
     Source::Drill(&drills::FIGURE_8),
@@ -99,7 +99,7 @@ pub fn trial(seed: f64, program: String, seconds: u32) -> Result<JsValue, JsErro
     let (program, guests) = named_guest(program)?;
     let profile = match SOURCES[(seed % SOURCES.len() as u64) as usize] {
         Source::Faults(profile) => profile,
-        Source::Drill(test) => return drill(test, seed, &(program, guests)),
+        Source::Drill(test) => return run_drill(test, seed, &(program, guests)),
     };
     let plan = Plan::draw(seed, profile, seconds.clamp(1, 3_600)).with_program(program, guests);
     let (outcome, script) = Run::new(plan).trial();
@@ -112,7 +112,7 @@ pub fn trial(seed: f64, program: String, seconds: u32) -> Result<JsValue, JsErro
 }
 
 /// Runs a drill, a scripted test of one rare situation, on the user's program. Returns the run and its failure, if any.
-fn drill(test: &Test, seed: u64, program: &(Program, Guests)) -> Result<JsValue, JsError> {
+fn run_drill(test: &Test, seed: u64, program: &(Program, Guests)) -> Result<JsValue, JsError> {
     let outcome = test.run_program(seed, &Options::default(), program).map_err(|why| JsError::new(&why))?;
     let script = script_of(&outcome)?;
     let broken = match outcome.report.verdict {

@@ -32,6 +32,7 @@ pub(crate) fn run(code: &str, call: &Call<'_>) -> Result<Answer, Failure> {
     })
 }
 
+/// A loaded program that answers one call.
 struct Session<'a, 'js> {
     program: Program<'a, 'js>,
     ledger: Rc<Ledger>,
@@ -51,13 +52,14 @@ impl<'js> Session<'_, 'js> {
             }
             Call::Map { records, skipping } => self.map(&functions.map, records, *skipping, &mut answer)?,
             Call::Partition { keys, reduces } => {
-                self.partition(needed("partition", &functions.partition)?, keys, *reduces, &mut answer)?
+                self.partition(required("partition", &functions.partition)?, keys, *reduces, &mut answer)?
             }
             Call::Combine { groups } => {
-                self.fold("combine", needed("combine", &functions.combine)?, groups, false, &mut answer)?
+                let (combine, skipping) = (required("combine", &functions.combine)?, false);
+                self.combine_or_reduce("combine", combine, groups, skipping, &mut answer)?
             }
             Call::Reduce { groups, skipping } => {
-                self.fold("reduce", &functions.reduce, groups, *skipping, &mut answer)?
+                self.combine_or_reduce("reduce", &functions.reduce, groups, *skipping, &mut answer)?
             }
         }
         answer.counters = self.ledger.take_counters();
@@ -75,9 +77,9 @@ impl<'js> Session<'_, 'js> {
     ) -> Judged<()> {
         let emit = self.program.emit()?;
         // Maps one record. If that fails, removes what it has emitted and counted.
-        let one = |&(key, value): &(&str, &str)| {
-            let from = self.ledger.pairs();
-            self.call("map", map, (key, value, emit.clone()), |returned| {
+        let map_record = |&(key, value): &(&str, &str)| {
+            let pairs_before = self.ledger.pairs();
+            self.call_and_convert("map", map, (key, value, emit.clone()), |returned| {
                 match self.program.kind(returned)?.as_deref() {
                     Some("[object Generator]" | "[object AsyncGenerator]") => Err(failure(
                         FailureKind::Wrong,
@@ -86,19 +88,19 @@ impl<'js> Session<'_, 'js> {
                     _ => Ok(()),
                 }
             })
-            .inspect_err(|_| self.ledger.discard(from))
+            .inspect_err(|_| self.ledger.discard(pairs_before))
         };
-        let mut of_first = 0;
-        for (place, record) in (0..).zip(records) {
-            self.keep(one(record), place, skipping, answer)?;
-            if place == 0 {
-                of_first = self.ledger.pairs();
+        let mut pairs_of_first = 0;
+        for (index, record) in (0..).zip(records) {
+            self.finish_item(map_record(record), index, skipping, answer)?;
+            if index == 0 {
+                pairs_of_first = self.ledger.pairs();
             }
         }
         answer.pairs = self.ledger.take_pairs(0);
         let Some(first) = records.first() else { return Ok(()) };
-        self.again("map", first.0, answer, one(first), |(), answer| {
-            self.ledger.take_pairs(0) == answer.pairs[..of_first]
+        self.check_same_answer("map", first.0, answer, map_record(first), |(), answer| {
+            self.ledger.take_pairs(0) == answer.pairs[..pairs_of_first]
         })
     }
 
@@ -112,8 +114,8 @@ impl<'js> Session<'_, 'js> {
         answer: &mut Answer,
     ) -> Judged<()> {
         // Returns the number of the reduce task for one key.
-        let one = |key: &&str| {
-            self.call("partition", partition, (*key, reduces), |returned| {
+        let partition_key = |key: &&str| {
+            self.call_and_convert("partition", partition, (*key, reduces), |returned| {
                 let number = returned
                     .as_number()
                     .filter(|number| number.fract() == 0.0 && *number >= 0.0 && *number < f64::from(reduces));
@@ -127,19 +129,19 @@ impl<'js> Session<'_, 'js> {
                 })
             })
         };
-        for (place, key) in (0..).zip(keys) {
-            let number = self.keep(one(key), place, false, answer)?;
+        for (index, key) in (0..).zip(keys) {
+            let number = self.finish_item(partition_key(key), index, false, answer)?;
             answer.numbers.extend(number);
         }
         let Some(first) = keys.first() else { return Ok(()) };
-        self.again("partition", first, answer, one(first), |number, answer| {
+        self.check_same_answer("partition", first, answer, partition_key(first), |number, answer| {
             answer.numbers.first() == Some(&number)
         })
     }
 
     /// Calls `combine` or `reduce`, as `name` says, for each group, and puts the results into `answer`. With `skipping`, a group that fails
     /// is left out.
-    fn fold(
+    fn combine_or_reduce(
         &self,
         name: &str,
         function: &Function<'js>,
@@ -148,9 +150,9 @@ impl<'js> Session<'_, 'js> {
         answer: &mut Answer,
     ) -> Judged<()> {
         // Returns the result for one group as text, and charges it to the limit on output.
-        let one = |(key, values): &(&str, Vec<&str>)| {
+        let process_group = |(key, values): &(&str, Vec<&str>)| {
             let values = self.program.list(values)?;
-            let text = self.call(name, function, (*key, values), |returned| match name {
+            let text = self.call_and_convert(name, function, (*key, values), |returned| match name {
                 "combine" => self.program.value(returned),
                 _ => self.program.text(returned),
             })?;
@@ -159,55 +161,57 @@ impl<'js> Session<'_, 'js> {
                 false => Err(of_limit(Limit::Output)),
             }
         };
-        for (place, group) in (0..).zip(groups) {
-            let text = self.keep(one(group), place, skipping, answer)?;
+        for (index, group) in (0..).zip(groups) {
+            let text = self.finish_item(process_group(group), index, skipping, answer)?;
             answer.texts.extend(text);
         }
         let Some(first) = groups.first() else { return Ok(()) };
-        self.again(name, first.0, answer, one(first), |text, answer| answer.texts.first() == Some(&text))
+        self.check_same_answer(name, first.0, answer, process_group(first), |text, answer| {
+            answer.texts.first() == Some(&text)
+        })
     }
 
-    /// Calls a function of the program with the arguments `given`, and lets `made` check and convert what it returned. `name` is what
+    /// Calls a function of the program with `arguments`, and lets `convert` check and convert what it returned. `name` is what
     /// errors call the function.
-    fn call<A: IntoArgs<'js>, T>(
+    fn call_and_convert<A: IntoArgs<'js>, T>(
         &self,
         name: &str,
         function: &Function<'js>,
-        given: A,
-        made: impl FnOnce(&Value<'js>) -> Judged<T>,
+        arguments: A,
+        convert: impl FnOnce(&Value<'js>) -> Judged<T>,
     ) -> Judged<T> {
-        self.program.call(name, function, given).and_then(|returned| made(&returned))
+        self.program.call(name, function, arguments).and_then(|returned| convert(&returned))
     }
 
-    /// Finishes the record or group at the index `place`: adds its counts to the counters and returns its result. If the program failed on
+    /// Finishes the record or group at `index`: adds its counts to the counters and returns its result. If the program failed on
     /// it, returns that failure; with `skipping`, a failure that this record alone caused is listed in `answer` and gives none.
-    fn keep<T>(
+    fn finish_item<T>(
         &self,
         outcome: Judged<T>,
-        place: u32,
+        index: u32,
         skipping: bool,
         answer: &mut Answer,
     ) -> Judged<Outcome<T>> {
         match outcome {
-            Ok(made) => {
+            Ok(result) => {
                 self.ledger.keep();
                 if self.ledger.meter.passed().is_some() {
-                    return Err(Failure { record: Some(place), ..of_limit(Limit::Counters) });
+                    return Err(Failure { record: Some(index), ..of_limit(Limit::Counters) });
                 }
-                Ok(Some(made))
+                Ok(Some(result))
             }
             Err(failure) if skipping && failure.kind.is_of_a_record() => {
                 self.ledger.discard(self.ledger.pairs());
-                answer.skipped.push(place);
+                answer.skipped.push(index);
                 Ok(None)
             }
-            Err(failure) => Err(Failure { record: Some(place), ..failure }),
+            Err(failure) => Err(Failure { record: Some(index), ..failure }),
         }
     }
 
-    /// Fails if the function `name` keeps state between its calls. `outcome` is its second result for the first record or group, which has
-    /// this `key`, and `is_same` compares that with the first result in `answer`.
-    fn again<T>(
+    /// Fails if the function `name` keeps state between its calls. The caller has run it a second time on the first record or group, and
+    /// passes that result as `outcome`. `is_same` compares it with the first result, which is in `answer`. `key` is for the error message.
+    fn check_same_answer<T>(
         &self,
         name: &str,
         key: &str,
@@ -217,7 +221,7 @@ impl<'js> Session<'_, 'js> {
     ) -> Judged<()> {
         let was_left_out = answer.skipped.first() == Some(&0);
         let same = match outcome {
-            Ok(made) => !was_left_out && is_same(made, answer),
+            Ok(result) => !was_left_out && is_same(result, answer),
             Err(failure) if failure.kind.is_of_a_record() => was_left_out,
             Err(failure) => return Err(Failure { record: Some(0), ..failure }),
         };
@@ -234,6 +238,6 @@ impl<'js> Session<'_, 'js> {
 }
 
 /// Returns an optional function of the program, or the failure that it is missing.
-fn needed<'a, 'js>(name: &str, function: &'a Option<Function<'js>>) -> Judged<&'a Function<'js>> {
+fn required<'a, 'js>(name: &str, function: &'a Option<Function<'js>>) -> Judged<&'a Function<'js>> {
     function.as_ref().ok_or_else(|| failure(FailureKind::Program, format!("the function {name} is missing")))
 }

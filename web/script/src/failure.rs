@@ -45,10 +45,10 @@ pub(crate) fn of_limit(limit: Limit) -> Failure {
 /// Returns the failure for an exception in the program `code`, with its line and column, from the exception's text and stack trace.
 /// `ledger` tells whether this crate threw it, because a function such as `emit` was used wrongly.
 pub(crate) fn of_thrown(code: &str, ledger: &Ledger, text: &str, stack: &str) -> Failure {
-    let place = place(stack).map(|(line, column)| (line, in_characters(code, line, column)));
-    let ours =
+    let place = place(stack).map(|(line, column)| (line, utf16_column(code, line, column)));
+    let our_message =
         text.split_once(": ").map(|(_, message)| message).filter(|message| ledger.is_complaint(message));
-    let (kind, message) = match ours {
+    let (kind, message) = match our_message {
         Some(message) => (FailureKind::Wrong, message.to_string()),
         None => (FailureKind::Thrown, absent::explain(text).unwrap_or_else(|| text.to_string())),
     };
@@ -80,7 +80,7 @@ pub(crate) fn place(stack: &str) -> Option<(u32, u32)> {
 
 /// Converts a column in this line of `code` from bytes, which the engine counts, to UTF-16 units, which an editor counts. Lines and columns
 /// begin at 1.
-fn in_characters(code: &str, line: u32, column: u32) -> u32 {
+fn utf16_column(code: &str, line: u32, column: u32) -> u32 {
     let line = code.lines().nth(line as usize - 1).unwrap_or_default();
     let before = line.get(..(column as usize).saturating_sub(1));
     before.map_or(column, |before| before.encode_utf16().count() as u32 + 1)

@@ -1,5 +1,6 @@
 // Charges built-in functions for their work, in steps. world.js is evaluated before this file. The code is a function that
-// Rust calls with `pay` and `within`.
+// Rust calls with two functions: `pay(steps)` charges steps and throws if none are left, and `within(work)` calls `work` with a
+// smaller stack, so that deep recursion fails safely.
 //
 // The interpreter counts only its own steps, but one call of a built-in function can process a long text or list. So each such
 // function is replaced by a wrapper that adds a charge for the size of its data and then calls the original. Charges are
@@ -19,6 +20,7 @@
   // The engine counts the steps of a regular expression only in units of 10,000, and most matches need far fewer. So each
   // match has a fixed cost.
   const STEPS_A_MATCH = 100;
+  // The debt is paid when it reaches this many steps.
   const COIN = 10_000;
   const MOST = 2 ** 40;
 
@@ -50,17 +52,20 @@
     if (typeof value === "string") return value.length / UNITS_A_STEP;
     return isArray(value) && !isProxy(value) ? value.length * STEPS_AN_ELEMENT : 0;
   };
+  // Returns the length of a text, or the positive `length` of an object; otherwise 0.
   const length = (value) => {
     if (typeof value === "string") return value.length;
     if (value === null || typeof value !== "object") return 0;
     const { length } = value;
     return typeof length === "number" && length > 0 ? length : 0;
   };
-  // The steps for one pass over a text. This function and those like it get `this` and the first argument of a call.
+  // The cost functions below get `this` and the first argument of a call, and return its cost in steps.
+  // The cost of one pass over a text.
   const linear = (self) => length(self) / UNITS_A_STEP;
-  // A search compares the needle again at each place where its beginning matches.
+  // The cost of a search in a text. A search compares the needle again at each place where its beginning matches.
   const searching = (self, needle) =>
     (length(self) / UNITS_A_STEP_OF_SEARCH) * (1 + (typeof needle === "string" ? needle.length : 0) / 4);
+  // The cost of one pass over each of two texts.
   const both = (self, other) => linear(self) + linear(other);
   // Throws the error for a list whose length could change before the original function reads it.
   const refuse = () => {
@@ -79,8 +84,10 @@
     }
     return 0;
   };
+  // The cost of one pass over a list.
   const listing = (self) => lengthOfList(self) / UNITS_A_STEP;
   const sorting = (self) => lengthOfList(self) * 2;
+  // The cost of one pass over the first argument.
   const reading = (_, text) => length(text) / UNITS_A_STEP;
   const nothing = () => 0;
 
@@ -88,7 +95,7 @@
   // for the text that is really processed.
   const asIs = (value) => value;
   const asText = (value) => (isObject(value) ? toText(value) : value);
-  // Some methods reject a regular expression. The original method throws that error here.
+  // Converts the text to search for. It first calls the `original` method with it, which throws if it is a regular expression.
   const asNeedle = (value, original) => {
     if (isObject(value)) apply(original, "", [value]);
     return asText(value);
@@ -96,6 +103,8 @@
   // An object can bring its own search method, for example through `Symbol.replace`. That method is looked up only once.
   const { prototype: expression } = RegExp;
   const isGlobal = getOwnPropertyDescriptor(expression, "global").get;
+  // Returns a converter for the pattern argument of a method such as `replace`. The converter keeps a primitive or an unchanged regular
+  // expression, wraps an object's own method `symbol`, and converts any other object to a text.
   const asPattern = (symbol) => {
     const own = expression[symbol];
     const isPlain = (value) => {
@@ -166,12 +175,14 @@
   charge(listing, list, ["find", "findIndex", "findLast", "findLastIndex"]);
   // `concat` also processes the lists that are appended, and they may be long.
   const { isConcatSpreadable } = Symbol;
+  // Returns true if the object or one of its prototypes is a proxy.
   const hasProxy = (value) => {
     for (let holder = value; someProxies && holder !== null; holder = getPrototypeOf(holder)) {
       if (isProxy(holder)) return true;
     }
     return false;
   };
+  // Makes a `concat` that charges for each list among its arguments.
   const concat = (original) =>
     ({
       concat(...given) {
@@ -186,6 +197,7 @@
   // `flat` and `flatMap` also process nested lists. They are written in JavaScript here, so that the interpreter counts each
   // step.
   const { push } = list;
+  // Appends the elements of `from` to `to`, and unpacks nested lists down to `depth` levels.
   const flatten = (to, from, depth) => {
     const { length } = from;
     for (let i = 0; i < length; i++) {
@@ -224,6 +236,7 @@
   charge(nothing, Reflect, ["ownKeys"]);
   charge(reading, JSON, ["parse"], asIs, asText);
   charge(reading, JSON, ["stringify"]);
+  // These two recurse over nested data, so they run with a smaller stack.
   for (const [holder, name] of [
     [JSON, "parse"],
     [JSON, "stringify"],
@@ -239,6 +252,7 @@
   charge(reading, Array, ["from"]);
   const coding = ["encodeURI", "encodeURIComponent", "decodeURI", "decodeURIComponent", "escape", "unescape"];
   charge(reading, global, coding, asIs, asText);
+  // Makes an `exec` that charges the fixed cost of a match.
   const charged = (exec) =>
     ({
       exec(subject) {
@@ -249,6 +263,7 @@
   replace(RegExp.prototype, "exec", charged);
 
   const { revocable } = Proxy;
+  // Makes a `Proxy` constructor that records each new proxy.
   const proxy = (original) => {
     // `Proxy` is a constructor, but it has no `prototype`.
     const made = function (target, handler) {
@@ -258,6 +273,7 @@
     return made;
   };
   replace(global, "Proxy", proxy);
+  // Takes the method out of an object. It is written as a method so that, like the original, it is no constructor.
   const revoked = ({ revocable }) => revocable;
   defineProperty(Proxy, "revocable", {
     value: revoked({

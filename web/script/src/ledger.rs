@@ -4,6 +4,7 @@
 //! removed.
 //!
 //! A *record* is one item of input for the program. The *meter* counts what the program uses, and remembers if it has exceeded a limit.
+//! To *pass* a limit is to exceed it. A *complaint* is an error message that this crate throws to the program.
 
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
@@ -64,11 +65,11 @@ impl Ledger {
 
     /// Adds a pair to the output. Returns false, and adds nothing, if the program has exceeded a limit.
     pub(crate) fn emit(&self, key: String, value: String) -> bool {
-        let room = self.meter.put_out(weight(&key, &value));
-        if room {
+        let is_within_limits = self.meter.put_out(output_bytes(&key, &value));
+        if is_within_limits {
             self.pairs.borrow_mut().push((key, value));
         }
-        room
+        is_within_limits
     }
 
     /// Removes and returns the pairs after the first `from` pairs.
@@ -108,7 +109,7 @@ impl Ledger {
     pub(crate) fn discard(&self, from: usize) {
         self.counts.borrow_mut().clear();
         for (key, value) in self.take_pairs(from) {
-            self.meter.take_back(weight(&key, &value));
+            self.meter.take_back(output_bytes(&key, &value));
         }
     }
 
@@ -131,6 +132,6 @@ impl Ledger {
 }
 
 /// Returns the bytes that a pair counts for in the limit on output.
-fn weight(key: &str, value: &str) -> usize {
+fn output_bytes(key: &str, value: &str) -> usize {
     key.len() + value.len() + 2 * WEIGHT_OF_A_TEXT
 }

@@ -92,17 +92,17 @@ pub(crate) struct Limits {
 impl Limits {
     /// Returns the limits of a call, which grow with the size of the code and of the input.
     pub(crate) fn of(code: &str, call: &Call<'_>) -> Self {
-        let weight = code.len() + weight(call);
+        let input_bytes = code.len() + input_bytes(call);
         Limits {
-            steps: STEPS.saturating_add(STEPS_A_BYTE.saturating_mul(weight as u64)),
-            memory: MEMORY.saturating_add(MEMORY_A_BYTE.saturating_mul(weight)).min(MOST),
-            output: OUTPUT.saturating_add(OUTPUT_A_BYTE.saturating_mul(weight)).min(MOST),
+            steps: STEPS.saturating_add(STEPS_A_BYTE.saturating_mul(input_bytes as u64)),
+            memory: MEMORY.saturating_add(MEMORY_A_BYTE.saturating_mul(input_bytes)).min(MOST),
+            output: OUTPUT.saturating_add(OUTPUT_A_BYTE.saturating_mul(input_bytes)).min(MOST),
         }
     }
 }
 
 /// Returns the size of the input in bytes. The first record or group counts twice, because it is processed twice.
-fn weight(call: &Call<'_>) -> usize {
+fn input_bytes(call: &Call<'_>) -> usize {
     // These three return the bytes that a text, a record and a group count for.
     let text = |text: &str| text.len() + WEIGHT_OF_A_TEXT;
     let record = |(key, value): &(&str, &str)| text(key) + text(value);

@@ -3,7 +3,8 @@
 //! The engine has a memory limit of its own, but a program can catch its error and continue with an answer that depends on the
 //! target. This allocator records in the meter that memory ran out, so that the call fails.
 //!
-//! The *meter* keeps the bytes that a program may still allocate, and remembers if it has exceeded a limit.
+//! The *meter* keeps the bytes that a program may still allocate, and remembers if it has exceeded a limit. To *pass* a limit is to exceed
+//! it.
 #![allow(unsafe_code)] // QuickJS is written in C, and its allocator returns raw pointers.
 
 use std::rc::Rc;
@@ -21,24 +22,24 @@ pub(crate) struct Counted(pub(crate) Rc<Meter>);
 
 impl Counted {
     /// Returns the bytes that an allocation of `size` really takes: rounded up to 8, with an 8-byte header. None from `TOO_MUCH` on.
-    fn whole(size: usize) -> Option<usize> {
+    fn size_with_header(size: usize) -> Option<usize> {
         (size < TOO_MUCH).then(|| size.next_multiple_of(8) + 8)
     }
 
-    /// Charges the meter for `size` bytes and calls `make` to allocate them. Returns null if the meter refuses or `make` fails; the memory
-    /// limit then counts as exceeded.
-    fn counted(&mut self, size: usize, make: impl FnOnce() -> *mut u8) -> *mut u8 {
-        let whole = Self::whole(size).unwrap_or(usize::MAX);
-        if !self.0.allocate(whole) {
+    /// Charges the meter for `size` bytes and calls `allocate` to allocate them. Returns null if the meter refuses or `allocate` fails; the
+    /// memory limit then counts as exceeded.
+    fn charge_and_allocate(&mut self, size: usize, allocate: impl FnOnce() -> *mut u8) -> *mut u8 {
+        let bytes = Self::size_with_header(size).unwrap_or(usize::MAX);
+        if !self.0.allocate(bytes) {
             return std::ptr::null_mut();
         }
-        let made = make();
-        if made.is_null() {
+        let block = allocate();
+        if block.is_null() {
             // The machine has less memory than the limit allows.
-            self.0.free(whole);
+            self.0.free(bytes);
             self.0.pass(Limit::Memory);
         }
-        made
+        block
     }
 }
 
@@ -46,14 +47,14 @@ impl Counted {
 // that is passed in came from it and is passed on to it, and its size is read from the header that it has written.
 unsafe impl Allocator for Counted {
     fn alloc(&mut self, size: usize) -> *mut u8 {
-        self.counted(size, || RustAllocator.alloc(size))
+        self.charge_and_allocate(size, || RustAllocator.alloc(size))
     }
 
     /// Allocates zeroed memory for `count` items of `size` bytes, and charges the meter for it.
     fn calloc(&mut self, count: usize, size: usize) -> *mut u8 {
         // The allocator below returns null for an allocation of zero bytes, which would look like a failure.
-        let whole = count.saturating_mul(size).max(1);
-        self.counted(whole, || RustAllocator.calloc(1, whole))
+        let bytes = count.saturating_mul(size).max(1);
+        self.charge_and_allocate(bytes, || RustAllocator.calloc(1, bytes))
     }
 
     /// Frees an allocation, and gives its bytes and its header back to the meter.
@@ -70,11 +71,11 @@ unsafe impl Allocator for Counted {
             return self.alloc(new_size);
         }
         let old = unsafe { RustAllocator::usable_size(ptr) } + 8;
-        let made = self.counted(new_size, || unsafe { RustAllocator.realloc(ptr, new_size) });
-        if !made.is_null() {
+        let block = self.charge_and_allocate(new_size, || unsafe { RustAllocator.realloc(ptr, new_size) });
+        if !block.is_null() {
             self.0.free(old);
         }
-        made
+        block
     }
 
     unsafe fn usable_size(ptr: *mut u8) -> usize {

@@ -28,7 +28,7 @@ pub(crate) struct Meter {
     memory: Cell<usize>,
     output: Cell<usize>,
     /// The address of the stack when the call began.
-    bottom: Cell<usize>,
+    stack_start: Cell<usize>,
 }
 
 impl Meter {
@@ -39,7 +39,7 @@ impl Meter {
             steps: Cell::new(limits.steps),
             memory: Cell::new(limits.memory),
             output: Cell::new(limits.output),
-            bottom: Cell::new(here()),
+            stack_start: Cell::new(stack_address()),
         }
     }
 
@@ -64,7 +64,7 @@ impl Meter {
     /// may be at another depth.
     pub(crate) fn begin(&self, steps: u64) {
         self.refuel(steps);
-        self.bottom.set(here());
+        self.stack_start.set(stack_address());
     }
 
     /// Charges for one tick. Returns true if the program may continue.
@@ -107,25 +107,25 @@ impl Meter {
         true
     }
 
-    /// Runs `act` with at most `STACK_WITHIN` bytes of the engine's stack left. It is for work that recurses inside the engine, such as
+    /// Runs `work` with at most `STACK_WITHIN` bytes of the engine's stack left. It is for work that recurses inside the engine, such as
     /// parsing, which could otherwise overflow the browser's own stack.
-    pub(crate) fn within<R>(&self, act: impl FnOnce() -> R) -> R {
-        let mut act = Some(act);
-        let mut done = None;
-        self.lower(&mut || done = act.take().map(|act| act()));
-        done.expect("it was done")
+    pub(crate) fn within<R>(&self, work: impl FnOnce() -> R) -> R {
+        let mut work = Some(work);
+        let mut result = None;
+        self.use_up_stack_and_call(&mut || result = work.take().map(|work| work()));
+        result.expect("it was done")
     }
 
-    /// Uses up stack by recursion until only `STACK_WITHIN` bytes are left, and then calls `act`.
+    /// Uses up stack by recursion until only `STACK_WITHIN` bytes are left, and then calls `work`.
     #[inline(never)]
-    fn lower(&self, act: &mut dyn FnMut()) {
+    fn use_up_stack_and_call(&self, work: &mut dyn FnMut()) {
         if self.depth() + STACK_WITHIN >= STACK {
-            return act();
+            return work();
         }
-        let room = std::mem::MaybeUninit::<[u8; 4096]>::uninit();
-        std::hint::black_box(&room);
-        self.lower(act);
-        std::hint::black_box(&room);
+        let padding = std::mem::MaybeUninit::<[u8; 4096]>::uninit();
+        std::hint::black_box(&padding);
+        self.use_up_stack_and_call(work);
+        std::hint::black_box(&padding);
     }
 
     /// Records the stack limit as exceeded if less than `STACK_TO_PROMISE` bytes are left. Call it when a promise is created, because an
@@ -138,7 +138,7 @@ impl Meter {
 
     /// Returns the bytes of stack in use since the call began.
     fn depth(&self) -> usize {
-        here().abs_diff(self.bottom.get())
+        stack_address().abs_diff(self.stack_start.get())
     }
 
     /// Gives back memory that was charged.
@@ -149,7 +149,7 @@ impl Meter {
 
 /// Returns the approximate address of the top of the stack.
 #[inline(never)]
-fn here() -> usize {
+fn stack_address() -> usize {
     let local = 0_u8;
     (&raw const local).addr()
 }

@@ -20,9 +20,11 @@ const DRIVER: &str = include_str!("model.js");
 /// A model that was loaded. States and operations are JSON. An error is a sentence for the model's author.
 pub struct Model {
     // Values of an engine must be dropped before it.
+    /// The object that model.js returns, with the functions `initial`, `step` and `reads`.
     driver: Persistent<Object<'static>>,
-    tell: Persistent<Function<'static>>,
+    describe_exception: Persistent<Function<'static>>,
     engine: Context,
+    /// Its `meter` counts the engine's steps and memory, and records a limit that was exceeded (*passed*).
     ledger: Rc<Ledger>,
     code: String,
 }
@@ -31,21 +33,21 @@ impl Model {
     /// Loads a model, and runs the code outside of its functions.
     pub fn new(code: &str) -> Result<Model, String> {
         // Setting up an engine can fail only for lack of memory, so any error there is reported as that.
-        let full = |_| sentence(&of_limit(Limit::Memory));
+        let out_of_memory = |_| format_failure(&of_limit(Limit::Memory));
         let meter = Rc::new(Meter::new(Limits::of(code, &Call::Check)));
-        let engine = engine(&meter).map_err(full)?;
+        let engine = engine(&meter).map_err(out_of_memory)?;
         let ledger = Rc::new(Ledger::new(meter));
-        let (driver, tell) = engine.with(|ctx| {
-            let asked = furnish(&ctx, &ledger).map_err(full)?;
+        let (driver, describe_exception) = engine.with(|ctx| {
+            let helpers = furnish(&ctx, &ledger).map_err(out_of_memory)?;
             let driver = ledger.meter.within(|| {
                 ctx.eval_with_options::<Value, _>(code, program())?;
                 ctx.eval_with_options::<Function, _>(DRIVER, script("splitbrain", true))?
-                    .call::<_, Object>((asked.write,))
+                    .call::<_, Object>((helpers.write,))
             });
-            let driver = settled(&ctx, driver, &asked.tell, code, &ledger)?;
-            Ok::<_, String>((Persistent::save(&ctx, driver), Persistent::save(&ctx, asked.tell)))
+            let driver = value_or_message(&ctx, driver, &helpers.tell, code, &ledger)?;
+            Ok::<_, String>((Persistent::save(&ctx, driver), Persistent::save(&ctx, helpers.tell)))
         })?;
-        Ok(Model { driver, tell, engine, ledger, code: code.into() })
+        Ok(Model { driver, describe_exception, engine, ledger, code: code.into() })
     }
 
     /// Returns the state before the first operation.
@@ -66,39 +68,43 @@ impl Model {
     /// Calls the function `name` of model.js, the wrapper around the user's model, with a fresh limit of steps. Returns its text, or none
     /// for `undefined`.
     fn call(&self, name: &str, state: &str, operation: &str) -> Result<Option<String>, String> {
+        // The limit grows with the size of the input, like that of a map over one record.
         let input = Call::Map { records: &[(state, operation)], skipping: false };
         self.ledger.meter.refuel(Limits::of(&self.code, &input).steps);
         self.engine.with(|ctx| {
-            let tell = self.tell.clone().restore(&ctx).expect("it is a value of this engine");
+            let describe_exception =
+                self.describe_exception.clone().restore(&ctx).expect("it is a value of this engine");
             let driver = self.driver.clone().restore(&ctx);
             let result = driver.and_then(|driver| driver.get::<_, Function>(name)?.call((state, operation)));
-            settled(&ctx, result, &tell, &self.code, &self.ledger)
+            value_or_message(&ctx, result, &describe_exception, &self.code, &self.ledger)
         })
     }
 }
 
-/// Returns the value of a call into the model, or a sentence for its author if it threw or exceeded a limit. `tell` is a JavaScript
-/// function that gives an exception's text and stack trace, and `code` is the model's source.
-fn settled<'js, T>(
+/// Returns the value of a call into the model, or a sentence for its author if it threw or exceeded a limit. `describe_exception` is a
+/// JavaScript function that gives an exception's text and stack trace, and `code` is the model's source.
+fn value_or_message<'js, T>(
     ctx: &Ctx<'js>,
     result: rquickjs::Result<T>,
-    tell: &Function<'js>,
+    describe_exception: &Function<'js>,
     code: &str,
     ledger: &Ledger,
 ) -> Result<T, String> {
-    let result = result.map_err(|error| match tell.call::<_, Vec<String>>((ctx.catch(),)).as_deref() {
-        Ok([said, stack]) if error.is_exception() => of_thrown(code, ledger, said, stack),
-        _ => failure(FailureKind::Program, "it cannot be read as JavaScript in UTF-8"),
-    });
+    let result =
+        result.map_err(|error| match describe_exception.call::<_, Vec<String>>((ctx.catch(),)).as_deref() {
+            Ok([message, stack]) if error.is_exception() => of_thrown(code, ledger, message, stack),
+            _ => failure(FailureKind::Program, "it cannot be read as JavaScript in UTF-8"),
+        });
     match ledger.meter.passed() {
-        Some(limit) => {
-            Err(sentence(&Failure { line: result.err().and_then(|told| told.line), ..of_limit(limit) }))
-        }
-        None => result.map_err(|told| sentence(&told)),
+        Some(limit) => Err(format_failure(&Failure {
+            line: result.err().and_then(|failure| failure.line),
+            ..of_limit(limit)
+        })),
+        None => result.map_err(|failure| format_failure(&failure)),
     }
 }
 
 /// Formats a failure for the model's author, with its line if that is known.
-fn sentence(Failure { line, message, .. }: &Failure) -> String {
+fn format_failure(Failure { line, message, .. }: &Failure) -> String {
     format!("your model{}: {message}", line.map(|line| format!(", line {line}")).unwrap_or_default())
 }

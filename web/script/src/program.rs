@@ -37,7 +37,7 @@ pub(crate) struct Program<'a, 'js> {
     code: &'a str,
     ledger: Rc<Ledger>,
     /// JavaScript helpers that were set up before the program ran, so that it cannot replace them. `write` makes JSON of plain data.
-    asked: Asked<'js>,
+    helpers: Asked<'js>,
 }
 
 /// The functions of a program.
@@ -51,28 +51,28 @@ pub(crate) struct Functions<'js> {
 impl<'a, 'js> Program<'a, 'js> {
     /// Sets up the environment in `ctx`, and runs the top-level code of the program `code`. Returns the program and its functions.
     pub(crate) fn read(ctx: &Ctx<'js>, code: &'a str, ledger: &Rc<Ledger>) -> Judged<(Self, Functions<'js>)> {
-        let asked = furnish(ctx, ledger).map_err(|_| of_limit(Limit::Memory))?;
-        let read = Program { ctx: ctx.clone(), code, ledger: Rc::clone(ledger), asked };
+        let helpers = furnish(ctx, ledger).map_err(|_| of_limit(Limit::Memory))?;
+        let loaded = Program { ctx: ctx.clone(), code, ledger: Rc::clone(ledger), helpers };
         if code.contains('\0') {
             return Err(failure(
                 FailureKind::Program,
                 "a program is a text without the character of code zero",
             ));
         }
-        let functions = read.eval().map_err(|failure| match failure.kind {
+        let functions = loaded.run_top_level().map_err(|failure| match failure.kind {
             // These kinds are about a record, and no record is being processed here.
             FailureKind::Thrown | FailureKind::Wrong => Failure { kind: FailureKind::Program, ..failure },
             _ => failure,
         })?;
-        Ok((read, functions))
+        Ok((loaded, functions))
     }
 
     /// Runs the program's top-level code, and looks up its functions. `map` and `reduce` must exist.
-    fn eval(&self) -> Judged<Functions<'js>> {
+    fn run_top_level(&self) -> Judged<Functions<'js>> {
         let done: Result<Value> =
             self.ledger.meter.within(|| self.ctx.eval_with_options(self.code, program()));
         self.settle(done)?;
-        self.nothing_waits("the program")?;
+        self.check_no_pending_jobs("the program")?;
         let names: Result<Object> = self.ctx.eval_with_options(FUNCTIONS, script("splitbrain", true));
         let names = self.settle(names)?;
         // Returns the function at this index of `FUNCTIONS`; none if it is not defined. Fails if the name is defined as something else.
@@ -84,11 +84,11 @@ impl<'a, 'js> Program<'a, 'js> {
             }
         };
         // Returns the failure that a required function is missing.
-        let lacks =
+        let missing =
             |name: &str| failure(FailureKind::Program, format!("the function {name} is missing: {SHAPE}"));
         Ok(Functions {
-            map: function(0, "map")?.ok_or_else(|| lacks("map"))?,
-            reduce: function(1, "reduce")?.ok_or_else(|| lacks("reduce"))?,
+            map: function(0, "map")?.ok_or_else(|| missing("map"))?,
+            reduce: function(1, "reduce")?.ok_or_else(|| missing("reduce"))?,
             combine: function(2, "combine")?,
             partition: function(3, "partition")?,
         })
@@ -98,23 +98,24 @@ impl<'a, 'js> Program<'a, 'js> {
     pub(crate) fn emit(&self) -> Judged<Function<'js>> {
         let ledger = Rc::clone(&self.ledger);
         // The Rust side of `emit`. `emitter` wraps it, and supplies the argument `write`.
-        let give = move |ctx: Ctx<'js>, key: Value<'js>, value: Value<'js>, write: Function<'js>| {
+        let add_pair = move |ctx: Ctx<'js>, key: Value<'js>, value: Value<'js>, write: Function<'js>| {
             emit(&ctx, &ledger, &key, &value, &write)
         };
-        let made = Function::new(self.ctx.clone(), give).and_then(|give| self.asked.emitter.call((give,)));
+        let made = Function::new(self.ctx.clone(), add_pair)
+            .and_then(|add_pair| self.helpers.emitter.call((add_pair,)));
         self.settle(made)
     }
 
-    /// Calls a function of the program with the arguments `given`, and returns its value. Fails if it throws, exceeds a limit, or uses
+    /// Calls a function of the program with `arguments`, and returns its value. Fails if it throws, exceeds a limit, or uses
     /// promises. `name` is what errors call the function.
     pub(crate) fn call<A: IntoArgs<'js>>(
         &self,
         name: &str,
         function: &Function<'js>,
-        given: A,
+        arguments: A,
     ) -> Judged<Value<'js>> {
         self.ledger.begin();
-        let returned: Judged<Value> = self.settle(function.call(given));
+        let returned: Judged<Value> = self.settle(function.call(arguments));
         self.ledger.end();
         let returned = returned?;
         if returned.is_promise() {
@@ -123,7 +124,7 @@ impl<'a, 'js> Program<'a, 'js> {
             );
             return Err(failure(FailureKind::Wrong, sentence));
         }
-        self.nothing_waits(name)?;
+        self.check_no_pending_jobs(name)?;
         Ok(returned)
     }
 
@@ -140,7 +141,7 @@ impl<'a, 'js> Program<'a, 'js> {
 
     /// Converts the value that a combine returned into its text in an intermediate file.
     pub(crate) fn value(&self, value: &Value<'js>) -> Judged<String> {
-        match encode(&self.ctx, &self.ledger, value, &self.asked.write) {
+        match encode(&self.ctx, &self.ledger, value, &self.helpers.write) {
             Ok(Ok(text)) => Ok(text),
             Ok(Err(what)) => {
                 Err(failure(FailureKind::Wrong, format!("combine returned {what}: it returns {VALUES}")))
@@ -154,7 +155,7 @@ impl<'a, 'js> Program<'a, 'js> {
         if !value.is_object() {
             return Ok(None);
         }
-        self.settle(self.asked.kind.call((value.clone(),))).map(Some)
+        self.settle(self.helpers.kind.call((value.clone(),))).map(Some)
     }
 
     /// Decodes texts of intermediate files into a JavaScript array of their values, with a single call into the engine.
@@ -168,21 +169,21 @@ impl<'a, 'js> Program<'a, 'js> {
             }
         }
         json.push(']');
-        self.settle(self.ledger.meter.within(|| self.asked.parse.call((json,))))
+        self.settle(self.ledger.meter.within(|| self.helpers.parse.call((json,))))
     }
 
     /// Fails if the program has left promise jobs for later, because a function must do all its work before it returns. It finds the jobs
     /// by running them. `name` is what the error blames.
-    fn nothing_waits(&self, name: &str) -> Judged<()> {
-        let mut waited = false;
+    fn check_no_pending_jobs(&self, name: &str) -> Judged<()> {
+        let mut had_jobs = false;
         while self.ctx.execute_pending_job() {
-            waited = true;
+            had_jobs = true;
             if !self.ledger.meter.charge(STEPS_A_CALL) {
                 break;
             }
         }
         self.settle(Ok(()))?;
-        match waited {
+        match had_jobs {
             true => Err(failure(
                 FailureKind::Wrong,
                 format!(
@@ -201,28 +202,30 @@ impl<'a, 'js> Program<'a, 'js> {
             Ok(_) => None,
             Err(error) => Some(error),
         };
-        let told = error.map(|error| match error {
-            Error::Exception => self.told(&self.ctx.catch()),
+        let thrown = error.map(|error| match error {
+            Error::Exception => self.failure_of_exception(&self.ctx.catch()),
             // The engine threw no exception, or its value could not be converted for Rust.
             error => {
                 self.ctx.catch();
                 failure(FailureKind::Thrown, error.to_string())
             }
         });
-        Err(match (self.ledger.meter.passed(), told) {
-            (Some(limit), Some(told)) => Failure { line: told.line, column: told.column, ..of_limit(limit) },
+        Err(match (self.ledger.meter.passed(), thrown) {
+            (Some(limit), Some(thrown)) => {
+                Failure { line: thrown.line, column: thrown.column, ..of_limit(limit) }
+            }
             (Some(limit), None) => of_limit(limit),
-            (None, Some(told)) => told,
+            (None, Some(thrown)) => thrown,
             (None, None) => unreachable!("what is not fine has been told"),
         })
     }
 
     /// Converts a thrown value into a failure with its message and its place in the program.
-    fn told(&self, thrown: &Value<'js>) -> Failure {
-        let told: Result<Object> = self.asked.tell.call((thrown.clone(),));
-        let texts = told.and_then(|told| Ok((told.get::<_, String>(0)?, told.get::<_, String>(1)?)));
+    fn failure_of_exception(&self, thrown: &Value<'js>) -> Failure {
+        let parts: Result<Object> = self.helpers.tell.call((thrown.clone(),));
+        let texts = parts.and_then(|parts| Ok((parts.get::<_, String>(0)?, parts.get::<_, String>(1)?)));
         match texts {
-            Ok((said, stack)) => of_thrown(self.code, &self.ledger, &said, &stack),
+            Ok((message, stack)) => of_thrown(self.code, &self.ledger, &message, &stack),
             Err(_) => {
                 self.ctx.catch();
                 failure(FailureKind::Thrown, "something was thrown that cannot be read")
@@ -291,7 +294,7 @@ fn encode<'js>(
     Ok(match text_of(ctx, value)? {
         Ok(text) if value.is_string() && looks_like_json(&text) => Ok(quoted(&text)),
         Err("an array" | "an object") => Err("an object that is not plain data"),
-        told => told,
+        other => other,
     })
 }
 
@@ -315,6 +318,7 @@ fn emit<'js>(
     value: &Value<'js>,
     write: &Function<'js>,
 ) -> Result<()> {
+    // Charges steps for this call, and throws the message if no function of the program is running.
     called(ctx, ledger, "emit can be called only while the map runs that it was given to")?;
     let key = text_of(ctx, key)?.map_err(|what| {
         complain(ctx, ledger, format!("the key given to emit is {what}: it takes {TEXTS}"))

@@ -11,13 +11,13 @@ use crate::failure::failure;
 #[serde(deny_unknown_fields)]
 struct Request {
     code: String,
-    call: Owned,
+    call: OwnedCall,
 }
 
 /// A [`Call`] that owns its texts.
 #[derive(Deserialize)]
 #[serde(rename_all = "kebab-case", deny_unknown_fields)]
-enum Owned {
+enum OwnedCall {
     Check,
     Map { records: Vec<(String, String)>, skipping: bool },
     Partition { keys: Vec<String>, reduces: u32 },
@@ -47,25 +47,25 @@ pub fn answer(request: &str) -> String {
 /// Converts a request into a [`Call`] that borrows its texts, and runs it.
 fn run(Request { code, call }: &Request) -> Result<Answer, Failure> {
     /// Borrows each key and its values, in the form that a `Call` takes.
-    fn groups(groups: &[(String, Vec<String>)]) -> Vec<(&str, Vec<&str>)> {
+    fn borrow_groups(groups: &[(String, Vec<String>)]) -> Vec<(&str, Vec<&str>)> {
         groups
             .iter()
             .map(|(key, values)| (key.as_str(), values.iter().map(String::as_str).collect()))
             .collect()
     }
     match call {
-        Owned::Check => QuickJs.run(code, &Call::Check),
-        Owned::Map { records, skipping } => {
+        OwnedCall::Check => QuickJs.run(code, &Call::Check),
+        OwnedCall::Map { records, skipping } => {
             let records: Vec<_> = records.iter().map(|(key, value)| (key.as_str(), value.as_str())).collect();
             QuickJs.run(code, &Call::Map { records: &records, skipping: *skipping })
         }
-        Owned::Partition { keys, reduces } => {
+        OwnedCall::Partition { keys, reduces } => {
             let keys: Vec<_> = keys.iter().map(String::as_str).collect();
             QuickJs.run(code, &Call::Partition { keys: &keys, reduces: *reduces })
         }
-        Owned::Combine { groups: of } => QuickJs.run(code, &Call::Combine { groups: &groups(of) }),
-        Owned::Reduce { groups: of, skipping } => {
-            QuickJs.run(code, &Call::Reduce { groups: &groups(of), skipping: *skipping })
+        OwnedCall::Combine { groups } => QuickJs.run(code, &Call::Combine { groups: &borrow_groups(groups) }),
+        OwnedCall::Reduce { groups, skipping } => {
+            QuickJs.run(code, &Call::Reduce { groups: &borrow_groups(groups), skipping: *skipping })
         }
     }
 }

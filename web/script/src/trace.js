@@ -8,7 +8,8 @@
   const { prototype: syntax } = SyntaxError;
   const { get: sitesOf, ...stack } = getOwnPropertyDescriptor(Error.prototype, "stack");
 
-  // Only new errors are checked. The program may have changed an older one, and its code would then run here.
+  // Returns true if `error` is a new error that reports a stack overflow. An older error, which has a trace already, is not checked:
+  // the program may have changed it, and its code would then run here.
   noted.ranOut = (error) => {
     if (apply(sitesOf, error, []) !== undefined) return false;
     const message = getOwnPropertyDescriptor(error, "message")?.value;
@@ -20,6 +21,7 @@
     );
   };
   const { set: prepareBy } = getOwnPropertyDescriptor(Error, "prepareStackTrace");
+  // Removes the hook, so that the engine no longer calls `noted`.
   noted.forget = () => {
     apply(prepareBy, Error, [undefined]);
     return true;
@@ -43,6 +45,7 @@
     if (apply(getFunction, site, []) === null) return place(site);
     return `${apply(getFunctionName, site, []) ?? "<anonymous>"} (${apply(isNative, site, []) ? "native" : place(site)})`;
   };
+  // Returns the stack trace of an error as text, with one line for each frame (*site*).
   const trace = (error) => {
     const sites = apply(sitesOf, error, []);
     if (!isArray(sites)) return sites;

@@ -23,45 +23,45 @@ const TRACE: &str = include_str!("trace.js");
 /// Installs the hook that the engine calls for each new error, which reports to the meter of `ledger`, the counter of a program's limits.
 /// Returns the JavaScript function that gives the stack trace of an error as a text.
 pub(crate) fn note<'js>(ctx: &Ctx<'js>, ledger: &Rc<Ledger>) -> Result<Function<'js>> {
-    let noting = Rc::clone(ledger);
-    // The hook: charges steps for the error, and records an overflow of the stack. The stack frames in `sites` pass unchanged.
-    let noted = move |hook: FuncArg<Object<'js>>, error: Value<'js>, sites: Value<'js>| {
-        let meter = &noting.meter;
+    let ledger = Rc::clone(ledger);
+    // The hook: charges steps for the error, and records an overflow of the stack. The stack frames in `frames` pass unchanged.
+    let on_error = move |hook: FuncArg<Object<'js>>, error: Value<'js>, frames: Value<'js>| {
+        let meter = &ledger.meter;
         meter.charge(STEPS_AN_ERROR);
-        with_room(error.ctx(), || {
-            if error.is_error() && ask(&hook, "ranOut", &error) {
+        with_extra_stack(error.ctx(), || {
+            if error.is_error() && call_hook_method(&hook, "ranOut", &error) {
                 meter.pass(Limit::Stack);
             }
             // The engine ignores ticks while it calls this function. The next tick has to end the program, so the engine must
             // not call this function any more.
             if meter.passed().is_some() {
-                ask(&hook, "forget", &error);
+                call_hook_method(&hook, "forget", &error);
             }
         });
-        sites
+        frames
     };
     let trace: Function = ctx.eval_with_options(TRACE, script("splitbrain", true))?;
-    trace.call((Function::new(ctx.clone(), noted)?,))
+    trace.call((Function::new(ctx.clone(), on_error)?,))
 }
 
 /// Calls the method `name` that trace.js has put on the hook, and returns its answer: `ranOut` tells whether `error` is an overflow of the
 /// stack, and `forget` removes the hook. Returns false if the call fails, which happens only after a limit was exceeded.
-fn ask<'js>(hook: &Object<'js>, name: &str, error: &Value<'js>) -> bool {
-    let answer = hook.get(name).and_then(|ask: Function<'js>| ask.call((error,)));
+fn call_hook_method<'js>(hook: &Object<'js>, name: &str, error: &Value<'js>) -> bool {
+    let answer = hook.get(name).and_then(|method: Function<'js>| method.call((error,)));
     answer.unwrap_or_else(|_| {
         error.ctx().catch();
         false
     })
 }
 
-/// Runs `act` with a slightly higher stack limit than the program has, so that it works even after the program's stack ran out.
-fn with_room(ctx: &Ctx<'_>, act: impl FnOnce()) {
+/// Runs `work` with a slightly higher stack limit than the program has, so that it works even after the program's stack ran out.
+fn with_extra_stack(ctx: &Ctx<'_>, work: impl FnOnce()) {
     // Sets the engine's stack limit.
     // SAFETY: the runtime is the one that is running on this thread, and the call only sets two numbers in it.
-    let limit = |bytes: usize| unsafe {
+    let set_limit = |bytes: usize| unsafe {
         qjs::JS_SetMaxStackSize(qjs::JS_GetRuntime(ctx.as_raw().as_ptr()), bytes as _);
     };
-    limit(STACK + STACK_TO_NOTE);
-    act();
-    limit(STACK);
+    set_limit(STACK + STACK_TO_NOTE);
+    work();
+    set_limit(STACK);
 }

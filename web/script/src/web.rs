@@ -40,26 +40,26 @@ impl Model {
     /// Loads a model: JavaScript that says how an object such as a queue behaves, by defining `initial` and `step(state, operation)`.
     #[wasm_bindgen(constructor)]
     pub fn new(code: &str) -> Result<Model, JsError> {
-        thrown(crate::Model::new(code).map(Model))
+        to_js_error(crate::Model::new(code).map(Model))
     }
 
     /// Returns the state before the first operation.
     pub fn initial(&self) -> Result<String, JsError> {
-        thrown(self.0.initial())
+        to_js_error(self.0.initial())
     }
 
     /// Returns the state after an operation; nothing if its answer is impossible.
     pub fn step(&self, state: &str, operation: &str) -> Result<Option<String>, JsError> {
-        thrown(self.0.step(state, operation))
+        to_js_error(self.0.step(state, operation))
     }
 
     /// Returns true if the model says that an operation changes no state.
     pub fn reads(&self, operation: &str) -> Result<bool, JsError> {
-        thrown(self.0.reads(operation))
+        to_js_error(self.0.reads(operation))
     }
 }
 
 /// Converts an error into one that is thrown in JavaScript.
-fn thrown<T>(result: Result<T, String>) -> Result<T, JsError> {
+fn to_js_error<T>(result: Result<T, String>) -> Result<T, JsError> {
     result.map_err(|why| JsError::new(&why))
 }

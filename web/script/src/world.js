@@ -1,5 +1,6 @@
 // The environment of a program. This file is evaluated before the program. The code is a function that Rust calls with
-// `count`, `chance` and `trace`. It keeps its own references to built-in functions, so that it still works if the program
+// three functions: `count` adds to a counter, `chance` replaces `Math.random` and throws, and `trace` formats a stack trace.
+// It keeps its own references to built-in functions, so that it still works if the program
 // changes them.
 (count, chance, trace) => {
   const { apply, defineProperty, deleteProperty, getPrototypeOf } = Reflect;
@@ -43,7 +44,9 @@
       return undefined;
     }
   };
+  // Replaces each half of a surrogate pair that stands alone, so that Rust can read the text.
   const whole = (text) => apply(wellFormed, text, []);
+  // Shortens a text for an error message.
   const shown = (text) => whole(apply(slice, text, [0, 1000]));
   // Returns the text of a thrown value and its stack trace. Only a real error has a trace.
   const tell = (thrown) => {
@@ -88,7 +91,8 @@
     });
     return whole ? json : undefined;
   };
-  // The function that a map is given. `give` makes the JSON of a value itself, where the stack allows it.
+  // Makes the `emit(key, value)` that a map gets. It calls the Rust function `give`, and passes `write` so that Rust can make the
+  // value's JSON under its own stack limit.
   const emitter = (give) =>
     ({
       emit(key, value) {

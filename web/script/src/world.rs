@@ -39,12 +39,12 @@ pub(crate) fn engine(meter: &Rc<Meter>) -> Result<Context> {
     math::link();
     let runtime = Runtime::new_with_alloc(Counted(Rc::clone(meter)))?;
     runtime.set_max_stack_size(STACK);
-    let ticking = Rc::clone(meter);
-    runtime.set_interrupt_handler(Some(Box::new(move || !ticking.tick())));
+    let meter_for_ticks = Rc::clone(meter);
+    runtime.set_interrupt_handler(Some(Box::new(move || !meter_for_ticks.tick())));
     // If an asynchronous function has too little stack to start, its error goes only into its promise and is not reported. So
     // the stack is checked whenever a promise is created.
-    let promising = Rc::clone(meter);
-    runtime.set_promise_hook(Some(Box::new(move |_, _, _, _| promising.look_down())));
+    let meter_for_promises = Rc::clone(meter);
+    runtime.set_promise_hook(Some(Box::new(move |_, _, _, _| meter_for_promises.look_down())));
     Context::custom::<Language>(&runtime)
 }
 
@@ -65,42 +65,43 @@ pub(crate) struct Asked<'js> {
 /// Prepares a new context for a program: adds `count`, makes `Math.random` throw, and makes errors and built-in functions cost steps.
 /// Returns the JavaScript helpers that Rust calls later.
 pub(crate) fn furnish<'js>(ctx: &Ctx<'js>, ledger: &Rc<Ledger>) -> Result<Asked<'js>> {
-    let paying = Rc::clone(ledger);
+    let ledger_for_pay = Rc::clone(ledger);
     // fuel.js calls this to charge for the work of built-in functions.
     let pay = Function::new(ctx.clone(), move |ctx: Ctx<'js>, steps: f64| {
-        match paying.meter.charge(steps as u64) {
+        match ledger_for_pay.meter.charge(steps as u64) {
             true => Ok(()),
             false => Err(stop(&ctx)),
         }
     })?;
-    let deep = Rc::clone(ledger);
+    let ledger_for_within = Rc::clone(ledger);
     // fuel.js calls this to run a built-in function that recurses with a smaller stack.
-    let within = Function::new(ctx.clone(), move |act: Function<'js>| -> Result<Value<'js>> {
-        deep.meter.within(|| act.call(()))
+    let within = Function::new(ctx.clone(), move |work: Function<'js>| -> Result<Value<'js>> {
+        ledger_for_within.meter.within(|| work.call(()))
     })?;
-    let counting = Rc::clone(ledger);
+    let ledger_for_count = Rc::clone(ledger);
     let count =
         Function::new(ctx.clone(), move |ctx: Ctx<'js>, name: Opt<Value<'js>>, by: Opt<Value<'js>>| {
-            count(&ctx, &counting, name.0, by.0)
+            count(&ctx, &ledger_for_count, name.0, by.0)
         })?
         .with_name("count")?
         .with_length(1)?;
-    let chance = Function::new(ctx.clone(), |ctx: Ctx<'js>| -> Result<()> {
+    let throwing_random = Function::new(ctx.clone(), |ctx: Ctx<'js>| -> Result<()> {
         Err(Exception::throw_message(&ctx, CHANCE))
     })?
     .with_name("random")?;
 
+    // `note` installs the hook that charges for each new error. It returns the function that formats a stack trace.
     let trace = note(ctx, ledger)?;
     let world: Function = ctx.eval_with_options(WORLD, script("splitbrain", true))?;
-    let asked: Object = world.call((count, chance, trace))?;
+    let helpers: Object = world.call((count, throwing_random, trace))?;
     let fuel: Function = ctx.eval_with_options(FUEL, script("splitbrain", true))?;
     fuel.call::<_, ()>((pay, within))?;
     Ok(Asked {
-        tell: asked.get(0)?,
-        kind: asked.get(1)?,
-        parse: asked.get(2)?,
-        write: asked.get(3)?,
-        emitter: asked.get(4)?,
+        tell: helpers.get(0)?,
+        kind: helpers.get(1)?,
+        parse: helpers.get(2)?,
+        write: helpers.get(3)?,
+        emitter: helpers.get(4)?,
     })
 }
 
@@ -129,13 +130,13 @@ pub(crate) fn complain(ctx: &Ctx<'_>, ledger: &Ledger, message: String) -> Error
     Exception::throw_type(ctx, &ledger.complain(message))
 }
 
-/// Begins a call from the program into Rust, such as `emit` or `count`: charges steps for it. Throws the message `otherwise` if none of the
-/// program's functions is running, as in its top-level code.
-pub(crate) fn called(ctx: &Ctx<'_>, ledger: &Ledger, otherwise: &str) -> Result<()> {
+/// Begins a call from the program into Rust, such as `emit` or `count`: charges steps for it. Throws the message `error_if_not_running` if
+/// none of the program's functions is running, as in its top-level code.
+pub(crate) fn called(ctx: &Ctx<'_>, ledger: &Ledger, error_if_not_running: &str) -> Result<()> {
     if !ledger.meter.charge(STEPS_A_CALL) {
         return Err(stop(ctx));
     }
-    if ledger.is_running() { Ok(()) } else { Err(complain(ctx, ledger, otherwise.into())) }
+    if ledger.is_running() { Ok(()) } else { Err(complain(ctx, ledger, error_if_not_running.into())) }
 }
 
 /// Implements the program's `count(name, by = 1)`: checks both, and adds to the counter.

@@ -58,6 +58,7 @@ export abstract class BarChart extends LitElement {
     });
   }
 
+  /** The index of the selected bar; null if none is selected. */
   protected abstract readonly chosen: number | null;
   /** Draws the chart. `scale` has its size in pixels and the time in view. */
   protected abstract draw(canvas: HTMLCanvasElement, scale: Scale): void;
@@ -90,8 +91,10 @@ export abstract class BarChart extends LitElement {
     const bar = this.lanes[lane]?.bars.find((one) => one.place === place);
     if (!bar) return;
     this.window &&= revealed(this.window, limitsOf(this.extent), bar);
-    const above = lane * LANE - this.top;
-    this.#scroll(Math.min(0, above) + Math.max(0, above - (MOST_LANES - 1) * LANE));
+    const laneTop = lane * LANE - this.top;
+    const upwards = Math.min(0, laneTop);
+    const downwards = Math.max(0, laneTop - (MOST_LANES - 1) * LANE);
+    this.#scroll(upwards + downwards);
   }
 
   /** The chart's size and scroll offset in pixels, and the time in view. */

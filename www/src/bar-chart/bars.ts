@@ -26,12 +26,12 @@ export type Extent = readonly [first: number, last: number];
 export function lanesOf(items: readonly { process: number; called: number; returned: number | null }[]): Lane[] {
   const byProcess = new Map<number, Bar[][]>();
   items.forEach(({ process, called, returned }, place) => {
-    const mine = byProcess.get(process) ?? [];
-    byProcess.set(process, mine);
+    const lanesOfProcess = byProcess.get(process) ?? [];
+    byProcess.set(process, lanesOfProcess);
     const bar: Bar = { place, from: called, to: returned ?? Number.POSITIVE_INFINITY };
-    const free = mine.find((bars) => (bars.at(-1)?.to ?? 0) <= called);
+    const free = lanesOfProcess.find((bars) => (bars.at(-1)?.to ?? 0) <= called);
     if (free) free.push(bar);
-    else mine.push([bar]);
+    else lanesOfProcess.push([bar]);
   });
   const processes = [...byProcess.keys()].sort((one, other) => one - other);
   return processes.flatMap((process) => (byProcess.get(process) ?? []).map((bars) => ({ process, bars })));
@@ -46,12 +46,12 @@ export const firstUntil = (bars: readonly Bar[], at: number): number => bisect(b
  */
 export function nearest(lane: Lane | undefined, at: number, end: number, reach: number): Bar | null {
   let best: Bar | null = null;
-  let least = reach;
+  let smallestGap = reach;
   // Bars do not overlap, so the nearest one is among the three around this time.
   const first = Math.max(0, firstUntil(lane?.bars ?? [], at) - 1);
   for (const bar of lane?.bars.slice(first, first + 3) ?? []) {
-    const far = Math.max(bar.from - at, at - Math.min(bar.to, end), 0);
-    if (far <= least && (best === null || far < least)) [best, least] = [bar, far];
+    const gap = Math.max(bar.from - at, at - Math.min(bar.to, end), 0);
+    if (gap <= smallestGap && (best === null || gap < smallestGap)) [best, smallestGap] = [bar, gap];
   }
   return best;
 }
@@ -68,15 +68,15 @@ export function nextInTime(count: number, place: number | null, by: 1 | -1): num
  * skipped. If there is no such lane, it returns `place`.
  */
 export function nearestInNextLane(lanes: readonly Lane[], place: number | null, by: 1 | -1): number | null {
-  const at = lanes.findIndex(({ bars }) => bars.some((bar) => bar.place === place));
-  const from = lanes[at]?.bars.find((bar) => bar.place === place)?.from ?? 0;
-  for (let i = at + by; i >= 0 && i < lanes.length; i += by) {
+  const laneIndex = lanes.findIndex(({ bars }) => bars.some((bar) => bar.place === place));
+  const from = lanes[laneIndex]?.bars.find((bar) => bar.place === place)?.from ?? 0;
+  for (let i = laneIndex + by; i >= 0 && i < lanes.length; i += by) {
     const bars = lanes[i]?.bars ?? [];
     const [first] = bars;
     if (!first) continue;
     // The time between the start of `bar` and the start of the bar `place`.
-    const far = (bar: Bar) => Math.abs(bar.from - from);
-    return bars.reduce((best, bar) => (far(bar) < far(best) ? bar : best), first).place;
+    const startGap = (bar: Bar) => Math.abs(bar.from - from);
+    return bars.reduce((best, bar) => (startGap(bar) < startGap(best) ? bar : best), first).place;
   }
   return place;
 }
@@ -86,7 +86,7 @@ export function limitsOf([from, to]: Extent): Limits {
   return { from, to, shortest: (to - from) / 100_000, longest: to - from, margin: 0 };
 }
 
-/** The window moved no further than needed to show a bar. */
+/** Returns the window, moved just far enough to show a bar. Of a long bar it shows the start, in up to 80% of the window. */
 export function revealed(window: TimeWindow, limits: Limits, bar: Bar): TimeWindow {
   const { from, to } = window;
   const end = Math.min(bar.to === Number.POSITIVE_INFINITY ? bar.from : bar.to, bar.from + (to - from) * 0.8);

@@ -6,6 +6,7 @@ import { ticks } from "../parse-and-format/format.js";
 import { plain, type Theme } from "../style/palette.js";
 import { type Bar, firstUntil, type Lane } from "./bars.js";
 
+/** The heights of a lane, of a bar and of the time axis, in pixels. A lane is one row of bars. */
 export const LANE = 28;
 export const BAR = 20;
 export const AXIS = 22;
@@ -13,6 +14,8 @@ export const AXIS = 22;
 export const LABELS = 46;
 /** Room between two ticks of the axis, at least. */
 const TICK = 80;
+/** An ordinary bar is drawn only if it ends at least this many pixels to the right of the last one drawn. */
+const LEAST_ADVANCE = 0.7;
 
 /** Which part of time is in view, and in how many pixels. */
 export interface Scale {
@@ -75,24 +78,24 @@ export function drawChart(canvas: HTMLCanvasElement, chart: Chart, painter: Pain
   const last = Math.min(lanes.length, Math.ceil((top + height - AXIS) / LANE));
   drawNames(ink, chart, first, last);
   clip(ink, LABELS - 6, width, height - AXIS);
-  const later: [Bar, number][] = [];
+  const importantBars: [Bar, number][] = [];
   for (let lane = first; lane < last; lane++) {
     const bars = lanes[lane]?.bars ?? [];
     const y = yOf(chart, lane);
-    let painted = Number.NEGATIVE_INFINITY;
+    let lastRightEdge = Number.NEGATIVE_INFINITY;
     for (let i = firstUntil(bars, from); i < bars.length; i++) {
       const bar = bars[i];
       if (!bar || bar.from > to) break;
       const right = xOf(chart, Math.min(bar.to, to));
-      if (painter.matters(bar)) later.push([bar, y]);
-      else if (right - painted >= 0.7) {
-        painted = right;
+      if (painter.matters(bar)) importantBars.push([bar, y]);
+      else if (right - lastRightEdge >= LEAST_ADVANCE) {
+        lastRightEdge = right;
         painter.bar(ink, bar, y);
       }
     }
   }
   painter.between?.(ink);
-  for (const [bar, y] of later) painter.bar(ink, bar, y);
+  for (const [bar, y] of importantBars) painter.bar(ink, bar, y);
   painter.over?.(ink);
   if (now !== null) {
     ink.fillStyle = plain("accent", theme);

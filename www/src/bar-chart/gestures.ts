@@ -44,8 +44,9 @@ export class Gestures {
    */
   surface(label: string, describedBy: string, overlay: unknown = nothing) {
     return html`<div class="box" role="application" tabindex="0" aria-label=${label} aria-describedby=${describedBy}
-      @keydown=${this.#key} @wheel=${this.#wheel} @pointerdown=${this.#down} @pointermove=${this.#move}
-      @pointerup=${this.#up} @pointercancel=${this.#leave} @pointerleave=${this.#leave}><canvas aria-hidden="true"></canvas>${overlay}</div>`;
+      @keydown=${this.#onKeyDown} @wheel=${this.#onWheel} @pointerdown=${this.#onPointerDown}
+      @pointermove=${this.#onPointerMove} @pointerup=${this.#onPointerUp}
+      @pointercancel=${this.#onPointerLeave} @pointerleave=${this.#onPointerLeave}><canvas aria-hidden="true"></canvas>${overlay}</div>`;
   }
 
   /** Draws the buttons that zoom out, zoom in and show everything. `all` is the tooltip of the last one. */
@@ -56,7 +57,7 @@ export class Gestures {
   }
 
   /** Handles the zoom keys (+, − and 0) and the chart's own keys. */
-  readonly #key = (event: KeyboardEvent) => {
+  readonly #onKeyDown = (event: KeyboardEvent) => {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     const act = {
       "+": () => this.#target.zoom(0.5),
@@ -69,7 +70,7 @@ export class Gestures {
   };
 
   /** Pans, scrolls or zooms with the wheel. A movement that the chart cannot use scrolls the page. */
-  readonly #wheel = (event: WheelEvent) => {
+  readonly #onWheel = (event: WheelEvent) => {
     const { deltaX, deltaY } = event;
     const withCtrl = event.ctrlKey || event.metaKey;
     const isSideways = event.shiftKey || Math.abs(deltaX) > Math.abs(deltaY);
@@ -82,14 +83,14 @@ export class Gestures {
   };
 
   /** Starts to track a finger or the primary mouse button when it is pressed. */
-  readonly #down = (event: PointerEvent) => {
+  readonly #onPointerDown = (event: PointerEvent) => {
     if (event.button !== 0) return;
     if (this.#pressed.size === 0) this.#moved = 0;
     this.#pressed.set(event.pointerId, pointOf(event));
   };
 
   /** Handles a pointer's movement: an unpressed mouse hovers, one pressed pointer pans, and two fingers zoom. */
-  readonly #move = (event: PointerEvent) => {
+  readonly #onPointerMove = (event: PointerEvent) => {
     const at = pointOf(event);
     const before = this.#pressed.get(event.pointerId);
     if (!before) {
@@ -102,8 +103,8 @@ export class Gestures {
     if (this.#moved <= SLIP) return;
     (event.currentTarget as HTMLElement).setPointerCapture(event.pointerId);
     if (other) {
-      const [was, is] = [distance(before, other), distance(at, other)];
-      if (was > 10 && is > 10) this.#target.zoom(was / is, this.#alongTime(other));
+      const [oldSpread, newSpread] = [distance(before, other), distance(at, other)];
+      if (oldSpread > 10 && newSpread > 10) this.#target.zoom(oldSpread / newSpread, this.#alongTime(other));
     } else {
       this.#target.pan(this.#alongTime(before) - this.#alongTime(at));
       if (event.pointerType === "mouse") this.#target.scroll?.(before.y - at.y);
@@ -111,14 +112,14 @@ export class Gestures {
   };
 
   /** Handles a released pointer. If it has hardly moved, that is a click or a tap. */
-  readonly #up = (event: PointerEvent) => {
+  readonly #onPointerUp = (event: PointerEvent) => {
     const at = this.#pressed.get(event.pointerId);
     this.#pressed.delete(event.pointerId);
     if (at && this.#moved <= SLIP) this.#target.press(at, event.pointerType === "mouse" ? "mouse" : "touch");
   };
 
   /** Forgets a pointer that left the chart or was cancelled, and ends the hover. */
-  readonly #leave = (event: PointerEvent) => {
+  readonly #onPointerLeave = (event: PointerEvent) => {
     this.#pressed.delete(event.pointerId);
     this.#target.hover(null);
   };

@@ -16,14 +16,15 @@ export interface Limits extends TimeWindow {
 /** Returns the window with its length multiplied by `by`, within the limits. The time `at` keeps its position in it. */
 export function zoomed({ from, to }: TimeWindow, limits: Limits, by: number, at = (from + to) / 2): TimeWindow {
   const length = Math.min(limits.longest, Math.max(limits.shortest, (to - from) * by));
-  return within(limits, at - (length * (at - from)) / (to - from), length);
+  return clampedWindow(limits, at - (length * (at - from)) / (to - from), length);
 }
 
 /** Returns the window shifted by the time `by`, as far as the limits allow. */
-export const panned = ({ from, to }: TimeWindow, limits: Limits, by: number) => within(limits, from + by, to - from);
+export const panned = ({ from, to }: TimeWindow, limits: Limits, by: number) =>
+  clampedWindow(limits, from + by, to - from);
 
 /** The window of a length that begins as near to `start` as the limits allow. */
-function within(limits: Limits, start: number, length: number): TimeWindow {
+function clampedWindow(limits: Limits, start: number, length: number): TimeWindow {
   const from = Math.max(limits.from - length * limits.margin, Math.min(limits.to - length, start));
   return { from, to: from + length };
 }

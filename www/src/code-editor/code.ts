@@ -90,7 +90,7 @@ export class Code extends LitElement {
         ...(this.readonly ? [] : [indentWithTab]),
       ]),
       // Keys typed here are not shortcuts of the page.
-      EditorView.domEventHandlers({ keydown: (event) => this.#stopKey(event), beforeinput: overwrite }),
+      EditorView.domEventHandlers({ keydown: (event) => this.#stopKey(event), beforeinput: replaceSelection }),
       EditorView.updateListener.of((update) => {
         if (!update.docChanged) return;
         this.code = update.state.doc.toString();
@@ -171,16 +171,16 @@ function replacement(old: string, next: string) {
   const most = Math.min(old.length, next.length);
   let from = 0;
   while (from < most && old[from] === next[from]) from++;
-  let rest = 0;
-  while (from + rest < most && old.at(-1 - rest) === next.at(-1 - rest)) rest++;
-  return { from, to: old.length - rest, insert: next.slice(from, next.length - rest) };
+  let commonSuffix = 0;
+  while (from + commonSuffix < most && old.at(-1 - commonSuffix) === next.at(-1 - commonSuffix)) commonSuffix++;
+  return { from, to: old.length - commonSuffix, insert: next.slice(from, next.length - commonSuffix) };
 }
 
 /**
  * Replaces the selected text with the typed text, and returns true; false if it leaves the input to the browser. Chromium's own replacement
  * sets a style attribute, which violates the content security policy.
  */
-function overwrite(event: InputEvent, view: EditorView): boolean {
+function replaceSelection(event: InputEvent, view: EditorView): boolean {
   const { inputType, data, isComposing } = event;
   if (inputType !== "insertText" || !data || isComposing || view.state.readOnly) return false;
   // The editor's own selection may be out of date here. `getSelection` of a shadow root exists in Chromium only, which is where it is needed.

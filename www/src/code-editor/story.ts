@@ -36,18 +36,18 @@ const BEFORE_FACT = /^\s*(?:until|expect|reach) (?:not )?/;
 function complete(forms: readonly Forms[], context: CompletionContext): CompletionResult | null {
   const { from, text } = context.state.doc.lineAt(context.pos);
   const before = text.slice(0, context.pos - from);
-  const begun = BEFORE_FACT.exec(before)?.[0];
+  const factPrefix = BEFORE_FACT.exec(before)?.[0];
   if (before.trim() === "" && !context.explicit) return null;
-  const chapters = forms.filter(({ written }) => written === (begun === undefined ? "lines" : "facts"));
+  const chapters = forms.filter(({ written }) => written === (factPrefix === undefined ? "lines" : "facts"));
   const entries = chapters.flatMap((chapter) => chapter.entries);
   return {
-    from: from + (begun ?? /^\s*/.exec(before)?.[0] ?? "").length,
+    from: from + (factPrefix ?? /^\s*/.exec(before)?.[0] ?? "").length,
     options: entries.map(({ example, means }) => ({ label: example, detail: means.replaceAll("`", "") })),
     validFor: /^.*$/,
   };
 }
 
-/** The extensions of the editor for a story. */
+/** Returns CodeMirror's extensions for a story (a scenario written line by line): colours, and completion from the grammar `forms`. */
 export const story = (forms: readonly Forms[]) => [
   lines,
   autocompletion({ override: [(context) => complete(forms, context)], icons: false }),

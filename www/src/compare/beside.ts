@@ -1,5 +1,8 @@
 // The scene “Two futures”: this run and another branch of it at the same moment, their first difference, and their logs entry by entry.
 // A story can stand there in place of the branch. Then each has its headline above it.
+//
+// A *branch* is one course of a run; acting in the past begins a new one. A *story* is a prepared run with paragraphs of text, and a *tale*
+// is a story that is open. The *companion* is a second engine that holds the other run. `here` is this run's view, and `there` the other's.
 
 import { html, LitElement, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
@@ -57,12 +60,12 @@ export class Beside extends LitElement {
 
   #companion: Companion | null = null;
   /** The branch that the companion holds or opens, and whether it is open. */
-  #held = { name: "", isOpen: false };
-  #following = false;
+  #otherRun = { name: "", isOpen: false };
+  #isSyncing = false;
   #swapping = false;
   /** The two runs that were compared last. */
-  #compared = "";
-  #config: View["config"] | null = null;
+  #comparedKey = "";
+  #comparedConfig: View["config"] | null = null;
 
   /** Keeps `width`, the room for the table of logs, up to date when the element is resized. */
   constructor() {
@@ -82,7 +85,7 @@ export class Beside extends LitElement {
           : "The other branch is only shown. Swap the two to do something there.",
       ),
     );
-    this.#held = { name: "", isOpen: false };
+    this.#otherRun = { name: "", isOpen: false };
     // Without a network there are no stories to choose from, but branches all the same.
     void listing().then(
       ({ stories }) => {
@@ -106,7 +109,7 @@ export class Beside extends LitElement {
   }
 
   /** The branch that is shown beside this run; undefined if a story is shown, or if there is no other branch. */
-  get #other(): Branch | undefined {
+  get #otherBranch(): Branch | undefined {
     return this.#story ? undefined : otherOf(this.view.branches, Number(this.chosen ?? Number.NaN));
   }
 
@@ -123,24 +126,27 @@ export class Beside extends LitElement {
     const story = this.#story;
     if (story) {
       const name = `${this.view.opened} ${story.name}`;
-      if (name !== this.#held.name) void this.#open(name, (companion) => this.#openStory(companion, story));
-      void this.#follow();
+      if (name !== this.#otherRun.name)
+        void this.#openOtherSide(name, (companion) => this.#openStory(companion, story));
+      void this.#syncOtherSide();
       return;
     }
-    const other = this.#other;
+    const other = this.#otherBranch;
     if (!other || this.#swapping) return;
     const name = `${this.view.opened} ${other.id}`;
-    if (name !== this.#held.name) void this.#open(name, (companion) => this.#replay(companion, other.id));
+    if (name !== this.#otherRun.name)
+      void this.#openOtherSide(name, (companion) => this.#openBranch(companion, other.id));
     // Every change of the run comes with a new configuration.
     const compared = `${name} ${this.#current}`;
-    if (compared !== this.#compared || this.view.config !== this.#config) void this.#compare(other.id, compared);
-    void this.#follow();
+    if (compared !== this.#comparedKey || this.view.config !== this.#comparedConfig)
+      void this.#compare(other.id, compared);
+    void this.#syncOtherSide();
   }
 
   // ── The other run ──────────────────────────────────────────────────────────────────────────────────────────────
 
   /** Opens a branch of this run in the second engine, `companion`. Returns null, because a branch has no story. */
-  async #replay(companion: Companion, branch: number) {
+  async #openBranch(companion: Companion, branch: number) {
     await companion.openScript(await this.connection.script(branch), this.connection.programs);
     return null;
   }
@@ -152,19 +158,19 @@ export class Beside extends LitElement {
   }
 
   /** Opens the other side's run by calling `open`. `name` identifies that run. The result is dropped if a newer call was made. */
-  async #open(name: string, open: (companion: Companion) => Promise<Tale | null>) {
-    const held = { name, isOpen: false };
-    this.#held = held;
+  async #openOtherSide(name: string, open: (companion: Companion) => Promise<Tale | null>) {
+    const otherRun = { name, isOpen: false };
+    this.#otherRun = otherRun;
     this.problem = null;
     if (this.tale || this.#story) this.pair = null;
     try {
       const tale = this.#companion && (await open(this.#companion));
-      if (held !== this.#held) return;
+      if (otherRun !== this.#otherRun) return;
       this.tale = tale;
-      held.isOpen = true;
-      void this.#follow();
+      otherRun.isOpen = true;
+      void this.#syncOtherSide();
     } catch (error) {
-      if (held === this.#held) this.problem = sentence(errorText(error));
+      if (otherRun === this.#otherRun) this.problem = sentence(errorText(error));
     }
   }
 
@@ -172,32 +178,40 @@ export class Beside extends LitElement {
    * Moves the second engine to the moment that this run shows, and draws both. Moments that pass meanwhile are skipped. Errors go to
    * `problem`.
    */
-  async #follow() {
-    if (this.#following) return;
-    this.#following = true;
+  async #syncOtherSide() {
+    if (this.#isSyncing) return;
+    this.#isSyncing = true;
     try {
-      while (this.#held.isOpen && !this.#swapping && !this.#isShown) {
-        const [companion, here, held, other, tale] = [this.#companion, this.view, this.#held, this.#other, this.tale];
+      while (this.#otherRun.isOpen && !this.#swapping && !this.#isPairCurrent) {
+        const [companion, here, otherRun, other, tale] = [
+          this.#companion,
+          this.view,
+          this.#otherRun,
+          this.#otherBranch,
+          this.tale,
+        ];
         if (!companion || !(tale || other)) break;
         companion.logsFrom = tale ? "latest" : this.connection.logsFrom;
+        // The last step that both branches share; -1 beside a story.
         const common = other ? commonStep(here.branches, this.#current, other.id) : -1;
         const isThere = await companion.follow(here, common, tale?.ahead);
-        if (isThere && companion.view && held === this.#held) this.#show(here, companion.view, tale?.ahead ?? 0);
+        if (isThere && companion.view && otherRun === this.#otherRun)
+          this.#setPair(here, companion.view, tale?.ahead ?? 0);
       }
     } catch (error) {
       if (this.#companion) this.problem = sentence(errorText(error));
     } finally {
-      this.#following = false;
+      this.#isSyncing = false;
     }
   }
 
   /** Whether the pair that is drawn is up to date: it has this run's current view and the current offset between the clocks. */
-  get #isShown(): boolean {
+  get #isPairCurrent(): boolean {
     return this.view === this.pair?.here && this.pair.ahead === (this.tale?.ahead ?? 0);
   }
 
   /** Sets the two views that are drawn. The clock of `there` is `ahead` microseconds ahead of the clock of `here`. */
-  #show(here: View, there: View, ahead: number) {
+  #setPair(here: View, there: View, ahead: number) {
     // Nodes of different systems are not compared.
     const nodes = this.tale ? [] : differing(here.frame, there.frame);
     this.pair = { here, there, ahead, highlight: { nodes, entries: [] } };
@@ -208,10 +222,10 @@ export class Beside extends LitElement {
    */
   async #compare(branch: number, compared: string) {
     const config = this.view.config;
-    [this.#compared, this.#config] = [compared, config];
+    [this.#comparedKey, this.#comparedConfig] = [compared, config];
     this.difference = undefined;
     // False once a newer comparison has begun.
-    const isLatest = () => compared === this.#compared && config === this.#config;
+    const isLatest = () => compared === this.#comparedKey && config === this.#comparedConfig;
     try {
       const [here, there] = [await this.connection.script(this.#current), await this.connection.script(branch)];
       const difference = await firstDifference(here, there, this.connection.programs === "run");
@@ -239,13 +253,13 @@ export class Beside extends LitElement {
   }
 
   /** Starts a branch with a new random seed at this moment. */
-  readonly #anotherFuture = async () => {
+  readonly #branchWithNewSeed = async () => {
     await this.#actOnNewBranch({ do: "reseed", seed: await this.connection.freshSeed() });
   };
 
   /** Exchanges the two sides: the other branch becomes the current one, at the same time of the run. */
   readonly #swap = async () => {
-    const other = this.#other;
+    const other = this.#otherBranch;
     if (!other) return;
     const { now } = this.view;
     this.#swapping = true;
@@ -260,7 +274,7 @@ export class Beside extends LitElement {
   };
 
   /** Shifts the story's clock, so that its next (1) or previous (-1) paragraph is beside the moment that this run shows. */
-  #moveBeat(by: 1 | -1) {
+  #moveStoryParagraph(by: 1 | -1) {
     const { tale, view } = this;
     const to = tale && beatBeside(tale, view.now, by);
     if (!to) return;
@@ -273,7 +287,7 @@ export class Beside extends LitElement {
   /** Draws this run beside the chosen story, or beside the other branch with their first difference and their logs. */
   override render() {
     if (this.#story) return this.#drawWithStory(this.#story);
-    const other = this.#other;
+    const other = this.#otherBranch;
     if (!other) return this.#drawEmpty();
     const { pair } = this;
     const [here, there] = [pair?.here ?? this.view, pair?.there ?? null];
@@ -286,7 +300,7 @@ export class Beside extends LitElement {
       <div class="row small bar">
         ${this.#drawChoice()}
         <button title="Go on with the other branch, and show this one beside it" @click=${this.#swap}>⇄ Swap</button>
-        <button title="Draw chance anew from this moment on" @click=${this.#anotherFuture}>Another future from here</button>
+        <button title="Draw chance anew from this moment on" @click=${this.#branchWithNewSeed}>Another future from here</button>
       </div>
       ${this.problem ? html`<p class="problem" role="alert">${this.problem}</p>` : nothing}
       <div class="both ${here.frame.protocol ? "protocol" : ""}">
@@ -320,7 +334,7 @@ export class Beside extends LitElement {
         aria-label=${name}
         title="${name} beside this moment"
         ?disabled=${!tale || !beatBeside(tale, here.now, by)}
-        @click=${() => this.#moveBeat(by)}
+        @click=${() => this.#moveStoryParagraph(by)}
       >${sign}</button>`;
     return html`
       <div class="row small bar">${this.#drawChoice()} ${beat(-1, "Its previous beat", "◂")} ${beat(1, "Its next beat", "▸")}</div>
@@ -341,7 +355,7 @@ export class Beside extends LitElement {
 
   /** Draws the drop-down list of the branches and stories that can be shown beside this run. */
   #drawChoice() {
-    const shown = this.#story?.name ?? String(this.#other?.id ?? "");
+    const shown = this.#story?.name ?? String(this.#otherBranch?.id ?? "");
     const option = (value: string, text: string) =>
       html`<option value=${value} .selected=${value === shown}>${cut(text, 60)}</option>`;
     const branches = this.view.branches.filter(({ current }) => !current);
@@ -356,7 +370,7 @@ export class Beside extends LitElement {
 
   /** Draws one of the two runs: the heading `name`, the description `what`, and the cluster. `view` is null while it loads. */
   #drawSide(name: string, view: View | null, connection: Connection | null, what: unknown) {
-    const shown = connection === this.connection ? nothing : this.#companion?.refuseInput;
+    const refuseInput = connection === this.connection ? nothing : this.#companion?.refuseInput;
     // Beside a story each side has its headline.
     const isCompared = !this.#story;
     return html`<section role="group" aria-label=${name}>
@@ -377,9 +391,9 @@ export class Beside extends LitElement {
               .highlight=${this.pair?.highlight ?? null}
               .playing=${this.connection.playing}
               .theme=${this.theme}
-              @click=${shown}
-              @keydown=${shown}
-              @sb-select=${shown}
+              @click=${refuseInput}
+              @keydown=${refuseInput}
+              @sb-select=${refuseInput}
             ></sb-stage>`
           : html`<p class="soft" role="status">Replaying it…</p>`
       }
@@ -393,7 +407,7 @@ export class Beside extends LitElement {
     return html`<div class="empty">
       <p>There is only one run so far. Go back in time and do something else: the old run stays as a branch, and both are shown here.</p>
       <p class="row">
-        <button class="primary" @click=${this.#anotherFuture}>Another future from here</button>
+        <button class="primary" @click=${this.#branchWithNewSeed}>Another future from here</button>
         ${
           target
             ? html`<button @click=${() => void this.#actOnNewBranch({ do: "crash", node: target.id })}>What if ${target.name} crashed now?</button>`

@@ -42,17 +42,18 @@ pub(super) struct Desk {
     pub(super) states: Vec<Rc<str>>,
     /// The text of the list `asked`.
     pub(super) asked: Rc<str>,
-    /// The set of fields that were read.
+    /// The set of fields that were read: bit `n` stands for field `n`.
     pub(super) read: u64,
     pub(super) deeds: Vec<Deed>,
     /// The number of deeds, with a message to several nodes counted for each, and their bytes.
     pub(super) spent: (usize, usize),
+    /// The state of the node's generator of random numbers.
     pub(super) dice: u64,
     /// The line of a mistake that was found when the protocol had been loaded.
     pub(super) blamed: Option<u32>,
 }
 
-/// What the functions share.
+/// The state that the functions share. The ledger counts the program's steps and remembers our own error messages.
 #[derive(Clone)]
 struct Host {
     desk: Rc<RefCell<Desk>>,
@@ -65,12 +66,12 @@ pub(super) fn functions<'js>(
     desk: &Rc<RefCell<Desk>>,
     ledger: &Rc<Ledger>,
 ) -> Result<Object<'js>> {
-    let (all, host) = (Object::new(ctx.clone())?, Host { desk: desk.clone(), ledger: ledger.clone() });
+    let (object, host) = (Object::new(ctx.clone())?, Host { desk: desk.clone(), ledger: ledger.clone() });
     macro_rules! functions {
         ($($name:ident($($argument:ident: $type:ty),*);)+) => {$(
-            let own = host.clone();
-            let function = move |ctx: Ctx<'js>, $($argument: $type),*| own.$name(&ctx, $($argument),*);
-            all.set(stringify!($name), Function::new(ctx.clone(), function)?)?;
+            let shared = host.clone();
+            let function = move |ctx: Ctx<'js>, $($argument: $type),*| shared.$name(&ctx, $($argument),*);
+            object.set(stringify!($name), Function::new(ctx.clone(), function)?)?;
         )+};
     }
     functions! {
@@ -91,7 +92,7 @@ pub(super) fn functions<'js>(
         note(text: String);
         random(below: u32);
     }
-    Ok(all)
+    Ok(object)
 }
 
 #[expect(clippy::unnecessary_wraps, reason = "all functions have the form that the macro above calls")]
@@ -115,12 +116,12 @@ impl Host {
         value: Value<'js>,
         name: String,
     ) -> Result<String> {
-        Ok(self.write(ctx, class_of, &value, || name)?.to_string())
+        Ok(self.to_text(ctx, class_of, &value, || name)?.to_string())
     }
 
     /// Parses a text back into a new JavaScript value, and charges steps for it.
     fn value<'js>(&self, ctx: &Ctx<'js>, text: String) -> Result<Value<'js>> {
-        self.pay(ctx, text.len())?;
+        self.charge_for_text(ctx, text.len())?;
         read(ctx, &text)
     }
 
@@ -164,7 +165,7 @@ impl Host {
             .cloned()
             .unwrap_or_default();
         drop(desk);
-        self.pay(ctx, text.len())?;
+        self.charge_for_text(ctx, text.len())?;
         read(ctx, &text)
     }
 
@@ -172,7 +173,7 @@ impl Host {
     fn asked<'js>(&self, ctx: &Ctx<'js>) -> Result<Value<'js>> {
         self.desk.borrow_mut().read |= ASKED;
         let text = self.desk.borrow().asked.clone();
-        self.pay(ctx, text.len())?;
+        self.charge_for_text(ctx, text.len())?;
         read(ctx, &text)
     }
 
@@ -185,9 +186,9 @@ impl Host {
         handler: u8,
         body: Value<'js>,
     ) -> Result<()> {
-        let body = self.write(ctx, class_of, &body, || "the message".into())?;
+        let body = self.to_text(ctx, class_of, &body, || "the message".into())?;
         let to: Vec<u16> = (0..u32::BITS as u16).filter(|node| to >> node & 1 == 1).collect();
-        self.does(ctx, (to.len(), body.len()), Deed::Send { to, handler, body })
+        self.record_deed(ctx, to.len(), body.len(), Deed::Send { to, handler, body })
     }
 
     /// Records the answer to the request with this number.
@@ -198,23 +199,23 @@ impl Host {
         request: u16,
         value: Value<'js>,
     ) -> Result<()> {
-        let value = self.write(ctx, class_of, &value, || "the answer".into())?;
-        self.does(ctx, (1, value.len()), Deed::Answer { request, value })
+        let value = self.to_text(ctx, class_of, &value, || "the answer".into())?;
+        self.record_deed(ctx, 1, value.len(), Deed::Answer { request, value })
     }
 
     /// Records that the timer of this handler starts, to run out in `from` to `to` milliseconds.
     fn after(&self, ctx: &Ctx<'_>, handler: u8, from: u32, to: u32) -> Result<()> {
-        self.does(ctx, (1, 0), Deed::After { handler, within: (from, to) })
+        self.record_small_deed(ctx, Deed::After { handler, within: (from, to) })
     }
 
     /// Records that the timer of this handler stops.
     fn stop(&self, ctx: &Ctx<'_>, handler: u8) -> Result<()> {
-        self.does(ctx, (1, 0), Deed::Stop { handler })
+        self.record_small_deed(ctx, Deed::Stop { handler })
     }
 
     /// Records a note, cut off at `LONGEST_NOTE`.
     fn note(&self, ctx: &Ctx<'_>, text: String) -> Result<()> {
-        self.does(ctx, (1, 0), Deed::Note(shortened(&text, LONGEST_NOTE).into()))
+        self.record_small_deed(ctx, Deed::Note(shortened(&text, LONGEST_NOTE).into()))
     }
 
     /// Draws a number from 0 to `below - 1`, and advances the node's key for random numbers.
@@ -225,8 +226,14 @@ impl Host {
         Ok(chance.below(below))
     }
 
-    /// Records a message, answer, timer or note, which counts as so many deeds and bytes. Throws if the step then passes a limit.
-    fn does(&self, ctx: &Ctx<'_>, (deeds, bytes): (usize, usize), deed: Deed) -> Result<()> {
+    /// Records a timer or a note, which counts as one deed of no bytes.
+    fn record_small_deed(&self, ctx: &Ctx<'_>, deed: Deed) -> Result<()> {
+        self.record_deed(ctx, 1, 0, deed)
+    }
+
+    /// Records a message, answer, timer or note, which counts as `deeds` towards `MOST_DEEDS` and as `bytes` towards `MOST_BYTES`. Throws
+    /// if the handler then exceeds one of these limits.
+    fn record_deed(&self, ctx: &Ctx<'_>, deeds: usize, bytes: usize, deed: Deed) -> Result<()> {
         let mut desk = self.desk.borrow_mut();
         desk.spent = (desk.spent.0 + deeds.max(1), desk.spent.1 + bytes);
         if desk.spent.0 <= MOST_DEEDS && desk.spent.1 <= MOST_BYTES {
@@ -240,7 +247,7 @@ impl Host {
 
     /// Returns the text of a value and charges steps for it. Throws if the value has no text; `name` is what the error calls the value.
     /// The desk must not be borrowed, because a getter of the program may run.
-    fn write<'js>(
+    fn to_text<'js>(
         &self,
         ctx: &Ctx<'js>,
         class_of: Function<'js>,
@@ -248,7 +255,7 @@ impl Host {
         name: impl FnOnce() -> String,
     ) -> Result<Rc<str>> {
         let written = Writer::new(class_of).text(value);
-        self.pay(ctx, written.as_ref().map_or(LARGEST, |text| text.len()))?;
+        self.charge_for_text(ctx, written.as_ref().map_or(LARGEST, |text| text.len()))?;
         written.map_err(|refusal| match refusal.sentence(&name(), |_| String::new()) {
             Ok(sentence) => complain(ctx, &self.ledger, shortened(&sentence, 250)),
             Err(thrown) => thrown,
@@ -256,7 +263,7 @@ impl Host {
     }
 
     /// Charges steps for converting a text of this length. Stops the program if its steps are used up.
-    fn pay(&self, ctx: &Ctx<'_>, bytes: usize) -> Result<()> {
+    fn charge_for_text(&self, ctx: &Ctx<'_>, bytes: usize) -> Result<()> {
         if self.ledger.meter.charge(STEPS_A_CALL / 3 + bytes as u64 / 8) { Ok(()) } else { Err(stop(ctx)) }
     }
 }

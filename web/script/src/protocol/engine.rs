@@ -36,14 +36,18 @@ pub(super) struct Engine {
     // Values of an engine must be dropped before it.
     /// The functions that words.js returns.
     driver: Persistent<Object<'static>>,
+    /// The function of words.js that calls a handler.
     handle: Persistent<Function<'static>>,
+    /// Returns the name of an object's class, so that objects that are not plain data can be refused.
     class_of: Persistent<Function<'static>>,
-    tell: Persistent<Function<'static>>,
+    /// Returns an exception's text and stack trace.
+    describe_exception: Persistent<Function<'static>>,
     context: Context,
+    /// Its `meter` counts steps and memory; `refuel` sets the steps that are left.
     ledger: Rc<Ledger>,
     desk: Rc<RefCell<Desk>>,
     /// True if a handler has left work for later, which nothing would ever do.
-    has_waited: Rc<Cell<bool>>,
+    used_promises: Rc<Cell<bool>>,
     code: String,
     nodes: u16,
 }
@@ -67,28 +71,33 @@ impl Engine {
     /// all that it has declared, so that handlers cannot hide state there.
     pub(super) fn load(code: &str, nodes: u16, steps: u64) -> Result<Engine, Mistake> {
         // Setting up an engine can fail only for lack of memory, so any error there is reported as that.
-        let full = |_| of_limit(Limit::Memory, None);
+        let out_of_memory = |_| of_limit(Limit::Memory, None);
         let meter = Rc::new(Meter::new(Limits { steps: u64::MAX, memory: MEMORY, output: 0 }));
-        let context = engine(&meter).map_err(full)?;
+        let context = engine(&meter).map_err(out_of_memory)?;
         // An error in an asynchronous function would otherwise vanish in its promise.
-        let has_waited = Rc::new(Cell::new(false));
-        let rejected = has_waited.clone();
+        let used_promises = Rc::new(Cell::new(false));
+        let rejected = used_promises.clone();
         context
             .runtime()
             .set_host_promise_rejection_tracker(Some(Box::new(move |_, _, _, _| rejected.set(true))));
         let (ledger, desk) = (Rc::new(Ledger::new(meter)), Rc::<RefCell<Desk>>::default());
-        let (driver, handle, class_of, tell) = context.with(|ctx| {
-            let tell = furnish(&ctx, &ledger).map_err(full)?.tell;
+        let (driver, handle, class_of, describe_exception) = context.with(|ctx| {
+            let describe_exception = furnish(&ctx, &ledger).map_err(out_of_memory)?.tell;
             // Evaluates a script of this crate whose value is a function.
-            let ours = |text: &str| ctx.eval_with_options::<Function, _>(text, script("splitbrain", true));
+            let eval_function =
+                |text: &str| ctx.eval_with_options::<Function, _>(text, script("splitbrain", true));
             let loaded = ledger.meter.within(|| {
+                // First define the functions that a protocol can call, and freeze JavaScript's built-in objects.
                 let host = functions(&ctx, &desk, &ledger)?;
-                let driver: Object = ours(WORDS)?.call((host.clone(), tell.clone(), nodes))?;
-                let seal: Function = ours(SEAL)?.call((host, driver.clone()))?;
+                let driver: Object =
+                    eval_function(WORDS)?.call((host.clone(), describe_exception.clone(), nodes))?;
+                let seal: Function = eval_function(SEAL)?.call((host, driver.clone()))?;
+                // Then run the protocol's top-level code.
                 ledger.meter.refuel(steps);
                 ctx.eval_with_options::<Value, _>(code, script(PROGRAM, true))?;
+                // Last, freeze what it has declared. `finish` returns true if the protocol labels its nodes.
                 ledger.meter.refuel(4 * steps);
-                let constants = ours(&constants(code))?;
+                let constants = eval_function(&constants_lister(code))?;
                 seal.call::<_, ()>((constants, code))?;
                 let shows = driver.get::<_, Function>("finish")?.call(())?;
                 desk.borrow_mut().outline.shows = shows;
@@ -99,16 +108,26 @@ impl Engine {
                     Persistent::save(&ctx, driver.clone()),
                     save("handle")?,
                     save("classOf")?,
-                    Persistent::save(&ctx, tell.clone()),
+                    Persistent::save(&ctx, describe_exception.clone()),
                 ))
             });
-            settled(&ctx, loaded, &tell, (&ledger, code))
+            value_or_mistake(&ctx, loaded, &describe_exception, &ledger, code)
                 .map_err(|mistake| Mistake { line: mistake.line.or(desk.borrow().blamed), ..mistake })
         })?;
         let code = code.into();
-        let engine =
-            Engine { driver, handle, class_of, tell, context, ledger, desk, has_waited, code, nodes };
-        engine.check_nothing_waits(None)?;
+        let engine = Engine {
+            driver,
+            handle,
+            class_of,
+            describe_exception,
+            context,
+            ledger,
+            desk,
+            used_promises,
+            code,
+            nodes,
+        };
+        engine.check_no_promises(None)?;
         Ok(engine)
     }
 
@@ -126,7 +145,7 @@ impl Engine {
 
     /// Returns true if the engine must not be used again, because a task has exceeded a limit or left a promise behind.
     pub(super) fn is_spent(&self) -> bool {
-        self.ledger.meter.passed().is_some() || self.has_waited.get()
+        self.ledger.meter.passed().is_some() || self.used_promises.get()
     }
 
     /// Does a task within so many steps: returns what the protocol declares, calls a handler, judges claims, labels a node, or looks up a
@@ -139,7 +158,7 @@ impl Engine {
                 Task::Load => Ok(Answer::Loaded(self.desk.borrow().outline.clone())),
                 Task::Handle(call) => self.handle(&ctx, call, steps).map(Answer::Handled),
                 Task::Judge { claims, states, asked } => {
-                    self.lay_out(states).asked = asked.clone();
+                    self.prepare_desk(states).asked = asked.clone();
                     claims
                         .iter()
                         .map(|&claim| self.judge(&ctx, claim, steps))
@@ -147,50 +166,59 @@ impl Engine {
                         .map(Answer::Judged)
                 }
                 Task::Show { node, state } => {
-                    drop(self.lay_out(state));
-                    let shown = self.call::<Array>(&ctx, "show", (*node,));
+                    drop(self.prepare_desk(state));
+                    let shown = self.call_driver::<Array>(&ctx, "show", (*node,));
                     let shown = shown.and_then(|shown| Ok((shown.get::<String>(0)?, shown.get(1)?)));
-                    self.settled(&ctx, shown)
+                    self.value_or_mistake(&ctx, shown)
                         .map(|(label, number)| Answer::Shown(shortened(&label, LONGEST_LABEL), number))
                 }
                 Task::Read { text, path } => {
                     let text = read(&ctx, text)
-                        .and_then(|value| self.call::<String>(&ctx, "at", (value, path.clone())));
+                        .and_then(|value| self.call_driver::<String>(&ctx, "at", (value, path.clone())));
                     // The value is typed by a person and is no part of the protocol, so the mistake gets no line and no `SyntaxError:`.
                     let without_class = |mistake: Mistake| {
                         Mistake::new(None, mistake.message.trim_start_matches("SyntaxError: "))
                     };
-                    self.settled(&ctx, text).map(|text| Answer::Read(text.into())).map_err(without_class)
+                    self.value_or_mistake(&ctx, text)
+                        .map(|text| Answer::Read(text.into()))
+                        .map_err(without_class)
                 }
             }
         });
-        self.check_nothing_waits(line)?;
+        self.check_no_promises(line)?;
         answer.map_err(|mistake| Mistake { line: mistake.line.or(line), ..mistake })
     }
 
     /// Calls a handler, and returns its changed fields and its deeds, or its mistake. If a field cannot be stored as text, the call is
     /// repeated to learn the last line that touched the field.
     fn handle(&self, ctx: &Ctx<'_>, call: &Call, steps: u64) -> Result<Reaction, Mistake> {
-        match self.react(ctx, call, false) {
-            Ok(reaction) => self.settled(ctx, Ok(reaction)),
-            Err(Stopped::Threw(error)) => self.settled(ctx, Err(error)),
+        match self.call_handler_once(ctx, call, false) {
+            Ok(reaction) => self.value_or_mistake(ctx, Ok(reaction)),
+            Err(Stopped::Threw(error)) => self.value_or_mistake(ctx, Err(error)),
             Err(Stopped::Field(field, sentence)) => {
-                self.settled(ctx, Ok(()))?;
-                // Each look at a line costs steps.
+                self.value_or_mistake(ctx, Ok(()))?;
+                // Recording the line of each access costs steps, so the second call gets more.
                 self.ledger.meter.refuel(100 * steps);
-                let line =
-                    self.react(ctx, call, true).err().and_then(|_| self.call(ctx, "lineOf", (field,)).ok());
+                let line = self
+                    .call_handler_once(ctx, call, true)
+                    .err()
+                    .and_then(|_| self.call_driver(ctx, "lineOf", (field,)).ok());
                 Err(Mistake::new(line.filter(|&line| line > 0), sentence))
             }
         }
     }
 
     /// Calls a handler once, for `handle`, and converts the fields that it has read or set to texts, to find those that changed. With
-    /// `traces`, the line of each access is remembered.
-    fn react(&self, ctx: &Ctx<'_>, call: &Call, traces: bool) -> Result<Reaction, Stopped> {
-        self.lay_out(&call.state).dice = call.dice;
+    /// `records_lines`, the line of each access is remembered.
+    fn call_handler_once(
+        &self,
+        ctx: &Ctx<'_>,
+        call: &Call,
+        records_lines: bool,
+    ) -> Result<Reaction, Stopped> {
+        self.prepare_desk(&call.state).dice = call.dice;
         let value = call.value.as_ref().map(|text| read(ctx, text)).transpose()?;
-        let arguments = (call.node, call.handler, value, call.from, call.now as f64, traces);
+        let arguments = (call.node, call.handler, value, call.from, call.now as f64, records_lines);
         // The list has the number of each touched field, followed by its value.
         let touched: Array = self.handle.clone().restore(ctx)?.call(arguments)?;
         let mut writer = Writer::new(self.class_of.clone().restore(ctx)?);
@@ -226,7 +254,7 @@ impl Engine {
     fn judge(&self, ctx: &Ctx<'_>, claim: u8, steps: u64) -> Result<Verdict, Mistake> {
         self.ledger.meter.refuel(steps);
         let line = self.desk.borrow().outline.claims.get(usize::from(claim)).map(|claim| claim.line);
-        let holds = self.settled(ctx, self.call(ctx, "judge", (claim,)));
+        let holds = self.value_or_mistake(ctx, self.call_driver(ctx, "judge", (claim,)));
         let holds = holds.map_err(|mistake| Mistake { line: mistake.line.or(line), ..mistake });
         let mut desk = self.desk.borrow_mut();
         let note = if let Some(Deed::Note(note)) = desk.deeds.pop() { Some(note.to_string()) } else { None };
@@ -241,7 +269,7 @@ impl Engine {
 
     /// Prepares the desk for a task and returns it: puts `states`, the texts of the nodes' fields, on it, and clears the last task's reads
     /// and deeds.
-    fn lay_out(&self, states: &[Rc<str>]) -> std::cell::RefMut<'_, Desk> {
+    fn prepare_desk(&self, states: &[Rc<str>]) -> std::cell::RefMut<'_, Desk> {
         let mut desk = self.desk.borrow_mut();
         states.clone_into(&mut desk.states);
         (desk.read, desk.deeds, desk.spent) = Default::default();
@@ -249,7 +277,7 @@ impl Engine {
     }
 
     /// Calls a function that words.js has returned.
-    fn call<'js, T: rquickjs::FromJs<'js>>(
+    fn call_driver<'js, T: rquickjs::FromJs<'js>>(
         &self,
         ctx: &Ctx<'js>,
         name: &str,
@@ -259,14 +287,15 @@ impl Engine {
     }
 
     /// Returns the value of a call, or the mistake for its exception or for a limit that it has passed.
-    fn settled<T>(&self, ctx: &Ctx<'_>, result: rquickjs::Result<T>) -> Result<T, Mistake> {
+    fn value_or_mistake<T>(&self, ctx: &Ctx<'_>, result: rquickjs::Result<T>) -> Result<T, Mistake> {
         match result {
             Ok(value) if !self.is_spent() => Ok(value),
-            result => settled(
+            result => value_or_mistake(
                 ctx,
                 result,
-                &self.tell.clone().restore(ctx).expect("it is a value of this engine"),
-                (&self.ledger, &self.code),
+                &self.describe_exception.clone().restore(ctx).expect("it is a value of this engine"),
+                &self.ledger,
+                &self.code,
             ),
         }
     }
@@ -277,9 +306,9 @@ impl Engine {
     }
 
     /// Returns a mistake in `line` if the program waits for a promise, or has rejected one. The engine is then marked as spent.
-    fn check_nothing_waits(&self, line: Option<u32>) -> Result<(), Mistake> {
-        self.has_waited.set(self.has_waited.get() || self.context.runtime().is_job_pending());
-        match self.has_waited.get() {
+    fn check_no_promises(&self, line: Option<u32>) -> Result<(), Mistake> {
+        self.used_promises.set(self.used_promises.get() || self.context.runtime().is_job_pending());
+        match self.used_promises.get() {
             true => Err(Mistake::new(
                 line,
                 "there are no promises and no async functions here: return, and go on in the handler of the reply",
@@ -289,18 +318,20 @@ impl Engine {
     }
 }
 
-/// Returns the value of a call into the protocol, or a mistake if it threw or exceeded a limit. `tell` is a JavaScript function that gives
-/// an exception's text and stack trace, and `code` is the protocol's source.
-fn settled<'js, T>(
+/// Returns the value of a call into the protocol, or a mistake if it threw or exceeded a limit. `describe_exception` is a JavaScript
+/// function that gives an exception's text and stack trace, and `code` is the protocol's source.
+fn value_or_mistake<'js, T>(
     ctx: &Ctx<'js>,
     result: rquickjs::Result<T>,
-    tell: &Function<'js>,
-    (ledger, code): (&Ledger, &str),
+    describe_exception: &Function<'js>,
+    ledger: &Ledger,
+    code: &str,
 ) -> Result<T, Mistake> {
-    let result = result.map_err(|error| match tell.call::<_, Vec<String>>((ctx.catch(),)).as_deref() {
-        Ok([said, stack]) if error.is_exception() => of_thrown(ledger, said, stack),
-        _ => Mistake::new(None, "it has a text that is no Unicode, or a zero byte"),
-    });
+    let result =
+        result.map_err(|error| match describe_exception.call::<_, Vec<String>>((ctx.catch(),)).as_deref() {
+            Ok([message, stack]) if error.is_exception() => of_thrown(ledger, message, stack),
+            _ => Mistake::new(None, "it has a text that is no Unicode, or a zero byte"),
+        });
     match ledger.meter.passed() {
         Some(limit) => {
             let line = result.err().and_then(|mistake| mistake.line);
@@ -314,7 +345,7 @@ fn settled<'js, T>(
 ///
 /// JavaScript cannot list what `const` and `let` have declared. So the function tries each word of the text, and passes on its value and
 /// a function that assigns to it.
-fn constants(code: &str) -> String {
+fn constants_lister(code: &str) -> String {
     const RESERVED: &str = "__proto__ arguments await break case catch class const continue debugger default delete do else enum eval export \
         extends false finally for function if implements import in instanceof interface let new null package private protected public \
         return static super switch this throw true try typeof var void while with yield";

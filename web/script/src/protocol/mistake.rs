@@ -44,10 +44,10 @@ pub(super) fn empty_loop(code: &str, from: Option<u32>) -> Option<u32> {
 /// Returns the mistake for an exception, from its text and its stack trace. `ledger` tells whether this crate threw it; such a message
 /// needs no further explanation.
 pub(super) fn of_thrown(ledger: &Ledger, text: &str, stack: &str) -> Mistake {
-    let ours =
+    let our_message =
         text.split_once(": ").map(|(_, message)| message).filter(|message| ledger.is_complaint(message));
-    let message = match (ours, explain(text)) {
-        (Some(ours), _) => ours.to_string(),
+    let message = match (our_message, explain(text)) {
+        (Some(our_message), _) => our_message.to_string(),
         (None, Some(why)) => format!("{text}: {why}"),
         (None, None) => text.to_string(),
     };

@@ -5,6 +5,8 @@
 //!
 //! `words.js` has the words that a protocol uses, and `desk` the functions in Rust behind them. `read` and `write` convert between
 //! values and texts, and `mistake` between errors and sentences.
+//!
+//! A *task* is one request to a protocol, such as to call a handler. An engine is *spent* after it has exceeded a limit or used a promise.
 
 mod desk;
 mod engine;

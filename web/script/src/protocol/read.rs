@@ -10,7 +10,7 @@ pub(super) fn read<'js>(ctx: &Ctx<'js>, text: &str) -> Result<Value<'js>> {
     let mut reader = Reader { ctx, rest: text };
     // The list `asked` has values of the deepest kind two levels down.
     let value = reader.value(DEEPEST + 2)?;
-    if reader.rest.trim_start().is_empty() { Ok(value) } else { Err(reader.unreadable()) }
+    if reader.rest.trim_start().is_empty() { Ok(value) } else { Err(reader.syntax_error()) }
 }
 
 struct Reader<'a, 'js> {
@@ -23,13 +23,13 @@ impl<'a, 'js> Reader<'a, 'js> {
     /// Reads a value in which lists and objects are nested at most `depth` deep.
     fn value(&mut self, depth: u32) -> Result<Value<'js>> {
         let ctx = self.ctx.clone();
-        if depth > 0 && self.takes('[') {
+        if depth > 0 && self.consume('[') {
             return self.list(depth - 1);
         }
-        if depth > 0 && self.takes('{') {
+        if depth > 0 && self.consume('{') {
             return self.object(depth - 1);
         }
-        if let Some(text) = self.quoted()? {
+        if let Some(text) = self.quoted_string()? {
             return rquickjs::String::from_str(ctx, &text).map(rquickjs::String::into_value);
         }
         let before = self.rest;
@@ -46,7 +46,7 @@ impl<'a, 'js> Reader<'a, 'js> {
             }
             _ => {
                 self.rest = before;
-                return Err(self.unreadable());
+                return Err(self.syntax_error());
             }
         })
     }
@@ -56,8 +56,8 @@ impl<'a, 'js> Reader<'a, 'js> {
     fn list(&mut self, depth: u32) -> Result<Value<'js>> {
         let list = Array::new(self.ctx.clone())?;
         let (mut length, mut ends_with_hole) = (0, false);
-        while !self.takes(']') {
-            ends_with_hole = self.takes(',');
+        while !self.consume(']') {
+            ends_with_hole = self.consume(',');
             if !ends_with_hole {
                 list.set(length, self.value(depth)?)?;
                 self.separator(']')?;
@@ -73,10 +73,10 @@ impl<'a, 'js> Reader<'a, 'js> {
     /// Reads an object after its opening brace. `depth` is the nesting left for its values.
     fn object(&mut self, depth: u32) -> Result<Value<'js>> {
         let object = Object::new(self.ctx.clone())?;
-        while !self.takes('}') {
-            let key = self.quoted()?.unwrap_or_else(|| self.word().into());
-            if !self.takes(':') {
-                return Err(self.unreadable());
+        while !self.consume('}') {
+            let key = self.quoted_string()?.unwrap_or_else(|| self.word().into());
+            if !self.consume(':') {
+                return Err(self.syntax_error());
             }
             // An assignment would take a key such as `__proto__` for something else.
             object.prop(&*key, Property::from(self.value(depth)?).writable().enumerable().configurable())?;
@@ -87,31 +87,31 @@ impl<'a, 'js> Reader<'a, 'js> {
 
     /// Reads the comma after an element. It may be missing before the bracket `end`.
     fn separator(&mut self, end: char) -> Result<()> {
-        if self.takes(',') || self.rest.starts_with(end) { Ok(()) } else { Err(self.unreadable()) }
+        if self.consume(',') || self.rest.starts_with(end) { Ok(()) } else { Err(self.syntax_error()) }
     }
 
     /// Reads a text in quotes; none if something else follows.
-    fn quoted(&mut self) -> Result<Option<std::borrow::Cow<'a, str>>> {
-        let Some(quote) = ['"', '\''].into_iter().find(|&quote| self.takes(quote)) else { return Ok(None) };
+    fn quoted_string(&mut self) -> Result<Option<std::borrow::Cow<'a, str>>> {
+        let Some(quote) = ['"', '\''].into_iter().find(|&quote| self.consume(quote)) else { return Ok(None) };
         let mut text = String::new();
         loop {
             let end = self
                 .rest
                 .bytes()
                 .position(|byte| char::from(byte) == quote || byte == b'\\')
-                .ok_or_else(|| self.unreadable())?;
+                .ok_or_else(|| self.syntax_error())?;
             let (plain, is_end) = (&self.rest[..end], self.rest[end..].starts_with(quote));
             self.rest = &self.rest[end + 1..];
             if is_end {
                 return Ok(Some(if text.is_empty() { plain.into() } else { (text + plain).into() }));
             }
             text.push_str(plain);
-            text.push(self.escaped().ok_or_else(|| self.unreadable())?);
+            text.push(self.escape_sequence().ok_or_else(|| self.syntax_error())?);
         }
     }
 
     /// Reads what follows a backslash, and returns the character that it stands for; none for an unknown escape.
-    fn escaped(&mut self) -> Option<char> {
+    fn escape_sequence(&mut self) -> Option<char> {
         let (letter, length) = match self.rest.chars().next()? {
             'n' => ('\n', 1),
             't' => ('\t', 1),
@@ -134,7 +134,7 @@ impl<'a, 'js> Reader<'a, 'js> {
     }
 
     /// Skips white space, and then consumes the ASCII character `letter` if it comes next. Returns true if it did.
-    fn takes(&mut self, letter: char) -> bool {
+    fn consume(&mut self, letter: char) -> bool {
         self.rest = self.rest.trim_ascii_start();
         let is_next = self.rest.bytes().next().map(char::from) == Some(letter);
         self.rest = &self.rest[usize::from(is_next)..];
@@ -142,7 +142,7 @@ impl<'a, 'js> Reader<'a, 'js> {
     }
 
     /// Throws a syntax error that quotes the text at which reading has stopped.
-    fn unreadable(&self) -> rquickjs::Error {
+    fn syntax_error(&self) -> rquickjs::Error {
         let place = match self.rest.trim() {
             "" => "at its end".into(),
             rest => format!("at `{}`", crate::failure::shortened(rest, 20)),

@@ -1,5 +1,7 @@
 // Makes everything constant that a protocol could hide state in. Rust calls this function before the protocol is loaded, and the function
 // that it returns afterwards. All nodes run in one engine, so such state would be shared by them and survive crashes and rewinding.
+// `host` has the functions in Rust. A *group* is an object that `disk(…)` or `memory(…)` has returned: it is the allowed state, and is not
+// frozen.
 (host, { groups, isGroup }) => {
   const { freeze, getOwnPropertyDescriptor, getPrototypeOf } = Object;
   const { ownKeys } = Reflect;
@@ -46,6 +48,7 @@
     freezeAll(getPrototypeOf(made));
   const builtIn = new Set(ownKeys(globalThis));
 
+  // Freezes what the protocol `code` has declared outside of its handlers, and throws if a variable or a value there could still change.
   // `constants` calls its argument for each name outside of the handlers, with its value and a function that assigns to it.
   return (constants, code) => {
     const lines = code.split("\n");
@@ -69,6 +72,7 @@
           `${name} holds a ${changing}, which remembers its place: write it where it is used`,
         ];
       } else if (changing) mistake ??= refuse(name, `holds a ${changing}, which can change`);
+      // An assignment throws for a `const`. If it succeeds, the name is a variable or a declared function.
       try {
         assign();
         if (typeof value !== "function" || new RegExp(`^(let|var) +${name}\\b`, "m").test(code)) {

@@ -1,5 +1,9 @@
-// The words of a protocol: see web/pkg/protocol.d.ts. Rust calls this function with the functions of desk.rs, before the protocol is
-// loaded. It returns the functions that engine.rs calls.
+// Defines the *words*, the global functions and values that a user's protocol uses, such as `send`: see web/pkg/protocol.d.ts. Rust calls
+// this function before the protocol is loaded. It returns the functions that engine.rs calls.
+//
+// `host` has the functions of desk.rs, among them `refuse`, which throws an error for the protocol's author. `tell` returns an error's text
+// and stack trace, and `count` is the number of nodes. A *field* is one variable of a node's state. Rust keeps the fields as texts on the
+// *desk*. A *claim* is a condition that must hold always or eventually.
 (host, tell, count) => {
   const { defineProperty, freeze, getPrototypeOf, keys, preventExtensions } = Object;
   const { isArray } = Array;
@@ -22,7 +26,7 @@
   let sender = -1;
   let clock = 0;
 
-  // A program may declare the same names for itself, so that a new word never breaks it.
+  // Defines a global name. A program may declare the same names for itself, so that a new word never breaks it.
   const define = (name, value) => defineProperty(globalThis, name, { value, configurable: true });
   // Defines a global name whose value `get` computes at each use.
   const know = (name, get) => defineProperty(globalThis, name, { get, configurable: true });
@@ -51,6 +55,7 @@
   let stamp = 0;
   let touched = [];
   let traces = false;
+  // A group is the set of fields of one `disk(…)` or `memory(…)`. Returns the name of the constant that holds it, or else that word.
   const nameOf = (group) => group.name ?? (group.isOnDisk ? "disk" : "memory");
   const fieldName = (field) => `${nameOf(fields[field].group)}.${fields[field].key}`;
   // Throws because the state `object` has no field `key`.
@@ -124,6 +129,7 @@
     if (typeof act !== "function") refuse(`a function is missing: ${usage}`);
     if (act[Symbol.toStringTag]) refuse("a handler cannot wait: return, and go on in the handler of the reply");
   };
+  // Checks and registers the function `act` as the handler called `name`. `word` is its kind of event: one of `EVENTS`.
   const declareHandler = (word, name, act) => {
     outside(word);
     if (word !== "start" && (typeof name !== "string" || !NAME.test(name))) {
@@ -137,6 +143,7 @@
   };
   define("start", (act) => declareHandler("start", "", act));
   for (const word of ["on", "timer", "ask"]) define(word, (name, act) => declareHandler(word, name, act));
+  // Makes the word `always` or `eventually`, which registers the function `holds` as a claim.
   const declareClaim = (word) => (name, holds) => {
     outside(word);
     if (typeof name !== "string" || !/^[^"\p{C}]{1,120}$/u.test(name) || name.trim() !== name) {
@@ -149,6 +156,7 @@
   };
   define("always", declareClaim("always"));
   define("eventually", declareClaim("eventually"));
+  // Registers the functions that give a node's label and the number of its colour.
   define("show", (label, colour = () => 0) => {
     outside("show");
     for (const act of [label, colour]) isFunction(act, 'show(() => "a label", () => 1)');
@@ -160,6 +168,7 @@
   // Returns the index of the handler with this event and name, or throws an error that begins with `word`.
   const handlerOf = (word, event, name) =>
     named[event].get(name) ?? refuse(`${word}: there is no ${event}(${shown(name)}, …)`);
+  // Plans a request: at `at` milliseconds, a client sends `value` to the `ask` handler called `name` on `node`.
   define("client", (at, node, name, value = null) => {
     outside("client");
     if (!isInteger(at) || at < 0 || at > LATEST) {
@@ -182,11 +191,13 @@
     host.send(classOf, set, handlerOf(word, "on", name), body);
   };
   define("send", (to, name, body) => void (inHandler("send") && send("send", to, name, body)));
+  // Sends a message to the sender of the message that is being handled.
   define("reply", (name, body) => {
     inHandler("reply");
     if (sender < 0) refuse("reply works only while a message is handled: use send, or answer for a request");
     send("reply", nodes[sender], name, body);
   });
+  // Answers a client. `request` is the id that the `ask` handler got, such as "r7".
   define("answer", (request, value = null) => {
     inHandler("answer");
     const number = typeof request === "string" && request[0] === "r" ? Number(request.slice(1)) : 0;
@@ -195,6 +206,7 @@
     }
     host.answer(classOf, number, value);
   });
+  // Starts the timer called `name`. `delay` is in milliseconds: a number, or a range from which one is drawn.
   define("after", (delay, name) => {
     inHandler("after");
     const from = isArray(delay) ? delay[0] : delay;
@@ -211,6 +223,7 @@
     return host.random(below);
   });
   define("now", () => inHandler("now") && clock);
+  // Records a line of text for the user, like `console.log`. It works in a handler and in a claim.
   const note = (...parts) => {
     if (doing !== JUDGING) inHandler("note");
     const words = parts.map((part) => (typeof part === "string" ? part : text(part, "the note")));
@@ -235,6 +248,7 @@
   // Throws if `word` is used outside of a claim.
   const inClaim = (word) =>
     doing === JUDGING || refuse(`${word} works only in a claim: a node knows only its own state`);
+  // Calls `look` once with each node's state, and returns the list of the results.
   define("everywhere", (look) => {
     inClaim("everywhere");
     if (typeof look !== "function") refuse("everywhere takes a function: everywhere(() => state.value)");
@@ -246,7 +260,7 @@
     see(outer, outer);
     return seen;
   });
-  // The list is made once for each claim that reads it, so that the claim may sort it.
+  // `asked` lists the requests of clients so far. The list is made once for each claim that reads it, so that the claim may sort it.
   let asked;
   know("asked", () => {
     inClaim("asked");
@@ -269,7 +283,8 @@
       }
       return show !== undefined;
     },
-    // Calls a handler. Returns each field that it touched, followed by its value.
+    // Calls a handler on `node` at the time `now`. `value` is the message or the request, and `from` is the sender's index or the request's
+    // number. With `isTraced`, the line of each access to a field is recorded. Returns each field that it touched, followed by its value.
     handle(node, handler, value, from, now, isTraced) {
       const { word, act } = handlers[handler];
       see(node, 0);

@@ -45,23 +45,24 @@ pub(super) struct Writer<'js> {
     /// Returns the name of an object's class if it is no plain object: see `classOf` in words.js.
     class_of: Function<'js>,
     /// `Object.prototype`.
-    plain: Option<Object<'js>>,
+    object_prototype: Option<Object<'js>>,
     text: String,
     /// While fields are written: the current one, and the field in which each list and object was seen.
     fields: Option<(u8, HashMap<Object<'js>, u8>)>,
 }
 
 impl<'js> Writer<'js> {
-    /// Creates a writer. `class_of` names the class of an object that is not plain; its prototypes also lead to `Object.prototype`.
+    /// Creates a writer. `class_of` is the JavaScript function that names the class of an object that is not plain.
     pub(super) fn new(class_of: Function<'js>) -> Writer<'js> {
-        let plain = class_of.get_prototype().and_then(|function| function.get_prototype());
-        Writer { class_of, plain, text: String::new(), fields: None }
+        // A function's prototype is `Function.prototype`, whose prototype is `Object.prototype`.
+        let object_prototype = class_of.get_prototype().and_then(|function| function.get_prototype());
+        Writer { class_of, object_prototype, text: String::new(), fields: None }
     }
 
     /// Returns the text of a value.
     pub(super) fn text(&mut self, value: &Value<'js>) -> Result<Rc<str>, Refusal> {
         self.text.clear();
-        self.value(value, DEEPEST)?;
+        self.write_value(value, DEEPEST)?;
         Ok(self.text.as_str().into())
     }
 
@@ -73,7 +74,7 @@ impl<'js> Writer<'js> {
     }
 
     /// Writes a value in which lists and objects are nested at most `depth` deep.
-    fn value(&mut self, value: &Value<'js>, depth: u32) -> Result<(), Refusal> {
+    fn write_value(&mut self, value: &Value<'js>, depth: u32) -> Result<(), Refusal> {
         // Refuses the value because it holds `what`, which is no plain data.
         let not_plain = |what: &str| Err(Refusal::NotPlain(format!("holds {what}")));
         match (value.type_of(), value.as_object()) {
@@ -86,14 +87,14 @@ impl<'js> Writer<'js> {
             (Type::Null, _) => self.text += "null",
             (Type::Bool, _) => self.text += if value.as_bool() == Some(true) { "true" } else { "false" },
             (Type::Float | Type::Undefined, _) => self.text += &value.get::<Coerced<String>>()?,
-            (Type::String, _) => self.quoted(&value.get::<String>()?)?,
+            (Type::String, _) => self.write_quoted(&value.get::<String>()?)?,
             (Type::Array | Type::Object, _) if depth == 0 => {
                 return not_plain(&format!(
                     "itself, or lists and objects that are nested more than {DEEPEST} deep"
                 ));
             }
-            (Type::Array, Some(list)) => self.list(list, depth - 1)?,
-            (Type::Object, Some(object)) => self.object(object, depth - 1)?,
+            (Type::Array, Some(list)) => self.write_list(list, depth - 1)?,
+            (Type::Object, Some(object)) => self.write_object(object, depth - 1)?,
             (Type::Function | Type::Constructor, _) => return not_plain("a function: keep only data there"),
             (other, _) => {
                 return not_plain(&format!(
@@ -105,8 +106,8 @@ impl<'js> Writer<'js> {
     }
 
     /// Appends a list with its holes. Refuses one that has a key which is no index. `depth` is the nesting left for its elements.
-    fn list(&mut self, list: &Object<'js>, depth: u32) -> Result<(), Refusal> {
-        self.note_seen(list, "list")?;
+    fn write_list(&mut self, list: &Object<'js>, depth: u32) -> Result<(), Refusal> {
+        self.check_not_shared(list, "list")?;
         let length: u32 = list.get::<_, f64>(rquickjs::atom::PredefinedAtom::Length)? as u32;
         if length as usize > LARGEST {
             return Err(Refusal::TooLarge);
@@ -117,7 +118,7 @@ impl<'js> Writer<'js> {
             let element: Value = list.get(index)?;
             let is_hole = element.is_undefined() && !list.contains_key(index)?;
             if !is_hole {
-                self.value(&element, depth)?;
+                self.write_value(&element, depth)?;
                 elements += 1;
             }
             if is_hole || index + 1 < length {
@@ -134,14 +135,14 @@ impl<'js> Writer<'js> {
     }
 
     /// Appends an object. Refuses an instance of a class. `depth` is the nesting left for its values.
-    fn object(&mut self, object: &Object<'js>, depth: u32) -> Result<(), Refusal> {
-        if object.get_prototype() != self.plain
+    fn write_object(&mut self, object: &Object<'js>, depth: u32) -> Result<(), Refusal> {
+        if object.get_prototype() != self.object_prototype
             && let Some(class) = self.class_of.call::<_, Option<String>>((object.clone(),))?
         {
             let instead = if class.ends_with("Set") { "a list" } else { "a plain object" };
             return Err(Refusal::NotPlain(format!("holds a {class}, which is no plain data: use {instead}")));
         }
-        self.note_seen(object, "object")?;
+        self.check_not_shared(object, "object")?;
         self.text.push('{');
         for (place, property) in object.props::<String, Value>().enumerate() {
             let (key, value) = property?;
@@ -150,17 +151,17 @@ impl<'js> Writer<'js> {
             }
             match !key.is_empty() && key.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_') {
                 true => self.text += &key,
-                false => self.quoted(&key)?,
+                false => self.write_quoted(&key)?,
             }
             self.text += ": ";
-            self.value(&value, depth)?;
+            self.write_value(&value, depth)?;
         }
         self.text.push('}');
         Ok(())
     }
 
     /// Appends a text in double quotes, with escapes.
-    fn quoted(&mut self, text: &str) -> Result<(), Refusal> {
+    fn write_quoted(&mut self, text: &str) -> Result<(), Refusal> {
         if text.len() > LARGEST {
             return Err(Refusal::TooLarge);
         }
@@ -179,7 +180,7 @@ impl<'js> Writer<'js> {
 
     /// Records that the current field holds this list or object, and refuses one that was seen before, unless it is frozen. Does nothing
     /// for a value that is no field, such as a message. `what` is `list` or `object`, for the error.
-    fn note_seen(&mut self, object: &Object<'js>, what: &'static str) -> Result<(), Refusal> {
+    fn check_not_shared(&mut self, object: &Object<'js>, what: &'static str) -> Result<(), Refusal> {
         let Some((field, seen)) = &mut self.fields else { return Ok(()) };
         let Some(first) = seen.insert(object.clone(), *field) else { return Ok(()) };
         let is_frozen: Function = object.ctx().globals().get::<_, Object>("Object")?.get("isFrozen")?;

@@ -30,9 +30,9 @@ pub struct Attack<S: Searchable> {
     pub world: World<S::Node>,
     acts: Vec<Recorded<S::Act>>,
     /// The number of violations before the attack.
-    known: usize,
+    violations_before: usize,
     /// The step at which the run is given up.
-    last_step: u64,
+    step_limit: u64,
 }
 
 /// A kind of fault.
@@ -80,8 +80,8 @@ struct Adversary {
     targets: Vec<NodeId>,
     /// The lengths of faults.
     spans: Spans,
-    /// The number of faults that it may still cause.
-    left: u32,
+    /// The number of strikes that it may still make.
+    strikes_left: u32,
     /// The faults that end earlier ones, each with its time.
     repairs: Vec<(Time, Fault)>,
 }
@@ -100,18 +100,19 @@ impl<S: Searchable> Attack<S> {
         world: World<S::Node>,
         acts: Vec<Recorded<S::Act>>,
     ) -> Attack<S> {
-        let (known, last_step) = (subject.verdicts().violations().len(), world.steps() + MOST_STEPS);
-        Attack { config, subject, world, acts, known, last_step }
+        let (violations_before, step_limit) =
+            (subject.verdicts().violations().len(), world.steps() + MOST_STEPS);
+        Attack { config, subject, world, acts, violations_before, step_limit }
     }
 
     /// Returns the first violation since the attack began. The run ends with it.
     pub fn broken(&self) -> Option<&Violation> {
-        self.subject.verdicts().violations().get(self.known).map(|violation| &**violation)
+        self.subject.verdicts().violations().get(self.violations_before).map(|violation| &**violation)
     }
 
     /// Returns true if the run was given up, because it has taken 100,000 steps. What would have followed is not judged.
     pub fn is_given_up(&self) -> bool {
-        self.world.steps() >= self.last_step
+        self.world.steps() >= self.step_limit
     }
 
     /// Returns the run in the form in which it is saved and replayed, ending at this moment.
@@ -125,26 +126,28 @@ impl<S: Searchable> Attack<S> {
         let (end, patience) = (self.world.now() + lasts, S::patience(&self.config));
         let targets = self.world.ids().filter(|&node| self.subject.may_fail(node)).collect();
         let mut adversary = Adversary::new(seed, troubles, targets, patience);
-        // Strikes after a thousand steps that change something, and the longest pauses between other strikes and between requests.
-        let rate = adversary.dice.pick(&[15, 40, 100, 250]).unwrap_or(0);
+        // Of 1,000 steps that change or save a node's state, this many are followed by a strike; of other steps a tenth as many.
+        let strikes_per_mille = adversary.dice.pick(&[15, 40, 100, 250]).unwrap_or(0);
+        // Strikes also come at random times, as requests do. These are the longest pauses between two of them.
         let strike_gap = Span(patience.0 * u64::from(adversary.dice.between(1, 12)) / 4);
         let request_gap = Span(patience.0 / u64::from(adversary.dice.between(1, 10)));
         let mut next_strike = self.world.now() + adversary.dice.within(Span::ZERO, strike_gap);
         let mut next_request = self.world.now() + adversary.dice.within(Span::ZERO, request_gap);
         while !self.is_over() {
-            let repair = adversary.repairs.iter().map(|&(at, _)| at).min().unwrap_or(end);
+            let next_repair = adversary.repairs.iter().map(|&(at, _)| at).min().unwrap_or(end);
             let mut faults = Vec::new();
-            if self.step(repair.min(next_strike).min(next_request).min(end)) {
+            if self.step(next_repair.min(next_strike).min(next_request).min(end)) {
                 let step = self.world.last_step();
-                let matters = step.change.is_some() || matches!(step.cause, Cause::Durable { .. });
-                if adversary.dice.happens(if matters { rate } else { rate / 10 }) {
+                let changes_state = step.change.is_some() || matches!(step.cause, Cause::Durable { .. });
+                let per_mille = if changes_state { strikes_per_mille } else { strikes_per_mille / 10 };
+                if adversary.dice.happens(per_mille) {
                     faults = adversary.strike(&self.world, step.node());
                 }
             } else if self.world.now() >= end {
                 return;
-            } else if self.world.now() >= repair {
+            } else if self.world.now() >= next_repair {
                 faults.extend(
-                    adversary.repairs.extract_if(.., |(at, _)| *at <= repair).map(|(_, fault)| fault),
+                    adversary.repairs.extract_if(.., |(at, _)| *at <= next_repair).map(|(_, fault)| fault),
                 );
             } else if self.world.now() >= next_strike {
                 next_strike += adversary.dice.within(Span(1), strike_gap);
@@ -177,7 +180,7 @@ impl<S: Searchable> Attack<S> {
         self.acts.push(Recorded { at: self.world.now(), after: self.world.steps(), act });
         for action in actions {
             if self.world.act(action).is_ok() {
-                self.look();
+                self.check_last_step();
             }
         }
     }
@@ -191,13 +194,13 @@ impl<S: Searchable> Attack<S> {
     fn step(&mut self, until: Time) -> bool {
         let stepped = self.world.step_until(until).is_some();
         if stepped {
-            self.look();
+            self.check_last_step();
         }
         stepped
     }
 
     /// Shows the step just taken to the checkers.
-    fn look(&mut self) {
+    fn check_last_step(&mut self) {
         self.subject.observe(&self.world, &mut Vec::new());
     }
 }
@@ -209,24 +212,24 @@ impl Adversary {
         let mut dice = Dice::new(seed, 0);
         let allowed = TACTICS.iter().filter(|(_, trouble, _)| troubles.contains(trouble));
         let allowed: Vec<(Tactic, u32)> = allowed.map(|&(tactic, _, weight)| (tactic, weight)).collect();
-        let sure = dice.weighted(&allowed).map(|tactic| (tactic, 4));
-        let tactics = allowed.into_iter().filter(|_| dice.happens(400)).chain(sure).collect();
-        // Returns this fraction of the patience.
+        let guaranteed = dice.weighted(&allowed).map(|tactic| (tactic, 4));
+        let tactics = allowed.into_iter().filter(|_| dice.happens(400)).chain(guaranteed).collect();
+        // Returns this many thousandths of the patience.
         let part = |thousandths: u64| Span(patience.0 * thousandths / 1_000);
         let spans = Spans {
             short: (part(1), part(40)),
             medium: (part(40), part(1_000)),
             long: (part(1_000), part(4_000)),
         };
-        let left = dice.pick(&[3, 6, 12, 24, 60]).unwrap_or(0);
-        Adversary { dice, tactics, targets, spans, left, repairs: Vec::new() }
+        let strikes_left = dice.pick(&[3, 6, 12, 24, 60]).unwrap_or(0);
+        Adversary { dice, tactics, targets, spans, strikes_left, repairs: Vec::new() }
     }
 
     /// Draws the faults of one tactic, and plans their end. The list is empty if the tactic has no target or all strikes are used.
     /// `actor` is the node of the step just taken, which is the most likely target.
     fn strike<N: Node>(&mut self, world: &World<N>, actor: Option<NodeId>) -> Vec<Fault> {
         let (faults, repairs) = self.draw(world, actor).unwrap_or_default();
-        self.left -= u32::from(!faults.is_empty());
+        self.strikes_left -= u32::from(!faults.is_empty());
         let end = world.now() + self.dice.span(&self.spans);
         self.repairs.extend(repairs.into_iter().map(|repair| (end, repair)));
         faults
@@ -235,7 +238,7 @@ impl Adversary {
     /// Draws faults of one tactic, and the faults that end them; none if all strikes are used or the tactic cannot be applied now.
     fn draw<N: Node>(&mut self, world: &World<N>, actor: Option<NodeId>) -> Option<(Vec<Fault>, Vec<Fault>)> {
         let dice = &mut self.dice;
-        let tactic = dice.weighted(&self.tactics).filter(|_| self.left > 0)?;
+        let tactic = dice.weighted(&self.tactics).filter(|_| self.strikes_left > 0)?;
         let up: Vec<NodeId> =
             self.targets.iter().copied().filter(|&node| world.status(node) == Status::Up).collect();
         let node =
@@ -269,12 +272,14 @@ impl Adversary {
                     Fault::Link { from, to, state: Gate::Open },
                 )
             }
-            Tactic::Drop => once(Fault::Flight { flight: flight(world, dice)?, fate: FlightAction::Drop }),
+            Tactic::Drop => {
+                once(Fault::Flight { flight: pick_flight(world, dice)?, fate: FlightAction::Drop })
+            }
             Tactic::Duplicate => {
-                once(Fault::Flight { flight: flight(world, dice)?, fate: FlightAction::Duplicate })
+                once(Fault::Flight { flight: pick_flight(world, dice)?, fate: FlightAction::Duplicate })
             }
             Tactic::Delay => once(Fault::Flight {
-                flight: flight(world, dice)?,
+                flight: pick_flight(world, dice)?,
                 fate: FlightAction::Delay(dice.span(&self.spans)),
             }),
             Tactic::Loss | Tactic::Jitter
@@ -285,12 +290,12 @@ impl Adversary {
             Tactic::Loss => {
                 let usual = world.quality(node, node).loss;
                 let usual = usual.of * 1_000 / usual.out_of.max(1);
-                lasting(quality(None, Some(dice.between(100, 500))), quality(None, Some(usual)))
+                lasting(quality_fault(None, Some(dice.between(100, 500))), quality_fault(None, Some(usual)))
             }
             Tactic::Jitter => {
                 let usual = world.quality(node, node).latency;
                 let longest = usual.1 + dice.within(self.spans.medium.0, self.spans.medium.1);
-                lasting(quality(Some((usual.0, longest)), None), quality(Some(usual), None))
+                lasting(quality_fault(Some((usual.0, longest)), None), quality_fault(Some(usual), None))
             }
             Tactic::Fire => {
                 let all =
@@ -304,7 +309,7 @@ impl Adversary {
 }
 
 /// Picks a message in flight as the target of a fault: one that the last step has sent, or else any; none if there is no message.
-fn flight<N: Node>(world: &World<N>, dice: &mut Dice) -> Option<FlightId> {
+fn pick_flight<N: Node>(world: &World<N>, dice: &mut Dice) -> Option<FlightId> {
     let sent = world.last_step().deeds.iter().filter_map(|deed| match deed {
         Deed::Departed { flight, .. } => Some(*flight),
         _ => None,
@@ -314,7 +319,7 @@ fn flight<N: Node>(world: &World<N>, dice: &mut Dice) -> Option<FlightId> {
 }
 
 /// Returns the fault that gives all links this range of latency or this loss, in thousandths. `None` leaves a setting as it is.
-fn quality(latency: Option<(Span, Span)>, loss: Option<u32>) -> Fault {
+fn quality_fault(latency: Option<(Span, Span)>, loss: Option<u32>) -> Fault {
     Fault::Quality { from: None, to: None, latency, loss, duplication: None, reordering: None }
 }
 
@@ -326,7 +331,7 @@ fn repairs<N: Node>(world: &World<N>, latency: (Span, Span)) -> Vec<Fault> {
     let is_bad =
         |(from, to)| world.quality(from, to).loss.of > 0 || world.quality(from, to).latency != latency;
     let mut repairs = Vec::new();
-    repairs.extend(links().any(is_bad).then(|| quality(Some(latency), Some(0))));
+    repairs.extend(links().any(is_bad).then(|| quality_fault(Some(latency), Some(0))));
     repairs.extend(links().any(|(from, to)| world.gate(from, to) != Gate::Open).then_some(Fault::Heal));
     let held = world.flights_in_order().filter(|flight| flight.arrives_at.is_none());
     repairs.extend(held.map(|flight| Fault::Flight { flight: flight.id, fate: FlightAction::Release }));

@@ -1,7 +1,8 @@
-//! Futures: how a run could go on from a moment, under faults and chance that a seed draws.
+//! Runs *futures*: continuations of a run from one moment, with random faults that a seed determines.
 //!
 //! A *script* is a run in the form in which it is saved. A `Play` is a run that the fault injector drives by a `Plan`, and a `Watch` holds
-//! the checkers. A violation *matters outside the servers* if it breaks a guarantee of Raft or to clients, not just an inner rule.
+//! the checkers. A violation *matters outside the servers* if it breaks a guarantee of Raft or to clients, not just an inner rule. An
+//! *act* is a fault or a request from outside, and a client's *load* is the stream of operations that it sends.
 
 use super::attack::Attack;
 use crate::base::time::{Span, Time};
@@ -26,17 +27,17 @@ use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
 
 /// Returns the fault profiles for this cluster; a future's seed picks one of them. The first two find most bugs.
-fn swarms(config: &Config) -> Vec<&'static Profile> {
-    let mut swarms = alloc::vec![&profile::RAFT, &profile::SERVICE, &profile::RIVALS];
+fn fault_profiles(config: &Config) -> Vec<&'static Profile> {
+    let mut fault_profiles = alloc::vec![&profile::RAFT, &profile::SERVICE, &profile::RIVALS];
     if config.service == Service::Versions {
-        swarms.extend([&profile::VERSIONS, &profile::LOCKS]);
+        fault_profiles.extend([&profile::VERSIONS, &profile::LOCKS]);
     }
     if config.max_raft_state.is_some() {
-        swarms.extend([&profile::SNAPSHOTS, &profile::LATE_SNAPSHOTS]);
+        fault_profiles.extend([&profile::SNAPSHOTS, &profile::LATE_SNAPSHOTS]);
     }
     match config.reads {
-        Reads::ReadIndex => swarms.extend([&profile::LEASES, &profile::LATE_CONFIRMATIONS]),
-        Reads::Lease => swarms.extend([
+        Reads::ReadIndex => fault_profiles.extend([&profile::LEASES, &profile::LATE_CONFIRMATIONS]),
+        Reads::Lease => fault_profiles.extend([
             &profile::LEASES,
             &profile::SUCCESSIONS,
             &profile::BRIDGES,
@@ -44,7 +45,7 @@ fn swarms(config: &Config) -> Vec<&'static Profile> {
         ]),
         Reads::Log | Reads::Local => {}
     }
-    swarms
+    fault_profiles
 }
 
 /// What may go wrong in a future.
@@ -189,14 +190,17 @@ impl Here {
         self.run(terms, seed).1
     }
 
-    /// Returns a copy of the run in which faults happen only on the caller's request. Faults of MapReduce are not available.
+    /// Returns a copy of the run without load, in which a fault happens only when the caller calls `Play::strike`. That fault is drawn from
+    /// all of this cluster's profiles, except for faults of MapReduce and changes of the members.
     pub(super) fn play(&self) -> Play {
+        // The plan has no kinds of fault at first, so that `Play::new` schedules none.
         let mut plan = Plan::draw(0, &profile::SWARM, 1).onto(&self.config);
         (plan.config, plan.loads, plan.kinds) = (self.config.clone(), Vec::new(), Vec::new());
         let mut play = Play::new(plan, self.watch.clone(), self.world.clone(), self.acts.clone());
-        let kinds = swarms(&self.config).into_iter().flat_map(|swarm| swarm.kinds);
+        let kinds = fault_profiles(&self.config).into_iter().flat_map(|fault_profile| fault_profile.kinds);
         let kinds = kinds.filter(|(kind, ..)| trouble(*kind).is_some());
-        play.plan.kinds = kinds.map(|&(kind, on, weight)| (kind, on * weight)).collect();
+        play.plan.kinds =
+            kinds.map(|&(kind, per_mille_of_seeds, weight)| (kind, per_mille_of_seeds * weight)).collect();
         play
     }
 
@@ -206,19 +210,9 @@ impl Here {
         if self.config.protocol.is_some() {
             return self.run_protocol(terms, seed, true);
         }
-        let known = self.watch.verdicts().violations().len();
+        let violations_before = self.watch.verdicts().violations().len();
         let plan = self.plan(terms, seed);
-        let (drawn, own) = (&plan.config, &self.config);
-        let has_faulty_links = terms.troubles.contains(&Trouble::Messages)
-            && drawn.loss + drawn.duplication + drawn.reordering > 0;
-        let quality = has_faulty_links.then(|| Fault::Quality {
-            from: None,
-            to: None,
-            latency: None,
-            loss: Some(drawn.loss.max(own.loss)),
-            duplication: Some(drawn.duplication.max(own.duplication)),
-            reordering: Some(drawn.reordering.max(own.reordering)),
-        });
+        let quality = self.link_fault(&plan.config, terms);
         let plan = Plan { config: self.config.clone(), ..plan };
         let mut play = Play::new(plan, self.watch.clone(), self.world.clone(), self.acts.clone());
         let mut waits = Waits::from(&self.world);
@@ -230,16 +224,31 @@ impl Here {
             play.begin_loads();
         }
         let matters = |broken: &Rc<Violation>| broken.property.is_consequence();
-        while !worst(&play, known).is_some_and(matters) && play.turn(&mut waits) != Turn::Over {}
+        while !worst(&play, violations_before).is_some_and(matters) && play.turn(&mut waits) != Turn::Over {}
         let future = Future {
             seed,
             leader: leader(&play.world),
             answers: waits.answers,
             waited: waits.longest(play.world.now()),
-            broken: worst(&play, known).map(|violation| (**violation).clone()),
+            broken: worst(&play, violations_before).map(|violation| (**violation).clone()),
             costs: None,
         };
         (future, play.script())
+    }
+
+    /// Returns the fault that raises the loss, duplication and reordering on all links to at least the rates in `drawn`, the configuration
+    /// of a future's plan. Returns none if these rates are 0, or if `terms` allows no faults of messages.
+    fn link_fault(&self, drawn: &Config, terms: &Terms) -> Option<Fault> {
+        let has_faulty_links = terms.troubles.contains(&Trouble::Messages)
+            && drawn.loss + drawn.duplication + drawn.reordering > 0;
+        has_faulty_links.then(|| Fault::Quality {
+            from: None,
+            to: None,
+            latency: None,
+            loss: Some(drawn.loss.max(self.config.loss)),
+            duplication: Some(drawn.duplication.max(self.config.duplication)),
+            reordering: Some(drawn.reordering.max(self.config.reordering)),
+        })
     }
 
     /// Runs the future of a seed for a user's JavaScript protocol, and returns its summary and the run. With `calm`, the faults are then
@@ -254,16 +263,7 @@ impl Here {
         if calm {
             run.calm(self.config.latency);
         }
-        // Requests that were answered before this moment are no part of the future.
-        let asked = run.subject.claims().into_iter().flat_map(|claims| claims.client().asked.iter());
-        let waits = asked.map(|(_, asked)| (asked.at, asked.answer.as_ref().map(|answer| answer.waited)));
-        let waits: Vec<_> = waits
-            .filter(|&(at, waited)| waited.is_none_or(|waited| at + waited > self.world.now()))
-            .collect();
-        let answers = waits.iter().filter(|(_, waited)| waited.is_some()).count() as u32;
-        let mut waits: Vec<Span> =
-            waits.into_iter().map(|(at, waited)| waited.unwrap_or(run.world.now().since(at))).collect();
-        waits.sort_unstable();
+        let (waits, answers) = self.request_waits(&run);
         let (median, waited) = (waits.get(waits.len() / 2).copied(), waits.last().copied());
         let (requests, steps) = (waits.len() as u32, run.world.steps() - self.world.steps());
         let costs = Some(Costs {
@@ -277,6 +277,21 @@ impl Here {
         (Future { seed, leader: None, answers, waited, broken, costs }, run.script())
     }
 
+    /// Returns how long each request in the future `run` of a user's protocol has waited, in ascending order, and how many of them were
+    /// answered. Requests that were answered before the future began are left out.
+    fn request_waits(&self, run: &Attack<Watch>) -> (Vec<Span>, u32) {
+        let asked = run.subject.claims().into_iter().flat_map(|claims| claims.client().asked.iter());
+        let waits = asked.map(|(_, asked)| (asked.at, asked.answer.as_ref().map(|answer| answer.waited)));
+        let waits: Vec<_> = waits
+            .filter(|&(at, waited)| waited.is_none_or(|waited| at + waited > self.world.now()))
+            .collect();
+        let answers = waits.iter().filter(|(_, waited)| waited.is_some()).count() as u32;
+        let mut waits: Vec<Span> =
+            waits.into_iter().map(|(at, waited)| waited.unwrap_or(run.world.now().since(at))).collect();
+        waits.sort_unstable();
+        (waits, answers)
+    }
+
     /// Returns a copy of the run as an `Attack`, which injects faults without knowing Raft, and so suits a user's protocol.
     pub(super) fn attack(&self) -> Attack<Watch> {
         Attack::from(self.config.clone(), self.watch.clone(), self.world.clone(), self.acts.clone())
@@ -284,9 +299,9 @@ impl Here {
 
     /// Draws the faults and the client load of a future, with their times scaled to this cluster's latencies.
     fn plan(&self, terms: &Terms, seed: u64) -> Plan {
-        let swarms = swarms(&self.config);
-        let swarm = swarms[(seed % swarms.len() as u64) as usize];
-        let mut plan = Plan::draw(seed, swarm, 1).onto(&self.config);
+        let fault_profiles = fault_profiles(&self.config);
+        let fault_profile = fault_profiles[(seed % fault_profiles.len() as u64) as usize];
+        let mut plan = Plan::draw(seed, fault_profile, 1).onto(&self.config);
         let is_allowed = |kind| trouble(kind).is_some_and(|trouble| terms.troubles.contains(&trouble));
         plan.kinds.retain(|&(kind, _)| is_allowed(kind));
         if !terms.busy {
@@ -297,10 +312,10 @@ impl Here {
     }
 }
 
-/// Returns the worst violation after the first `known` ones: the first that matters outside the servers, or else the earliest. Returns none
-/// if there is no new violation.
-pub(super) fn worst(play: &Play, known: usize) -> Option<&Rc<Violation>> {
-    let new = &play.watch.verdicts().violations()[known..];
+/// Returns the worst violation after the first `violations_before`: the first that matters outside the servers, or else the earliest.
+/// Returns none if there is no new violation.
+pub(super) fn worst(play: &Play, violations_before: usize) -> Option<&Rc<Violation>> {
+    let new = &play.watch.verdicts().violations()[violations_before..];
     new.iter().find(|violation| violation.property.is_consequence()).or(new.first())
 }
 
@@ -349,11 +364,11 @@ impl Onlooker for Waits {
         let Some(change) = &step.change else { return };
         let (_, Some(View::Client(after))) = change.views() else { return };
         let number = after.pending.as_ref().map(|pending| pending.number);
-        let known = self.pending.get(&change.node).copied();
-        if known.map(|(number, _)| number) == number {
+        let previous = self.pending.get(&change.node).copied();
+        if previous.map(|(number, _)| number) == number {
             return;
         }
-        if let Some((_, since)) = known {
+        if let Some((_, since)) = previous {
             self.answers += 1;
             self.longest = self.longest.max(step.at.since(since));
         }

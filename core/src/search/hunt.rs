@@ -8,7 +8,8 @@
 //! The situations of a user's protocol are not known, so there the search tries one random future after another.
 //!
 //! An *act* is a fault or a request from outside, and a *future* is a continuation of the run under random faults. A violation *matters
-//! outside the servers* if it breaks a guarantee of Raft or to clients; the other properties are inner *promises*.
+//! outside the servers* if it breaks a guarantee of Raft or to clients; the other properties are inner *promises*. A `Play` is a
+//! run that can be copied and continued, and a *script* is a run in the form in which it is saved.
 
 mod acts;
 mod situation;
@@ -38,21 +39,21 @@ const MOST_ACTS: usize = 20;
 /// With so many situations it starts over: another beginning finds more than another thousand situations, and each takes memory.
 const MOST_KEPT: usize = 3_000;
 
-/// The search. It stands between two runs.
+/// The state of the search between two runs.
 #[derive(Clone, Debug)]
 pub struct Hunt {
     here: Here,
     seed: u64,
     dice: Dice,
-    /// The acts that were done before the hunt.
-    before: usize,
+    /// The number of acts that were done before the hunt.
+    acts_before: usize,
     /// How many properties were broken then.
-    broken: usize,
+    violations_before: usize,
     kept: Vec<Kept>,
-    /// The places of the runs in which a promise is broken, on which other properties rest.
+    /// The indexes in `kept` of the runs that break a promise. A violation that matters outside the servers often follows from one.
     suspects: Vec<usize>,
-    /// The place of the run that is kept for a situation.
-    known: BTreeMap<u64, usize>,
+    /// The index in `kept` of the run for each situation, by the situation's hash.
+    run_of_situation: BTreeMap<u64, usize>,
     tried: u32,
     given_up: u32,
     found: Option<(Rc<Violation>, Script<Watch>)>,
@@ -77,11 +78,11 @@ impl Hunt {
             here: here.clone(),
             seed,
             dice: Dice::new(seed, 0),
-            before: play.acts.len(),
-            broken: play.watch.verdicts().violations().len(),
+            acts_before: play.acts.len(),
+            violations_before: play.watch.verdicts().violations().len(),
             kept: [Kept { play, actor: None, tried: 0 }].into(),
             suspects: Vec::new(),
-            known: BTreeMap::new(),
+            run_of_situation: BTreeMap::new(),
             tried: 0,
             given_up: 0,
             found: None,
@@ -101,7 +102,7 @@ impl Hunt {
 
     /// Returns the number of different situations for which the search keeps a run.
     pub fn situations(&self) -> usize {
-        self.known.len()
+        self.run_of_situation.len()
     }
 
     /// Returns the best violation so far; none if no run has broken a property. A violation that matters outside the servers is better than
@@ -132,31 +133,31 @@ impl Hunt {
         !self.is_over
     }
 
-    /// Extends a copy of a kept run by one random act. Keeps the result if its situation is new, or is reached with fewer acts than before.
+    /// Extends a copy of a kept run by one random act. Then lets it run for a random time, and records any violation.
     fn try_act(&mut self) {
         if self.kept.len() >= MOST_KEPT {
             self.kept.truncate(1);
             self.suspects.clear();
-            self.known.clear();
+            self.run_of_situation.clear();
         }
-        let place = self.choose();
-        let Kept { play, actor, tried } = &mut self.kept[place];
+        let index = self.choose_run();
+        let Kept { play, actor, tried } = &mut self.kept[index];
         *tried += 1;
         let (mut play, actor) = (play.clone(), *actor);
-        if play.acts.len() - self.before >= MOST_ACTS {
+        if play.acts.len() - self.acts_before >= MOST_ACTS {
             return;
         }
         match acts::draw(&play, &mut self.dice, actor, self.tried) {
             Some(act) => play.act(act, None, &mut NoOnlooker),
             None => play.strike(u64::from(self.tried), actor),
         }
-        let (span, until_event) = self.pause(&play.plan.config);
+        let (span, until_event) = self.draw_run_time(&play.plan.config);
         play.plan.end = play.world.now() + span;
-        let known = play.watch.verdicts().violations().len();
+        let violations_so_far = play.watch.verdicts().violations().len();
         let mut actor = None;
         while play.turn(&mut NoOnlooker) != Turn::Over {
-            if let Some(broken) = worst(&play, known).cloned() {
-                self.remember(broken, play.script());
+            if let Some(broken) = worst(&play, violations_so_far).cloned() {
+                self.record_violation(broken, play.script());
                 if self.is_over {
                     return;
                 }
@@ -166,15 +167,20 @@ impl Hunt {
                 break;
             }
         }
-        let broken = play.watch.verdicts().violations().len();
-        let situation = situation::situation(&play.world, &play.plan.config) ^ broken as u64;
-        let kept = Kept { play, actor, tried: 0 };
-        match self.known.get(&situation) {
+        self.keep_if_better(Kept { play, actor, tried: 0 });
+    }
+
+    /// Keeps a run if its situation is new, or if it reaches a known situation with fewer acts. The number of violations counts as a part
+    /// of the situation.
+    fn keep_if_better(&mut self, kept: Kept) {
+        let violations = kept.play.watch.verdicts().violations().len();
+        let situation = situation::situation(&kept.play.world, &kept.play.plan.config) ^ violations as u64;
+        match self.run_of_situation.get(&situation) {
             Some(&old) if self.kept[old].play.acts.len() <= kept.play.acts.len() => {}
             Some(&old) => self.kept[old] = kept,
             None => {
-                self.known.insert(situation, self.kept.len());
-                if broken > self.broken {
+                self.run_of_situation.insert(situation, self.kept.len());
+                if violations > self.violations_before {
                     self.suspects.push(self.kept.len());
                 }
                 self.kept.push(kept);
@@ -190,29 +196,31 @@ impl Hunt {
         let (future, script) =
             self.here.run(&terms, self.seed << 24 | u64::from(self.tried / BETWEEN_FUTURES));
         if let Some(broken) = future.broken {
-            self.remember(Rc::new(broken), script);
+            self.record_violation(Rc::new(broken), script);
         }
     }
 
     /// Runs a user's protocol under random faults, and records a violation if any. Only every third run then goes on without faults to
     /// judge the `eventually` claims, because that phase takes most of a run's steps.
     fn try_protocol(&mut self) {
+        // 29 bits of the search's seed and 24 bits for the number of the run fit into the 53 bits of a JavaScript number.
         let seed = (self.seed % (1 << 29)) << 24 | u64::from(self.tried);
         let terms = Terms {
             lasts: protocol::lasts(&self.here.attack(), seed),
             troubles: Trouble::ALL.into(),
             busy: true,
         };
-        let (future, script) = self.here.run_protocol(&terms, seed, self.tried % 3 == 1);
+        let ends_with_calm = self.tried % 3 == 1;
+        let (future, script) = self.here.run_protocol(&terms, seed, ends_with_calm);
         self.given_up += u32::from(future.costs.is_some_and(|costs| costs.given_up));
         if let Some(broken) = future.broken {
-            self.remember(Rc::new(broken), script);
+            self.record_violation(Rc::new(broken), script);
         }
     }
 
     /// Stores a run that breaks a property in `found`, if it has fewer acts than the best so far. A violation that matters outside the
     /// servers is always stored, and ends the search.
-    fn remember(&mut self, broken: Rc<Violation>, script: Script<Watch>) {
+    fn record_violation(&mut self, broken: Rc<Violation>, script: Script<Watch>) {
         self.is_over = broken.property.is_consequence();
         let best = self.found.as_ref().map_or(usize::MAX, |(_, best)| best.acts.len());
         if self.is_over || script.acts.len() < best {
@@ -221,17 +229,17 @@ impl Hunt {
     }
 
     /// Picks the index of a kept run to extend, preferring runs that were tried less. Half of the picks are among runs with a violation.
-    fn choose(&mut self) -> usize {
+    fn choose_run(&mut self) -> usize {
         let is_suspect = !self.suspects.is_empty() && self.dice.happens(500);
-        let some = (0..4).map(|_| match self.dice.pick(&self.suspects).filter(|_| is_suspect) {
+        let candidates = (0..4).map(|_| match self.dice.pick(&self.suspects).filter(|_| is_suspect) {
             Some(suspect) => suspect,
             None => self.dice.below(self.kept.len() as u32) as usize,
         });
-        some.min_by_key(|&place| self.kept[place].tried).unwrap_or(0)
+        candidates.min_by_key(|&index| self.kept[index].tried).unwrap_or(0)
     }
 
     /// Draws the longest time to run after an act, and whether to stop earlier at an interesting event, such as an election.
-    fn pause(&mut self, config: &Config) -> (Span, bool) {
+    fn draw_run_time(&mut self, config: &Config) -> (Span, bool) {
         let (message, election) = (config.latency.1 + config.disk_latency.1, config.election_timeout.1);
         let longest = Span(election.0 * 4);
         match self.dice.below(4) {

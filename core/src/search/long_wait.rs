@@ -19,7 +19,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// The search. It stands between two runs.
+/// The state of the search between two runs.
 #[derive(Clone, Debug)]
 pub struct LongWait {
     /// The moment from which all runs go on, with the client's operation under way.
@@ -81,9 +81,10 @@ impl LongWait {
         let (mut play, mut wait) = (self.start.clone(), self.wait);
         let mut servers: Vec<NodeId> = play.watch.roster().servers().collect();
         servers.retain(|&server| play.world.status(server) == Status::Up);
-        let most = self.faults().map_or(servers.len(), <[Fault]>::len);
+        // A run with more faults than the shortest one so far cannot be shorter.
+        let most_faults = self.faults().map_or(servers.len(), <[Fault]>::len);
         let mut faults = Vec::new();
-        for _ in 0..self.dice.between(0, most as u32) {
+        for _ in 0..self.dice.between(0, most_faults as u32) {
             let pause = self.draw_pause();
             if !still_waits((play.world.now() + pause).min(self.deadline), &mut play, &mut wait) {
                 return true;

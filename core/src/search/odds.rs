@@ -1,4 +1,4 @@
-//! How often something happens in futures that were drawn at random.
+//! Estimates the probability of an outcome from a sample of *futures*, which are random continuations of a run.
 
 use serde::Serialize;
 
@@ -21,12 +21,12 @@ pub fn share(hits: u32, of: u32) -> Share {
     }
     let (k, n) = (u128::from(hits.min(of)), u128::from(of));
     // (k + z²/2 ± z·√(k(n−k)/n + z²/4)) / (n + z²) with z = 1.96. All of it is multiplied by 10,000, so that the numbers are whole.
-    const SQUARE: u128 = 38_416;
-    let root = (10_000 * SQUARE * k * (n - k) / n + SQUARE * SQUARE / 4).isqrt();
-    let (middle, whole) = (10_000 * k + SQUARE / 2, 10_000 * n + SQUARE);
+    const Z_SQUARED: u128 = 38_416;
+    let half_width = (10_000 * Z_SQUARED * k * (n - k) / n + Z_SQUARED * Z_SQUARED / 4).isqrt();
+    let (middle, denominator) = (10_000 * k + Z_SQUARED / 2, 10_000 * n + Z_SQUARED);
     Share {
         seen: (1_000 * k / n) as u32,
-        least: (1_000 * middle.saturating_sub(root) / whole) as u32,
-        most: (1_000 * (middle + root)).div_ceil(whole).min(1_000) as u32,
+        least: (1_000 * middle.saturating_sub(half_width) / denominator) as u32,
+        most: (1_000 * (middle + half_width)).div_ceil(denominator).min(1_000) as u32,
     }
 }

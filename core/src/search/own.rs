@@ -1,6 +1,8 @@
 //! Searches for a run in which nodes of your own break a property of your own, and makes that run small.
 //!
 //! Implement [`System`] beside your [`Node`], and call [`find`]. `examples/own-protocol.rs` is a whole program.
+//!
+//! An *act* is a fault or a request from outside. `Verdicts` collects the violations that a checker reports.
 
 use super::attack::Attack;
 use super::futures::Trouble;
@@ -109,13 +111,13 @@ pub fn find<S: System>(seeds: Range<u64>, lasts: Span) -> Option<Finding<S>> {
     let mut run = Timeline::from_script(script.clone()).expect(REPEATS);
     let mut acts = Vec::new();
     while run.now().step < script.saved.step && run.step(script.saved.at) {
-        acts.extend(told(run.world().last_step()));
+        acts.extend(describe_act(run.world().last_step()));
     }
     Some(Finding { violation: run.subject().verdicts.named(claim).expect(REPEATS).clone(), acts, script })
 }
 
 /// Describes the fault or request that caused a step, after its time; none if the step had another cause.
-fn told<N: Node>(step: &Step<N>) -> Option<String> {
+fn describe_act<N: Node>(step: &Step<N>) -> Option<String> {
     let text = match (&step.cause, &step.found) {
         (
             Cause::Action(Action::Fault(Fault::Flight { fate, .. })),

@@ -1,7 +1,8 @@
-//! Searches for a protocol that a user has written: its runs under faults, and the trial that finds what it hides.
+//! Runs a user's protocol under random faults, and checks in a *trial* of a few short runs that it has no mistake and hides no state.
 //!
 //! A protocol is a JavaScript program, and its *claims* must hold `always`, or `eventually` after the faults. Its *plan* lists the client's
 //! requests. It *hides state* if a function remembers something outside the declared fields, so that runs do not replay.
+//! `Attack::strike` runs a cluster under faults, and `Attack::calm` ends them and runs on until the claims are judged.
 
 use super::attack::Attack;
 use super::futures::Trouble;
@@ -28,8 +29,9 @@ const AFTER_THE_PLAN: Span = Span::secs(3);
 /// Draws, from `seed`, for how long faults are injected into `run`: they end while planned requests are made, or somewhat later.
 pub(super) fn lasts(run: &Attack<Watch>, seed: u64) -> Span {
     let plan = run.subject.claims().map_or(&[][..], |claims| &claims.program().outline().plan);
-    let left = plan.last().map_or(0, |last| Span::millis(last.at.into()).0.saturating_sub(run.world.now().0));
-    let longest = Span(left) + AFTER_THE_PLAN;
+    let until_last_request =
+        plan.last().map_or(0, |last| Span::millis(last.at.into()).0.saturating_sub(run.world.now().0));
+    let longest = Span(until_last_request) + AFTER_THE_PLAN;
     Dice::new(seed, 1).within(Span(longest.0 / 3), longest)
 }
 
@@ -53,13 +55,14 @@ pub fn trial(config: &Config) -> Result<Option<Mistake>, Mistake> {
     program.remembers_nothing(|| {
         (0..=TRIAL_RUNS).find_map(|seed| {
             let mut run = start.clone();
-            run.strike(seed, TRIAL_LASTS, if seed == 0 { &[] } else { &Trouble::ALL });
-            if seed == 0 && run.world.steps() < FEW_STEPS && lasts(&run, seed) <= TRIAL_LASTS {
+            let is_fault_free = seed == 0;
+            run.strike(seed, TRIAL_LASTS, if is_fault_free { &[] } else { &Trouble::ALL });
+            if is_fault_free && run.world.steps() < FEW_STEPS && lasts(&run, seed) <= TRIAL_LASTS {
                 run.calm(config.latency);
             }
             // Returns the mistake that a claim has made, such as an exception. Only the run without faults counts for that.
-            let of_claim = || run.subject.claims().filter(|_| seed == 0)?.mistake();
-            failure(run.world.last_step()).cloned().or_else(of_claim)
+            let claim_mistake = || run.subject.claims().filter(|_| is_fault_free)?.mistake();
+            failure(run.world.last_step()).cloned().or_else(claim_mistake)
         })
     })
 }

@@ -38,9 +38,9 @@ pub trait Searchable: Subject<Config: Debug + Eq, Act: Debug + Eq + From<Fault>>
         true
     }
 
-    /// Returns true if the node `one` of this cluster is of the same kind as the node `its` of the cluster `other`. The shrinker uses it to
+    /// Returns true if `node` of this cluster is of the same kind as `other_node` of the cluster `other`. The shrinker uses it to
     /// check that a smaller run still fails at the same kind of node.
-    fn are_alike(&self, _one: NodeId, _other: &Self, _its: NodeId) -> bool {
+    fn are_alike(&self, _node: NodeId, _other: &Self, _other_node: NodeId) -> bool {
         true
     }
 
@@ -83,9 +83,9 @@ impl Searchable for Watch {
         self.roster().kind(node) != Some(Kind::Caller)
     }
 
-    /// Returns true if the node `one` here and the node `its` in `other` are of one kind, such as both servers.
-    fn are_alike(&self, one: NodeId, other: &Watch, its: NodeId) -> bool {
-        self.roster().kind(one) == other.roster().kind(its)
+    /// Returns true if `node` here and `other_node` in `other` are of one kind, such as both servers.
+    fn are_alike(&self, node: NodeId, other: &Watch, other_node: NodeId) -> bool {
+        self.roster().kind(node) == other.roster().kind(other_node)
     }
 
     /// Returns true if the claims of a user's protocol need no more steps to be judged. Always true for other clusters.

@@ -26,7 +26,7 @@ use alloc::vec::Vec;
 use case::{Broken, Case};
 use edits::Edit;
 
-/// In each round every edit is tried with so many other seeds.
+/// For each round, the number of other seeds with which a candidate is tried.
 const SEEDS: &[u64] = &[0, 3, 12, 40];
 
 /// The same for a protocol in JavaScript, whose steps take about ten times as long.
@@ -41,7 +41,7 @@ pub fn rerun<S: Searchable>(script: &Script<S>, config: S::Config) -> Result<(Sc
     Case { config, ..Case::read(script)? }.play()
 }
 
-/// The search for the smallest run. It stands between two candidates.
+/// The state of the search for the smallest run, between two candidates.
 #[derive(Clone, Debug)]
 pub struct Shrink<S: Searchable = Watch> {
     /// The name of the property or the claim.
@@ -69,7 +69,7 @@ impl<S: Searchable> Shrink<S> {
         let holds = || alloc::format!("`{name}` holds in this run: choose a property that is broken");
         let best = Case::read(script)?.attempt(name, None).ok_or_else(holds)?;
         let name = best.subject().verdicts().named(name).ok_or_else(holds)?.name();
-        let edits = Edit::fewer_acts().into_iter().chain([Edit::new(edits::pause)]).collect();
+        let edits = Edit::fewer_acts().into_iter().chain([Edit::new(edits::halve_pause)]).collect();
         Ok(Shrink {
             name,
             best,
@@ -86,12 +86,13 @@ impl<S: Searchable> Shrink<S> {
 
     /// Runs the next candidate, and makes it the best run if it still breaks the property. Returns false if no candidate is left.
     pub fn advance(&mut self) -> bool {
-        let Some(candidate) = self.next() else { return false };
+        let Some(candidate) = self.next_candidate() else { return false };
         self.tried += 1;
         match candidate.attempt(self.name, Some(&self.best)) {
             Some(found) => {
                 (self.best, self.seed, self.improved) = (found, 0, true);
             }
+            // The same candidate is tried with the next seed, until this round's seeds are used up.
             None if self.seed < self.edits[self.edit].more_seeds + self.seeds[self.round] => self.seed += 1,
             None => (self.seed, self.place) = (0, self.place + 1),
         }
@@ -99,7 +100,7 @@ impl<S: Searchable> Shrink<S> {
     }
 
     /// Moves on through places, edits and rounds to the next candidate that differs from the best run; none after the last round.
-    fn next(&mut self) -> Option<Case<S>> {
+    fn next_candidate(&mut self) -> Option<Case<S>> {
         loop {
             let Some(edit) = self.edits.get(self.edit) else {
                 // Another round may do better after an improvement, or with more seeds.
@@ -114,6 +115,7 @@ impl<S: Searchable> Shrink<S> {
                 continue;
             };
             match (edit.apply)(&self.best, self.place) {
+                // This edit has no more places.
                 None => (self.edit, self.place, self.seed) = (self.edit + 1, 0, 0),
                 Some(mut case) if case != self.best.case => {
                     if self.seed > 0 {
@@ -121,6 +123,7 @@ impl<S: Searchable> Shrink<S> {
                     }
                     return Some(case);
                 }
+                // The edit changes nothing at this place.
                 Some(_) => (self.place, self.seed) = (self.place + 1, 0),
             }
         }
@@ -178,10 +181,10 @@ impl Shrink {
         story::story(&self.script(), self.name, self.best.subject())
     }
 
-    /// The smallest run so far as a scenario, which is a test that fails if the property or the claim holds.
+    /// Writes the smallest run so far as the text of a scenario file: a test that fails if the property or the claim holds.
     ///
     /// # Errors
-    /// If the run has no words in the language of scenarios.
+    /// If the language of scenarios cannot express the run.
     pub fn test(&self) -> Result<String, String> {
         let without = match self.best.case.config.without.join(" and ") {
             rules if rules.is_empty() => rules,

@@ -4,7 +4,7 @@
 //! The *agenda* is the adversary's list of what it will do, by time.
 //!
 //! A *strike* is one fault. A *moment* is a kind of event, such as an election, after which a fault is likely to find a bug. The *calm* is
-//! the time after all faults.
+//! the time after all faults. `Dice::happens(n)` is true `n` times in a thousand, and `plan.gap` is the mean pause between two faults.
 
 use super::dice::Dice;
 use super::kind::Kind;
@@ -23,20 +23,24 @@ use alloc::collections::BTreeMap;
 use alloc::vec;
 use alloc::vec::Vec;
 
-/// How often a fault that needs a write in progress looks for one, and how long it waits in between.
-const LOOKS: (u32, Span) = (400, Span(700));
+/// How often a fault that needs a write in progress is tried again if it finds none.
+const MOST_RETRIES: u32 = 400;
+
+/// The pause between two of these tries.
+const RETRY_PAUSE: Span = Span(700);
 
 /// The adversary of one run. It also submits the jobs and starts the clients' loads.
 #[derive(Clone, Debug)]
 pub struct Adversary {
     dice: Dice,
     agenda: BTreeMap<(Time, u64), Planned>,
-    tickets: u64,
+    /// The number of entries ever put on the agenda. It orders the entries of the same time.
+    scheduled_count: u64,
     /// The moment for which the next fault waits, and until when.
-    waits: Option<(Moment, Time)>,
-    jobs: u32,
+    awaited_moment: Option<(Moment, Time)>,
+    jobs_submitted: u32,
     /// True while the submission of a job is on the agenda.
-    submits: bool,
+    is_submitting: bool,
     calm: bool,
 }
 
@@ -45,8 +49,8 @@ enum Planned {
     /// An act of a fault, or of the clients' load.
     Do(Act, Option<Kind>),
     /// The pause between two faults is over.
-    Loaded,
-    /// A fault.
+    PauseOver,
+    /// A fault, with its preferred target and the number of earlier tries.
     Strike(Kind, Option<NodeId>, u32),
     /// The next transaction of two-phase commit.
     Transaction,
@@ -61,18 +65,18 @@ impl Adversary {
         let mut adversary = Adversary {
             dice: Dice::new(plan.seed, purpose::ADVERSARY),
             agenda: BTreeMap::new(),
-            tickets: 0,
-            waits: None,
-            jobs: 0,
-            submits: false,
+            scheduled_count: 0,
+            awaited_moment: None,
+            jobs_submitted: 0,
+            is_submitting: false,
             calm: plan.kinds.is_empty(),
         };
-        adversary.reload(plan, now);
+        adversary.schedule_next_fault(plan, now);
         if plan.has_transactions {
-            adversary.at(now, Planned::Transaction);
+            adversary.schedule(now, Planned::Transaction);
         }
         if let Some(at) = plan.calm_from {
-            adversary.at(at, Planned::Calm);
+            adversary.schedule(at, Planned::Calm);
         }
         adversary
     }
@@ -85,7 +89,7 @@ impl Adversary {
     /// Returns the time at which `next` must be called again; `Time(u64::MAX)` if nothing is planned.
     pub fn due(&self) -> Time {
         let planned = self.agenda.first_key_value().map_or(Time(u64::MAX), |(&(at, _), _)| at);
-        self.waits.map_or(planned, |(_, until)| planned.min(until))
+        self.awaited_moment.map_or(planned, |(_, until)| planned.min(until))
     }
 
     /// Reacts to the step just taken: starts the load of a client that has booted, submits a job if none runs, and plans the waiting fault
@@ -95,23 +99,23 @@ impl Adversary {
         if let Cause::Start { node, .. } = step.cause {
             self.begin_load(plan, world, node);
             if plan.config.spares > 0 && plan.absent.contains(&node) {
-                self.at(world.now(), Planned::Do(Fault::Crash { node }.into(), None));
+                self.schedule(world.now(), Planned::Do(Fault::Crash { node }.into(), None));
             }
         }
-        let about = step.node().and_then(|node| world.view(node));
-        if let Some(View::Coordinator(view)) = about
+        let view_of_step = step.node().and_then(|node| world.view(node));
+        if let Some(View::Coordinator(view)) = view_of_step
             && matches!(view.seat, Seat::Alone | Seat::InCharge)
             && plan.has_jobs
             && !view.is_running()
-            && !self.submits
+            && !self.is_submitting
         {
-            self.submits = true;
-            let job = plan.job(self.jobs);
-            self.jobs += 1;
+            self.is_submitting = true;
+            let job = plan.job(self.jobs_submitted);
+            self.jobs_submitted += 1;
             let after = world.now() + self.dice.within(Span::millis(1), Span::millis(300));
-            self.at(after, Planned::Do(Act::Submit { job }, None));
+            self.schedule(after, Planned::Do(Act::Submit { job }, None));
         }
-        if let Some((awaited, _)) = self.waits
+        if let Some((awaited, _)) = self.awaited_moment
             && let Some((moment, actor)) = moment::after(step)
             && moment == awaited
         {
@@ -123,64 +127,64 @@ impl Adversary {
     /// On the way it plans the faults that are due, and ends all faults if it is time. Returns none if no act is due now.
     pub fn next(&mut self, plan: &Plan, world: &World<Member>) -> Option<(Act, Option<Kind>)> {
         let now = world.now();
-        if self.waits.is_some_and(|(_, until)| until <= now) {
+        if self.awaited_moment.is_some_and(|(_, until)| until <= now) {
             self.strike_soon(plan, now, None);
         }
         while let Some(entry) = self.agenda.first_entry().filter(|entry| entry.key().0 <= now) {
             match entry.remove() {
                 Planned::Do(act, kind) => {
                     if let Act::Submit { .. } = act {
-                        self.submits = false;
+                        self.is_submitting = false;
                     }
                     return Some((act, kind));
                 }
-                Planned::Loaded => self.aim(plan, now),
-                Planned::Strike(kind, actor, looks) => self.strike(plan, world, kind, actor, looks),
-                Planned::Transaction => self.transact(plan, now),
-                Planned::Calm => self.calm_down(plan, world),
+                Planned::PauseOver => self.choose_fault_timing(plan, now),
+                Planned::Strike(kind, actor, retries) => self.strike(plan, world, kind, actor, retries),
+                Planned::Transaction => self.plan_transaction(plan, now),
+                Planned::Calm => self.end_all_faults(plan, world),
             }
         }
         None
     }
 
     /// Puts `planned` on the agenda for the time `at`, after all that is already planned for that time.
-    fn at(&mut self, at: Time, planned: Planned) {
-        self.tickets += 1;
-        self.agenda.insert((at, self.tickets), planned);
+    fn schedule(&mut self, at: Time, planned: Planned) {
+        self.scheduled_count += 1;
+        self.agenda.insert((at, self.scheduled_count), planned);
     }
 
-    /// Gives two-phase commit its load: plans that a transaction begins now, and that each participant refuses in 1 of 20 cases. Also plans
-    /// the next transaction.
-    fn transact(&mut self, plan: &Plan, now: Time) {
+    /// Plans that a transaction of two-phase commit begins now, and that each participant refuses in 1 of 20 cases. Also plans the next
+    /// transaction.
+    fn plan_transaction(&mut self, plan: &Plan, now: Time) {
         for (kind, what, per_mille) in
             [(NodeKind::Participant, "refuse", 50), (NodeKind::Manager, "begin", 1_000)]
         {
             for node in plan.config.roster().all(kind) {
                 if self.dice.happens(per_mille) {
-                    self.at(now, Planned::Do(Act::Ask { node, what: what.into() }, None));
+                    self.schedule(now, Planned::Do(Act::Ask { node, what: what.into() }, None));
                 }
             }
         }
         let pause = self.dice.within(Span::millis(1), Span::millis(300));
-        self.at(now + pause, Planned::Transaction);
+        self.schedule(now + pause, Planned::Transaction);
     }
 
     /// Schedules the choice of the next fault after a random pause. Does nothing once faults have stopped.
-    fn reload(&mut self, plan: &Plan, now: Time) {
+    fn schedule_next_fault(&mut self, plan: &Plan, now: Time) {
         if !self.calm {
             let pause = self.dice.within(Span(plan.gap.0 / 5), Span(plan.gap.0 * 9 / 5));
-            self.at(now + pause, Planned::Loaded);
+            self.schedule(now + pause, Planned::PauseOver);
         }
     }
 
     /// Decides at random whether the next fault comes soon, or first waits for an interesting moment, such as an election.
-    fn aim(&mut self, plan: &Plan, now: Time) {
+    fn choose_fault_timing(&mut self, plan: &Plan, now: Time) {
         if self.dice.happens(plan.keen)
             && let Some(moment) = self.dice.weighted(plan.moments)
         {
             // Some moments never come, so the fault waits only for a limited time.
             let patience = plan.spans.long.0;
-            self.waits = Some((moment, now + patience));
+            self.awaited_moment = Some((moment, now + patience));
         } else {
             self.strike_soon(plan, now, None);
         }
@@ -189,7 +193,7 @@ impl Adversary {
     /// Plans a fault of a random kind within a short time, while the last event still matters, and schedules the pause after it.
     /// Ends any wait for a moment. `actor` is the node of the last interesting event, which is the preferred target.
     fn strike_soon(&mut self, plan: &Plan, now: Time, actor: Option<NodeId>) {
-        self.waits = None;
+        self.awaited_moment = None;
         let Some(kind) = self.dice.weighted(&plan.kinds) else { return };
         let (latency, disk) = (plan.config.latency.1, plan.config.disk_latency.1);
         let longest = match self.dice.below(4) {
@@ -199,8 +203,8 @@ impl Adversary {
             _ => latency + latency + latency + disk,
         };
         let delay = self.dice.within(Span::ZERO, longest);
-        self.at(now + delay, Planned::Strike(kind, actor, 0));
-        self.reload(plan, now + delay);
+        self.schedule(now + delay, Planned::Strike(kind, actor, 0));
+        self.schedule_next_fault(plan, now + delay);
     }
 
     /// Plans a fault that begins now. Restarts the adversary's random numbers from `seed`, which so decides this fault and all later draws.
@@ -219,14 +223,21 @@ impl Adversary {
     }
 
     /// Puts the acts of one fault on the agenda, preferably aimed at `actor`. A fault that needs a write in progress and
-    /// finds none is tried again later; `looks` counts these tries.
-    fn strike(&mut self, plan: &Plan, world: &World<Member>, kind: Kind, actor: Option<NodeId>, looks: u32) {
+    /// finds none is tried again later; `retries` counts these tries.
+    fn strike(
+        &mut self,
+        plan: &Plan,
+        world: &World<Member>,
+        kind: Kind,
+        actor: Option<NodeId>,
+        retries: u32,
+    ) {
         let acts = kind.acts(&mut Strike { plan, world, dice: &mut self.dice, actor });
-        if acts.is_empty() && matches!(kind, Kind::LostWrites | Kind::TornPut) && looks < LOOKS.0 {
-            self.at(world.now() + LOOKS.1, Planned::Strike(kind, actor, looks + 1));
+        if acts.is_empty() && matches!(kind, Kind::LostWrites | Kind::TornPut) && retries < MOST_RETRIES {
+            self.schedule(world.now() + RETRY_PAUSE, Planned::Strike(kind, actor, retries + 1));
         }
         for (after, act) in acts {
-            self.at(world.now() + after, Planned::Do(act, Some(kind)));
+            self.schedule(world.now() + after, Planned::Do(act, Some(kind)));
         }
     }
 
@@ -237,15 +248,15 @@ impl Adversary {
             let after = world.now() + self.dice.within(Span::ZERO, Span::millis(20));
             let Mix { keys, hot, writes, cas, deletes, locks, .. } = mix;
             let load = Act::Load { client: node, every, keys, hot, writes, cas, deletes, locks };
-            self.at(after, Planned::Do(load, None));
+            self.schedule(after, Planned::Do(load, None));
         }
     }
 
     /// Ends all faults: drops those that are planned, and plans acts that restart nodes and restore links, disks and clocks. Only the
     /// servers that the plan keeps away stay down or cut off. Also plans one put by a random client.
-    fn calm_down(&mut self, plan: &Plan, world: &World<Member>) {
+    fn end_all_faults(&mut self, plan: &Plan, world: &World<Member>) {
         self.calm = true;
-        self.waits = None;
+        self.awaited_moment = None;
         self.agenda.retain(|_, planned| matches!(planned, Planned::Do(_, None) | Planned::Transaction));
         let config = &plan.config;
         let mut acts: Vec<Act> = vec![
@@ -287,7 +298,7 @@ impl Adversary {
             acts.push(Act::Put { client, key: Text::from("calm"), value: Text::from("again") });
         }
         for act in acts {
-            self.at(world.now(), Planned::Do(act, None));
+            self.schedule(world.now(), Planned::Do(act, None));
         }
     }
 }

@@ -1,4 +1,6 @@
 //! The checks of the calm, that is, of the time after all faults, when progress must happen within time limits.
+//!
+//! A node's *view* is its visible state, and `Verdicts` collects the violations. The `Plan` holds a run's configuration and its faults.
 
 use super::endings::Changes;
 use super::kind::Kind;
@@ -29,8 +31,10 @@ pub struct Calm {
     together: Together,
     /// Checks that a change of the members ends in time.
     changes: Changes,
-    /// The first step after the faults, and the time when no timer is left that a fault has postponed.
-    from: (u64, Time),
+    /// The number of steps that the run had taken when the faults stopped.
+    steps_before_calm: u64,
+    /// The time when no timer is left that a fault has postponed.
+    timers_normal_at: Time,
     /// The members in force, if they have ever changed.
     members: Option<Rc<Members>>,
 }
@@ -39,7 +43,7 @@ pub struct Calm {
 /// time-out. On the first 2,000 seeds 99 of 100 need 102 or less, and the slowest needs 134.
 pub const MOSTLY: u64 = 200;
 
-/// Returns the time limits for this cluster after all faults.
+/// Returns the time limits after all faults: for electing a leader, answering a client, catching up a follower and finishing a job.
 ///
 /// A leader must be elected within ten times the longest election time-out, counted from the moment when nothing left
 /// behind by faults delays the election. Of the clusters that had no leader at first, 99 of 100 elect one within
@@ -65,35 +69,36 @@ pub fn bounds(plan: &Plan) -> Bounds {
 
 /// Returns the time when the after-effects of faults are over: a timer that was postponed runs out no later than one that
 /// is set now, and disks have completed the writes that they got while they were slow or stalled.
-fn settled(plan: &Plan, world: &World<Member>) -> Time {
+fn after_effects_end(plan: &Plan, world: &World<Member>) -> Time {
     let longest = plan.config.election_timeout.1;
     // Returns when the after-effects at this server are over; none if it has no timer and no write with a known end.
-    let late = |server: NodeId| {
+    let ends_at = |server: NodeId| {
         let timers = world.timers(server).map(|(_, armed)| Time(armed.due.0.saturating_sub(longest.0)));
         let writes = world.disk(server).and_then(|disk| disk.pending.back()).and_then(|write| write.done_at);
         timers.chain(writes).max()
     };
-    plan.config.roster().servers().filter_map(late).fold(world.now(), Time::max)
+    plan.config.roster().servers().filter_map(ends_at).fold(world.now(), Time::max)
 }
 
 impl Calm {
     /// Creates the checker at the moment when faults have stopped.
     pub fn new(plan: &Plan, world: &World<Member>) -> Calm {
-        let since = settled(plan, world);
+        let since = after_effects_end(plan, world);
         let quorum = Quorum::of(world, plan.config.roster());
         let members = quorum.members().all();
         // True for a server that the plan does not keep down or cut off in the calm.
-        let reached = |server: &NodeId| !plan.absent.contains(server);
+        let is_reachable = |server: &NodeId| !plan.absent.contains(server);
         let mut calm = Calm {
             liveness: Liveness::new(since, bounds(plan)),
-            together: Together::new(members.into_iter().filter(reached)),
-            from: (world.steps(), since + plan.config.election_timeout.1),
+            together: Together::new(members.into_iter().filter(is_reachable)),
+            steps_before_calm: world.steps(),
+            timers_normal_at: since + plan.config.election_timeout.1,
             changes: Changes::new(since, bounds(plan).answer),
             members: None,
         };
         for node in world.ids() {
             if let Some(view) = world.view(node) {
-                calm.look(world, node, view, &mut Verdicts::new());
+                calm.observe_view(world, node, view, &mut Verdicts::new());
             }
         }
         calm
@@ -115,7 +120,7 @@ impl Calm {
         if let Some(change) = &step.change
             && let Some(after) = &change.after
         {
-            self.look(world, change.node, after, verdicts);
+            self.observe_view(world, change.node, after, verdicts);
         }
         self.judge(world, verdicts);
     }
@@ -129,7 +134,7 @@ impl Calm {
 
     /// Records the members in a leader's log, and stops expecting progress of removed servers. `members` is none if they never changed.
     /// A change that began before the calm can end in it.
-    fn follow(&mut self, members: Option<&Rc<Members>>) {
+    fn update_members(&mut self, members: Option<&Rc<Members>>) {
         if self.members.as_ref() != members {
             self.members = members.cloned();
             // True for a server that is still a member.
@@ -140,30 +145,29 @@ impl Calm {
     }
 
     /// Passes a node's current view to the checkers of progress, so that they learn of leaders, answers and finished jobs.
-    fn look(&mut self, world: &World<Member>, node: NodeId, view: &View, verdicts: &mut Verdicts) {
+    fn observe_view(&mut self, world: &World<Member>, node: NodeId, view: &View, verdicts: &mut Verdicts) {
         match view {
             View::Server(view) => {
                 if matches!(view.raft.role, Role::Leader { .. }) {
-                    self.follow(view.raft.log.members());
+                    self.update_members(view.raft.log.members());
                     self.changes.see(world.now(), node, &view.raft);
                 }
                 if !self.together.has(node) {
                     return;
                 }
                 self.liveness.server(world.now(), node, &view.raft);
-                let (first, mended) = self.from;
                 // True for a leader that is still a member. A removed leader is about to step down, so it does not count.
-                let stays =
+                let is_member =
                     |&leader: &NodeId| self.members.as_ref().is_none_or(|members| members.contain(leader));
-                let follows = (view.raft.current_term, view.raft.leader.filter(stays));
-                let told = is_told_to(&world.last_step().cause);
+                let term_and_leader = (view.raft.current_term, view.raft.leader.filter(is_member));
+                let is_transfer = is_timeout_now(&world.last_step().cause);
                 // True if no timer or message from the time of the faults can disturb the leader any more.
                 let is_quiet = || {
                     // A message that was held by hand is never released after the faults.
-                    let mut old = world.flights().filter(|flight| flight.sent_in <= first);
-                    world.now() > mended && old.all(|flight| flight.arrives_at.is_none())
+                    let mut old = world.flights().filter(|flight| flight.sent_in <= self.steps_before_calm);
+                    world.now() > self.timers_normal_at && old.all(|flight| flight.arrives_at.is_none())
                 };
-                self.together.see(node, follows, told, is_quiet, verdicts);
+                self.together.see(node, term_and_leader, is_transfer, is_quiet, verdicts);
             }
             View::Client(view) => self.liveness.clerk(world.now(), node, view),
             // A standby coordinator does not know the current job.
@@ -195,9 +199,10 @@ impl Standing {
         // Clocks are up to a fifth too fast. An old message was held, delayed or paused for at most one long span, and
         // perhaps for a second one, if this plan has such faults at all.
         let (shortest, longest) = config.election_timeout;
-        let punctual = plan.kinds.iter().all(|(kind, _)| matches!(kind, Kind::Isolate | Kind::Partition));
-        let late = if punctual { Span::ZERO } else { plan.spans.long.1 };
-        let margin = Span(2 * (late.0 + longest.0));
+        let delays_no_message =
+            plan.kinds.iter().all(|(kind, _)| matches!(kind, Kind::Isolate | Kind::Partition));
+        let longest_delay = if delays_no_message { Span::ZERO } else { plan.spans.long.1 };
+        let margin = Span(2 * (longest_delay.0 + longest.0));
         Some(Standing { stays: Stays::new(config.roster().servers(), Span(shortest.0 * 3 / 4), margin) })
     }
 
@@ -205,8 +210,8 @@ impl Standing {
     /// `calm` gets the violations; while faults last it is none, and candidates are not checked.
     pub fn see(&mut self, world: &World<Member>, calm: Option<&mut Verdicts>) {
         let (step, now) = (world.last_step(), world.now());
-        let Some(change) = &step.change else { return self.hears(world) };
-        let (before, after) = (server(change.before.as_deref()), server(change.after.as_deref()));
+        let Some(change) = &step.change else { return self.record_leader_contact(world) };
+        let (before, after) = (raft_view(change.before.as_deref()), raft_view(change.after.as_deref()));
         let (Some(before), Some(after)) = (before, after) else {
             if before.is_some() {
                 self.stays.left(now, change.node);
@@ -218,7 +223,7 @@ impl Standing {
             (_, Role::Leader { .. }) => self.stays.elected(change.node, after.current_term),
             (Role::Leader { .. }, _) => self.stays.left(now, change.node),
             (_, Role::Candidate { .. }) if before.current_term < after.current_term => {
-                if !is_told_to(&step.cause)
+                if !is_timeout_now(&step.cause)
                     && let Some(verdicts) = calm
                 {
                     verdicts.begin_step(Moment { step: world.steps(), at: now });
@@ -229,11 +234,11 @@ impl Standing {
             _ if before.current_term < after.current_term => self.stays.left(now, change.node),
             _ => {}
         }
-        self.hears(world);
+        self.record_leader_contact(world);
     }
 
     /// Records in `stays` that a follower has heard from the leader of its term, if the last step delivered such a message.
-    fn hears(&mut self, world: &World<Member>) {
+    fn record_leader_contact(&mut self, world: &World<Member>) {
         if let Cause::Arrival { to, body: Message::Kv(kv::Message::Raft(body)), .. } =
             &world.last_step().cause
             && let raft::Message::AppendEntries { term, .. } | raft::Message::InstallSnapshot { term, .. } =
@@ -247,12 +252,12 @@ impl Standing {
 }
 
 /// Returns the Raft state in a view; none if it is not a server's.
-fn server(view: Option<&View>) -> Option<&raft::View<kv::Command>> {
+fn raft_view(view: Option<&View>) -> Option<&raft::View<kv::Command>> {
     if let Some(View::Server(view)) = view { Some(&view.raft) } else { None }
 }
 
 /// Returns true if the step's cause is the arrival of `TimeoutNow`, by which a leader tells a server to stand for election.
-fn is_told_to(cause: &Cause<Member>) -> bool {
+fn is_timeout_now(cause: &Cause<Member>) -> bool {
     let body = if let Cause::Arrival { body: Message::Kv(kv::Message::Raft(body)), .. } = cause {
         body
     } else {

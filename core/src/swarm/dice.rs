@@ -59,9 +59,10 @@ impl Dice {
         })
     }
 
-    /// Draws a duration from one of the three ranges in `of`: short or medium in 4 of 10 cases each, long in the other 2.
-    pub fn span(&mut self, of: &Spans) -> Span {
-        let range = self.weighted(&[(of.short, 4), (of.medium, 4), (of.long, 2)]).unwrap_or(of.medium);
+    /// Draws a duration from one of the three ranges in `spans`: short or medium in 4 of 10 cases each, long in the other 2.
+    pub fn span(&mut self, spans: &Spans) -> Span {
+        let range =
+            self.weighted(&[(spans.short, 4), (spans.medium, 4), (spans.long, 2)]).unwrap_or(spans.medium);
         self.within(range.0, range.1)
     }
 }

@@ -1,7 +1,8 @@
 //! Counts the faults that changed an outcome. A fault without consequences is not counted, such as dropping a message
 //! that was lost anyway, or a partition during which no message crossed it.
 //!
-//! An *act* is something done to the cluster; a fault consists of acts. A *flight* is a message on its way.
+//! An *act* is something done to the cluster; a fault consists of acts. A *flight* is a message on its way. A step's *deeds* are
+//! its results, such as a message that departs or writes that a crash loses.
 
 use super::kind::Kind;
 use super::plan::Plan;
@@ -58,7 +59,7 @@ pub struct Effects {
     /// For each direction of a link, the kind of fault that cut it last.
     cut_by: Vec<Kind>,
     /// For each direction of a link, the latest message that has arrived.
-    arrived: Vec<FlightId>,
+    latest_arrived: Vec<FlightId>,
     /// Second copies in flight.
     copies: BTreeMap<FlightId, Kind>,
     /// Messages in flight that a fault changed.
@@ -84,7 +85,7 @@ impl Effects {
             config: plan.config.clone(),
             nodes,
             cut_by: vec![Kind::Partition; nodes * nodes],
-            arrived: vec![FlightId(0); nodes * nodes],
+            latest_arrived: vec![FlightId(0); nodes * nodes],
             copies: BTreeMap::new(),
             touched: BTreeMap::new(),
             late: BTreeSet::new(),
@@ -100,8 +101,8 @@ impl Effects {
         &self.counts
     }
 
-    /// Returns the index of a link's direction in `cut_by` and `arrived`.
-    fn link(&self, from: NodeId, to: NodeId) -> usize {
+    /// Returns the index of a link's direction in `cut_by` and `latest_arrived`.
+    fn link_index(&self, from: NodeId, to: NodeId) -> usize {
         from.index() * self.nodes + to.index()
     }
 
@@ -113,20 +114,21 @@ impl Effects {
             Fault::Partition { .. } => self.cut_by.fill(kind),
             Fault::Isolate { node } => {
                 for other in world.ids() {
-                    let (out, back) = (self.link(*node, other), self.link(other, *node));
+                    let (out, back) = (self.link_index(*node, other), self.link_index(other, *node));
                     (self.cut_by[out], self.cut_by[back]) = (Kind::Isolate, Kind::Isolate);
                 }
             }
             Fault::Link { from, to, state: Gate::Cut } => {
-                let link = self.link(*from, *to);
+                let link = self.link_index(*from, *to);
                 self.cut_by[link] = kind;
             }
+            // A pause counts if a message or a timer became due during it.
             Fault::Resume { node } => {
                 let now = world.now();
-                let message = world.flights().any(|flight| {
+                let has_overdue_message = world.flights().any(|flight| {
                     flight.to == *node && !flight.lost && flight.arrives_at.is_some_and(|at| at < now)
                 });
-                if message || world.timers(*node).any(|(_, armed)| armed.due < now) {
+                if has_overdue_message || world.timers(*node).any(|(_, armed)| armed.due < now) {
                     self.counts.count(Kind::Pause);
                 }
             }
@@ -135,6 +137,7 @@ impl Effects {
             {
                 self.counts.count(Kind::Stall);
             }
+            // A fired timer counts if it was not due yet. A postponed timer counts later, when it runs out late.
             Fault::Fire { node, timer } | Fault::Postpone { node, timer, .. } => {
                 let Some((timer, armed)) = world.timers(*node).find(|(which, _)| which.name() == *timer)
                 else {
@@ -152,8 +155,8 @@ impl Effects {
         }
     }
 
-    /// Records in `wiped` the completed maps whose output is on the disk of `node`, which is about to be emptied. `jobs` counts the fault
-    /// when such a map runs again.
+    /// Records in `wiped` the completed maps whose output is on the disk of `node`, which is about to be emptied. `count_worker_faults`
+    /// counts the fault when such a map runs again.
     fn before_wipe(&mut self, node: NodeId) {
         let Some(job) = &self.job else { return };
         for (&map, task) in job.maps.iter() {
@@ -169,9 +172,9 @@ impl Effects {
     /// `touched` a message whose time of arrival changes, to be counted when it arrives.
     fn before_flight(&mut self, id: FlightId, fate: FlightAction, kind: Kind, world: &World<Member>) {
         let Some(flight) = world.flights().find(|flight| flight.id == id) else { return };
-        let heard =
+        let can_arrive =
             world.status(flight.to) != Status::Down && world.gate(flight.from, flight.to) != Gate::Cut;
-        if !heard || flight.corrupt || (flight.lost && fate != FlightAction::Deliver) {
+        if !can_arrive || flight.corrupt || (flight.lost && fate != FlightAction::Deliver) {
             return;
         }
         match fate {
@@ -188,9 +191,36 @@ impl Effects {
     /// Counts the faults whose consequences show in the step just taken.
     pub fn see(&mut self, world: &World<Member>) {
         let step = world.last_step();
+        self.count_cause(step, world);
+        // Some kinds bring their own test for whether a step shows their effect.
+        for (kind, shows_effect) in Kind::SEEN {
+            if shows_effect(step, world) {
+                self.counts.count(*kind);
+            }
+        }
+        self.count_worker_faults(step);
+        for deed in &step.deeds {
+            match deed {
+                Deed::Departed { flight, from, to, fate, .. } => {
+                    self.count_departure(*flight, *from, *to, *fate, world)
+                }
+                Deed::LostWrites { torn, .. } => {
+                    self.counts.count(Kind::LostWrites);
+                    if *torn {
+                        self.counts.count(Kind::TornPut);
+                    }
+                }
+                Deed::Handed { .. } => {}
+            }
+        }
+    }
+
+    /// Counts the faults that the cause of `step` shows, such as a message that arrives or is missed, a timer, a completed write or a
+    /// crash. Also records a change of a clock's drift.
+    fn count_cause(&mut self, step: &Step<Member>, world: &World<Member>) {
         match &step.cause {
             Cause::Arrival { flight, from, to, body, .. } => {
-                self.arrived(*flight, *from, *to, world);
+                self.count_arrival(*flight, *from, *to, world);
                 if let Message::Kv(kv::Message::Raft(raft::Message::TimeoutNow { .. })) = body
                     && step.change.is_some()
                 {
@@ -200,7 +230,7 @@ impl Effects {
             Cause::Missed { from, to, why, flight, .. } => {
                 self.forget(*flight);
                 match why {
-                    Missed::Cut => self.counts.count(self.cut_by[self.link(*from, *to)]),
+                    Missed::Cut => self.counts.count(self.cut_by[self.link_index(*from, *to)]),
                     Missed::Corrupt => self.counts.count(Kind::CorruptOne),
                     Missed::Down => {
                         if self.config.roster().store() == Some(*to) {
@@ -231,42 +261,22 @@ impl Effects {
             }
             Cause::Start { incarnation, .. } if *incarnation > 1 => self.counts.count(Kind::Restart),
             Cause::Action(Action::Fault(Fault::Drift { node, ppm })) => self.drift[node.index()] = *ppm,
-            Cause::Action(Action::Fault(Fault::Crash { node })) => self.crashed(*node, step, world),
+            Cause::Action(Action::Fault(Fault::Crash { node })) => self.count_crash(*node, step, world),
             _ => {}
-        }
-        for (kind, seen) in Kind::SEEN {
-            if seen(step, world) {
-                self.counts.count(*kind);
-            }
-        }
-        self.jobs(step);
-        for deed in &step.deeds {
-            match deed {
-                Deed::Departed { flight, from, to, fate, .. } => {
-                    self.departed(*flight, *from, *to, *fate, world)
-                }
-                Deed::LostWrites { torn, .. } => {
-                    self.counts.count(Kind::LostWrites);
-                    if *torn {
-                        self.counts.count(Kind::TornPut);
-                    }
-                }
-                Deed::Handed { .. } => {}
-            }
         }
     }
 
     /// Counts the faults of workers: a map that runs again after a wipe, and a computation that begins at reduced speed. Also keeps `job`
     /// up to date.
-    fn jobs(&mut self, step: &Step<Member>) {
+    fn count_worker_faults(&mut self, step: &Step<Member>) {
         let Some(change) = &step.change else { return };
         match change.views() {
             (_, Some(View::Coordinator(after))) => {
                 self.job.clone_from(&after.job);
                 let Some(job) = &after.job else { return };
                 for (id, map, attempt) in core::mem::take(&mut self.wiped) {
-                    let again = job.maps.get(&map).is_some_and(|task| task.attempts > attempt);
-                    if id == job.id && again {
+                    let runs_again = job.maps.get(&map).is_some_and(|task| task.attempts > attempt);
+                    if id == job.id && runs_again {
                         self.counts.count(Kind::WipeWorker);
                     } else if id == job.id {
                         self.wiped.insert((id, map, attempt));
@@ -287,7 +297,7 @@ impl Effects {
 
     /// Counts the faults that an arrival shows: the receiver is slow, or the message was copied, moved in time or
     /// overtaken.
-    fn arrived(&mut self, flight: FlightId, from: NodeId, to: NodeId, world: &World<Member>) {
+    fn count_arrival(&mut self, flight: FlightId, from: NodeId, to: NodeId, world: &World<Member>) {
         if world.slowness(to).0 > 0 {
             self.counts.count(Kind::Slow);
         }
@@ -297,11 +307,11 @@ impl Effects {
         if let Some(kind) = self.touched.remove(&flight) {
             self.counts.count(kind);
         }
-        let link = self.link(from, to);
-        if self.late.remove(&flight) && self.arrived[link] > flight {
+        let link = self.link_index(from, to);
+        if self.late.remove(&flight) && self.latest_arrived[link] > flight {
             self.counts.count(Kind::Reordering);
         }
-        self.arrived[link] = self.arrived[link].max(flight);
+        self.latest_arrived[link] = self.latest_arrived[link].max(flight);
     }
 
     /// Stops following a message that will not arrive.
@@ -313,7 +323,14 @@ impl Effects {
 
     /// Counts the fault that a message meets as it leaves. A late message or a copy is only marked, to be counted on
     /// arrival.
-    fn departed(&mut self, flight: FlightId, from: NodeId, to: NodeId, fate: Fate, world: &World<Member>) {
+    fn count_departure(
+        &mut self,
+        flight: FlightId,
+        from: NodeId,
+        to: NodeId,
+        fate: Fate,
+        world: &World<Member>,
+    ) {
         match fate {
             Fate::Arrives(at) => {
                 let quality = world.quality(from, to);
@@ -329,7 +346,7 @@ impl Effects {
                     self.counts.count(Kind::Loss);
                 }
             }
-            Fate::Cut => self.counts.count(self.cut_by[self.link(from, to)]),
+            Fate::Cut => self.counts.count(self.cut_by[self.link_index(from, to)]),
             Fate::Held => self.counts.count(Kind::HoldLink),
             Fate::Copy(_) => {
                 let by_hand =
@@ -342,7 +359,7 @@ impl Effects {
 
     /// Counts the crash of `node` in `step` if the node lost something: applied commands, a role other than follower, a pending operation,
     /// an attempt or a job. Also counts it if no server is left.
-    fn crashed(&mut self, node: NodeId, step: &Step<Member>, world: &World<Member>) {
+    fn count_crash(&mut self, node: NodeId, step: &Step<Member>, world: &World<Member>) {
         let lost = step.change.as_ref().and_then(|change| change.before.as_deref());
         match lost {
             Some(View::Server(view)) => {

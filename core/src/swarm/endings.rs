@@ -24,14 +24,14 @@ pub(super) struct Changes {
     limit: Span,
     /// The highest term that has had a leader.
     term: Term,
-    /// Since when each leader has had a change to finish, and the last of these leaders.
-    open: Option<(Time, NodeId)>,
+    /// The time since which a change has been unfinished, and the latest leader that had it; none if no change is under way.
+    unfinished: Option<(Time, NodeId)>,
 }
 
 impl Changes {
     /// Creates the checker. From the time `calm`, when faults are over, a change of the members may take at most `limit`.
     pub(super) fn new(calm: Time, limit: Span) -> Changes {
-        Changes { calm, limit, term: Term(0), open: None }
+        Changes { calm, limit, term: Term(0), unfinished: None }
     }
 
     /// Records whether `leader` still has a change of the members to finish, so that `judge` can time it. A change is open while it is
@@ -44,12 +44,14 @@ impl Changes {
         let members = view.log.members();
         let is_open = members.is_some_and(|members| members.next.is_some() || !members.contain(leader))
             || view.log.members_at(view.commit_index) != members;
-        self.open = is_open.then(|| (self.open.map_or(now.max(self.calm), |(since, _)| since), leader));
+        let since = self.unfinished.map_or(now.max(self.calm), |(since, _)| since);
+        self.unfinished = is_open.then_some((since, leader));
     }
 
     /// Reports a change that has been under way for longer than the limit.
     pub(super) fn judge(&self, verdicts: &mut Verdicts) {
-        if let Some((since, leader)) = self.open.filter(|&(since, _)| verdicts.now().at > since + self.limit)
+        if let Some((since, leader)) =
+            self.unfinished.filter(|&(since, _)| verdicts.now().at > since + self.limit)
         {
             verdicts.broken(Property::ChangeInTime, &[leader], || {
                 format!("faults have stopped, but the change of the members that was under way at {since} has not ended {} later.", self.limit)
@@ -62,42 +64,42 @@ impl Changes {
 #[derive(Clone, Debug)]
 pub(super) struct HandOvers {
     /// The heartbeats in three of the longest election time-outs. A hand-over is given up after one.
-    most: u64,
+    most_heartbeats: u64,
     /// The heartbeats of each leader since it was asked to hand over.
-    beats: BTreeMap<NodeId, u64>,
+    heartbeats: BTreeMap<NodeId, u64>,
     roster: Roster,
 }
 
 impl HandOvers {
     /// Creates the checker, which allows a hand-over as many heartbeats as fit into three of the longest election time-outs.
     pub(super) fn new(config: &Config) -> HandOvers {
-        let most = 3 * config.election_timeout.1.0.div_ceil(config.heartbeat.0);
-        HandOvers { most, beats: BTreeMap::new(), roster: config.roster() }
+        let most_heartbeats = 3 * config.election_timeout.1.0.div_ceil(config.heartbeat.0);
+        HandOvers { most_heartbeats, heartbeats: BTreeMap::new(), roster: config.roster() }
     }
 
     /// Counts a leader's heartbeats during its hand-over, and reports a hand-over that takes too many. Call it after every step.
     pub(super) fn see(&mut self, world: &World<Member>, verdicts: &mut Verdicts) {
         match &world.last_step().cause {
-            // A request that is refused while an earlier hand-over goes on does not start the timer again.
+            // A step with a note means that the request was refused. That must not restart the count of an earlier hand-over.
             Cause::Action(Action::Call(node, Request::Server(raft::Request::Transfer { .. })))
                 if world.last_step().notes().next().is_none() =>
             {
-                self.beats.insert(*node, 0);
+                self.heartbeats.insert(*node, 0);
             }
             // A leader whose timers are tampered with cannot keep a time limit.
             Cause::Action(Action::Fault(
                 Fault::Postpone { node, .. } | Fault::Fire { node, .. } | Fault::Slow { node, .. },
             )) => {
-                self.beats.remove(node);
+                self.heartbeats.remove(node);
             }
             Cause::Alarm { node, timer: Timer::Server(raft::Timer::Heartbeat), .. } => {
-                let Some(beats) = self.beats.get_mut(node) else { return };
+                let Some(heartbeats) = self.heartbeats.get_mut(node) else { return };
                 let Some(to) = server(world, *node).and_then(|view| view.raft.transfer) else { return };
-                *beats += 1;
-                if *beats > self.most {
+                *heartbeats += 1;
+                if *heartbeats > self.most_heartbeats {
                     verdicts.broken(Property::HandOverInTime, &[*node, to], || {
                         let (leader, to) = (self.roster.name(*node), self.roster.name(to));
-                        format!("{leader} has refused commands for {beats} heartbeats, because it still waits for {to} to take over.")
+                        format!("{leader} has refused commands for {heartbeats} heartbeats, because it still waits for {to} to take over.")
                     });
                 }
             }

@@ -1,7 +1,9 @@
-//! The faults of the sweep: all that can be done to a cluster, but to wipe a server's disk, which Raft does not survive.
+//! The kinds of fault that random testing injects. Wiping a server's disk is not among them, because Raft does not survive it.
 //!
 //! Each has its name, its chance in [`super::profile::SWARM`], the sentence that says when it counts, and the acts it is made of. Most
 //! are counted in [`super::effect`], because that takes a memory of earlier steps; the others say after `when` which steps count.
+//!
+//! An *act* is one thing done to the cluster, such as a crash or the restart after it. A `Strike` picks the targets of one fault at random.
 
 use super::members::{Way, changed};
 use super::strike::{Acts, Strike};

@@ -1,4 +1,6 @@
-//! Changes of the members: what the adversary asks of a leader, and when one counts.
+//! Draws random changes of a cluster's members, and detects when a change is complete.
+//!
+//! A `Strike` is the context in which one fault is planned. Its result, `Acts`, lists what to do to the cluster, each with a delay.
 
 use super::strike::{Acts, Strike};
 use crate::base::time::Span;
@@ -61,11 +63,13 @@ pub(super) fn changed(step: &Step<Member>, world: &World<Member>) -> Option<Way>
     let (before, after) = (&before.raft, &after.raft);
     let (old, new) = (before.log.members_at(before.commit_index), after.log.members_at(after.commit_index)?);
     let MemberConfig::Server(config) = world.config(change.node)? else { return None };
-    let first = Members::new(config.raft.peers.iter().copied());
-    let old = old.map_or(&first, |old| old);
+    // A log without an entry about members stands for the members with which the cluster began.
+    let initial = Members::new(config.raft.peers.iter().copied());
+    let old = old.map_or(&initial, |old| old);
     if !matches!(before.role, Role::Leader { .. }) || old == &**new {
         return None;
     }
+    // `next` is the new set of voters during joint consensus.
     match (&old.next, &new.next) {
         (_, Some(_)) => None,
         (Some(_), None) => Some(Way::Replace),

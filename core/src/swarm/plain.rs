@@ -31,14 +31,14 @@ impl Plain {
     pub(super) fn see(&mut self, world: &World<Member>, applied: &Log<Command>, verdicts: &mut Verdicts) {
         let Some(change) = &world.last_step().change else { return };
         let Some(View::Server(server)) = change.after.as_deref() else { return };
-        if let Some(why) = self.follow(server, applied) {
+        if let Some(why) = self.catch_up_and_compare(server, applied) {
             verdicts.broken(Property::ExactlyOnce, &[change.node], || why);
         }
     }
 
     /// Executes the commands of `applied` that are new to this store, and compares `server` with the result. Returns a sentence about the
     /// first difference. Returns none if there is none, or if the server is not at the same index as this store.
-    fn follow(&mut self, server: &ServerView, applied: &Log<Command>) -> Option<String> {
+    fn catch_up_and_compare(&mut self, server: &ServerView, applied: &Log<Command>) -> Option<String> {
         let mut executed = Vec::new();
         while let Some(link) = applied.link(self.applied + 1) {
             self.applied += 1;
@@ -54,12 +54,12 @@ impl Plain {
         if server.last_applied != self.applied {
             return None;
         }
-        executed.into_iter().find_map(|(command, reply)| self.differs(server, command, &reply))
+        executed.into_iter().find_map(|(command, reply)| self.find_difference(server, command, &reply))
     }
 
     /// Compares a replica with this store after `command`: the key's value and version, and the replica's stored answer with `reply`.
     /// Returns a sentence about the first difference; none if they agree.
-    fn differs(&self, server: &ServerView, command: &Command, reply: &Reply) -> Option<String> {
+    fn find_difference(&self, server: &ServerView, command: &Command, reply: &Reply) -> Option<String> {
         let key = command.op.key();
         let (own, plain) = (server.store.get(key).map(|text| text.as_str()), self.texts.get(key.as_str()));
         let versions =
@@ -70,9 +70,12 @@ impl Plain {
                 command.op, versions.0, versions.1
             ));
         }
-        let told = server.sessions.get(&command.session).filter(|last| last.number == command.number)?;
-        (told.reply != *reply).then(|| {
-            format!("a replica answered {:?} with {:?}, but a plain store {reply:?}.", command.op, told.reply)
+        let stored = server.sessions.get(&command.session).filter(|last| last.number == command.number)?;
+        (stored.reply != *reply).then(|| {
+            format!(
+                "a replica answered {:?} with {:?}, but a plain store {reply:?}.",
+                command.op, stored.reply
+            )
         })
     }
 
@@ -80,12 +83,12 @@ impl Plain {
     /// raises that version.
     fn execute(&mut self, op: &Op) -> Reply {
         let Op::PutAt { key, value, version } = op else { return execute(&mut self.texts, op) };
-        let changes = self.versions.entry(key.as_str().into()).or_default();
-        if changes != version {
-            return if *changes == 0 { Reply::Value(None) } else { Reply::NotEqual };
+        let current_version = self.versions.entry(key.as_str().into()).or_default();
+        if current_version != version {
+            return if *current_version == 0 { Reply::Value(None) } else { Reply::NotEqual };
         }
         let reply = execute(&mut self.texts, &Op::Put { key: key.clone(), value: value.clone() });
-        *changes += u64::from(reply == Reply::Done);
+        *current_version += u64::from(reply == Reply::Done);
         reply
     }
 }
@@ -130,8 +133,9 @@ mod tests {
     use crate::protocols::raft::view::View;
     use alloc::rc::Rc;
 
-    /// Returns what this store says of a replica that answers the last of these commands with `reply` and then holds `x`.
-    fn told(ops: &[Op], reply: Reply, x: &str) -> Option<String> {
+    /// Returns the difference, if any, that this store finds in a replica that answers the last of `ops` with `reply`, and then holds the
+    /// value `x` under the key "x".
+    fn difference(ops: &[Op], reply: Reply, x: &str) -> Option<String> {
         let (mut log, session) = (Log::new(), Session { client: NodeId(5), incarnation: 1 });
         for (number, op) in (1..).zip(ops) {
             log.push(Entry::of(Term(1), Command { session, number, op: op.clone() }));
@@ -142,7 +146,7 @@ mod tests {
         let (raft, last_applied) = (View::default(), log.last_index());
         let waiting = Rc::default();
         let server = ServerView { raft, store, sessions, last_applied, waiting, rules: Rules::default() };
-        Plain::default().follow(&server, &log)
+        Plain::default().catch_up_and_compare(&server, &log)
     }
 
     #[test]
@@ -150,11 +154,11 @@ mod tests {
         let (key, value) = (|| "x".into(), |text: &str| text.into());
         let append = |text| Op::Append { key: key(), value: value(text) };
         let twice = [append("a"), append("b")];
-        assert_eq!(told(&twice, Reply::Done, "ab"), None);
-        assert!(told(&twice, Reply::Done, "b").is_some(), "the second append replaced the first");
+        assert_eq!(difference(&twice, Reply::Done, "ab"), None);
+        assert!(difference(&twice, Reply::Done, "b").is_some(), "the second append replaced the first");
         let cas = [append("a"), Op::Cas { key: key(), expected: None, value: value("b") }];
-        assert_eq!(told(&cas, Reply::NotEqual, "a"), None);
-        assert!(told(&cas, Reply::Done, "a").is_some(), "the answer says that it was replaced");
-        assert!(told(&cas, Reply::NotEqual, "b").is_some());
+        assert_eq!(difference(&cas, Reply::NotEqual, "a"), None);
+        assert!(difference(&cas, Reply::Done, "a").is_some(), "the answer says that it was replaced");
+        assert!(difference(&cas, Reply::NotEqual, "b").is_some());
     }
 }

@@ -1,6 +1,7 @@
 //! The plan of a run, drawn from a seed: the cluster, its load, and the kinds and the rate of faults.
 //!
-//! The *calm* is the last part of a run, after all faults have stopped.
+//! The *calm* is the last part of a run, after all faults have stopped. A client's *load* is the stream of operations that it sends. A
+//! `Profile` holds the probabilities and ranges to draw from. `Dice::happens(n)` is true `n` times in a thousand.
 
 use super::dice::{Dice, Spans};
 use super::kind::Kind;
@@ -72,43 +73,48 @@ pub struct Plan {
 }
 
 impl Plan {
-    /// Draws the plan of a seed from a profile, for a run of this many simulated seconds.
+    /// Draws the plan of a seed from a profile, for a run of this many simulated seconds. The order of the draws is fixed: another order
+    /// would give every seed another plan.
     pub fn draw(seed: u64, profile: &Profile, seconds: u32) -> Plan {
         let dice = &mut Dice::new(seed, purpose::PLAN);
         let has_mapreduce = dice.happens(profile.mapreduce);
         let workers = if has_mapreduce { dice.between(profile.workers.0, profile.workers.1) } else { 0 };
-        let apart = &mut Dice::new(seed, purpose::WORKERS);
-        let local = apart.happens(profile.local);
+        let worker_dice = &mut Dice::new(seed, purpose::WORKERS);
+        let local = worker_dice.happens(profile.local);
         let (backups, (soonest, latest)) = profile.backups;
-        let backs_up = apart.happens(backups);
-        let backup_after = apart.within(Span::millis(soonest), Span::millis(latest));
-        let standby = apart.happens(profile.standbys);
-        let changing = &mut Dice::new(seed, purpose::MEMBERS);
-        let changes = changing.happens(profile.changes);
+        let backs_up = worker_dice.happens(backups);
+        let backup_after = worker_dice.within(Span::millis(soonest), Span::millis(latest));
+        let standby = worker_dice.happens(profile.standbys);
+        let member_dice = &mut Dice::new(seed, purpose::MEMBERS);
+        let changes = member_dice.happens(profile.changes);
+        // Each kind of fault is on in `per_mille` of 1,000 seeds. Those of members and of workers are drawn from their own sources.
         let (of_members, others): (Vec<_>, Vec<_>) =
             profile.kinds.iter().copied().partition(|(kind, ..)| kind.is_of_members());
         let of_members = of_members
             .into_iter()
-            .filter(|(_, on, _)| changes && changing.happens(*on))
+            .filter(|(_, per_mille, _)| changes && member_dice.happens(*per_mille))
             .map(|(kind, _, weight)| (kind, weight))
             .collect::<Vec<_>>();
         let (of_workers, others): (Vec<_>, Vec<_>) =
             others.into_iter().partition(|(kind, ..)| kind.is_of_workers());
         let of_workers = (of_workers.into_iter())
-            .filter(|&(kind, on, _)| {
-                apart.happens(on) && has_mapreduce && (local || kind != Kind::WipeWorker)
+            .filter(|&(kind, per_mille, _)| {
+                worker_dice.happens(per_mille) && has_mapreduce && (local || kind != Kind::WipeWorker)
             })
             .map(|(kind, _, weight)| (kind, weight));
         let kinds: Vec<(Kind, u32)> = (others.into_iter())
-            .filter(|&(kind, on, _)| dice.happens(on) && (has_mapreduce || !kind.needs_mapreduce()))
+            .filter(|&(kind, per_mille, _)| {
+                dice.happens(per_mille) && (has_mapreduce || !kind.needs_mapreduce())
+            })
             .map(|(kind, _, weight)| (kind, weight))
             .chain(of_workers)
             .chain(of_members)
             .collect();
         let mut config = Config {
+            // A JavaScript number holds 53 bits.
             seed: seed & ((1 << 53) - 1),
             servers: dice.weighted(profile.servers).unwrap_or(3),
-            spares: if changes { changing.between(1, 3) as u16 } else { 0 },
+            spares: if changes { member_dice.between(1, 3) as u16 } else { 0 },
             clients: dice.between(profile.clients.0, profile.clients.1) as u16,
             workers: workers as u16,
             latency: micros(dice.weighted(profile.latency)),
@@ -124,38 +130,16 @@ impl Plan {
             },
             ..Config::default()
         };
-        let (messages, tenths) = dice.weighted(profile.elections).unwrap_or((100, 20));
+        // The shortest election time-out is given in twentieths of a round of votes, and the longest in tenths of the shortest.
+        let (twentieths, tenths) = dice.weighted(profile.elections).unwrap_or((100, 20));
         // A round of votes takes two messages and a write.
         let round = 2 * config.latency.1.0 + config.disk_latency.1.0;
-        let shortest = (round * messages / 20).max(10_000);
+        let shortest = (round * twentieths / 20).max(10_000);
         config.election_timeout = (Span(shortest), Span(shortest * tenths / 10));
         config.heartbeat =
             Span(shortest / u64::from(dice.between(profile.heartbeats.0, profile.heartbeats.1)));
-        // True if this kind of fault is on in the plan.
-        let has = |kind| kinds.iter().any(|&(on, _)| on == kind);
-        // Draws a rate per thousand messages that holds from the start of the run: up to `most` in 4 of 10 plans that have this kind of
-        // fault, otherwise 0.
-        let always = |dice: &mut Dice, kind, most: u32| {
-            if has(kind) && dice.happens(400) { dice.between(1, most) } else { 0 }
-        };
-        config.loss = always(dice, Kind::Loss, 150);
-        config.duplication = always(dice, Kind::Duplication, 200);
-        config.reordering = always(dice, Kind::Reordering, 150);
-        if dice.happens(profile.snapshots) {
-            // The smallest limit is reached after a few commands.
-            config.max_raft_state = Some(u64::from(doubling(dice, 256, 4_096)));
-            config.snapshot_chunk = dice.happens(500).then(|| doubling(dice, 32, 1_024));
-        }
-        config.pre_vote = dice.happens(profile.extras);
-        config.check_quorum = dice.happens(profile.extras);
-        config.reads = dice.weighted(profile.reads).unwrap_or(Reads::Log);
-        // The largest drift of clocks that a lease allows for.
-        config.lease_drift = dice.between(10_000, 200_000);
-        config.service = profile.service;
-        config
-            .others
-            .extend((profile.participants > 0).then(|| ("participant".into(), profile.participants)));
-        let apart = &mut Dice::new(seed, purpose::LOCKS);
+        draw_settings(&mut config, dice, profile, &kinds);
+        let lock_dice = &mut Dice::new(seed, purpose::LOCKS);
         let end = Time(u64::from(seconds) * 1_000_000);
         let calm = dice.happens(profile.calm);
         if calm && changes {
@@ -164,31 +148,19 @@ impl Plan {
             let shortest = shortest.max(round * 5);
             config.election_timeout = (Span(shortest), Span(shortest * 2));
         }
-        let share = u64::from(dice.between(300, 500));
-        let (absent, cut_off) = if calm { absent(seed, profile, &config) } else { (Vec::new(), false) };
+        let faulty_thousandths = u64::from(dice.between(300, 500));
+        let (absent, cut_off) = if calm { draw_absent(seed, profile, &config) } else { (Vec::new(), false) };
         Plan {
             seed,
             end,
-            calm_from: calm.then_some(Time(end.0 * share / 1_000)),
+            calm_from: calm.then_some(Time(end.0 * faulty_thousandths / 1_000)),
             absent,
             cut_off,
-            gap: log_within(dice, profile.gap),
+            gap: log_uniform_span(dice, profile.gap),
             keen: profile.keen,
             moments: profile.moments,
-            spans: spans(&config),
-            loads: (0..config.clients)
-                .map(|_| {
-                    let think = dice.within(Span(profile.think.0), Span(profile.think.1));
-                    // Draws a number from one of the profile's ranges.
-                    let mut within = |(least, most)| dice.between(least, most);
-                    let (keys, writes) = (within(profile.keys), within(profile.writes));
-                    let (hot, cas, deletes) =
-                        (within(profile.hot), within(profile.cas), within(profile.deletes));
-                    let versions = profile.service == Service::Versions;
-                    let locks = apart.between(profile.locks.0, profile.locks.1);
-                    (think, Mix { keys, hot, writes, cas, deletes, locks, versions })
-                })
-                .collect(),
+            spans: fault_durations(&config),
+            loads: (0..config.clients).map(|_| draw_load(dice, lock_dice, profile)).collect(),
             has_jobs: has_mapreduce,
             has_transactions: profile.participants > 0,
             speeds: profile.speeds,
@@ -229,7 +201,7 @@ impl Plan {
         config.seating = GuestOptions::new(config.max_raft_state.is_some());
         // No sweep has shown yet that a correct program passes with a minority away.
         self.absent.clear();
-        self.spans = spans(&self.config);
+        self.spans = fault_durations(&self.config);
         self
     }
 
@@ -239,15 +211,15 @@ impl Plan {
     pub fn onto(mut self, config: &Config) -> Plan {
         // Returns the longest time of a round of votes, two messages and a write, in microseconds.
         let round = |config: &Config| 2 * config.latency.1.0 + config.disk_latency.1.0;
-        let (theirs, ours) = (round(config), round(&self.config).max(1));
-        let scale = |span: &mut Span| span.0 = (span.0 * theirs / ours).max(1);
+        let (new_round, old_round) = (round(config), round(&self.config).max(1));
+        let scale = |span: &mut Span| span.0 = (span.0 * new_round / old_round).max(1);
         scale(&mut self.gap);
         for (think, mix) in &mut self.loads {
             scale(think);
             *mix = mix.on(config.service);
         }
         self.loads = self.loads.iter().copied().cycle().take(usize::from(config.clients)).collect();
-        self.spans = spans(config);
+        self.spans = fault_durations(config);
         self.has_jobs = false;
         (self.calm_from, self.absent) = (None, Vec::new());
         self
@@ -259,10 +231,49 @@ impl Plan {
     }
 }
 
+/// Draws the faults that all links have from the start, and the servers' options: snapshots, pre-votes, reads and so on. Also copies the
+/// service and the participants of two-phase commit from the profile. `kinds` are the kinds of fault that are on in the plan.
+fn draw_settings(config: &mut Config, dice: &mut Dice, profile: &Profile, kinds: &[(Kind, u32)]) {
+    // True if this kind of fault is on in the plan.
+    let has = |kind| kinds.iter().any(|&(on, _)| on == kind);
+    // Draws a rate per thousand messages that holds from the start of the run: up to `most` in 4 of 10 plans that have this kind of
+    // fault, otherwise 0.
+    let draw_rate = |dice: &mut Dice, kind, most: u32| {
+        if has(kind) && dice.happens(400) { dice.between(1, most) } else { 0 }
+    };
+    config.loss = draw_rate(dice, Kind::Loss, 150);
+    config.duplication = draw_rate(dice, Kind::Duplication, 200);
+    config.reordering = draw_rate(dice, Kind::Reordering, 150);
+    if dice.happens(profile.snapshots) {
+        // The smallest limit is reached after a few commands.
+        config.max_raft_state = Some(u64::from(log_uniform(dice, 256, 4_096)));
+        config.snapshot_chunk = dice.happens(500).then(|| log_uniform(dice, 32, 1_024));
+    }
+    config.pre_vote = dice.happens(profile.extras);
+    config.check_quorum = dice.happens(profile.extras);
+    config.reads = dice.weighted(profile.reads).unwrap_or(Reads::Log);
+    // The largest drift of clocks that a lease allows for.
+    config.lease_drift = dice.between(10_000, 200_000);
+    config.service = profile.service;
+    config.others.extend((profile.participants > 0).then(|| ("participant".into(), profile.participants)));
+}
+
+/// Draws one client's pause between operations, and its mix of operations. The share of locks is drawn from `lock_dice`.
+fn draw_load(dice: &mut Dice, lock_dice: &mut Dice, profile: &Profile) -> (Span, Mix) {
+    let think = dice.within(Span(profile.think.0), Span(profile.think.1));
+    // Draws a number from one of the profile's ranges.
+    let mut within = |(least, most)| dice.between(least, most);
+    let (keys, writes) = (within(profile.keys), within(profile.writes));
+    let (hot, cas, deletes) = (within(profile.hot), within(profile.cas), within(profile.deletes));
+    let versions = profile.service == Service::Versions;
+    let locks = lock_dice.between(profile.locks.0, profile.locks.1);
+    (think, Mix { keys, hot, writes, cas, deletes, locks, versions })
+}
+
 /// Draws the servers that stay away in the calm. The flag is true if they are cut off, and false if they are down.
 /// No server stays away if the election time-outs differ little. With a minority missing, a candidate needs the votes of all the others,
 /// and split votes could then prevent an election during the whole calm.
-fn absent(seed: u64, profile: &Profile, config: &Config) -> (Vec<NodeId>, bool) {
+fn draw_absent(seed: u64, profile: &Profile, config: &Config) -> (Vec<NodeId>, bool) {
     let dice = &mut Dice::new(seed, purpose::ABSENT);
     let mut servers: Vec<NodeId> = config.roster().servers().collect();
     if config.spares > 0 {
@@ -285,20 +296,20 @@ fn micros(range: Option<(u64, u64)>) -> (Span, Span) {
 }
 
 /// Draws a span from a range in milliseconds, about log-uniformly: 10 to 20 ms is as likely as 20 to 40 ms.
-fn log_within(dice: &mut Dice, (from, to): (u64, u64)) -> Span {
+fn log_uniform_span(dice: &mut Dice, (from, to): (u64, u64)) -> Span {
     let doublings = (to / from.max(1)).max(1).ilog2();
     let from = from << dice.between(0, doublings);
     dice.within(Span::millis(from), Span::millis((2 * from).min(to.max(from))))
 }
 
 /// Draws a number from `from` to `to`, log-uniformly: 32 to 64 is as likely as 64 to 128. `to` must be at least twice `from`.
-fn doubling(dice: &mut Dice, from: u32, to: u32) -> u32 {
+fn log_uniform(dice: &mut Dice, from: u32, to: u32) -> u32 {
     let from = from << dice.below((to / from).ilog2());
     dice.between(from, 2 * from)
 }
 
 /// Returns the ranges for the durations of short, medium and long faults, from this cluster's latency and election time-outs.
-fn spans(config: &Config) -> Spans {
+fn fault_durations(config: &Config) -> Spans {
     let (latency, (shortest, longest)) = (config.latency.1.0, config.election_timeout);
     let (shortest, longest) = (shortest.0, longest.0);
     Spans {

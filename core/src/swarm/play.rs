@@ -1,6 +1,7 @@
-//! A cluster and its adversary, who take turns.
+//! Runs a cluster together with its adversary. In each *turn* the cluster takes a step, or the adversary does an act.
 //!
-//! The *adversary* causes faults. An *act* is something that it does to the cluster.
+//! The *adversary* causes faults. An *act* is something that it does to the cluster. The `Plan` says which faults it may
+//! cause, how often, and when the run ends.
 
 use super::adversary::Adversary;
 use super::kind::Kind;
@@ -66,16 +67,16 @@ impl Play {
     }
 
     /// Advances the run by one turn: takes the world's next step, or does the adversary's next act if that comes first. Returns which
-    /// happened. `on` observes the steps.
-    pub fn turn(&mut self, on: &mut impl Onlooker) -> Turn {
+    /// happened. `onlooker` observes the steps.
+    pub fn turn(&mut self, onlooker: &mut impl Onlooker) -> Turn {
         let until = self.adversary.due().min(self.plan.end);
         if self.world.step_until(until).is_some() {
-            self.look(on);
+            self.observe_step(onlooker);
             return Turn::Stepped;
         }
         match self.adversary.next(&self.plan, &self.world) {
             Some((act, kind)) => {
-                self.act(act, kind, on);
+                self.act(act, kind, onlooker);
                 Turn::Acted
             }
             None if self.world.now() < self.plan.end => Turn::Waited,
@@ -84,19 +85,19 @@ impl Play {
     }
 
     /// Does and records an act; does nothing if it is not possible now. `kind` is the kind of fault that it belongs to, or none if it is no
-    /// fault, such as a client's load. `on` observes its steps.
-    pub fn act(&mut self, act: Act, kind: Option<Kind>, on: &mut impl Onlooker) {
+    /// fault, such as a client's load. `onlooker` observes its steps.
+    pub fn act(&mut self, act: Act, kind: Option<Kind>, onlooker: &mut impl Onlooker) {
         let Ok(actions) = self.watch.translate(&act, &self.world) else { return };
         if actions.iter().any(|action| self.world.allows(action).is_err()) {
             return;
         }
         if let Some(kind) = kind {
-            on.before(&act, kind, &self.world);
+            onlooker.before(&act, kind, &self.world);
         }
         self.acts.push(Recorded { at: self.world.now(), after: self.world.steps(), act });
         for action in actions {
             if self.world.act(action).is_ok() {
-                self.look(on);
+                self.observe_step(onlooker);
             }
         }
     }
@@ -107,9 +108,9 @@ impl Play {
     }
 
     /// Shows the step just taken to the checkers, then to the onlooker, then to the adversary.
-    fn look(&mut self, on: &mut impl Onlooker) {
+    fn observe_step(&mut self, onlooker: &mut impl Onlooker) {
         self.watch.observe(&self.world, &mut Vec::new());
-        on.see(&self.world, &self.watch);
+        onlooker.see(&self.world, &self.watch);
         self.adversary.see(&self.plan, &self.world);
     }
 }

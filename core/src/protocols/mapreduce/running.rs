@@ -27,7 +27,7 @@ pub(super) struct Running {
     idle: Tree<TaskId, ()>,
     /// The tasks in progress.
     in_progress: Tree<TaskId, ()>,
-    /// The attempts in the order of their time-outs. An attempt that has already ended is skipped when its turn comes.
+    /// The time-out, task and number of each attempt, earliest first. An attempt that has already ended is skipped when its turn comes.
     deadlines: VecDeque<(Time, TaskId, u32)>,
     /// True if the timer for the first time-out is armed.
     armed: bool,
@@ -35,8 +35,8 @@ pub(super) struct Running {
     overdue: Tree<(TaskId, u32), NodeId>,
     /// The tasks whose counters have been added to the job's.
     counted: Tree<TaskId, ()>,
-    /// How often the program failed on each record.
-    bad: Tree<(TaskId, u32), u32>,
+    /// How often the program failed on each record, by task and index of the record.
+    record_failures: Tree<(TaskId, u32), u32>,
     /// The records to leave out of each task.
     skip: Tree<TaskId, Rc<[u32]>>,
     /// Where the output of each map is. This is a cache, which is cleared when a task is completed or a map's output is lost.
@@ -84,14 +84,14 @@ impl Running {
             armed: false,
             overdue: Tree::new(),
             counted: Tree::new(),
-            bad: Tree::new(),
+            record_failures: Tree::new(),
             skip: Tree::new(),
             sources: None,
         }
     }
 
     /// Stores a task's new state, and updates the sets of idle tasks and of tasks in progress.
-    fn set(&mut self, id: TaskId, task: Task) {
+    fn set_task(&mut self, id: TaskId, task: Task) {
         self.idle.remove(&id);
         self.in_progress.remove(&id);
         match task.state {
@@ -137,15 +137,16 @@ impl Running {
     /// Returns the task for a backup attempt by this worker (§3.6): the one that another worker has been working on for
     /// longest, if that is long enough and the task has no backup yet.
     pub(super) fn next_backup(&self, worker: NodeId, at: Time, config: &Config) -> Option<TaskId> {
-        let long = config.backup_after.filter(|_| config.rules.has(Rule::BackupTasks))?;
-        let alone = self.in_progress.iter().filter_map(|(&id, ())| match self.view.task(id)?.state {
-            TaskState::InProgress { run, backup: None } if run.worker != worker => Some((run.since, id)),
-            _ => None,
-        });
+        let backup_after = config.backup_after.filter(|_| config.rules.has(Rule::BackupTasks))?;
+        let without_backup =
+            self.in_progress.iter().filter_map(|(&id, ())| match self.view.task(id)?.state {
+                TaskState::InProgress { run, backup: None } if run.worker != worker => Some((run.since, id)),
+                _ => None,
+            });
         // True if the task, in progress since this time, may get a backup now.
-        let may_run =
-            |&(since, id): &(Time, TaskId)| at.since(since) >= long && self.may_run(id, config.rules);
-        alone.filter(may_run).min().map(|(_, id)| id)
+        let is_due =
+            |&(since, id): &(Time, TaskId)| at.since(since) >= backup_after && self.may_run(id, config.rules);
+        without_backup.filter(is_due).min().map(|(_, id)| id)
     }
 
     /// Starts a new attempt at a task on this worker, records its time-out, and returns the assignment; none if the job has no such task.
@@ -160,11 +161,14 @@ impl Running {
         let task = self.view.task(id)?;
         let attempt = task.attempts.saturating_add(1);
         let run = Run { worker, attempt, since: at };
-        let first = task.runs().next();
-        let state = TaskState::InProgress { run: first.unwrap_or(run), backup: first.map(|_| run) };
-        self.set(id, Task { state, attempts: attempt, ..task });
+        let running_attempt = task.runs().next();
+        let state = TaskState::InProgress {
+            run: running_attempt.unwrap_or(run),
+            backup: running_attempt.map(|_| run),
+        };
+        self.set_task(id, Task { state, attempts: attempt, ..task });
         self.deadlines.push_back((at + config.timeout, id, attempt));
-        self.view.backups += u32::from(first.is_some());
+        self.view.backups += u32::from(running_attempt.is_some());
         let job = &self.view.job;
         let input = match id.phase {
             Phase::Map => job.input(id.number).map(|input| input.name.clone()),
@@ -176,7 +180,7 @@ impl Running {
             _ => [].into(),
         };
         let skip = self.skip.get(&id).cloned().unwrap_or_default();
-        let (job, backup) = (self.view.id, first.is_some());
+        let (job, backup) = (self.view.id, running_attempt.is_some());
         Some(Assignment { job, recipe, task: id, attempt, maps, reduces, input, sources, skip, backup })
     }
 
@@ -197,10 +201,10 @@ impl Running {
         if !task.runs().any(|run| run.attempt == attempt) {
             return false;
         }
-        let left = task.runs().find(|run| run.attempt != attempt);
-        let state = left.map_or(TaskState::Idle, |run| TaskState::InProgress { run, backup: None });
-        self.set(id, Task { state, ..task });
-        left.is_none()
+        let other_attempt = task.runs().find(|run| run.attempt != attempt);
+        let state = other_attempt.map_or(TaskState::Idle, |run| TaskState::InProgress { run, backup: None });
+        self.set_task(id, Task { state, ..task });
+        other_attempt.is_none()
     }
 
     /// Handles the time-out of the oldest attempt, and returns true if that attempt was still in progress. Its task then becomes idle,
@@ -213,14 +217,18 @@ impl Running {
             self.view.reissued += u32::from(self.end_run(id, attempt));
             return true;
         }
-        while self.deadlines.front().is_some_and(|&(_, id, attempt)| !self.is_under_way(id, attempt)) {
+        while self
+            .deadlines
+            .front()
+            .is_some_and(|&(_, id, attempt)| !self.is_in_progress_anywhere(id, attempt))
+        {
             self.deadlines.pop_front();
         }
         false
     }
 
     /// Returns true if this attempt at the task is in progress, on any worker.
-    fn is_under_way(&self, id: TaskId, attempt: u32) -> bool {
+    fn is_in_progress_anywhere(&self, id: TaskId, attempt: u32) -> bool {
         self.view.task(id).is_some_and(|task| task.runs().any(|run| run.attempt == attempt))
     }
 
@@ -248,7 +256,7 @@ impl Running {
     ) {
         let Some(task) = self.view.task(id) else { return };
         let state = TaskState::Completed { worker, attempt };
-        self.set(id, Task { state, attempts: task.attempts.max(attempt), ..task });
+        self.set_task(id, Task { state, attempts: task.attempts.max(attempt), ..task });
         self.count(id, counters, rules);
         match id.phase {
             Phase::Map => self.view.maps_completed += 1,
@@ -277,15 +285,15 @@ impl Running {
     pub(super) fn lose(&mut self, map: u32) {
         let id = TaskId::map(map);
         let Some(task) = self.view.task(id).filter(|task| task.is_completed()) else { return };
-        self.set(id, Task { state: TaskState::Idle, ..task });
+        self.set_task(id, Task { state: TaskState::Idle, ..task });
         self.sources = None;
         self.view.lost += 1;
         self.view.maps_completed -= 1;
         self.view.stage = Stage::Map;
     }
 
-    /// Ends an attempt in which the program failed, and counts the failure. Returns two flags: the first is true if the task is tried
-    /// again, the second if the failed record is left out from now on (§4.6).
+    /// Ends an attempt in which the program failed, and counts the failure. Returns `(retries, skips)`. `retries` is true if the task is
+    /// tried again, and false if it has failed too often. `skips` is true if the failed record is left out from now on (§4.6).
     pub(super) fn fail(
         &mut self,
         id: TaskId,
@@ -297,21 +305,27 @@ impl Running {
         self.overdue.remove(&(id, attempt));
         let Some(task) = self.view.task(id) else { return (true, false) };
         let failures = task.failures.saturating_add(1);
-        self.set(id, Task { failures, ..task });
+        self.set_task(id, Task { failures, ..task });
         match failure.record {
             Some(record) if failure.kind.is_of_a_record() && self.view.job.spec().skip_bad_records => {
-                let times = self.bad.get(&(id, record)).map_or(1, |times| times + 1);
-                self.bad.insert((id, record), times);
-                let skips = times > 1 && config.rules.has(Rule::SkipBadRecords);
-                if skips {
-                    let mut skip: Vec<u32> = self.skip.get(&id).map(|skip| skip.to_vec()).unwrap_or_default();
-                    skip.push(record);
-                    self.skip.insert(id, skip.into());
-                }
-                (true, skips)
+                (true, self.count_record_failure(id, record, config.rules))
             }
             _ => (failures < config.max_failures.max(1), false),
         }
+    }
+
+    /// Counts a failure of the program on one record of a task. From the second failure on, adds the record to those that later attempts
+    /// leave out (§4.6), unless that rule is off. Returns true if it added the record.
+    fn count_record_failure(&mut self, id: TaskId, record: u32, rules: Rules) -> bool {
+        let times = self.record_failures.get(&(id, record)).map_or(1, |times| times + 1);
+        self.record_failures.insert((id, record), times);
+        let skips = times > 1 && rules.has(Rule::SkipBadRecords);
+        if skips {
+            let mut skip: Vec<u32> = self.skip.get(&id).map(|skip| skip.to_vec()).unwrap_or_default();
+            skip.push(record);
+            self.skip.insert(id, skip.into());
+        }
+        skips
     }
 
     /// Ends the job. `failure` says why it failed, if it did.

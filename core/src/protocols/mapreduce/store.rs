@@ -61,9 +61,10 @@ impl Node for Store {
     /// Rebuilds the files from the chunks on the disk.
     fn boot(_: &Config, durable: &Files<Store>) -> Store {
         let mut view = StoreView::default();
-        let mut reading: Option<(FileName, StoredFile)> = None;
+        // The chunks come sorted by file. This is the file that is being put together; it is stored when the next file begins.
+        let mut current_file: Option<(FileName, StoredFile)> = None;
         for (&Chunk { file, index }, bytes) in durable.iter() {
-            let (name, mut stored) = match reading.take() {
+            let (name, mut stored) = match current_file.take() {
                 Some((name, stored)) if name == file => (name, stored),
                 other => {
                     if let Some((name, stored)) = other {
@@ -76,9 +77,9 @@ impl Node for Store {
             if !bytes.is_empty() {
                 stored.put(index, bytes.clone());
             }
-            reading = Some((name, stored));
+            current_file = Some((name, stored));
         }
-        if let Some((name, stored)) = reading {
+        if let Some((name, stored)) = current_file {
             view.files.insert(name, stored);
         }
         Store { view }
@@ -147,7 +148,7 @@ impl Store {
         bytes: Bytes,
         out: &mut impl Outbox<Store>,
     ) -> FileOutcome {
-        let Some(mut stored) = self.view.files.get(&file).cloned() else { return self.missing(out) };
+        let Some(mut stored) = self.view.files.get(&file).cloned() else { return self.answer_missing(out) };
         if bytes.is_empty() || stored.chunk(index) == Some(&bytes) {
             out.note(Note::DoneBefore);
             return FileOutcome::Done;
@@ -155,7 +156,7 @@ impl Store {
         // A chunk with other contents is replaced, as a write at an offset does. Either a crash damaged the old chunk, or
         // another attempt wrote it, which can happen if attempts share their files.
         if !stored.put(index, bytes.clone()) {
-            return self.missing(out);
+            return self.answer_missing(out);
         }
         self.view.files.insert(file, stored);
         out.write([FileOp::Put(Chunk { file, index }, bytes)].into());
@@ -164,7 +165,7 @@ impl Store {
 
     /// Returns chunk number `chunk` of a file, with the file's number of chunks. A chunk beyond the end is empty.
     fn read(&self, file: FileName, chunk: u32, out: &mut impl Outbox<Store>) -> FileOutcome {
-        let Some(stored) = self.view.files.get(&file) else { return self.missing(out) };
+        let Some(stored) = self.view.files.get(&file) else { return self.answer_missing(out) };
         let bytes = stored.chunk(chunk).cloned().unwrap_or_else(|| Bytes::new(&[]));
         FileOutcome::Chunk { bytes, of: stored.chunks() }
     }
@@ -174,13 +175,14 @@ impl Store {
     fn rename(&mut self, moves: &[Move], out: &mut impl Outbox<Store>) -> FileOutcome {
         let files = &self.view.files;
         // True if the file to rename exists and has the length that the request names.
-        let is_complete = |of: &Move| files.get(&of.from).is_some_and(|file| file.len() == of.len);
+        let is_complete =
+            |rename: &Move| files.get(&rename.from).is_some_and(|file| file.len() == rename.len);
         if !moves.iter().all(is_complete) {
-            if moves.iter().all(|of| files.get(&of.to).is_some()) {
+            if moves.iter().all(|rename| files.get(&rename.to).is_some()) {
                 out.note(Note::DoneBefore);
                 return FileOutcome::Done;
             }
-            return self.missing(out);
+            return self.answer_missing(out);
         }
         let mut batch = Vec::new();
         for &Move { from, to, .. } in moves {
@@ -234,7 +236,7 @@ impl Store {
     }
 
     /// Notes that a file or a chunk does not exist, and returns the answer that says so.
-    fn missing(&self, out: &mut impl Outbox<Store>) -> FileOutcome {
+    fn answer_missing(&self, out: &mut impl Outbox<Store>) -> FileOutcome {
         out.note(Note::NoSuchFile);
         FileOutcome::Missing
     }

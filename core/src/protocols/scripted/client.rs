@@ -141,7 +141,7 @@ impl View {
     }
 
     /// Returns the sequence number of the next request or answer, from 1. Claims use these numbers to tell what came first.
-    fn next_place(&self) -> u32 {
+    fn next_sequence_number(&self) -> u32 {
         u32::from(self.requests + self.answers) + 1
     }
 }
@@ -193,14 +193,14 @@ impl Node for Client {
         match input {
             Input::Start => {
                 out.set_timer(Timer::Tick, every_second);
-                self.await_planned(0, out);
+                self.schedule_planned_request(0, out);
             }
             Input::Timer(Timer::Tick) => out.set_timer(Timer::Tick, every_second),
-            Input::Timer(Timer::NextRequest) => self.ask_planned(at, out),
+            Input::Timer(Timer::NextRequest) => self.make_planned_request(at, out),
             Input::Timer(Timer::Retry) => self.retry(at, out),
-            Input::Call { request, .. } => self.ask(at, request, out),
+            Input::Call { request, .. } => self.make_request(at, request, out),
             Input::Message { from, body: Message::Answer { number, value } } => {
-                self.answered(at, number, from, value, out);
+                self.record_answer(at, number, from, value, out);
             }
             Input::Message { .. } | Input::Configure(_) => {}
         }
@@ -212,29 +212,29 @@ impl Node for Client {
 }
 
 impl Client {
-    /// Sets the timer for the next planned request. `last` is the planned time of the one before, in milliseconds.
-    fn await_planned(&self, last: u32, out: &mut impl Outbox<Client>) {
+    /// Sets the timer for the next planned request. `previous_ms` is the planned time of the one before, in milliseconds.
+    fn schedule_planned_request(&self, previous_ms: u32, out: &mut impl Outbox<Client>) {
         let plan = &self.program.outline().plan;
         if let Some(next) = plan.get(plan.len() - usize::from(self.view.planned)) {
-            let pause = Span::millis((next.at - last).into());
+            let pause = Span::millis((next.at - previous_ms).into());
             out.set_timer(Timer::NextRequest, (pause, pause));
         }
     }
 
     /// Makes the next planned request.
-    fn ask_planned(&mut self, at: Time, out: &mut impl Outbox<Client>) {
+    fn make_planned_request(&mut self, at: Time, out: &mut impl Outbox<Client>) {
         let plan = &self.program.outline().plan;
         let Some(next) = plan.get(plan.len() - usize::from(self.view.planned)).cloned() else { return };
         self.view.planned -= 1;
         let name = Name(self.program.kind(next.handler).name);
-        self.ask(at, Request { node: NodeId(next.node), name, value: next.value }, out);
-        self.await_planned(next.at, out);
+        self.make_request(at, Request { node: NodeId(next.node), name, value: next.value }, out);
+        self.schedule_planned_request(next.at, out);
     }
 
     /// Gives a new request its number, records it for the claims, and sends it to its first node.
-    fn ask(&mut self, at: Time, request: Request, out: &mut impl Outbox<Client>) {
+    fn make_request(&mut self, at: Time, request: Request, out: &mut impl Outbox<Client>) {
         let (view, node) = (&mut self.view, request.node);
-        let began = view.next_place();
+        let began = view.next_sequence_number();
         view.requests += 1;
         view.history = fingerprint(&(view.history, &request));
         view.asked.insert(view.requests, Asked { request, at, began, answer: None });
@@ -257,25 +257,33 @@ impl Client {
             Message::Request { number, name: request.name, value: Data::new(request.value.clone()) },
         );
         self.waiting.push(Waiting { number, node, until: at + PATIENCE });
-        self.await_retry(at, out);
+        self.schedule_retry(at, out);
     }
 
     /// Records the first answer to a request, and stops repeating that request. Any other answer only leaves a note.
-    fn answered(&mut self, at: Time, number: u16, by: NodeId, value: Data, out: &mut impl Outbox<Client>) {
+    fn record_answer(
+        &mut self,
+        at: Time,
+        number: u16,
+        by: NodeId,
+        value: Data,
+        out: &mut impl Outbox<Client>,
+    ) {
         let view = &mut self.view;
         let Some(mut asked) = view.asked.get(&number).filter(|asked| asked.answer.is_none()).cloned() else {
             return out.note(Note::NotWaiting);
         };
         view.history = fingerprint(&(view.history, number, by, &value));
-        asked.answer = Some(Answered { by, value, waited: at.since(asked.at), ended: view.next_place() });
+        asked.answer =
+            Some(Answered { by, value, waited: at.since(asked.at), ended: view.next_sequence_number() });
         view.answers += 1;
         view.asked.insert(number, asked);
         self.waiting.retain(|waiting| waiting.number != number);
-        self.await_retry(at, out);
+        self.schedule_retry(at, out);
     }
 
     /// Sets the timer for the request that has waited longest, or stops it if no request waits.
-    fn await_retry(&self, at: Time, out: &mut impl Outbox<Client>) {
+    fn schedule_retry(&self, at: Time, out: &mut impl Outbox<Client>) {
         match self.waiting.first().map(|first| first.until.since(at)) {
             Some(left) => out.set_timer(Timer::Retry, (left, left)),
             None => out.cancel_timer(Timer::Retry),

@@ -1,4 +1,6 @@
 //! The values of a protocol: plain data as text, the state of a node, and the names that a protocol gives to things.
+//!
+//! A *protocol* is a user's JavaScript program that the nodes run in an interpreter.
 
 use crate::base::fingerprint::fingerprint;
 use crate::node::Content;
@@ -45,7 +47,7 @@ impl PartialEq for Data {
     }
 }
 
-/// Writes the text for people, and the hash for a fingerprint.
+/// Writes the text to a readable format such as JSON, and only the hash to a binary one such as the hash of a state.
 impl Serialize for Data {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         match serializer.is_human_readable() {
@@ -74,7 +76,7 @@ impl Content for State {}
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Name(pub &'static str);
 
-/// Only a loaded protocol has names, so none can be read. Scripts store acts, which name timers and requests by ordinary texts.
+/// A name cannot be deserialized, because only a loaded protocol can create one. Saved runs name timers and requests by ordinary strings.
 impl<'de> Deserialize<'de> for Name {
     /// Always fails. It exists only because timers and requests must implement `Deserialize`.
     fn deserialize<D: Deserializer<'de>>(_: D) -> Result<Name, D::Error> {

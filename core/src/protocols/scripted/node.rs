@@ -1,6 +1,8 @@
 //! A node that runs a protocol: it gives each input to a handler, and turns what the handler did into effects.
 //!
-//! A *protocol* is a user's JavaScript program. A *handler* is its function for one kind of event, identified by its index.
+//! A *protocol* is a user's JavaScript program. A *handler* is its function for one kind of event, identified by its index. A handler
+//! returns a `Reaction`: the fields that it changed, and its *deeds*, which are its calls to send a message, set a timer and so on. `dice`
+//! is the state of the node's random number generator.
 
 use super::data::{Data, Name, State};
 use super::interpreter::{Call, Deed, Event, Mistake, Reaction};
@@ -58,11 +60,13 @@ pub struct Scripted {
     view: View,
     /// The key for the next random number.
     dice: u64,
-    /// The beginning of the current second, and the number of messages since then.
-    sent: (Time, u32),
+    /// The beginning of the second in which messages are being counted.
+    second_began: Time,
+    /// The number of messages since then.
+    sent_this_second: u32,
 }
 
-/// The number of messages is left out, so that the search through every order takes nodes with the same state for the same.
+/// Ignores the count of sent messages, so that the exhaustive search treats nodes with the same state as equal.
 impl PartialEq for Scripted {
     fn eq(&self, other: &Scripted) -> bool {
         (&self.view, self.dice) == (&other.view, other.dice)
@@ -84,7 +88,12 @@ impl Node for Scripted {
     fn boot(Config { program, id, seed }: &Config, durable: &Files<Scripted>) -> Scripted {
         let state = durable.get(&()).unwrap_or(program.initial()).clone();
         let dice = Chance::new(*seed).key(id.0.into()).draw();
-        Scripted { view: View { program: program.clone(), id: *id, state }, dice, sent: (Time::ZERO, 0) }
+        Scripted {
+            view: View { program: program.clone(), id: *id, state },
+            dice,
+            second_began: Time::ZERO,
+            sent_this_second: 0,
+        }
     }
 
     /// Calls the protocol's handler for this input, if it has one, and carries out what the handler did. If the handler fails or sends too
@@ -132,17 +141,17 @@ impl Node for Scripted {
 impl Scripted {
     /// Counts the messages of a handler's reaction. Returns the reaction, or a mistake if the node has sent too many in this second.
     fn count_messages(&mut self, at: Time, handler: u8, reaction: Reaction) -> Result<Reaction, Mistake> {
-        if at.since(self.sent.0) >= Span::secs(1) {
-            self.sent = (at, 0);
+        if at.since(self.second_began) >= Span::secs(1) {
+            (self.second_began, self.sent_this_second) = (at, 0);
         }
         for deed in &reaction.deeds {
-            self.sent.1 += match deed {
+            self.sent_this_second += match deed {
                 Deed::Send { to, .. } => to.len() as u32,
                 Deed::Answer { .. } => 1,
                 _ => 0,
             };
         }
-        if self.sent.1 <= MOST_A_SECOND {
+        if self.sent_this_second <= MOST_A_SECOND {
             return Ok(reaction);
         }
         let line = self.view.program.outline().handlers[usize::from(handler)].line;

@@ -1,7 +1,8 @@
 //! A protocol as a run stores it, and the program that it becomes when an interpreter has loaded it.
 //!
 //! A *protocol* is a user's JavaScript text. Its *handlers* are its functions for events, and its *claims* are the conditions that must
-//! hold; both are identified by their indexes. `asked` is the list of the client's requests with their answers.
+//! hold; both are identified by their indexes. `asked` is the list of the client's requests with their answers. A `Kind` is the
+//! simulator's description of a type of message: a name, a letter, and a *class*, which is a small number.
 
 use super::data::{Data, Name, State};
 use super::interpreter::{Answer, Call, Event, Interpreter, Mistake, Outline, Reaction, Task, Verdict};
@@ -24,7 +25,7 @@ pub const MOST_NODES: u16 = 25;
 const LONGEST: usize = 64 << 10;
 
 /// The number of programs that a runtime keeps loaded.
-const KEPT: usize = 4;
+const CACHED_PROGRAMS: usize = 4;
 
 /// The classes of messages that protocols use. The two classes above them are for requests and answers.
 pub(super) const CLASSES: u8 = 30;
@@ -62,8 +63,8 @@ static IS_USED: AtomicBool = AtomicBool::new(false);
 
 /// Returns false if this process has never had an interpreter of protocols, and so cannot have a node that runs one.
 ///
-/// The module that the page loads first never creates one. There the optimiser knows that this is false, and leaves out all code that
-/// asks for it first. That saves a twentieth of the module.
+/// This exists to make the page's first WebAssembly module 5% smaller. That module never creates an interpreter, so the optimiser knows
+/// that the result is false, and removes all code that is guarded by it.
 #[inline]
 pub fn is_used() -> bool {
     IS_USED.load(Ordering::Relaxed)
@@ -84,12 +85,13 @@ impl Runtime {
         Runtime(Some(Rc::new(move |protocol| {
             let mut loaded = loaded.borrow_mut();
             // True if a cached program was loaded from this protocol.
-            let is_it = |one: &&Program| one.0.nodes == protocol.nodes && one.0.code == protocol.script.code;
-            if let Some(known) = loaded.iter().find(is_it) {
+            let is_same_protocol =
+                |one: &&Program| one.0.nodes == protocol.nodes && one.0.code == protocol.script.code;
+            if let Some(known) = loaded.iter().find(is_same_protocol) {
                 return Ok(known.clone());
             }
             let program = Program::load(interpreter.clone(), protocol, &mut kinds.borrow_mut())?;
-            loaded.truncate(KEPT - 1);
+            loaded.truncate(CACHED_PROGRAMS - 1);
             loaded.insert(0, program.clone());
             Ok(program)
         })))
@@ -99,7 +101,8 @@ impl Runtime {
     pub fn load(&self, protocol: &Protocol) -> Result<Program, Mistake> {
         let refused =
             || Mistake::new(None, "the nodes of this run are a program, which was not allowed to run");
-        self.0.as_ref().filter(|_| is_used()).ok_or_else(refused)?(protocol)
+        let load = self.0.as_ref().filter(|_| is_used()).ok_or_else(refused)?;
+        load(protocol)
     }
 }
 
@@ -127,7 +130,7 @@ pub struct Program(Rc<Loaded>);
 impl core::panic::UnwindSafe for Program {}
 impl core::panic::RefUnwindSafe for Program {}
 
-/// What comes of a task.
+/// The interpreter's result for a task.
 type Outcome = Result<Answer, Mistake>;
 
 struct Loaded {
@@ -140,7 +143,7 @@ struct Loaded {
     kinds: Vec<&'static Kind>,
     claims: Vec<&'static str>,
     /// The tasks and their answers while [`Program::remembers_nothing`] watches.
-    diary: RefCell<Option<Vec<(Task, Outcome)>>>,
+    recorded_calls: RefCell<Option<Vec<(Task, Outcome)>>>,
 }
 
 impl Program {
@@ -164,17 +167,17 @@ impl Program {
             ));
         }
         let Answer::Loaded(outline) = interpreter.run(code, nodes, &Task::Load)? else {
-            return Err(confused());
+            return Err(mismatched_answer());
         };
         Ok(Program(Rc::new(Loaded {
             interpreter,
             code: code.clone(),
             nodes,
             initial: State(outline.fields.iter().map(|field| Data::new(field.initial.clone())).collect()),
-            kinds: outline.handlers.iter().map(|handler| keep(kinds, &handler.name)).collect(),
-            claims: outline.claims.iter().map(|claim| keep(kinds, &claim.name).name).collect(),
+            kinds: outline.handlers.iter().map(|handler| intern_kind(kinds, &handler.name)).collect(),
+            claims: outline.claims.iter().map(|claim| intern_kind(kinds, &claim.name).name).collect(),
             outline,
-            diary: RefCell::default(),
+            recorded_calls: RefCell::default(),
         })))
     }
 
@@ -202,7 +205,9 @@ impl Program {
     pub fn after_crash(&self, state: &State) -> State {
         let fields = self.0.outline.fields.iter().zip(state.0.iter().zip(&*self.0.initial.0));
         State(
-            fields.map(|(field, (now, first))| if field.is_on_disk { now } else { first }.clone()).collect(),
+            fields
+                .map(|(field, (current, initial))| if field.is_on_disk { current } else { initial }.clone())
+                .collect(),
         )
     }
 
@@ -233,7 +238,7 @@ impl Program {
         if let Answer::Handled(reaction) = self.run(Task::Handle(call))? {
             Ok(reaction)
         } else {
-            Err(confused())
+            Err(mismatched_answer())
         }
     }
 
@@ -242,39 +247,40 @@ impl Program {
     pub fn judge(&self, claims: &[u8], states: &[State], asked: &Rc<str>) -> Result<Vec<Verdict>, Mistake> {
         let states = states.iter().flat_map(texts).collect();
         let task = Task::Judge { claims: claims.into(), states, asked: asked.clone() };
-        if let Answer::Judged(verdicts) = self.run(task)? { Ok(verdicts) } else { Err(confused()) }
+        if let Answer::Judged(verdicts) = self.run(task)? { Ok(verdicts) } else { Err(mismatched_answer()) }
     }
 
     /// Returns the label that the protocol's `show` gives a node, and the number that colours the node.
     pub fn show(&self, node: NodeId, state: &State) -> Result<(String, u32), Mistake> {
         let answer = self.run(Task::Show { node: node.0, state: texts(state).collect() })?;
-        if let Answer::Shown(label, number) = answer { Ok((label, number)) } else { Err(confused()) }
+        if let Answer::Shown(label, number) = answer { Ok((label, number)) } else { Err(mismatched_answer()) }
     }
 
     /// Parses a JavaScript value that a person has typed, and returns the part of it that the keys in `path` lead to.
     pub fn read(&self, text: &str, path: &[&str]) -> Result<Data, Mistake> {
         let task = Task::Read { text: text.into(), path: path.iter().map(|key| key.to_string()).collect() };
-        if let Answer::Read(text) = self.run(task)? { Ok(Data::new(text)) } else { Err(confused()) }
+        if let Answer::Read(text) = self.run(task)? { Ok(Data::new(text)) } else { Err(mismatched_answer()) }
     }
 
     /// Does `work`, and checks that the handlers and claims that it calls remember nothing from one call to the next.
     ///
-    /// No interpreter can look into a closure. So all calls are repeated, the last one first, and each must give the same answer.
+    /// The interpreter cannot see the variables that a closure has captured. So all calls are repeated, the last one first, and each must
+    /// give the same answer.
     pub fn remembers_nothing<T>(&self, work: impl FnOnce() -> T) -> Result<T, Mistake> {
         self.run(Task::Load)?;
-        self.0.diary.replace(Some(Vec::new()));
+        self.0.recorded_calls.replace(Some(Vec::new()));
         let result = work();
-        let diary = self.0.diary.take().unwrap_or_default();
+        let recorded_calls = self.0.recorded_calls.take().unwrap_or_default();
         // Runs a recorded task again; true if its answer is a different one now.
         let differs = |(task, answer): &&(Task, Outcome)| self.run(task.clone()) != *answer;
-        match diary.iter().rev().find(differs) {
-            Some((task, _)) => Err(self.remembered(task)),
+        match recorded_calls.iter().rev().find(differs) {
+            Some((task, _)) => Err(self.hidden_state_mistake(task)),
             None => Ok(result),
         }
     }
 
     /// Builds the error for a `task` that gave two different answers. It tells the user which function keeps state between calls.
-    fn remembered(&self, task: &Task) -> Mistake {
+    fn hidden_state_mistake(&self, task: &Task) -> Mistake {
         let Outline { handlers, claims, .. } = &self.0.outline;
         let (line, what) = match task {
             Task::Handle(call) => {
@@ -302,8 +308,8 @@ impl Program {
     /// Gives a task to the interpreter. While `remembers_nothing` watches, the task is recorded with its outcome.
     fn run(&self, task: Task) -> Outcome {
         let answer = self.0.interpreter.run(&self.0.code, self.0.nodes, &task);
-        if let Some(diary) = &mut *self.0.diary.borrow_mut() {
-            diary.push((task, answer.clone()));
+        if let Some(recorded_calls) = &mut *self.0.recorded_calls.borrow_mut() {
+            recorded_calls.push((task, answer.clone()));
         }
         answer
     }
@@ -337,7 +343,7 @@ pub(super) fn texts(state: &State) -> impl Iterator<Item = Rc<str>> {
 
 /// Interns `name`: returns its kind of message from `kinds`, and adds one if the name is new. A new kind is leaked, because the simulator
 /// needs static names.
-fn keep(kinds: &mut Vec<&'static Kind>, name: &str) -> &'static Kind {
+fn intern_kind(kinds: &mut Vec<&'static Kind>, name: &str) -> &'static Kind {
     kinds.iter().copied().find(|kind| kind.name == name).unwrap_or_else(|| {
         // The class follows from the name, so that a new handler does not change what becomes of other messages.
         let class = (fingerprint(name) % u64::from(CLASSES)) as u8;
@@ -349,6 +355,6 @@ fn keep(kinds: &mut Vec<&'static Kind>, name: &str) -> &'static Kind {
 }
 
 /// Returns the mistake of an interpreter whose answer does not fit its task.
-fn confused() -> Mistake {
+fn mismatched_answer() -> Mistake {
     Mistake::new(None, "the interpreter answered another question: its version differs from the engine's")
 }

@@ -1,6 +1,7 @@
-//! What the search does to a cluster: the plain acts of a person, each with a random target.
+//! Draws the random acts with which the search extends a run. An *act* is a fault or a request that a user could also make by hand.
 //!
-//! A `Play` is the run that is being extended. `Dice::happens(n)` is true `n` times in a thousand.
+//! A `Play` is the run that is being extended, and a client's *load* is a stream of operations.
+//! `Dice::happens(n)` is true `n` times in a thousand.
 
 use crate::base::time::Span;
 use crate::cluster::Member;
@@ -25,11 +26,12 @@ pub(super) fn draw(play: &Play, dice: &mut Dice, actor: Option<NodeId>, number: 
     // Picks a random client; none if the cluster has no clients.
     let client = |dice: &mut Dice| dice.pick(&roster.clients().collect::<Vec<_>>());
     if config.spares > 0 && dice.happens(150) {
-        return members(play, dice);
+        return draw_member_change(play, dice);
     }
+    // The width of each range is the weight of that kind of act.
     Some(match dice.below(34) {
         0..=6 if config.service == Service::Versions => {
-            versioned(client(dice)?, Span(config.latency.1.0 * 4), dice, number)
+            draw_versioned_request(client(dice)?, Span(config.latency.1.0 * 4), dice, number)
         }
         0..=5 => {
             let (client, key) = (client(dice)?, Text::from("x"));
@@ -52,9 +54,9 @@ pub(super) fn draw(play: &Play, dice: &mut Dice, actor: Option<NodeId>, number: 
         15..=18 => {
             let mut groups = [Vec::new(), Vec::new()];
             // Some servers keep their links to both sides.
-            let bridges = if dice.happens(300) { 150 } else { 0 };
+            let bridge_per_mille = if dice.happens(300) { 150 } else { 0 };
             for node in roster.servers().chain(roster.clients()) {
-                if !dice.happens(bridges) {
+                if !dice.happens(bridge_per_mille) {
                     groups[dice.below(2) as usize].push(node);
                 }
             }
@@ -65,13 +67,13 @@ pub(super) fn draw(play: &Play, dice: &mut Dice, actor: Option<NodeId>, number: 
             let to: Vec<NodeId> = servers(Status::Up).collect();
             Act::Transfer { node: actor.or_else(|| dice.pick(&to))?, to: dice.pick(&to)? }
         }
-        23..=26 => message(world, dice, config.election_timeout.1)?,
+        23..=26 => draw_message_fault(world, dice, config.election_timeout.1)?,
         _ => return None,
     })
 }
 
 /// Draws a client's act for the service with versions: a get, a put of `number`, a lock, an unlock, or a load with pauses of `every`.
-fn versioned(client: NodeId, every: Span, dice: &mut Dice, number: u32) -> Act {
+fn draw_versioned_request(client: NodeId, every: Span, dice: &mut Dice, number: u32) -> Act {
     let key = Text::from("x");
     match dice.below(8) {
         0 => Act::Get { client, key },
@@ -84,7 +86,7 @@ fn versioned(client: NodeId, every: Span, dice: &mut Dice, number: u32) -> Act {
 }
 
 /// Draws a request to a leader to change the members, by one server or to a random set; none if there is no leader or the set is empty.
-fn members(play: &Play, dice: &mut Dice) -> Option<Act> {
+fn draw_member_change(play: &Play, dice: &mut Dice) -> Option<Act> {
     let (world, roster) = (&play.world, play.plan.config.roster());
     let leads = |&node: &NodeId| {
         server(world, node).is_some_and(|view| matches!(view.raft.role, Role::Leader { .. }))
@@ -105,16 +107,17 @@ fn members(play: &Play, dice: &mut Dice) -> Option<Act> {
 
 /// Draws a fault for a message in flight; none if no message is in flight. Each kind of message is equally likely. `election` is the
 /// election time-out, which sets the length of a delay.
-fn message(world: &World<Member>, dice: &mut Dice, election: Span) -> Option<Act> {
+fn draw_message_fault(world: &World<Member>, dice: &mut Dice, election: Span) -> Option<Act> {
     let mut kinds: Vec<&'static str> = world.flights().map(|flight| flight.body.kind().name).collect();
     kinds.sort_unstable();
     kinds.dedup();
     let kind = dice.pick(&kinds)?;
-    let some: Vec<_> = world.flights().filter(|one| one.body.kind().name == kind).map(|one| one.id).collect();
+    let of_that_kind: Vec<_> =
+        world.flights().filter(|one| one.body.kind().name == kind).map(|one| one.id).collect();
     let fate = match dice.below(4) {
         0 => FlightAction::Drop,
         1 => FlightAction::Duplicate,
         _ => FlightAction::Delay(dice.within(Span(election.0 / 4), Span(election.0 * 4))),
     };
-    Some(Fault::Flight { flight: dice.pick(&some)?, fate }.into())
+    Some(Fault::Flight { flight: dice.pick(&of_that_kind)?, fate }.into())
 }

@@ -21,13 +21,12 @@ pub(super) fn situation(world: &World<Member>, config: &Config) -> u64 {
         .collect();
     // Returns the Raft states of the servers that are not down.
     let running = || rafts.iter().flatten().map(|(_, raft)| raft);
-    let least = running().map(|raft| raft.commit_index).min().unwrap_or(0);
-    // Only the order of the terms matters, and only what is not committed everywhere.
+    let lowest_commit = running().map(|raft| raft.commit_index).min().unwrap_or(0);
     // Returns the indexes after a log's snapshot, which ends at `base`, that are not yet committed on all running servers.
-    let open = |base| least.max(base) + 1..;
+    let uncommitted = |base| lowest_commit.max(base) + 1..;
     let mut terms: Vec<Term> = running()
         .flat_map(|raft| {
-            let entries = open(raft.log.base_index()).map_while(|index| raft.log.term_at(index));
+            let entries = uncommitted(raft.log.base_index()).map_while(|index| raft.log.term_at(index));
             entries.chain([raft.log.last_term(), raft.current_term])
         })
         .collect();
@@ -35,9 +34,9 @@ pub(super) fn situation(world: &World<Member>, config: &Config) -> u64 {
     terms.dedup();
     // Returns a term's position among all terms that occur, so that their actual numbers do not matter.
     let rank = |term| terms.binary_search(&term).unwrap_or(0) as u64;
-    let mut rows: Vec<u64> = (rafts.iter())
+    let mut server_hashes: Vec<u64> = (rafts.iter())
         .map(|server| {
-            let mut row = Fingerprint::default();
+            let mut hash = Fingerprint::default();
             let Some((server, raft)) = server else { return 0 };
             let role = match raft.role {
                 Role::Follower => 0,
@@ -45,21 +44,25 @@ pub(super) fn situation(world: &World<Member>, config: &Config) -> u64 {
                 Role::Leader { .. } => 2,
             };
             let others = config.roster().servers().filter(|other| other != server);
-            let heard = others.filter(|&other| world.gate(other, *server) == Gate::Open).count();
-            row.word(role);
-            row.word(u64::from(2 * heard + 1 >= usize::from(config.servers)));
-            row.word((raft.commit_index - least).min(2));
-            row.word(u64::from(raft.log.base_index() > least));
-            let entries = open(raft.log.base_index()).map_while(|index| raft.log.term_at(index)).take(3);
-            entries.for_each(|term| row.word(rank(term)));
-            row.word(rank(raft.log.last_term()));
-            row.word(u64::from(raft.lease.is_some_and(|until| until > world.now())));
-            row.value()
+            let reachable_peers = others.filter(|&other| world.gate(other, *server) == Gate::Open).count();
+            let hears_majority = 2 * reachable_peers + 1 >= usize::from(config.servers);
+            let commit_lead = (raft.commit_index - lowest_commit).min(2);
+            let has_newer_snapshot = raft.log.base_index() > lowest_commit;
+            hash.word(role);
+            hash.word(u64::from(hears_majority));
+            hash.word(commit_lead);
+            hash.word(u64::from(has_newer_snapshot));
+            let entries =
+                uncommitted(raft.log.base_index()).map_while(|index| raft.log.term_at(index)).take(3);
+            entries.for_each(|term| hash.word(rank(term)));
+            hash.word(rank(raft.log.last_term()));
+            hash.word(u64::from(raft.lease.is_some_and(|until| until > world.now())));
+            hash.value()
         })
         .collect();
     // It does not matter which server is which.
-    rows.sort_unstable();
+    server_hashes.sort_unstable();
     let mut all = Fingerprint::default();
-    rows.into_iter().for_each(|row| all.word(row));
+    server_hashes.into_iter().for_each(|hash| all.word(hash));
     all.value()
 }

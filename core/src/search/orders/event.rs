@@ -66,30 +66,29 @@ impl Default for Limits {
 pub(super) struct Spent(pub(super) u32);
 
 impl Spent {
-    /// Returns these counts with one added to the counter in byte number `place`; none if that counter has reached its limit `most`. If
+    /// Returns these counts with one added to the counter in byte number `byte`; none if that counter has reached its limit `most`. If
     /// `most` is none, there is no limit, and nothing is counted.
-    fn more(self, place: u32, most: Option<u8>) -> Option<Spent> {
+    fn increment(self, byte: u32, most: Option<u8>) -> Option<Spent> {
+        let count = self.0 >> (8 * byte) & 0xff;
         match most {
             None => Some(self),
-            Some(most) if self.0 >> (8 * place) & 0xff < u32::from(most) => {
-                Some(Spent(self.0 + (1 << (8 * place))))
-            }
+            Some(most) if count < u32::from(most) => Some(Spent(self.0 + (1 << (8 * byte)))),
             Some(_) => None,
         }
     }
 
     /// Counts one more timer that runs out; none if `limits` allows no more.
     pub(super) fn alarm(self, limits: &Limits) -> Option<Spent> {
-        self.more(0, limits.alarms)
+        self.increment(0, limits.alarms)
     }
 
     /// Counts one more lost message; none if `limits` allows no more.
     pub(super) fn loss(self, limits: &Limits) -> Option<Spent> {
-        self.more(1, limits.losses)
+        self.increment(1, limits.losses)
     }
 
     /// Counts one more crash; none if `limits` allows no more.
     pub(super) fn crash(self, limits: &Limits) -> Option<Spent> {
-        self.more(2, limits.crashes)
+        self.increment(2, limits.crashes)
     }
 }

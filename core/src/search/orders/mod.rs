@@ -13,8 +13,8 @@
 //! Two states are taken for equal if their 64-bit hashes are equal. Among ten million states, that is wrong with a
 //! probability of about one in four hundred thousand.
 //!
-//! In the code, a `local` is the number of one node's state, a `letter` is the number of a message, and a `Code` is an event in one word. A
-//! *turn* is one node's handling of one event.
+//! In the code, `node_state` and `message` are such numbers, and a `Code` is an event in one word. A *turn* is one node's handling of one
+//! event. `Spent` counts the timers, losses and crashes on the way to a state, because `Limits` bounds them.
 
 mod event;
 mod past;
@@ -50,11 +50,14 @@ pub struct Orders<N: Node, J> {
     origins: Vec<(u32, Code)>,
     /// The states that are as many events away as the search has come, one after the other.
     layer: Vec<u32>,
-    /// The place in `layer` of the next state, and its number.
-    next: (usize, u32),
+    /// The offset in `layer` of the next state to explore.
+    next_offset: usize,
+    /// The number of that state, which is its index in `origins`.
+    next_number: u32,
     /// The states that are one event further.
-    further: Vec<u32>,
+    next_layer: Vec<u32>,
     depth: u32,
+    /// True if the limit on states is reached.
     full: bool,
     found: Option<Violation>,
     /// The state from which the search is going on, in memory that is used again.
@@ -72,14 +75,26 @@ pub enum Part {
     MayCrash,
 }
 
-/// The first words of a state: the number of messages, the past, what is spent, and the hash in two words. The nodes and the
-/// messages follow.
+/// A state is a list of 32-bit words: a header of this length, the number of each node's state, and the sorted numbers of the messages.
 const HEAD: usize = 5;
+
+/// The indexes of the words in the header.
+const MESSAGE_COUNT_WORD: usize = 0;
+const PAST_WORD: usize = 1;
+const SPENT_WORD: usize = 2;
+const HASH_LOW_WORD: usize = 3;
+const HASH_HIGH_WORD: usize = 4;
+
+/// Builds the header of a state. `past` is the number of the checkers' state.
+#[inline]
+fn header(message_count: usize, past: u32, spent: Spent, hash: u64) -> [u32; HEAD] {
+    [message_count as u32, past, spent.0, hash as u32, (hash >> 32) as u32]
+}
 
 /// What becomes of a state through one event.
 struct Successor {
     code: Code,
-    /// The place of the message that arrived or was lost.
+    /// The index, among the state's messages, of the one that arrived or was lost.
     taken: Option<usize>,
     /// The node that had a turn, and the number of that turn.
     turn: Option<(usize, u32)>,
@@ -104,19 +119,25 @@ impl<N: Node, J: Judge<N>> Orders<N, J> {
     /// what can happen to each node.
     pub fn new(world: &World<N>, limits: Limits, judge: J, part: impl Fn(NodeId) -> Part) -> Orders<N, J> {
         let mut turns = Turns::new(world);
-        let locals: Vec<u32> = world.ids().map(|id| turns.local_in(world, id)).collect();
+        let node_states: Vec<u32> = world.ids().map(|id| turns.intern_state_of(world, id)).collect();
         let flights = world.flights().filter(|flight| !flight.corrupt);
-        let mut letters: Vec<u32> =
-            flights.filter_map(|flight| turns.letter(flight.from, flight.to, flight.body.clone())).collect();
-        letters.sort_unstable();
-        let nodes = locals.iter().enumerate().map(|(node, &local)| mix(NODES + node as u32, local));
-        let hash = nodes.chain(letters.iter().map(|&letter| mix(LETTER, letter))).fold(0, u64::wrapping_add);
-        let hash = hash.wrapping_add(mix(PAST, 0)).wrapping_add(mix(SPENT, 0));
+        let mut messages: Vec<u32> = flights
+            .filter_map(|flight| turns.intern_message(flight.from, flight.to, flight.body.clone()))
+            .collect();
+        messages.sort_unstable();
+        let nodes = node_states
+            .iter()
+            .enumerate()
+            .map(|(node, &node_state)| hash_part(NODES + node as u32, node_state));
+        let hash = nodes
+            .chain(messages.iter().map(|&message| hash_part(MESSAGE, message)))
+            .fold(0, u64::wrapping_add);
+        let hash = hash.wrapping_add(hash_part(PAST, 0)).wrapping_add(hash_part(SPENT, 0));
         let mut seen = Table::new();
         seen.add(hash.max(1), ());
-        let mut layer = [letters.len() as u32, 0, 0, hash as u32, (hash >> 32) as u32].to_vec();
-        layer.extend(locals);
-        layer.extend(letters);
+        let mut layer = header(messages.len(), 0, Spent(0), hash).to_vec();
+        layer.extend(node_states);
+        layer.extend(messages);
         Orders {
             limits,
             parts: world.ids().map(part).collect(),
@@ -125,8 +146,9 @@ impl<N: Node, J: Judge<N>> Orders<N, J> {
             seen,
             origins: [(0, Code(0))].into(),
             layer,
-            next: (0, 0),
-            further: Vec::new(),
+            next_offset: 0,
+            next_number: 0,
+            next_layer: Vec::new(),
             depth: 0,
             full: false,
             found: None,
@@ -141,9 +163,9 @@ impl<N: Node, J: Judge<N>> Orders<N, J> {
                 return true;
             }
             self.expand();
-            if self.next.0 == self.layer.len() {
-                self.layer = core::mem::take(&mut self.further);
-                self.next.0 = 0;
+            if self.next_offset == self.layer.len() {
+                self.layer = core::mem::take(&mut self.next_layer);
+                self.next_offset = 0;
                 self.depth += 1;
             }
         }
@@ -178,132 +200,136 @@ impl<N: Node, J: Judge<N>> Orders<N, J> {
 
     /// Returns the memory that the states take, in bytes.
     pub fn bytes(&self) -> u64 {
-        let words = self.layer.capacity() + self.further.capacity() + 2 * self.origins.capacity();
+        let words = self.layer.capacity() + self.next_layer.capacity() + 2 * self.origins.capacity();
         self.seen.bytes() + 4 * words as u64
     }
 
     /// Takes the next unexplored state, and visits every state that one event leads to from there.
     fn expand(&mut self) {
         let nodes = self.parts.len();
-        let (from, _) = self.next;
-        let to = from + HEAD + nodes + self.layer[from] as usize;
+        let from = self.next_offset;
+        let to = from + HEAD + nodes + self.layer[from + MESSAGE_COUNT_WORD] as usize;
         let mut state = core::mem::take(&mut self.state);
         state.clear();
         state.extend_from_slice(&self.layer[from..to]);
-        let (locals, letters) = state[HEAD..].split_at(nodes);
-        let spent = Spent(state[2]);
-        for (place, &letter) in letters.iter().enumerate() {
-            let node = self.turns.to(letter);
-            if self.parts[node] == Part::Still || place > 0 && letters[place - 1] == letter {
+        let (node_states, messages) = state[HEAD..].split_at(nodes);
+        let spent = Spent(state[SPENT_WORD]);
+        for (place, &message) in messages.iter().enumerate() {
+            let node = self.turns.addressee(message);
+            // Equal messages lead to the same state, so only the first of them is tried.
+            if self.parts[node] == Part::Still || place > 0 && messages[place - 1] == message {
                 continue;
             }
             let taken = Some(place);
-            let code = Code::delivery(letter);
-            let turn = Some((node, self.turns.number_of(locals[node], code)));
-            self.reach(&state, Successor { code, taken, turn, spent });
+            let code = Code::delivery(message);
+            let turn = Some((node, self.turns.turn_number(node_states[node], code)));
+            self.visit(&state, Successor { code, taken, turn, spent });
             if let Some(spent) = spent.loss(&self.limits) {
-                self.reach(&state, Successor { code: Code::loss(letter), taken, turn: None, spent });
+                self.visit(&state, Successor { code: Code::loss(message), taken, turn: None, spent });
             }
         }
-        for (node, &local) in locals.iter().enumerate() {
+        for (node, &node_state) in node_states.iter().enumerate() {
             if self.parts[node] == Part::Still {
                 continue;
             }
-            if !self.turns.is_up(local) {
+            if !self.turns.is_up(node_state) {
                 if self.limits.crashes != Some(0) {
-                    self.happen(&state, node, Code::restart(node), spent);
+                    self.visit_node_event(&state, node, Code::restart(node), spent);
                 }
                 continue;
             }
             if let Some(spent) = spent.alarm(&self.limits) {
-                for timer in 0..self.turns.armed(local) {
-                    let code = self.turns.alarm(node, local, timer);
-                    self.happen(&state, node, code, spent);
+                for timer in 0..self.turns.timer_count(node_state) {
+                    let code = self.turns.alarm(node, node_state, timer);
+                    self.visit_node_event(&state, node, code, spent);
                 }
             }
             if let (Part::MayCrash, Some(spent)) = (self.parts[node], spent.crash(&self.limits)) {
-                self.happen(&state, node, Code::crash(node), spent);
+                self.visit_node_event(&state, node, Code::crash(node), spent);
             }
         }
-        self.next = (to, self.next.1 + 1);
+        (self.next_offset, self.next_number) = (to, self.next_number + 1);
         self.state = state;
     }
 
     /// Visits the state after the event `code`, a timer, crash or restart of `node`. `spent` counts the limited events, this one included.
-    fn happen(&mut self, state: &[u32], node: usize, code: Code, spent: Spent) {
-        let turn = Some((node, self.turns.number_of(state[HEAD + node], code)));
-        self.reach(state, Successor { code, taken: None, turn, spent });
+    fn visit_node_event(&mut self, state: &[u32], node: usize, code: Code, spent: Spent) {
+        let turn = Some((node, self.turns.turn_number(state[HEAD + node], code)));
+        self.visit(state, Successor { code, taken: None, turn, spent });
     }
 
     /// Computes the state that `successor` makes of `state` (laid out as `HEAD` says), and queues it for the next depth if it is new. If
     /// the event breaks a property, stores the violation in `found` instead.
-    fn reach(&mut self, state: &[u32], successor: Successor) {
+    fn visit(&mut self, state: &[u32], successor: Successor) {
         if self.found.is_some() || self.full {
             return;
         }
         let Successor { code, taken, turn, spent } = successor;
         let nodes = self.parts.len();
-        let (past, letters) = (state[1], &state[HEAD + nodes..]);
-        let mut hash = u64::from(state[4]) << 32 | u64::from(state[3]);
-        let mut after = past;
+        let (past, messages) = (state[PAST_WORD], &state[HEAD + nodes..]);
+        // The new hash is the old one minus the parts that the event removes, plus the parts that it adds.
+        let mut hash = u64::from(state[HASH_HIGH_WORD]) << 32 | u64::from(state[HASH_LOW_WORD]);
+        let mut next_past = past;
         let mut sent: &[u32] = &[];
         if let Some((node, number)) = turn {
-            let (local, turn) = (state[HEAD + node], self.turns.of(number));
-            if turn.shows {
-                match self.pasts.after(past, number, (node, local), &self.turns) {
-                    Ok(past) => after = past,
+            let (node_state, turn) = (state[HEAD + node], self.turns.get(number));
+            if turn.is_visible {
+                match self.pasts.after(past, number, (node, node_state), &self.turns) {
+                    Ok(past) => next_past = past,
                     Err(violation) => {
                         self.found = Some(violation);
-                        self.origins.push((self.next.1, code));
+                        self.origins.push((self.next_number, code));
                         return;
                     }
                 }
             }
             let place = NODES + node as u32;
-            hash = hash.wrapping_sub(mix(place, local)).wrapping_add(mix(place, turn.local));
+            hash = hash
+                .wrapping_sub(hash_part(place, node_state))
+                .wrapping_add(hash_part(place, turn.node_state));
             sent = self.turns.sent(turn);
-            hash = sent.iter().fold(hash, |hash, &letter| hash.wrapping_add(mix(LETTER, letter)));
+            hash = sent.iter().fold(hash, |hash, &message| hash.wrapping_add(hash_part(MESSAGE, message)));
         }
         if let Some(taken) = taken {
-            hash = hash.wrapping_sub(mix(LETTER, letters[taken]));
+            hash = hash.wrapping_sub(hash_part(MESSAGE, messages[taken]));
         }
-        hash = hash.wrapping_sub(mix(PAST, past)).wrapping_add(mix(PAST, after));
-        hash = hash.wrapping_sub(mix(SPENT, state[2])).wrapping_add(mix(SPENT, spent.0));
+        hash = hash.wrapping_sub(hash_part(PAST, past)).wrapping_add(hash_part(PAST, next_past));
+        hash = hash.wrapping_sub(hash_part(SPENT, state[SPENT_WORD])).wrapping_add(hash_part(SPENT, spent.0));
         if !self.seen.add(hash.max(1), ()) {
             return;
         }
-        self.origins.push((self.next.1, code));
+        self.origins.push((self.next_number, code));
         self.full = self.origins.len() >= self.limits.states as usize;
-        // From a state at the end of the search nothing goes on, so it need not be kept.
+        // A state at the limit on depth is never explored, so it need not be stored.
         if self.depth + 1 == self.limits.depth {
             return;
         }
-        let first = self.further.len();
-        let count = letters.len() - usize::from(taken.is_some()) + sent.len();
-        self.further.extend([count as u32, after, spent.0, hash as u32, (hash >> 32) as u32]);
-        self.further.extend_from_slice(&state[HEAD..HEAD + nodes]);
+        let first = self.next_layer.len();
+        let count = messages.len() - usize::from(taken.is_some()) + sent.len();
+        self.next_layer.extend(header(count, next_past, spent, hash));
+        self.next_layer.extend_from_slice(&state[HEAD..HEAD + nodes]);
         if let Some((node, number)) = turn {
-            self.further[first + HEAD + node] = self.turns.of(number).local;
+            self.next_layer[first + HEAD + node] = self.turns.get(number).node_state;
         }
-        let left = letters.iter().enumerate().filter(|&(place, _)| Some(place) != taken);
-        merge(left.map(|(_, &letter)| letter), sent, &mut self.further);
+        let remaining = messages.iter().enumerate().filter(|&(place, _)| Some(place) != taken);
+        merge(remaining.map(|(_, &message)| message), sent, &mut self.next_layer);
     }
 }
 
 /// Merges two ascending lists, and appends the result to `into`.
 fn merge(one: impl Iterator<Item = u32>, other: &[u32], into: &mut Vec<u32>) {
     let mut other = other.iter().copied().peekable();
-    for letter in one {
-        while let Some(smaller) = other.next_if(|&next| next < letter) {
+    for message in one {
+        while let Some(smaller) = other.next_if(|&next| next < message) {
             into.push(smaller);
         }
-        into.push(letter);
+        into.push(message);
     }
     into.extend(other);
 }
 
-/// The parts of a state, for [`mix`].
-const LETTER: u32 = 0;
+/// The parts of a state, for [`hash_part`].
+const MESSAGE: u32 = 0;
 const PAST: u32 = 1;
 const SPENT: u32 = 2;
 const NODES: u32 = 3;
@@ -311,7 +337,7 @@ const NODES: u32 = 3;
 /// Returns the hash of one part of a state. The hash of a state is the sum over its parts, so an event changes it by a few
 /// additions, and the order of the messages does not matter.
 #[inline]
-fn mix(part: u32, number: u32) -> u64 {
+fn hash_part(part: u32, number: u32) -> u64 {
     let z = (u64::from(part) << 32 | u64::from(number)).wrapping_add(0x9e37_79b9_7f4a_7c15);
     let z = (z ^ (z >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
     let z = (z ^ (z >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);

@@ -36,13 +36,13 @@ impl<N: Node> Judge<N> for () {
     }
 }
 
-/// Every past that the search has met. Each has a number.
+/// Every *past* that the search has met: a state of the checkers, with what they remember. Each has a number.
 pub(super) struct Pasts<J> {
     pasts: Vec<J>,
     /// The number of the past with this hash.
-    known: Table<u32>,
+    number_of_hash: Table<u32>,
     /// The past that follows from a past and a turn.
-    after: Table<u32>,
+    transitions: Table<u32>,
 }
 
 impl<J> Pasts<J> {
@@ -51,42 +51,42 @@ impl<J> Pasts<J> {
     where
         J: Judge<N>,
     {
-        let mut known = Table::new();
-        known.add(first.memory().max(1), 0);
-        Pasts { pasts: [first].into(), known, after: Table::new() }
+        let mut number_of_hash = Table::new();
+        number_of_hash.add(first.memory().max(1), 0);
+        Pasts { pasts: [first].into(), number_of_hash, transitions: Table::new() }
     }
 
     /// Shows the turn numbered `turn` to the checkers' state numbered `past`. Returns the number of their new state, or the violation.
-    /// A turn is one node's handling of one event. `of` is that node's index, and the number of its state before the turn.
+    /// A turn is one node's handling of one event. `node` is that node's index, and `node_state` the number of its state before the turn.
     #[inline]
     pub(super) fn after<N: Node>(
         &mut self,
         past: u32,
         turn: u32,
-        of: (usize, u32),
+        (node, node_state): (usize, u32),
         turns: &Turns<N>,
     ) -> Result<u32, Violation>
     where
         J: Judge<N>,
     {
+        // A `Table` does not allow the key 0, hence the `+ 1` here and the `max(1)` on hashes.
         let key = (u64::from(past) << 32 | u64::from(turn)) + 1;
-        match self.after.get(key) {
+        match self.transitions.get(key) {
             Some(after) => Ok(after),
             None => {
-                let (node, local) = of;
                 let mut judge = self.pasts[past as usize].clone();
-                let change = turns.change(node, local, turns.of(turn));
-                let halted = turns.halt(turn).and_then(|why| judge.halted(change.node, why));
+                let change = turns.change(node, node_state, turns.get(turn));
+                let halted = turns.halt_reason(turn).and_then(|why| judge.halted(change.node, why));
                 if let Some(violation) = halted.or_else(|| judge.observe(&change)) {
                     return Err(violation);
                 }
                 let hash = judge.memory().max(1);
-                let after = self.known.get(hash).unwrap_or_else(|| {
+                let after = self.number_of_hash.get(hash).unwrap_or_else(|| {
                     self.pasts.push(judge);
-                    self.known.add(hash, self.pasts.len() as u32 - 1);
+                    self.number_of_hash.add(hash, self.pasts.len() as u32 - 1);
                     self.pasts.len() as u32 - 1
                 });
-                self.after.add(key, after);
+                self.transitions.add(key, after);
                 Ok(after)
             }
         }

@@ -11,14 +11,14 @@ use crate::sim::{Fault, FlightAction, FlightId};
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// A time so long that nothing that takes it happens.
+/// A delay so long that the delayed message or timer does not come during a replay.
 const NEVER: Span = Span::secs(3_600);
 
 /// The pause between two events, so that a person who watches the run can tell them apart.
 const PAUSE: Span = Span::millis(20);
 
 /// Freezes the run, so that messages stay in flight and timers do not run out. Then waits until all writes are durable.
-pub(super) fn stand_still(run: &mut Timeline<Watch>) -> Result<(), String> {
+pub(super) fn freeze(run: &mut Timeline<Watch>) -> Result<(), String> {
     let (latency, none) = (Some((NEVER, NEVER)), Some(0));
     run.act(Fault::Quality {
         from: None,
@@ -39,22 +39,24 @@ pub(super) fn stand_still(run: &mut Timeline<Watch>) -> Result<(), String> {
     for act in acts.collect::<Vec<Fault>>() {
         run.act(act)?;
     }
-    settle(run)
+    finish_writes(run)
 }
 
-/// Makes these events happen in a run that `stand_still` has frozen, one after the other. Fails if an event is not possible there.
+/// Makes these events happen in a run that `freeze` has frozen, one after the other. Fails if an event is not possible there.
 pub(super) fn replay(run: &mut Timeline<Watch>, events: &[Event<Member>]) -> Result<(), String> {
     for event in events {
         let pause = run.now().at + PAUSE;
-        wait(run, pause)?;
-        run.act(act(run, event).ok_or("a message of the run that the search found is not in flight")?)?;
-        settle(run)?;
+        advance_without_timers(run, pause)?;
+        run.act(
+            act_for_event(run, event).ok_or("a message of the run that the search found is not in flight")?,
+        )?;
+        finish_writes(run)?;
     }
     Ok(())
 }
 
 /// Returns the act that makes `event` happen in this run; none if the event's message is not in flight.
-fn act(run: &Timeline<Watch>, event: &Event<Member>) -> Option<Act> {
+fn act_for_event(run: &Timeline<Watch>, event: &Event<Member>) -> Option<Act> {
     // Finds the oldest undamaged message in flight with this sender, receiver and body.
     let flight = |from: &NodeId, to: &NodeId, body| -> Option<FlightId> {
         let mut flights = run.world().flights_in_order().filter(|flight| !flight.corrupt);
@@ -77,25 +79,25 @@ fn act(run: &Timeline<Watch>, event: &Event<Member>) -> Option<Act> {
 }
 
 /// Runs all steps that are due now, and lets time pass until all writes are durable.
-fn settle(run: &mut Timeline<Watch>) -> Result<(), String> {
+fn finish_writes(run: &mut Timeline<Watch>) -> Result<(), String> {
     loop {
         while run.step(run.now().at) {}
         let world = run.world();
         let pending = world.ids().filter_map(|node| world.disk(node)?.pending.back()?.done_at);
         let Some(last) = pending.max() else { return Ok(()) };
-        wait(run, last)?;
+        advance_without_timers(run, last)?;
     }
 }
 
 /// Runs up to the time `until`. Timers that would run out meanwhile are postponed first.
-fn wait(run: &mut Timeline<Watch>, until: Time) -> Result<(), String> {
+fn advance_without_timers(run: &mut Timeline<Watch>, until: Time) -> Result<(), String> {
     let world = run.world();
     let timers =
         world.ids().flat_map(|node| world.timers(node).map(move |(timer, armed)| (node, timer, armed)));
     let due = timers.filter(|(.., armed)| armed.due <= until);
-    let put_off =
+    let postponements =
         due.map(|(node, timer, _)| Fault::Postpone { node, timer: Member::timer_name(timer), by: NEVER });
-    for act in put_off.collect::<Vec<Fault>>() {
+    for act in postponements.collect::<Vec<Fault>>() {
         run.act(act)?;
     }
     while run.step(until) {}

@@ -1,10 +1,11 @@
-//! The search from a moment of a playground run, with the run's own checkers.
+//! Searches all orders of events (deliveries, losses, timers, crashes) from one moment of a run, with the run's own checkers.
 //!
-//! A *user's protocol* is a JavaScript program that the nodes run, and its *claims* are the conditions that it says must hold.
+//! A *user's protocol* is a JavaScript program that the nodes run, and its *claims* are the conditions that it says must hold. The
+//! `Caller` is its client. A node's *view* is its visible state, and `Verdicts` is the list of violations found so far.
 
 use super::event::{Event, Limits};
 use super::past::Judge;
-use super::replay::{replay, stand_still};
+use super::replay::{freeze, replay};
 use super::{Orders, Part, Progress};
 use crate::base::fingerprint::{Fingerprint, fingerprint};
 use crate::base::time::Time;
@@ -48,8 +49,8 @@ impl Search {
     /// Servers, clients, the nodes of two-phase commit and those of a user's protocol take part.
     /// Nothing happens to paused nodes and to those of MapReduce.
     pub fn open(mut run: Timeline<Watch>, limits: Limits) -> Result<Search, String> {
-        check(run.config())?;
-        stand_still(&mut run)?;
+        check_config(run.config())?;
+        freeze(&mut run)?;
         let (world, roster) = (run.world(), run.subject().roster());
         // Says what can happen to a node in the search.
         let part = |node: NodeId| match roster.kind(node) {
@@ -71,7 +72,7 @@ impl Search {
                 roster.name(node)
             ));
         }
-        let orders = Orders::new(world, limits, Checkers::of(&run), part);
+        let orders = Orders::new(world, limits, Checkers::from_run(&run), part);
         Ok(Search { run, orders })
     }
 
@@ -105,7 +106,7 @@ impl Search {
 }
 
 /// Returns an error for a configuration that the search cannot judge, such as one in which servers depend on their clocks.
-fn check(config: &Config) -> Result<(), String> {
+fn check_config(config: &Config) -> Result<(), String> {
     if config.pre_vote || config.reads == Reads::Lease {
         return Err("with pre-votes or leases, what servers do depends on their clocks, and every order of events has none: set \
                     up a cluster without them"
@@ -130,27 +131,27 @@ enum Checkers {
 
 impl Checkers {
     /// Copies the checkers that the search needs from the run: the claims if it runs a user's protocol, else our safety checkers.
-    fn of(run: &Timeline<Watch>) -> Checkers {
+    fn from_run(run: &Timeline<Watch>) -> Checkers {
         match run.subject().claims() {
             Some(claims) => Checkers::Claims(claims.clone(), run.subject().verdicts().clone()),
-            None => Checkers::Ours(Box::new(Safety::of(run))),
+            None => Checkers::Ours(Box::new(Safety::from_run(run))),
         }
     }
 }
 
-/// Runs the check `judge` on a copy of the verdicts `known`, and returns the first violation that it adds; none if it adds nothing.
-fn new_violation(known: &Verdicts, judge: impl FnOnce(&mut Verdicts)) -> Option<Violation> {
-    let mut verdicts = known.clone();
+/// Runs the check `judge` on a copy of `verdicts_before`, and returns the first violation that it adds; none if it adds nothing.
+fn new_violation(verdicts_before: &Verdicts, judge: impl FnOnce(&mut Verdicts)) -> Option<Violation> {
+    let mut verdicts = verdicts_before.clone();
     judge(&mut verdicts);
-    verdicts.violations().get(known.violations().len()).map(|found| (**found).clone())
+    verdicts.violations().get(verdicts_before.violations().len()).map(|found| (**found).clone())
 }
 
 impl Judge<Member> for Checkers {
     /// Shows one node's change to the checkers, and returns the first new violation; none if the change breaks nothing.
     fn observe(&mut self, change: &Change<Member>) -> Option<Violation> {
-        let (claims, known) = match self {
+        let (claims, verdicts_before) = match self {
             Checkers::Ours(safety) => return safety.observe(change),
-            Checkers::Claims(claims, known) => (claims, known),
+            Checkers::Claims(claims, verdicts_before) => (claims, verdicts_before),
         };
         match change.views() {
             (_, Some(View::Scripted(view))) => claims.saw_node(change.node, &view.state),
@@ -161,13 +162,13 @@ impl Judge<Member> for Checkers {
             }
             _ => {}
         }
-        new_violation(known, |verdicts| claims.judge_always(verdicts))
+        new_violation(verdicts_before, |verdicts| claims.judge_always(verdicts))
     }
 
     /// Reports it as a violation that a node of a user's protocol has failed for the reason `why`. Gives none for our own protocols.
     fn halted(&self, node: NodeId, why: &str) -> Option<Violation> {
-        let Checkers::Claims(_, known) = self else { return None };
-        new_violation(known, |verdicts| Claims::report_failure(node, why, verdicts))
+        let Checkers::Claims(_, verdicts_before) = self else { return None };
+        new_violation(verdicts_before, |verdicts| Claims::report_failure(node, why, verdicts))
     }
 
     /// Returns a hash of what the checkers remember, so that the search can tell apart states with different pasts.
@@ -186,6 +187,7 @@ struct Safety {
     raft: raft::Checker<kv::Command>,
     /// None if a tester executes the commands.
     service: Option<service::Checker>,
+    /// The checkers of other protocols, such as two-phase commit.
     judges: Judges,
     /// The properties that the run had broken before the search.
     broken: Rc<[Property]>,
@@ -193,7 +195,7 @@ struct Safety {
 
 impl Safety {
     /// Copies the run's safety checkers, and notes which properties are already broken.
-    fn of(run: &Timeline<Watch>) -> Safety {
+    fn from_run(run: &Timeline<Watch>) -> Safety {
         let (raft, service, judges) = run.subject().checkers();
         let service = Some(service).filter(|_| run.config().host == Host::Service);
         let violations = run.subject().verdicts().violations().iter();

@@ -5,7 +5,7 @@
 use alloc::vec;
 use alloc::vec::Vec;
 
-/// A key that is in no table. It marks an empty place.
+/// A key that is in no table. It marks an empty slot.
 const EMPTY: u64 = 0;
 
 /// A map from 64-bit keys, with open addressing. It takes 11 to 22 bytes for a key without a value.
@@ -24,20 +24,20 @@ impl<V: Copy + Default> Table<V> {
     /// Returns the value under a key; none if it has none. In this and all other methods, the key must not be 0.
     #[inline]
     pub(super) fn get(&self, key: u64) -> Option<V> {
-        let place = self.place(key);
-        (self.keys[place] == key).then(|| self.values[place])
+        let slot = self.find_slot(key);
+        (self.keys[slot] == key).then(|| self.values[slot])
     }
 
     /// Puts a value under a key that has none. Returns false, and changes nothing, if the key has a value.
     #[inline]
     pub(super) fn add(&mut self, key: u64, value: V) -> bool {
         debug_assert_ne!(key, EMPTY, "the key 0 marks an empty place");
-        let place = self.place(key);
-        if self.keys[place] == key {
+        let slot = self.find_slot(key);
+        if self.keys[slot] == key {
             return false;
         }
-        self.keys[place] = key;
-        self.values[place] = value;
+        self.keys[slot] = key;
+        self.values[slot] = value;
         self.len += 1;
         if self.len * 4 > self.keys.len() * 3 {
             self.grow();
@@ -48,8 +48,8 @@ impl<V: Copy + Default> Table<V> {
     /// Puts a value under a key, in place of what was there.
     pub(super) fn put(&mut self, key: u64, value: V) {
         if !self.add(key, value) {
-            let place = self.place(key);
-            self.values[place] = value;
+            let slot = self.find_slot(key);
+            self.values[slot] = value;
         }
     }
 
@@ -60,14 +60,14 @@ impl<V: Copy + Default> Table<V> {
 
     /// Returns the index of the slot that holds `key`, or of the empty slot in which it would be stored.
     #[inline]
-    fn place(&self, key: u64) -> usize {
+    fn find_slot(&self, key: u64) -> usize {
         let mask = self.keys.len() - 1;
         // The upper half of the product depends on every bit of the key.
-        let mut place = (key.wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 32) as usize & mask;
-        while self.keys[place] != key && self.keys[place] != EMPTY {
-            place = (place + 1) & mask;
+        let mut slot = (key.wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 32) as usize & mask;
+        while self.keys[slot] != key && self.keys[slot] != EMPTY {
+            slot = (slot + 1) & mask;
         }
-        place
+        slot
     }
 
     /// Doubles the number of slots, and inserts all entries again.
@@ -77,9 +77,9 @@ impl<V: Copy + Default> Table<V> {
         let keys = core::mem::replace(&mut self.keys, vec![EMPTY; size]);
         let values = core::mem::replace(&mut self.values, vec![V::default(); size]);
         for (key, value) in keys.into_iter().zip(values).filter(|&(key, _)| key != EMPTY) {
-            let place = self.place(key);
-            self.keys[place] = key;
-            self.values[place] = value;
+            let slot = self.find_slot(key);
+            self.keys[slot] = key;
+            self.values[slot] = value;
         }
     }
 }
@@ -100,17 +100,18 @@ impl<T: PartialEq> Numbered<T> {
     }
 
     /// Returns the stored value that has this number. Panics if no value has it.
-    pub(super) fn of(&self, number: u32) -> &T {
+    pub(super) fn get(&self, number: u32) -> &T {
         &self.values[number as usize]
     }
 
     /// Interns `value`, whose hash is `hash`: returns the number of an equal stored value, or stores it under the next number.
-    pub(super) fn number(&mut self, hash: u64, value: T) -> u32 {
+    pub(super) fn intern(&mut self, hash: u64, value: T) -> u32 {
+        // The key 0 marks an empty slot.
         let hash = hash.max(1);
         let mut same_hash = self.last.get(hash);
         let last = same_hash;
         while let Some(number) = same_hash {
-            if *self.of(number) == value {
+            if *self.get(number) == value {
                 return number;
             }
             same_hash = self.earlier[number as usize];

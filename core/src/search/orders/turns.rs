@@ -3,8 +3,8 @@
 //! A node is a function, so a turn is computed once, whatever the other nodes do meanwhile. In millions of states of a
 //! cluster there are only some thousand different turns.
 //!
-//! The search stores each node state and each message once.
-//! A parameter `local` is the number of a node state, and `letter` that of a message.
+//! The search stores each node state and each message once, and refers to it by a number.
+//! A parameter `node_state` is the number of a node state, and `message` that of a message.
 
 use super::event::Event;
 use super::table::{Numbered, Table};
@@ -18,7 +18,7 @@ use alloc::vec::Vec;
 
 /// A node at one moment, without its clock and without what chance has drawn for it.
 #[derive(Clone, Debug, PartialEq)]
-struct Local<N: Node> {
+struct NodeState<N: Node> {
     /// None while it is down.
     node: Option<N>,
     /// The timers that are running, in order.
@@ -26,7 +26,7 @@ struct Local<N: Node> {
     files: Files<N>,
 }
 
-impl<N: Node> Local<N> {
+impl<N: Node> NodeState<N> {
     /// Returns a hash of the node's view, its running timers and its files.
     fn hash(&self) -> u64 {
         let mut hash = Fingerprint::default();
@@ -39,7 +39,7 @@ impl<N: Node> Local<N> {
 
 /// A message that has not arrived.
 #[derive(Clone, Debug, PartialEq)]
-pub(super) struct Letter<N: Node> {
+pub(super) struct InFlight<N: Node> {
     from: NodeId,
     pub(super) to: NodeId,
     body: N::Message,
@@ -48,12 +48,12 @@ pub(super) struct Letter<N: Node> {
 /// What a node did with an event.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Turn {
-    /// The node after it.
-    pub(super) local: u32,
-    /// The first of the messages that it sent, and the place after the last.
+    /// The number of the node's state after it.
+    pub(super) node_state: u32,
+    /// The start and the end of its messages in `Turns::sent`.
     sent: (u32, u32),
-    /// Whether an onlooker can see a difference.
-    pub(super) shows: bool,
+    /// True if the node's view changed or the node ended its own process, so that the checkers must see this turn.
+    pub(super) is_visible: bool,
 }
 
 /// An event in one word: what happens, and to which message or node.
@@ -61,28 +61,37 @@ pub(super) struct Turn {
 pub(super) struct Code(pub(super) u32);
 
 impl Code {
-    const KIND: u32 = 28;
-    const TIMER: u32 = 8;
+    /// The kind of event is in the bits from this one up. The bits below hold the message or the node.
+    const KIND_SHIFT: u32 = 28;
+    /// For a timer, this many low bits hold the timer's number, and the node comes above them.
+    const TIMER_BITS: u32 = 8;
 
-    /// Encodes the event that the message numbered `letter` arrives.
-    pub(super) const fn delivery(letter: u32) -> Code {
-        Code(1 << Code::KIND | letter)
+    /// The kinds of event.
+    const DELIVERY: u32 = 1;
+    const LOSS: u32 = 2;
+    const ALARM: u32 = 3;
+    const CRASH: u32 = 4;
+    const RESTART: u32 = 5;
+
+    /// Encodes the event that the message numbered `message` arrives.
+    pub(super) const fn delivery(message: u32) -> Code {
+        Code(Code::DELIVERY << Code::KIND_SHIFT | message)
     }
-    /// Encodes the event that the message numbered `letter` is lost.
-    pub(super) const fn loss(letter: u32) -> Code {
-        Code(2 << Code::KIND | letter)
+    /// Encodes the event that the message numbered `message` is lost.
+    pub(super) const fn loss(message: u32) -> Code {
+        Code(Code::LOSS << Code::KIND_SHIFT | message)
     }
     /// Encodes the event that the timer numbered `timer` runs out on `node`.
     pub(super) const fn alarm(node: usize, timer: u32) -> Code {
-        Code(3 << Code::KIND | (node as u32) << Code::TIMER | timer)
+        Code(Code::ALARM << Code::KIND_SHIFT | (node as u32) << Code::TIMER_BITS | timer)
     }
     /// Encodes the event that `node` crashes.
     pub(super) const fn crash(node: usize) -> Code {
-        Code(4 << Code::KIND | node as u32)
+        Code(Code::CRASH << Code::KIND_SHIFT | node as u32)
     }
     /// Encodes the event that `node` restarts.
     pub(super) const fn restart(node: usize) -> Code {
-        Code(5 << Code::KIND | node as u32)
+        Code(Code::RESTART << Code::KIND_SHIFT | node as u32)
     }
 }
 
@@ -92,11 +101,13 @@ pub(super) struct Turns<N: Node> {
     configs: Vec<N::Config>,
     /// For each pair of nodes, whether messages are lost between them.
     cut: Vec<bool>,
-    locals: Numbered<Local<N>>,
-    letters: Numbered<Letter<N>>,
+    node_states: Numbered<NodeState<N>>,
+    messages: Numbered<InFlight<N>>,
     timers: Vec<N::Timer>,
     turns: Vec<Turn>,
-    known: Table<u32>,
+    /// The number of each computed turn, by the node state before it and the event.
+    turn_numbers: Table<u32>,
+    /// The numbers of the messages that the turns have sent, one turn after the other.
     sent: Vec<u32>,
     /// The turns in which a node ended its own process, each with the reason.
     halts: BTreeMap<u32, Rc<str>>,
@@ -111,61 +122,61 @@ impl<N: Node> Turns<N> {
             now: world.now(),
             configs: world.ids().filter_map(|node| world.config(node).cloned()).collect(),
             cut: world.ids().flat_map(cut).collect(),
-            locals: Numbered::new(),
-            letters: Numbered::new(),
+            node_states: Numbered::new(),
+            messages: Numbered::new(),
             timers: Vec::new(),
             turns: Vec::new(),
-            known: Table::new(),
+            turn_numbers: Table::new(),
             sent: Vec::new(),
             halts: BTreeMap::new(),
         }
     }
 
     /// Stores the state that the node `id` has in `world`, and returns the number of that state.
-    pub(super) fn local_in(&mut self, world: &World<N>, id: NodeId) -> u32 {
+    pub(super) fn intern_state_of(&mut self, world: &World<N>, id: NodeId) -> u32 {
         let node = Some(id).filter(|&id| world.status(id) != Status::Down);
         let mut timers: Vec<N::Timer> = world.timers(id).map(|(timer, _)| timer).collect();
         timers.sort_unstable();
         let files = world.durable(id).cloned().unwrap_or_default();
-        self.number(Local { node: node.and_then(|id| world.node(id)).cloned(), timers, files })
+        self.intern_node_state(NodeState { node: node.and_then(|id| world.node(id)).cloned(), timers, files })
     }
 
     /// Returns the number of a message, and stores the message if it is new; none if its link is cut or its addressee does not exist.
-    pub(super) fn letter(&mut self, from: NodeId, to: NodeId, body: N::Message) -> Option<u32> {
+    pub(super) fn intern_message(&mut self, from: NodeId, to: NodeId, body: N::Message) -> Option<u32> {
         let nodes = self.configs.len();
         if to.index() >= nodes || self.cut[from.index() * nodes + to.index()] {
             return None;
         }
         let mut hash = Fingerprint::default();
         hash.absorb(&(from, to, &body));
-        Some(self.letters.number(hash.value(), Letter { from, to, body }))
+        Some(self.messages.intern(hash.value(), InFlight { from, to, body }))
     }
 
-    /// Returns the index of the node to which the message numbered `letter` is addressed.
+    /// Returns the index of the node to which the message numbered `message` is addressed.
     #[inline]
-    pub(super) fn to(&self, letter: u32) -> usize {
-        self.letters.of(letter).to.index()
+    pub(super) fn addressee(&self, message: u32) -> usize {
+        self.messages.get(message).to.index()
     }
 
-    /// Returns true if a node in the state `local` is running.
+    /// Returns true if a node in the state `node_state` is running.
     #[inline]
-    pub(super) fn is_up(&self, local: u32) -> bool {
-        self.locals.of(local).node.is_some()
+    pub(super) fn is_up(&self, node_state: u32) -> bool {
+        self.node_states.get(node_state).node.is_some()
     }
 
-    /// Returns the number of timers that run in the node state `local`.
-    pub(super) fn armed(&self, local: u32) -> usize {
-        self.locals.of(local).timers.len()
+    /// Returns the number of timers that run in the node state `node_state`.
+    pub(super) fn timer_count(&self, node_state: u32) -> usize {
+        self.node_states.get(node_state).timers.len()
     }
 
-    /// Returns the event that a timer of `node` runs out. `place` is the timer's index among those that run in the state `local`.
-    pub(super) fn alarm(&mut self, node: usize, local: u32, place: usize) -> Code {
-        let timer = self.locals.of(local).timers[place];
-        let known = self.timers.iter().position(|&known| known == timer).unwrap_or_else(|| {
+    /// Returns the event that a timer of `node` runs out. `place` is the timer's index among those that run in the state `node_state`.
+    pub(super) fn alarm(&mut self, node: usize, node_state: u32, place: usize) -> Code {
+        let timer = self.node_states.get(node_state).timers[place];
+        let number = self.timers.iter().position(|&known| known == timer).unwrap_or_else(|| {
             self.timers.push(timer);
             self.timers.len() - 1
         });
-        Code::alarm(node, known as u32)
+        Code::alarm(node, number as u32)
     }
 
     /// Returns the numbers of the messages that a node sent in a turn, in ascending order.
@@ -174,87 +185,88 @@ impl<N: Node> Turns<N> {
         &self.sent[turn.sent.0 as usize..turn.sent.1 as usize]
     }
 
-    /// Returns the number of the turn in which a node in the state `local` handles the event `code`. Computes the turn on first use.
+    /// Returns the number of the turn in which a node in the state `node_state` handles the event `code`. Computes the turn on first use.
     #[inline]
-    pub(super) fn number_of(&mut self, local: u32, code: Code) -> u32 {
-        let key = u64::from(local) << 32 | u64::from(code.0);
-        match self.known.get(key) {
+    pub(super) fn turn_number(&mut self, node_state: u32, code: Code) -> u32 {
+        let key = u64::from(node_state) << 32 | u64::from(code.0);
+        match self.turn_numbers.get(key) {
             Some(turn) => turn,
             None => {
-                let turn = self.take(local, code);
+                let turn = self.compute_turn(node_state, code);
                 self.turns.push(turn);
                 let number = self.turns.len() as u32 - 1;
-                self.known.add(key, number);
+                self.turn_numbers.add(key, number);
                 number
             }
         }
     }
 
-    /// Returns the turn to which `number_of` gave this number.
+    /// Returns the turn to which `turn_number` gave this number.
     #[inline]
-    pub(super) fn of(&self, number: u32) -> Turn {
+    pub(super) fn get(&self, number: u32) -> Turn {
         self.turns[number as usize]
     }
 
     /// Returns why the node ended its own process in the turn with this number, if it did.
-    pub(super) fn halt(&self, number: u32) -> Option<&str> {
+    pub(super) fn halt_reason(&self, number: u32) -> Option<&str> {
         self.halts.get(&number).map(|why| &**why)
     }
 
-    /// Returns the node's views before and after a turn that began in the state `local`, for the checkers.
-    pub(super) fn change(&self, node: usize, local: u32, turn: Turn) -> Change<N> {
-        let view = |local| self.locals.of(local).node.as_ref().map(|node| Rc::new(node.view()));
-        Change { node: NodeId(node as u16), before: view(local), after: view(turn.local) }
+    /// Returns the node's views before and after a turn that began in the state `node_state`, for the checkers.
+    pub(super) fn change(&self, node: usize, node_state: u32, turn: Turn) -> Change<N> {
+        let view =
+            |node_state| self.node_states.get(node_state).node.as_ref().map(|node| Rc::new(node.view()));
+        Change { node: NodeId(node as u16), before: view(node_state), after: view(turn.node_state) }
     }
 
     /// Decodes `code` into the full event, for display and for a replay.
     pub(super) fn event(&self, code: Code) -> Event<N> {
-        let rest = code.0 & ((1 << Code::KIND) - 1);
+        let rest = code.0 & ((1 << Code::KIND_SHIFT) - 1);
         let node = |number: u32| NodeId(number as u16);
         // Returns the message of a delivery or a loss.
-        let letter = || self.letters.of(rest).clone();
-        match code.0 >> Code::KIND {
-            1 => {
-                let Letter { from, to, body } = letter();
+        let message = || self.messages.get(rest).clone();
+        match code.0 >> Code::KIND_SHIFT {
+            Code::DELIVERY => {
+                let InFlight { from, to, body } = message();
                 Event::Delivery { from, to, body }
             }
-            2 => {
-                let Letter { from, to, body } = letter();
+            Code::LOSS => {
+                let InFlight { from, to, body } = message();
                 Event::Loss { from, to, body }
             }
-            3 => {
-                let timer = self.timers[(rest & ((1 << Code::TIMER) - 1)) as usize];
-                Event::Alarm { node: node(rest >> Code::TIMER), timer }
+            Code::ALARM => {
+                let timer = self.timers[(rest & ((1 << Code::TIMER_BITS) - 1)) as usize];
+                Event::Alarm { node: node(rest >> Code::TIMER_BITS), timer }
             }
-            4 => Event::Crash(node(rest)),
+            Code::CRASH => Event::Crash(node(rest)),
             _ => Event::Restart(node(rest)),
         }
     }
 
     /// Returns the number of a node's state, and stores the state if it is new.
-    fn number(&mut self, local: Local<N>) -> u32 {
-        self.locals.number(local.hash(), local)
+    fn intern_node_state(&mut self, node_state: NodeState<N>) -> u32 {
+        self.node_states.intern(node_state.hash(), node_state)
     }
 
     /// Computes a turn: lets a node in the state numbered `before` handle the event `code`, and stores its new state and its messages.
     ///
     /// Its writes are durable at once. That still covers a crash between a write and the messages that wait for it, which is like a crash
     /// and the loss of those messages. Only a crash between two writes of one turn is left out.
-    fn take(&mut self, before: u32, code: Code) -> Turn {
-        let mut local = self.locals.of(before).clone();
+    fn compute_turn(&mut self, before: u32, code: Code) -> Turn {
+        let mut node_state = self.node_states.get(before).clone();
         let mut effects: Vec<Effect<N>> = Vec::new();
-        let id = match (self.event(code), &mut local.node) {
+        let id = match (self.event(code), &mut node_state.node) {
             (Event::Delivery { from, to, body }, Some(node)) => {
                 node.handle(self.now, Input::Message { from, body }, &mut effects);
                 to
             }
             (Event::Alarm { node: id, timer }, Some(node)) => {
-                local.timers.retain(|&running| running != timer);
+                node_state.timers.retain(|&running| running != timer);
                 node.handle(self.now, Input::Timer(timer), &mut effects);
                 id
             }
             (Event::Restart(id), down) => {
-                let mut node = N::boot(&self.configs[id.index()], &local.files);
+                let mut node = N::boot(&self.configs[id.index()], &node_state.files);
                 node.handle(self.now, Input::Start, &mut effects);
                 *down = Some(node);
                 id
@@ -270,30 +282,35 @@ impl<N: Node> Turns<N> {
         let first = self.sent.len() as u32;
         for effect in effects {
             match effect {
-                Effect::Write(batch) => carry_out::<N>(&mut local.files, &batch),
+                Effect::Write(batch) => carry_out::<N>(&mut node_state.files, &batch),
                 Effect::Send { to, body } => {
-                    let letter = self.letter(id, to, body);
-                    self.sent.extend(letter);
+                    let message = self.intern_message(id, to, body);
+                    self.sent.extend(message);
                 }
                 Effect::SetTimer { which, .. } => {
-                    if let Err(place) = local.timers.binary_search(&which) {
-                        local.timers.insert(place, which);
+                    if let Err(place) = node_state.timers.binary_search(&which) {
+                        node_state.timers.insert(place, which);
                     }
                 }
-                Effect::CancelTimer(which) => local.timers.retain(|&running| running != which),
+                Effect::CancelTimer(which) => node_state.timers.retain(|&running| running != which),
                 Effect::Halt(why) => {
-                    local.node = None;
+                    node_state.node = None;
                     self.halts.insert(self.turns.len() as u32, why);
                 }
                 Effect::Output(_) | Effect::Note(_) => {}
             }
         }
-        if local.node.is_none() {
-            local.timers.clear();
+        if node_state.node.is_none() {
+            node_state.timers.clear();
         }
         self.sent[first as usize..].sort_unstable();
-        let was = self.locals.of(before).node.as_ref().map(N::view);
-        let shows = was != local.node.as_ref().map(N::view) || self.halt(self.turns.len() as u32).is_some();
-        Turn { local: self.number(local), sent: (first, self.sent.len() as u32), shows }
+        let view_before = self.node_states.get(before).node.as_ref().map(N::view);
+        let is_visible = view_before != node_state.node.as_ref().map(N::view)
+            || self.halt_reason(self.turns.len() as u32).is_some();
+        Turn {
+            node_state: self.intern_node_state(node_state),
+            sent: (first, self.sent.len() as u32),
+            is_visible,
+        }
     }
 }

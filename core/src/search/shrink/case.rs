@@ -13,7 +13,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use core::mem::discriminant;
 
-/// A cluster and what is done to it. Unlike a script it keeps its meaning when something is left out.
+/// A cluster and the acts that are done to it. Unlike a script it uses no step numbers, so it stays valid when acts are left out.
 #[derive(Clone, Debug)]
 pub(super) struct Case<S: Searchable> {
     pub(super) config: S::Config,
@@ -32,16 +32,16 @@ impl<S: Searchable> PartialEq for Case<S> {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Planned<A> {
     pub(super) at: Time,
-    /// How many steps that happen at the same time go first.
-    pub(super) turn: u32,
+    /// How many of the steps at the same time come before the act; `u32::MAX` for all of them.
+    pub(super) steps_before: u32,
     pub(super) act: A,
-    /// The message in flight to which it is done. Its number is another one when something was left out before.
-    pub(super) flight: Option<Aim>,
+    /// The message in flight that the act targets. The id alone is not enough, because ids change when earlier acts are left out.
+    pub(super) flight: Option<FlightTarget>,
 }
 
-/// A message in flight, as a person would point at it.
+/// Describes a message in flight by its sender, its receiver and its kind.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Aim {
+pub(super) struct FlightTarget {
     pub(super) from: NodeId,
     pub(super) to: NodeId,
     kind: &'static str,
@@ -55,7 +55,7 @@ pub(super) struct Broken<S: Searchable> {
     /// The same acts as they were recorded.
     recorded: Vec<Recorded<S::Act>>,
     /// The run before its first act, and after each.
-    stages: Vec<Rc<Live<S>>>,
+    checkpoints: Vec<Rc<Live<S>>>,
     live: Rc<Live<S>>,
 }
 
@@ -64,15 +64,17 @@ pub(super) struct Broken<S: Searchable> {
 struct Live<S: Searchable> {
     world: World<S::Node>,
     watch: S,
-    /// The time of the last step that no act was, and how many such steps have happened at that time.
-    turn: (Time, u32),
+    /// The time of the latest step that was not an act.
+    latest_step_at: Time,
+    /// The number of such steps at that time.
+    steps_at_latest: u32,
 }
 
 impl<S: Searchable> Live<S> {
     /// Creates the cluster and its checkers at time zero. Fails if the configuration is not valid.
     fn open(config: &S::Config) -> Result<Live<S>, String> {
         let (watch, world) = S::open(config)?;
-        Ok(Live { world, watch: watch.for_search(), turn: (Time::ZERO, 0) })
+        Ok(Live { world, watch: watch.for_search(), latest_step_at: Time::ZERO, steps_at_latest: 0 })
     }
 
     /// Takes the next step up to this time, and shows it to the checkers. Returns false if there is none.
@@ -81,17 +83,17 @@ impl<S: Searchable> Live<S> {
             return false;
         }
         let now = self.world.now();
-        self.turn = (now, self.turn_at(now) + 1);
+        (self.latest_step_at, self.steps_at_latest) = (now, self.steps_taken_at(now) + 1);
         self.watch.observe(&self.world, &mut Vec::new());
         true
     }
 
-    /// Takes one step that is due before the act `next` (none if no act is left) and not after the time `last`, and returns true. If there
-    /// is no such step, moves time to the earlier of both and returns false.
-    fn step_before(&mut self, next: Option<&Planned<S::Act>>, last: Time) -> bool {
-        let until = next.map_or(last, |next| next.at.min(last));
-        // Steps at the time of the act itself go first only if it is not their turn yet.
-        let may_step = next.is_none_or(|next| self.turn_at(next.at) < next.turn);
+    /// Takes one step that is due before the act `next` (none if no act is left) and not after the time `deadline`, and returns true. If
+    /// there is no such step, moves time to the earlier of both and returns false.
+    fn step_before(&mut self, next: Option<&Planned<S::Act>>, deadline: Time) -> bool {
+        let until = next.map_or(deadline, |next| next.at.min(deadline));
+        // Of the steps at the act's own time, only the first `steps_before` may be taken.
+        let may_step = next.is_none_or(|next| self.steps_taken_at(next.at) < next.steps_before);
         let limit = if may_step { Some(until) } else { until.0.checked_sub(1).map(Time) };
         let stepped = limit.is_some_and(|limit| self.step(limit));
         if !stepped {
@@ -103,8 +105,8 @@ impl<S: Searchable> Live<S> {
     /// Does a planned act now, and returns it as a script records it; none if it is not possible.
     fn perform(&mut self, planned: &Planned<S::Act>) -> Option<Recorded<S::Act>> {
         let mut act = planned.act.clone();
-        if let (Some(aim), Some(Fault::Flight { flight, fate })) = (planned.flight, S::fault(&mut act)) {
-            *flight = self.find(aim, *flight, *fate)?;
+        if let (Some(target), Some(Fault::Flight { flight, fate })) = (planned.flight, S::fault(&mut act)) {
+            *flight = self.find_flight(target, *flight, *fate)?;
         }
         let (at, after) = (self.world.now(), self.world.steps());
         self.act(&act).then_some(Recorded { at, after, act })
@@ -136,28 +138,28 @@ impl<S: Searchable> Live<S> {
         let (ours, theirs) = (self.world.last_step(), other.world.last_step());
         discriminant(&ours.cause) == discriminant(&theirs.cause)
             && match (ours.node(), theirs.node()) {
-                (Some(one), Some(its)) => self.watch.are_alike(one, &other.watch, its),
-                (one, its) => one == its,
+                (Some(node), Some(other_node)) => self.watch.are_alike(node, &other.watch, other_node),
+                (node, other_node) => node == other_node,
             }
     }
 
     /// Returns how many steps, not counting acts, the run has taken at exactly `time`; 0 unless that is the time of the latest one.
-    fn turn_at(&self, time: Time) -> u32 {
-        if self.turn.0 == time { self.turn.1 } else { 0 }
+    fn steps_taken_at(&self, time: Time) -> u32 {
+        if self.latest_step_at == time { self.steps_at_latest } else { 0 }
     }
 
     /// Returns the sender, receiver and kind of the message in flight that `act` targets; none if it targets no such message.
-    fn aim(&self, act: &S::Act) -> Option<Aim> {
+    fn target_of(&self, act: &S::Act) -> Option<FlightTarget> {
         let &mut Fault::Flight { flight, .. } = S::fault(&mut act.clone())? else { return None };
         let found = self.world.flights().find(|one| one.id == flight)?;
-        Some(Aim { from: found.from, to: found.to, kind: found.body.kind().name })
+        Some(FlightTarget { from: found.from, to: found.to, kind: found.body.kind().name })
     }
 
-    /// Finds a message in flight that matches `aim`: the one with the id `number`, or else the oldest; none if no message matches. `fate`
-    /// is what will be done to it: for a release, only held messages match.
-    fn find(&self, aim: Aim, number: FlightId, fate: FlightAction) -> Option<FlightId> {
+    /// Finds a message in flight that matches `target`: the one with the id `number`, or else the oldest; none if no message matches.
+    /// `fate` is what will be done to it: for a release, only held messages match.
+    fn find_flight(&self, target: FlightTarget, number: FlightId, fate: FlightAction) -> Option<FlightId> {
         let fits = |one: &&Flight<S::Node>| {
-            (one.from, one.to, one.body.kind().name) == (aim.from, aim.to, aim.kind)
+            (one.from, one.to, one.body.kind().name) == (target.from, target.to, target.kind)
                 && (fate != FlightAction::Release || one.arrives_at.is_none())
         };
         self.world.flights().filter(fits).map(|one| one.id).min_by_key(|id| (*id != number, *id))
@@ -172,10 +174,10 @@ impl<S: Searchable> Case<S> {
         let mut acts = Vec::new();
         for Recorded { at, after, act } in &script.acts {
             while live.world.steps() < *after && live.step(*at) {}
-            let crowded = live.world.clone().step_until(*at).is_some();
+            let has_more_steps_now = live.world.clone().step_until(*at).is_some();
             live.world.wait_until(*at);
-            let turn = if crowded { live.turn_at(*at) } else { u32::MAX };
-            acts.push(Planned { at: *at, turn, act: act.clone(), flight: live.aim(act) });
+            let steps_before = if has_more_steps_now { live.steps_taken_at(*at) } else { u32::MAX };
+            acts.push(Planned { at: *at, steps_before, act: act.clone(), flight: live.target_of(act) });
             live.act(act);
         }
         Ok(Case { config: script.config.clone(), acts, end: script.saved.at })
@@ -204,47 +206,47 @@ impl<S: Searchable> Case<S> {
 
     /// Runs this case until `property` breaks, and returns that run; none if it still holds somewhat after `end`.
     ///
-    /// `known` is the best run so far, if there is one. The result is then also none if this run takes far more steps, or ends with another
-    /// kind of step. The beginning that both runs share is copied from `known` instead of being run again.
-    pub(super) fn attempt(&self, property: &str, known: Option<&Broken<S>>) -> Option<Broken<S>> {
+    /// `best` is the best run so far, if there is one. The result is then also none if this run takes far more steps, or ends with another
+    /// kind of step. The beginning that both runs share is copied from `best` instead of being run again.
+    pub(super) fn attempt(&self, property: &str, best: Option<&Broken<S>>) -> Option<Broken<S>> {
         let slack = S::patience(&self.config);
-        let last = self.end + slack + slack;
-        let most_steps = known.map_or(u64::MAX, |known| 2 * known.live.world.steps() + 1_000);
-        let culprit = known.map(|known| &known.live);
-        let known = known.filter(|known| known.case.config == self.config);
+        let deadline = self.end + slack + slack;
+        let most_steps = best.map_or(u64::MAX, |best| 2 * best.live.world.steps() + 1_000);
+        let best_ending = best.map(|best| &best.live);
+        let best = best.filter(|best| best.case.config == self.config);
         // Counts the acts at the beginning that this case shares with an earlier run.
-        let same = |known: &Broken<S>| {
-            known.case.acts.iter().zip(&self.acts).take_while(|(ours, theirs)| ours == theirs).count()
+        let count_shared_acts = |best: &Broken<S>| {
+            best.case.acts.iter().zip(&self.acts).take_while(|(ours, theirs)| ours == theirs).count()
         };
-        let shared = known.map_or(0, same);
+        let shared = best.map_or(0, count_shared_acts);
         let mut acts: Vec<_> = self.acts[..shared].to_vec();
-        let mut recorded: Vec<_> = known.map_or_else(Vec::new, |known| known.recorded[..shared].to_vec());
-        let mut stages: Vec<Rc<Live<S>>> = match known {
-            Some(known) => known.stages[..=shared].to_vec(),
+        let mut recorded: Vec<_> = best.map_or_else(Vec::new, |best| best.recorded[..shared].to_vec());
+        let mut checkpoints: Vec<Rc<Live<S>>> = match best {
+            Some(best) => best.checkpoints[..=shared].to_vec(),
             None => alloc::vec![Rc::new(Live::open(&self.config).ok()?)],
         };
-        let mut live = Live::clone(stages.last()?);
+        let mut live = Live::clone(checkpoints.last()?);
         let mut planned = self.acts[shared..].iter();
         let mut next = planned.next();
         while !live.breaks(property) {
             if live.world.steps() > most_steps {
                 return None;
             }
-            if live.step_before(next, last) {
+            if live.step_before(next, deadline) {
                 continue;
             }
-            let due = next.filter(|next| next.at <= last)?;
+            let due = next.filter(|next| next.at <= deadline)?;
             next = planned.next();
             if let Some(done) = live.perform(due) {
                 acts.push(Planned { act: done.act.clone(), ..due.clone() });
                 recorded.push(done);
-                stages.push(Rc::new(live.clone()));
+                checkpoints.push(Rc::new(live.clone()));
             }
         }
-        culprit.is_none_or(|culprit| culprit.ends_like(&live)).then(|| Broken {
+        best_ending.is_none_or(|best_ending| best_ending.ends_like(&live)).then(|| Broken {
             case: Case { config: self.config.clone(), acts, end: live.world.now() },
             recorded,
-            stages,
+            checkpoints,
             live: live.into(),
         })
     }

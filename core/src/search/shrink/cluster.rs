@@ -2,9 +2,12 @@
 //!
 //! An *edit* takes the best run so far and a number `place`, and returns a candidate. The shrinker calls it with 0, 1, 2 and so on until it
 //! returns none, so an edit with a single candidate gives none unless `place` is 0. An *act* is a fault or a request from outside.
+//!
+//! A *protocol* is a user's JavaScript program, and a *claim* is a property that it declares. It can plan requests, which its client makes
+//! unless the protocol is `quiet`.
 
 use super::case::{Broken, Case, Planned};
-use super::edits::{Edit, pause};
+use super::edits::{Edit, halve_pause};
 use super::nodes::renumber;
 use crate::base::time::{Span, Time};
 use crate::cluster::{Act, Config, Kind, Watch};
@@ -17,19 +20,19 @@ use alloc::vec::Vec;
 /// Returns the edits for a cluster in which the property or claim `name` breaks, in the order in which they are tried.
 pub(super) fn edits(config: &Config, name: &str) -> Vec<Edit<Watch>> {
     let (first, last): (&[Edit<Watch>], &[Edit<Watch>]) = match config.protocol {
-        Some(_) if needs_requests(config, name) => (&[Edit::new(seed_as_setting)], &[Edit::new(pause)]),
-        Some(_) => (&[Edit::new(requests_as_acts), Edit::new(seed_as_setting)], &[Edit::new(pause)]),
-        // The runs of `end` are short and cheap, so it is tried with more seeds.
+        Some(_) if needs_requests(config, name) => (&[Edit::new(seed_as_setting)], &[Edit::new(halve_pause)]),
+        Some(_) => (&[Edit::new(requests_as_acts), Edit::new(seed_as_setting)], &[Edit::new(halve_pause)]),
+        // The runs of `keep_last_acts` are short and cheap, so it is tried with more seeds.
         None => (
-            &[Edit::new(setting), Edit { apply: end, more_seeds: 12 }],
-            &[fewer_clients, fewer_servers, pause, pace].map(Edit::new),
+            &[Edit::new(reset_setting), Edit { apply: keep_last_acts, more_seeds: 12 }],
+            &[fewer_clients, fewer_servers, halve_pause, reset_timing].map(Edit::new),
         ),
     };
     [first, &Edit::fewer_acts(), last].concat()
 }
 
-/// Returns true if a claim breaks when nothing at all is done. Such a claim counts on the planned requests, and a run without them would
-/// break it for a reason that says nothing about the protocol.
+/// Returns true if a claim breaks in a run without faults and without requests. Such a claim counts on the planned requests, and a run
+/// without them would break it for a reason that says nothing about the protocol.
 fn needs_requests(config: &Config, claim: &str) -> bool {
     let protocol = config.protocol.clone().map(|protocol| Protocol { quiet: true, ..protocol });
     Attack::<Watch>::open(&Config { protocol, ..config.clone() }).is_ok_and(|mut run| {
@@ -40,16 +43,16 @@ fn needs_requests(config: &Config, claim: &str) -> bool {
 }
 
 /// Resets the setting with the index `place` in `SETTINGS` to its usual value; none past the end of that list.
-fn setting(best: &Broken<Watch>, place: usize) -> Option<Case<Watch>> {
+fn reset_setting(best: &Broken<Watch>, place: usize) -> Option<Case<Watch>> {
     let mut case = best.case.clone();
     SETTINGS.get(place)?(&mut case.config);
     Some(case)
 }
 
 /// Keeps only the last `2 << place` acts, which then begin soon after the first election; none if there are no more than that.
-fn end(best: &Broken<Watch>, place: usize) -> Option<Case<Watch>> {
+fn keep_last_acts(best: &Broken<Watch>, place: usize) -> Option<Case<Watch>> {
     let kept = 2_usize << place;
-    (kept < best.case.acts.len()).then(|| best.case.only_end(kept))
+    (kept < best.case.acts.len()).then(|| best.case.with_last_acts(kept))
 }
 
 /// Leaves out the client with the index `place`; none if there is no such client.
@@ -67,15 +70,15 @@ fn fewer_servers(Broken { case, .. }: &Broken<Watch>, place: usize) -> Option<Ca
 
 /// Lets messages, writes and time-outs take the usual time, and scales the times of the acts as the election time-out changes.
 /// None if the times are the usual ones already, or `place` is not 0.
-fn pace(Broken { case, .. }: &Broken<Watch>, place: usize) -> Option<Case<Watch>> {
+fn reset_timing(Broken { case, .. }: &Broken<Watch>, place: usize) -> Option<Case<Watch>> {
     let Config { latency, disk_latency, heartbeat, election_timeout, .. } = Config::default();
-    let (now, before) = (election_timeout.0.0, case.config.election_timeout.0.0);
-    // Scales a time by the ratio of the usual election time-out to the old one. The result can also be earlier.
-    let later = |at: Time| Time(at.0 * now / before.max(1));
+    let (usual_timeout, old_timeout) = (election_timeout.0.0, case.config.election_timeout.0.0);
+    // Scales a time by the ratio of the usual election time-out to the old one.
+    let rescale = |at: Time| Time(at.0 * usual_timeout / old_timeout.max(1));
     let config = Config { latency, disk_latency, heartbeat, election_timeout, ..case.config.clone() };
     let is_new = config != case.config;
-    let acts = case.acts.iter().map(|planned| Planned { at: later(planned.at), ..planned.clone() });
-    (place == 0 && is_new).then(|| Case { acts: acts.collect(), config, end: later(case.end) })
+    let acts = case.acts.iter().map(|planned| Planned { at: rescale(planned.at), ..planned.clone() });
+    (place == 0 && is_new).then(|| Case { acts: acts.collect(), config, end: rescale(case.end) })
 }
 
 /// Replaces the requests that a user's protocol plans by acts, so that they can be left out one by one; none if that was done already.
@@ -87,13 +90,14 @@ fn requests_as_acts(best: &Broken<Watch>, place: usize) -> Option<Case<Watch>> {
         let request = &asked.request;
         let act =
             Act::Request { node: request.node, what: request.name.0.into(), value: (*request.value).into() };
-        let place = case.acts.partition_point(|planned| planned.at < asked.at);
-        let place = place
-            + case.acts[place..]
+        // The request goes before the other acts of its time, but after the requests that were already inserted for that time.
+        let earlier = case.acts.partition_point(|planned| planned.at < asked.at);
+        let index = earlier
+            + case.acts[earlier..]
                 .iter()
                 .take_while(|one| one.at == asked.at && matches!(one.act, Act::Request { .. }))
                 .count();
-        case.acts.insert(place, Planned { at: asked.at, turn: 0, act, flight: None });
+        case.acts.insert(index, Planned { at: asked.at, steps_before: 0, act, flight: None });
     }
     Some(case)
 }
@@ -130,31 +134,33 @@ impl Case<Watch> {
     /// Returns this case for the smaller cluster `config`, without the node `gone` and the acts on it. Higher node ids go down by one.
     fn without(&self, gone: NodeId, config: Config) -> Self {
         // Returns a node's id in the smaller cluster; none for the node that is removed.
-        let moved = |node: NodeId| match node {
+        let new_id = |node: NodeId| match node {
             _ if node == gone => None,
             _ if node > gone => Some(NodeId(node.0 - 1)),
             _ => Some(node),
         };
         let acts = self.acts.iter().filter_map(|planned| {
             let mut planned = planned.clone();
-            if let Some(aim) = &mut planned.flight {
-                (aim.from, aim.to) = (moved(aim.from)?, moved(aim.to)?);
+            if let Some(target) = &mut planned.flight {
+                (target.from, target.to) = (new_id(target.from)?, new_id(target.to)?);
             }
-            renumber(&mut planned.act, &moved).then_some(planned)
+            renumber(&mut planned.act, &new_id).then_some(planned)
         });
         Case { acts: acts.collect(), config, end: self.end }
     }
 
     /// Returns a copy with only the last `kept` acts, and those earlier ones that start a client's load. The kept acts move back in
     /// time, so that they begin right after the first election.
-    fn only_end(&self, kept: usize) -> Self {
-        let (before, end) = self.acts.split_at(self.acts.len() - kept);
+    fn with_last_acts(&self, kept: usize) -> Self {
+        let (before, last_acts) = self.acts.split_at(self.acts.len() - kept);
         let election = Time::ZERO + self.config.election_timeout.1 + self.config.election_timeout.0;
-        let less = end[0].at.since(election).0;
+        let shift = last_acts[0].at.since(election).0;
         let mut acts: Vec<Planned<Act>> =
             before.iter().filter(|planned| matches!(planned.act, Act::Load { .. })).cloned().collect();
         acts.iter_mut().for_each(|planned| planned.at = planned.at.min(election));
-        acts.extend(end.iter().map(|planned| Planned { at: Time(planned.at.0 - less), ..planned.clone() }));
-        Case { config: self.config.clone(), acts, end: Time(self.end.0 - less) }
+        acts.extend(
+            last_acts.iter().map(|planned| Planned { at: Time(planned.at.0 - shift), ..planned.clone() }),
+        );
+        Case { config: self.config.clone(), acts, end: Time(self.end.0 - shift) }
     }
 }

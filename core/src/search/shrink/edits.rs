@@ -24,31 +24,39 @@ impl<S: Searchable> Edit<S> {
 
     /// Returns the edits that leave acts out: half of them first, then smaller parts, then one by one.
     pub(super) fn fewer_acts() -> [Edit<S>; 6] {
-        [part::<S, 2>, part::<S, 4>, part::<S, 8>, part::<S, 16>, part::<S, 32>, act].map(Edit::new)
+        [
+            remove_part::<S, 2>,
+            remove_part::<S, 4>,
+            remove_part::<S, 8>,
+            remove_part::<S, 16>,
+            remove_part::<S, 32>,
+            remove_act,
+        ]
+        .map(Edit::new)
     }
 }
 
 /// Leaves out the part with the index `place` of `PARTS` equal parts of the acts; none past the end, or if parts have under two acts.
-fn part<S: Searchable, const PARTS: usize>(best: &Broken<S>, place: usize) -> Option<Case<S>> {
+fn remove_part<S: Searchable, const PARTS: usize>(best: &Broken<S>, place: usize) -> Option<Case<S>> {
     let count = best.case.acts.len();
     let size = count / PARTS;
     (size > 1 && place * size < count).then(|| without_acts(&best.case, place * size, size))
 }
 
 /// Leaves out the act with the index `place`; none if there is no such act.
-fn act<S: Searchable>(best: &Broken<S>, place: usize) -> Option<Case<S>> {
+fn remove_act<S: Searchable>(best: &Broken<S>, place: usize) -> Option<Case<S>> {
     (place < best.case.acts.len()).then(|| without_acts(&best.case, place, 1))
 }
 
 /// Halves the pause before the act with the index `place`, if it is longer than 20 ms. All later acts move with that act. Returns none if
 /// there is no such act.
-pub(super) fn pause<S: Searchable>(best: &Broken<S>, place: usize) -> Option<Case<S>> {
+pub(super) fn halve_pause<S: Searchable>(best: &Broken<S>, place: usize) -> Option<Case<S>> {
     let mut case = best.case.clone();
     let at = case.acts.get(place)?.at;
     let pause = at.since(place.checked_sub(1).map_or(Time::ZERO, |before| case.acts[before].at));
-    let less = if pause > Span::millis(20) { pause.0 / 2 } else { 0 };
-    case.acts[place..].iter_mut().for_each(|act| act.at.0 -= less);
-    case.end.0 -= less;
+    let shift = if pause > Span::millis(20) { pause.0 / 2 } else { 0 };
+    case.acts[place..].iter_mut().for_each(|act| act.at.0 -= shift);
+    case.end.0 -= shift;
     Some(case)
 }
 

@@ -20,20 +20,22 @@ use alloc::vec::Vec;
 /// described. `end` has the checkers at the end of the script.
 pub(super) fn story(script: &Script<Watch>, name: &str, end: &Watch) -> Result<Vec<Said>, String> {
     let mut run = Timeline::<Watch>::from_script(script.clone())?;
-    let mut said: Vec<Said> = Vec::new();
-    // The last term in which a commitment was told. A load has many, and one of them shows that its leader works.
-    let mut committed = 0;
-    let (mut known, mut retries) = (0, 0);
-    let read = end.claims().map_or(0, |claims| claims.read_by(name));
+    let mut sentences: Vec<Said> = Vec::new();
+    // Only the first commit of each term is described: it shows that the leader works, and busy clients cause many more.
+    let mut last_commit_term = 0;
+    let (mut previous_step, mut retries) = (0, 0);
+    let fields_read = end.claims().map_or(0, |claims| claims.read_by(name));
     while run.now().step < script.saved.step && run.step(script.saved.at) {
         let step = run.world().last_step();
         let verdicts = run.subject().verdicts();
-        if step.number == known {
+        if step.number == previous_step {
             continue; // An act that was not possible.
         }
-        known = step.number;
-        let mut say = |text: &str| said.push(Said { step: step.number, text: upper(text) });
-        if matters(step, &mut committed) || matters_to_claim(step, read) || is_early_retry(step, &mut retries)
+        previous_step = step.number;
+        let mut say = |text: &str| sentences.push(Said { step: step.number, text: upper(text) });
+        if matters_to_raft(step, &mut last_commit_term)
+            || matters_to_claim(step, fields_read)
+            || is_early_retry(step, &mut retries)
         {
             say(&tell(step, run.subject().roster()).text);
         }
@@ -44,18 +46,18 @@ pub(super) fn story(script: &Script<Watch>, name: &str, end: &Watch) -> Result<V
             None => say(&broken.why),
         });
     }
-    Ok(said)
+    Ok(sentences)
 }
 
-/// Returns true if a step of a user's protocol makes a new request, or changes something that the broken claim reads. `read` has one bit
-/// for each field that the claim reads, and the bit `ASKED` for the list of requests.
-fn matters_to_claim(step: &Step<Member>, read: u64) -> bool {
+/// Returns true if a step of a user's protocol makes a new request, or changes something that the broken claim reads. `fields_read` has one
+/// bit for each field that the claim reads, and the bit `ASKED` for the list of requests.
+fn matters_to_claim(step: &Step<Member>, fields_read: u64) -> bool {
     match step.change.as_ref().map(|change| change.views()) {
         Some((Some(View::Scripted(before)), Some(View::Scripted(after)))) => {
-            before.state.difference(&after.state) & read != 0
+            before.state.difference(&after.state) & fields_read != 0
         }
         Some((Some(View::Caller(before)), Some(View::Caller(after)))) => {
-            after.requests > before.requests || read & ASKED != 0
+            after.requests > before.requests || fields_read & ASKED != 0
         }
         _ => false,
     }
@@ -70,8 +72,8 @@ fn is_early_retry(step: &Step<Member>, retries: &mut u32) -> bool {
 }
 
 /// Returns true if a step belongs in the story: an action, an election, a term's first commit, or a removal of log entries.
-/// `committed` is the last term whose first commit was seen; this function updates it.
-fn matters(step: &Step<Member>, committed: &mut u64) -> bool {
+/// `last_commit_term` is the last term whose first commit was seen; this function updates it.
+fn matters_to_raft(step: &Step<Member>, last_commit_term: &mut u64) -> bool {
     if let Cause::Action(_) = step.cause {
         return true;
     }
@@ -80,9 +82,10 @@ fn matters(step: &Step<Member>, committed: &mut u64) -> bool {
     let (before, after) = (&before.raft, &after.raft);
     let leads = matches!(after.role, Role::Leader { .. });
     let elected = leads && !matches!(before.role, Role::Leader { .. });
-    let first_commit = leads && after.commit_index > before.commit_index && after.current_term.0 > *committed;
+    let first_commit =
+        leads && after.commit_index > before.commit_index && after.current_term.0 > *last_commit_term;
     if first_commit {
-        *committed = after.current_term.0;
+        *last_commit_term = after.current_term.0;
     }
     let removed = after.log.base_index() <= before.log.last_index() && !after.log.extends(&before.log);
     elected || first_commit || removed

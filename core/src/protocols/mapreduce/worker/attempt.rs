@@ -1,11 +1,11 @@
 //! How a worker runs one attempt at a task (§3.1): it reads the input, computes, writes the output, renames the files and
 //! reports.
 //!
-//! The *store* is the shared file system, and files travel in numbered *chunks*. `calls` sends each request again until it is answered. The
-//! field `Assignment::sources` names the worker that has each map's output, and is empty if the store has it; the method `sources` counts
-//! the attempt's input files.
+//! The *store* is the shared file system, and files travel in numbered *chunks*. `calls` sends each request again until it is answered.
+//! `Assignment::sources` names the worker that has each map's output, and is empty if the store has it. `out.note` records why the worker
+//! made a decision, for display only.
 
-use super::disk::own;
+use super::disk::forward_disk_effect;
 use super::{State, Worker};
 use crate::base::bytes::Bytes;
 use crate::base::time::{Span, Time};
@@ -32,6 +32,7 @@ pub(super) struct Attempt {
     pub(super) stage: Stage,
 }
 
+/// The step that an attempt has reached. In `Working` the result is already computed, and the simulated computing time passes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Stage {
     Reading(Reading),
@@ -49,9 +50,9 @@ pub(super) struct Reading {
     /// Their size in bytes.
     bytes: u64,
     /// The number of chunks that have arrived.
-    got: u32,
+    received_chunks: u32,
     /// The number of chunks that are known to exist. A file counts as one chunk until its first chunk has arrived.
-    of: u32,
+    known_chunks: u32,
     /// The number of files that have not been read completely.
     unfinished: u32,
 }
@@ -71,25 +72,25 @@ pub(super) struct Writing {
 impl Worker {
     /// Starts an attempt: removes the files of earlier jobs from this worker's disk, and asks for the first chunk of each
     /// input.
-    pub(super) fn begin(&mut self, at: Time, assignment: Assignment, out: &mut impl Outbox<Worker>) {
-        let sources = assignment.sources();
+    pub(super) fn begin_attempt(&mut self, at: Time, assignment: Assignment, out: &mut impl Outbox<Worker>) {
+        let inputs = assignment.input_count();
         let (job, task) = (assignment.job, assignment.task);
-        if job > self.keeps {
-            self.keeps = job;
-            self.disk.remove_other_jobs(job, &mut Through(|effect| own(effect, out)));
+        if job > self.job_on_disk {
+            self.job_on_disk = job;
+            self.disk.remove_other_jobs(job, &mut Through(|effect| forward_disk_effect(effect, out)));
         }
-        let reading = Reading { of: sources, unfinished: sources, ..Reading::default() };
+        let reading = Reading { known_chunks: inputs, unfinished: inputs, ..Reading::default() };
         let stage = Stage::Reading(reading);
         self.state = State::Attempting(Attempt { assignment, since: at, stage });
-        for source in 0..sources {
-            let file = FileName { job, file: source_file(task, source) };
-            self.read_chunk(file, 0, out);
+        for source in 0..inputs {
+            let file = FileName { job, file: input_file(task, source) };
+            self.request_chunk(file, 0, out);
         }
     }
 
     /// Handles the answer `outcome` to the file request `request`, whose identifier is `call`: takes the attempt's next step, or deals with
     /// a missing file.
-    pub(super) fn file_reply(
+    pub(super) fn handle_file_reply(
         &mut self,
         call: Call,
         request: FileRequest,
@@ -97,7 +98,9 @@ impl Worker {
         out: &mut impl Outbox<Worker>,
     ) {
         let is_chunk = matches!(outcome, FileOutcome::Chunk { .. });
-        if matches!(request, FileRequest::Read { .. }) != is_chunk && outcome != FileOutcome::Missing {
+        let is_read = matches!(request, FileRequest::Read { .. });
+        // A read is answered by a chunk and any other request by `Done`, unless the file is missing.
+        if is_read != is_chunk && outcome != FileOutcome::Missing {
             out.note(Note::NotForMe);
             return;
         }
@@ -105,20 +108,20 @@ impl Worker {
         let State::Attempting(Attempt { assignment, stage, .. }) = &self.state else { return };
         match (stage, &request, outcome) {
             (Stage::Reading(_), &FileRequest::Read { file, chunk }, FileOutcome::Chunk { bytes, of }) => {
-                self.read(file, chunk, bytes, of, out);
+                self.receive_chunk(file, chunk, bytes, of, out);
             }
             (Stage::Reading(_), FileRequest::Read { .. }, _) if !assignment.sources.is_empty() => {
-                self.silent(&request, out);
+                self.report_unread_output(&request, out);
             }
             (Stage::Reading(_), FileRequest::Read { .. }, _) if assignment.task.phase == Phase::Reduce => {
                 out.note(Note::IntermediateMissing);
-                self.read_to_end(out);
+                self.finish_input_file(out);
             }
             (Stage::Writing(_), FileRequest::Create { files, .. }, FileOutcome::Done) => {
-                files.iter().for_each(|&file| self.append(file, 0, out));
+                files.iter().for_each(|&file| self.write_chunk(file, 0, out));
             }
             (Stage::Writing(_), &FileRequest::Append { file, chunk, .. }, FileOutcome::Done) => {
-                self.append(file, chunk.saturating_add(1), out);
+                self.write_chunk(file, chunk.saturating_add(1), out);
             }
             (Stage::Renaming(computed), FileRequest::Rename { .. }, FileOutcome::Done) => {
                 let ending = Ending::Completed(Rc::new(computed.counters.clone()));
@@ -132,25 +135,32 @@ impl Worker {
         }
     }
 
-    /// Stores the chunk number `chunk` of an input file, and asks for the next one or finishes the file. `of` is the file's number of
-    /// chunks.
-    fn read(&mut self, file: FileName, chunk: u32, bytes: Bytes, of: u32, out: &mut impl Outbox<Worker>) {
+    /// Stores the chunk number `chunk` of an input file, and asks for the next one or finishes the file. `chunk_count` is the file's number
+    /// of chunks.
+    fn receive_chunk(
+        &mut self,
+        file: FileName,
+        chunk: u32,
+        bytes: Bytes,
+        chunk_count: u32,
+        out: &mut impl Outbox<Worker>,
+    ) {
         let Some(Stage::Reading(reading)) = self.stage() else { return };
         if chunk == 0 {
-            reading.of = reading.of.saturating_add(of.saturating_sub(1));
+            reading.known_chunks = reading.known_chunks.saturating_add(chunk_count.saturating_sub(1));
         }
-        reading.got = reading.got.saturating_add(1);
+        reading.received_chunks = reading.received_chunks.saturating_add(1);
         reading.bytes = reading.bytes.saturating_add(bytes.len());
-        reading.chunks.insert((source_of(file.file), chunk), bytes);
-        match chunk.checked_add(1).filter(|&next| next < of) {
-            Some(chunk) => self.read_chunk(file, chunk, out),
-            None => self.read_to_end(out),
+        reading.chunks.insert((input_number(file.file), chunk), bytes);
+        match chunk.checked_add(1).filter(|&next| next < chunk_count) {
+            Some(chunk) => self.request_chunk(file, chunk, out),
+            None => self.finish_input_file(out),
         }
     }
 
-    /// Counts one input file as completely read. After the last file, runs the map or reduce function and sets the timer `Work`. The
-    /// simulated computing time grows with the bytes and the records, and is longer on a slower worker.
-    fn read_to_end(&mut self, out: &mut impl Outbox<Worker>) {
+    /// Counts one input file as completely read. After the last file, runs the map or reduce function and sets the timer `Work` for the
+    /// simulated computing time.
+    fn finish_input_file(&mut self, out: &mut impl Outbox<Worker>) {
         let Some(Stage::Reading(reading)) = self.stage() else { return };
         reading.unfinished = reading.unfinished.saturating_sub(1);
         if reading.unfinished > 0 {
@@ -166,15 +176,7 @@ impl Worker {
         if outcome.as_ref().is_ok_and(|computed| !computed.whole) {
             out.note(Note::IntermediateTorn);
         }
-        let Config { work_base, work_per_kib, work_per_thousand, .. } = self.config;
-        let for_bytes = Span(work_per_kib.0.saturating_mul(reading.bytes) / 1024);
-        let for_records = Span(work_per_thousand.0.saturating_mul(records) / 1000);
-        // The computing time at this worker's speed, if the program adds the delay `sleep`.
-        let takes = |sleep: Span| {
-            let work = work_base + for_bytes + for_records + sleep;
-            Span(work.0.saturating_mul(100) / u64::from(self.config.speed.max(1)))
-        };
-        let within = (takes(sleep.0), takes(sleep.1));
+        let within = computing_time(&self.config, reading.bytes, records, sleep);
         self.set_stage(Stage::Working { bytes: reading.bytes, outcome: outcome.map_err(Rc::new) });
         out.set_timer(Timer::Work, within);
     }
@@ -200,17 +202,17 @@ impl Worker {
         });
         let request = FileRequest::Create { files: names.collect(), truncate: in_place };
         self.set_stage(Stage::Writing(Writing { computed, complete: 0, in_place }));
-        self.ask_for_writing(request, out);
+        self.send_write_request(request, out);
     }
 
-    /// Sends the piece number `chunk` of an output file; the pieces before it are written already. If there is no such piece, the file is
+    /// Sends the chunk number `chunk` of an output file; the chunks before it are written already. If there is no such chunk, the file is
     /// complete. After the last file, asks for the renaming, or reports at once if the files were written under their final names.
-    fn append(&mut self, file: FileName, chunk: u32, out: &mut impl Outbox<Worker>) {
+    fn write_chunk(&mut self, file: FileName, chunk: u32, out: &mut impl Outbox<Worker>) {
         let size = self.config.chunk;
         let Some(Stage::Writing(writing)) = self.stage() else { return };
-        let contents = writing.computed.files.get(part_of(file.file) as usize);
+        let contents = writing.computed.files.get(output_number(file.file) as usize);
         if let Some(bytes) = contents.and_then(|contents| contents.piece(chunk, size)) {
-            self.ask_for_writing(FileRequest::Append { file, chunk, bytes }, out);
+            self.send_write_request(FileRequest::Append { file, chunk, bytes }, out);
             return;
         }
         writing.complete += 1;
@@ -240,7 +242,7 @@ impl Worker {
         let computed = writing.computed.clone();
         let ending = Ending::Completed(Rc::new(computed.counters.clone()));
         self.set_stage(Stage::Renaming(computed));
-        self.ask_for_writing(FileRequest::Rename { moves }, out);
+        self.send_write_request(FileRequest::Rename { moves }, out);
         if !self.config.rules.has(Rule::ReportAfterRename) {
             self.report(ending, out);
         }
@@ -256,7 +258,7 @@ impl Worker {
 
     /// Ends the attempt, because the read `request` for a map's output on another worker has failed or timed out (§3.3). Drops all open
     /// requests, and tells the coordinator which output is missing.
-    pub(super) fn silent(&mut self, request: &FileRequest, out: &mut impl Outbox<Worker>) {
+    pub(super) fn report_unread_output(&mut self, request: &FileRequest, out: &mut impl Outbox<Worker>) {
         let State::Attempting(Attempt { assignment, stage: Stage::Reading(_), .. }) = &self.state else {
             return;
         };
@@ -279,7 +281,7 @@ impl Worker {
 
     /// Asks for a chunk of an input file, from the store or from the worker that has it. If a map is not completed, as far as the
     /// assignment says, its file is treated as empty.
-    fn read_chunk(&mut self, file: FileName, chunk: u32, out: &mut impl Outbox<Worker>) {
+    fn request_chunk(&mut self, file: FileName, chunk: u32, out: &mut impl Outbox<Worker>) {
         let State::Attempting(Attempt { assignment, .. }) = &self.state else { return };
         let from = match (file.file, assignment.sources.is_empty()) {
             (File::Intermediate { map, .. }, false) => {
@@ -294,14 +296,14 @@ impl Worker {
             }
             None => {
                 out.note(Note::IntermediateMissing);
-                self.read_to_end(out);
+                self.finish_input_file(out);
             }
         }
     }
 
     /// Sends a request to the node that keeps this attempt's output: the store, or this worker itself for a map whose output
     /// stays on its own disk.
-    fn ask_for_writing(&mut self, request: FileRequest, out: &mut impl Outbox<Worker>) {
+    fn send_write_request(&mut self, request: FileRequest, out: &mut impl Outbox<Worker>) {
         let State::Attempting(Attempt { assignment, .. }) = &self.state else { return };
         let to = match (self.config.disks, assignment.task.phase) {
             (Disks::Local, Phase::Map) => self.config.id,
@@ -333,7 +335,9 @@ impl Worker {
             State::Resting => Doing::Resting,
             State::Gone => Doing::Gone,
             State::Attempting(Attempt { stage, .. }) => match stage {
-                Stage::Reading(reading) => Doing::Reading { got: reading.got, of: reading.of },
+                Stage::Reading(reading) => {
+                    Doing::Reading { got: reading.received_chunks, of: reading.known_chunks }
+                }
                 Stage::Working { bytes, outcome } => {
                     let records = outcome.as_ref().map_or(0, |computed| computed.records);
                     Doing::Working { bytes: *bytes, records }
@@ -366,6 +370,19 @@ fn compute(assignment: &Assignment, reading: &Reading, config: &Config) -> Resul
     }
 }
 
+/// Returns the shortest and the longest simulated time that this worker needs to compute a task with this many bytes and records of input.
+/// `sleep` is the shortest and the longest delay that the program adds.
+fn computing_time(config: &Config, bytes: u64, records: u64, sleep: (Span, Span)) -> (Span, Span) {
+    let for_bytes = Span(config.work_per_kib.0.saturating_mul(bytes) / 1024);
+    let for_records = Span(config.work_per_thousand.0.saturating_mul(records) / 1000);
+    let speed_percent = u64::from(config.speed.max(1));
+    let total_with = |sleep: Span| {
+        let work = config.work_base + for_bytes + for_records + sleep;
+        Span(work.0.saturating_mul(100) / speed_percent)
+    };
+    (total_with(sleep.0), total_with(sleep.1))
+}
+
 impl Reading {
     /// Joins the chunks of the input file number `source`; empty if the file does not exist.
     fn contents(&self, source: u32) -> Vec<u8> {
@@ -376,7 +393,7 @@ impl Reading {
 
 impl Assignment {
     /// Returns the number of files that the attempt reads.
-    fn sources(&self) -> u32 {
+    fn input_count(&self) -> u32 {
         match self.task.phase {
             Phase::Map => 1,
             Phase::Reduce => self.maps,
@@ -396,7 +413,7 @@ impl Assignment {
 }
 
 /// Returns the file that a task reads as its input number `source`.
-fn source_file(task: TaskId, source: u32) -> File {
+fn input_file(task: TaskId, source: u32) -> File {
     match task.phase {
         Phase::Map => File::Split(task.number),
         Phase::Reduce => File::Intermediate { map: source, reduce: task.number },
@@ -404,7 +421,7 @@ fn source_file(task: TaskId, source: u32) -> File {
 }
 
 /// Returns a file's number among the inputs of a task: the map's number for an intermediate file, and otherwise 0.
-fn source_of(file: File) -> u32 {
+fn input_number(file: File) -> u32 {
     match file {
         File::Intermediate { map, .. } => map,
         File::Split(_) | File::Output(_) | File::Temporary { .. } => 0,
@@ -412,7 +429,7 @@ fn source_of(file: File) -> u32 {
 }
 
 /// Returns a file's number among the outputs of a task: for a map the reduce task that will read it, and for a reduce 0.
-fn part_of(file: File) -> u32 {
+fn output_number(file: File) -> u32 {
     match file {
         File::Intermediate { reduce: part, .. } | File::Temporary { part, .. } => part,
         File::Split(_) | File::Output(_) => 0,

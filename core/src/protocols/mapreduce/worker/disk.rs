@@ -43,6 +43,6 @@ impl Content for WorkerContent {
 }
 
 /// Adds an effect of the `Store` that manages the worker's own disk, such as a write or a reply, to the worker's effects.
-pub(super) fn own(effect: Effect<Store>, out: &mut impl Outbox<Worker>) {
+pub(super) fn forward_disk_effect(effect: Effect<Store>, out: &mut impl Outbox<Worker>) {
     out.effect(effect.wrap(|timer| timer, WorkerFile::Chunk, WorkerContent::Bytes, |nothing| nothing));
 }

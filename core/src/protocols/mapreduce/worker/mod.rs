@@ -4,7 +4,8 @@
 //! A worker that crashes forgets its attempt. Its disk holds its incarnation, so that it ignores answers to requests from
 //! before the crash, and, if the configuration says so, the output of its map tasks.
 //!
-//! An *attempt* is this worker's run of one task. The *incarnation* is a number that grows with each boot.
+//! An *attempt* is this worker's run of one task. The *incarnation* is a number that grows with each boot. The *store* is the shared
+//! file system. `out.note` records why the worker made a decision, for display only.
 
 mod attempt;
 mod disk;
@@ -22,20 +23,22 @@ use super::view::WorkerView;
 use crate::base::time::Time;
 use crate::node::{FileOp, Files, Input, Node, Outbox, Through};
 use attempt::{Attempt, Stage};
-use disk::own;
+use disk::forward_disk_effect;
 
 /// A worker.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Worker {
     config: Config,
     incarnation: u64,
+    /// The requests that have no answer yet. They are sent again until they have one.
     calls: Calls,
     state: State,
+    /// The number of attempts that it has finished since it booted.
     done: u32,
     /// Its own disk, from which other workers read map output as they read files from the store.
     disk: Store,
     /// The job whose files are on that disk.
-    keeps: JobId,
+    job_on_disk: JobId,
 }
 
 /// What the worker does: it has asked for a task, waits because no task is free, rests because no job runs, has stopped asking, or runs a
@@ -74,9 +77,9 @@ impl Node for Worker {
             }
         }
         let disk = Store::boot(config, &chunks);
-        let keeps = disk.newest_job();
+        let job_on_disk = disk.newest_job();
         let (calls, state) = (Calls::new(incarnation), State::Asking);
-        Worker { config: config.clone(), incarnation, calls, state, done: 0, disk, keeps }
+        Worker { config: config.clone(), incarnation, calls, state, done: 0, disk, job_on_disk }
     }
 
     /// Handles one input, such as an answer to a request, a request for a file on this worker's disk, or a timer.
@@ -89,12 +92,16 @@ impl Node for Worker {
                 self.ask_for_a_task(out);
             }
             Input::Message { from, body: body @ Message::File { .. } } => {
-                self.disk.handle(at, Input::Message { from, body }, &mut Through(|effect| own(effect, out)));
+                self.disk.handle(
+                    at,
+                    Input::Message { from, body },
+                    &mut Through(|effect| forward_disk_effect(effect, out)),
+                );
             }
-            Input::Message { body, .. } => self.answer(at, body, out),
+            Input::Message { body, .. } => self.handle_reply(at, body, out),
             Input::Timer(Timer::Retry) => {
                 if let Some(request) = self.calls.retry(&self.config, out) {
-                    self.silent(&request, out);
+                    self.report_unread_output(&request, out);
                 }
             }
             Input::Timer(Timer::Poll) => {
@@ -147,7 +154,7 @@ impl Worker {
     }
 
     /// Handles the answer to one of this worker's open requests. Other messages are ignored with a note.
-    fn answer(&mut self, at: Time, body: Message, out: &mut impl Outbox<Worker>) {
+    fn handle_reply(&mut self, at: Time, body: Message, out: &mut impl Outbox<Worker>) {
         let (Message::Answer { call, .. } | Message::Reported { call } | Message::FileReply { call, .. }) =
             body
         else {
@@ -159,9 +166,9 @@ impl Worker {
             return;
         };
         match (question, body) {
-            (Question::Task, Message::Answer { answer, .. }) if is_sensible(&answer) => {
+            (Question::Task, Message::Answer { answer, .. }) if is_valid(&answer) => {
                 self.calls.close(call, &self.config, out);
-                self.take(at, answer, out);
+                self.follow_answer(at, answer, out);
             }
             (Question::Report { .. }, Message::Reported { .. }) => {
                 self.calls.close(call, &self.config, out);
@@ -171,16 +178,16 @@ impl Worker {
                 }
             }
             (Question::File(_, request), Message::FileReply { outcome, .. }) => {
-                self.file_reply(call, request, outcome, out);
+                self.handle_file_reply(call, request, outcome, out);
             }
             _ => out.note(Note::NotForMe),
         }
     }
 
     /// Follows the coordinator's answer to a request for a task: begins the attempt, or waits.
-    fn take(&mut self, at: Time, answer: Answer, out: &mut impl Outbox<Worker>) {
+    fn follow_answer(&mut self, at: Time, answer: Answer, out: &mut impl Outbox<Worker>) {
         match answer {
-            Answer::Run(assignment) => self.begin(at, assignment, out),
+            Answer::Run(assignment) => self.begin_attempt(at, assignment, out),
             Answer::Wait => self.wait(State::Waiting, out),
             Answer::NoJob => {
                 // This coordinator may not know that another one is in charge, so the next request goes to another
@@ -211,8 +218,8 @@ impl Worker {
     }
 }
 
-/// Returns false for an assignment that a correct coordinator would not make. The worker ignores it.
-fn is_sensible(answer: &Answer) -> bool {
+/// Returns false for an assignment whose numbers are out of range, or whose input does not fit its phase. The worker ignores it.
+fn is_valid(answer: &Answer) -> bool {
     let Answer::Run(Assignment { task, maps, reduces, input, .. }) = answer else { return true };
     let tasks = match task.phase {
         Phase::Map => *maps,

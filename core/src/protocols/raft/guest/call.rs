@@ -64,61 +64,22 @@ pub enum Sort {
 impl Call {
     /// Creates the call of `method` with the gob-encoded arguments `body`. The process `caller` matches the reply by `number`.
     pub(super) fn new(caller: u64, number: u64, method: Rc<str>, body: Bytes) -> Call {
-        Call::read(caller, number, method, body, None)
+        Call::decode(caller, number, method, body, None)
     }
 
     /// Creates the reply to this call, with the gob-encoded result `body`.
     pub(super) fn reply(&self, body: Bytes) -> Call {
-        Call::read(self.caller, self.number, self.method.clone(), body, Some(self.term))
+        Call::decode(self.caller, self.number, self.method.clone(), body, Some(self.term))
     }
 
-    /// Creates a call or a reply: decodes `body`, and guesses the message's kind and term from the names in it. `answers` is none for a
-    /// call, and for a reply the term of its call.
-    fn read(caller: u64, number: u64, method: Rc<str>, body: Bytes, answers: Option<Term>) -> Call {
-        let is_reply = answers.is_some();
+    /// Creates a call or a reply: decodes `body`, and guesses the message's kind and term from the names in it. `request_term` is none for
+    /// a call, and for a reply the term of its call.
+    fn decode(caller: u64, number: u64, method: Rc<str>, body: Bytes, request_term: Option<Term>) -> Call {
         let fields = gob::fields(body.as_slice()).unwrap_or_default();
-        // The value of the first field whose name contains `name`. Gob leaves out fields that are zero, false or empty.
-        let value = |name: &str| {
-            fields.iter().find(|(field, _)| normalised(field).contains(name)).map(|(_, value)| value.as_str())
-        };
-        // True if the field found for one of these names is `true`.
-        let is_so = |names: &[&str]| names.iter().any(|name| value(name) == Some("true"));
-        let called = normalised(&method);
-        let sort = match (is_reply, called.as_str()) {
-            (false, method) if method.contains("vote") => Sort::VoteRequest,
-            (true, method) if method.contains("vote") => {
-                if is_so(&["grant", "vote", "success", "ok"]) {
-                    Sort::Vote
-                } else {
-                    Sort::RefusedVote
-                }
-            }
-            (false, method) if method.contains("snapshot") => Sort::Snapshot,
-            (true, method) if method.contains("snapshot") => Sort::SnapshotReply,
-            (false, method) if method.contains("append") || method.contains("heart") => {
-                let entries = value("entr").or_else(|| value("logs"));
-                if entries.is_some() { Sort::Entries } else { Sort::Heartbeat }
-            }
-            (true, method) if method.contains("append") || method.contains("heart") => {
-                if is_so(&["succe", "ok"]) { Sort::Acknowledgement } else { Sort::Refusal }
-            }
-            (false, _) => Sort::Call,
-            (true, _) => Sort::Reply,
-        };
-        let own =
-            fields.iter().find(|(field, _)| matches!(normalised(field).as_str(), "term" | "currentterm"));
-        let term = own.or_else(|| fields.iter().find(|(field, _)| normalised(field).ends_with("term")));
-        let term = Term(term.and_then(|(_, value)| value.parse().ok()).unwrap_or_default());
-        Call {
-            caller,
-            number,
-            method,
-            body,
-            sort,
-            term,
-            asked_in: answers.unwrap_or_default(),
-            fields: fields.into(),
-        }
+        let is_reply = request_term.is_some();
+        let sort = guess_sort(&method, &fields, is_reply);
+        let (term, asked_in) = (guess_term(&fields), request_term.unwrap_or_default());
+        Call { caller, number, method, body, sort, term, asked_in, fields: fields.into() }
     }
 
     /// Formats the method and all fields, with the guest's own names.
@@ -151,6 +112,43 @@ impl Call {
         let method = self.method.rsplit('.').next().unwrap_or_default();
         core::iter::once(method.into()).chain(fields).collect::<Vec<String>>().join(" ")
     }
+}
+
+/// Guesses the kind of a call or a reply from the name of its method and from its fields.
+fn guess_sort(method: &str, fields: &[Field], is_reply: bool) -> Sort {
+    // The value of the first field whose name contains `name`. Gob leaves out fields that are zero, false or empty.
+    let value = |name: &str| {
+        fields.iter().find(|(field, _)| normalised(field).contains(name)).map(|(_, value)| value.as_str())
+    };
+    let any_is_true = |names: &[&str]| names.iter().any(|name| value(name) == Some("true"));
+    match (is_reply, normalised(method).as_str()) {
+        (false, method) if method.contains("vote") => Sort::VoteRequest,
+        (true, method) if method.contains("vote") => {
+            if any_is_true(&["grant", "vote", "success", "ok"]) {
+                Sort::Vote
+            } else {
+                Sort::RefusedVote
+            }
+        }
+        (false, method) if method.contains("snapshot") => Sort::Snapshot,
+        (true, method) if method.contains("snapshot") => Sort::SnapshotReply,
+        (false, method) if method.contains("append") || method.contains("heart") => {
+            let entries = value("entr").or_else(|| value("logs"));
+            if entries.is_some() { Sort::Entries } else { Sort::Heartbeat }
+        }
+        (true, method) if method.contains("append") || method.contains("heart") => {
+            if any_is_true(&["succe", "ok"]) { Sort::Acknowledgement } else { Sort::Refusal }
+        }
+        (false, _) => Sort::Call,
+        (true, _) => Sort::Reply,
+    }
+}
+
+/// Guesses the sender's term: the field `Term` or `CurrentTerm`, or else the first field whose name ends in "term"; 0 if there is none.
+fn guess_term(fields: &[Field]) -> Term {
+    let exact = fields.iter().find(|(field, _)| matches!(normalised(field).as_str(), "term" | "currentterm"));
+    let field = exact.or_else(|| fields.iter().find(|(field, _)| normalised(field).ends_with("term")));
+    Term(field.and_then(|(_, value)| value.parse().ok()).unwrap_or_default())
 }
 
 /// Returns a name in lower case and without underscores, because these differ between programs.

@@ -6,7 +6,7 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-/// A field of the struct, with its value in a few characters. Fields with the value zero are not sent.
+/// The name of a field of the struct, and its value as a short text. Fields with the value zero are not sent.
 pub(super) type Field = (String, String);
 
 /// A type that the message describes.
@@ -15,11 +15,26 @@ enum Type {
     List(i64),
     Map(i64, i64),
     /// A type that encodes itself: its values are bytes.
-    Own,
+    SelfEncoding,
 }
 
-/// Values nest no deeper than this in what is read here.
-const DEEPEST: u32 = 16;
+/// The ids of gob's built-in types.
+const BOOL: i64 = 1;
+const INT: i64 = 2;
+const UINT: i64 = 3;
+const FLOAT: i64 = 4;
+const BYTES: i64 = 5;
+const STRING: i64 = 6;
+const INTERFACE: i64 = 8;
+
+/// The kinds of type description. Any other kind describes a type that encodes itself.
+const ARRAY: u64 = 1;
+const SLICE: u64 = 2;
+const STRUCT: u64 = 3;
+const MAP: u64 = 4;
+
+/// The deepest nesting of values that is read.
+const MAX_DEPTH: u32 = 16;
 
 /// Decodes a gob message into the names and values of its fields; none if it does not encode a struct.
 pub(super) fn fields(bytes: &[u8]) -> Option<Vec<Field>> {
@@ -28,6 +43,7 @@ pub(super) fn fields(bytes: &[u8]) -> Option<Vec<Field>> {
         let length = rest.uint()?;
         let mut message = Reader(rest.take(length)?);
         let id = message.int()?;
+        // A negative id announces the description of the type `-id`. The value follows after all descriptions.
         if id >= 0 {
             let Some(Type::Struct(fields)) = types.get(&id) else { return None };
             return message.fields(fields, &types, 0);
@@ -72,43 +88,44 @@ impl<'a> Reader<'a> {
 
     /// Advances `field` to the next field that is present, and returns false at the end of the struct. Gob sends the distance from the
     /// previous field, and zero for the end.
-    fn next(&mut self, field: &mut u64) -> Option<bool> {
-        let by = self.uint()?;
-        *field = field.checked_add(by)?;
-        Some(by > 0)
+    fn next_field(&mut self, field: &mut u64) -> Option<bool> {
+        let distance = self.uint()?;
+        *field = field.checked_add(distance)?;
+        Some(distance > 0)
     }
 
-    /// Reads the description of a type, which gob sends before the values of that type. Its kind is 1 for an array, 2 for a slice, 3 for a
-    /// struct and 4 for a map; any other type encodes itself.
+    /// Reads the description of a type, which gob sends before the values of that type. A description is itself a struct. Its field 1 names
+    /// the type. Field 2 has a struct's fields, or the type id of a list's elements or of a map's keys. Field 3 has an array's length, or
+    /// the type id of a map's values.
     fn type_description(&mut self) -> Option<Type> {
         let mut kind = 0;
-        self.next(&mut kind)?;
-        let (mut field, mut numbers, mut parts) = (0, [0; 4], Vec::new());
-        while self.next(&mut field)? {
+        self.next_field(&mut kind)?;
+        let (mut field, mut int_fields, mut struct_fields) = (0, [0; 4], Vec::new());
+        while self.next_field(&mut field)? {
             match (kind, field) {
                 // The type's own name and number.
-                (_, 1) => self.named().map(drop)?,
-                (3, 2) => {
+                (_, 1) => self.name_and_id().map(drop)?,
+                (STRUCT, 2) => {
                     for _ in 0..self.uint()? {
-                        parts.push(self.named()?);
+                        struct_fields.push(self.name_and_id()?);
                     }
                 }
-                (1..=4, 2 | 3) => numbers[field as usize] = self.int()?,
+                (ARRAY | SLICE | STRUCT | MAP, 2 | 3) => int_fields[field as usize] = self.int()?,
                 _ => return None,
             }
         }
         Some(match kind {
-            1 | 2 => Type::List(numbers[2]),
-            3 => Type::Struct(parts),
-            4 => Type::Map(numbers[2], numbers[3]),
-            _ => Type::Own,
+            ARRAY | SLICE => Type::List(int_fields[2]),
+            STRUCT => Type::Struct(struct_fields),
+            MAP => Type::Map(int_fields[2], int_fields[3]),
+            _ => Type::SelfEncoding,
         })
     }
 
     /// Reads a struct of a name and a type id, which describes a type or a field, and returns both.
-    fn named(&mut self) -> Option<(String, i64)> {
+    fn name_and_id(&mut self) -> Option<(String, i64)> {
         let (mut field, mut name, mut id) = (0, String::new(), 0);
-        while self.next(&mut field)? {
+        while self.next_field(&mut field)? {
             match field {
                 1 => name = self.text()?,
                 2 => id = self.int()?,
@@ -118,46 +135,46 @@ impl<'a> Reader<'a> {
         Some((name, id))
     }
 
-    /// Reads the fields of a struct, each as its name and its formatted value. `known` has the name and the type id of each field, `types`
-    /// the types described so far, and `depth` is the level of nesting.
+    /// Reads the fields of a struct, each as its name and its formatted value. `declared` has the name and the type id of each field,
+    /// `types` the types described so far, and `depth` is the level of nesting.
     fn fields(
         &mut self,
-        known: &[(String, i64)],
+        declared: &[(String, i64)],
         types: &BTreeMap<i64, Type>,
         depth: u32,
     ) -> Option<Vec<Field>> {
-        let (mut place, mut fields) = (0, Vec::new());
-        while self.next(&mut place)? {
-            let (name, id) = known.get(usize::try_from(place).ok()? - 1)?;
+        let (mut field_number, mut fields) = (0, Vec::new());
+        while self.next_field(&mut field_number)? {
+            let (name, id) = declared.get(usize::try_from(field_number).ok()? - 1)?;
             fields.push((name.clone(), self.value(*id, types, depth)?));
         }
         Some(fields)
     }
 
     /// Reads a value of the type `id` and formats it. Of lists, maps and bytes only the length is given. Returns none for an unknown type,
-    /// or if `depth`, the level of nesting, has reached `DEEPEST`. The ids 1 to 6 are gob's own: bool, int, uint, float, bytes and string.
+    /// or if `depth`, the level of nesting, has reached `MAX_DEPTH`.
     fn value(&mut self, id: i64, types: &BTreeMap<i64, Type>, depth: u32) -> Option<String> {
-        if depth == DEEPEST {
+        if depth == MAX_DEPTH {
             return None;
         }
         // The text that stands for a list or a map with `count` elements.
         let many = |count: u64| format!("{count} of them");
         Some(match (id, types.get(&id)) {
-            (1, _) => (self.uint()? == 1).to_string(),
-            (2, _) => self.int()?.to_string(),
-            (3, _) => self.uint()?.to_string(),
-            (4, _) => {
+            (BOOL, _) => (self.uint()? == 1).to_string(),
+            (INT, _) => self.int()?.to_string(),
+            (UINT, _) => self.uint()?.to_string(),
+            (FLOAT, _) => {
                 self.uint()?;
                 "a fraction".into()
             }
-            (5, _) | (_, Some(Type::Own)) => {
+            (BYTES, _) | (_, Some(Type::SelfEncoding)) => {
                 let length = self.uint()?;
                 self.take(length)?;
                 format!("{length} bytes")
             }
-            (6, _) => self.text()?,
+            (STRING, _) => self.text()?,
             // An interface: the name of the type in it, the number of that type, and the value with its length.
-            (8, _) => {
+            (INTERFACE, _) => {
                 let name = self.text()?;
                 if !name.is_empty() {
                     self.int()?;
@@ -166,8 +183,8 @@ impl<'a> Reader<'a> {
                 }
                 name
             }
-            (_, Some(Type::Struct(known))) => {
-                let fields = self.fields(known, types, depth + 1)?;
+            (_, Some(Type::Struct(declared))) => {
+                let fields = self.fields(declared, types, depth + 1)?;
                 fields.iter().map(|(name, value)| format!("{name}={value}")).collect::<Vec<_>>().join(" ")
             }
             (_, Some(Type::List(element))) => {

@@ -1,9 +1,9 @@
 //! Runs the processes of a user's program, and remembers what makes it fast to go back and forth in a run: running instances,
 //! copies of their memory, and earlier answers.
 //!
-//! None of this is part of a world. A world that is copied, replayed or taken up again asks for the same steps, gets the
-//! remembered answers, and runs nothing. A world that takes another turn gets an instance that is restored from the last copy
-//! before that turn, and brought up to date with the events since.
+//! These caches are no part of the simulation's state. A run that is copied or replayed sends the same events, gets the cached answers, and
+//! executes no code. A run that branches off gets an instance that is restored from the last copy before the branch, and is then given the
+//! events since that copy.
 //!
 //! `chain` is the hash of a process's program, seed and events so far. It identifies a state of the process in the caches.
 //!
@@ -49,7 +49,7 @@ pub struct Program {
     hash: Rc<str>,
     machine: Rc<dyn Machine>,
     rewinds: bool,
-    known: Rc<RefCell<Cache>>,
+    cache: Rc<RefCell<Cache>>,
 }
 
 /// The cached instances, copies of memory and answers, each by the hash of its process.
@@ -60,7 +60,7 @@ struct Cache {
     saved: VecDeque<(u64, Rc<dyn Saved>)>,
     answers: BTreeMap<u64, Rc<Vec<Record>>>,
     /// The answers in the order in which they were given, with their sizes.
-    given: VecDeque<(u64, u64)>,
+    answer_sizes: VecDeque<(u64, u64)>,
     answer_bytes: u64,
 }
 
@@ -80,7 +80,7 @@ impl Program {
     /// Creates the program whose file has this hash, and which `machine` runs. If `rewinds` is false, no answers and copies are cached: for
     /// runs that only go forward.
     pub fn new(hash: &str, machine: Rc<dyn Machine>, rewinds: bool) -> Program {
-        Program { hash: hash.into(), machine, rewinds, known: Rc::default() }
+        Program { hash: hash.into(), machine, rewinds, cache: Rc::default() }
     }
 
     /// Returns the hash of the program's file.
@@ -95,22 +95,23 @@ impl Program {
 
     /// Returns the answer of a process to its next event: from the cache, or by running the program and updating the caches.
     pub(super) fn run(&self, process: &Process, event: &Event) -> Rc<Vec<Record>> {
-        if let Some(answer) = self.known.borrow().answers.get(&event.chain) {
+        if let Some(answer) = self.cache.borrow().answers.get(&event.chain) {
             return answer.clone();
         }
         let mut instance = self.instance(process);
         let answer = Rc::new(decode(&instance.feed(event.at, event.bytes.as_slice())));
-        let mut known = self.known.borrow_mut();
+        let mut cache = self.cache.borrow_mut();
         if self.rewinds {
-            known.answered(event.chain, &answer);
+            cache.add_answer(event.chain, &answer);
             let before = process.past.last().map_or(Time::ZERO, |last| last.at);
-            let goes_on = !answer.iter().any(Record::is_the_end);
-            if goes_on && before.0 / SAVE_EVERY.0 != event.at.0 / SAVE_EVERY.0 {
-                known.save(event.chain, instance.save());
+            let is_alive = !answer.iter().any(Record::is_the_end);
+            let is_copy_due = before.0 / SAVE_EVERY.0 != event.at.0 / SAVE_EVERY.0;
+            if is_alive && is_copy_due {
+                cache.add_copy(event.chain, instance.save());
             }
         }
         if !answer.iter().any(Record::is_the_end) {
-            known.keep(event.chain, instance);
+            cache.add_running(event.chain, instance);
         }
         answer
     }
@@ -118,26 +119,27 @@ impl Program {
     /// Inspects a process without changing it: delivers the encoded event `question` to a copy, and returns the records of its answer.
     pub(super) fn tell(&self, process: &Process, at: Time, question: &Bytes) -> Vec<Record> {
         let mut instance = self.instance(process);
-        let told = decode(&instance.save().restore().feed(at, question.as_slice()));
-        self.known.borrow_mut().keep(process.chain(), instance);
-        told
+        let records = decode(&instance.save().restore().feed(at, question.as_slice()));
+        self.cache.borrow_mut().add_running(process.chain(), instance);
+        records
     }
 
     /// Returns an instance in the state of this process. It is taken out of the cache of running ones, or else is restored from the latest
     /// copy (or booted) and given the events since.
     fn instance(&self, process: &Process) -> Box<dyn Instance> {
-        let found = self.known.borrow_mut().take(process.chain());
+        let found = self.cache.borrow_mut().take_running(process.chain());
         if let Some(instance) = found {
             return instance;
         }
-        let chains = (0..process.past.len()).rev().map(|place| (place + 1, process.past[place].chain));
-        let known =
-            chains.into_iter().find_map(|(place, chain)| Some((place, self.known.borrow().saved(chain)?)));
-        let (place, mut instance) = match known {
-            Some((place, saved)) => (place, saved.restore()),
+        let chains = (0..process.past.len()).rev().map(|index| (index + 1, process.past[index].chain));
+        let latest_copy = chains
+            .into_iter()
+            .find_map(|(events_done, chain)| Some((events_done, self.cache.borrow().find_copy(chain)?)));
+        let (events_done, mut instance) = match latest_copy {
+            Some((events_done, saved)) => (events_done, saved.restore()),
             None => (0, self.machine.boot(process.seed)),
         };
-        for event in process.past.iter().skip(place) {
+        for event in process.past.iter().skip(events_done) {
             instance.feed(event.at, event.bytes.as_slice());
         }
         instance
@@ -146,13 +148,13 @@ impl Program {
 
 impl Cache {
     /// Removes and returns the running instance in the state `chain`; none if the cache has none.
-    fn take(&mut self, chain: u64) -> Option<Box<dyn Instance>> {
-        let place = self.running.iter().position(|(known, _)| *known == chain)?;
+    fn take_running(&mut self, chain: u64) -> Option<Box<dyn Instance>> {
+        let place = self.running.iter().position(|(cached, _)| *cached == chain)?;
         Some(self.running.remove(place).1)
     }
 
     /// Caches a running instance in the state `chain`, and drops the least recently used one if there are too many.
-    fn keep(&mut self, chain: u64, instance: Box<dyn Instance>) {
+    fn add_running(&mut self, chain: u64, instance: Box<dyn Instance>) {
         if self.running.len() == MOST_RUNNING {
             self.running.remove(0);
         }
@@ -160,12 +162,12 @@ impl Cache {
     }
 
     /// Returns the copy of a process's memory, if there is one.
-    fn saved(&self, chain: u64) -> Option<Rc<dyn Saved>> {
-        self.saved.iter().find(|(known, _)| *known == chain).map(|(_, saved)| saved.clone())
+    fn find_copy(&self, chain: u64) -> Option<Rc<dyn Saved>> {
+        self.saved.iter().find(|(cached, _)| *cached == chain).map(|(_, saved)| saved.clone())
     }
 
     /// Adds a copy of a process's memory, and drops every second copy if they take too many bytes.
-    fn save(&mut self, chain: u64, saved: Rc<dyn Saved>) {
+    fn add_copy(&mut self, chain: u64, saved: Rc<dyn Saved>) {
         self.saved.push_back((chain, saved));
         if self.saved.iter().map(|(_, saved)| saved.bytes()).sum::<u64>() > MOST_SAVED {
             let mut place = 0;
@@ -177,13 +179,17 @@ impl Cache {
     }
 
     /// Caches the answer to the event that led to the state `chain`, and drops the oldest answers if they take too many bytes.
-    fn answered(&mut self, chain: u64, answer: &Rc<Vec<Record>>) {
-        let bytes = 100 + answer.iter().map(|record| 80 + record.data.len()).sum::<u64>();
+    fn add_answer(&mut self, chain: u64, answer: &Rc<Vec<Record>>) {
+        // Estimates of the memory that an answer and a record take besides their data, in bytes.
+        const ANSWER_OVERHEAD: u64 = 100;
+        const RECORD_OVERHEAD: u64 = 80;
+        let bytes =
+            ANSWER_OVERHEAD + answer.iter().map(|record| RECORD_OVERHEAD + record.data.len()).sum::<u64>();
         self.answers.insert(chain, answer.clone());
-        self.given.push_back((chain, bytes));
+        self.answer_sizes.push_back((chain, bytes));
         self.answer_bytes += bytes;
         while self.answer_bytes > MOST_ANSWERED
-            && let Some((oldest, bytes)) = self.given.pop_front()
+            && let Some((oldest, bytes)) = self.answer_sizes.pop_front()
         {
             self.answers.remove(&oldest);
             self.answer_bytes -= bytes;

@@ -10,6 +10,9 @@
 //! whether it is a candidate, and which servers vote for it. Its log, its vote and its indexes are read from its memory by the names
 //! of its fields, and are missing in the [`View`] if those names are not recognised.
 //!
+//! A record has an operation `op`, three numbers `a`, `b` and `c`, and `data`. The operations are named `event::…` if they go to the guest,
+//! and `deed::…` if they come from it. An *answer* is the list of records that the guest writes for one event.
+//!
 //! [`Raft`]: super::Raft
 
 mod call;
@@ -78,16 +81,16 @@ pub struct WasmGuest<C: Command> {
     peers: Rc<[NodeId]>,
     process: Process,
     /// Identifies this boot of the server, so that replies to calls from before a crash are ignored.
-    life: u64,
+    boot_id: u64,
     view: View<C>,
     /// True if the guest's log can be read. Otherwise the log in the view holds the delivered commands.
-    tells_log: bool,
+    is_log_readable: bool,
     /// The state and snapshot that the guest saved last.
     saved: Saved,
     /// The calls that the guest has not answered yet, each with its handle and its caller.
-    open: Vec<(i64, NodeId, Rc<Call>)>,
+    unanswered_calls: Vec<(i64, NodeId, Rc<Call>)>,
     /// The handle of the last incoming call.
-    handles: i64,
+    last_handle: i64,
     /// The indexes that it gave to commands, with their terms, as long as they are not applied.
     started: Vec<(Index, Term)>,
     pub(crate) options: GuestOptions,
@@ -105,13 +108,13 @@ struct Saved {
 
 impl Saved {
     /// Encodes both parts as one file, because a guest saves them atomically: the length of the state, the state, the snapshot.
-    fn file(&self) -> Bytes {
+    fn to_file(&self) -> Bytes {
         let length = self.state.len().to_le_bytes();
         Bytes::new(&[&length, self.state.as_slice(), self.snapshot.as_slice()].concat())
     }
 
-    /// Splits the file that [`Saved::file`] has made into the state and the snapshot.
-    fn of(file: &Bytes) -> Saved {
+    /// Splits the file that [`Saved::to_file`] has made into the state and the snapshot.
+    fn from_file(file: &Bytes) -> Saved {
         let length = file.as_slice().first_chunk().map_or(0, |bytes| u64::from_le_bytes(*bytes));
         let end = length.saturating_add(8);
         Saved { state: file.slice(8, end), snapshot: file.slice(end, file.len()) }
@@ -144,7 +147,7 @@ impl<C: Command> WasmGuest<C> {
         durable: Option<&HardState<C>>,
     ) -> WasmGuest<C> {
         let file = durable.and_then(|state| state.snapshot.as_ref());
-        let saved = file.map(|file| Saved::of(&file.data)).unwrap_or_default();
+        let saved = file.map(|file| Saved::from_file(&file.data)).unwrap_or_default();
         let snapshot = saved.snapshot();
         let base = snapshot.as_ref().map_or(0, |snapshot| snapshot.index);
         let log = Log::starting_after(base, Term(0), 0);
@@ -161,12 +164,12 @@ impl<C: Command> WasmGuest<C> {
             seed,
             peers: config.peers.clone(),
             process: Process::new(program.clone(), 0),
-            life: 0,
+            boot_id: 0,
             view,
-            tells_log: false,
+            is_log_readable: false,
             saved,
-            open: Vec::new(),
-            handles: 0,
+            unanswered_calls: Vec::new(),
+            last_handle: 0,
             started: Vec::new(),
             options: GuestOptions::default(),
             printed: Vec::new(),
@@ -190,13 +193,14 @@ impl<C: Command> WasmGuest<C> {
 
     /// Returns two texts for debugging: the guest's state, and the stacks of its goroutines. The run does not change.
     pub(crate) fn tell(&self, at: Time) -> [String; 2] {
-        let mut told = [String::new(), String::new()];
+        let mut texts = [String::new(), String::new()];
         for record in self.process.tell(at, &encode(event::TELL, [0; 3], &[])) {
-            if let (deed::TOLD, Some(text)) = (record.op, told.get_mut(usize::from(record.a == 1))) {
+            let is_stacks = record.a == 1;
+            if let (deed::TOLD, Some(text)) = (record.op, texts.get_mut(usize::from(is_stacks))) {
                 *text = record.data.text().into_owned();
             }
         }
-        told
+        texts
     }
 
     /// Passes an input to the program, and turns the records of its answer into a new view and effects. `at` is this server's clock.
@@ -228,23 +232,29 @@ impl<C: Command> WasmGuest<C> {
             Input::Configure(_) | Input::Timer(_) | Input::Message { .. } => return,
         };
         let answer = self.process.feed(at, event);
-        answer.iter().for_each(|record| self.see(record));
-        let mut wakes = false;
-        for record in answer.iter() {
-            if let Some(effect) = self.effect(record) {
+        self.carry_out(at, &answer, out);
+    }
+
+    /// Applies the guest's answer to an event: updates the view, emits the effects, and sets or cancels the wake-up timer. Halts the server
+    /// if the program has ended, and otherwise stores what it printed.
+    fn carry_out(&mut self, at: Time, answer: &[Record], out: &mut impl Outbox<Raft<C>>) {
+        answer.iter().for_each(|record| self.update_view(record));
+        let mut has_timer = false;
+        for record in answer {
+            if let Some(effect) = self.effect_of_record(record) {
                 out.effect(effect);
             } else if record.op == deed::TIMER {
                 let within = Time(record.a.unsigned_abs()).since(at);
                 out.set_timer(Timer::Wake, (within, within));
-                wakes = true;
+                has_timer = true;
             }
         }
-        if !wakes {
+        if !has_timer {
             out.cancel_timer(Timer::Wake);
         }
         let printed = answer.iter().filter(|record| record.op == deed::TEXT);
         let printed: String = printed.map(|record| record.data.text()).collect();
-        if let Some(why) = exit_reason(&answer, &printed) {
+        if let Some(why) = exit_reason(answer, &printed) {
             out.effect(Effect::Halt(why.into()));
         } else if !printed.is_empty() {
             self.printed.drain(..self.printed.len().saturating_sub(1));
@@ -255,8 +265,9 @@ impl<C: Command> WasmGuest<C> {
     /// Starts a new process with its options, and returns the event that boots it from the saved state.
     fn start(&mut self, at: Time) -> Bytes {
         let seed = fingerprint(&(self.seed, self.id, at)) as u32;
-        (self.process, self.life) = (Process::new(self.process.program(), seed), seed.into());
+        (self.process, self.boot_id) = (Process::new(self.process.program(), seed), seed.into());
         if !self.options.is_default() {
+            // The date of server n is n hours and up to half an hour more ahead, in microseconds.
             const HOUR: u64 = 3_600_000_000;
             let ahead = u64::from(self.id.0) * HOUR + fingerprint(&(self.seed, self.id)) % (HOUR / 2);
             let ahead = if self.options.dates_apart { ahead as i64 } else { 0 };
@@ -264,45 +275,48 @@ impl<C: Command> WasmGuest<C> {
                 .feed(at, encode(event::OPTIONS, [ahead, self.options.snapshots_between.into(), 0], &[]));
         }
         let Saved { state, snapshot } = &self.saved;
-        let numbers = [i64::from(self.id.0), self.peers.len() as i64, state.len() as i64];
-        encode(event::BOOT, numbers, &[state.as_slice(), snapshot.as_slice()])
+        let (id, servers, state_length) = (i64::from(self.id.0), self.peers.len() as i64, state.len() as i64);
+        encode(event::BOOT, [id, servers, state_length], &[state.as_slice(), snapshot.as_slice()])
     }
 
-    /// Updates the view from an incoming call or reply, and returns the event for the program. A call is remembered in `open` until the
-    /// guest answers it. Returns none for the reply to a call from before a crash.
+    /// Updates the view from an incoming call or reply, and returns the event for the program. A call is remembered in `unanswered_calls`
+    /// until the guest answers it. Returns none for the reply to a call from before a crash.
     fn event_of_call(&mut self, from: NodeId, call: &Rc<Call>) -> Option<Bytes> {
-        self.see_received(from, call);
+        self.update_view_on_receive(from, call);
         if call.sort.is_reply() {
             let numbers = [1, call.number as i64, 0];
-            return (call.caller == self.life)
+            return (call.caller == self.boot_id)
                 .then(|| encode(event::REPLY, numbers, &[call.body.as_slice()]));
         }
-        self.handles += 1;
-        let numbers = [i64::from(from.0), self.handles, 0];
+        self.last_handle += 1;
+        let numbers = [i64::from(from.0), self.last_handle, 0];
         let event = encode(event::REQUEST, numbers, &[call.method.as_bytes(), &[0], call.body.as_slice()]);
-        self.open.push((self.handles, from, call.clone()));
+        self.unanswered_calls.push((self.last_handle, from, call.clone()));
         Some(event)
     }
 
     /// Converts a record of the guest into an effect, and updates the open calls, the started commands and the saved state to match.
     /// Returns none if the record asks for no message, write or output, or if it is malformed.
-    fn effect(&mut self, record: &Record) -> Option<Effect<Raft<C>>> {
+    fn effect_of_record(&mut self, record: &Record) -> Option<Effect<Raft<C>>> {
         let index = record.a.unsigned_abs();
         Some(match record.op {
+            // The guest calls the server `a`, with the call number `b`. The data is the method, a zero byte and the arguments.
             deed::REQUEST => {
-                let place = record.data.as_slice().iter().position(|byte| *byte == 0)? as u64;
-                let method = record.data.slice(0, place).text().as_ref().into();
-                let body = record.data.slice(place + 1, record.data.len());
-                let call = Call::new(self.life, record.b as u64, method, body);
+                let method_end = record.data.as_slice().iter().position(|byte| *byte == 0)? as u64;
+                let method = record.data.slice(0, method_end).text().as_ref().into();
+                let body = record.data.slice(method_end + 1, record.data.len());
+                let call = Call::new(self.boot_id, record.b as u64, method, body);
                 let to = NodeId(u16::try_from(record.a).ok()?);
-                self.see_sent(to, &call);
+                self.update_view_on_send(to, &call);
                 Effect::Send { to, body: Message::Guest(Rc::new(call)) }
             }
+            // The guest answers the incoming call with the handle `b`.
             deed::REPLY => {
-                let place = self.open.iter().position(|(handle, ..)| *handle == record.b)?;
-                let (_, to, call) = self.open.remove(place);
+                let place = self.unanswered_calls.iter().position(|(handle, ..)| *handle == record.b)?;
+                let (_, to, call) = self.unanswered_calls.remove(place);
                 Effect::Send { to, body: Message::Guest(Rc::new(call.reply(record.data.clone()))) }
             }
+            // `Start` has returned the index `a` and the term `b`. `c` is 1 if the guest leads.
             deed::STARTED if record.c == 1 => {
                 let term = Term(record.b.unsigned_abs());
                 self.started.retain(|(other, _)| *other != index);
@@ -310,21 +324,24 @@ impl<C: Command> WasmGuest<C> {
                 Effect::Output(Output::Accepted { index, term })
             }
             deed::STARTED => Effect::Output(Output::NotLeader { leader: self.view.leader }),
+            // The guest delivers the command in the data at the index `a`.
             deed::APPLIED => {
                 let known = self.started.iter().position(|(other, _)| *other == index);
                 let term = known.map(|place| self.started.remove(place).1);
                 let term = term.or_else(|| self.view.log.term_at(index)).unwrap_or_default();
                 Effect::Output(Output::Apply { index, term, command: C::of_text(&record.data.text())? })
             }
+            // The guest delivers a snapshot whose last entry has the term `b`.
             deed::INSTALLED => {
                 let Snapshot { index, data, .. } = decode_snapshot(&record.data)?;
                 Effect::Output(Output::Snapshot { index, term: Term(record.b.unsigned_abs()), data })
             }
-            // The state comes right after it, and both are one write.
+            // A `SAVED` record follows, which writes the snapshot and the state together.
             deed::SAVED_SNAPSHOT => {
                 self.saved.snapshot = record.data.clone();
                 return None;
             }
+            // The guest's own bytes go to the disk in the `snapshot` field of a `HardState`, marked by `SAVED_BY_GUEST`.
             deed::SAVED => {
                 self.saved.state = record.data.clone();
                 let View { current_term, voted_for, log, .. } = self.view.clone();
@@ -333,7 +350,7 @@ impl<C: Command> WasmGuest<C> {
                     term: Term(0),
                     chain: SAVED_BY_GUEST,
                     members: None,
-                    data: self.saved.file(),
+                    data: self.saved.to_file(),
                 };
                 let state = HardState { current_term, voted_for, log, snapshot: Some(Rc::new(file)) };
                 Effect::Write(vec![FileOp::Put(File::State, state)])
@@ -350,10 +367,10 @@ fn exit_reason(answer: &[Record], printed: &str) -> Option<String> {
         deed::EXIT if printed.trim().is_empty() => alloc::format!("the program ended with code {}", end.a),
         deed::EXIT => printed.trim().into(),
         deed::SPENT => {
-            let place = end.data.text();
+            let stack = end.data.text();
             alloc::format!(
                 "the program went on without a pause and was stopped. It was in:\n{}",
-                place.trim()
+                stack.trim()
             )
         }
         _ => end.data.text().trim().into(),

@@ -36,7 +36,7 @@ pub(super) mod event {
     pub(crate) const START: u8 = 4;
     /// The data is a snapshot of everything up to index `a`.
     pub(crate) const SNAPSHOT: u8 = 5;
-    /// Say what your state is, and where each goroutine stands. Only copies are asked.
+    /// Describe your state and the stack of each goroutine. This is sent only to a copy of the process.
     pub(crate) const TELL: u8 = 6;
     /// For the Go runtime, before the start: the date is `a` microseconds ahead, and snapshots come between two commands if `b` is 1.
     pub(crate) const OPTIONS: u8 = 200;

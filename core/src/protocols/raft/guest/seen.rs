@@ -1,8 +1,9 @@
 //! Builds a guest's view from its answers to `GetState`, from its messages, and from the fields of its memory.
 //!
 //! A *guest* is a user's own Raft program, which runs in place of our Raft.
-//! The *view* is its Raft state as the checkers and the page see it. `life` identifies the current boot of the server, and `tells_log` is
-//! true if the guest's log can be read from its memory.
+//! The *view* is its Raft state as the checkers and the page see it. `boot_id` identifies the current boot of the server.
+//!
+//! The guest reports what it does in *records*. A record has an operation (`deed::…`), the numbers `a` and `b`, and `data`.
 
 use super::WasmGuest;
 use super::call::{Call, Sort};
@@ -30,28 +31,28 @@ impl Sort {
 
 impl<C: Command> WasmGuest<C> {
     /// Updates the leader and the votes in the view from a message that arrived.
-    pub(super) fn see_received(&mut self, from: NodeId, call: &Call) {
+    pub(super) fn update_view_on_receive(&mut self, from: NodeId, call: &Call) {
         if call.sort.is_from_leader() && call.term >= self.view.current_term {
             self.view.leader = Some(from);
             if !matches!(self.view.role, Role::Leader { .. }) {
                 self.view.role = Role::Follower;
             }
         }
-        let said = match call.sort {
+        let answer = match call.sort {
             Sort::Vote => Vote::Granted,
             Sort::RefusedVote => Vote::Refused,
             _ => return,
         };
         if let Role::Candidate { votes } = &mut self.view.role
-            && call.caller == self.life
+            && call.caller == self.boot_id
             && let Some((_, vote)) = Rc::make_mut(votes).iter_mut().find(|(voter, _)| *voter == from)
         {
-            *vote = said;
+            *vote = answer;
         }
     }
 
     /// Updates the view from a call that the guest sends. A request for a vote shows that it is a candidate.
-    pub(super) fn see_sent(&mut self, to: NodeId, call: &Call) {
+    pub(super) fn update_view_on_send(&mut self, to: NodeId, call: &Call) {
         if call.sort != Sort::VoteRequest || matches!(self.view.role, Role::Leader { .. }) {
             return;
         }
@@ -67,29 +68,29 @@ impl<C: Command> WasmGuest<C> {
     }
 
     /// Updates the view from a record about the guest's state, its log, or a delivered command or snapshot. Ignores other records.
-    pub(super) fn see(&mut self, record: &Record) {
+    pub(super) fn update_view(&mut self, record: &Record) {
         match record.op {
-            deed::STATE => self.see_state(record),
-            deed::LOG => self.see_log(record),
+            deed::STATE => self.update_state(record),
+            deed::LOG => self.update_log(record),
             deed::APPLIED => {
                 let index = record.a.unsigned_abs();
                 let delivered = self.view.delivered.get_or_insert_default();
-                // If the index is not the next one, the view shows that: the two differ from now on.
+                // A command out of order is not added, so `last_applied` then differs from the end of `delivered`.
                 if index == delivered.last_index() + 1
                     && let Some(command) = C::of_text(&record.data.text())
                 {
                     let log = &mut self.view.log;
-                    if !self.tells_log && log.last_index() + 1 == index {
+                    if !self.is_log_readable && log.last_index() + 1 == index {
                         log.push(Entry::of(self.view.current_term, command.clone()));
                     }
                     delivered.push(Entry::of(Term(0), command));
                 }
-                self.applied_upto(index);
+                self.mark_applied(index);
             }
             deed::INSTALLED => {
                 if let Some(snapshot) = super::decode_snapshot(&record.data) {
                     self.view.delivered = Some(Log::starting_after(snapshot.index, Term(0), 0));
-                    self.applied_upto(snapshot.index);
+                    self.mark_applied(snapshot.index);
                     self.view.snapshot = Some(Rc::new(snapshot));
                 }
             }
@@ -98,7 +99,7 @@ impl<C: Command> WasmGuest<C> {
     }
 
     /// Records that the entries up to `index` are applied, and so committed.
-    fn applied_upto(&mut self, index: Index) {
+    fn mark_applied(&mut self, index: Index) {
         self.view.last_applied = index;
         self.view.commit_index = self.view.commit_index.max(index);
     }
@@ -112,8 +113,9 @@ impl<C: Command> WasmGuest<C> {
         self.view.snapshot = Some(Rc::new(snapshot));
     }
 
-    /// Updates the term, role, vote and indexes in the view from a `STATE` record.
-    fn see_state(&mut self, record: &Record) {
+    /// Updates the term, role, vote and indexes in the view from a `STATE` record. Its `a` is the term, its `b` is 1 if the guest leads,
+    /// and its data has a line `name=value` for each field that could be read from the guest's memory.
+    fn update_state(&mut self, record: &Record) {
         let term = Term(record.a.unsigned_abs());
         if term != self.view.current_term {
             self.view.current_term = term;
@@ -157,9 +159,9 @@ impl<C: Command> WasmGuest<C> {
 
     /// Updates the log in the view from a `LOG` record: replaces the entries from index `a` on, and drops those up to index `b`. If `a` is
     /// 0, the guest's log cannot be read, and the view shows the delivered commands instead.
-    fn see_log(&mut self, record: &Record) {
+    fn update_log(&mut self, record: &Record) {
         let (first, base) = (record.a.unsigned_abs(), record.b.unsigned_abs());
-        self.tells_log = first > 0;
+        self.is_log_readable = first > 0;
         let log = &mut self.view.log;
         if first == 0 {
             *log = self.view.delivered.clone().unwrap_or_default();
@@ -170,6 +172,7 @@ impl<C: Command> WasmGuest<C> {
         } else {
             *log = Log::starting_after(first - 1, Term(0), 0);
         }
+        // Each entry is its term in eight bytes, the length of its command in four bytes, and the command.
         let mut rest = record.data.as_slice();
         while let Some((term, tail)) = rest.split_first_chunk()
             && let Some((length, tail)) = tail.split_first_chunk()

@@ -17,7 +17,9 @@ pub(super) struct Event {
 /// No two events have the same ticket, so the order never depends on what happens.
 impl Ord for Event {
     fn cmp(&self, other: &Self) -> Ordering {
-        (self.at, self.ticket).cmp(&(other.at, other.ticket))
+        // One wide number is compared without a branch, which the processor could not predict.
+        let order = |event: &Event| u128::from(event.at.0) << u64::BITS | u128::from(event.ticket);
+        order(self).cmp(&order(other))
     }
 }
 

@@ -52,6 +52,7 @@ impl<N: Node> Step<N> {
     }
 
     /// Reuses this step, with its allocated memory, for the next one.
+    #[inline(always)]
     pub(super) fn begin(&mut self, number: u64, at: Time, cause: Cause<N>) {
         (self.number, self.at, self.cause) = (number, at, cause);
         (self.change, self.found) = (None, None);

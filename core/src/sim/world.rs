@@ -241,6 +241,7 @@ impl<N: Node> World<N> {
     }
 
     /// Begins the record of the next step, which has this cause.
+    #[inline(always)] // The caller then writes only the fields of its own kind of cause.
     fn open_step(&mut self, cause: Cause<N>) {
         self.steps += 1;
         match Rc::get_mut(&mut self.step) {

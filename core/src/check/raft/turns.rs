@@ -75,7 +75,7 @@ impl<C: Command> Court<'_, '_, C> {
         self.check_election_timer();
         self.check_granted_vote();
         let Some(before) = self.turn.before else { return };
-        if before != self.turn.after {
+        if !core::ptr::eq(before, self.turn.after) && before != self.turn.after {
             self.check_stale_message(before);
             self.check_truncation(before);
             self.check_commits_own_term(before);

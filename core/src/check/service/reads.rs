@@ -35,7 +35,7 @@ impl Reads {
 
     /// Adds the key's new value to the values that pending reads of that key may return. `store` is the state after the operation `op`.
     pub(super) fn applied(&mut self, op: &Op, store: &Store) {
-        if op.is_read() {
+        if op.is_read() || self.0.iter().all(|(_, read)| read.key != *op.key()) {
             return;
         }
         let value = current_digest(store, op.key());

@@ -126,7 +126,14 @@ impl PartialOrd for Text {
 
 impl Ord for Text {
     fn cmp(&self, other: &Self) -> Ordering {
-        if Rc::ptr_eq(&self.text, &other.text) { Ordering::Equal } else { self.text.cmp(&other.text) }
+        if Rc::ptr_eq(&self.text, &other.text) {
+            Ordering::Equal
+        } else if self.text.len() <= 8 {
+            // Most keys are short, and a call of `memcmp` takes longer than this loop.
+            self.text.bytes().cmp(other.text.bytes())
+        } else {
+            self.text.cmp(&other.text)
+        }
     }
 }
 

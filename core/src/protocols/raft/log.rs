@@ -337,7 +337,8 @@ impl<C> Log<C> {
         }
         while link.index > index {
             link = match &link.jump {
-                Some(jump) if jump.index >= index => jump,
+                // A jump goes 1, 3, 7 or more entries back, so a nearer entry is found without reading an old link from slow memory.
+                Some(jump) if link.index - index >= 3 && jump.index >= index => jump,
                 _ => link.before.as_ref()?,
             };
         }

@@ -9,12 +9,17 @@ use alloc::vec::Vec;
 const KEPT: usize = 128;
 
 /// The distance of the even set's checkpoints at the beginning, in steps.
-const FIRST_SPACING: u64 = 1024;
+const FIRST_SPACING: u64 = 4096;
 
-/// The number of recent checkpoints, and their distance in steps. After each checkpoint the run copies all that it shares with it, so
-/// close ones slow every step down. A step back replays up to this many steps.
-const RECENT: usize = 8;
-const RECENT_SPACING: u64 = 1024;
+/// The number of recent checkpoints.
+const RECENT: usize = 4;
+
+/// The distance of recent checkpoints among new steps. After each checkpoint the run copies all that it shares with it, so close ones slow
+/// every step down. The first step back replays up to this many steps.
+pub(super) const NEW_SPACING: u64 = 4096;
+
+/// Their distance among steps that are replayed. A user who has gone back is likely to go back again.
+pub(super) const REPLAY_SPACING: u64 = 1024;
 
 #[derive(Clone)]
 pub(super) struct Checkpoints<L> {
@@ -47,11 +52,11 @@ impl<L: Clone> Checkpoints<L> {
         }
     }
 
-    /// Adds the checkpoint that `make` builds for `step` to the recent ones, unless the last one is shortly before it.
+    /// Adds the checkpoint that `make` builds for `step` to the recent ones, unless the last one is less than `spacing` before it.
     /// Drops the oldest if the set is full. If the run has gone back in time, first drops those from `step` on.
-    pub(super) fn remember(&mut self, step: u64, make: impl FnOnce() -> L) {
+    pub(super) fn remember(&mut self, step: u64, spacing: u64, make: impl FnOnce() -> L) {
         let last = self.recent.last().map_or(0, |&(last, _)| last);
-        if step >= last && step < last + RECENT_SPACING {
+        if step >= last && step < last + spacing {
             return;
         }
         if step < last {
@@ -122,11 +127,11 @@ mod tests {
         let mut checkpoints = Checkpoints::new(0);
         for step in 1..=1_000_000 {
             checkpoints.keep(step, || step);
-            checkpoints.remember(step, || step);
+            checkpoints.remember(step, NEW_SPACING, || step);
         }
-        assert!((999_000..1_000_000).all(|step| step - *checkpoints.before(step) < RECENT_SPACING));
+        assert!((999_000..1_000_000).all(|step| step - *checkpoints.before(step) < NEW_SPACING));
         for step in 500..=600 {
-            checkpoints.remember(step, || step);
+            checkpoints.remember(step, REPLAY_SPACING, || step);
         }
         assert_eq!(checkpoints.recent.last().map(|&(step, _)| step), Some(500));
         assert!(checkpoints.recent.iter().all(|&(step, _)| step <= 500));

@@ -283,12 +283,14 @@ impl<S: Subject> Timeline<S> {
         }
         let now =
             Moment { at: self.live.world.now(), step: self.live.world.steps(), branch: self.current as u32 };
-        if before >= track.about.end.step {
+        let is_new = before >= track.about.end.step;
+        if is_new {
             track.marks.extend(new_marks.into_iter().map(|mark| (now.step, mark)));
             track.about.end = track.about.end.max_of(now);
             track.checkpoints.keep(now.step, || copy.clone());
         }
-        track.checkpoints.remember(now.step, || copy.clone());
+        let spacing = if is_new { checkpoint::NEW_SPACING } else { checkpoint::REPLAY_SPACING };
+        track.checkpoints.remember(now.step, spacing, || copy.clone());
         stepped
     }
 

@@ -29,6 +29,7 @@ impl<N: Node> World<N> {
         }
         node.handle(clock, input, &mut effects);
         let after = node.view();
+        let mut halts = false;
         for effect in &effects {
             match effect {
                 Effect::Write(batch) => self.write(id, batch.clone()),
@@ -42,10 +43,10 @@ impl<N: Node> World<N> {
                         timer.armed = None;
                     }
                 }
-                Effect::Note(_) | Effect::Halt(_) => {}
+                Effect::Halt(_) => halts = true,
+                Effect::Note(_) => {}
             }
         }
-        let halts = effects.iter().any(|effect| matches!(effect, Effect::Halt(_)));
         open(&mut self.step).effects = effects;
         if halts {
             return self.crash(id);
@@ -69,6 +70,7 @@ impl<N: Node> World<N> {
     }
 
     /// Sends a message or an output at once if the node has no pending write. Otherwise queues it until those writes are durable.
+    #[inline(always)] // A message is large, and each call would copy it.
     pub(super) fn leave(&mut self, id: NodeId, what: Leaving<N>) {
         let slot = &mut self.nodes[id.index()];
         if slot.disk.pending.is_empty() {
@@ -94,6 +96,7 @@ impl<N: Node> World<N> {
     }
 
     /// Sends a node's message into the network, or records its output in the current step, without waiting for writes.
+    #[inline(always)]
     pub(super) fn depart(&mut self, id: NodeId, what: Leaving<N>) {
         match what {
             Leaving::Output(output) => open(&mut self.step).deeds.push(Deed::Handed { node: id, output }),

@@ -457,13 +457,7 @@ fn tell_step_down(turn: &Turn<'_, Server>, from: &str, to: &str) -> Option<Sente
 /// Returns the last index up to which the logs before and after a step are equal. Entries in a snapshot count as equal.
 fn last_common_index(before: &ServerView, after: &ServerView) -> u64 {
     let (old, new) = (&before.raft.log, &after.raft.log);
-    let (mut same, mut differ) =
-        (old.base_index().max(new.base_index()), old.last_index().min(new.last_index()) + 1);
-    while same + 1 < differ {
-        let middle = same.midpoint(differ);
-        if old.chain_at(middle) == new.chain_at(middle) { same = middle } else { differ = middle }
-    }
-    same
+    old.agreed(new).max(old.base_index()).max(new.base_index())
 }
 
 /// Lists the fields of Figure 2 that changed, each like `currentTerm 1 → 2`.

@@ -85,11 +85,13 @@ impl<N: Node> World<N> {
             agenda: Agenda::default(),
             network: Network::new(configs.len(), settings.quality),
             nodes: configs.into_iter().map(|config| Slot::new(config, settings.disk_latency)).collect(),
+            // A placeholder until the first step. Its cause is never carried out.
             step: Rc::new(Step::new(0, Time::ZERO, Cause::Action(Fault::Heal.into()))),
             steps: 0,
             fingerprint: Fingerprint::default(),
         };
         for id in 0..world.nodes.len() as u16 {
+            // The 0 means that no step has caused this boot.
             world.schedule_boot(NodeId(id), 0);
         }
         world
@@ -192,6 +194,7 @@ impl<N: Node> World<N> {
 
     /// Returns all messages in flight, in no particular order.
     pub fn flights(&self) -> impl Iterator<Item = &Flight<N>> {
+        // The network's list has `None` in its free slots.
         self.network.flights().flatten()
     }
 
@@ -214,6 +217,7 @@ impl<N: Node> World<N> {
     pub fn step_until(&mut self, limit: Time) -> Option<&Step<N>> {
         while let Some(event) = self.agenda.next(limit) {
             self.now = self.now.max(event.at);
+            // With `false`, `enter` handles the event fully. An event that makes no step is passed over.
             if self.enter(event, false) {
                 self.close_step();
                 return Some(&self.step);
@@ -232,6 +236,7 @@ impl<N: Node> World<N> {
 
     /// Does an action at this moment and returns the step that records it. Fails, without a step, if the action is not possible now.
     pub fn act(&mut self, action: Action<N>) -> Result<&Step<N>, ActionError> {
+        // First handles the due events that make no step, so that a replay finds the same world before this action.
         self.settle(self.now);
         self.allows(&action)?;
         self.open_step(Cause::Action(action.clone()));

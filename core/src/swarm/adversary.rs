@@ -104,6 +104,7 @@ impl Adversary {
         }
         let view_of_step = step.node().and_then(|node| world.view(node));
         if let Some(View::Coordinator(view)) = view_of_step
+            // Jobs are submitted only when the coordinator is the only one or is in charge, not a standby.
             && matches!(view.seat, Seat::Alone | Seat::InCharge)
             && plan.has_jobs
             && !view.is_running()
@@ -179,10 +180,12 @@ impl Adversary {
 
     /// Decides at random whether the next fault comes soon, or first waits for an interesting moment, such as an election.
     fn choose_fault_timing(&mut self, plan: &Plan, now: Time) {
+        // `keen` is how many faults in a thousand wait for a moment.
         if self.dice.happens(plan.keen)
             && let Some(moment) = self.dice.weighted(plan.moments)
         {
             // Some moments never come, so the fault waits only for a limited time.
+            // The limit is the shortest duration of a long fault.
             let patience = plan.spans.long.0;
             self.awaited_moment = Some((moment, now + patience));
         } else {
@@ -196,6 +199,7 @@ impl Adversary {
         self.awaited_moment = None;
         let Some(kind) = self.dice.weighted(&plan.kinds) else { return };
         let (latency, disk) = (plan.config.latency.1, plan.config.disk_latency.1);
+        // The fault comes at once, or within the time of one write, of a message and a write, or of three messages and a write.
         let longest = match self.dice.below(4) {
             0 => Span::ZERO,
             1 => disk,
@@ -246,6 +250,7 @@ impl Adversary {
         let place = plan.config.roster().clients().position(|client| client == node);
         if let Some(&(every, mix)) = place.and_then(|place| plan.loads.get(place)) {
             let after = world.now() + self.dice.within(Span::ZERO, Span::millis(20));
+            // `every` is the pause between two operations, and the mix says which keys and kinds of operation the client uses.
             let Mix { keys, hot, writes, cas, deletes, locks, .. } = mix;
             let load = Act::Load { client: node, every, keys, hot, writes, cas, deletes, locks };
             self.schedule(after, Planned::Do(load, None));
@@ -257,6 +262,7 @@ impl Adversary {
     fn end_all_faults(&mut self, plan: &Plan, world: &World<Member>) {
         self.calm = true;
         self.awaited_moment = None;
+        // An act without a kind of fault, such as a load or a job, stays planned.
         self.agenda.retain(|_, planned| matches!(planned, Planned::Do(_, None) | Planned::Transaction));
         let config = &plan.config;
         let mut acts: Vec<Act> = vec![
@@ -272,6 +278,7 @@ impl Adversary {
             .into(),
         ];
         for node in world.ids() {
+            // An absent server is up but isolated if `plan.cut_off` is true, and down otherwise.
             let absent = plan.absent.contains(&node);
             match world.status(node) {
                 Status::Down if absent && !plan.cut_off => continue,

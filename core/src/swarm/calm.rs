@@ -98,6 +98,7 @@ impl Calm {
         };
         for node in world.ids() {
             if let Some(view) = world.view(node) {
+                // This only gives the checkers their starting state, so the verdicts are thrown away.
                 calm.observe_view(world, node, view, &mut Verdicts::new());
             }
         }
@@ -152,6 +153,7 @@ impl Calm {
                     self.update_members(view.raft.log.members());
                     self.changes.see(world.now(), node, &view.raft);
                 }
+                // Progress is expected only of servers that are members and can be reached.
                 if !self.together.has(node) {
                     return;
                 }
@@ -160,6 +162,7 @@ impl Calm {
                 let is_member =
                     |&leader: &NodeId| self.members.as_ref().is_none_or(|members| members.contain(leader));
                 let term_and_leader = (view.raft.current_term, view.raft.leader.filter(is_member));
+                // A new term is no violation if the leader has handed over its leadership.
                 let is_transfer = is_timeout_now(&world.last_step().cause);
                 // True if no timer or message from the time of the faults can disturb the leader any more.
                 let is_quiet = || {
@@ -196,14 +199,17 @@ impl Standing {
         if !config.pre_vote || config.reads == Reads::Lease || config.spares > 0 || plan.calm_from.is_none() {
             return None;
         }
-        // Clocks are up to a fifth too fast. An old message was held, delayed or paused for at most one long span, and
-        // perhaps for a second one, if this plan has such faults at all.
         let (shortest, longest) = config.election_timeout;
         let delays_no_message =
             plan.kinds.iter().all(|(kind, _)| matches!(kind, Kind::Isolate | Kind::Partition));
         let longest_delay = if delays_no_message { Span::ZERO } else { plan.spans.long.1 };
+        // A candidate is a violation only if a majority has heard the leader for `margin`, so that no older vote can still be in flight.
+        // An old message was held, delayed or paused for at most one long fault, and perhaps for a second one.
         let margin = Span(2 * (longest_delay.0 + longest.0));
-        Some(Standing { stays: Stays::new(config.roster().servers(), Span(shortest.0 * 3 / 4), margin) })
+        // A server counts as hearing the leader for `silence` after each of its messages. This is less than the shortest election
+        // time-out, because clocks are up to a fifth too fast.
+        let silence = Span(shortest.0 * 3 / 4);
+        Some(Standing { stays: Stays::new(config.roster().servers(), silence, margin) })
     }
 
     /// Records who leads and who hears the leader after the last step, and checks a server that has just become a candidate.
@@ -212,7 +218,9 @@ impl Standing {
         let (step, now) = (world.last_step(), world.now());
         let Some(change) = &step.change else { return self.record_leader_contact(world) };
         let (before, after) = (raft_view(change.before.as_deref()), raft_view(change.after.as_deref()));
+        // `stays.left` records that a server no longer hears the recorded leader or, if it is that leader, no longer leads.
         let (Some(before), Some(after)) = (before, after) else {
+            // The server has crashed.
             if before.is_some() {
                 self.stays.left(now, change.node);
             }
@@ -221,7 +229,10 @@ impl Standing {
         match (&before.role, &after.role) {
             (Role::Leader { .. }, Role::Leader { .. }) if before.current_term == after.current_term => {}
             (_, Role::Leader { .. }) => self.stays.elected(change.node, after.current_term),
+            // The leader has stepped down.
             (Role::Leader { .. }, _) => self.stays.left(now, change.node),
+            // The server has begun an election. `stands` reports a violation if a majority has heard the leader for long enough. An
+            // election that the leader has ordered is allowed.
             (_, Role::Candidate { .. }) if before.current_term < after.current_term => {
                 if !is_timeout_now(&step.cause)
                     && let Some(verdicts) = calm
@@ -231,6 +242,7 @@ impl Standing {
                 }
                 self.stays.left(now, change.node);
             }
+            // The server has learned of a later term, so it no longer follows the leader of the old one.
             _ if before.current_term < after.current_term => self.stays.left(now, change.node),
             _ => {}
         }

@@ -84,6 +84,7 @@ impl Effects {
             counts: Counts::default(),
             config: plan.config.clone(),
             nodes,
+            // The first value is a placeholder: `before` sets the kind when a fault cuts the link.
             cut_by: vec![Kind::Partition; nodes * nodes],
             latest_arrived: vec![FlightId(0); nodes * nodes],
             copies: BTreeMap::new(),
@@ -132,6 +133,7 @@ impl Effects {
                     self.counts.count(Kind::Pause);
                 }
             }
+            // A stall counts when it ends, if a write has waited for the disk.
             Fault::Unstall { node } | Fault::Crash { node }
                 if world.disk(*node).is_some_and(|disk| disk.stalled && !disk.pending.is_empty()) =>
             {
@@ -174,13 +176,17 @@ impl Effects {
         let Some(flight) = world.flights().find(|flight| flight.id == id) else { return };
         let can_arrive =
             world.status(flight.to) != Status::Down && world.gate(flight.from, flight.to) != Gate::Cut;
+        // A fault changes nothing if the message would not arrive anyway. Only `Deliver` rescues a lost message.
         if !can_arrive || flight.corrupt || (flight.lost && fate != FlightAction::Deliver) {
             return;
         }
         match fate {
             FlightAction::Drop => self.counts.count(kind),
+            // These count later: when the damaged message is missed, or when the copy arrives.
             FlightAction::Corrupt | FlightAction::Duplicate => {}
+            // The message is due now anyway.
             FlightAction::Deliver if flight.arrives_at.is_some_and(|at| at <= world.now()) => {}
+            // A held message is recorded when it is released.
             FlightAction::Hold => {}
             _ => {
                 self.touched.insert(id, kind);
@@ -221,6 +227,7 @@ impl Effects {
         match &step.cause {
             Cause::Arrival { flight, from, to, body, .. } => {
                 self.count_arrival(*flight, *from, *to, world);
+                // A transfer of leadership counts if the leader's order to stand for election changed the receiver's state.
                 if let Message::Kv(kv::Message::Raft(raft::Message::TimeoutNow { .. })) = body
                     && step.change.is_some()
                 {
@@ -233,6 +240,7 @@ impl Effects {
                     Missed::Cut => self.counts.count(self.cut_by[self.link_index(*from, *to)]),
                     Missed::Corrupt => self.counts.count(Kind::CorruptOne),
                     Missed::Down => {
+                        // The store is MapReduce's shared file system. Crashes of other nodes are counted in `count_crash`.
                         if self.config.roster().store() == Some(*to) {
                             self.counts.count(Kind::CrashStore);
                         }
@@ -244,6 +252,7 @@ impl Effects {
                     self.counts.count(Kind::Drift);
                 }
                 if let Some((armed_in, due)) = self.postponed.remove(&(*node, *timer))
+                    // The timer must not have been set again since it was postponed.
                     && armed_in == *set_in
                     && step.at > due
                 {
@@ -275,6 +284,7 @@ impl Effects {
                 self.job.clone_from(&after.job);
                 let Some(job) = &after.job else { return };
                 for (id, map, attempt) in core::mem::take(&mut self.wiped) {
+                    // `attempts` is the number of the task's latest attempt. Entries of earlier jobs are dropped.
                     let runs_again = job.maps.get(&map).is_some_and(|task| task.attempts > attempt);
                     if id == job.id && runs_again {
                         self.counts.count(Kind::WipeWorker);
@@ -287,6 +297,7 @@ impl Effects {
                 let works = |doing| matches!(doing, Doing::Working { .. });
                 let begins = works(after.doing)
                     && !matches!(before, Some(View::Worker(before)) if works(before.doing));
+                // The speed is in per cent of the normal one.
                 if begins && after.speed < 100 {
                     self.counts.count(Kind::SlowWorker);
                 }
@@ -308,6 +319,7 @@ impl Effects {
             self.counts.count(kind);
         }
         let link = self.link_index(from, to);
+        // Ids grow in the order of sending, so a higher id that has arrived first has overtaken this message.
         if self.late.remove(&flight) && self.latest_arrived[link] > flight {
             self.counts.count(Kind::Reordering);
         }
@@ -335,6 +347,8 @@ impl Effects {
             Fate::Arrives(at) => {
                 let quality = world.quality(from, to);
                 let took = at.since(world.now());
+                // A delay above the link's current range comes from reordering. A delay that is only outside the configured range comes
+                // from a fault that changed the link's latency.
                 if took > quality.latency.1 {
                     self.late.insert(flight);
                 } else if took < self.config.latency.0 || took > self.config.latency.1 {
@@ -349,6 +363,7 @@ impl Effects {
             Fate::Cut => self.counts.count(self.cut_by[self.link_index(from, to)]),
             Fate::Held => self.counts.count(Kind::HoldLink),
             Fate::Copy(_) => {
+                // True if a fault has copied this one message, false if the link has duplicated it by chance.
                 let by_hand =
                     matches!(world.last_step().cause, Cause::Action(Action::Fault(Fault::Flight { .. })));
                 let kind = if by_hand { Kind::DuplicateOne } else { Kind::Duplication };

@@ -42,6 +42,7 @@ impl Changes {
         }
         self.term = view.current_term;
         let members = view.log.members();
+        // `next` is the new set of voters during joint consensus.
         let is_open = members.is_some_and(|members| members.next.is_some() || !members.contain(leader))
             || view.log.members_at(view.commit_index) != members;
         let since = self.unfinished.map_or(now.max(self.calm), |(since, _)| since);
@@ -94,6 +95,7 @@ impl HandOvers {
             }
             Cause::Alarm { node, timer: Timer::Server(raft::Timer::Heartbeat), .. } => {
                 let Some(heartbeats) = self.heartbeats.get_mut(node) else { return };
+                // `transfer` names the server that is to take over. It is none when the hand-over has ended.
                 let Some(to) = server(world, *node).and_then(|view| view.raft.transfer) else { return };
                 *heartbeats += 1;
                 if *heartbeats > self.most_heartbeats {

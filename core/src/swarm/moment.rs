@@ -70,6 +70,7 @@ pub fn after(step: &Step<Member>) -> Option<(Moment, NodeId)> {
 fn at_server(before: &kv::ServerView, after: &kv::ServerView) -> Option<Moment> {
     let (before, after) = (&before.raft, &after.raft);
     let leads = matches!(after.role, Role::Leader { .. });
+    // `chain` is a hash over the log's entries, so it differs after an append or a replacement.
     let same_log =
         before.log.chain() == after.log.chain() && before.log.last_index() == after.log.last_index();
     if leads && !matches!(before.role, Role::Leader { .. }) {
@@ -80,6 +81,7 @@ fn at_server(before: &kv::ServerView, after: &kv::ServerView) -> Option<Moment> 
         Some(Moment::Voted)
     } else if after.log.base_index() > before.log.base_index() {
         Some(Moment::Compacted)
+    // The new log does not begin with all entries of the old one.
     } else if !same_log && !after.log.extends(&before.log) {
         Some(Moment::Truncated)
     } else if !same_log {

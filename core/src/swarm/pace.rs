@@ -19,6 +19,7 @@ impl Pace {
     /// Call it after every step; it takes the step's number and time from `verdicts`.
     pub(super) fn see(&mut self, verdicts: &mut Verdicts) {
         let now = verdicts.now();
+        // Times are in microseconds.
         let second_of = |moment: Moment| moment.at.0 / 1_000_000;
         if second_of(now) > second_of(self.first) {
             self.first = now;

@@ -40,6 +40,7 @@ impl Plain {
     /// first difference. Returns none if there is none, or if the server is not at the same index as this store.
     fn catch_up_and_compare(&mut self, server: &ServerView, applied: &Log<Command>) -> Option<String> {
         let mut executed = Vec::new();
+        // A link holds the log's entry at an index. Entries without a client's command are passed over.
         while let Some(link) = applied.link(self.applied + 1) {
             self.applied += 1;
             let Some(command) = link.entry.command() else { continue };
@@ -70,6 +71,7 @@ impl Plain {
                 command.op, versions.0, versions.1
             ));
         }
+        // A replica keeps only the answer to each session's last command, so earlier answers cannot be compared.
         let stored = server.sessions.get(&command.session).filter(|last| last.number == command.number)?;
         (stored.reply != *reply).then(|| {
             format!(
@@ -85,6 +87,7 @@ impl Plain {
         let Op::PutAt { key, value, version } = op else { return execute(&mut self.texts, op) };
         let current_version = self.versions.entry(key.as_str().into()).or_default();
         if current_version != version {
+            // Version 0 means that the key does not exist, and the reply says so.
             return if *current_version == 0 { Reply::Value(None) } else { Reply::NotEqual };
         }
         let reply = execute(&mut self.texts, &Op::Put { key: key.clone(), value: value.clone() });

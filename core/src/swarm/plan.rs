@@ -80,12 +80,14 @@ impl Plan {
         let has_mapreduce = dice.happens(profile.mapreduce);
         let workers = if has_mapreduce { dice.between(profile.workers.0, profile.workers.1) } else { 0 };
         let worker_dice = &mut Dice::new(seed, purpose::WORKERS);
+        // True if maps keep their output on their workers' disks. Only then can wiping a worker's disk lose a map's output.
         let local = worker_dice.happens(profile.local);
         let (backups, (soonest, latest)) = profile.backups;
         let backs_up = worker_dice.happens(backups);
         let backup_after = worker_dice.within(Span::millis(soonest), Span::millis(latest));
         let standby = worker_dice.happens(profile.standbys);
         let member_dice = &mut Dice::new(seed, purpose::MEMBERS);
+        // True if the members change in this run. The cluster then gets spare servers that can be added.
         let changes = member_dice.happens(profile.changes);
         // Each kind of fault is on in `per_mille` of 1,000 seeds. Those of members and of workers are drawn from their own sources.
         let (of_members, others): (Vec<_>, Vec<_>) =
@@ -148,6 +150,7 @@ impl Plan {
             let shortest = shortest.max(round * 5);
             config.election_timeout = (Span(shortest), Span(shortest * 2));
         }
+        // If there is a calm, it begins after 30% to 50% of the run.
         let faulty_thousandths = u64::from(dice.between(300, 500));
         let (absent, cut_off) = if calm { draw_absent(seed, profile, &config) } else { (Vec::new(), false) };
         Plan {
@@ -198,6 +201,7 @@ impl Plan {
         config.heartbeat = Span::millis(100);
         (config.pre_vote, config.check_quorum, config.reads) = (false, false, Reads::Log);
         (config.program, config.guests) = (Some(program), Some(guests));
+        // `seating` has the options with which the program is run. They depend on whether the service takes snapshots.
         config.seating = GuestOptions::new(config.max_raft_state.is_some());
         // No sweep has shown yet that a correct program passes with a minority away.
         self.absent.clear();
@@ -216,6 +220,7 @@ impl Plan {
         scale(&mut self.gap);
         for (think, mix) in &mut self.loads {
             scale(think);
+            // Drops the kinds of operation that this cluster's service does not support.
             *mix = mix.on(config.service);
         }
         self.loads = self.loads.iter().copied().cycle().take(usize::from(config.clients)).collect();
@@ -255,6 +260,7 @@ fn draw_settings(config: &mut Config, dice: &mut Dice, profile: &Profile, kinds:
     // The largest drift of clocks that a lease allows for.
     config.lease_drift = dice.between(10_000, 200_000);
     config.service = profile.service;
+    // `others` has the number of nodes of each further kind, by the kind's name.
     config.others.extend((profile.participants > 0).then(|| ("participant".into(), profile.participants)));
 }
 
@@ -276,6 +282,7 @@ fn draw_load(dice: &mut Dice, lock_dice: &mut Dice, profile: &Profile) -> (Span,
 fn draw_absent(seed: u64, profile: &Profile, config: &Config) -> (Vec<NodeId>, bool) {
     let dice = &mut Dice::new(seed, purpose::ABSENT);
     let mut servers: Vec<NodeId> = config.roster().servers().collect();
+    // Where the members change, only the spare servers can stay away: all of them, and they are down.
     if config.spares > 0 {
         let spares = servers.split_off(config.servers.into());
         return if dice.happens(profile.absent) { (spares, false) } else { (Vec::new(), false) };

@@ -87,6 +87,7 @@ impl Play {
     /// Does and records an act; does nothing if it is not possible now. `kind` is the kind of fault that it belongs to, or none if it is no
     /// fault, such as a client's load. `onlooker` observes its steps.
     pub fn act(&mut self, act: Act, kind: Option<Kind>, onlooker: &mut impl Onlooker) {
+        // An act consists of actions on the world, each of which is one step. It is done only if all of them are possible.
         let Ok(actions) = self.watch.translate(&act, &self.world) else { return };
         if actions.iter().any(|action| self.world.allows(action).is_err()) {
             return;
@@ -109,6 +110,7 @@ impl Play {
 
     /// Shows the step just taken to the checkers, then to the onlooker, then to the adversary.
     fn observe_step(&mut self, onlooker: &mut impl Onlooker) {
+        // The list would collect notes about notable steps for the page. They are not needed here.
         self.watch.observe(&self.world, &mut Vec::new());
         onlooker.see(&self.world, &self.watch);
         self.adversary.see(&self.plan, &self.world);

@@ -133,6 +133,7 @@ impl Proof {
             AnyRule::Kv(kv::Rule::SessionsOnEveryReplica) => &[Property::SameState],
             // The rule forbids such a store, so it is no evidence. Evidence is a lock that two clients hold.
             AnyRule::Kv(kv::Rule::VersionsChecked) => &[Property::ExactlyOnce],
+            // This property only repeats these two rules, so its violation is no evidence.
             AnyRule::MapReduce(mapreduce::Rule::ReportAfterRename | mapreduce::Rule::AtomicRename) => {
                 &[Property::TaskCommittedOnce]
             }
@@ -146,6 +147,7 @@ impl Proof {
     /// Returns true if a violation of `property` is evidence that the rule is needed. Never for a cost rule, whose evidence is its budget.
     pub fn counts(&self, property: Property) -> bool {
         match self.rule.about().promise {
+            // A consequence is a property that matters outside the servers: those of Figure 3, and what clients and jobs get.
             Promise::Safety => property.is_consequence() && !self.restated_by.contains(&property),
             Promise::Liveness => property.is_liveness(),
             Promise::Cost => false,
@@ -155,6 +157,7 @@ impl Proof {
     /// Creates the run of a seed with the rule off.
     pub fn run(&self, seed: u64) -> Run {
         let mut plan = Plan::draw(seed, self.profile, self.seconds);
+        // `without` lists the names of the rules that are switched off.
         plan.config.without = vec![self.rule.name().into()];
         Run::new(plan)
     }

@@ -94,6 +94,7 @@ impl Run {
             hand_overs: HandOvers::new(&plan.config),
             verdicts: Verdicts::new(),
         };
+        // `only_checks` keeps the verdicts the same, but skips the records that only the page needs.
         Run { play: Play::new(plan, watch.only_checks(), world, Vec::new()), observers }
     }
 
@@ -155,6 +156,7 @@ impl Run {
         let mut trace = Vec::new();
         if let Some(first) = violations.first_mut().filter(|_| plan.config.program.is_some()) {
             trace = watch.evidence().trace(world, watch.roster());
+            // For a lack of progress, `explain` adds which server waits for a lock or is behind.
             if first.property.is_liveness() {
                 first.why = watch.evidence().explain(&first.why, world, watch.roster());
             }
@@ -185,10 +187,12 @@ impl Run {
             return true;
         }
         let Play { plan, world, adversary, .. } = play;
+        // The adversary must also have done the acts that end the faults, which are due at once.
         let faults_are_over = adversary.is_calm() && adversary.due() > world.now();
         if faults_are_over && observers.calm.is_none() && plan.calm_from.is_some() {
             observers.calm = Some(Calm::new(plan, world));
         }
+        // A time limit may have passed between the last step and the end of the run.
         if turn == Turn::Over
             && let Some(calm) = &mut observers.calm
         {

@@ -92,6 +92,7 @@ impl Strike<'_> {
     /// Returns true if a worker is slow, or still works on a task that it began when it was slow.
     fn is_slow(&self, node: NodeId) -> bool {
         let soon = self.world.now() + Span::millis(500);
+        // A worker's timer `work` runs out when its computation ends. `speed` is in per cent of the normal speed.
         let has_long_work =
             self.world.timers(node).any(|(timer, armed)| timer.name() == "work" && armed.due > soon);
         has_long_work || matches!(self.world.view(node), Some(View::Worker(view)) if view.speed < 100)
@@ -100,6 +101,7 @@ impl Strike<'_> {
     /// Returns acts that crash all servers at nearly the same time, and restart each after a random time.
     pub(super) fn crash_all_servers(&mut self) -> Acts {
         let servers = self.nodes_of(Some(NodeKind::Server));
+        // The crashes are spread over the longest duration of a short fault.
         let jitter = self.plan.spans.short.1;
         let mut acts = Acts::new();
         for node in servers {
@@ -112,6 +114,7 @@ impl Strike<'_> {
     /// Crashes a node in the middle of a write. If `large` is true, the write must be large enough to be torn.
     pub(super) fn crash_writing(&mut self, large: bool) -> Acts {
         // True if the node's disk is in the middle of a write that suits this fault.
+        // A put of up to 4,096 bytes is atomic on the simulated disk, so only a larger one can be torn.
         let is_writing = |node: &NodeId| {
             let pending = self.world.disk(*node).and_then(|disk| disk.pending.front());
             pending.is_some_and(|write| {
@@ -191,6 +194,7 @@ impl Strike<'_> {
         let mut minority = vec![leader];
         let mut majority = self.nodes_of(Some(NodeKind::Server));
         majority.retain(|&node| node != leader);
+        // Moves so few followers to the leader's side that this side has at most half of the servers.
         for _ in 0..self.dice.below((majority.len() as u32).div_ceil(2)) {
             let follower = self.dice.below(majority.len() as u32) as usize;
             minority.push(majority.swap_remove(follower));
@@ -285,6 +289,7 @@ impl Strike<'_> {
         for node in self.world.ids().filter(|&node| node != bridge) {
             groups[self.dice.below(2) as usize].push(node);
         }
+        // A partition leaves the links of a node in no group as they are, so the bridge keeps its links.
         vec![(Span::ZERO, Fault::Partition { groups }.into()), (self.span(), Fault::Heal.into())]
     }
 
@@ -306,6 +311,7 @@ impl Strike<'_> {
         let one = self.target(None)?;
         let role = self.plan.config.roster().kind(one);
         let mut others = self.nodes_of(Some(NodeKind::Server));
+        // A client is paired with a server, and a server with a server or sometimes a client. Other nodes are paired with any node.
         if !matches!(role, Some(NodeKind::Server | NodeKind::Client)) {
             others = self.nodes_of(None);
         } else if role == Some(NodeKind::Server) && self.dice.happens(300) {

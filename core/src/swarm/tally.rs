@@ -171,6 +171,7 @@ impl Counter {
         if let Some(limit) = self.max_raft_state {
             self.costs.state = self.costs.state.max(after.log.bytes() / limit.max(1));
         }
+        // If a snapshot has replaced more than the whole old log, the two logs cannot be compared.
         let logs_overlap = after.log.base_index() <= before.log.last_index();
         if logs_overlap && !after.log.extends(&before.log) {
             self.tally.truncations += 1;
@@ -211,6 +212,7 @@ impl Counter {
             return;
         };
         for ((follower, before), (_, after)) in before.iter().zip(after.iter()) {
+            // `Probing` means that the leader is still searching. The count starts again with each new search.
             if after.sending == Sending::Probing && after.next_index < before.next_index {
                 let steps = self.steps_back.entry((leader, *follower)).or_default();
                 *steps = if before.sending == Sending::Probing { *steps + 1 } else { 1 };
@@ -237,6 +239,7 @@ impl Counter {
 
     /// Records which server a client waits for. When it stops waiting for a former leader, updates the cost `stranded` with the time lost.
     fn measure_stranded_wait(&mut self, now: Time, clerk: NodeId, after: &kv::ClerkView) {
+        // `to` is the server that was asked last. A client that pauses between two rounds of requests waits for no server.
         let awaited_now = after.pending.as_ref().filter(|pending| !pending.pausing).map(|pending| pending.to);
         let awaited_before = self.awaited_servers.get(&clerk).copied();
         if let Some((server, Some(since))) = awaited_before
@@ -254,6 +257,7 @@ impl Counter {
     /// Counts a client's answers and retries between two views. Also updates the cost `rounds`: how often the operation was sent to all
     /// servers, divided by the number of pauses that fit into its time. The cost is high if the client retries without pausing.
     fn count_client_events(&mut self, now: Time, before: &kv::ClerkView, after: &kv::ClerkView) {
+        // `history.count()` is the number of this client's operations that have returned.
         self.tally.answers += after.history.count().saturating_sub(before.history.count());
         if let (Some(before), Some(after)) = (&before.pending, &after.pending)
             && before.number == after.number

@@ -70,6 +70,7 @@ pub(super) fn job(dice: &mut Dice, longest: u32) -> Job {
         7 => Program::Crash,
         _ => Program::Grep { pattern: WORDS[dice.below(WORDS.len() as u32) as usize].into() },
     };
+    // A record, the input of one call of map, is either one line or a whole text.
     let records = if dice.happens(500) { Records::Lines } else { Records::Whole };
     // Without this, a bad record fails the job.
     let skip_bad_records = dice.happens(400);
@@ -80,6 +81,7 @@ pub(super) fn job(dice: &mut Dice, longest: u32) -> Job {
             Input::new(&format!("chapter-{n}"), &text(dice, bytes as usize, is_bad))
         })
         .collect();
+    // The number is that of the reduce tasks.
     let job = Job::new(app, dice.between(1, 5), inputs);
     Job::from(Spec { records, combine: dice.happens(500), skip_bad_records, ..job.spec().clone() })
 }

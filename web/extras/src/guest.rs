@@ -78,6 +78,7 @@ thread_local! {
 #[wasm_bindgen(js_name = setGuestProgram)]
 pub fn set_guest_program(hash: String, program: GuestProgram) {
     PROGRAM.set(Some((hash, program)));
+    // Runs that the page opens from now on use this runner. They can go back in time, so it caches states.
     splitbrain_web::set_guest(guests(true));
 }
 

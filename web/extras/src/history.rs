@@ -209,6 +209,7 @@ impl History {
     /// None that a caller could cause.
     #[wasm_bindgen(unchecked_return_type = "HistoryOperation[]")]
     pub fn operations(&self) -> Result<JsValue, JsError> {
+        // Only the page of one of MIT's tests has a record. It also lists operations that could not be parsed.
         if let Some(record) = &self.file.record {
             return give(&crate::record::operations(record, &self.file.history.operations));
         }
@@ -321,6 +322,7 @@ impl History {
     /// after each slice of steps. Fails if the file cannot be judged, or if `progress` or the user's model throws. To stop the check early,
     /// the page terminates the worker that runs it.
     fn run_judge(&self, steps: f64, progress: &Function) -> Result<Judge<'_>, JsValue> {
+        // An obstacle is that a file is empty or has operations that are not understood. The history of a run comes from no file.
         if let Some(why) = self.file.obstacle().filter(|_| self.origins.is_none()) {
             return Err(JsError::new(&why).into());
         }
@@ -328,11 +330,13 @@ impl History {
             .own
             .as_ref()
             .map_or_else(|| self.file.judge(), |own| Judge::with(&self.file.history.operations, own));
+        // Limits the memory of the search, converted from MiB to bytes.
         let mut judge = judge.within(self.memory << 20);
         // A value that is not a number becomes zero, and a value that is too large becomes the largest possible number.
         let most_steps = steps as u64;
         loop {
             let is_over = judge.advance(STEPS_PER_REPORT.min(most_steps.saturating_sub(judge.steps())));
+            // The user's model stores an exception instead of throwing it through the search. It is raised here.
             self.own.iter().try_for_each(Scripted::check)?;
             if is_over || judge.steps() >= most_steps {
                 return Ok(judge);

@@ -57,6 +57,7 @@ impl Hunt {
     #[wasm_bindgen(unchecked_return_type = "HuntProgress")]
     pub fn advance(&mut self, milliseconds: f64) -> Result<JsValue, JsError> {
         let done = work_for(milliseconds, || self.0.advance());
+        // `confirm` replays the run, and fails if a user's protocol keeps state that the engine cannot see.
         if let Some(script) = self.0.script().filter(|_| done) {
             confirm(&script)?;
         }

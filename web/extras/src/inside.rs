@@ -38,6 +38,7 @@ struct Printed<'a> {
 #[wasm_bindgen(unchecked_return_type = "Inside | null")]
 pub fn inside(run: &Playground, node: u16) -> Result<JsValue, JsError> {
     let world = run.run().timeline().world();
+    // A guest is the user's program on a server. `tell` returns two texts: its state and its goroutines' stacks.
     let dump = guest(world, NodeId(node)).map(|guest| guest.tell(world.now()));
     give(&dump.as_ref().map(|[state, goroutines]| Inside {
         state,
@@ -53,6 +54,7 @@ pub fn inside(run: &Playground, node: u16) -> Result<JsValue, JsError> {
 /// None that a caller could cause.
 #[wasm_bindgen(unchecked_return_type = "Printed[]")]
 pub fn printed(run: &Playground, node: u16) -> Result<JsValue, JsError> {
+    // The run's checkers (`subject`) keep the printed texts, so the texts outlast a crash of the server.
     let texts = run.run().timeline().subject().evidence().printed(NodeId(node));
     give(
         &texts

@@ -86,6 +86,7 @@ impl Orders {
     ) -> Result<Orders, JsError> {
         let limits: Limits =
             serde_wasm_bindgen::from_value(limits).map_err(|error| JsError::new(&error.to_string()))?;
+        // With `false`, users' MapReduce programs get no interpreter. `runtime` is the interpreter of users' protocols.
         let mut script = read(script, &texts, false)?;
         script.config.runtime = runtime();
         let saved = Target { at: script.saved.at, step: Some(script.saved.step) };
@@ -109,6 +110,7 @@ impl Orders {
     /// If the run of a violation cannot be made.
     #[wasm_bindgen(unchecked_return_type = "OrdersProgress")]
     pub fn advance(&mut self, milliseconds: f64) -> Result<JsValue, JsError> {
+        // `advance` returns true when the search is over, and `work_for` goes on while its closure returns true.
         work_for(milliseconds, || !self.search.advance(STATES_PER_SLICE));
         let progress = self.search.progress();
         let found = self.search.found().map_err(|why| JsError::new(&why))?.map(OrdersFind::of).transpose()?;

@@ -120,6 +120,7 @@ impl Specification for Scripted {
     /// Returns true if the user's model says that `operation` changes no state.
     fn reads(&self, operation: &Operation) -> bool {
         // The cache holds optional texts, so true is stored as an empty text and false as none.
+        // The answer depends on no state, so the cache key has an empty text in its place.
         self.ask_cached("", operation, &|json| Ok(self.model.reads(json)?.then(String::new))).is_some()
     }
 
@@ -138,6 +139,7 @@ impl Specification for Scripted {
 fn operation_json(operation: &Operation) -> Option<String> {
     let Operation { call: Call::Own(name, input), process, key, .. } = operation else { return None };
     let (name, key) = (serde_json::to_string(name).ok()?, serde_json::to_string(key).ok()?);
+    // `input` and `output` are JSON already. An operation without a reply is pending.
     let end = match operation.reply() {
         Some(Reply::Own(output)) => format!(r#""output":{output},"pending":false"#),
         _ => r#""pending":true"#.into(),

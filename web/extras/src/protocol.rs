@@ -104,6 +104,7 @@ struct Rerun {
 /// If the text is not the script of a protocol, or the new protocol does not load.
 #[wasm_bindgen(js_name = withProtocol, unchecked_return_type = "Rerun")]
 pub fn with_protocol(script: &str, code: &str, nodes: u16) -> Result<JsValue, JsError> {
+    // No input texts of jobs are passed, and `true` allows the user's code to run.
     let script = read(script, &[], true)?;
     // With `quiet`, a run leaves out the requests that the protocol plans. The new run keeps this setting.
     let quiet =

@@ -46,6 +46,7 @@ pub(crate) struct TestRecord<'a> {
 
 /// Returns the divisor that converts a record's times to the page's microseconds; 1 if the times only give an order.
 fn time_divisor(record: &Record) -> u64 {
+    // A record's real times are in nanoseconds.
     if record.times == Times::Order { 1 } else { 1_000 }
 }
 

@@ -37,6 +37,7 @@ impl History {
         let script = read(script, &texts, programs)?;
         let saved = script.saved;
         let mut timeline = Timeline::from_script(script).map_err(|why| JsError::new(&why))?;
+        // Collects the clients' operations from the steps, with no limit on their number.
         let mut operations = Operations::keeping(usize::MAX);
         loop {
             let before = timeline.now().step;
@@ -80,6 +81,7 @@ pub(crate) fn read(script: &str, texts: &[String], programs: bool) -> Result<Scr
         }
     }
     if programs {
+        // `engine` runs users' MapReduce programs, and `runtime` runs users' protocols.
         (script.config.engine, script.config.runtime) = (engine(), runtime());
     }
     Ok(script)

@@ -42,9 +42,11 @@ impl Smaller {
     #[wasm_bindgen(constructor)]
     pub fn new(script: &str, property: &str) -> Result<Smaller, JsError> {
         let mut script = Script::<Watch>::from_json(script)?;
+        // A user's protocol names its own claims, so the name is checked only in a run without a protocol.
         if script.config.protocol.is_none() && Property::ALL.iter().all(|known| known.name() != property) {
             return Err(JsError::new(&format!("there is no property `{property}`")));
         }
+        // Attaches the interpreter of users' protocols. `confirm` then fails if a protocol keeps state that the engine cannot see.
         script.config.runtime = runtime();
         confirm(&script)?;
         Shrink::named(&script, property).map(Smaller).map_err(|why| JsError::new(&why))

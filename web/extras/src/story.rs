@@ -230,6 +230,7 @@ pub fn story(
         script: telling.timeline.script().to_json()?,
         questions: telling.questions.into_iter().map(question_for_page).collect(),
         take: takeaway,
+        // `corrected` is the number of the first line that behaves differently than in an earlier release.
         corrected: telling.corrected.map(|line| {
             format!("Line {line} of this story waits for a new answer. Before version 1.0.0 it took the earlier one.")
         }),
@@ -293,6 +294,7 @@ fn goal_for_page(
         step,
         task: asked.task,
         hints: asked.hints,
+        // `spent` has the number of acts for each item of the allowance.
         par: played.judged.spent.iter().sum(),
         within: asked.within.0,
         allowance: allowance.map(|one| Allowed { what: one.what, most: one.most }).collect(),

@@ -102,6 +102,7 @@ pub fn trial(seed: f64, program: String, seconds: u32) -> Result<JsValue, JsErro
         Source::Drill(test) => return run_drill(test, seed, &(program, guests)),
     };
     let plan = Plan::draw(seed, profile, seconds.clamp(1, 3_600)).with_program(program, guests);
+    // `trial` stops at the first violation, and also returns the recorded run.
     let (outcome, script) = Run::new(plan).trial();
     let broken = outcome.violations.first().map(TrialFailure::of);
     let script = match &broken {
@@ -120,6 +121,7 @@ fn run_drill(test: &Test, seed: u64, program: &(Program, Guests)) -> Result<JsVa
         Verdict::Failed(Failure { why, at, step, .. }) => {
             Some(TrialFailure { rule: None, why, at: at.0, step })
         }
+        // An unlucky failure can happen to a correct Raft too, so it is not reported.
         Verdict::Passed | Verdict::Unlucky(_) => None,
     };
     give(&Trial { seed, broken, took: outcome.report.figures.took.0, script })

@@ -24,6 +24,7 @@ use crate::world::engine;
 /// Loads the program `code` into a new JavaScript engine, and answers `call` with it, within limits that grow with the input.
 pub(crate) fn run(code: &str, call: &Call<'_>) -> Result<Answer, Failure> {
     let meter = Rc::new(Meter::new(Limits::of(code, call)));
+    // Setting up an engine can fail only for lack of memory.
     let engine = engine(&meter).map_err(|_| of_limit(Limit::Memory))?;
     let ledger = Rc::new(Ledger::new(meter));
     engine.with(|ctx| {
@@ -46,6 +47,7 @@ impl<'js> Session<'_, 'js> {
     fn answer(&self, functions: &Functions<'js>, call: &Call<'_>) -> Judged<Answer> {
         let mut answer = Answer::default();
         match call {
+            // A check only loads the program, and reports which of the optional functions it defines.
             Call::Check => {
                 answer.combine = functions.combine.is_some();
                 answer.partition = functions.partition.is_some();
@@ -153,9 +155,11 @@ impl<'js> Session<'_, 'js> {
         let process_group = |(key, values): &(&str, Vec<&str>)| {
             let values = self.program.list(values)?;
             let text = self.call_and_convert(name, function, (*key, values), |returned| match name {
+                // A combine's result goes into an intermediate file, and may be a list or an object. A reduce's result is plain text.
                 "combine" => self.program.value(returned),
                 _ => self.program.text(returned),
             })?;
+            // Each text also counts for a fixed number of bytes, so that empty texts are not free.
             match self.ledger.meter.put_out(text.len() + WEIGHT_OF_A_TEXT) {
                 true => Ok(text),
                 false => Err(of_limit(Limit::Output)),
@@ -194,6 +198,7 @@ impl<'js> Session<'_, 'js> {
     ) -> Judged<Outcome<T>> {
         match outcome {
             Ok(result) => {
+                // `keep` adds this record's counts to the totals. `passed` names an exceeded limit, here that on the number of counters.
                 self.ledger.keep();
                 if self.ledger.meter.passed().is_some() {
                     return Err(Failure { record: Some(index), ..of_limit(Limit::Counters) });
@@ -201,6 +206,7 @@ impl<'js> Session<'_, 'js> {
                 Ok(Some(result))
             }
             Err(failure) if skipping && failure.kind.is_of_a_record() => {
+                // Drops only the record's counts. `map` has removed its pairs already.
                 self.ledger.discard(self.ledger.pairs());
                 answer.skipped.push(index);
                 Ok(None)
@@ -219,6 +225,7 @@ impl<'js> Session<'_, 'js> {
         outcome: Judged<T>,
         is_same: impl FnOnce(T, &Answer) -> bool,
     ) -> Judged<()> {
+        // If the first record was left out because it failed, it must fail the second time too.
         let was_left_out = answer.skipped.first() == Some(&0);
         let same = match outcome {
             Ok(result) => !was_left_out && is_same(result, answer),

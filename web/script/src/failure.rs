@@ -46,8 +46,10 @@ pub(crate) fn of_limit(limit: Limit) -> Failure {
 /// `ledger` tells whether this crate threw it, because a function such as `emit` was used wrongly.
 pub(crate) fn of_thrown(code: &str, ledger: &Ledger, text: &str, stack: &str) -> Failure {
     let place = place(stack).map(|(line, column)| (line, utf16_column(code, line, column)));
+    // The text has the form `TypeError: message`. A message of this crate is shown without the class.
     let our_message =
         text.split_once(": ").map(|(_, message)| message).filter(|message| ledger.is_complaint(message));
+    // `Wrong` is the misuse of a function, and `Thrown` any other exception. `absent` adds why a name such as `Date` is missing here.
     let (kind, message) = match our_message {
         Some(message) => (FailureKind::Wrong, message.to_string()),
         None => (FailureKind::Thrown, absent::explain(text).unwrap_or_else(|| text.to_string())),

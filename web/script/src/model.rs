@@ -34,11 +34,14 @@ impl Model {
     pub fn new(code: &str) -> Result<Model, String> {
         // Setting up an engine can fail only for lack of memory, so any error there is reported as that.
         let out_of_memory = |_| format_failure(&of_limit(Limit::Memory));
+        // The limits are those of a MapReduce call without input.
         let meter = Rc::new(Meter::new(Limits::of(code, &Call::Check)));
         let engine = engine(&meter).map_err(out_of_memory)?;
         let ledger = Rc::new(Ledger::new(meter));
         let (driver, describe_exception) = engine.with(|ctx| {
+            // `furnish` prepares the globals, and returns helpers: `write` makes JSON of plain data, and `tell` describes an exception.
             let helpers = furnish(&ctx, &ledger).map_err(out_of_memory)?;
+            // `within` leaves only a small stack, so that parsing deeply nested code fails safely.
             let driver = ledger.meter.within(|| {
                 ctx.eval_with_options::<Value, _>(code, program())?;
                 ctx.eval_with_options::<Function, _>(DRIVER, script("splitbrain", true))?

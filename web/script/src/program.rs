@@ -51,6 +51,7 @@ pub(crate) struct Functions<'js> {
 impl<'a, 'js> Program<'a, 'js> {
     /// Sets up the environment in `ctx`, and runs the top-level code of the program `code`. Returns the program and its functions.
     pub(crate) fn read(ctx: &Ctx<'js>, code: &'a str, ledger: &Rc<Ledger>) -> Judged<(Self, Functions<'js>)> {
+        // `furnish` prepares the globals, such as `count`. It can fail only for lack of memory.
         let helpers = furnish(ctx, ledger).map_err(|_| of_limit(Limit::Memory))?;
         let loaded = Program { ctx: ctx.clone(), code, ledger: Rc::clone(ledger), helpers };
         if code.contains('\0') {
@@ -69,10 +70,12 @@ impl<'a, 'js> Program<'a, 'js> {
 
     /// Runs the program's top-level code, and looks up its functions. `map` and `reduce` must exist.
     fn run_top_level(&self) -> Judged<Functions<'js>> {
+        // `within` leaves only a small stack, so that parsing deeply nested code fails safely.
         let done: Result<Value> =
             self.ledger.meter.within(|| self.ctx.eval_with_options(self.code, program()));
         self.settle(done)?;
         self.check_no_pending_jobs("the program")?;
+        // Our own code runs in strict mode and under another file name, so that errors are not placed in the user's program.
         let names: Result<Object> = self.ctx.eval_with_options(FUNCTIONS, script("splitbrain", true));
         let names = self.settle(names)?;
         // Returns the function at this index of `FUNCTIONS`; none if it is not defined. Fails if the name is defined as something else.
@@ -114,6 +117,7 @@ impl<'a, 'js> Program<'a, 'js> {
         function: &Function<'js>,
         arguments: A,
     ) -> Judged<Value<'js>> {
+        // The program may emit and count only between `begin` and `end`.
         self.ledger.begin();
         let returned: Judged<Value> = self.settle(function.call(arguments));
         self.ledger.end();
@@ -182,6 +186,7 @@ impl<'a, 'js> Program<'a, 'js> {
                 break;
             }
         }
+        // Fails if a job has exceeded a limit.
         self.settle(Ok(()))?;
         match had_jobs {
             true => Err(failure(
@@ -222,6 +227,7 @@ impl<'a, 'js> Program<'a, 'js> {
 
     /// Converts a thrown value into a failure with its message and its place in the program.
     fn failure_of_exception(&self, thrown: &Value<'js>) -> Failure {
+        // `tell` returns a list of two texts: the message and the stack trace.
         let parts: Result<Object> = self.helpers.tell.call((thrown.clone(),));
         let texts = parts.and_then(|parts| Ok((parts.get::<_, String>(0)?, parts.get::<_, String>(1)?)));
         match texts {
@@ -332,6 +338,7 @@ fn emit<'js>(
             format!("the key \"{key}\" holds a line break: a key and its value are one line of the output");
         return Err(complain(ctx, ledger, sentence));
     }
+    // False means that a limit is exceeded, and `stop` throws the error for that.
     match ledger.emit(key, value) {
         true => Ok(()),
         false => Err(stop(ctx)),

@@ -57,6 +57,7 @@ impl<S: Subject> Timeline<S> {
                 forked_at: Some(now),
                 end: Moment { branch, ..now },
             },
+            // `live.done` is the number of acts that have been done up to now.
             acts: parent.acts[..self.live.done].to_vec(),
             checkpoints: parent.checkpoints.up_to(now.step),
             marks: parent.marks[..kept].to_vec(),
@@ -73,6 +74,7 @@ impl<S: Subject> Timeline<S> {
             return Err(alloc::format!("there is no branch {branch}: this run has {known}, numbered from 0"));
         }
         self.current = place;
+        // The expected fingerprints and the list of recent steps (`trace`) belong to the old branch.
         self.expected.clear();
         self.trace.take();
         self.live = Live::clone(self.branches[place].checkpoints.before(0));
@@ -91,6 +93,7 @@ impl<S: Subject> Timeline<S> {
         }
         let acts = &self.branches[self.current].acts;
         let same = acts.iter().zip(&script.acts).take_while(|(ours, theirs)| ours == theirs).count();
+        // The fork is at the earliest of these: the first differing act of either run, this branch's end, and the script's end.
         let end = Place { at: self.end().at, step: self.end().step };
         let next = [acts.get(same), script.acts.get(same)].into_iter().flatten();
         let places = next.map(|act| Place { at: act.at, step: act.after }).chain([end, script.saved]);
@@ -110,6 +113,7 @@ impl<S: Subject> Timeline<S> {
         S::Config: PartialEq,
         S::Act: PartialEq,
     {
+        // `done` is the number of acts so far. The script must begin with the same acts, and its next act must not be in the past.
         let (now, done) = (self.now(), self.live.done);
         let acts = &mut self.branches[self.current].acts;
         let same = script.config == self.config

@@ -283,10 +283,13 @@ impl<S: Subject> Timeline<S> {
         }
         let now =
             Moment { at: self.live.world.now(), step: self.live.world.steps(), branch: self.current as u32 };
+        // A step is new if it goes beyond the furthest moment of this branch. A replayed step has its marks already.
         let is_new = before >= track.about.end.step;
         if is_new {
             track.marks.extend(new_marks.into_iter().map(|mark| (now.step, mark)));
             track.about.end = track.about.end.max_of(now);
+            // `keep` adds to the checkpoints that are spread over the whole branch, and `remember` to the few recent ones. Each makes a
+            // copy only if its last checkpoint is far enough back.
             track.checkpoints.keep(now.step, || copy.clone());
         }
         let spacing = if is_new { checkpoint::NEW_SPACING } else { checkpoint::REPLAY_SPACING };
@@ -300,6 +303,7 @@ impl<S: Subject> Timeline<S> {
         self.approach(target);
         let mut taken = 0;
         loop {
+            // Stops before the target step would be passed. An act can take several steps, and is never done in part.
             if target
                 .step
                 .is_some_and(|step| self.live.next_step_end(&self.branches[self.current].acts) > step)
@@ -311,6 +315,7 @@ impl<S: Subject> Timeline<S> {
                 return true;
             }
             taken += 1;
+            // A long seek stops recording the trace, to save time. `trace()` rebuilds it on demand.
             if taken == WINDOW {
                 self.trace.take();
             }
@@ -357,6 +362,7 @@ impl<S: Subject> Timeline<S> {
         let now = self.now();
         let track = &self.branches[self.current];
         // A script with more acts at once is refused, and every run must be shareable as a script.
+        // So the act is refused if the last `MAX_AT_ONCE` acts all lie within the span `AT_ONCE` before now.
         let first = self.live.done.checked_sub(MAX_AT_ONCE).and_then(|place| track.acts.get(place));
         if first.is_some_and(|first| now.at.since(first.at) < AT_ONCE) {
             return Err(alloc::format!(
@@ -418,6 +424,7 @@ impl<S: Subject> Timeline<S> {
         let checkpoint = self.branches[self.current].checkpoints.at(number);
         let same_run =
             checkpoint.is_none_or(|known| known.world.fingerprint() == self.live.world.fingerprint());
+        // The saved script describes only branch 0, the branch that was opened from it.
         let saved = self.saved.filter(|saved| saved.step == number && self.current == 0);
         let same_end = saved
             .and_then(|saved| saved.fingerprint)

@@ -213,6 +213,7 @@ impl<S: Subject> Timeline<S> {
     pub fn script_of(&self, branch: u32) -> Option<Script<S>> {
         let track = self.branches.get(branch as usize)?;
         let saved = Place { at: track.about.end.at, step: track.about.end.step };
+        // The world's fingerprint is that of the current moment, so it may not fit the end of this branch.
         Some(Script { acts: track.acts.clone(), saved, fingerprint: None, ..self.script() })
     }
 }

@@ -17,13 +17,16 @@ impl<N: Node> World<N> {
                 if let Some((from, to)) = link {
                     self.known(*from).and(self.known(*to))?;
                 }
+                // A range of delays must not end before it begins, or above one hour.
                 in_range(quality.latency).and(in_range(quality.long_delay))?;
+                // Replies can have their own delays and their own rate of reordering, which are checked too.
                 let mut replies = Ratio::NEVER;
                 if let Some(apart) = quality.replies {
                     in_range(apart.latency).and(in_range(apart.long_delay))?;
                     replies = apart.reordering;
                 }
                 let ratios = [quality.loss, quality.duplication, quality.reordering, replies];
+                // A ratio is a probability, so it must not be above 1.
                 if ratios.iter().all(|ratio| ratio.of <= ratio.out_of) {
                     Ok(())
                 } else {

@@ -19,6 +19,7 @@ impl<N: Node> World<N> {
     /// Gives `input` to a running node, carries out its effects, and records them and its new view in the current step.
     /// A node that has not started yet gets `Start` first. A node that asks to halt is crashed.
     pub(super) fn handle(&mut self, id: NodeId, input: Input<N>) {
+        // Takes the step's empty list to reuse its memory. The list is put back below.
         let mut effects = core::mem::take(&mut open(&mut self.step).effects);
         let slot = &mut self.nodes[id.index()];
         let Some(node) = &mut slot.node else { return };
@@ -64,6 +65,7 @@ impl<N: Node> World<N> {
         let chance = self.chance.key(purpose::DISK).key(u64::from(id.0));
         let disk = &mut self.nodes[id.index()].disk;
         if let Some(done_at) = disk.queue(batch, self.now, self.steps, chance) {
+            // `writes` counts the disk's writes, so it is the number of the write that was just queued.
             let write = disk.writes;
             self.agenda.add(done_at, What::Durable(id, write));
         }
@@ -76,6 +78,7 @@ impl<N: Node> World<N> {
         if slot.disk.pending.is_empty() {
             self.depart(id, what);
         } else {
+            // `disk.writes` is the number of the latest write, which is the last one to wait for.
             slot.waiting.push_back(Waiting { write: slot.disk.writes, what });
         }
     }
@@ -112,6 +115,7 @@ impl<N: Node> World<N> {
         let flight = self.network.new_id();
         let gate = self.network.gate(from, to);
         let arrives_at = self.now + draw.latency;
+        // A node's message to itself is never lost or duplicated by chance.
         let fate = match gate {
             Gate::Cut => Fate::Cut,
             Gate::Hold => Fate::Held,
@@ -121,11 +125,13 @@ impl<N: Node> World<N> {
         open(&mut self.step).deeds.push(Deed::Departed { flight, from, to, body: body.clone(), fate });
         let is_copied = gate == Gate::Open && from != to && body.can_be_copied();
         let copied = draw.copy.filter(|_| is_copied).map(|latency| (latency, body.clone()));
+        // A lost message is put in flight too. It is dropped only when it is due.
         if fate != Fate::Cut {
             let arrives_at = Some(arrives_at).filter(|_| fate != Fate::Held);
             self.fly(flight, (from, to), body, arrives_at, fate == Fate::Lost, draw.lot);
         }
         if let Some((latency, body)) = copied {
+            // `copy_of` derives a new lot, so that the duplicate has its own random draws.
             self.copy(from, to, body, latency, copy_of(draw.lot, 0));
         }
     }
@@ -163,6 +169,7 @@ impl<N: Node> World<N> {
             sent_at: self.now,
             sent_in: self.steps,
             arrives_at,
+            // The message's position for drawing: it starts now, at 0 thousandths of its way.
             leg: Leg { since: self.now, from: 0 },
             lost,
             corrupt: false,
@@ -186,6 +193,7 @@ impl<N: Node> World<N> {
             slot.timers.len() - 1
         });
         let timer = &mut slot.timers[place];
+        // The draw depends on the node, the timer and how often it was set, so other timers do not affect it.
         timer.sets += 1;
         let key = self.chance.key(purpose::TIMER).key(u64::from(id.0)).key(timer.key).key(timer.sets);
         let due = self.now + slot.clock.true_span(key.within(within));

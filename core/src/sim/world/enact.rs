@@ -29,6 +29,7 @@ impl<N: Node> World<N> {
             Action::Call(node, request) => {
                 let slot = &mut self.nodes[node.index()];
                 slot.calls += 1;
+                // A node has no random source of its own, so each request brings a random number.
                 let key = self.chance.key(purpose::CALL).key(u64::from(node.0)).key(slot.calls).draw();
                 self.handle(node, Input::Call { request, key });
             }
@@ -53,6 +54,7 @@ impl<N: Node> World<N> {
     pub(super) fn crash(&mut self, node: NodeId) {
         let slot = &mut self.nodes[node.index()];
         let key = self.chance.key(purpose::CRASH).key(u64::from(node.0)).key(slot.incarnation);
+        // `lost` is true if writes were lost, and `torn` if a large write was left incomplete.
         let (lost, torn) = slot.disk.crash(key);
         if lost {
             open(&mut self.step).deeds.push(Deed::LostWrites { node, torn });
@@ -113,6 +115,7 @@ impl<N: Node> World<N> {
     pub(super) fn set_drift(&mut self, node: NodeId, ppm: i32) {
         let slot = &mut self.nodes[node.index()];
         let before = slot.clock;
+        // The clock continues from its current reading, so it does not jump.
         let after = Clock { ppm, read: before.reading(self.now), at: self.now };
         slot.clock = after;
         for place in 0..slot.timers.len() {
@@ -197,6 +200,7 @@ impl<N: Node> World<N> {
         let ticket = self.agenda.add(at, What::Arrival(slot));
         let now = self.now;
         if let Some(flight) = self.network.flight(slot) {
+            // `leg` is only for drawing: the rest of the way begins now, at the position that the message has reached.
             flight.leg = Leg { since: now, from: flight.travelled(now) };
             flight.ticket = ticket;
             flight.arrives_at = Some(at);
@@ -212,6 +216,7 @@ impl<N: Node> World<N> {
         open(&mut self.step).found = Some(Found::Message { from, to, body: body.clone() });
         match action {
             FlightAction::Drop => {
+                // `land` only removes the message from the network. It does not deliver it.
                 self.network.land(slot);
             }
             FlightAction::Duplicate => {
@@ -229,6 +234,7 @@ impl<N: Node> World<N> {
             FlightAction::Hold => {
                 flight.leg.from = flight.travelled(self.now);
                 flight.arrives_at = None;
+                // No event has the ticket 0, so the scheduled arrival becomes void.
                 flight.ticket = 0;
                 flight.held_by_hand = true;
             }

@@ -211,6 +211,7 @@ faults! {
         needs(world) {
             [from, to].into_iter().flatten().try_for_each(|node| world.known(*node))?;
             latency.map_or(Ok(()), in_range)?;
+            // The three rates are in thousandths.
             let too_many = [loss, duplication, reordering].into_iter().flatten().any(|share| *share > 1_000);
             if too_many { Err(ActionError::BadRange) } else { Ok(()) }
         },
@@ -296,6 +297,7 @@ faults! {
         needs(world) world.known(*node),
         does(world) {
             world.crash(*node);
+            // A lying disk keeps a copy of its files that the next crash would bring back. `flush` drops that copy.
             world.nodes[node.index()].disk.flush();
             world.nodes[node.index()].disk.files.clear();
         },

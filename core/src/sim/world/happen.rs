@@ -21,6 +21,7 @@ impl<N: Node> World<N> {
             return false;
         };
         let (from, to) = (flight.from, flight.to);
+        // The loss was drawn when the message left. `land` removes the message from the network.
         if flight.lost {
             self.network.land(slot);
             return false;
@@ -31,6 +32,7 @@ impl<N: Node> World<N> {
             target.parked.push(event);
             return false;
         }
+        // A slow receiver delays each message once. Meanwhile the message is drawn just before the receiver, at the position `DOOR`.
         if target.slow > Span::ZERO && !flight.slowed {
             flight.slowed = true;
             let at = self.now + target.slow;
@@ -75,6 +77,7 @@ impl<N: Node> World<N> {
         }
         timer.event = None;
         let Some(armed) = timer.armed else { return false };
+        // The timer was set again after this event was scheduled, and got no new event then. So the event moves to the new deadline.
         if armed.ticket != event.ticket {
             let event = Event { at: armed.due, ticket: armed.ticket, what: event.what };
             timer.event = Some(event);
@@ -108,6 +111,7 @@ impl<N: Node> World<N> {
         let Some(done) = slot.disk.complete(write, due) else { return false };
         let paused = slot.paused;
         self.open_step(Cause::Durable { node, write, issued_in: done.issued_in });
+        // A paused node sends nothing. Its waiting messages leave when it resumes.
         if !paused {
             self.release(node);
         }
@@ -118,6 +122,7 @@ impl<N: Node> World<N> {
     /// Returns true if the event makes a step. With `only_silent`, that step is not taken.
     pub(super) fn start(&mut self, node: NodeId, incarnation: u64, event: Event, only_silent: bool) -> bool {
         let slot = &mut self.nodes[node.index()];
+        // `started` is true if a message or a request came first. The node has then got its start input already.
         if slot.incarnation != incarnation || slot.node.is_none() || slot.started {
             return false;
         }

@@ -99,6 +99,7 @@ pub(super) fn functions<'js>(
 impl Host {
     /// Throws `message` as an error in the program, and marks it as one of our own explanations.
     fn refuse(&self, ctx: &Ctx<'_>, message: String) -> Result<()> {
+        // The engine cuts off error messages after 255 bytes.
         Err(complain(ctx, &self.ledger, shortened(&message, 250)))
     }
 
@@ -171,6 +172,7 @@ impl Host {
 
     /// Builds `asked`, the list of the requests made so far, for a claim to read. Marks the list as read.
     fn asked<'js>(&self, ctx: &Ctx<'js>) -> Result<Value<'js>> {
+        // `ASKED` is the last bit of the set, which no field uses.
         self.desk.borrow_mut().read |= ASKED;
         let text = self.desk.borrow().asked.clone();
         self.charge_for_text(ctx, text.len())?;
@@ -255,7 +257,9 @@ impl Host {
         name: impl FnOnce() -> String,
     ) -> Result<Rc<str>> {
         let written = Writer::new(class_of).text(value);
+        // A refused value is charged like the longest allowed text.
         self.charge_for_text(ctx, written.as_ref().map_or(LARGEST, |text| text.len()))?;
+        // The closure would name another field that shares a list or an object. That is only checked for fields, so it is never called.
         written.map_err(|refusal| match refusal.sentence(&name(), |_| String::new()) {
             Ok(sentence) => complain(ctx, &self.ledger, shortened(&sentence, 250)),
             Err(thrown) => thrown,

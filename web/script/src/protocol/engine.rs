@@ -72,6 +72,7 @@ impl Engine {
     pub(super) fn load(code: &str, nodes: u16, steps: u64) -> Result<Engine, Mistake> {
         // Setting up an engine can fail only for lack of memory, so any error there is reported as that.
         let out_of_memory = |_| of_limit(Limit::Memory, None);
+        // Our own setup has no limit on steps; `refuel` sets it below. The limit on output is only for MapReduce.
         let meter = Rc::new(Meter::new(Limits { steps: u64::MAX, memory: MEMORY, output: 0 }));
         let context = engine(&meter).map_err(out_of_memory)?;
         // An error in an asynchronous function would otherwise vanish in its promise.
@@ -86,6 +87,7 @@ impl Engine {
             // Evaluates a script of this crate whose value is a function.
             let eval_function =
                 |text: &str| ctx.eval_with_options::<Function, _>(text, script("splitbrain", true));
+            // `within` leaves only a small stack, so that parsing deeply nested code fails safely.
             let loaded = ledger.meter.within(|| {
                 // First define the functions that a protocol can call, and freeze JavaScript's built-in objects.
                 let host = functions(&ctx, &desk, &ledger)?;
@@ -111,6 +113,7 @@ impl Engine {
                     Persistent::save(&ctx, describe_exception.clone()),
                 ))
             });
+            // `blamed` is the line that a check after loading has found, such as that of a variable outside of the handlers.
             value_or_mistake(&ctx, loaded, &describe_exception, &ledger, code)
                 .map_err(|mistake| Mistake { line: mistake.line.or(desk.borrow().blamed), ..mistake })
         })?;
@@ -167,12 +170,14 @@ impl Engine {
                 }
                 Task::Show { node, state } => {
                     drop(self.prepare_desk(state));
+                    // `show` returns the node's label and the number that chooses its colour.
                     let shown = self.call_driver::<Array>(&ctx, "show", (*node,));
                     let shown = shown.and_then(|shown| Ok((shown.get::<String>(0)?, shown.get(1)?)));
                     self.value_or_mistake(&ctx, shown)
                         .map(|(label, number)| Answer::Shown(shortened(&label, LONGEST_LABEL), number))
                 }
                 Task::Read { text, path } => {
+                    // Parses the text, and `at` returns the text of the part at this path of keys.
                     let text = read(&ctx, text)
                         .and_then(|value| self.call_driver::<String>(&ctx, "at", (value, path.clone())));
                     // The value is typed by a person and is no part of the protocol, so the mistake gets no line and no `SyntaxError:`.
@@ -196,6 +201,7 @@ impl Engine {
             Ok(reaction) => self.value_or_mistake(ctx, Ok(reaction)),
             Err(Stopped::Threw(error)) => self.value_or_mistake(ctx, Err(error)),
             Err(Stopped::Field(field, sentence)) => {
+                // An exceeded limit is reported instead of the field.
                 self.value_or_mistake(ctx, Ok(()))?;
                 // Recording the line of each access costs steps, so the second call gets more.
                 self.ledger.meter.refuel(100 * steps);
@@ -203,6 +209,7 @@ impl Engine {
                     .call_handler_once(ctx, call, true)
                     .err()
                     .and_then(|_| self.call_driver(ctx, "lineOf", (field,)).ok());
+                // `lineOf` gives 0 if it finds no line.
                 Err(Mistake::new(line.filter(|&line| line > 0), sentence))
             }
         }
@@ -216,6 +223,7 @@ impl Engine {
         call: &Call,
         records_lines: bool,
     ) -> Result<Reaction, Stopped> {
+        // `dice` is the state of the node's generator of random numbers.
         self.prepare_desk(&call.state).dice = call.dice;
         let value = call.value.as_ref().map(|text| read(ctx, text)).transpose()?;
         let arguments = (call.node, call.handler, value, call.from, call.now as f64, records_lines);
@@ -240,6 +248,7 @@ impl Engine {
                 changed.push((field, text));
             }
         }
+        // `LARGEST` limits all fields of a node together. The largest changed field is blamed.
         if let Some((largest, _)) =
             changed.iter().max_by_key(|(_, text)| text.len()).filter(|_| size > LARGEST)
         {
@@ -257,6 +266,7 @@ impl Engine {
         let holds = self.value_or_mistake(ctx, self.call_driver(ctx, "judge", (claim,)));
         let holds = holds.map_err(|mistake| Mistake { line: mistake.line.or(line), ..mistake });
         let mut desk = self.desk.borrow_mut();
+        // A claim's only deeds are notes. The last note is kept as the reason if the claim does not hold.
         let note = if let Some(Deed::Note(note)) = desk.deeds.pop() { Some(note.to_string()) } else { None };
         let read = std::mem::take(&mut desk.read);
         (desk.deeds, desk.spent) = Default::default();
@@ -335,6 +345,7 @@ fn value_or_mistake<'js, T>(
     match ledger.meter.passed() {
         Some(limit) => {
             let line = result.err().and_then(|mistake| mistake.line);
+            // The engine knows no line for an empty loop such as `while (true) {}`, so the source is searched for one.
             Err(of_limit(limit, empty_loop(code, line).filter(|_| limit == Limit::Steps).or(line)))
         }
         None => result,

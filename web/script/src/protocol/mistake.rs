@@ -44,6 +44,7 @@ pub(super) fn empty_loop(code: &str, from: Option<u32>) -> Option<u32> {
 /// Returns the mistake for an exception, from its text and its stack trace. `ledger` tells whether this crate threw it; such a message
 /// needs no further explanation.
 pub(super) fn of_thrown(ledger: &Ledger, text: &str, stack: &str) -> Mistake {
+    // The text has the form `TypeError: message`. A message of this crate is shown without the class.
     let our_message =
         text.split_once(": ").map(|(_, message)| message).filter(|message| ledger.is_complaint(message));
     let message = match (our_message, explain(text)) {
@@ -74,6 +75,7 @@ fn explain(text: &str) -> Option<&'static str> {
         "crypto" => "random(6) gives one of 0 to 5",
         "fetch" | "XMLHttpRequest" | "WebSocket" => "nodes reach only each other, with send(…)",
         "localStorage" | "sessionStorage" | "indexedDB" => "disk({…}) keeps what must survive a crash",
+        // Other names of browsers and Node.js get general advice, because the texts of `reason` are about MapReduce.
         _ => absent::reason(name)
             .map(|_| "a protocol is one text, and has only the language and its own words")?,
     })

@@ -38,6 +38,7 @@ impl<'a, 'js> Reader<'a, 'js> {
             "undefined" => Value::new_undefined(ctx),
             "true" => Value::new_bool(ctx, true),
             "false" => Value::new_bool(ctx, false),
+            // An integer would lose the sign of `-0`, so the next arm reads it as a float.
             word if let Some(number) = word.parse().ok().filter(|_| word != "-0") => {
                 Value::new_int(ctx, number)
             }
@@ -64,6 +65,7 @@ impl<'a, 'js> Reader<'a, 'js> {
             }
             length += 1;
         }
+        // A hole at the end sets no element, so the length must be set explicitly.
         if ends_with_hole {
             list.as_object().set("length", length)?;
         }

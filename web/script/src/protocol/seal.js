@@ -55,6 +55,7 @@
     // Returns the line that declares `name` (0 if none is found) and the message of its mistake. It does not throw.
     const refuse = (name, why) => {
       const declares = new RegExp(`\\b(const|let|var)\\b[^;]*?(?<![\\w$])${name.replaceAll("$", "\\$")}(?![\\w$])`);
+      // Prefers a line that is not indented and is no comment, because a handler may have a local of the same name.
       const isFirst = (line) => !/^[\s/]/.test(line) && declares.test(line);
       const place = lines.some(isFirst) ? lines.findIndex(isFirst) : lines.findIndex((line) => declares.test(line));
       return [place + 1, `${name} ${why}, and all nodes would share it: keep it in memory({…}) or disk({…})`];
@@ -64,6 +65,7 @@
     let mistake;
     for (const [name, value, assign] of names) {
       if (builtIn.has(name) && getOwnPropertyDescriptor(globalThis, name).value === value) continue;
+      // A group is named after the constant that holds it, which gives field names such as `acceptor.promised`.
       if (isGroup(value)) groups.get(value).name ??= name;
       const changing = freezeAll(value);
       if (changing?.startsWith("RegExp")) {

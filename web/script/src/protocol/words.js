@@ -150,6 +150,7 @@
       refuse(`${word} takes a sentence of at most 120 letters, without ", first: ${word}("no two leaders", () => …)`);
     }
     isFunction(holds, `${word}("…", () => true)`);
+    // The simulator itself makes the claim "no node fails" for every protocol.
     if (name === "no node fails" || claims.some((claim) => claim.name === name)) refuse("this claim is made already");
     if (claims.push({ name, holds }) > MOST.claims) refuse(`a protocol has at most ${MOST.claims} claims`);
     host.claim(name, word === "always", lineOf(new Error()));
@@ -185,6 +186,7 @@
   know("others", () => othersOf[self] ?? atNode("others"));
   // Sends a message to a node, or once to each node of a list. `word` is "send" or "reply", for errors.
   const send = (word, to, name, body = {}) => {
+    // Bit `n` of the set stands for node `n`.
     let set = 0;
     if (isArray(to)) for (let i = 0; i < to.length; i++) set |= 1 << numberOf(word, to[i]);
     else set = 1 << numberOf(word, to);
@@ -235,6 +237,7 @@
   defineProperty(Math, "random", {
     value: () => refuse("Math.random would make each replay differ: use random(n), which gives one of 0 to n - 1"),
   });
+  // The engine also defines a global `count`, for the counters of MapReduce. A protocol does not have it.
   Reflect.deleteProperty(globalThis, "count");
 
   // ---- What a claim knows ----

@@ -121,6 +121,7 @@ impl<'js> Writer<'js> {
                 self.write_value(&element, depth)?;
                 elements += 1;
             }
+            // A hole at the end needs its comma too: `[1, , ]` has the length 2.
             if is_hole || index + 1 < length {
                 self.text += ", ";
             }

@@ -6,6 +6,7 @@ import { listen, steer } from "./embed/steer.js";
 export { connect } from "./embed/connect.js";
 export { SplitBrain, steer };
 
+// If the page loads this module twice, only the copy whose class is registered acts.
 if (customElements.get("split-brain") === SplitBrain) {
   /** Makes the `data-splitbrain` commands in the author's text run on scrolling (`steer`), now and whenever a cluster joins the page. */
   const bindScrollCommands = () => {

@@ -59,6 +59,7 @@ export class Breaking extends Search {
   override cancel(): void {
     if (!this.#isShrinking) super.cancel();
     this.isStopping = this.#isShrinking;
+    // Reporting the same progress again redraws the elements that show this search.
     this.report(this.progress);
   }
 
@@ -74,9 +75,11 @@ export class Breaking extends Search {
    * without one from this worker.
    */
   async #hunt(extras: Extras, hunting: Hunting, seed: number): Promise<HuntFind | null> {
+    // Loads the JavaScript interpreter into the worker, which cannot run a protocol without it.
     await extras.allowPrograms();
     const hunt = await new extras.Hunt(await extras.Playground.open(configOf(hunting.code, hunting.nodes)), seed);
     for (let counted = { tried: 0, givenUp: 0 }; ; ) {
+      // The counts are this worker's totals so far. `done` is true once it has found a run that ends the search.
       const { tried, givenUp, found, done } = await hunt.advance(SLICE_MS);
       hunting.tried += tried - counted.tried;
       hunting.givenUp += givenUp - counted.givenUp;
@@ -95,9 +98,11 @@ export class Breaking extends Search {
   async #shrink(extras: Extras, { property: claim, script }: HuntFind): Promise<Outcome["found"]> {
     this.#isShrinking = true;
     this.report({ words: `“${claim}” can break. Making the run small…` });
+    // Loads the JavaScript interpreter into the worker, which cannot run a protocol without it.
     await extras.allowPrograms();
     const smaller = await new extras.Smaller(script, claim);
     const until = performance.now() + SHRINK_MS;
+    // `advanceFor` returns false when no smaller run is left to try.
     while (!this.isStopping && performance.now() < until && (await smaller.advanceFor(SLICE_MS)))
       this.report({ words: `“${claim}” can break. Making the run small: ${count(await smaller.acts(), "act")}` });
     return { ...(await smaller.result()), claim };

@@ -45,11 +45,13 @@ export const passes = (level: Level, verdict: Verdict): boolean =>
 export async function refusal(extras: Extras, challenge: Challenge, code: string): Promise<string | null> {
   const [level] = challenge.levels;
   // The code alone comes first, so that a bracket that is left open is not blamed on the exam.
+  // `examined` adds the level's exam to the code.
   for (const protocol of level ? [code, examined(code, challenge, level, false)] : []) {
     const { runs, mistake } = await extras.tryProtocol(protocol, challenge.nodes);
     if (runs) continue;
     const { line, message = "it does not load" } = mistake ?? {};
     if (line && line <= code.split("\n").length) return `Line ${line}: ${message}`;
+    // If the code lacks a handler for one of the exam's requests, the engine says `client: there is no ask("name", …)`.
     return message.replace(/^client: there is no/, "The exam needs");
   }
   return null;
@@ -80,6 +82,7 @@ export async function judgeLevel(
 
 /** Returns one run of a level as a script. It opens at the step that broke a rule, or else at its end. */
 export async function scriptOf(extras: Extras, challenge: Challenge, level: Level, code: string, seed: number) {
+  // With `true`, the exam checks the answers during the run, so that the run can stop at the first wrong one. That is slower.
   const run = await openCluster(extras, level, examined(code, challenge, level, true));
   const script = await extras.future(run, runSettingsOf(level), seed);
   await run.free();
@@ -88,6 +91,7 @@ export async function scriptOf(extras: Extras, challenge: Challenge, level: Leve
 
 /** Creates a simulation of the level's cluster at time zero, whose nodes run `code`. The caller must `free` it. */
 function openCluster(extras: Extras, { nodes, latency, loss = 0 }: Level, code: string) {
+  // A level gives milliseconds. The engine takes the shortest and the longest latency in microseconds.
   const network = latency === undefined ? {} : { latency: [latency * 1000, latency * 1000] as [number, number] };
   const protocol = { nodes, script: { code } };
   return extras.Playground.open({ servers: 0, clients: 0, workers: 0, protocol, loss, ...network });
@@ -113,10 +117,12 @@ function breachIn({ seed, broken, costs }: Future): Breach | null {
 /** Returns the figures of a run in which all rules held: those of the engine, and those of the exam. */
 function figuresOf({ broken, costs, waited }: Future): [Figure, number][] {
   if (!broken || !costs) return [];
+  // The engine's times are in microseconds, and the figures in milliseconds.
   const engineFigures = {
     messages: costs.messages / costs.requests,
     medianWait: costs.median / 1000,
     longestWait: waited / 1000,
   };
+  // `broken` is the check `OVER` here, whose reason holds the exam's figures.
   return Object.entries({ ...JSON.parse(broken.why), ...engineFigures }) as [Figure, number][];
 }

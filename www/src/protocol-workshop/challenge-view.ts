@@ -65,6 +65,7 @@ class Judge extends Search {
     this.judged = { challenge, code };
     this.verdicts.clear();
     await this.work(async ([extras]) => {
+      // Loads the JavaScript interpreter into the worker, which cannot run a protocol without it.
       await extras.allowPrograms();
       const refused = await refusal(extras, challenge, code);
       if (refused) throw new Error(refused);
@@ -90,6 +91,7 @@ class Judge extends Search {
     if (!judged) return undefined;
     return this.work(async ([extras]) => {
       this.report({ words: "Preparing the run…" });
+      // Loads the JavaScript interpreter into the worker, which cannot run a protocol without it.
       await extras.allowPrograms();
       return scriptOf(extras, judged.challenge, level, judged.code, seed);
     });
@@ -317,6 +319,7 @@ function conditions({ nodes, latency, loss, troubles = [] }: Level): string {
   const parts = [
     count(nodes, "node"),
     latency && `${latency} ms a message`,
+    // `loss` is in thousandths.
     loss && `${loss / 10} % of all messages lost`,
     ...troubles.map((trouble) => TROUBLES[trouble]),
   ];

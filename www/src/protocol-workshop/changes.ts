@@ -53,6 +53,7 @@ export class Changes extends Dialog {
   /** Draws one edit as a diff, with a button that makes or undoes it. The button is disabled if the visitor has rewritten that code. */
   #change(change: Change) {
     const { workshop } = this.bench;
+    // The text after making the edit, or after undoing it if it `isMade` already; null if its place is not found.
     const edited = toggled(workshop.source ? originalOf(workshop.source) : "", workshop.text, change);
     /** Closes the dialog, makes or undoes the edit in the editor, and scrolls to its line. */
     const applyEdit = () => {

@@ -100,6 +100,8 @@ export class Claims extends LitElement {
   /** Draws the claims, the search's progress or result, and the buttons that replay or share the run. */
   override render() {
     const { bench } = this;
+    // `isVisiting`: the run shown is that of a search or a challenge. `plan` plays the program's own requests from the start.
+    // `bench.isLaboratory` is false when embedded in another page. `bench.rivals` offers other examples that take the same requests.
     const { search, outcome, isVisiting, plan, replay } = bench.workshop;
     const all = this.view?.checks ?? [];
     const checks = all.filter(({ name, holds }) => name !== NO_FAILURE || !holds || all.length === 1);
@@ -137,6 +139,7 @@ export class Claims extends LitElement {
           <p class="why soft">At ${span(violation.at)}: ${violation.why.replace(/[^.!?]$/, "$&.")}
             <button class="link" title="Walk up the causes of that step" @click=${() => send(this, "sb-why", violation.step)}>Why?</button></p></div>
         <button title="Go to the step that broke it" @click=${() => connection.goTo(violation.at, violation.step)}>Go there</button></li>`;
+    // Only a claim made with `eventually(…)` has `soNow`.
     const isTrueNow = claim?.soNow ?? null;
     const mark =
       holds && isTrueNow !== false
@@ -164,6 +167,7 @@ export class Claims extends LitElement {
 
   /** Says what the visitor has changed in the example, if that is one short stretch. */
   #describeEdit() {
+    // `working` is the version of the code that is running.
     const { source, working } = this.bench.workshop;
     const change = source && difference(originalOf(source), working.code);
     if (!change || change.is.length + change.was.length > LONGEST_QUOTE) return nothing;
@@ -183,6 +187,7 @@ export class Claims extends LitElement {
   /** Draws the buttons for the run that was found: go to its breaking step, copy its link, and copy it as a test. */
   #drawFoundRunButtons({ script, test }: NonNullable<Outcome["found"]>) {
     const { connection } = this.bench.workshop;
+    // A found run is saved at the step that breaks the claim. The button is needed only while the moment shown has no broken claim.
     const breakingMoment = this.view?.checks.every(({ holds }) => holds) ? savedMoment(script) : null;
     /** Copies a link to the found run, or shows it if copying fails. The result or the error appears beside the buttons. */
     const copyLink = async () => {

@@ -123,6 +123,7 @@ export class Desk extends LitElement {
   /** Fetches the editor's code and the built-in words of a protocol. Sets `hasFailed` if the editor cannot be fetched. */
   readonly #load = async () => {
     try {
+      // `shelf` fetches the example protocols, and with them `types`, the declarations of the built-in words.
       const [listed] = await Promise.all([shelf().catch(() => null), import("./editor.js")]);
       this.words = vocabulary(listed?.types ?? "");
     } catch {
@@ -137,6 +138,7 @@ export class Desk extends LitElement {
     this.#lastOutcome = search.outcome;
     if (!isNew || !search.outcome?.found) return;
     if (this.wantsReference) this.wantsReference = null;
+    // Only an example has `changes`, its prepared edits.
     const line = source?.changes.length ? difference(originalOf(source), text)?.line : undefined;
     if (line) void this.updateComplete.then(() => this.editor?.reveal(line));
   }
@@ -146,8 +148,10 @@ export class Desk extends LitElement {
     const before = changed.get("view");
     const { view, editor } = this;
     const line = view?.frame.protocol?.line;
+    // `opened` numbers the runs, so another number means that another run was opened.
     if (!before || !line || !editor || this.playing || before.opened !== view.opened) return;
     await editor.updateComplete;
+    // A view has `before`, the nodes before the last step, only after a single step forward.
     const hasSteppedForward = Boolean(view.before);
     const hasSteppedBack = view.frame.moment.step === before.frame.moment.step - 1;
     if (hasSteppedForward || hasSteppedBack) editor.reveal(line);
@@ -166,6 +170,7 @@ export class Desk extends LitElement {
 
   /** Draws the editor, the status line with its buttons, and below them the reference or the failing run that a search has found. */
   override render() {
+    // `isLaboratory` is true in the full application, and false when it is embedded in another page.
     const { workshop, isLaboratory } = this.bench;
     const { source, text } = workshop;
     if (!source || !this.words)
@@ -239,6 +244,7 @@ export class Desk extends LitElement {
     if (leftOut > 0)
       return html`<span class="hold">${count(leftOut, "act")} of the run before ${leftOut === 1 ? "is" : "are"} left out: this version
         lacks the request, message, timer or node.</span>`;
+    // The stage does not run the text in the editor, and no run of that text is about to start.
     if (!workshop.isCurrent && !workshop.isPending)
       return html`The stage shows another version. <button class="link" title="Run the text in the editor" @click=${() => workshop.set({})}>Run mine</button>`;
     return html`<span class="soft">Runs again at each pause in typing, with the same faults.</span>`;

@@ -56,6 +56,7 @@ export function toggled(original: string, text: string, { from, to }: Pick<Chang
   });
   /** Returns the index of `part` in the text; -1 unless it occurs exactly once. */
   const uniqueIndexOf = (part: string) => (text.indexOf(part) === text.lastIndexOf(part) ? text.indexOf(part) : -1);
+  // If `to` contains `from`, then `from` is still found after the edit. So `to` is looked for first.
   if (to.includes(from) && uniqueIndexOf(to) >= 0) return replaced(uniqueIndexOf(to), to, from, true);
   if (uniqueIndexOf(from) >= 0) return replaced(uniqueIndexOf(from), from, to, false);
   // The new text may be empty or stand in other places too, so it is searched together with 60, 20 or 5 characters of context.

@@ -97,6 +97,7 @@ export class ProtocolMenu extends Dialog {
   /** Draws the content of the dialog: the buttons for files, and the three groups of protocols. */
   protected body() {
     const starter = { ...STARTER, about: "Begin with a dozen lines that show the form." };
+    // A draft is a text stored in this browser. Keys that begin with `OWN` belong to files, links and texts that were set aside.
     const own = draftsUnder(OWN).map(({ key, title, at }) => ({
       key,
       title,
@@ -145,6 +146,7 @@ export class ProtocolMenu extends Dialog {
   async #choose(key: string) {
     this.close();
     try {
+      // The stage runs `STARTER` if no version of the chosen protocol can run.
       await this.bench.workshop.open(await sourceNamed(key), STARTER);
     } catch (error) {
       this.connection.tellError(error);

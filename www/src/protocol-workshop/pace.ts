@@ -13,6 +13,7 @@ const MOST_FLIGHTS = 200;
  * is a span of length zero, because messages may leave then.
  */
 export function busyStretches({ flights, nodes }: Pick<Frame, "flights" | "nodes">): SlowStretch[] {
+  // A message that is held has no `arrivesAt`, and a write on a stalled disk has no `doneAt`.
   const flightStretches = flights.slice(-MOST_FLIGHTS).flatMap(({ sentAt, arrivesAt }) =>
     arrivesAt === null
       ? []

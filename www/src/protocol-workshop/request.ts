@@ -77,6 +77,7 @@ export class RequestDialog extends Dialog {
       });
       this.close();
     } catch (error) {
+      // `act` has also shown the error in the page's notice. This dialog shows it instead.
       this.connection.dismiss();
       this.problem = sentence(errorText(error));
     }

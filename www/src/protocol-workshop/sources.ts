@@ -81,6 +81,7 @@ export async function ownSource(code: string, nodes: number, title?: string): Pr
   const firstLine = (text: string) => text.split("\n", 1)[0];
   const listed = await shelf().catch(() => null);
   const similarExample = listed?.protocols.find((one) => firstLine(one.code) === firstLine(code));
+  // A link with an unchanged example opens that example, unless the visitor has a stored edit (a draft) of it.
   if (similarExample?.code === code && title === undefined && !draftOf(similarExample.name))
     return ofShelf(similarExample);
   return {

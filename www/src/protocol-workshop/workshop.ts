@@ -146,6 +146,7 @@ export class Workshop {
     const { view } = this.connection;
     const protocol = view?.config.protocol;
     if (!view || view.opened === this.#lastSeenRun) return;
+    // `opened` numbers the runs that the page has opened.
     this.#lastSeenRun = view.opened;
     const { whole, nodes } = this.working;
     if (this.#isOpening) return;
@@ -262,6 +263,7 @@ export class Workshop {
 
   /** Returns the script of the run on the stage with all its acts (faults and requests), also those after the moment shown. */
   async #currentScript(): Promise<string> {
+    // `recorded` is the run's script as of its last change.
     const { recorded, view } = this.connection;
     return this.#base?.recorded === recorded ? this.#base.script : this.connection.script(view?.frame.moment.branch);
   }
@@ -315,6 +317,7 @@ export class Workshop {
   async #showForeignRun(script: string, isFound: boolean): Promise<void> {
     if (!this.isVisiting) this.#visitorsScript = await this.#currentScript();
     this.connection.pause();
+    // The editor takes the run's number of nodes, unless the visitor has chosen a number that is not on the stage yet.
     if (this.nodes === this.working.nodes) this.nodes = protocolIn(script)?.nodes ?? this.nodes;
     this.isFound = isFound;
     await this.#show(script, savedMoment(script) ?? { at: 0 });
@@ -323,6 +326,7 @@ export class Workshop {
   /** Whether the stage shows the run of a search or a challenge, whose requests are not those that the protocol plans with `client(…)`. */
   get isVisiting(): boolean {
     return (
+      // `quiet` is set in a run whose client leaves out the planned requests.
       this.isFound || this.working.whole !== this.working.code || Boolean(this.connection.view?.config.protocol?.quiet)
     );
   }

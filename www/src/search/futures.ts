@@ -111,6 +111,7 @@ class Futures extends RunSearch {
     const firstSteps = Array.from({ length: FIRST_SAMPLED_STEPS }, (_, i) =>
       Math.round((lastStep * i) / (FIRST_SAMPLED_STEPS - 1)),
     );
+    // For the progress bar: the first samples, and those of the bisection between two of them.
     const expectedSamples = FIRST_SAMPLED_STEPS + Math.ceil(Math.log2(lastStep / (FIRST_SAMPLED_STEPS - 1) + 1));
     return this.workIn(saved.script, async (crew) => {
       const start = { ...saved, place: { at: 0, step: 0 } };
@@ -129,6 +130,7 @@ class Futures extends RunSearch {
         this.#reportDone(Math.min(this.chances.length, expectedSamples), expectedSamples);
       };
       for (const step of new Set(firstSteps)) await addChance(step);
+      // `gap` is the two sampled steps between which the share reaches a half; null when no step is left between them.
       for (let gap = turningPoint(this.chances); gap; gap = turningPoint(this.chances))
         await addChance(Math.floor((gap[0] + gap[1]) / 2));
     });
@@ -320,6 +322,7 @@ export class FuturesView extends SearchPanel {
 
   /** Looks up the time of a step, and moves the run there. */
   async #goTo(step: number) {
+    // `why` returns the step itself, and then its causes. Step 0 is the start of the run.
     const [described] = step > 0 ? await this.connection.why(step) : [];
     this.connection.goTo(described?.at ?? 0, step);
   }
@@ -328,6 +331,7 @@ export class FuturesView extends SearchPanel {
   async #trace(failure: Failure) {
     this.decisiveStepText = null;
     await futures.trace(await this.startHere(), failure);
+    // The first sampled step from which on at least half of the futures fail.
     const gap = decisive(futures.chances);
     if (gap && gap.step > 0) this.decisiveStepText = (await this.connection.why(gap.step))[0]?.text ?? null;
   }
@@ -357,6 +361,8 @@ export class FuturesView extends SearchPanel {
     const { from, odds, broken, costs, isRunning } = futures;
     const words = wordsFor(this.view);
     if (!from || (odds.length === 0 && broken.length === 0)) return nothing;
+    // A user's protocol has no Raft leader, and no waits if no future had a request. An outcome's `which` is the leader's id, or an index
+    // into `WAITS`, the ranges of waiting times.
     const leaders = odds.filter(({ about }) => about === "leader" && !this.view.config.protocol);
     const waits = odds.filter(({ about }) => about === "wait" && costs?.perRequest !== null);
     const after = `${seconds(from.terms.lasts)} more`;

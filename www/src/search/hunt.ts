@@ -51,6 +51,8 @@ class Hunt extends RunSearch {
       this.tried += tried - alreadyCounted.tried;
       this.givenUp += givenUp - alreadyCounted.givenUp;
       alreadyCounted = { tried, givenUp };
+      // `done` means that the broken property matters outside the servers. Such a find ends the search, and replaces one that concerns only
+      // the servers' internal state.
       if (done || !this.found) this.found = found;
       if (done) return;
       this.report({ words: count(this.tried, "run"), done: this.tried, of: MAX_RUNS });

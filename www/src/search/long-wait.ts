@@ -70,6 +70,7 @@ export class LongWaitView extends SearchPanel {
    * Draws the result of the search: the run with the fewest faults and a button that opens it, or that no wait exceeded `limit` seconds.
    */
   #result({ tried, client, script, faults }: WaitProgress, limit: number) {
+    // `script` is the saved run with the long wait, and is missing if none was found.
     if (!script) return html`<p role="status">${client} was answered within ${limit} s in ${count(tried, "run")}.</p>`;
     const cause =
       faults.length > 0

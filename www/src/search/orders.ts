@@ -40,6 +40,7 @@ class Orders extends RunSearch {
   begin(run: SavedRun, quiet: boolean, limits: OrderLimits): Promise<void> {
     this.reached = null;
     return this.workIn(run.script, async ([extras]) => {
+      // `prepare` loads the interpreter of user programs if they may run, and returns the input texts of the run's jobs.
       const orders = await new extras.Orders(run.script, await prepare(extras, run), quiet, limits);
       do {
         this.reached = { ...(await orders.advance(SLICE_MS)), limits };

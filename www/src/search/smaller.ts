@@ -30,9 +30,10 @@ class Shrinking extends RunSearch {
     Object.assign(this, { property, found: null, isStopping: false });
     await this.workIn(script, async ([extras]) => {
       this.report({ words: "Replaying the run…" });
-      // A run with a protocol is open only if its code may run.
+      // Loads the JavaScript interpreter. No consent is asked, because a run with a protocol is open only if its code may run.
       if (protocolIn(script)) await extras.allowPrograms();
       const smaller = await new extras.Smaller(script, property);
+      // `acts` counts the acts of the smallest run so far. `advanceFor` returns false when no smaller run is left to try.
       const before = await smaller.acts();
       do {
         const [acts, tried] = await Promise.all([smaller.acts(), smaller.tried()]);
@@ -49,6 +50,7 @@ class Shrinking extends RunSearch {
   /** Stops after the call that is under way, because the worker must still hand over the smallest run so far. */
   override cancel(): void {
     this.isStopping = true;
+    // Reporting the same progress again redraws the Cancel button, now disabled.
     this.report(this.progress);
   }
 }
@@ -147,6 +149,7 @@ export class SmallerRun extends LitElement {
   /** Opens the minimized run in the simulator. */
   #open() {
     const small = shrinking.found?.script;
+    // With "run", the protocol's code runs without asking the visitor for consent again.
     if (small) void this.connection.openFound(small, protocolIn(small) ? "run" : null);
   }
 

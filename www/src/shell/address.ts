@@ -26,6 +26,7 @@ export function linkOf(story: string): string {
 /** Returns the URL fragment for an element's attribute `story`, or for the story in its `<script>` child; empty if it has neither. */
 export function linkIn(element: Element): string {
   const text = element.querySelector(':scope > script[type="text/splitbrain-story"]')?.textContent;
+  // The line break makes `linkOf` take the text as a story, even if it has only one line.
   const story = element.getAttribute("story") || (text && `${text}\n`);
   return story ? linkOf(story) : "";
 }

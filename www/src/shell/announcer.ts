@@ -26,6 +26,7 @@ export class Announcer {
       frame.leader === null
         ? ""
         : `${nameIn(frame, frame.leader)} leads term ${frame.nodes[frame.leader]?.server?.term ?? 0}`;
+    // The sentence is null only before the first view, whose leader is not announced.
     if (this.#leaderSentence !== null && leader !== this.#leaderSentence && leader !== "") this.say(leader);
     this.#leaderSentence = leader;
     if (frame.verdict.broken > this.#brokenCount) {

@@ -22,6 +22,7 @@ export function card(
   if (connection.story)
     return html`<sb-narrator part="story" .connection=${connection} .view=${view} ?embedded=${!isFullApp}></sb-narrator>`;
   if (!isFullApp) return nothing;
+  // Achievements up to the step `featsAfter` are not announced.
   const newFeats = doneAfter(view.feats, connection.featsAfter);
   if (newFeats.length > 0) return html`<sb-feat .connection=${connection} .view=${view} .done=${newFeats}></sb-feat>`;
   if (lesson === null) return nothing;

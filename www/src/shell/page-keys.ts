@@ -39,6 +39,7 @@ export function laboratoryKeys(actions: KeyActions) {
   return keys({
     ArrowRight: (event) => consume(event, () => void connection.step()),
     ArrowLeft: (event) => consume(event, () => void connection.stepBack()),
+    // `notch` is the position of the speed slider, and `auto` is the automatic speed.
     ",": () => connection.setSpeed(Math.max(SLOWEST, connection.notch - 1)),
     ".": () => connection.setSpeed(Math.min(FASTEST, connection.notch + 1)),
     a: () => connection.setAuto(!connection.auto),
@@ -62,6 +63,7 @@ export function laboratoryKeys(actions: KeyActions) {
       const step = connection.view && headline(connection.view).step;
       if (step !== null) actions.why(step);
     },
+    // The digits from 1 open the panels, in the order of their tabs.
     ...Object.fromEntries(TABS.map(({ id }, i) => [i + 1, () => actions.show(id)])),
   });
 }

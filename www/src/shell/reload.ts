@@ -6,6 +6,7 @@ import { loadLater, NOT_FETCHED } from "./load-later.js";
 
 /** Saves the run in this tab's session storage, so that a reload restores it. `hash` is the URL fragment that was last opened. */
 export function keepRun(connection: Connection, hash: string): void {
+  // `script` is the run as JSON, and `programs` says whether the user lets its programs run. `left` lists the runs to go back to.
   const { view, recorded: script, programs, left, story } = connection;
   if (!view || script === null) return;
   const { at, step } = view.frame.moment;

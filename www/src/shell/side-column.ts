@@ -30,6 +30,7 @@ export const tabsOf = ({ panels }: Parts, tab: Tab | null) =>
 /** Draws the side column: the tabs, the open panel and the inspector. If only one fits, the inspector replaces the panel. */
 export function drawSide({ parts, tab, panel, inspector, one, show }: Side) {
   const { all, small } = parts;
+  // A tab's tooltip names its shortcut, which is its position among all panels (`ALL.panels`).
   const tabs = tabsOf(parts, tab);
   if (inspector && (one || tab === null)) return sideColumn(all, inspector);
   if (tab === null) return nothing;

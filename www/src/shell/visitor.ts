@@ -11,6 +11,7 @@ export const isFirstVisit = (): boolean => stored(LESSONS_KEY) === null;
 
 /** Records the visit in local storage, so that the welcome screen is not shown again. */
 export function noteVisit(): void {
+  // An empty record of the lessons marks the visit.
   if (isFirstVisit()) store(LESSONS_KEY, "{}");
 }
 

@@ -89,6 +89,7 @@ export function layout(room: number, height: number, shape: Shape): Layout {
   const heads = party.heads.length;
   // A run about a job alone has one server, which no client and no coordinator asks. The job then has the whole stage.
   const isJobOnly = ringCount === 1 && clients === 0 && heads === 2 && shape.workers > 0;
+  // That server, whose id is 0, gets a card with the coordinator and the store.
   if (isJobOnly) party.heads.push(0);
   if (isJobOnly && (!narrow || height > 0)) {
     const zoom = Math.max(SMALLEST_JOB.width / width, SMALLEST_JOB.height / height);

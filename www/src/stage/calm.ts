@@ -35,6 +35,7 @@ function layout(room: number, height: number, shape: Shape): Layout {
   // MapReduce, other kinds of node, a single server and many clients need the layout of the detailed view.
   if (shape.workers > 0 || shape.others || onRing < 2 || (shape.clients > 4 && !narrow))
     return fullLayout(room, height, shape);
+  // A `height` of 0 lets the layout choose it. `low` asks for room for a story's card below the ring.
   const ringHeight = narrow && height === 0 ? room * (shape.low ? 0.7 : 0.96) : height;
   // With an odd number of servers the ring reaches less far down than up.
   const depthBelowCentre = onRing % 2 === 1 ? Math.cos(Math.PI / onRing) : 1;
@@ -78,6 +79,7 @@ function drawServer(context: Context, node: Node): SVGTemplateResult {
   const r = context.layout.nodeR;
   const isUp = node.status === "up";
   const membership = partOf(context.frame, node.id);
+  // Which servers hold a leader's first uncommitted entry; null for other servers. `groups` has a count for each set of voters.
   const uncommitted = onItsWay(node, context.logs, context.frame.members);
   const entries = drawLogTail(context, node, at);
   // What stands in the circle is centred in it, with or without a log.
@@ -137,6 +139,7 @@ const drawActiveClient = (context: Context, node: Node): SVGTemplateResult =>
 
 /** Returns true if a client has sent an operation, is under load, or holds or awaits a lock. */
 const isActive = ({ client }: Node): boolean =>
+  // `next` is the number of the client's next operation, from 1.
   client !== undefined &&
   client !== null &&
   (client.next > 1 || client.pending !== null || !!client.load || client.locks.length > 0);

@@ -57,6 +57,7 @@ export function drawWaiting(context: Context, node: Node): SVGTemplateResult | t
   const from = context.layout.at.get(node.id);
   const target = context.layout.at.get(to);
   if (!from || !target) return nothing;
+  // The line stops `inset` pixels before the server's centre, at its timer arc.
   const part = 1 - (context.layout.inset.get(to) ?? 0) / Math.max(1, distance(from, target));
   const end = between(from, target, part);
   return svg`<line class="waiting" x1=${n(from.x)} y1=${n(from.y)} x2=${n(end.x)} y2=${n(end.y)} />`;
@@ -106,6 +107,7 @@ export function drawCard(context: Context, node: Node): SVGTemplateResult {
 function taskInWords(node: Node): string {
   const given = node.worker?.task;
   if (!given) return "idle";
+  // `nth` gives the attempt's number from 1, without the offset that a new coordinator adds.
   return `${given.phase} ${given.number}${nth(given.attempt) > 1 ? ", again" : ""}`;
 }
 
@@ -114,6 +116,7 @@ const stateWord = (node: Node) => (node.status === "down" ? "crashed" : node.sta
 
 /** Draws the MapReduce area while there is no job: its title, and a button that calls `start` to open the form for a job. */
 export function drawStart(context: Context, start: () => void): SVGTemplateResult | typeof nothing {
+  // `isClaiming` is true between the submission of a job and its start.
   const { ground } = context.layout;
   if (!ground) return nothing;
   return svg`<text

@@ -11,6 +11,7 @@ import type { Context } from "./context.js";
 
 /** Describes the partition or, if there is none, the number of link directions that are cut or held. */
 export function cutInWords(frame: Frame): string {
+  // The groups of servers that are cut off from each other. `frame.links` lists only the directions that are not open.
   const found = groups(frame);
   /** Joins the names of the nodes of one group: `S1 S2`. */
   const names = (ids: readonly NodeId[]) => ids.map((id) => nameIn(frame, id)).join(" ");
@@ -26,11 +27,13 @@ export function drawPartition(context: Context, moved: Point | null): SVGTemplat
   const { centre, r } = context.layout.ring;
   const { timerR } = context.layout;
   const out = r + timerR * 0.9;
+  // One curve can separate only two arcs of the ring. More arcs get a line to the centre at each boundary.
   if (angles.length !== 2)
     return svg`<g class="partition">${angles.map((angle) => svg`<path d=${spoke(centre, stretched(context, polar(centre, out, angle)))} />`)}</g>`;
   const [a, b] = angles as [number, number];
   const from = stretched(context, polar(centre, out, a));
   const to = stretched(context, polar(centre, out, b));
+  // The control point that bends the curve around the smaller group.
   const via = stretched(context, bend({ centre, r }, out, timerR, a, b));
   const d = `M${n(from.x)} ${n(from.y)}Q${n(via.x)} ${n(via.y)} ${n(to.x)} ${n(to.y)}`;
   const shift = moved ? `translate(${n(moved.x)} ${n(moved.y)})` : nothing;
@@ -41,8 +44,10 @@ export function drawPartition(context: Context, moved: Point | null): SVGTemplat
 /** Returns the angles, in radians clockwise from the top, at which the partition passes between two neighbours on the ring. */
 export function cutAngles(context: Context): number[] {
   const found = groups(context.frame);
+  // A stage that shows only a MapReduce job has no ring: its radius is 0.
   if (found.length < 2 || context.layout.ring.r === 0) return [];
   const count = ringOf(context.frame).length;
+  // `gaps` lists the servers whose next neighbour is in another group.
   return gaps(found, count).map((i) => (2 * Math.PI * (i + 0.5)) / count);
 }
 

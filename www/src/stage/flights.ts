@@ -61,6 +61,7 @@ export function place(context: Context, flight: Flight): Spot | null {
 
 /** Draws one message at `spot`, in its term's colour: a dot for a heartbeat, else a shape with a letter. A reply is hollow. */
 function draw(ink: CanvasRenderingContext2D, flight: Flight, spot: Spot, context: Context, theme: Theme): void {
+  // Only Raft's messages have a term. `plain` gives a theme's colour by its name; `fill`, `edge` and `onFill` give a term's colours.
   const { term } = flight;
   const fillColour = term === null ? plain("ink", theme) : fill(term, theme);
   const outline = term === null ? plain("soft", theme) : edge(term, theme);
@@ -75,6 +76,7 @@ function draw(ink: CanvasRenderingContext2D, flight: Flight, spot: Spot, context
     ink.arc(x, y, 15, 0, 2 * Math.PI);
     ink.stroke();
   }
+  // `still` is true while the run is paused.
   if (context.still) arrow(ink, spot, isHeartbeat ? 6 : 12, outline);
   if (isHeartbeat) {
     ink.beginPath();
@@ -94,6 +96,7 @@ function draw(ink: CanvasRenderingContext2D, flight: Flight, spot: Spot, context
   traceOutline(ink, flight, x, y);
   ink.fillStyle = flight.reply ? plain("ground", theme) : fillColour;
   ink.strokeStyle = outline;
+  // A held message has no time of arrival, and is dashed.
   if (flight.arrivesAt === null) ink.setLineDash([3, 2]);
   ink.fill();
   ink.stroke();
@@ -106,6 +109,7 @@ function draw(ink: CanvasRenderingContext2D, flight: Flight, spot: Spot, context
 /** Sets the canvas path to a message's outline, centred at `x`, `y`. The caller fills and strokes it. */
 function traceOutline(ink: CanvasRenderingContext2D, flight: Flight, x: number, y: number): void {
   ink.beginPath();
+  // A disc is a client's request or its answer, a sheet is a message of MapReduce, and a box is any other, such as Raft's.
   switch (flight.shape) {
     case "disc":
       ink.arc(x, y, 8.5, 0, 2 * Math.PI);

@@ -15,6 +15,7 @@ export function labelFor(layout: Layout, node: Node) {
   const { x, y, from, to } = labelOf(layout, node.id);
   const isSmall = layout.nodeR < ROOMY;
   const size = isSmall || layout.width < 420 ? 11.5 : 13;
+  // `shown.role` is the text that the protocol gives with `show`. A larger node shows its trouble inside its circle.
   const text = fitted([isSmall && troubleOf(node), node.shown?.role].filter(Boolean).join(" · "), to - from, size);
   const width = widthOf(text, size);
   // A long label moves away from the edge of the stage.

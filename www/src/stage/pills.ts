@@ -75,6 +75,7 @@ function pillsOf(context: Context): Pill[] {
       height: PILL_HEIGHT,
     };
   });
+  // Moves the pills apart. A pill that finds no free place gets null.
   const places = spread(
     wanted,
     context.layout,
@@ -82,6 +83,7 @@ function pillsOf(context: Context): Pill[] {
     wanted.length > 0 ? labelAreas(context) : [],
   );
   return wanted.map((pill, i) => {
+    // `pulled` is the message that the pointer drags.
     const at = context.pulled?.flight === pill.flight.id ? context.pulled.to : places[i];
     return at ? { ...pill, at } : { ...pill, text: "", width: DOT, height: DOT };
   });
@@ -121,7 +123,7 @@ function spotOnSelfLoop(context: Context, flight: Flight): Spot | null {
   return { at: { x: out.x + side * 24, y: out.y }, opacity: spot.opacity, heading: angle + (side * Math.PI) / 2 };
 }
 
-/** Draws one pill or dot. A held message has a dashed outline, and a message to or from the client has corners. */
+/** Draws one pill or dot. A held message has a dashed outline, and a message to or from the client is nearly rectangular. */
 function draw(ink: CanvasRenderingContext2D, pill: Pill, { frame, selected, still }: Context, theme: Theme): void {
   const { flight, at, width, height, text, heading } = pill;
   /** Sets the canvas path to the pill's outline, `gap` pixels larger on each side. */
@@ -132,9 +134,11 @@ function draw(ink: CanvasRenderingContext2D, pill: Pill, { frame, selected, stil
       at.y - height / 2 - gap,
       width + 2 * gap,
       height + 2 * gap,
+      // The engine gives the shape "disc" to the client's requests and their answers. Here they get a small corner radius.
       (flight.shape === "disc" ? 4 : height / 2) + gap,
     );
   };
+  // `shown.number` chooses the sender's colour, as a term does in Raft.
   const colour = edge(frame.nodes[flight.from]?.shown?.number ?? null, theme);
   ink.globalAlpha = pill.opacity;
   ink.lineWidth = 1.6;

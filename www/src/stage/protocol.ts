@@ -17,6 +17,7 @@ const PRESENTED = { width: 480, height: 300 };
 const CAPTION_SIZE = 10.5;
 
 export const PROTOCOL: Look = {
+  // A protocol's nodes are no Raft servers, so they are counted in `others`. `low` asks for room for a story's card below the ring.
   layout: (width, height, { others = 0, low }) => protocolLayout(width, height, others, low),
   server: drawNode,
   client: drawClient,
@@ -28,7 +29,8 @@ export const PRESENTED_PROTOCOL: Look = {
   /** Lays the nodes out in a smaller room, so that the drawing appears enlarged when it fills the presentation. */
   layout(width, height, shape) {
     const zoom = Math.max(1, Math.min(width / PRESENTED.width, height / PRESENTED.height));
-    // A narrow drawing would set the height of the stage, and not fill it.
+    // The stage takes its height from a `narrow` layout. That is wanted only if no height was given, which `height` 0 means.
+    // Otherwise the reduced width could count as narrow, and the drawing would not fill the stage.
     return { ...PROTOCOL.layout(width / zoom, height / zoom, shape), narrow: height === 0 };
   },
 };
@@ -72,6 +74,7 @@ function drawTimer(
   index: number,
 ) {
   const fractionLeft = firesAt > armedAt ? (firesAt - now) / (firesAt - armedAt) : 0;
+  // The CSS class `heartbeat` makes the arc thin and dashed.
   const kind = index > 0 || nodeR < 16 ? "timer heartbeat" : "timer";
   return svg`<path class=${kind} d=${arc(at, timerR + 5 * index, fractionLeft)} />`;
 }
@@ -79,6 +82,7 @@ function drawTimer(
 /** Draws the card of the client, with the number of its requests that are answered. */
 function drawClient(context: Context, node: Node): SVGTemplateResult {
   const { x, y, width, height } = context.layout.cards.get(node.id) as Box;
+  // For the client, the engine puts that number into `role`, as “2 of 3 answered”, and lists its requests in `fields`.
   const statusText = troubleOf(node) || (node.shown?.fields.length ? node.shown.role : "no request yet");
   const drawing = svg`<rect class="card" x=${n(x)} y=${n(y)} width=${width} height=${height} rx="10" />
     <text class="bold" x=${n(x + 10)} y=${n(y + 18)} font-size="12.5">${node.name}</text>

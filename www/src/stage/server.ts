@@ -21,9 +21,11 @@ export function drawServer(context: Context, node: Node): SVGTemplateResult {
   const small = r < 36;
   // Its outline and crown show the role of a server that has no room for the word.
   const tiny = r < 25;
+  // Which servers hold a leader's first uncommitted entry; null for other servers.
   const uncommitted = onItsWay(node, context.logs, context.frame.members);
   const nameY = at.y + (tiny ? 6 : -r * (server.role === "leader" && !down ? 0.14 : 0.2));
   const roleY = at.y + r * 0.2 + (r < 30 ? 5 : small ? -1 : 0);
+  // The disk of a user's own Raft is not `known`, because only that program can read it.
   const disk = server.durable.known
     ? `${small || server.durable.lastIndex > 999 ? "" : "disk "}t${server.durable.term} · ${server.durable.lastIndex}`
     : "disk";
@@ -69,6 +71,7 @@ type Shown = Pick<Server, "role" | "term" | "lastIndex" | "commitIndex" | "durab
 
 /** Returns the Raft state to draw for a server. For a crashed server it is made from the server's disk. */
 export function stateOf(node: Node): Shown {
+  // A crashed server has no `server`.
   if (node.server) return node.server;
   const durable = node.durable ?? { known: true, term: 0, votedFor: null, lastIndex: 0, base: 0 };
   return { role: "follower", term: durable.term, lastIndex: durable.lastIndex, commitIndex: 0, durable };

@@ -112,6 +112,7 @@ export class Stage extends LitElement {
     const view = this.view;
     if (!view || this.width === 0) return null;
     const { frame } = view;
+    // A height of 0 lets the layout take the height that it needs.
     const height = this.width < NARROW && !this.fits ? 0 : this.height;
     const shape = this.#shapeOf(view);
     if (frame.job && !this.tiles) void this.#importDrawings("tiles", () => import("./tiles.js"));
@@ -123,6 +124,7 @@ export class Stage extends LitElement {
     if (this.#layout?.key !== key) this.#layout = { key, value: this.#look.layout(this.width, height, shape) };
     return {
       frame,
+      // Whether a story's question is open, whose answer the drawing must not give away.
       asks: !!this.connection.story?.asked(view),
       logs: view.logs.rows,
       now: view.now,
@@ -151,6 +153,7 @@ export class Stage extends LitElement {
       others: ringOf(frame).length - servers,
       tasks: frame.job ? frame.job.maps.length + frame.job.reduces.length : 0,
       working: !isOver(frame.job),
+      // The ring leaves room for the card of an open story.
       low: this.connection.story !== null,
     };
   }
@@ -181,7 +184,9 @@ export class Stage extends LitElement {
     if (!context) return html`<div class="box"></div>`;
     const { layout: place, frame } = context;
     const { stroke } = this;
+    // How far the line of a partition is dragged, if the stroke began on it.
     const moved = stroke?.line ? { x: stroke.to.x - stroke.from.x, y: stroke.to.y - stroke.from.y } : null;
+    // The preview of the stroke: `drawn` is its SVG path, and `told` says what it would do.
     const meaning = stroke && !isClick(stroke) ? this.#strokes?.meaning(context, stroke) : null;
     return html`
       ${this.#drawHealBanner()}
@@ -223,6 +228,7 @@ export class Stage extends LitElement {
   #drawNode(context: Context, node: Node) {
     const { at, cards } = context.layout;
     if (!at.has(node.id)) return nothing;
+    // A `caller` is the client of a user's protocol.
     if (node.kind === "client" || node.kind === "caller") return this.#look.client(context, node);
     if (cards.has(node.id)) return drawCard(context, node);
     return node.kind === "server" || context.frame.protocol
@@ -263,6 +269,7 @@ export class Stage extends LitElement {
   /** While links are cut or hold messages, draws a summary of that and the button that opens all links. */
   #drawHealBanner() {
     const frame = this.view?.frame;
+    // `links` lists only the links that are not open.
     if (!frame || frame.links.length === 0) return nothing;
     return html`<div class="chip ${frame.protocol ? "right" : ""}"><span>${cutInWords(frame)}</span>
       <button title="Open all links (h)" @click=${() => void this.connection.act({ do: "heal" })}>Heal <kbd aria-hidden="true">h</kbd></button></div>`;
@@ -337,6 +344,7 @@ export class Stage extends LitElement {
     const flight = context
       ? this.#messagePainter.at(context, at, event.pointerType === "mouse" ? undefined : FINGER)
       : undefined;
+    // The class `start` marks the button that starts a MapReduce job.
     const onNode = targets.some((target) => target.hasAttribute("data-node") || target.classList.contains("start"));
     if (onNode) return;
     // Whether the press is on the line of a partition.
@@ -395,6 +403,7 @@ export class Stage extends LitElement {
     if (!meaning) this.connection.say(NOT_FETCHED, "error");
     else if (meaning.actions.length > 0) {
       void this.connection.act(...meaning.actions);
+      // The page announces this sentence to screen readers.
       send(this, "sb-told", meaning.told);
     } else if (stroke.flight === null) this.connection.say(`${meaning.told}.`);
     if (stroke.resumes) this.connection.toggle();
@@ -439,6 +448,7 @@ export class Stage extends LitElement {
     this.renderRoot.addEventListener(
       "click",
       (event) => {
+        // A click by a key or a screen reader has `detail` 0, and is never skipped.
         const skip = this.#skipClick && (event as MouseEvent).detail > 0;
         this.#skipClick = false;
         if (skip) event.stopPropagation();

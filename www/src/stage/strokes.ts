@@ -34,6 +34,7 @@ export interface Meaning {
 
 /** Interprets a drag gesture: returns the actions that move a message or change the partition, and their description. */
 export function meaning(context: Context, stroke: Stroke): Meaning {
+  // The kind `node` is a node of a user's protocol.
   const servers = context.frame.nodes
     .filter((node) => (node.kind === "server" || node.kind === "node") && context.layout.at.has(node.id))
     .map((node) => ({ id: node.id, at: context.layout.at.get(node.id) as Point }));
@@ -74,6 +75,7 @@ function pullMessage(context: Context, stroke: Stroke, id: number): Meaning {
   const from = flight && layout.at.get(flight.from);
   const to = flight && layout.at.get(flight.to);
   if (!flight || !from || !to) return { actions: [], told: "That message is no longer on its way" };
+  // The pixels between each node's centre and the end of the message's path.
   const insets = [layout.inset.get(flight.from) ?? 0, layout.inset.get(flight.to) ?? 0] as const;
   const name = (node: NodeId) => nameIn(frame, node);
   const message = `The message from ${name(flight.from)} to ${name(flight.to)}`;

@@ -16,6 +16,7 @@ export function drawTiles(context: Context, job: Job): SVGTemplateResult | typeo
     ...job.reduces.map((task, i) => ({ task, phase: "reduce", i })),
   ];
   const { x: pitchX, y: pitchY } = ground.pitch;
+  // The pitch is the distance from one tile to the next. A tile of more than 20 pixels is large, and has text.
   const gap = pitchY > 20 ? 8 : pitchY > 8 ? 2.5 : 1.5;
   const size = { width: pitchX - gap, height: pitchY - gap };
   return svg`

@@ -34,6 +34,7 @@ export async function run(args: readonly string[]): Promise<Outcome> {
       key,
       memory: Math.min(wholeNumber("memory", memory), 2 ** 32),
     },
+    // `--model` names a built-in model, or a JavaScript file with the user's own.
     code: model && /\.[cm]?js$/.test(model) ? new TextDecoder().decode(bytesOf(model)) : undefined,
     steps: wholeNumber("steps", steps),
     draws: porcupine !== undefined,
@@ -41,6 +42,7 @@ export async function run(args: readonly string[]): Promise<Outcome> {
   };
 
   const progress = new Progress(`reading ${file}`);
+  // `interruption` resolves to an exit code at Ctrl+C or SIGTERM.
   const reportOrExitCode = await Promise.race([checkInWorker(task, progress), interruption()])
     .catch((error: unknown) => {
       throw new Misuse(`${file}: ${errorText(error)}`);

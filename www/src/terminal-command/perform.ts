@@ -38,6 +38,7 @@ export function perform({ test, seed }: Run, program: Program, file: string): Re
 
 /** Runs our version of the MIT test `name` on the program whose file name is `file`. */
 function runCourseTest(name: string, seed: number, file: string): Result {
+  // The empty lists: no rule is switched off, and no MapReduce input is needed.
   const { report, script } = run(name, seed, [], [], file);
   const { took, rpcs, bytes, commits } = report.figures;
   const { servers } = JSON.parse(script).config;
@@ -53,6 +54,7 @@ function runUnderFaults(seed: number, file: string): Result {
   const { broken, took, script } = trial(seed, file, UNDER_FAULTS);
   const figures = [took / SECOND];
   if (broken === null) return { verdict: "passed", figures, failure: null };
+  // `rule` is the property that broke, with its place in the paper, if the failure has one.
   const { rule } = broken;
   const why = rule ? `${inWords(rule.name)} is broken (${rule.citation}): ${broken.why}` : broken.why;
   return {
@@ -65,6 +67,7 @@ function runUnderFaults(seed: number, file: string): Result {
 /** Runs the Go test `name` that is compiled into the student's program. */
 function runOwnTest(name: string, seed: number, program: Program): Result {
   const suite = new Suite(program, { seed, tests: [name] });
+  // Each call runs for about 1000 real milliseconds, and returns true when the test is done.
   while (!suite.step(1000));
   const [result] = suite.results;
   if (result === undefined) throw new Error("a suite that is done has a result");

@@ -15,6 +15,7 @@ export async function run(args: readonly string[]): Promise<Outcome> {
   const { values, positionals } = parsed(args, { port: text, host: text });
   if (positionals.length > 0) throw new Misuse(`“splitbrain play” takes no file. Open ${positionals[0]} in the page.`);
   const { port = "8080", host = "127.0.0.1" } = values;
+  // `announce` starts the server. The callback formats an option for its error messages.
   await announce(PAGE, port, host, (name, value) => `--${name} ${value}`).catch((error: unknown) => {
     throw new Misuse(errorText(error));
   });

@@ -54,6 +54,7 @@ async function runStory(file: string, base: string, protocol: string | undefined
     const text = decodeText(bytes);
     const code = program && decodeText(program);
     if (storyProgram(text, code)) await loadInterpreter();
+    // `true` allows the story's own protocol code to run.
     const lines = narrationLines(story(text, true, code));
     // A link has only the story, so it would show another program, or none.
     if (program) return { text: [...lines, "", `The story holds with ${protocol}.`].join("\n"), exitCode: 0 };
@@ -76,6 +77,7 @@ function narrationLines({ title, beats, questions, take, goal, corrected }: Stor
     step,
     text: [text, ...choices.map(({ text, right }) => row("", `${right ? "✓" : "✗"} ${text}`))].join("\n"),
   }));
+  // `take` is the sentence to remember, and `goal.par` is the number of actions in the task's solution.
   const moments = [...beats, ...asked].sort((a, b) => a.step - b.step || a.at - b.at);
   return [
     title,

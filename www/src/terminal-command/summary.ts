@@ -28,10 +28,12 @@ export function summary(tallies: readonly Tally[], program: string, isInterrupte
     "",
     `${isInterrupted ? "Interrupted. " : ""}${count(runs, "run")}, ${failed.toLocaleString("en")} failed.`,
   ];
+  // Only the course's tests have more figures than the seconds.
   if (begun.some(({ figures }) => figures.length > 1))
     lines.push("The numbers are seconds, servers, requests, bytes and commands, on average.");
   if (begun.some(({ unlucky }) => unlucky.length > 0))
     lines.push("A run is unlucky if it fails as a correct Raft can fail too. It does not count as a failure.");
+  // A .json file is a saved run that the page can open. Other failures leave only the program's output.
   if (begun.some(({ failures }) => failures.some(({ file }) => file?.endsWith(".json"))))
     lines.push(`To see a failure, type “splitbrain play”, and drop ${program} and the failure's file on the page.`);
   return lines.join("\n");

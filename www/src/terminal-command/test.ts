@@ -26,6 +26,7 @@ const FAILED = 1;
 export async function run(args: readonly string[]): Promise<Outcome> {
   const options = optionsOf(args);
   const { file, seeds, json, out, jobs, timeout } = options;
+  // The program's name, bytes and hash, which each worker gets.
   const raft = await guestFile(basename(file), bytesOf(file));
   const tests = await selectTests(raft.bytes, options);
   const tallies = new Map(tests.map((test) => [test, new Tally(test)]));
@@ -41,6 +42,7 @@ export async function run(args: readonly string[]): Promise<Outcome> {
     if (refusal) throw new Misuse(refusal);
     const isFailure = result.verdict === "failed";
     const tally = tallies.get(run.test);
+    // `keep` writes the failed run into the folder `out`, and returns the file's path.
     tally?.add(run.seed, result, isFailure ? keep(run, result.failure, out) : null);
     if (isFailure) failed++;
     if (isFailure && tally?.failures.length === 1)
@@ -86,6 +88,7 @@ async function applicableCourseTests(program: Program): Promise<LabTest[]> {
   const { snapshots } = probe(program);
   if (!snapshots) console.error(WITHOUT_SNAPSHOTS);
   await init();
+  // 2D is the lab on snapshots.
   return courseOf().filter(({ suite }) => snapshots || suite !== "2D");
 }
 

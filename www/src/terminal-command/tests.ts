@@ -24,6 +24,7 @@ const PERSISTENCE_LAB = "2C";
 
 /** Returns the tests among `known` that the options select, followed by the run under random faults if that is selected too. */
 export function courseTests(known: readonly LabTest[], { labs, run, year, adversary }: Options): Test[] {
+  // `suite` is a test's lab, and `function` its name in Go. `named` renumbers the lab in a name for that year's course.
   const tests = known
     .filter(({ suite }) => labs.includes(suite))
     .map(({ name, function: code }) => ({ name, title: named(name, year), code: named(code, year) }))
@@ -39,6 +40,7 @@ export function courseTests(known: readonly LabTest[], { labs, run, year, advers
  */
 export function ownTests(names: readonly string[], { labs, run }: Options): Test[] {
   const isWanted = (name: string) => {
+    // The Raft labs were 2A to 2D until 2023, and are 3A to 3D since. `labs` always has the earlier names.
     const [, part] = /[23]([A-D])$/.exec(name) ?? [];
     const isInLab = part === undefined ? LABS.every((lab) => labs.includes(lab)) : labs.includes(`2${part}`);
     return isInLab && run.test(name);

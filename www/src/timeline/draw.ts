@@ -42,6 +42,7 @@ export function drawTimeline(canvas: HTMLCanvasElement, picture: Picture): void 
   ink.textBaseline = "middle";
 
   const marks = marksAboveLanes(picture);
+  // The track is the fault bars, which another element draws over the top of the canvas.
   const top = picture.track.height + (marks.length > 0 || picture.track.height === 0 ? MARKS_HEIGHT : 0) + 4;
   const laneHeight = Math.max(2, Math.min(17, (height - top - AXIS_HEIGHT) / Math.max(1, picture.servers.length)));
   drawLanes(ink, picture, top, laneHeight);

@@ -151,6 +151,7 @@ export class FaultTrack extends LitElement {
     const { list: acts } = this.#actCache;
     // A scripted lesson (a story) has acts that have not happened yet, even at the time of the last step.
     const { at: end, step } = frame.end;
+    // `after` is the number of the step that an act follows.
     const happened = acts.filter(({ at, after }) => at < end || (at === end && after < step)).length;
     if (acts !== this.#periodCache.acts || happened !== this.#periodCache.happened) {
       const nodes = frame.nodes.map(({ id }) => id);
@@ -168,6 +169,7 @@ export class FaultTrack extends LitElement {
   /** Draws a bar for each fault, and the tooltip or menu. `updated` gives the bars their positions. */
   override render() {
     const list = this.#periods;
+    // Gives each bar a row and a place for its label, so that they do not overlap.
     const rows = packed(list, this.scale, this.#end, widthOf);
     return html`<div role="group" aria-label="Faults">${list.map((one, i) => this.#drawBar(one, i, rows[i]?.name ?? null))}</div>${this.#tipOrMenu()}`;
   }
@@ -391,6 +393,7 @@ export class FaultTrack extends LitElement {
     // The new end if only the end has moved, else the new start, or the old start of a removed fault.
     const moment = (to?.at === period.at ? to.until : to?.at) ?? period.at;
     try {
+      // `moved` rewrites the script. `from` is the time of the first difference; later acts on single messages are dropped.
       const { json, from, left: droppedActs } = moved(await this.connection.script(), period, to, this.#end);
       await this.connection.branchAs(json, description);
       await this.connection.seek(moment);
@@ -399,6 +402,7 @@ export class FaultTrack extends LitElement {
           `What you did to ${count(droppedActs, "message")} after ${seconds(from)} is left out: other messages are on their way now. ` +
             "The run as it was is still among the branches.",
         );
+      // The page announces this sentence to screen readers.
       send(this, "sb-told", `${description}. The run goes another way from ${seconds(from)}, as a new branch`);
     } catch {
       // A notice has shown the error.

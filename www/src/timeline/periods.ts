@@ -62,6 +62,7 @@ export function periods(acts: readonly Recorded[], cluster: Cluster): Period[] {
       const brokenBefore = fault.parts.size;
       for (const part of fault.parts) if (effect.mends(part) || breaks.includes(part)) fault.parts.delete(part);
       if (fault.parts.size === brokenBefore) continue;
+      // Several acts at one time can end a fault together. Earlier partial repairs do not count as its end.
       fault.ended = fault.ended.filter((before) => acts[before]?.at === at).concat(index);
       if (fault.parts.size > 0) continue;
       Object.assign(fault, { until: at }, breaks.length > 0 && { ended: [], mend: null });
@@ -101,6 +102,7 @@ export function moved(
   to: Place,
   end: Micros,
 ): { json: string; from: Micros; left: number } {
+  // The fingerprint is a hash of the old run's steps. It is left out, because the new run would not match it.
   const { fingerprint, ...script } = JSON.parse(json) as { acts: Recorded[]; fingerprint?: unknown };
   const { begun, ended, isAlone, mend } = period;
   // The new time of each act of this fault, by its index; null removes the act. An ending act that other faults share is not removed.
@@ -173,6 +175,7 @@ function effectOf(act: Action, { config, nodes, name }: Cluster): Effect | null 
       const part = `${act.do} ${act.node}`;
       const usual = { slow: 0, drift: 0, disk: config.diskLatency }[act.do];
       const value = act.do === "slow" ? act.by : act.do === "drift" ? act.ppm : act.latency;
+      // A latency is a pair of numbers, so the values are compared as text.
       if (String(value) === String(usual)) return { breaks: [], mends: repairsOnly(part) };
       const mend: Action =
         act.do === "slow"

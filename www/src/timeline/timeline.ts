@@ -250,6 +250,7 @@ export class Timeline extends LitElement {
     const narrow = width < 600;
     const scale = { left: narrow ? 70 : 96, right: width - (narrow ? 12 : 20), end: this.#end, edge: width - 4 };
     const { view } = this;
+    // `edge` is the x at which labels must end. They stay out of the part of a story that is still hidden.
     return view && this.#unfinishedStory
       ? { ...scale, edge: xOf(scale, Math.max(view.frame.end.at, view.now)) }
       : scale;

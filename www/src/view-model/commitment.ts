@@ -28,6 +28,7 @@ export function onItsWay({ id, status, server }: Node, logs: readonly LogRow[], 
   const index = server.commitIndex + 1;
   const followers = server.progress.filter(({ matchIndex }) => matchIndex >= index).map(({ peer }) => peer);
   const held = [id, ...followers];
+  // `next` is the new set of voters during joint consensus, which needs a majority of both sets.
   const groups = [members.voters, members.next ?? []]
     .filter((voters) => voters.length > 0)
     .map((voters) => ({
@@ -35,6 +36,7 @@ export function onItsWay({ id, status, server }: Node, logs: readonly LogRow[], 
       of: voters.length,
       needs: Math.floor(voters.length / 2) + 1,
     }));
+  // `logs` has only the entries in view. An entry outside them counts as of the current term, unless it is the last of the log.
   const known = logs.find((row) => row.server === id)?.entries.find((entry) => entry.index === index)?.term;
   const term = known ?? (index === server.lastIndex ? server.lastTerm : server.term);
   return { index, held, groups, isOld: term < server.term };

@@ -26,6 +26,7 @@ const crashedReason = (name: string) => `${name} has crashed. Restart it first.`
 /** Returns the main buttons for a node: its own requests, crash or restart, fire a timer, isolate, and pause. */
 export function deedsTo(frame: Frame, node: Node): Deed[] {
   const { id, name, status } = node;
+  // The actions of the keys c and i: crash or restart, and isolate or reconnect, as the node's state requires.
   const keyActions = toggles(frame, id);
   const isDown = status === "down";
   const timers = timersOf(node);
@@ -56,6 +57,7 @@ export function deedsTo(frame: Frame, node: Node): Deed[] {
       actions: keyActions.crash,
       why: whyNothing(frame, id, "crash"),
     },
+    // A server that has just started has no timer yet. It gets the button all the same, disabled with that reason.
     ...(timers.length === 0 && node.kind === "server" && !isDown ? [fire("election", "t")] : []),
     ...timers.map((timer, i) => fire(timer.name, i === 0 ? "t" : undefined)),
     isolated(frame, id)
@@ -145,5 +147,6 @@ export function wordOf(action: Action): string {
   if (action.do === "request") return "ask";
   if (action.do === "quality") return "links";
   if (action.do !== "flight") return action.do;
+  // A fate with a value, such as `{ delay: 100 }`, is named by its key.
   return typeof action.fate === "string" ? action.fate : (Object.keys(action.fate)[0] ?? "");
 }

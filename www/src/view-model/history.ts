@@ -57,6 +57,7 @@ export function standingsOf(operations: readonly HistoryOperation[], judged: Jud
   const numbers: (number | null)[] = operations.map(() => null);
   const standings: Standing[] = operations.map(() => "open");
   for (const key of judged?.keys ?? []) {
+    // The first order is the key's linearization or, if there is none, its longest partial one.
     key.orders[0]?.forEach((index, i) => {
       numbers[index] = i + 1;
       standings[index] = "placed";

@@ -111,6 +111,7 @@ const ADVICE: Record<NonNullable<Job["failure"]>["kind"], string> = {
 
 /** Returns advice on what to change after a job has failed. `refused` is true if the run was opened without running its code. */
 export function whatNext({ code, failure }: Job, refused: boolean): string {
+  // `code` is null if the job runs a built-in application.
   if (code === null || failure === null) return "Change the job below and run it again.";
   if (failure.kind === "unavailable" && refused)
     return "The program was not run, because this run was opened without running its code. Open it again to choose otherwise.";
@@ -119,6 +120,7 @@ export function whatNext({ code, failure }: Job, refused: boolean): string {
 
 /** The CSS classes of a task's tile. Each has a shape besides its colour. */
 export function tileClasses(task: Task): string {
+  // `nth` gives the attempt's number from 1, without the offset that a new coordinator adds.
   const again = nth(task.attempt) > 1 ? " again" : "";
   if (task.state === "done") return `done${again}`;
   if (task.state === "running") return `running${task.backup === null ? "" : " backup"}${again}`;

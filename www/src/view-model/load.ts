@@ -50,6 +50,7 @@ export const renewed = (clients: readonly Node[], mix: Mix): Action[] =>
 
 /** Returns the actions that leave `wanted` clients under load. They start or stop as few clients as possible. */
 export function loaded(clients: readonly Node[], wanted: number, mix: Mix): Action[] {
+  // A crashed client has no `client` state. The action `quiet` ends a client's load.
   const up = clients.filter((node) => node.client);
   const busy = up.filter((node) => node.client?.load);
   const idle = up.filter((node) => !node.client?.load);

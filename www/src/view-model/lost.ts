@@ -18,6 +18,7 @@ export function tellLosses(rows: readonly LogRow[], now: number, name: (node: No
     if (!lost) continue;
     const many = lost.entries.length > 1;
     const what = `${entriesInWords(lost.entries)} ${many ? "are" : "is"} gone from`;
+    // `lost.leader` is the leader that made the server drop the entries; null if a crash lost them.
     const why = lost.leader === null ? crashReason(many) : replacementReason(row, lost, name(lost.leader));
     const key = JSON.stringify([what, why]);
     serversBySentence.set(key, [...(serversBySentence.get(key) ?? []), name(row.server)]);

@@ -41,6 +41,7 @@ export function outcomes(futures: readonly Future[]): Outcome[] {
     ([which, all]): Outcome => ({ about: "wait", which, ...tally(all) }),
   );
   return [
+    // Among equal counts, “no leader” (null) comes last.
     ...leaders.sort((a, b) => b.hits - a.hits || (a.which ?? 99) - (b.which ?? 99)),
     ...waits.sort((a, b) => (a.which ?? 0) - (b.which ?? 0)),
   ];
@@ -72,6 +73,7 @@ export function decisive<T extends { readonly share: { readonly seen: number } }
 export function turningPoint(chances: readonly { step: number; share: { seen: number } }[]): [number, number] | null {
   const after = chances.findLastIndex(({ share }) => share.seen < 500) + 1;
   const [before, first] = [chances[after - 1], chances[after]];
+  // The caller bisects between the two steps. Adjacent steps have none between them, so null ends its search.
   return before && first && first.step - before.step > 1 ? [before.step, first.step] : null;
 }
 

@@ -28,7 +28,7 @@ export interface Pull {
 }
 
 /**
- * Returns the actions for dragging a message from `by.from` to `by.to`, with a description. `now` is the time shown, in
+ * Returns the actions for dragging a message from `drag.from` to `drag.to`, with a description. `now` is the time shown, in
  * microseconds, and `receiver` is the name of the message's receiver.
  */
 export function pull(
@@ -47,6 +47,7 @@ export function pull(
   if (distance(drag.to, line.to) < line.insets[1]) return result("arrives now", "deliver");
   if (isAside(line, drag.to)) return result("is lost", "drop");
   if (distance(drag.from, drag.to) < STILL) return result("stays as it is");
+  // A message without a time of arrival is held.
   if (flight.arrivesAt === null) return result("goes on from here", "release");
   if (flight.lost) return result("will still be lost");
   const { hurry, delay } = retimed(flight, now, pixelsLeft < DOOR ? DOOR_PART : part);

@@ -31,6 +31,7 @@ export function rowsOf(notes: readonly TestNote[]): string[] {
  */
 export function noteLanes(notes: readonly TestNote[], rows: readonly string[], operationCount: number): Lane[] {
   const row = new Map(rows.map((tag, i) => [tag, i - rows.length]));
+  // `lanesOf` lays out client operations, so each note is passed as an operation of the process that stands for its row.
   const lanes = lanesOf(notes.map(({ tag, from, to }) => ({ process: row.get(tag) ?? 0, called: from, returned: to })));
   return lanes.map(({ process, bars }) => ({
     process,

@@ -13,6 +13,7 @@ export function toggles(frame: Frame, id: NodeId): { crash: Action[]; isolate: A
   if (!node) return { crash: [], isolate: [], fire: [] };
   const [timer] = timersOf(node);
   return {
+    // The client of a user's protocol (`caller`) cannot crash, because the claims need all its requests and answers.
     crash: node.kind === "caller" ? [] : [{ do: node.status === "down" ? "restart" : "crash", node: id }],
     isolate: isolated(frame, id) ? openAround(frame, id) : [{ do: "isolate", node: id }],
     fire: timer && node.status === "up" ? [{ do: "fire", node: id, timer: timer.name }] : [],

@@ -29,6 +29,7 @@ export interface WayPart {
 /** Returns the stages of an operation in order, from its call to its return, each with its events. `name` gives a node's name. */
 export function partsOf(way: Way, name: (node: NodeId) => string): WayPart[] {
   const client = name(way.client);
+  // An answer that is not `done` only names the leader to ask.
   const redirected = new Set(way.answers.filter((one) => !one.done).map((one) => one.node));
   const done = way.answers.filter((one) => one.done);
   const logged = way.logged.map((one, i) => ({ ...one, note: indexAndTerm(way.logged, i) }));
@@ -105,7 +106,10 @@ export type OperationRef =
   | { readonly client: NodeId; readonly number: number; readonly life?: number }
   | Pick<Logged, "node" | "index" | "term">;
 
-/** Returns true if `reference` refers to the operation whose path through the cluster is `way`. */
+/**
+ * Returns true if `reference` refers to the operation whose path through the cluster is `way`. `life` counts the client's boots; a
+ * reference without it matches any.
+ */
 export const isOperation = (way: Way, reference: OperationRef): boolean =>
   "client" in reference
     ? way.client === reference.client && way.number === reference.number && (reference.life ?? way.life) === way.life

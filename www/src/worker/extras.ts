@@ -29,6 +29,7 @@ export async function callExtras(
     if (target && name === "free") objects.delete(target.wasmObject);
     const given = values.map((value) => (isHandle(value) ? objectOf(value) : value));
     const returned = isConstructor ? new member(...given) : await member.apply(owner, given);
+    // Only an instance of a Rust class has `free`. Any other value is sent to the page.
     if (typeof returned?.free !== "function") return withoutCopies(returned);
     objects.set(result.wasmObject, returned);
     return result;

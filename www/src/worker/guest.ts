@@ -32,6 +32,7 @@ export async function guestAbilities(): Promise<Abilities> {
 export async function runGuestTest(test: string, seed: number) {
   const { Suite } = await import("../go-runtime/suite.js");
   const suite = new Suite(await readProgram(), { seed, tests: [test] });
+  // `step` takes a budget of real time, and returns true when the test is done.
   while (!suite.step(Number.POSITIVE_INFINITY));
   return suite.results[0];
 }

@@ -53,6 +53,7 @@ export class Host {
       const engine = this.#openRun();
       const settleUntil = config.protocol ? 0 : SETTLE_WITHIN;
       for (let at = SETTLE_STRIDE; at <= settleUntil && engine.frame().leader === null; at += SETTLE_STRIDE) {
+        // 1000 is the budget in real milliseconds.
         engine.runUntil(at, 1000);
       }
       return this.#answer(ask, true);
@@ -117,10 +118,13 @@ export class Host {
     const frame = engine.frame();
     const answer: Answer = { frame, done: true, fraction: 1 };
     if (changed) answer.changed = { config: engine.config(), script: engine.script() };
+    // The notable events that will follow if nobody acts.
     if (ask.ahead) answer.ahead = engine.ahead(frame.moment.at + HORIZON, AHEAD_BUDGET_MS);
+    // Without `whole`, the page wants no data for its panels now.
     if (!ask.whole) return answer;
     const branch = frame.moment.branch;
 
+    // A crashed server has only the log on its disk (`durable`).
     const longest = Math.max(0, ...frame.nodes.map((node) => node.server?.lastIndex ?? node.durable?.lastIndex ?? 0));
     const from = ask.logs.from === "latest" ? Math.max(1, longest - ask.logs.count + 1) : ask.logs.from;
     answer.panels = {

@@ -68,6 +68,7 @@ export function guarded<T>(call: () => T): T {
  */
 export function forPage(error: unknown): Error {
   const message = errorText(error);
+  // wasm-bindgen throws these two messages for an object that an earlier crash has left borrowed or freed.
   const hasTrapped = isTrap(error) || /recursive use of an object|null pointer passed to rust/.test(message);
   if (hasTrapped) return Object.assign(new Error(message), { name: TRAP });
   return error instanceof Error ? error : new Error(message);

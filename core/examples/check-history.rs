@@ -114,6 +114,7 @@ fn read_history(path: &Path) -> io::Result<Vec<u8>> {
     }
     let mut bytes = Vec::new();
     for file in files {
+        // Read one byte more than the size limit `LONGEST`, so that `File::read` notices a file that is too long.
         let bytes_left = history::LONGEST + 1 - bytes.len();
         std::fs::File::open(file)?.take(bytes_left as u64).read_to_end(&mut bytes)?;
     }
@@ -126,6 +127,7 @@ fn check(args: &Args) -> Result<(String, u8), String> {
     let bytes = read_history(&args.file).map_err(|why| format!("{shown}: {why}"))?;
     let file = File::read(&bytes, &args.options).map_err(|why| format!("{shown}: {why}"))?;
     drop(bytes);
+    // The judge searches for a linearization. `within` limits its memory in bytes, and `advance` runs at most so many steps.
     let mut judge = file.judge().within(args.memory.saturating_mul(1 << 20));
     judge.advance(args.steps);
     if let Some(out) = &args.porcupine {

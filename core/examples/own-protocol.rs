@@ -24,6 +24,8 @@ impl Content for Counts {}
 impl Message for Counts {
     /// Describes the only kind of message to the simulator: a request named "counts".
     fn kind(&self) -> &'static Kind {
+        // The simulator draws delays and losses separately for each class of messages, here class 0. "C" labels the message in
+        // drawings.
         const { &Kind::request(0, "counts", "C") }
     }
 }
@@ -99,12 +101,14 @@ impl<const SAVES_FIRST: bool> System for Counters<SAVES_FIRST> {
     /// Runs after each step. Counts the "done" outputs that nodes handed to clients, and reports a violation
     /// if a running node counts fewer of its own increments than it has confirmed.
     fn check(&mut self, world: &World<Self::Node>, verdicts: &mut Verdicts) {
+        // A deed is an effect that the step carried out. `Handed` is an output, and the only output of a counter is "done".
         for deed in &world.last_step().deeds {
             if let Deed::Handed { node, .. } = deed {
                 self.0[node.index()] += 1;
             }
         }
         for (node, confirmed) in world.ids().zip(self.0) {
+            // A node that is down has no view.
             let Some(has) = world.view(node).map(|counts| counts.0[node.index()]) else { continue };
             if has < confirmed {
                 let why = || format!("{node} has confirmed {confirmed}, and counts {has}");

@@ -108,6 +108,7 @@ mod tests {
     use std::rc::Rc;
 
     fn state() -> HardState<Put> {
+        // A log after a snapshot up to index 7 of term 2. The 99, also in `chain`, stands for the hash of the entries up to there.
         let mut log = Log::starting_after(7, Term(2), 99);
         for term in [2, 3] {
             let command = Put { key: "whale".into(), value: "white".into() };

@@ -136,6 +136,7 @@ impl Host {
             Event::Client(frame, reply_to) => match wire::decode(&frame) {
                 Ok(Ask::Put(command)) => {
                     self.proposing.push_back(reply_to);
+                    // `key` is a random number for nodes whose requests need one. Raft ignores it.
                     self.handle(Input::Call { request: Request::Propose(command), key: 0 }, effects);
                 }
                 Ok(Ask::Status) => answer(&reply_to, &Answer::Status(self.status())),
@@ -157,12 +158,13 @@ impl Host {
         self.disk.write(ops.into_iter())?;
         for effect in rest {
             match effect {
-                // Our Raft never ends by itself.
+                // The writes are done above. A note only explains a decision, and our Raft never halts by itself.
                 Effect::Write(_) | Effect::Note(_) | Effect::Halt(_) => {}
                 Effect::Send { to, body } => self.peers.send(to, wire::encode_message(body)),
                 Effect::Output(output) => self.handle_output(output)?,
                 Effect::SetTimer { which, within } => {
                     self.draws += 1;
+                    // `within` is the shortest and the longest delay, in microseconds. Draw one from that range.
                     let delay = self.chance.key(self.draws).within(within);
                     self.timers.insert(which, Instant::now() + Duration::from_micros(delay.0));
                 }
@@ -205,11 +207,13 @@ impl Host {
                 self.store = wire::decode(data.as_slice())?;
                 self.applied = index;
                 self.installed += 1;
+                // The snapshot does not say which commands it contains, so clients that wait for an index in it must ask again.
                 let still_waiting = self.waiting.split_off(&(index + 1));
                 for (_, reply_to) in std::mem::replace(&mut self.waiting, still_waiting).into_values() {
                     answer(&reply_to, &Answer::Lost);
                 }
             }
+            // A change of membership takes a log index, but does not change the store.
             Output::Members { index, .. } => self.applied = index,
             // This host never makes the requests that these outputs answer.
             Output::CondInstall { .. } | Output::Read { .. } | Output::ReadLost { .. } => {}
@@ -220,12 +224,14 @@ impl Host {
     /// Takes a snapshot if Raft's state is large and a snapshot would save enough of it. The whole log is written again
     /// for every new entry, so it must stay short (§7).
     fn take_snapshot_if_large(&mut self) -> Result<(), Failure> {
+        // `applied_size` is the size of the applied log entries, which a snapshot would replace.
         if self.raft.state_size() < MAX_STATE || self.raft.applied_size() < MAX_STATE / 2 {
             return Ok(());
         }
         let data = Bytes::new(&wire::encode(&self.store));
         let mut effects = Vec::new();
         let request = Request::Snapshot { index: self.applied, data };
+        // Raft ignores `key`, a random number for nodes whose requests need one.
         self.handle(Input::Call { request, key: 0 }, &mut effects);
         self.carry_out(effects)
     }
@@ -250,6 +256,7 @@ impl Host {
             leads: matches!(view.role, Role::Leader { .. }),
             term: view.current_term,
             applied: self.applied,
+            // The hash of all log entries up to `applied`, by which the histories of two servers are compared.
             chain: view.log.chain_at(self.applied).unwrap_or_default(),
             base: view.log.base_index(),
             installed: self.installed,

@@ -71,6 +71,7 @@ impl Server {
         let mut line = String::new();
         let output = process.stdout.take().ok_or("a server has no standard output")?;
         BufReader::new(output).read_line(&mut line)?;
+        // A server that is started without `--peers` chooses a free port, and prints its address as its first line.
         let address = line.trim().strip_prefix("listening on ").map(str::parse);
         match address {
             Some(Ok(address)) => Ok(Server { folder, process, address, running: true }),
@@ -124,6 +125,7 @@ impl Story {
         self.put("two-of-three", 200)?;
         self.restart(leader)?;
         self.check_agreement()?;
+        // `installed` counts the snapshots that the server has received since its restart.
         if self.client.status(leader)?.installed == 0 {
             return Err(
                 format!("S{} was not sent a snapshot, though its entries are gone", leader + 1).into()
@@ -221,6 +223,7 @@ impl Story {
     fn check_agreement(&self) -> Result<(), Failure> {
         let all = poll_until("three servers that have applied the same", || {
             let known = self.statuses().into_iter().collect::<Option<Vec<_>>>()?;
+            // `chain` is the hash of all log entries up to the index `applied`.
             let first = (known[0].1.applied, known[0].1.chain);
             known.iter().all(|(_, status)| (status.applied, status.chain) == first).then_some(known)
         })?;
@@ -233,6 +236,7 @@ impl Story {
                 return Err(format!("S{} has another store than S1, after the same commands", id + 1).into());
             }
         }
+        // `base` is the last index that a server's snapshot replaces.
         let bases: Vec<String> = all.iter().map(|(_, status)| status.base.to_string()).collect();
         println!(
             "All three have applied {} commands, with the same history; their snapshots reach to {}.",
@@ -248,6 +252,7 @@ impl Story {
             let noise: Vec<u8> = (0..1_000).map(|place| Chance::new(n).key(place).draw() as u8).collect();
             // The server may close the connection before it has read everything.
             TcpStream::connect(server.address)?.write_all(&noise).ok();
+            // A frame begins with its length in four bytes, so this announces a frame of 4 GB.
             TcpStream::connect(server.address)?.write_all(&u32::MAX.to_le_bytes()).ok();
             let mut impostor = Client::connect(server.address, Hello::Peer(NodeId(0)))?;
             for len in 0..100 {

@@ -64,6 +64,7 @@ pub(crate) fn decode<T: DeserializeOwned>(bytes: &[u8]) -> serde_json::Result<T>
 
 /// Encodes a message to a peer.
 pub(crate) fn encode_message(mut message: Message<Put>) -> Vec<u8> {
+    // `entries` is the sender's log from its beginning. Drop the entries up to `prev_log_index`, so that only the new ones are sent.
     if let Message::AppendEntries { prev_log_index, entries, .. } = &mut message {
         entries.compact(*prev_log_index);
     }
@@ -74,6 +75,7 @@ pub(crate) fn encode_message(mut message: Message<Put>) -> Vec<u8> {
 /// none may be from a later term than the message itself.
 pub(crate) fn decode_message(bytes: &[u8]) -> serde_json::Result<Message<Put>> {
     let message = decode(bytes)?;
+    // The *base* of `entries` is the entry just before the first one that it contains.
     if let Message::AppendEntries { term, prev_log_index, prev_log_term, entries, .. } = &message
         && ((entries.base_index(), entries.base_term()) != (*prev_log_index, *prev_log_term)
             || entries.last_term() > *term)

@@ -70,8 +70,8 @@ impl One {
             if !self.retry {
                 return self.fail_undelivered(tester, accepted);
             }
-            // Fail early in a livelock: a leader that resends at once sends more with each heartbeat, so
-            // simulating the remaining seconds would take a minute.
+            // Fail early in a livelock, in which the leader keeps repeating a request that was refused. A leader that
+            // resends at once sends more with each heartbeat, so simulating the remaining seconds would take a minute.
             if tester.watch().evidence().is_livelocked(tester.world()) {
                 return tester.fail(|| {
                     tester.stalled(&alloc::format!("there was no agreement on {}", shortened(&self.command)))
@@ -113,6 +113,7 @@ impl One {
             if !tester.is_connected(self.last_asked) {
                 continue;
             }
+            // `start` proposes the command, and returns none unless the server is a leader and accepts it.
             if let Some((index, term)) = tester.start(self.last_asked, &self.command)? {
                 self.accepted = Some(Accepted { index, term, deadline: now + DELIVERY_TIMEOUT });
                 return Ok(Look::Again(now + Span::millis(20)));

@@ -40,6 +40,7 @@ impl Appender {
         if self.awaits_reply {
             self.awaits_reply = false;
             self.check(tester, clerk)?;
+            // Users that append a fixed number of times to one key do not pause.
             let is_quick = matches!(self.work, Work::Append(_));
             return Ok(Next::Pause(if is_quick { Span::ZERO } else { thought(tester) }));
         }
@@ -51,8 +52,10 @@ impl Appender {
     /// Chooses the next operation; none if the user's work is done.
     fn choose_operation(&mut self, tester: &mut ServiceTester) -> Option<Op> {
         match self.work {
+            // All users append to the key "k", each so many times, even after the test has told its clients to stop.
             Work::Append(times) => (self.written < times).then(|| self.append("k".into())),
             _ if tester.clients_stop => None,
+            // One of `keys` shared keys, at random: 50% appends, 5% puts and 45% reads.
             Work::AnyKey(keys) => {
                 let key = key(tester.draw(keys));
                 Some(match tester.draw(1_000) {

@@ -37,6 +37,7 @@ impl Churn {
     pub(super) fn look(&mut self, tester: &mut Tester) -> Try<Option<Time>> {
         loop {
             if let Some(waiting) = &mut self.waiting {
+                // The command that was delivered at the index; it may be another client's. After the last delay the client gives up.
                 let delivered =
                     tester.delivered(waiting.index).filter(|_| waiting.polls < POLL_DELAYS_MS.len());
                 if delivered == Some(&waiting.command) {
@@ -52,6 +53,7 @@ impl Churn {
                 return Ok(None);
             }
             let command = tester.random_command();
+            // Propose to every server. The filter `|_, _| true` accepts the answer of any leader, even a disconnected one.
             match tester.start_everywhere(&command, |_, _| true)? {
                 Some((_, index)) => self.waiting = Some(Waiting { command, index, polls: 0 }),
                 // No server leads. Each client waits for a different time before it tries again.

@@ -53,6 +53,7 @@ impl Counts {
     fn count_request(&mut self, to: NodeId, body: &Message) {
         self.rpcs += 1;
         self.bytes += wire::size(body);
+        // An AppendEntries request carries the entries after `prev`, up to and including `last`.
         if let Some(copies) = &mut self.copies
             && let Some((prev, last)) = wire::carried(body)
         {

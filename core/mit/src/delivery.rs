@@ -41,6 +41,7 @@ impl Deliveries {
         may_repeat: bool,
     ) -> Result<(), String> {
         match output {
+            // The tester proposes each of its commands as the value of a key/value write.
             Output::Apply { index, command, .. } => match command.op.value() {
                 Some(value) => self.record_command(server, *index, value),
                 None => Err(format!("S{} delivered what the tester never handed in", server + 1)),
@@ -91,6 +92,7 @@ impl Deliveries {
     /// its index.
     fn record_snapshot(&mut self, server: usize, index: Index, data: &Bytes) -> Result<(), String> {
         let name = server + 1;
+        // The tester's snapshots contain their last index, and then every command from index 1 on.
         let Some((upto, commands)) = tester::read(data) else {
             return Err(format!("the snapshot of S{name} up to {index} is none that the tester took"));
         };

@@ -41,6 +41,7 @@ fn figure_8(t: &mut Tester) -> Try<()> {
     let command = t.random_command();
     t.start(s1, &command)?;
     t.sleep(REPLICATION_TIME)?;
+    // `crash` also disconnects a server, and it stays disconnected after `restart`.
     t.crash(s1)?;
     t.disconnect(s2)?;
     // (b) Another server becomes leader and appends a different entry at the same index. The entry is not replicated,

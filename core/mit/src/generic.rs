@@ -57,6 +57,8 @@ impl Generic {
     /// Runs the three rounds, and checks after each what was written and how large the logs are.
     pub(super) fn run(self, t: &mut ServiceTester) -> Try<()> {
         let users = u32::from(self.users);
+        // `Put(n)` puts with versions to `n` shared keys. `AnyKey(n)` appends, puts and reads on `n` shared keys. With `OwnKey` each
+        // user appends to and reads a key of its own.
         let work = match (self.has_versions, self.random_keys) {
             (true, random_keys) => Work::Put(if random_keys { 100 } else { 1 }),
             (false, true) => Work::AnyKey(users),
@@ -78,6 +80,7 @@ impl Generic {
             t.sleep(half_round)?;
             t.clients_stop = true;
             if self.partitions {
+                // The partitioner makes a random partition about once a second, and ends at its next turn after `clients_stop` is set.
                 t.join_partitioner()?;
                 t.connect_all()?;
                 t.sleep(RAFT_ELECTION_TIMEOUT)?;
@@ -105,9 +108,11 @@ impl Generic {
 
     /// Checks that a new client reads everything that a user wrote to its own key.
     fn check_values(self, t: &mut ServiceTester) -> Try<()> {
+        // The clients below this number belong to the users.
         let reader = t.client(u32::from(self.users));
         for (user, count) in (0..).zip(t.written()) {
             let value = t.get(reader, key(user))?;
+            // Shared keys are also overwritten, so there the read only adds to the history that is checked for linearizability.
             if !self.random_keys {
                 appends::check(value.as_str(), user, count.done).or_else(|why| t.fail(|| why))?;
             }
@@ -123,6 +128,7 @@ impl Generic {
         }
         let reader = t.client(u32::from(self.users));
         let reply = t.call(reader, Op::Get { key: putter::key(0) })?;
+        // A key that was never put is read without a version, and counts as version 0.
         let version = if let Reply::Versioned(_, version) = reply { version } else { 0 };
         let allowed_extra = if self.restarts || self.partitions || !t.is_reliable() { maybe } else { 0 };
         t.expect((u64::from(done)..=u64::from(done + allowed_extra)).contains(&version), || {

@@ -93,7 +93,7 @@ const MAX_STEPS: u64 = 100_000_000;
 /// these replies. MIT's tests also pass if their checker finds no answer within a second; here an unfinished check is
 /// an error.
 pub(super) fn judge_history(history: &History, service: Service) -> Result<(), String> {
-    // Converts an operation to the form that the linearizability checker reads.
+    // Converts an operation to the form that the linearizability checker reads; none if the store refused it as too long.
     let convert = |operation: &Operation| {
         let returned = operation.returned.as_ref().map(|(reply, at)| (reply, at.0));
         seen(operation.client.0.into(), &operation.op, operation.called.0, returned)
@@ -103,6 +103,7 @@ pub(super) fn judge_history(history: &History, service: Service) -> Result<(), S
     let judge = linearizable::judge(&operations, model, MAX_STEPS);
     match (judge.is_linearizable(), judge.failed()) {
         (_, Some((_, failure))) => {
+            // `blamed` is the index of the operation whose reply cannot be explained.
             let blamed = &operations[failure.blamed as usize];
             Err(format!(
                 "{} is told \"{blamed}\", which no order of operations explains",

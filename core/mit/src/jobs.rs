@@ -79,7 +79,9 @@ impl Lab for Lab1 {
         let step = world.last_step();
         let Some(change) = &step.change else { return Ok(()) };
         let node = &change.node;
+        // The views before and after the step.
         match change.views() {
+            // A worker has crashed.
             (Some(View::Worker(_)), None) => {
                 self.dismissed.remove(node);
                 self.record_end_of_work(*node, step.at);
@@ -95,6 +97,8 @@ impl Lab for Lab1 {
                 self.completed += completed(&after.job).saturating_sub(completed(&before.job));
             }
             (_, Some(View::Store(after))) => {
+                // Of the files that the step wrote, renamed or removed, only final files have a task. Inputs and temporary files have
+                // none.
                 for name in watch::touched(step).filter(|name| name.file.task().is_some()) {
                     self.check_final_file(name, after)?;
                 }
@@ -159,6 +163,7 @@ impl Lab1 {
         if before.is_some_and(is_working) && !is_working(after) {
             self.record_end_of_work(node, world.now());
         }
+        // The worker begins to compute. It calls map or reduce once for each of the `records` (or keys) in its input.
         if let Doing::Working { records: calls, .. } = after.doing
             && !before.is_some_and(is_working)
             && let Some(attempt) = &after.attempt
@@ -167,6 +172,7 @@ impl Lab1 {
             self.computations.push(Computation { worker: node, task, calls, from, until: None });
             self.draw_crash_or_sleep(node, calls, from);
         }
+        // A worker rests after it was told that no job is running.
         if after.doing == Doing::Resting {
             self.dismissed.insert(node);
             if self.files_at_first_dismissal.is_none() {
@@ -215,6 +221,7 @@ impl Lab1 {
             }
         }
         if slept > Span::ZERO {
+            // A worker finishes its computation when its timer "work" runs out, so a sleep is a delay of that timer.
             self.due.push(Fault::Postpone { node, timer: "work".into(), by: slept }.into());
         }
     }
@@ -238,6 +245,7 @@ impl JobTester {
         options: &Options,
     ) -> Result<JobTester, String> {
         let config = Config { servers: 1, clients: 0, workers, ..Config::default() };
+        // `key` derives a separate source of random numbers. Key 1 of this test is taken by the tester's other draws.
         let crash_chance = (program == Program::Crash).then(|| Chance::new(seed).key(place).key(2));
         let job = Job::new(program, REDUCES, inputs(test, &options.chapters)?);
         let lab = Lab1 {
@@ -259,6 +267,7 @@ impl JobTester {
     /// Submits the job. The workers in `0..workers` start a second later.
     pub(super) fn begin(&mut self, workers: usize) -> Try<()> {
         self.settle()?;
+        // The world begins with all workers running. Stop them, so that `start` decides when each begins.
         for node in self.config().roster().workers() {
             self.act(Fault::Crash { node })?;
         }
@@ -281,6 +290,7 @@ impl JobTester {
             self.expect(self.now() < Time::ZERO + LIMIT, || "the job was not done after 120 s".into())?;
             self.sleep(SECOND)?;
             let stage = self.job().map(|job| job.stage);
+            // The last call of `interesting` counts, so the page opens the run late in the map phase.
             if stage == Some(JobStage::Map) || self.lab.computations.len() == 1 {
                 self.interesting();
             }

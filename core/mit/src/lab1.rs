@@ -69,6 +69,7 @@ fn job_count(t: &mut JobTester) -> Try<()> {
     t.all_have_left()?;
     let (maps, lines) = (t.executions(Phase::Map), t.lines());
     t.expect(maps == 8, || format!("maps were executed {maps} times; there are 8 files"))?;
+    // Each call of map emits the key "a" once, and reduce counts the values of that key.
     t.expect(lines == ["a 8".to_string()], || format!("{} was printed; it should be 8", lines.join(", ")))
 }
 

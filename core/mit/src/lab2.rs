@@ -88,6 +88,7 @@ fn expect(t: &mut ServiceTester, op: Op, expected: &Reply) -> Try<()> {
 
 /// Tests that a put succeeds only at the key's current version, and that a refused put creates no key.
 fn reliable_put(t: &mut ServiceTester) -> Try<()> {
+    // A put at version 0 creates a key. `NotEqual` is MIT's `ErrVersion`, and `Value(None)` is its `ErrNoKey`.
     expect(t, put("k", "6.5840", 0), &Reply::Done)?;
     expect(t, get("k"), &Reply::Versioned("6.5840".into(), 1))?;
     t.interesting();
@@ -99,6 +100,7 @@ fn reliable_put(t: &mut ServiceTester) -> Try<()> {
 /// Ten clients put one key for a second. The key's version must then be the number of puts that were done.
 fn race(t: &mut ServiceTester) -> Try<()> {
     const USERS: u32 = 10;
+    // All users put the same key, `putter::key(0)`.
     t.begin_users(USERS, Work::Put(1))?;
     t.sleep(Span::millis(500))?;
     t.interesting();
@@ -125,6 +127,7 @@ fn memory_of_many_clients(t: &mut ServiceTester) -> Try<()> {
     let value = "v".repeat(VALUE_BYTES);
     // This read waits until the server leads. An earlier put would be resent, and could return “maybe”.
     t.get(t.client(0), "k")?;
+    // A put at version 1 is refused, because the key does not exist yet.
     expect(t, put("k", "", 1), &Reply::Value(None))?;
     for version in 0..CLIENTS {
         let client = t.client((version % 20) as u32);
@@ -140,6 +143,7 @@ fn memory_of_many_clients(t: &mut ServiceTester) -> Try<()> {
             t.interesting();
         }
     }
+    // Measure the server's state as the size of a snapshot. With all rules on, the snapshot includes the clients' sessions.
     let state_bytes = t.view(0).map_or(0, |view| {
         let machine = StateMachine { store: view.store.clone(), sessions: view.sessions.clone() };
         snapshot::encode(&machine, Rules::ALL).len()
@@ -162,6 +166,7 @@ fn unreliable_puts(t: &mut ServiceTester) -> Try<()> {
         loop {
             let reply = t.call(client, put("k", &format!("{tries}"), version))?;
             if reply != Reply::Maybe {
+                // After a “maybe” the first try was done, so a later try finds another version and is refused.
                 let expected = if tries == 0 { Reply::Done } else { Reply::NotEqual };
                 t.expect(reply == expected, || {
                     format!("try {tries} of the put at version {version} returned {reply:?}")

@@ -80,6 +80,7 @@ fn rpc_byte_count(t: &mut Tester) -> Try<()> {
             t.interesting();
         }
     }
+    // Ten commands for each of three servers, and 50,000 bytes for everything else.
     let (sent, limit) = (t.counts.bytes() - before, 3 * 10 * SIZE + 50_000);
     t.expect(sent <= limit, || format!("{sent} bytes were sent; {limit} are enough"))?;
     // The same limit as MIT's, but independent of the encoding of messages: each entry is sent at most twice to a
@@ -109,6 +110,7 @@ fn followers_fail(t: &mut Tester) -> Try<()> {
     let second = t.check_one_leader()?;
     t.disconnect(t.after(second, 1))?;
     t.disconnect(t.after(second, 2))?;
+    // `must_start` proposes a command, and fails the test unless the server accepts it.
     let (index, _) = t.must_start(second, "104")?;
     t.expect(index == 4, || format!("the command has index {index}; it should have 4"))?;
     t.sleep(RAFT_ELECTION_TIMEOUT + RAFT_ELECTION_TIMEOUT)?;
@@ -128,6 +130,7 @@ fn leaders_fail(t: &mut Tester) -> Try<()> {
     t.one("103", 2, NO_RETRY)?;
     let second = t.check_one_leader()?;
     t.disconnect(second)?;
+    // Propose the command to every server. Only disconnected leaders can accept it, and none of them has a majority.
     t.start_everywhere(&"104".into(), |_, _| true)?;
     t.sleep(RAFT_ELECTION_TIMEOUT + RAFT_ELECTION_TIMEOUT)?;
     check_not_delivered(t, 4)
@@ -216,6 +219,7 @@ fn try_concurrent_starts(t: &mut Tester) -> Try<bool> {
     }
     let mut delivered = Vec::new();
     for index in indexes {
+        // Wait until all three servers have delivered the index, or until one is in a later term.
         match t.wait(index, 3, Some(term))? {
             Waited::Delivered(command) => delivered.push(command),
             Waited::TermChanged => return Ok(false),

@@ -73,7 +73,7 @@ fn basic_persistence(t: &mut Tester) -> Try<()> {
     t.one("14", 2, RETRY)?;
     t.restart(second)?;
     t.connect(second)?;
-    // The server that missed the command must have it before the next server crashes.
+    // The server that missed the command must have it before the next server crashes: wait until 3 servers deliver index 4.
     t.wait(4, 3, None)?;
     let leader = t.check_one_leader()?;
     let third = t.after(leader, 1);
@@ -180,6 +180,7 @@ fn figure_8(t: &mut Tester) -> Try<()> {
 fn unreliable_agreement(t: &mut Tester) -> Try<()> {
     for round in 1..50 {
         for client in 0..4 {
+            // Like `t.one`, but in a parallel client. `join_clients` below waits for all of these.
             t.begin_one(format!("{}", 100 * round + client).into(), 1, RETRY);
         }
         t.one(format!("{round}"), 1, RETRY)?;
@@ -195,6 +196,7 @@ fn figure_8_unreliable(t: &mut Tester) -> Try<()> {
     agree_on_small_number(t, 1)?;
     for round in 0..1_000 {
         if round == 200 {
+            // From now on, two replies in three are also held back for 200 ms to 2.2 s.
             t.network(MitNetwork::Reordering)?;
         }
         let command = format!("{}", t.draw(10_000));
@@ -232,6 +234,7 @@ fn agree_on_small_number(t: &mut Tester, servers: usize) -> Try<()> {
 /// Crashes and disconnects random servers while three clients give commands. No command that was delivered may be lost.
 fn churn(t: &mut Tester) -> Try<()> {
     for client in 0..3 {
+        // A parallel client that proposes random commands until `clients_stop`, and remembers those that it saw delivered.
         t.begin_churn(client);
     }
     for round in 0..20 {

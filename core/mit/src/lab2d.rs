@@ -64,6 +64,7 @@ fn snapshots(t: &mut Tester, fault: Victim) -> Try<()> {
     let mut leader = t.check_one_leader()?;
     for round in 0..30 {
         let next = t.after(leader, 1);
+        // In every third round the leader is the victim. `sender` is the server to which the round's commands are proposed.
         let (victim, sender) = if round % 3 == 1 { (leader, next) } else { (next, leader) };
         match fault {
             Victim::None => {}
@@ -81,6 +82,7 @@ fn snapshots(t: &mut Tester, fault: Victim) -> Try<()> {
         t.start_many(sender, commands)?;
         // Let all connected servers catch up, so that the size of the log is not measured before it was compacted.
         t.one_random(if fault == Victim::None { 3 } else { 2 }, RETRY)?;
+        // The size of the longest log on any server's disk.
         let size = t.log_size();
         t.expect(size < MAX_LOG_SIZE, || {
             format!("a log takes {size} bytes; it should be below {MAX_LOG_SIZE}")

@@ -118,6 +118,7 @@ fn append_to_one_key(t: &mut ServiceTester) -> Try<()> {
     const USERS: u32 = 5;
     let reader = t.client(USERS);
     t.put(reader, "k", "")?;
+    // Start five parallel clients, each of which appends ten numbered texts to the key "k".
     t.begin_users(USERS, Work::Append(10))?;
     t.sleep(Span::millis(100))?;
     t.interesting();
@@ -185,6 +186,7 @@ pub(super) fn no_progress_in_minority(t: &mut ServiceTester, sides: &Sides, writ
     // Both requests must have reached the old leader. Otherwise the missing answers would prove nothing. If messages are lost, the
     // minority can end without a leader, and then no server there could answer.
     let old_leader = sides.minority.last().copied().unwrap_or_default();
+    // `view.waiting` has the clients whose commands the server has put into its log and not answered yet.
     let both_wait_or_deposed = |t: &ServiceTester| {
         t.view(old_leader).is_some_and(|view| view.waiting.len() == 2) || !t.leads(old_leader)
     };

@@ -80,6 +80,7 @@ pub(super) fn install_snapshot(t: &mut ServiceTester) -> Try<()> {
     // discarded.
     let last = t.view(2).map_or(0, |lagging| lagging.raft.log.last_index());
     for server in [0, 1] {
+        // The base is the last index that the server has discarded from its log.
         let base = t.view(server).map_or(0, |view| view.raft.log.base_index());
         t.expect(base > last, || {
             format!("the log of S{} goes back to index {base}, and S3 has all up to {last}", server + 1)

@@ -38,6 +38,7 @@ pub(super) const TESTS: &[Test] = &[
     test(LAB, "Test concurrent submit (reliable network)", "TestConcurrent4A", |t| {
         begin_concurrently(t, 50, &increment())?;
         t.wait_for_all_answers()?;
+        // The count must be 50 on all 3 servers.
         t.check_counter(50, 3)
     })
     .handout_without_bytes(10, 28, 50),
@@ -128,6 +129,7 @@ pub(super) fn one_more(t: &mut ServiceTester, count: usize) -> Try<()> {
 
 /// Raises the counter from `count - 1` to `count` by a compare-and-set. The test fails if the counter had another value.
 fn count_to(t: &mut ServiceTester, count: usize) -> Try<()> {
+    // Before the first increment the key does not exist.
     let expected = (count > 1).then(|| counter(count - 1));
     t.write(solo_client(t), Op::Cas { key: "counter".into(), expected, value: counter(count) })
 }
@@ -179,6 +181,7 @@ fn leader_is_cut_off(t: &mut ServiceTester) -> Try<()> {
             }
             t.begin(client, decrement.clone())?;
         }
+        // `view.waiting` has the commands that the server has put into its log and not answered yet.
         let waiting_commands = |t: &ServiceTester| t.view(leader).map_or(0, |view| view.waiting.len());
         let all = clients.len() * (round + 1);
         let all_arrived = t.wait_until(t.now() + Span::secs(10), |t| waiting_commands(t) == all)?;
@@ -199,6 +202,7 @@ fn leader_is_cut_off(t: &mut ServiceTester) -> Try<()> {
     t.connect_all()?;
     // The old leader learns of the new term, and refuses all waiting commands in that same step.
     let released = |t: &ServiceTester| {
+        // A server makes this note for each waiting client that it sends away because it no longer leads.
         let is_refusal = |note: &&Note| matches!(note, Note::Kv(kv::Note::TurnedAwayFromTerm));
         t.world().last_step().notes().filter(is_refusal).count() == 4 * clients.len()
     };
@@ -217,6 +221,7 @@ pub(super) fn restart_all(t: &mut ServiceTester) -> Try<()> {
 /// Stops all servers while a hundred reads are on their way. Once the servers are back, every client must be answered.
 fn stop_while_clients_wait(t: &mut ServiceTester) -> Try<()> {
     begin_concurrently(t, 100, &Op::Get { key: "nothing".into() })?;
+    // `view.waiting` has the clients whose commands the leader has put into its log and not answered yet.
     let most_clients_wait = |t: &ServiceTester| {
         t.leader()
             .and_then(|leader| t.view(leader))

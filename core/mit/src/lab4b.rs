@@ -50,6 +50,7 @@ pub(super) const TESTS: &[Test] = &[
         // MIT's clients notice a lost message much sooner: see the crate's documentation.
         heal(t, Span::secs(10))?;
         // Another put has taken the version, so the client puts again.
+        // `MINORITY[0]` is the client that sent the put to the minority. `ALL` is the client that reaches all servers.
         let (writer, reader) = (t.client(MINORITY[0]), t.client(ALL));
         t.put(writer, "1", "15")?;
         t.check(reader, "1", "15")

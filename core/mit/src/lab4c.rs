@@ -31,7 +31,7 @@ pub(super) const TESTS: &[Test] = &[
         "Test: snapshots, one client (4C snapshot size is reasonable) (reliable network)",
         "TestSnapshotSize4C",
         1,
-        // A version and two counts (9 bytes), and the key with its value (10) and its version (8).
+        // The exact size of the snapshot: a version and two counts (9 bytes), and the key with its value (10) and its version (8).
         |t| snapshots_stay_small(t, 27),
     )
     .handout_without_bytes(210, 2_569, 1_200)
@@ -85,6 +85,7 @@ pub(super) const TESTS: &[Test] = &[
 /// Tests that logs stay short during 100 increments of a counter, and that the count survives a restart from snapshots.
 fn counter_in_snapshots(t: &mut ServiceTester) -> Try<()> {
     increments(t, 100)?;
+    // The longest log may have twice the size at which servers take a snapshot.
     let (size, limit) = (t.log_size(), 2 * 1_000);
     t.expect(size <= limit, || format!("a log takes {size} bytes; it should be at most {limit}"))?;
     t.expect(t.largest_snapshot() > 0, || "no server has taken a snapshot".into())?;

@@ -360,12 +360,14 @@ impl Test {
         program: impl FnOnce(&mut Stage<L>) -> Try<()>,
     ) -> Outcome {
         let result = tester.network(self.network).and_then(|()| program(&mut tester)).and_then(|()| {
+            // The lab's final check, such as the linearizability of the clients' history.
             tester.lab.judge().or_else(|why| tester.fail(|| why))?;
             tester
                 .expect(tester.now().since(Time::ZERO) <= LIMIT, || "the test took longer than 120 s".into())
         });
         let verdict = match result {
             Ok(()) => Verdict::Passed,
+            // A failure is unlucky if a correct Raft may fail in that way too.
             Err(failure) if failure.unlucky => Verdict::Unlucky(failure),
             Err(failure) => Verdict::Failed(failure),
         };
@@ -378,6 +380,7 @@ impl Test {
             handout: self.handout,
             steps: tester.steps(),
         };
+        // For a failed test of a user's program, the trace has what its servers printed and where they wait for a lock.
         let watch = tester.watch();
         let trace =
             if report.passed() { Vec::new() } else { watch.evidence().trace(tester.world(), watch.roster()) };

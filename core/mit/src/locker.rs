@@ -65,11 +65,13 @@ impl Locker {
         let put = |value: &str, version| {
             Next::Ask(Act::ask(client, Op::PutAt { key: GUARDED.into(), value: value.into(), version }))
         };
+        // `self.step` has just finished. Each arm gives the following step, and the action that begins it.
         let (step, next) = match self.step {
             Step::Start => (Step::LockFirst, lock(LOCKS[0])),
             Step::LockFirst => (Step::LockSecond, lock(LOCKS[1])),
             Step::LockSecond => (Step::UnlockFirst, unlock(LOCKS[0])),
             Step::UnlockFirst => (Step::UnlockSecond, unlock(LOCKS[1])),
+            // A put at version 0 creates the guarded key. It is refused if another user has created the key first.
             Step::UnlockSecond => (Step::Idle, put("", 0)),
             // Unlike in MIT's tests, every user must have had the lock.
             Step::Idle if tester.clients_stop && self.held > 0 => return Ok(Next::End),
@@ -96,6 +98,7 @@ impl Locker {
 
     /// Returns true while the client is still taking or releasing a lock, which may need several operations.
     fn waits_for_lock(&self, tester: &ServiceTester, client: NodeId) -> bool {
+        // `has_lock` is `Some(false)` while the client takes or releases the lock, and none once it neither has nor wants it.
         let is_held = |key: &str| tester.has_lock(client, key) == Some(true);
         let is_released = |key: &str| tester.has_lock(client, key).is_none();
         match self.step {
@@ -122,6 +125,7 @@ impl Locker {
     /// Checks that no other client wrote the guarded key while this one held the lock.
     fn check_put(&self, tester: &ServiceTester, client: NodeId) -> Try<()> {
         let reply = tester.answer(client);
+        // `Maybe` is allowed: the client has resent the put, and its first copy may have been done.
         tester.expect(matches!(reply, Some(Reply::Done | Reply::Maybe)), || {
             format!("client {} has the lock, but its put was refused: {reply:?}", self.me)
         })

@@ -43,6 +43,7 @@ impl Lab for Clients {
             self.history.crashed(change.node);
         }
         for deed in &step.deeds {
+            // A client node outputs each call that it begins and each reply that it gets.
             let Deed::Handed { node, output: Output::Client(output) } = deed else { continue };
             self.history.handed(*node, output, step.at)?;
             if self.history.last(*node).is_some_and(|last| last.returned.is_some())
@@ -67,6 +68,7 @@ impl Lab for Clients {
         }
         let Some(index) = stage.lab.users.iter().position(|user| user.due == next) else { return Ok(()) };
         let mut user = stage.lab.users.remove(index);
+        // `look` takes the user's next step, and needs the whole tester. So the user is out of the list meanwhile.
         let goes_on = user.look(stage)?;
         if goes_on {
             stage.lab.users.insert(index, user);
@@ -126,6 +128,7 @@ impl ServiceTester {
 impl ServiceTester {
     /// Returns the node of a client, by its number from 0.
     pub(super) fn client(&self, number: u32) -> NodeId {
+        // The ids of the clients follow those of the servers.
         NodeId((self.servers() as u32 + number) as u16)
     }
 
@@ -205,6 +208,7 @@ impl ServiceTester {
 
     /// Sets the value of a key. With versions the client tries again until it reads its value there.
     pub(super) fn put(&mut self, client: NodeId, key: &str, value: &str) -> Try<()> {
+        // The service with sessions has no versions, so one plain put is enough.
         if self.lab.service == Service::Sessions {
             return self.write(client, Op::Put { key: key.into(), value: value.into() });
         }
@@ -214,6 +218,7 @@ impl ServiceTester {
                 _ => 0,
             };
             let put = Op::PutAt { key: key.into(), value: value.into(), version };
+            // A put that was not confirmed may have been done nevertheless, so read the key before trying again.
             if self.call(client, put)? == Reply::Done || self.get(client, key)?.as_str() == value {
                 return Ok(());
             }
@@ -306,6 +311,7 @@ impl ServiceTester {
     /// Stops every server.
     pub(super) fn shut_down_all(&mut self) -> Try<()> {
         self.settle()?;
+        // `end` crashes a server, and drops the messages on their way to it and its replies on their way to others.
         (0..self.servers()).try_for_each(|server| self.end(server))
     }
 

@@ -124,6 +124,7 @@ impl<L: Lab> Stage<L> {
             counts: Counts::new(config.roster().len()),
             config,
             world,
+            // The tester needs only the verdicts, and not what the watch collects for display.
             watch: watch.only_checks(),
             acts: Vec::new(),
             chance: chance.key(1),
@@ -298,6 +299,7 @@ impl<L: Lab> Stage<L> {
 
     /// Observes the last step: runs all checks, and counts what MIT's tester counts.
     fn observe_step(&mut self) -> Try<()> {
+        // The second argument would collect marks for the page's timeline, which a test does not need.
         self.watch.observe(&self.world, &mut Vec::new());
         if let Some(violation) = self.watch.verdicts().violations().first()
             && !self.course_only
@@ -316,6 +318,7 @@ impl<L: Lab> Stage<L> {
     /// Does an action in the world, and records it.
     pub(super) fn act(&mut self, act: impl Into<Act>) -> Try<()> {
         let act = act.into();
+        // One act can stand for several actions of the world. Each of those is a step of its own.
         let actions = match self.watch.translate(&act, &self.world) {
             Ok(actions) => actions,
             Err(why) => return self.fail(|| why),

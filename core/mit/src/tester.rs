@@ -47,6 +47,7 @@ impl Lab for Lab2 {
     /// Checks what servers delivered in the last step, and notes which snapshots are due.
     fn see(&mut self, world: &World<Member>) -> Result<(), String> {
         let step = world.last_step();
+        // A server has booted in this step.
         if let Cause::Start { node, .. } = &step.cause
             && let Some(View::Server(view)) = world.view(*node)
         {
@@ -58,6 +59,7 @@ impl Lab for Lab2 {
             // do so after a restart, and MIT's tester allows it.
             let may_repeat = splitbrain::cluster::evidence::guest(world, *node).is_some();
             self.deliveries.handed(node.index(), output, may_repeat)?;
+            // The tester takes its snapshots at the indexes 9, 19, 29 and so on.
             if let raft::Output::Apply { index, .. } = output
                 && self.snapshots
                 && (index + 1) % 10 == 0
@@ -124,7 +126,9 @@ impl Tester {
             clients: 0,
             workers: 0,
             max_raft_state: None,
+            // The servers hand their committed commands to the tester, and not to a key/value service.
             host: Host::Tester,
+            // Options that apply only if the servers run a user's own Raft.
             seating: raft::guest::GuestOptions::new(snapshots),
             ..Config::default()
         };
@@ -177,6 +181,7 @@ impl Tester {
         self.act(if group.len() == self.servers() {
             Fault::Heal
         } else {
+            // This opens the links within the group. The links of all other servers stay cut.
             Fault::Partition { groups: vec![group] }
         })
     }

@@ -54,12 +54,14 @@ fn raft_message_size(message: &raft::Message<kv::Command>) -> u64 {
         raft::Message::AppendReply { .. } => 5 * NUMBER + KIND,
         raft::Message::InstallSnapshot { data, .. } => 6 * NUMBER + KIND + data.len(),
         raft::Message::SnapshotReply { .. } => 5 * NUMBER + KIND,
+        // A message of a user's own Raft, as that program encoded it.
         raft::Message::Guest(call) => call.body.len(),
     }
 }
 
 /// Returns the size of the entries after `prev`.
 fn entries_size(entries: &Log<kv::Command>, prev: Index) -> u64 {
+    // `entries` is the sender's log, and also contains entries up to `prev`, which a real message would not carry.
     if entries.last_index() > prev { entries.bytes() - entries.bytes_upto(prev) } else { 0 }
 }
 

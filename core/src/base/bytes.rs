@@ -59,6 +59,7 @@ impl Bytes {
 
     /// Cuts the bytes into pieces of `size` bytes and returns piece number `index`, or none if there are fewer pieces.
     pub fn piece(&self, index: u32, size: u32) -> Option<Bytes> {
+        // The only piece is the whole, which needs no copy and no new hash.
         if index == 0 && !self.is_empty() && self.len() <= u64::from(size) {
             return Some(self.clone());
         }

@@ -19,6 +19,7 @@ use serde_json::{Map, Number, Value};
 /// Parses a JSON text into a `T`. Fails if anything follows the value, or if it is nested deeper than 128 levels.
 pub fn read<T: DeserializeOwned>(text: &str) -> Result<T, Error> {
     let mut reader = serde_json::Deserializer::from_str(text);
+    // No limits of our own: `serde_json` itself refuses more than 128 levels.
     let limits = Limits { levels: u32::MAX, values: u32::MAX, nulls: true };
     let data = plain(&mut reader, limits).and_then(|data| reader.end().map(|()| data));
     understand(data.map_err(Error::new)?)
@@ -91,7 +92,7 @@ impl<'de> Visitor<'de> for Plain<'_> {
 
     /// Accepts a floating-point number only if it is finite.
     fn visit_f64<E: serde::de::Error>(self, number: f64) -> Result<Value, E> {
-        // As `null` it would pass for "every node".
+        // `serde_json` would turn it into `null`, which in some fields means "all", such as every link.
         let number = Number::from_f64(number);
         number.map(Value::Number).ok_or_else(|| E::custom("a number in it is not finite"))
     }

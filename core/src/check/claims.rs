@@ -57,6 +57,7 @@ impl Claims {
             states: (0..program.nodes()).map(|_| program.initial().clone()).collect(),
             client: client::View::default(),
             asked: "[]".into(),
+            // All bits are set, so that every `always` claim is judged the first time.
             reads: program.claims().iter().map(|_| u64::MAX).collect(),
             changed: u64::MAX,
             disturbed: Some(Time::ZERO),
@@ -182,6 +183,7 @@ impl Claims {
         let claims: Vec<u8> =
             self.claims(true).chain(self.claims(false).filter(|_| self.is_settled())).collect();
         match self.program.judge(&claims, &self.states, &self.asked) {
+            // `said` is an error if the claim's code has a mistake.
             Ok(judged) => judged.into_iter().find_map(|verdict| verdict.said?.err()),
             Err(mistake) => Some(mistake),
         }
@@ -196,6 +198,7 @@ impl Claims {
     /// Judges the claims with these indexes that are not broken yet. Reports those that fail, and records which fields each has read.
     fn judge(&mut self, mut due: Vec<u8>, verdicts: &mut Verdicts) {
         let names = self.program.claims();
+        // `named` finds an earlier violation of the claim.
         due.retain(|&claim| verdicts.named(names[usize::from(claim)]).is_none());
         if due.is_empty() {
             return;
@@ -203,12 +206,14 @@ impl Claims {
         let judge = |claims: &[u8]| self.program.judge(claims, &self.states, &self.asked);
         // The verdict for a claim that could not be run to its end: it counts as broken.
         let failed = |mistake: Mistake| [Verdict { holds: false, read: 0, said: Some(Err(mistake)) }].into();
-        // A claim that passes a limit ends the whole task. Then each is judged alone, so that the others are not blamed.
+        // If one claim exceeds a limit of the interpreter, the call fails for all claims. Then each is judged alone, so that the
+        // others are not blamed.
         let one_by_one = |_| due.iter().flat_map(|&claim| judge(&[claim]).unwrap_or_else(failed)).collect();
         let judged: Vec<Verdict> = judge(&due).unwrap_or_else(one_by_one);
         for (claim, Verdict { holds, read, said }) in due.into_iter().map(usize::from).zip(judged) {
             self.reads[claim] = read;
             if !holds {
+                // `said` is the claim's own explanation, or the mistake in its code. Without either, describe the fields that it read.
                 verdicts.claim_broken(names[claim], &[], || match said {
                     Some(said) => said.unwrap_or_else(|mistake| mistake.to_string()),
                     None => self.describe(read),
@@ -249,6 +254,7 @@ impl Claims {
         let last = self.client.asked.iter().rev().take(LISTED).map(|(_, asked)| {
             let request = asked.request.short(VALUE);
             match &asked.answer {
+                // The program answered without a value: `null` or `{}`.
                 Some(answer) if answer.value.is_nothing() => format!("{request} was answered"),
                 Some(answer) => format!("{request} was answered with {}", answer.value.short(VALUE)),
                 None => format!("{request} has no answer"),

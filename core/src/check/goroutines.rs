@@ -43,6 +43,7 @@ pub fn read(text: &str) -> Vec<Goroutine<'_>> {
 /// Parses the stack trace of one goroutine; none if it has no frame in the user's code.
 fn goroutine(block: &str) -> Option<Goroutine<'_>> {
     let mut lines = block.lines().skip_while(|line| !line.starts_with("goroutine "));
+    // The first line is like `goroutine 7 [chan send, 2 minutes]:`.
     let waits = lines.next()?.split_once('[')?.1.split([',', ']']).next()?;
     // A function stands above its place: `6.5840/raft.(*Raft).ticker(0xc0000)`, then a tab and `/src/raft/raft.go:210 +0x4`.
     let frames: Vec<_> =
@@ -56,6 +57,7 @@ fn frame<'a>(call: &'a str, place: &'a str) -> Option<Frame<'a>> {
     let function = call.strip_suffix(')')?.rsplit_once('(')?.0;
     let root = function.split(['/', '.']).next()?;
     let (package, name) = function.rsplit('/').next()?.split_once('.')?;
+    // `labrpc` and `labgob` are the packages for RPC and encoding that come with MIT's labs.
     let is_foreign = STANDARD.split(' ').any(|one| one == root) || matches!(package, "labrpc" | "labgob");
     let is_theirs = !is_foreign && !place.starts_with(OUR_FILE) && place.contains(".go:");
     is_theirs.then_some(Frame { name: name.rsplit(").").next()?, place })

@@ -76,7 +76,8 @@ impl<C: Command> Checker<C> {
     ) {
         let Some(after) = after else { return };
         let term = after.current_term;
-        // A server that has not started yet is in term 0.
+        // The term that the server must not fall below. A server that has not started yet shows term 0, which is not judged.
+        // Once it has started, it must be at least in the highest term of its earlier messages.
         let was = match before {
             Some(before) if before.current_term > Term(0) => before.current_term,
             _ if term == Term(0) => Term(0),
@@ -108,12 +109,15 @@ impl<C: Command> Checker<C> {
         // The last index of the commands that a server has delivered to its service; 0 if there are none.
         let delivered = |view: &View<C>| view.delivered.as_ref().map_or(0, Log::last_index);
         let (known, last) = (before.map_or(0, delivered), delivered(after));
+        // While a server runs, only a snapshot can move the end of its delivered commands back.
         if let Some(snapshot) = after.snapshot.as_ref().filter(|_| last < known) {
             verdicts.broken(Property::InOrder, &[server], || {
                 let (name, index) = (Server(server), snapshot.index);
                 format!("{name} gave its service a snapshot up to index {index} after it had delivered index {known}.")
             });
         }
+        // `last_applied` is the index that the program delivered last. A command out of order is not added to `delivered`, so the two
+        // then differ.
         if after.last_applied != last {
             verdicts.broken(Property::InOrder, &[server], || {
                 let (name, index) = (Server(server), after.last_applied);
@@ -121,7 +125,8 @@ impl<C: Command> Checker<C> {
                 format!("{name} delivered index {index} after index {last}: each must come once and in order.{hint}")
             });
         }
-        // After a restart, and after a snapshot, everything that it delivers counts anew.
+        // Check the commands that are new in this step: those after `known`, up to `last`. After a restart, and after a snapshot,
+        // everything that the server delivers counts anew.
         let entries =
             after.delivered.iter().flat_map(|log| log.range(if known < last { known } else { last }, last));
         for link in entries {
@@ -164,6 +169,7 @@ impl<C: Command> Checker<C> {
                 });
             }
             None if index == self.delivered.last_index() + 1 => {
+                // The term of a delivered command is not known, and is not compared.
                 self.delivered.push(Entry::of(Term(0), command.clone()));
                 Rc::make_mut(&mut self.first).push(server);
             }

@@ -29,6 +29,7 @@ impl Display for Operation {
             Call::Acquire => f.write_str("acquire")?,
             Call::Release => f.write_str("release")?,
             Call::Etcd(request) => request.fmt(f)?,
+            // A call of a user's own model has its argument as JSON, and `null` if there is none.
             Call::Own(name, argument) if argument.as_str() == "null" => name.fmt(f)?,
             Call::Own(name, argument) => write!(f, "{name} {argument}")?,
         }

@@ -33,6 +33,7 @@ pub(super) fn text_of<'a>(bytes: &'a [u8], notes: &mut Vec<String>) -> Result<Co
             Cow::from,
         ),
     };
+    // A zero byte near the beginning means a binary file, or UTF-16 without a byte order mark.
     if text.bytes().take(64).any(|byte| byte == 0) {
         return Err("this is no text in UTF-8 or UTF-16: save the history as UTF-8".into());
     }

@@ -60,6 +60,7 @@ impl Events {
         offset: usize,
     ) -> Result<(), Wrong> {
         self.count += 1;
+        // Names are compared in lower case, but a user's own model gets the names of its calls as they are written.
         let f = if reading.model == Model::Own { event.f.into() } else { models::lower(event.f) };
         let event = &Event { kind: &models::lower(event.kind), f: &f, ..*event };
         match event.kind {
@@ -82,14 +83,16 @@ impl Events {
             let expected = format!("the end of what process {process} has under way");
             return Err((expected, format!("another :invoke :{f}")));
         }
-        // A user's own model gets the whole value.
+        // A user's own model (`Model::Own`) gets the whole value, so a pair is not split into key and value.
         let (key, value) = self.key_and_value(event, reading.model != Model::Own)?;
         let call = if is_drain(reading, f) { Call::Dequeue } else { models::call(reading.model, f, value)? };
-        // Events have no place for the answers of a store with versions.
+        // Only for a store with versions is `:put` parsed as `Call::Put`. It is refused, because Jepsen's events cannot express its
+        // answers. For a register or a plain store, `:put` is parsed as `Call::Write` and is valid.
         if matches!(call, Call::Put(..)) {
             return Err(models::foreign(reading.model, f));
         }
         let key = key.scalar()?;
+        // The names `:get` and `:put` mean a store in which a missing key reads as the empty string: see `finish`.
         reading.empty_is_nil |= matches!(f, "get" | "put");
         let operation = Operation { process, key, call, called: self.count, returned: None };
         self.open.insert(process, Open { operation, f: f.into(), offset });

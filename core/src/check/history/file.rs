@@ -79,6 +79,7 @@ impl File {
         }
         let mut notes = Vec::new();
         let text = encoding::text_of(bytes, &mut notes)?;
+        // `is_one` recognises a page of Porcupine by its first characters.
         let read = if record::is_one(&text) { File::parse_porcupine_page } else { File::parse_history };
         let mut file = read(&text, options).map_err(|why| why.to_string())?;
         file.notes.append(&mut notes);
@@ -99,9 +100,11 @@ impl File {
             if !file.is_of_values() {
                 return Err("only a register or a key/value store has an initial value".into());
             }
+            // Read the option as one EDN value. If it is not a simple value, take it as a plain string.
             file.initial = Reader::only(initial)
                 .and_then(|datum| datum.scalar().ok())
                 .unwrap_or_else(|| Some(initial.as_str().into()));
+            // Where the empty string and nil are the same value, the operations have only nil.
             file.initial.take_if(|text| text.is_empty() && file.empty_is_nil);
         }
         Ok(file)
@@ -139,6 +142,7 @@ impl File {
     /// Parses an HTML page of Porcupine, or its JSON data. If any operation is not understood, the history is left empty.
     fn parse_porcupine_page(text: &str, options: &Options) -> Result<File, Malformed> {
         let mut record = record::read(text)?;
+        // If some operations are not understood, the model is a placeholder: `obstacle` then prevents a verdict.
         let (model, operations) = match &mut record.history {
             Ok((model, operations)) => (*model, core::mem::take(operations)),
             Err(_) => (Model::KeyValue, Vec::new()),
@@ -167,6 +171,7 @@ impl File {
         if let Some(model) = options.model {
             return read(model);
         }
+        // etcd's `operations.json` is recognised by the fields of its first record.
         if super::etcd::is_one(text) {
             return read(Model::Etcd);
         }
@@ -174,6 +179,7 @@ impl File {
             Ok(file) => return Ok(file),
             Err(wrong) => wrong,
         };
+        // The first of `MODELS` is the register, which was tried above.
         for &(model, _name, description, _calls) in &MODELS[1..] {
             match read(model) {
                 Ok(mut file) => {

@@ -72,6 +72,7 @@ pub(super) fn read_into(reading: &mut Reading<'_>) -> Result<(), Malformed> {
     } else if let Some(table) = Table::of(reading.text) {
         table.read(reading, add_event)?;
     } else {
+        // A log line has no named fields, so the check for values in an ignored field does not apply.
         has_values = true;
         read_log(reading, &mut events)?;
     }
@@ -121,6 +122,7 @@ fn parse_event<'a>(reading: &mut Reading<'_>, map: &'a Datum<'a>) -> Result<Opti
     let Some(process) = process.whole() else {
         return match process {
             _ if process.name() == Some("nemesis") => Ok(None),
+            // Each such keyword adds a note. After 100 notes it is an error, so that the notes stay few.
             Datum::Word(word) if word.starts_with(':') && reading.notes.len() < 100 => {
                 reading.note(&format!(
                     "Passed over: the events of {}. Only a process with a number is a client.",
@@ -132,7 +134,7 @@ fn parse_event<'a>(reading: &mut Reading<'_>, map: &'a Datum<'a>) -> Result<Opti
         };
     };
     let value = map.field("value").unwrap_or(&Datum::Nil);
-    // Elle's histories may leave out the name of their only call.
+    // Histories for Elle, Jepsen's checker of transactions, may leave out `:f`, because their only call is `:txn`.
     let is_transaction = matches!(value, Datum::List(steps) if matches!(steps.first(), Some(Datum::List(_))));
     let f =
         if is_transaction && map.field("f").is_none() { "txn" } else { word("f", "an event with an :f")? };
@@ -149,6 +151,7 @@ fn read_log(reading: &mut Reading<'_>, events: &mut Events) -> Result<(), Malfor
         let Some((process, kind, f, value)) = split_log_line(line.trim_start_matches('\u{feff}')) else {
             continue;
         };
+        // Parse one EDN value. The 1 is its depth of nesting, as for a field of an event's map.
         let value = Reader::new(value)
             .datum(1)
             .map_err(|found| Malformed::at(text, start, "a value in EDN", found))?;
@@ -202,7 +205,9 @@ pub fn write(operations: &[Operation]) -> String {
         let operation = &operations[position];
         let kind = match operation.reply() {
             _ if !is_completion => "invoke",
+            // A refused call had no effect, which is `:fail`. Only a lock's refusal is written as `:ok` with the value false.
             Some(Reply::Refused) if !Model::Lock.has(&operation.call) => "fail",
+            // A put with a version gets this reply if its key does not exist, and then has no effect.
             Some(Reply::Value(None)) if matches!(operation.call, Call::Put(..)) => "fail",
             Some(Reply::Maybe) => "info",
             _ => "ok",

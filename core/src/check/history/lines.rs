@@ -35,6 +35,7 @@ type Time = (u64, String);
 pub(super) fn read_into(reading: &mut Reading<'_>) -> Result<(), Malformed> {
     let mut times: Vec<Time> = Vec::new();
     reading.records("an operation as a line of JSON", &mut |reading, record, offset| {
+        // Any other field is ignored, with a warning.
         reading.pass_over(record, &["process", "call", "called", "returned"], Some(offset));
         let (operation, [called, returned]) = parse_operation(reading, record)?;
         let in_order =
@@ -42,6 +43,7 @@ pub(super) fn read_into(reading: &mut Reading<'_>) -> Result<(), Malformed> {
         in_order
             .and_then(|()| check_reply_kind(&operation, reading.model))
             .map_err(|expected| (expected, format!("`{operation}`")))?;
+        // `add` returns false if it leaves the operation out, as it may do with a read of nil.
         if reading.add(operation, offset)? {
             times.extend([called, returned]);
         }
@@ -107,6 +109,7 @@ fn parse_time(reading: &mut Reading<'_>, datum: &Datum<'_>) -> Result<Time, Wron
     if written.contains(['e', 'E']) {
         reading.note("Some times have an exponent. If they were rounded, operations seem to overlap, which can hide an error.");
     }
+    // `plain` writes the number in decimal digits, without an exponent or zeros at the end of the fraction.
     let plain = number::plain(written).unwrap_or_default();
     let (whole, fraction) = plain.split_once('.').unwrap_or((&plain, ""));
     Ok((
@@ -129,6 +132,7 @@ fn parse_call(model: Model, datum: &Datum<'_>) -> Result<Call, Wrong> {
         split_variant(datum).ok_or_else(|| datum.is_not("a call such as \"read\" or {\"write\": 1}"))?;
     match (name, model, argument.pair()) {
         ("etcd", Model::Etcd, _) => etcd::call(argument),
+        // The form in which `write` saves a call of a user's model: `{"own": [name, argument as a JSON text]}`.
         ("own", Model::Own, Some([Datum::Text(name), Datum::Text(json)])) => {
             Ok(Call::Own((&**name).into(), (&**json).into()))
         }
@@ -140,6 +144,8 @@ fn parse_call(model: Model, datum: &Datum<'_>) -> Result<Call, Wrong> {
 fn parse_reply(model: Model, datum: &Datum<'_>) -> Result<Option<Reply>, Wrong> {
     let wrong = || datum.is_not("an answer such as \"done\", \"refused\" or {\"value\": 1}");
     Ok(Some(match (split_variant(datum), model) {
+        // A user's model gets its answer as JSON. `write` saves it as `{"own": text}`; users write `{"value": answer}` or the answer
+        // alone.
         (Some(("own", Datum::Text(json))), Model::Own) => Reply::Own((&**json).into()),
         (Some(("value", value)), Model::Own) => Reply::Own(value.json().into()),
         (_, Model::Own) => Reply::Own(datum.json().into()),

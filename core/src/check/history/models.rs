@@ -61,6 +61,7 @@ pub(super) fn call(model: Model, name: &str, argument: &Datum<'_>) -> Result<Cal
     // The two items of the argument, or an error that names `expected` if the argument is not a pair.
     let pair = |expected: &str| argument.pair().ok_or_else(|| argument.is_not(expected));
     let call = match (&*lower(name), model) {
+        // A user's own model accepts any name, and gets the argument as JSON.
         (_, Model::Own) => Call::Own(name.into(), argument.json().into()),
         ("read" | "get", _) => Call::Read,
         ("put", Model::Versions) => {
@@ -86,6 +87,7 @@ pub(super) fn call(model: Model, name: &str, argument: &Datum<'_>) -> Result<Cal
         ("dequeue" | "deq", Model::Queue) => Call::Dequeue,
         ("push", Model::Stack) => Call::Push(argument.scalar()?),
         ("pop", Model::Stack) => Call::Pop,
+        // The arms above took the calls of queues and stacks, so these two are for priority queues.
         ("insert" | "enqueue" | "push", _) => Call::Insert(argument.scalar()?),
         ("poll" | "dequeue" | "pop", _) => Call::Poll,
         ("peek", _) => Call::Peek,

@@ -89,6 +89,7 @@ fn partition(
     // Builds the bar of the operation with this index in `history`.
     let bar = |&place: &u32| {
         let operation = &history[place as usize];
+        // `returned_at` is `u64::MAX` for an operation without an answer.
         let (client_id, end) = (rank(clients, operation.process), operation.returned_at().min(end));
         Bar {
             client_id,
@@ -104,6 +105,7 @@ fn partition(
             description: operation.to_string(),
         }
     };
+    // One order if the key's history is linearizable; otherwise the longest orders that explain the answers before the failure.
     let mut orders: Vec<&[u32]> = match &part.verdict {
         Verdict::Yes(order) => Vec::from([&order[..]]),
         Verdict::No(failure) => failure.partial.iter().map(|order| &order[..]).collect(),
@@ -115,6 +117,7 @@ fn partition(
     let points = |(number, order): (usize, &&[u32])| -> Vec<Point> {
         // Builds the point of one operation. `contents` is what the object holds after it.
         let point = |(&place, contents): (&u32, Vec<Value>)| {
+            // Porcupine counts operations within their partition, not within the whole history.
             let index = part.operations.partition_point(|&other| other < place);
             largest.entry(index.to_string()).or_insert(number);
             let contents: Vec<String> = contents.iter().map(|value| Shown(value).to_string()).collect();

@@ -76,12 +76,15 @@ impl<'a> Reading<'a> {
 
     /// Detects the format of the text from its first record, and parses the whole text in that format.
     pub(super) fn any_form(&mut self) -> Result<(), Malformed> {
+        // A text that does not begin with maps can only be a table or a log of Jepsen's events.
         let Some(mut reader) = Reader::of_records(self.text) else { return jepsen::read_into(self) };
+        // If the first record is missing or malformed, the likelier parser runs and reports any error.
         let Ok(Some(first)) = reader.record("") else {
             return if reader.is_json { lines::read_into(self) } else { jepsen::read_into(self) };
         };
         // True if the first record has this field.
         let has = |name: &str| first.datum.field(name).is_some();
+        // `call` and `called` are fields of this project's lines of JSON; `process` and `f` are fields of Jepsen's events.
         if etcd::is_one(self.text) {
             etcd::read_into(self)
         } else if (has("call") || has("called")) && !has("f") {

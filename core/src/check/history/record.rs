@@ -194,6 +194,7 @@ pub fn read(text: &str) -> Result<Record, Malformed> {
     if times.iter().any(|[called, returned]| returned.at < called.at) {
         return Err(wrong("operations that end after their beginning", "one that ends before"));
     }
+    // The clock converts the page's times and ranks to times since its earliest moment.
     let clock =
         Clock::new(times.iter().flatten().copied(), annotations.iter().map(|one| [one.start, one.end]))
             .ok_or_else(|| wrong("times within fifty days", "times that are further apart"))?;
@@ -247,6 +248,7 @@ fn parse_page_data(text: &str) -> Result<(Data, usize), Malformed> {
         )
     })?;
     let mut reader = serde_json::Deserializer::from_str(&text[begin..]);
+    // The pages of 2021 to 2024 have only the list of partitions.
     let data = if text[begin..].starts_with('[') {
         serde_path_to_error::deserialize(&mut reader).map(|partitions| Data { partitions, annotations: None })
     } else {

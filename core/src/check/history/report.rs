@@ -62,6 +62,7 @@ impl File {
                 format!("not linearizable ({size})\n{}", self.explain(part, failure))
             }
             _ if judge.is_linearizable().is_some() => format!("linearizable ({size})\n"),
+            // A shortage means that the search reached its memory limit. If it is stuck, more steps cannot help.
             (_, Some(shortage)) if shortage.is_stuck => {
                 format!("undecided ({size}): give more with --memory\n{shortage}\n")
             }
@@ -82,6 +83,7 @@ impl File {
     /// Returns the assumption that the user should check before believing the verdict “not linearizable”.
     /// Returns none for any other verdict, and if the failure is not of a kind that `Doubt` lists.
     pub fn doubt(&self, judge: &Judge<'_>) -> Option<Doubt> {
+        // Only registers and key/value stores have these doubts. A history without line numbers, such as a page of Porcupine, has none.
         let (part, failure) =
             judge.failed().filter(|_| self.is_of_values() && !self.history.lines.is_empty())?;
         let operation_at = |&place: &u32| &self.history.operations[place as usize];
@@ -89,6 +91,7 @@ impl File {
         // True if `other` may have changed the value, and was answered before the blamed operation was called.
         let wrote_before = |other: &Operation| !other.call.is_read() && other.returned_at() < blamed.called;
         match (&blamed.call, blamed.reply()?) {
+            // With `empty_is_nil`, nil stands for the empty string that was really read, so it cannot mean “unknown”.
             _ if reads_nil(blamed) => (!self.empty_is_nil).then_some(Doubt::Nil),
             _ if self.initial.is_some() || part.operations.iter().map(operation_at).any(wrote_before) => None,
             (Call::CompareAndSet(seen, _), Reply::Done) | (_, Reply::Value(seen)) => {
@@ -115,6 +118,7 @@ impl File {
         if failure.unplaced.len() > MOST_LISTED + 1 {
             text += &format!("  and {} more\n", failure.unplaced.len() - MOST_LISTED - 1);
         }
+        // `partial` has some of the longest orders that explain all answers before the blamed one.
         let longest = failure.partial.first().map_or(&[][..], |order| order);
         let (explained, total) = (longest.len(), part.operations.len());
         text += &format!("explained before it: {explained} of {total} operations, the last of them\n");

@@ -111,6 +111,7 @@ impl<'a> Reader<'a> {
             '“' | '”' | '‘' | '’' => {
                 Err("a curly quotation mark: replace these by straight ones".into())
             }
+            // `##Inf` and `##NaN` are words in EDN.
             '#' if !self.rest().starts_with("##") => self.tagged(depth),
             _ => Ok(match (self.word(), self.is_json) {
                 ("nil", _) | ("null" | "None", true) => Datum::Nil,
@@ -217,6 +218,7 @@ impl<'a> Reader<'a> {
             match self.rest().chars().next()? {
                 ';' => self.skip_line(),
                 '/' if self.is_json && self.rest().starts_with("//") => self.skip_line(),
+                // U+FEFF is the byte order mark, and U+001A is the end-of-file mark of DOS.
                 next if next.is_whitespace() || matches!(next, ',' | '\u{feff}' | '\u{1a}') => {
                     self.at += next.len_utf8()
                 }

@@ -30,6 +30,7 @@ pub(super) struct Told {
 impl Told {
     /// Returns true if the operation belongs to the store with versions.
     pub(super) fn has_version(&self) -> bool {
+        // `Call::Put` is a put with a version; a plain put is a `Call::Write`. Only `ErrNoKey` gives a read `Value(None)`.
         matches!(self.call, Call::Put(..))
             || self.call.is_read() && matches!(self.reply, Reply::Versioned(..) | Reply::Value(None))
     }

@@ -36,17 +36,20 @@ impl Collection {
         match (&operation.call, operation.reply()) {
             (call, _) if !self.model.has(call) => false,
             (Call::Dequeue | Call::Pop | Call::Poll | Call::Peek, Some(Reply::Value(value))) => {
+                // An empty collection answers nil.
                 self.held.front().unwrap_or(&None) == value
             }
             (Call::Add(value), Some(Reply::Whether(was_new))) => self.find(value).is_err() == *was_new,
             (Call::Remove(value) | Call::Contains(value), Some(Reply::Whether(was_there))) => {
                 self.find(value).is_ok() == *was_there
             }
+            // A read of a set must list each of its values exactly once, in any order.
             (Call::Read, Some(Reply::Values(values))) => {
                 values.len() == self.held.len()
                     && values.iter().filter_map(|value| self.find(value).ok()).collect::<BTreeSet<_>>().len()
                         == values.len()
             }
+            // What remains fits if it has no answer, or is a change whose answer says nothing about the contents.
             (call, reply) => reply.is_none() || !call.is_read(),
         }
     }
@@ -89,6 +92,7 @@ impl Object for Collection {
 
     fn hash(&self) -> u64 {
         let mut hash = Fingerprint::default();
+        // `Cell::Holds` is the state of a register. It is used here only for its hash of one value.
         self.held.iter().for_each(|value| hash.word(Cell::Holds(value.clone()).hash()));
         hash.value()
     }

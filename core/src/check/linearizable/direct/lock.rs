@@ -36,6 +36,7 @@ pub(super) fn order(history: &[Operation], places: &[u32], until: u64) -> Result
             calls.next_if(|&place| operation(place).called <= operation(due).returned_at())
         {
             match operation(place).reply() {
+                // An acquire is refused while the lock is held, and a release while it is free. So this call fits now.
                 Some(Reply::Refused) if target_state(place) == state => order.push(place),
                 Some(Reply::Refused) => _ = refused.insert(place),
                 _ => _ = pending[target_state(place)].insert(urgency(place)),

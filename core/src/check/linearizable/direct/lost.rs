@@ -46,9 +46,11 @@ fn deadlines_from_takes(model: Model, items: &[Item], empty: &[Span], end: u32) 
     let mut free = Free::new(end);
     let mut earliest_take = vec![0; items.len()];
     for (item, Item { add, take }) in items.iter().enumerate().filter(|(_, item)| !item.is_lost()) {
+        // In a priority queue, a value can be taken only while no item of higher priority is surely inside.
         if model != Model::Stack {
             earliest_take[item] = free.first_in(take)?;
         }
+        // The item is surely in the collection strictly between these two points.
         free.block(add.last, take.first, |_| {});
     }
     let mut takes = Takes::default();

@@ -56,11 +56,14 @@ pub(super) fn check<'a>(
     let judge_with = |order: &dyn Fn(u64) -> Result<Vec<u32>, NoOrder>| judge(history, places, model, order);
     Some(Box::new(match model {
         Model::Lock => judge_with(&|until| lock::order(history, places, until))?,
+        // A set that is read as a whole has a fast check only if it just grows, by values that are added once.
         Model::Set if calls.any(|call| *call == Call::Read) => {
             let set = set::Growing::new(history, places)?;
             judge_with(&|until| set.order(until))?
         }
+        // Without such reads, the operations on each value are searched separately.
         Model::Set => return Some(Box::new(set::ByValue::new(history, places))),
+        // A queue, a stack or a priority queue. `Values::new` returns none if the check does not apply, as when a value is added twice.
         _ => {
             let values = values::Values::new(history, places, model)?;
             judge_with(&|until| values.order(until))?

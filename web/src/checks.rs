@@ -70,11 +70,13 @@ pub(crate) fn checks(run: &Run) -> Vec<Check> {
         Check { name, sentence, citation, holds: violation.is_none(), violation, claim }
     };
     let Some(claims) = watch.claims() else {
+        // `watched` leaves out liveness properties, because the user may cause another fault at any time.
         return watched(watch)
             .map(|property| check(property.name(), property.sentence(), property.citation(), None))
             .collect();
     };
     let program = claims.program();
+    // The outline has each claim's line and kind, and `program.claims()` has its name. A claim's name is also its sentence.
     let claim_checks =
         (0..=u8::MAX).zip(&program.outline().claims).zip(program.claims()).map(|((index, claim), &name)| {
             let so_now = (!claim.is_always).then(|| claims.is_true(index));

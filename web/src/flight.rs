@@ -80,6 +80,8 @@ pub(crate) fn flights(world: &World<Member>) -> Vec<Flight> {
                 shape,
                 term,
                 text: if flight.corrupt { format!("{text} (damaged)") } else { text },
+                // `is_used` is true once an interpreter of users' protocols exists. The test lets the optimiser remove this code from the
+                // page's first WebAssembly module, which never creates one.
                 label: if let Message::Scripted(message) = &flight.body
                     && scripted::is_used()
                 {

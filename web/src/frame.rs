@@ -160,6 +160,7 @@ fn members(world: &World<Member>, watch: &Watch) -> Members {
 /// Returns the properties that are checked while a user watches a run. Liveness properties are left out: something must happen
 /// within a time after the faults have stopped, and a user may cause more faults at any time. Automatic sweeps check them.
 pub(crate) fn watched(watch: &Watch) -> impl Iterator<Item = Property> {
+    // `judges` selects the properties for what the nodes run: our Raft, a user's own Raft, or a user's protocol.
     Property::ALL.iter().copied().filter(|property| !property.is_liveness() && watch.judges(*property))
 }
 

@@ -28,6 +28,7 @@ impl Playground {
     #[wasm_bindgen(js_name = checkScript, unchecked_return_type = "ScriptProblem | undefined")]
     pub fn check_script(&self, #[wasm_bindgen(unchecked_param_type = "string")] code: &JsValue) -> Answer {
         let code = mapreduce::Bytes::from(text("a program", code)?.as_str());
+        // `engine()` runs users' programs in the page's JavaScript interpreter.
         match engine().ask(&code, &Call::Check) {
             Ok(_) => Ok(JsValue::UNDEFINED),
             Err(Failure { message, line, column, .. }) => Ok(give(&ScriptProblem { message, line, column })?),
@@ -42,6 +43,8 @@ impl Playground {
         let input: job::JobInput = take("a job", job)?;
         let skips_bad_records = input.skip_bad_records;
         let job = input.job();
+        // The default engine has no interpreter, so this check does not run the program. The two errors are a wrong number of reduce tasks,
+        // and too many intermediate files.
         if let Err(size @ (JobError::ReduceTasks(_) | JobError::Files(_))) = job.check(&Engine::default()) {
             return Err(Mistake(size.to_string()).into());
         }
@@ -105,6 +108,7 @@ impl Playground {
         #[wasm_bindgen(unchecked_param_type = "number")] from: &JsValue,
         #[wasm_bindgen(unchecked_param_type = "number")] count: &JsValue,
     ) -> Result<String, JsError> {
+        // A number that is too large becomes that of a node that does not exist, so the result is an empty text.
         let at = NodeId(u16::try_from(whole("a node", at)?).unwrap_or(u16::MAX));
         let (from, count) = (whole("a place in a file", from)?, whole("a number of bytes", count)?);
         Ok(file(&self.run, at, &text("a file's name", name)?, from, count))
@@ -208,6 +212,7 @@ fn files(run: &Run) -> Vec<StoredFile> {
         .ids()
         .flat_map(node_with_disk)
         .flat_map(|(at, store)| store.files.iter().map(move |(name, file)| (at, *name, file.len())));
+    // A split is an input of the job.
     all.filter(|(_, name, _)| !matches!(name.file, File::Split(_)))
         .map(|(at, name, bytes)| StoredFile { name: name.to_string(), at, bytes })
         .collect()

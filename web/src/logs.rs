@@ -98,6 +98,7 @@ pub(crate) fn logs(run: &Run, from: u64, count: u64) -> Vec<LogRow> {
             // `agreed` returns the highest index up to which two logs are the same.
             durable_index: if is_guest { log.last_index() } else { log.agreed(disk) },
             entries: log.range(after, upto).into_iter().map(|link| entry(link, names)).collect(),
+            // `loss.log` is the whole log before its last loss. The entries that the log has now are left out of it.
             lost: losses.of(server).and_then(|loss| {
                 let lost_entries = loss.log.range(log.agreed(&loss.log).max(after), upto);
                 (!lost_entries.is_empty()).then(|| Lost {
@@ -119,6 +120,7 @@ fn entry(link: &Link<Command>, names: Names<'_>) -> Entry {
         index: link.index,
         term: link.entry.term.0,
         text: match &link.entry.content {
+            // `op` and `short` format the entry as text: `put x 1`, or `members S1 S2 S3`.
             Content::Command(command) => op(&command.op),
             Content::Members(members) => short(members, names),
         },

@@ -48,6 +48,7 @@ pub struct Ahead {
 
 /// Returns the marks that the run would get up to the time `at`, without moving the run. Stops earlier if `keep_going` returns false.
 pub(crate) fn ahead(run: &Run, at: Time, mut keep_going: impl FnMut() -> bool) -> Ahead {
+    // `LATEST` is the time limit of all runs.
     let (until, marks) = run.timeline().ahead(at.min(LATEST), &mut keep_going);
     let roster = run.timeline().subject().roster();
     Ahead { until: until.0, marks: marks.iter().map(|event| mark(event, roster)).collect() }
@@ -75,6 +76,7 @@ fn mark(event: &CoreMark, roster: Roster) -> Mark {
     };
     let runs_user_protocol = roster.all(Kind::Scripted).next().is_some();
     match &event.kind {
+        // A node of a user's protocol has no Raft role. Its marks use `Follower` to say that it is up.
         MarkKind::Role(Lane::Follower, _) if runs_user_protocol => {
             Mark { role: Some(Lane::Follower), ..basic_mark("role", format!("{name} is up")) }
         }

@@ -61,6 +61,7 @@ impl From<scripted::Mistake> for ProtocolMistake {
 pub(crate) fn frame(world: &World<Member>, watch: &Watch) -> Option<ProtocolFrame> {
     let claims = watch.claims()?;
     let on_disk = claims.program().outline().fields.iter().filter(|field| field.is_on_disk);
+    // `asked` has every request that the run's client has made, with its answer if one has come.
     let answers = claims.client().asked.iter().filter_map(|(_, asked)| asked.answer.as_ref());
     let mut waits: Vec<Micros> = answers.map(|answer| answer.waited.0).collect();
     waits.sort_unstable();

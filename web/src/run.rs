@@ -52,6 +52,7 @@ impl Run {
     /// submitted later.
     pub fn from_script(json: &str, texts: Vec<String>, programs: bool) -> Result<Run, Mistake> {
         let mut script = Script::<Watch>::from_json(json).map_err(|error| Mistake(error.0))?;
+        // A job has `code` only if a user wrote its program. Unless they are set below, `engine` and `runtime` have no interpreter.
         let holds_program = |act: &Act| matches!(act, Act::Submit { job } if job.spec().app.code().is_some());
         if programs || !script.acts.iter().any(|recorded| holds_program(&recorded.act)) {
             script.config.engine = engine();
@@ -68,6 +69,7 @@ impl Run {
     /// script must have the same config as this run.
     pub fn branch(&mut self, json: &str, texts: Vec<String>, label: String) -> Result<Moment, Mistake> {
         let mut script = Script::<Watch>::from_json(json).map_err(|error| Mistake(error.0))?;
+        // JSON cannot hold what runs users' code (see `open`), so the script gets that from this run.
         let config = self.timeline.config();
         (script.config.engine, script.config.guests) = (config.engine.clone(), config.guests.clone());
         script.config.runtime = config.runtime.clone();
@@ -134,6 +136,7 @@ impl Run {
         }
         let now = self.timeline.now();
         let is_in_the_past = to.at < now.at || to.step.is_some_and(|step| step < now.step);
+        // `from` only serves to measure the progress. A seek that takes several calls keeps it; a seek into the past counts from time 0.
         let from = match self.seeking.take() {
             Some(seeking) if seeking.to == to => seeking.from,
             _ if is_in_the_past => (Time::ZERO, 0),
@@ -164,6 +167,7 @@ impl Run {
         let branch = self.timeline.now().branch as usize;
         // A branch without a label is new: it is labelled with the description of this action and its time.
         if branch > self.labels.len() {
+            // The last step of the trace is this action, and `tell` describes it in a sentence.
             let description =
                 self.timeline.trace().next_back().map(|step| tell(step, self.timeline.subject().roster()));
             let action_text = description.map_or(String::new(), |description| description.text);
@@ -215,6 +219,7 @@ impl Run {
     fn script_to_json(&self, mut script: Script<Watch>) -> Result<String, Mistake> {
         for recorded in &mut script.acts {
             if let Act::Submit { job } = &mut recorded.act {
+                // The closure says which texts to keep. The other inputs keep only their hash.
                 *job = job.without_texts(|input| !self.bundled.contains(&input.hash));
             }
         }
@@ -228,6 +233,7 @@ fn resolve_texts(script: &mut Script<Watch>, texts: Vec<String>) -> Result<BTree
     let mut bundled = BTreeSet::new();
     for recorded in &mut script.acts {
         if let Act::Submit { job } = &mut recorded.act {
+            // `resolved` calls the closure only for the inputs that have no text.
             *job = job.resolved(|_, hash| {
                 bundled.insert(hash);
                 texts.iter().find(|text| text.hash() == hash).cloned()

@@ -138,6 +138,7 @@ impl Durable {
     /// Converts the state on a disk for the page. A server that has never written has the initial state.
     pub(crate) fn of(state: Option<&HardState<Command>>) -> Durable {
         Durable {
+            // `is_hosted` is true if a user's own Raft saved this state, in a format that only that program can read.
             known: !state.is_some_and(HardState::is_hosted),
             term: state.map_or(0, |state| state.current_term.0),
             voted_for: state.and_then(|state| state.voted_for),
@@ -246,6 +247,7 @@ pub(crate) fn reply(reply: &Reply, op: Option<&Op>) -> String {
     match reply {
         Reply::NotEqual if matches!(op, Some(Op::PutAt { .. })) => "another version (ErrVersion)".to_owned(),
         Reply::Value(None) if matches!(op, Some(Op::PutAt { .. })) => "no such key (ErrNoKey)".to_owned(),
+        // `ErrMaybe` in MIT's labs: the client cannot know whether its put was executed.
         Reply::Maybe => "maybe (ErrMaybe)".to_owned(),
         _ => reply.describe(cut),
     }

@@ -36,13 +36,16 @@ type Language = (
 
 /// Creates a JavaScript engine whose steps, memory and stack are limited by `meter`.
 pub(crate) fn engine(meter: &Rc<Meter>) -> Result<Context> {
+    // This computes nothing. It makes the linker give the engine our own `sin`, `exp` and so on, and not the C library's.
     math::link();
     let runtime = Runtime::new_with_alloc(Counted(Rc::clone(meter)))?;
     runtime.set_max_stack_size(STACK);
     let meter_for_ticks = Rc::clone(meter);
+    // `tick` charges steps, and returns true if the program may continue. The engine ends the program if the handler returns true.
     runtime.set_interrupt_handler(Some(Box::new(move || !meter_for_ticks.tick())));
     // If an asynchronous function has too little stack to start, its error goes only into its promise and is not reported. So
     // the stack is checked whenever a promise is created.
+    // `look_down` records the stack limit as passed if too little stack is left.
     let meter_for_promises = Rc::clone(meter);
     runtime.set_promise_hook(Some(Box::new(move |_, _, _, _| meter_for_promises.look_down())));
     Context::custom::<Language>(&runtime)
@@ -86,6 +89,7 @@ pub(crate) fn furnish<'js>(ctx: &Ctx<'js>, ledger: &Rc<Ledger>) -> Result<Asked<
         .with_name("count")?
         .with_length(1)?;
     let throwing_random = Function::new(ctx.clone(), |ctx: Ctx<'js>| -> Result<()> {
+        // `CHANCE` is the error message for a program that calls `Math.random`.
         Err(Exception::throw_message(&ctx, CHANCE))
     })?
     .with_name("random")?;
@@ -127,6 +131,7 @@ pub(crate) fn stop(ctx: &Ctx<'_>) -> Error {
 pub(crate) fn complain(ctx: &Ctx<'_>, ledger: &Ledger, message: String) -> Error {
     // The engine cuts off messages after 255 bytes.
     debug_assert!(message.len() < 256, "a sentence of ours is short");
+    // The ledger remembers the message and returns it, so that this error can later be told from the program's own errors.
     Exception::throw_type(ctx, &ledger.complain(message))
 }
 
@@ -176,6 +181,7 @@ fn count<'js>(
             "the name of a count is a whole text, without half a surrogate pair".into(),
         ));
     };
+    // The ledger returns false if a limit is passed, such as that on the number of counters or on the length of their names.
     match ledger.count(&name, by) {
         true => Ok(()),
         false => Err(stop(ctx)),

@@ -90,6 +90,7 @@ export abstract class BarChart extends LitElement {
     const lane = this.lanes.findIndex(({ bars }) => bars.some((bar) => bar.place === place));
     const bar = this.lanes[lane]?.bars.find((one) => one.place === place);
     if (!bar) return;
+    // A null window shows the whole extent, so it stays null. `LANE` below is the height of a lane in pixels.
     this.window &&= revealed(this.window, limitsOf(this.extent), bar);
     const laneTop = lane * LANE - this.top;
     const upwards = Math.min(0, laneTop);
@@ -100,6 +101,7 @@ export abstract class BarChart extends LitElement {
   /** The chart's size and scroll offset in pixels, and the time in view. */
   get #scale(): Scale {
     const { from, to } = this.window ?? limitsOf(this.extent);
+    // `LANE` and `AXIS` are the heights of a lane and of the time axis.
     const height = Math.min(this.lanes.length, MOST_LANES) * LANE + AXIS;
     return { width: this.width, height, from, to, top: this.top };
   }
@@ -150,6 +152,7 @@ export abstract class BarChart extends LitElement {
   /** Returns the index of the bar at or near a pixel of the chart; null if there is none. */
   #barAt({ x, y }: { x: number; y: number }): number | null {
     const scale = this.#scale;
+    // There are no bars over the lanes' names (the left `LABELS` pixels) or the time axis (the bottom `AXIS` pixels).
     if (x < LABELS - NEAR || y > scale.height - AXIS) return null;
     const lane = this.lanes[Math.floor((y + this.top) / LANE)];
     const reach = timeAt(scale, x + NEAR) - timeAt(scale, x);

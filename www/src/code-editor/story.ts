@@ -16,6 +16,7 @@ const lines = StreamLanguage.define({
         if (stream.string.trim() === state.mark) state.mark = "";
         return null;
       }
+      // A line such as `program END` begins a program, which goes on until the line `END`.
       state.mark = /^\s*program (\S+)\s*$/.exec(stream.string)?.[1] ?? "";
       stream.eatSpace();
       if (stream.match(/^#.*/)) return "comment";
@@ -38,6 +39,7 @@ function complete(forms: readonly Forms[], context: CompletionContext): Completi
   const before = text.slice(0, context.pos - from);
   const factPrefix = BEFORE_FACT.exec(before)?.[0];
   if (before.trim() === "" && !context.explicit) return null;
+  // Each chapter of the grammar says in `written` whether its entries are whole lines or facts, which are the conditions.
   const chapters = forms.filter(({ written }) => written === (factPrefix === undefined ? "lines" : "facts"));
   const entries = chapters.flatMap((chapter) => chapter.entries);
   return {

@@ -104,12 +104,14 @@ export class Beside extends LitElement {
 
   /** The story that is chosen for the other side. */
   get #story(): Listed | undefined {
+    // Without a choice, a run of two-phase commit gets Raft's election beside it, and any other run gets no story.
     const name = this.chosen ?? usualBeside(this.view);
     return this.stories.find((story) => story.name === name);
   }
 
   /** The branch that is shown beside this run; undefined if a story is shown, or if there is no other branch. */
   get #otherBranch(): Branch | undefined {
+    // If no branch is chosen (NaN), `otherOf` takes the current branch's parent, or else the newest other branch.
     return this.#story ? undefined : otherOf(this.view.branches, Number(this.chosen ?? Number.NaN));
   }
 
@@ -125,6 +127,7 @@ export class Beside extends LitElement {
   protected override willUpdate() {
     const story = this.#story;
     if (story) {
+      // `opened` counts the runs that the page has opened, so the other side is opened again for each new run.
       const name = `${this.view.opened} ${story.name}`;
       if (name !== this.#otherRun.name)
         void this.#openOtherSide(name, (companion) => this.#openStory(companion, story));
@@ -147,6 +150,7 @@ export class Beside extends LitElement {
 
   /** Opens a branch of this run in the second engine, `companion`. Returns null, because a branch has no story. */
   async #openBranch(companion: Companion, branch: number) {
+    // `programs` is the user's consent to run the code in this run. It holds for the other branch too.
     await companion.openScript(await this.connection.script(branch), this.connection.programs);
     return null;
   }
@@ -191,9 +195,12 @@ export class Beside extends LitElement {
           this.tale,
         ];
         if (!companion || !(tale || other)) break;
+        // `logsFrom` is the first log index in view. Both branches need the same one, so that their entries can be compared.
         companion.logsFrom = tale ? "latest" : this.connection.logsFrom;
         // The last step that both branches share; -1 beside a story.
         const common = other ? commonStep(here.branches, this.#current, other.id) : -1;
+        // `follow` works for a limited real time, and returns false if it has not arrived yet. Before the step `common` it matches the two
+        // runs by step, and after it by time.
         const isThere = await companion.follow(here, common, tale?.ahead);
         if (isThere && companion.view && otherRun === this.#otherRun)
           this.#setPair(here, companion.view, tale?.ahead ?? 0);
@@ -370,6 +377,7 @@ export class Beside extends LitElement {
 
   /** Draws one of the two runs: the heading `name`, the description `what`, and the cluster. `view` is null while it loads. */
   #drawSide(name: string, view: View | null, connection: Connection | null, what: unknown) {
+    // This listener blocks clicks and keys on the other run's stage, which is read-only.
     const refuseInput = connection === this.connection ? nothing : this.#companion?.refuseInput;
     // Beside a story each side has its headline.
     const isCompared = !this.#story;
@@ -403,6 +411,7 @@ export class Beside extends LitElement {
   /** Draws the scene while there is nothing to compare with: buttons that start a second branch or choose a story. */
   #drawEmpty() {
     const { frame } = this.view;
+    // The node that the button offers to crash: the leader or, as a user's protocol has none, its first node that is up.
     const target = frame.protocol ? ringOf(frame).find(({ status }) => status === "up") : nodeOf(frame, frame.leader);
     return html`<div class="empty">
       <p>There is only one run so far. Go back in time and do something else: the old run stays as a branch, and both are shown here.</p>

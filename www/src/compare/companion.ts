@@ -32,6 +32,7 @@ export class Companion extends Connection {
     const withPanels = logs !== this.#firstLogs;
     this.#firstLogs = logs;
     return this.exclusive("following the first run", async () => {
+      // `ask` lists the data that the engine is to return. `exclusive` lets one piece of work use the engine at a time.
       const answer = await this.engine.call(
         (host) => host.seek(now, step < common ? step : undefined, BUDGET_MS, this.ask(withPanels)),
         LONG_CALL_MS,

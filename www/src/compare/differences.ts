@@ -31,6 +31,7 @@ export function otherOf(branches: readonly Branch[], chosen: number | null): Bra
 /** The nodes that have another role, term or status in the other run. For a user's protocol, all fields count. */
 export function differing(here: Frame, there: Frame): NodeId[] {
   // Joins what is compared of a node into one string.
+  // A server that is down has only the term on its disk (`durable`). `shown.fields` is the state of a node of a user's protocol.
   const comparedState = ({ status, server, durable, shown }: Node) =>
     [status, server?.role, server?.term ?? durable?.term, here.protocol && shown?.fields].join();
   return here.nodes
@@ -84,6 +85,7 @@ function cells(row: LogRow, other: LogRow, from: number, count: number): Cell[] 
   return Array.from({ length: count }, (_, i) => {
     const index = from + i;
     const entry = entryAt(row, index);
+    // `row.first` is the first index that no snapshot has replaced. A snapshot holds only committed entries.
     const isSaved = index < row.first;
     const state = isSaved ? "saved" : stateAt(index, entry, other);
     return { index, entry, committed: isSaved || index <= row.commitIndex, state };

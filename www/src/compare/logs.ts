@@ -21,6 +21,7 @@ export function drawLogs(here: View, there: View, width: number) {
   const columnWidth = (width - NAMES_WIDTH) / columns;
   // A cell has 6 pixels of padding, and a character is 6.4 pixels wide.
   const maxChars = Math.floor((columnWidth - 6) / 6.4);
+  // `logs.longest` is the highest last index among the logs of a run.
   const longest = Math.max(here.logs.longest, there.logs.longest);
   if (longest === 0) return html`<p class="soft quiet">Every log is empty in both runs.</p>`;
   // A view has only `WINDOW` entries of each log, from the index `logs.from` on. The table shows the last ones that both views have.
@@ -50,6 +51,7 @@ export function drawLogs(here: View, there: View, width: number) {
 /** Draws one log entry as a table cell. `maxChars` is the number of characters that fit. */
 function drawCell({ entry, committed, state }: Cell, maxChars: number) {
   const words = [entry && !committed ? "not committed" : "", WORDS[state]].filter(Boolean).join(", ");
+  // This CSS class gives the cell the colour of the entry's term. `shorthand` below turns `put x 1` into `x=1`.
   const term = entry ? `h${hue(entry.term)}` : "";
   const title = entry ? `term ${entry.term}: ${entry.text}${words && `, ${words}`}` : words;
   return html`<td><span class=${`cell ${state} ${term} ${committed ? "" : "open"}`} title=${title}><i aria-hidden="true">${SIGNS[state]}</i>${

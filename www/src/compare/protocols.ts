@@ -143,6 +143,7 @@ export class TwoProtocols extends LitElement {
         if ((await companion.follow(here, -1)) && companion.view) this.pair = { here, there: companion.view };
       }
     } catch (error) {
+      // `GivenUp` only says that a call was cancelled or that its worker was ended.
       if (this.#engines && !(error instanceof GivenUp)) this.problem = sentence(errorText(error));
     } finally {
       this.#isFollowing = false;
@@ -156,7 +157,9 @@ export class TwoProtocols extends LitElement {
     if (code !== this.#otherRunSource?.code) this.pair = null;
     this.#otherRunSource = { config, code };
     this.problem = null;
+    // `allowPrograms` loads the JavaScript interpreter into the worker, which needs it to run the other protocol.
     const [script] = await Promise.all([this.connection.script(frame.moment.branch), extras.allowPrograms()]);
+    // This repeats the run with the other code: the same seed, and the same acts at the same times.
     const rerun = await extras.withProtocol(script, code, config.protocol?.nodes ?? 0);
     await companion.openProtocol(rerun.script, { at: now });
     this.leftOut = rerun.leftOut;
@@ -197,6 +200,7 @@ export class TwoProtocols extends LitElement {
   #drawAnswers(here: View, there: View) {
     const answers = [here, there].map((view) => new Map(clientOf(view)?.fields));
     // Reads the number that follows the first character of a request's label, to sort the newest first.
+    // A label is `r`, the request's number and its text: `r12 …`.
     const number = (request: string) => Number.parseInt(request.slice(1), 10);
     const requests = [...new Set(answers.flatMap((all) => [...all.keys()]))].sort((a, b) => number(b) - number(a));
     if (requests.length === 0) return nothing;
@@ -224,5 +228,6 @@ function drawClaim({ name, violation, claim }: Check) {
 function describeCosts(view: View): string {
   const { messages = 0, median = null } = view.frame.protocol ?? {};
   const waited = median === null ? "" : `half of the answers within ${span(median)}`;
+  // The client's `role` is a text such as `3 of 5 answered`.
   return [clientOf(view)?.role, count(messages, "message"), waited].filter(Boolean).join(" · ");
 }

@@ -27,9 +27,11 @@ export interface Tale {
 /** Opens a story in the second engine. Its first scene after a fault is aligned with this run's time `now` (microseconds). */
 export async function openTale(companion: Companion, listed: Listed, now: number): Promise<Tale> {
   const story = await runStory(listed);
+  // "run" lets the story's protocol run without asking the user. It has run already, in `runStory`.
   await companion.openScript(story.script, protocolIn(story.script) ? "run" : null);
   const all = scenes(story);
   const fault = companion.view?.marks.find(({ kind }) => kind === "fault");
+  // `isReached` is true for a scene at or after the fault.
   const begin = all.find((scene) => fault && isReached(scene, fault)) ?? all[0] ?? story.end;
   return { listed, scenes: all, ahead: begin.at - now };
 }

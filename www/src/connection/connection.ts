@@ -88,6 +88,7 @@ export class Connection extends Player {
   async #openNew(config: Config): Promise<void> {
     const previous = this.#savedOwnRun();
     const consent = config.protocol ? "run" : null;
+    // `interprets` says that users' code may run in the engine, so that its calls get a longer time-out and can be cancelled.
     this.engine.interprets ||= consent !== null;
     this.opened(await this.engine.call((host) => host.open(config, this.ask(true, null)), LONG_CALL_MS), consent);
     // An ordinary new run discards the previous one. A run of the visitor's own Raft keeps it, so that they can go back.
@@ -100,6 +101,7 @@ export class Connection extends Player {
   /** Returns the current run and its moment, so that it can be reopened later; null if it is not the visitor's own run. */
   #savedOwnRun(): Left | null {
     const { view, story } = this;
+    // The run of a story is not the visitor's. A quiz is only a single question about the visitor's own run.
     if (!view || !this.restorable || !this.#isOwnRun || (story && !story.isQuiz)) return null;
     const { at, step } = view.frame.moment;
     return { ...this.restorable, at, step };
@@ -236,7 +238,9 @@ export class Connection extends Player {
    */
   toggle(): void {
     // To play on would give the answer away.
+    // `asked` is the question that waits for an answer, and `picked` the choice that the user has selected but not submitted.
     const hasOpenQuestion = this.view !== null && !this.story?.isQuiz && !!this.story?.asked(this.view);
+    // `goOn` submits that choice and plays to the story's next text. It returns false if none follows or the user changed the run.
     if (this.playing) this.pause();
     else if (hasOpenQuestion && this.story?.picked === null) this.say("Choose an answer first, or skip the question.");
     else if (!this.story?.goOn()) this.play();
@@ -245,6 +249,7 @@ export class Connection extends Player {
   /** Closes the open story or quiz. Its run stays open for free play. What the story did is not announced as an achievement (“feat”). */
   endStory(): void {
     // A quiz changes nothing in the run, so the achievements during a quiz are the visitor's own.
+    // Only achievements after the step `featsAfter` are announced.
     if (!this.story?.isQuiz) this.featsAfter = Number.POSITIVE_INFINITY;
     this.story = null;
     this.changed();
@@ -254,6 +259,7 @@ export class Connection extends Player {
   async #load(json: string, consent: Consent): Promise<Answer> {
     const texts = await textsIn(json);
     const programs = consent === "run";
+    // If users' code may run (`interprets`), calls of the engine get a longer time-out and can be cancelled.
     this.engine.interprets ||= programs;
     return this.engine.call((host) => host.openScript(json, texts, programs, this.ask(true, null)), LONG_CALL_MS);
   }
@@ -281,6 +287,7 @@ export class Connection extends Player {
 
   /** Cancels the long operation that is under way: opening a run, seeking or running ahead. */
   override cancel(): void {
+    // `giveUp` rejects the engine's current call, so that `#inFreshEngine` goes back to the old engine.
     if (this.#isOpening) this.engine.giveUp();
     else super.cancel();
   }
@@ -320,6 +327,7 @@ export class Connection extends Player {
   /** Returns true if the lesson's task, if there is one, allows these actions. Otherwise shows a notice with the reason. */
   #allows(actions: readonly Action[]): boolean {
     const { view, story } = this;
+    // `allowed` is null unless a task is open. Its `refusal` returns the reason against some actions, or null.
     const allowed = view && story?.allowed(view);
     if (!view || !allowed) return true;
     // In a paused run an action has no visible effect yet. A second click is refused, because it would use up another allowed action.
@@ -364,7 +372,9 @@ export class Connection extends Player {
           return true;
         }
         const refreshesPanels = i % 20 === 19;
+        // `after` takes the step, and then fetches the data to show.
         this.take(await this.after((run) => run.step(), this.ask(refreshesPanels)));
+        // Only a long wait gets a progress bar.
         if (i > 40) this.setBusy({ label, fraction: i / most });
       }
       this.setBusy(null);
@@ -403,6 +413,7 @@ export class Connection extends Player {
   switchBranch(id: number): Promise<void> {
     return this.exclusive("switching branches", async () => {
       const target = this.view?.branches.find((branch) => branch.id === id);
+      // The achievements (“feats”) that the branch already has are not announced.
       this.featsAfter = Number.POSITIVE_INFINITY;
       await this.#changeRun((run) => run.switchBranch(id));
       const to = target?.forkedAt ?? target?.end;
@@ -505,16 +516,19 @@ export class Connection extends Player {
    */
   async #changeRun(act: (run: Run) => Promise<unknown>, patience?: number, programs = this.programs): Promise<void> {
     const withScript = true;
+    // `after` calls `act`, and then fetches the data to show.
     this.keep(await this.after(act, this.ask(true), patience, withScript), programs);
   }
 
   /** Replaces an engine that crashed, hung or was cancelled, and restores the run. `label` names the interrupted work in the notice. */
   protected async recover(label: string, lost: EngineLost): Promise<void> {
+    // An engine that was ended for good is not replaced. After `discard`, the next call starts a new worker.
     if (this.engine.isOver) return;
     this.engine.discard();
     this.halt();
     const moment = this.view?.frame.moment;
     try {
+      // No run was open yet, so there is none to restore.
       if (this.restorable === null) {
         const config = await this.defaults();
         this.opened(await this.engine.call((host) => host.open(config, this.ask(true)), LONG_CALL_MS), null);

@@ -18,13 +18,16 @@ export class DiagramWorker {
   async look({ run, to, from, until }: { run: SavedRun | null; to: Place; from: number; until: number }) {
     const { extras } = this.#worker;
     if (run) {
+      // The replay needs the user's own Raft (the guest), if there is one, and the input texts of the run's jobs.
       await extras.loadGuest();
       const texts = await prepare(extras, run);
+      // An existing diagram takes the changed run. The first run opens a new one.
       await this.#diagram?.follow(run.script, texts, run.programs);
       this.#diagram ??= await extras.Diagram.open(run.script, texts, run.programs);
     }
     const diagram = this.#diagram;
     if (!diagram) throw new Error("No run is open.");
+    // `goOn` replays a limited number of steps, and returns true once it has reached `to`.
     const events = (await diagram.goOn(to.at, to.step)) ? diagram.between(from, until) : null;
     const [seen, reached, outages, words] = await Promise.all([
       events,

@@ -56,6 +56,7 @@ export class ExtrasWorker {
       handles.set(object, answer);
       return object;
     } catch (error) {
+      // `GivenUp` means that the call was cancelled. The worker is not at fault then, and may have been replaced already.
       if (error instanceof EngineLost && !(error instanceof GivenUp)) this.engine.discard();
       throw error;
     } finally {
@@ -92,7 +93,9 @@ export async function prepare(extras: Extras, { script, programs }: SavedRun): P
 /** Opens a run in a worker, and replays it to the moment `place`. It first loads the user's own Raft (the guest), if there is one. */
 export async function openRun(extras: Extras, { script, programs, place }: Start): Promise<Remote<Playground>> {
   await extras.loadGuest();
+  // `allowPrograms` loads the JavaScript interpreter into the worker.
   if (programs) await extras.allowPrograms();
+  // `textsIn` fetches the bundled input texts, of which the script has only the hashes.
   const run = await extras.Playground.fromScript(script, await textsIn(script), programs);
   await seek(run, place);
   return run;
@@ -100,11 +103,13 @@ export async function openRun(extras: Extras, { script, programs, place }: Start
 
 /** Takes a run in a worker to a moment. */
 export async function seek(run: Remote<Playground>, { at, step }: Place): Promise<void> {
+  // Each call works for at most 1000 ms of real time.
   while (!(await run.seek(at, step, 1000)).done);
 }
 
 /** Returns the first difference between two branches, given as scripts; null if there is none. `programs`: their user programs may run. */
 export async function firstDifference(here: string, there: string, programs: boolean): Promise<Difference | null> {
   await extras.loadGuest();
+  // Both scripts are passed as one JSON list, so that `prepare` finds the input texts of both.
   return extras.difference(here, there, await prepare(extras, { script: `[${here},${there}]`, programs }), programs);
 }

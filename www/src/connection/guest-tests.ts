@@ -67,6 +67,7 @@ class GuestTests extends Search {
       for (const task of waiting) {
         showProgress(task);
         const finding = await runTask(extras, program, task);
+        // A refusal is the sentence `Splitbrain cannot run this Raft: …`. Every other run would fail in the same way.
         const refusal = refusalIn(finding?.why ?? "");
         if (refusal) throw new Error(refusal);
         if (finding && this.findings.length === 0) onFirstFailure(finding);
@@ -75,6 +76,7 @@ class GuestTests extends Search {
         showProgress(task);
       }
     };
+    // `work` starts the workers, and stores an error in `problem` instead of throwing it.
     await this.work((workers) => Promise.all(workers.map(runWaitingTasks)));
   }
 
@@ -96,9 +98,11 @@ class GuestTests extends Search {
 async function runTask(extras: Extras, program: string, task: Task): Promise<Finding | null> {
   const { kind, name, seed } = task;
   try {
+    // `loadGuest` makes the guest the program of the simulated servers. The guest's own tests do not use those servers.
     if (kind !== "own") await extras.loadGuest();
     switch (kind) {
       case "test": {
+        // The empty lists are the rules to switch off and the input texts for MapReduce.
         const { report, script } = await extras.run(name, seed, [], [], program);
         // Only the verdict "failed" counts. The verdict "unlucky" can also happen to a correct program.
         return report.verdict.kind === "failed" ? { task, why: report.verdict.failure.why, script } : null;

@@ -71,6 +71,7 @@ class Histories extends Search {
       const maxSteps = this.#maxSteps;
       this.report({ words: "Judging it", done: 0, of: maxSteps });
       this.judged = await history.judge(maxSteps, (done, decided, keys) => {
+        // `done` counts the steps of the search. `decided` of the history's `keys` have a verdict so far.
         const ofKeys = keys > 1 ? `, ${decided} of ${keys} keys decided` : "";
         this.report({ words: `Judging it: ${count(done, "step")}${ofKeys}`, done, of: maxSteps });
       });
@@ -115,6 +116,7 @@ class Histories extends Search {
   async #loadHistory(extras: Extras): Promise<Remote<History>> {
     const { source } = this;
     if (!source) throw new Error("No history is open.");
+    // A history lives in the memory of one worker, so it is gone if that worker was replaced.
     const earlier = this.#opened?.extras === extras ? this.#opened : null;
     if (earlier?.source === source) return earlier.history;
     this.report({ words: "Reading the history" });

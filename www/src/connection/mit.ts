@@ -29,6 +29,7 @@ class MitTests extends Search {
       // A worker does not try again to import a module that it could not fetch.
       cancelExtras();
     }
+    // Reporting the same progress again redraws the elements that show the tests.
     this.report(this.progress);
   }
 
@@ -37,6 +38,7 @@ class MitTests extends Search {
     return this.work(async ([extras]) => {
       for (const [done, { name, suite }] of tests.entries()) {
         this.report({ words: shortTitle(name), done, of: tests.length });
+        // Suite 1 is the MapReduce lab. Only its tests need input texts: the chapters of Moby Dick.
         const chapters = suite === "1" ? (await bundledTexts("chapters")).map(({ text }) => text) : [];
         this.outcomes.set(name, await extras.run(name, seed, [...without], chapters));
       }

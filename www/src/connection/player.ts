@@ -53,6 +53,7 @@ export abstract class Player extends Turns {
   play(): void {
     if (this.playing) return;
     this.playing = true;
+    // This removes the notice that is shown, unless it is an error.
     this.dropInfo();
     this.#lastTick = performance.now();
     this.#animationFrame = requestAnimationFrame(this.#onAnimationFrame);
@@ -109,12 +110,14 @@ export abstract class Player extends Turns {
   #virtualTimeFor(realMs: number, view: View): number {
     if (!this.auto) return virtualFor(realMs, this.notch);
     const { now, ahead } = view;
+    // The marks of the recent past, and those that the engine foresees (`ahead`).
     const marks = [...nearby(view.marks, now), ...(ahead?.marks.filter(({ at }) => at > now) ?? [])];
     const stretches = [...slowStretches(marks), ...this.followed(view)];
     // Playback slows down near each of the stretches, and also near the target.
     const target = this.#target;
     if (target) stretches.push({ from: target.at, to: target.at });
     const frameMs = Math.min(realMs, LONGEST_FRAME_MS);
+    // `calmPace` is the speed outside the slow stretches. It is higher during a large MapReduce job.
     const virtualMicros = paced(now, frameMs, stretches, calmPace(view.frame.job));
     this.notch = nearestNotch(virtualMicros / frameMs / 1_000);
     return virtualMicros;
@@ -155,6 +158,7 @@ export abstract class Player extends Turns {
   step(): Promise<void> {
     this.pause();
     return this.exclusive("stepping", async () => {
+      // The view keeps the nodes as they were before this step, and `undefined` shows the time of the step itself.
       const before = this.view?.frame.nodes ?? null;
       this.take(await this.after((run) => run.step(), this.ask(true), this.patience), undefined, before);
     });
@@ -241,6 +245,7 @@ export abstract class Player extends Turns {
   cancel(): void {
     this.cancelled = true;
     // A user program cannot be interrupted, so its engine is stopped. The run is then restored in a new one.
+    // `interprets` is true if user programs may run, and `silence` is how long the current call has taken.
     if (this.engine.interprets && this.engine.silence > SLOW_MS) this.engine.giveUp();
   }
 

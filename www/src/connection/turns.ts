@@ -108,8 +108,10 @@ export abstract class Turns {
   async #withProgressBar<T>(label: string, work: () => Promise<T>): Promise<T> {
     let isBarShown = false;
     const timer = setTimeout(() => {
+      // `interprets` is true if user programs may run in the engine.
       if (!this.engine.interprets || this.busy !== null) return;
       isBarShown = true;
+      // `sentence` adds a capital letter and a full stop. The label needs only the capital letter.
       this.setBusy({ label: sentence(label).slice(0, -1), fraction: 0 });
     }, SLOW_MS);
     try {
@@ -138,6 +140,7 @@ export abstract class Turns {
    * automatic speed, a look into the future. `whole` asks for the panels' data too, and not only the cluster's state.
    */
   protected ask(whole: boolean, view = this.view): Ask {
+    // Without a view, -1 matches no branch. `WINDOW` is the number of log entries in view, and `MOST` that of steps that the page keeps.
     const branch = view?.frame.moment.branch ?? -1;
     return {
       whole,
@@ -186,6 +189,7 @@ export abstract class Turns {
   protected take(answer: Answer, now: number = answer.frame.moment.at, before: View["before"] = null): void {
     const old = this.view;
     const { frame } = answer;
+    // An answer has the panels' data only if they were asked for, and `changed` only if the run was opened or changed.
     const panels = answer.panels ?? old;
     const config = answer.changed?.config ?? old?.config;
     // The first answer of a run has everything.

@@ -63,6 +63,7 @@ export class Engine {
       });
       return await Promise.race([answer, lost]);
     } catch (error) {
+      // The worker gives an error the name `TRAP` if a WebAssembly module has crashed.
       if (error instanceof Error && error.name === TRAP) throw new Trapped(error.message);
       throw error;
     } finally {
@@ -107,6 +108,7 @@ export class Engine {
       abortController.abort(new EngineLost(event.message || "the engine could not be loaded")),
     );
     const host = wrap<WorkerHost>(worker);
+    // The modules are the engine, the extras (`labs`) and the interpreter of users' JavaScript (`script`).
     const [splitbrain, labs, script] = await Promise.all([address("splitbrain"), address("labs"), address("script")]);
     void host.locate({ splitbrain, labs, script });
     return { worker, host };

@@ -26,6 +26,7 @@ export function drawDensity(ink: Ink, picture: Picture, events: Events): Uint8Ar
   const { scale, lanes } = picture;
   const { at, node, kind } = events.columns;
   const bars = Math.ceil(length(scale) / BAR_WIDTH);
+  // The lane of each 16-bit node number; -1 for a node without a lane, and for an event that belongs to no single node.
   const laneOf = new Int32Array(65_536).fill(-1);
   lanes.forEach((lane, i) => {
     laneOf[lane.node] = i;

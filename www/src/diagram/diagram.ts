@@ -86,6 +86,7 @@ export class Diagram extends LitElement {
 
   /** When another run has been opened, clears the selection and resets the time window, with the moment shown near its end. */
   protected override willUpdate() {
+    // `opened` counts the runs that the page has opened.
     if (this.view.opened === this.#opened || this.size.width === 0) return;
     this.#opened = this.view.opened;
     const length = this.size.width < NARROW ? FIRST_SPAN.down : FIRST_SPAN.across;
@@ -100,6 +101,7 @@ export class Diagram extends LitElement {
   /** The nodes that get a lane. MapReduce nodes are left out while there is no job. */
   get #lanes() {
     const { frame } = this.view;
+    // `isClaiming` is true if a job was submitted, but its coordinator still waits for the job's number.
     const showsJobNodes = frame.job !== null || isClaiming(frame);
     return frame.nodes
       .filter(({ kind }) => showsJobNodes || !FOR_JOBS.includes(kind))
@@ -123,6 +125,7 @@ export class Diagram extends LitElement {
       theme: this.theme,
       lanes: this.#lanes,
       servers: view.frame.nodes.filter(({ kind }) => kind === "server").length,
+      // The messages of a user's protocol show their names, and all others a letter.
       named: !!view.frame.protocol,
       marks: view.marks,
       outages,
@@ -161,6 +164,7 @@ export class Diagram extends LitElement {
   #followNow(): boolean {
     const { timeWindow } = this;
     const now = this.connection.view?.now ?? this.#now;
+    // `followed` does not scroll if the previous moment, `#now`, was out of view.
     if (timeWindow) this.timeWindow = followed(timeWindow, this.#now, now, this.#reducedMotion.matches);
     this.#now = now;
     return this.timeWindow !== timeWindow;
@@ -176,6 +180,7 @@ export class Diagram extends LitElement {
 
   /** Draws the toolbar, the box of the canvas, and below it the selected event's description with its buttons. */
   override render() {
+    // The source has `counts` in place of events if the time window holds too many events.
     const { problem, progress, counts } = this.#source;
     const isNowInView = !this.timeWindow || (this.#now >= this.timeWindow.from && this.#now <= this.timeWindow.to);
     const progressNote = html`<p class="going">Going through the run again: ${Math.floor(progress * 100)} %</p>`;
@@ -293,6 +298,7 @@ export class Diagram extends LitElement {
     const row = this.#chosenRow;
     if (!events || row === null) return;
     const { at, step, way } = events.event(row);
+    // “Astray” is a message that was lost or is still in flight. Its `step` is the one that sent it.
     this.connection.goTo(events.isAstray(row) ? (way?.sent ?? at) : at, step);
   }
 

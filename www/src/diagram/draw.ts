@@ -23,8 +23,10 @@ export function drawDiagram(ink: Ink, picture: Picture): void {
   ink.setLineDash([]);
   ink.font = `11px ${FONT}`;
   drawAxis(ink, picture);
+  // `firstAt` is the index of the first event at or after a time. `counts` replaces `events` if there were too many to fetch.
   const eventsInView = events ? events.firstAt(scale.to) - events.firstAt(scale.from) : 0;
   if (picture.counts) drawCounts(ink, picture, picture.counts);
+  // `drawDensity` returns the kinds of message that are rare enough to be drawn as arrows all the same. Null draws all kinds.
   const rareKinds = events && eventsInView > MAX_SINGLE_EVENTS ? drawDensity(ink, picture, events) : null;
   drawLanes(ink, picture);
   // While an event is selected (`lit`), all others are pale.

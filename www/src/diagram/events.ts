@@ -66,6 +66,7 @@ export class Events {
     const what = this.what(place);
     const node = columns.node[place] ?? NO_NODE;
     const other = columns.other[place] ?? NO_NODE;
+    // An event that is no message has a `kind` beyond the list, so it gets no `way`. `other` is the node at a message's other end.
     const kind = words.kinds[columns.kind[place] ?? words.kinds.length];
     // A message that did not arrive is an event of its sender. Any other message is an event of its receiver.
     const isListedAtSender = this.isAstray(place);

@@ -37,6 +37,7 @@ export async function save(form: Form, shown: Picture): Promise<void> {
 
 /** Collects the events in view for a text file. Throws if there are none, or too many. */
 function eventsInView({ events, scale, lanes }: Picture): Excerpt {
+  // `events` is null if there were too many to fetch, or if none are fetched yet.
   if (!events) throw new Error("There are too many events in view for a file. Zoom in first.");
   const nodes = new Set(lanes.map(({ node }) => node));
   const found: Event[] = [];

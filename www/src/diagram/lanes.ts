@@ -17,6 +17,7 @@ const WIDTHS: Record<Stretch["role"], number> = { follower: 2, candidate: 5, lea
 export function drawLanes(ink: Ink, picture: Picture): void {
   const { scale, theme, lanes, servers, marks, outages } = picture;
   const knownUntil = Math.min(scale.to, picture.end);
+  // For each server, the stretches of time in which its role and term stay the same. The servers have the lowest node numbers.
   const roles = lanesOf(marks, servers);
   const thicknessScale = Math.min(1, gap(scale) / 22);
   lanes.forEach(({ node }, i) => {
@@ -92,6 +93,7 @@ export function drawMarks(ink: Ink, picture: Picture): void {
     }
     ink.fillText(text, left, y);
   };
+  // Commits are drawn above. A mark of the kind "role" (a server follows or is down) shows only in its lane's line.
   const events = marksInView.filter(({ kind }) => kind !== "commit" && kind !== "role");
   for (const mark of events)
     if (["violation", "fault", "job"].includes(mark.kind)) drawLineAcross(ink, picture, mark, along(scale, mark.at));

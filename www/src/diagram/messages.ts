@@ -52,6 +52,7 @@ export function drawMessages(ink: Ink, picture: Picture, events: Events, kinds: 
     const arrow = arrowOf(picture, places, event);
     if (!arrow) continue;
     count++;
+    // A heartbeat and its answer have no letter.
     const isHeartbeat = event.way?.letter === "";
     const key = `${term[i]} ${isHeartbeat}`;
     let style = styles.get(key);
@@ -78,6 +79,7 @@ export function drawMessages(ink: Ink, picture: Picture, events: Events, kinds: 
     [...styles.values()].flatMap(({ arrows }) => arrows),
   );
   if (labelled.length > MAX_LABELS) return;
+  // `named` is true for a user's protocol, whose messages show their names.
   if (picture.named) drawNames(ink, picture, labelled);
   else drawLetters(ink, picture, labelled);
 }
@@ -107,6 +109,7 @@ function arrowOf({ scale, now }: Pick<Picture, "scale" | "now">, places: Places,
   if (!way || way.from === way.to) return null;
   const [start, end] = [places.get(way.from), places.get(way.to)];
   if (start === undefined || end === undefined) return null;
+  // `way.due` is the time of arrival. It is null if the message's link was cut or holds it.
   const due = way.due ?? way.sent + CUT_LINK_LATENCY;
   // How much of the way to the receiver is drawn. A message that is lost at once ends at the fixed fraction `GONE`.
   let drawnFraction = 1;
@@ -114,6 +117,7 @@ function arrowOf({ scale, now }: Pick<Picture, "scale" | "now">, places: Places,
     drawnFraction = at > way.sent ? Math.min(1, (at - way.sent) / Math.max(1, due - way.sent)) : GONE;
   if (what === "fly")
     drawnFraction = Math.min(1, Math.max(0, (Math.max(at, now) - way.sent) / Math.max(1, due - way.sent)));
+  // A message that its link holds stands still near its sender.
   if (what === "fly" && way.due === null) drawnFraction = GONE / 2;
   // A message in flight at `now` that will be lost later ends where it is now, and gets no cross yet.
   const elapsedFraction = (now - way.sent) / Math.max(1, due - way.sent);

@@ -59,6 +59,7 @@ export class Source {
   /** Serves the newest request until none is left, with a pause after each. An error is stored in `problem`. */
   async #serveRequests(): Promise<void> {
     this.#isFetching = true;
+    // `recorded` is the run's script: the JSON from which the worker replays it.
     const run = this.#wanted?.connection.recorded ?? null;
     try {
       while (this.#wanted) {
@@ -91,6 +92,7 @@ export class Source {
     const { step, ...covered } = this.#covered;
     const isCovered = covered.from <= Math.max(0, from) && (covered.to >= to || covered.to >= end.at);
     if (!script || script === this.#failedScript || (!isNew && isCovered && step === end.step)) return false;
+    // True if the user has agreed to run the JavaScript in this run.
     const programs = connection.programs === "run";
     const margin = Math.max(MARGIN, to - from);
     const withMargin = { from: Math.max(0, Math.floor(from - margin)), to: Math.ceil(to + margin) };

@@ -51,6 +51,7 @@ function bridge(frame: Frame): Action[] | null {
   const ids = frame.nodes.filter(isServer).map((node) => node.id);
   if (ids.length < 3) return null;
   const half = Math.ceil(ids.length / 2) - 1;
+  // The server `ids[half]` is in no group, and a partition leaves its links alone. So `heal` first opens links that were cut before.
   return [{ do: "heal" }, { do: "partition", groups: [ids.slice(0, half), ids.slice(half + 1)] }];
 }
 
@@ -234,6 +235,7 @@ function mendEverything(view: View): Action[] {
   const { frame, config } = view;
   return [
     { do: "heal" },
+    // `flush` makes lying disks honest again, and writes down what is in their caches.
     { do: "flush" },
     {
       do: "quality",
@@ -250,6 +252,7 @@ function mendEverything(view: View): Action[] {
       ...(node.stalled ? [{ do: "unstall" as const, node: node.id }] : []),
       ...(node.slow > 0 ? [{ do: "slow" as const, node: node.id, by: 0 }] : []),
       ...(node.drift !== 0 ? [{ do: "drift" as const, node: node.id, ppm: 0 }] : []),
+      // `node.disk` is the shortest and the longest time of a write. The two pairs are compared as strings.
       ...(String(node.disk) !== String(config.diskLatency)
         ? [{ do: "disk" as const, node: node.id, latency: config.diskLatency }]
         : []),
@@ -427,6 +430,7 @@ export class BreakMenu extends LitElement {
   /** Closes the menu, and carries out the chosen item. */
   #carryOut(actions: Effect) {
     this.#close();
+    // The page opens the partition dialog when it gets the event `sb-partition`.
     if (actions === "mid-write") void crashInWrite(this.connection, isServer);
     else if (actions === "partition") send(this, "sb-partition", null);
     else void this.connection.act(...actions);

@@ -102,8 +102,10 @@ export class ConsentDialog extends Dialog {
       const protocol = how === "run" && protocolIn(json);
       if (protocol) {
         connection.say("Trying the protocol…");
+        // `admit` throws an error with the line and the mistake if the protocol cannot run.
         await (await import("../protocol-workshop/trial.js")).admit(protocol);
       }
+      // A story, or the protocol of an embedded cluster, brings its own function that opens it.
       await (open ? open() : connection.openScript(json, how));
     } catch (error) {
       connection.tellError(error);

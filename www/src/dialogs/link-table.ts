@@ -55,6 +55,7 @@ export function linkTable(frame: Frame, config: Config, { a, b }: Pair, act: (ac
       )}
       ${row("takes", ([from, to]) => {
         const { latency } = qualityOf(frame, config, from, to);
+        // A latency is a pair, the shortest and the longest time. In `LATENCIES`, null is the choice “as configured”.
         const usual = String(latency) === String(config.latency);
         return choiceList(
           `Latency ${name([from, to])}`,

@@ -60,6 +60,7 @@ export class MembersDialog extends Dialog {
     if (!view) return html`<p class="soft">The engine is still starting.</p>`;
     const { leader, members } = view.frame;
     const servers = this.#servers;
+    // The number of servers that are added or removed.
     const changedCount = countDifferent(members.voters, [...this.chosen]);
     const single = this.single && changedCount === 1;
     const obstacle =

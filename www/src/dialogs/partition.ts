@@ -49,6 +49,7 @@ export class PartitionDialog extends Dialog {
   /** Opens the dialog with the current partition or, if there is none, with the leader in a minority. */
   override show() {
     const frame = this.view?.frame;
+    // `groups` puts two servers on different sides only if their link is cut in both directions.
     const currentSides = frame ? groups(frame) : [];
     if (currentSides.length > 1) this.#setSides(currentSides);
     else this.#suggestMinority();
@@ -62,6 +63,7 @@ export class PartitionDialog extends Dialog {
 
   /** The nodes that can be put on a side: servers and clients. */
   get #nodes(): readonly Node[] {
+    // A "node" runs a user's protocol, and the "caller" is the client of such nodes.
     return this.view?.frame.nodes.filter(({ kind }) => ["server", "client", "node", "caller"].includes(kind)) ?? [];
   }
 

@@ -53,6 +53,7 @@ export class Share extends Dialog {
   async #makeLink() {
     this.connection.pause();
     try {
+      // The script is the run as JSON. The link has it in its fragment, after `PREFIX`, which is `#run=`.
       const code = await encode(await this.connection.script());
       this.link = `${location.origin}${location.pathname}${location.search}${PREFIX}${code}`;
     } catch (error) {
@@ -128,6 +129,7 @@ export class Share extends Dialog {
 
   /** Downloads the run as a JSON file. */
   async #save() {
+    // The connection has shown any error as a notice.
     const script = await this.connection.script().catch(() => null);
     if (script === null) return;
     const { config, now } = this.view ?? { config: { seed: 0 }, now: 0 };
@@ -154,6 +156,7 @@ export class Share extends Dialog {
       return;
     }
     this.close();
+    // The connection has shown any error as a notice.
     await this.connection.openScript(script).catch(() => {});
   }
 }
@@ -163,6 +166,7 @@ function qrHint(link: string): string {
   const [most, length] = [LONGEST_ADDRESS, link.length].map((one) => one.toLocaleString("en"));
   if (link.length > LONGEST_ADDRESS)
     return `A QR code holds ${most} characters, and this link has ${length}. Send the link, or save the run as a file.`;
+  // Other devices cannot open the page if its address is a local file or a loopback address.
   if (!isReachable(location))
     return "The QR code opens the page on this computer only. For phones, open the page from a server that they can reach.";
   return "Phones open the run with the QR code. Click the code to make it as large as the window.";

@@ -18,6 +18,7 @@ export async function command(host: Host, text: string): Promise<void> {
   if (PROGRAM_COMMANDS.includes(word)) return (await loadProtocol()).steerProgram(host, word, rest);
   switch (word) {
     case "play":
+      // Unlike `play`, `toggle` plays a story only to its next beat or question.
       if (!connection.playing) connection.toggle();
       return;
     case "pause":
@@ -45,6 +46,7 @@ export async function command(host: Host, text: string): Promise<void> {
       await connection.arrive();
       // A server that boots at this very moment has yet to set its timers.
       if (word === "fire" || word === "postpone") await connection.seek(connection.view?.now ?? 0);
+      // `enact` applies the actions even if the story's task would not allow them to the reader.
       await connection.enact(...(await parseActions(connection, text, word)));
       // The reader should see what the action causes.
       connection.play();
@@ -56,10 +58,13 @@ const PROGRAM_COMMANDS = ["change", "restore", "rerun", "find", "show"];
 
 /** Translates a command such as `crash leader` into actions. If its first `word` is unknown, the error lists all commands. */
 async function parseActions(connection: Connection, text: string, word: string): Promise<Action[]> {
+  // `extras.acts` replays the run in another worker, to find out what a word such as `leader` means at this moment. If the run has user
+  // code that may run, that worker first needs the JavaScript interpreter, which `allowPrograms` loads.
   if (connection.programs === "run") await extras.allowPrograms();
   try {
     return await extras.acts(await connection.script(), text);
   } catch (error) {
+    // “Deeds” is the chapter of the story language that lists the actions. The first word of each example is its command.
     const actionEntries = (await extras.language()).find(({ title }) => title === "Deeds")?.entries ?? [];
     const actionWords = new Set(actionEntries.map(({ example }) => example.split(" ", 1)[0] ?? ""));
     if (actionWords.has(word)) throw error;

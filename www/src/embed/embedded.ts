@@ -11,6 +11,7 @@ import { chooseControls, type Host, open } from "./opening.js";
 /** Makes a page open what its element names, with the right controls. Call it before the page is shown. */
 export function prepare(page: Page, element: Element): void {
   chooseControls(page, element);
+  // The page calls `first` to open its first run.
   page.first = (connection) => open({ element, page, connection }, page.link);
 }
 
@@ -71,6 +72,7 @@ export class Embedded {
   /** Runs `work` now, then pauses or resumes the cluster as its visibility requires. An error is shown to the reader and thrown again. */
   async #runNow(work: () => Promise<void>): Promise<void> {
     const { connection } = this.#host;
+    // `playsOn` is true if the run plays without a moment at which it is to stop.
     const wasPlaying = connection.playsOn;
     try {
       await work();
@@ -99,6 +101,7 @@ export class Embedded {
       connection.pause();
     } else if (!this.#isOffScreen && this.#isPausedOffScreen) {
       this.#isPausedOffScreen = false;
+      // Unlike `play`, `toggle` plays a story only to its next text or question.
       if (!connection.playing) connection.toggle();
     }
   }

@@ -34,6 +34,7 @@ export const loadProtocol = () => import("./protocol.js").catch(() => Promise.re
 /** Opens the run or the story in the URL fragment `link`, which may be empty, with the element's protocol. Throws if that fails. */
 export async function open(host: Host, link: string): Promise<void> {
   const { element, page, connection } = host;
+  // A story's link begins with `#story=`. Other links, such as a saved run, bring their own protocol if they have one.
   const isStory = link.startsWith(STORY);
   if (link && !isStory) return openLink(connection, link);
   if (protocolOf(element) || (isStory && page.parts.controls.has("editor")))

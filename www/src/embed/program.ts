@@ -29,6 +29,7 @@ export async function steerProgram(host: Host, word: string, rest: string): Prom
   const reveal = (line: number) => page.renderRoot.querySelector<Desk>("sb-desk")?.editor?.reveal(line);
   switch (word) {
     case "find":
+      // This searches for a run that breaks a claim of the protocol, and shows that run.
       return workshop.find();
     case "show": {
       const [part = ""] = quotedArguments(rest, SHOW, `show "const acceptor"`);
@@ -39,6 +40,7 @@ export async function steerProgram(host: Host, word: string, rest: string): Prom
     }
     case "change": {
       const [from = "", to = ""] = quotedArguments(rest, CHANGE, `change "acceptor = disk" to "acceptor = memory"`);
+      // `source.changes` are the edits that come with the protocol. Any other edit would run a stranger's code without consent.
       if (needsConsent(host.element) && !source.changes.some((known) => known.from === from && known.to === to))
         throw new Error(
           "This cluster asks before it runs code, so a command can make only the changes of “Change one thing”.",
@@ -56,6 +58,7 @@ export async function steerProgram(host: Host, word: string, rest: string): Prom
       await applyText(workshop, source.code);
   }
   // `restore` ends as `rerun` does.
+  // `open` plays the editor's text, with the reader's changes, from the start.
   await workshop.open(source);
   connection.play();
 }
@@ -83,6 +86,7 @@ function whyUnchanged(text: string, from: string, original: string): string {
 /** Puts a text into the editor, and waits until the stage runs it. Throws if it cannot run. */
 async function applyText(workshop: Workshop, text: string): Promise<void> {
   workshop.set({ text });
+  // The workshop tries each new text, and `isPending` is true until it has. A mistake in "loading" means that the text cannot run.
   await waitUntil(workshop, () => !workshop.isPending);
   if (workshop.mistake?.where === "loading") throw refusal(workshop.mistake);
 }

@@ -67,6 +67,7 @@ async function openStory(host: Host, link: string, given: NamedProtocol | null):
   const storyProtocol = await extras
     .storyProgram(await linkedText(link), program.code, program.nodes)
     .catch(() => null);
+  // With a third argument, even an empty one, `openLinked` runs the story's code without the reader's consent.
   if (!storyProtocol) return openLinked(connection, link, needsConsent(element) ? undefined : program);
   await withConsent(host, storyProtocol, () => {
     const { title = UNNAMED, changes = [] } = given ?? {};
@@ -88,6 +89,7 @@ async function withConsent(
   run: () => Promise<void>,
 ): Promise<void> {
   if (isOurs || !needsConsent(element)) return run();
+  // The dialog reads `json` only to find the protocol. `times` says when MapReduce jobs are submitted, so it is empty here.
   const json = JSON.stringify({ config: configOf(code, nodes) });
   connection.askFirst({ json, programs: [{ code, times: [] }], open: run });
 }

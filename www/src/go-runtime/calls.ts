@@ -109,6 +109,7 @@ export function callsFor(machine: Machine): { readonly gojs: Calls; readonly lab
     "syscall/js.valueGet": (stack) => writeValue(stack + 32, memberOf(readValue(stack + 8), readString(stack + 16))),
     "syscall/js.valueSet": (stack) => {
       const thing = readValue(stack + 8);
+      // A fixed thing is shared by all programs, so no program may change it.
       if (thing instanceof Thing && !thing.isFixed) thing.members.set(readString(stack + 16), readValue(stack + 32));
     },
     "syscall/js.valueDelete": (stack) => {

@@ -106,6 +106,7 @@ impl Liveness {
 
     /// Records which operation a client waits for. The time limit of a new operation starts now.
     pub fn clerk(&mut self, now: Time, clerk: NodeId, view: &ClerkView) {
+        // A session and a number identify an operation. Both stay the same when the client retries it.
         let waits = view.pending.as_ref().map(|pending| (view.session, pending.number));
         let known = self.pending.get(&clerk).map(|&(session, number, _)| (session, number));
         if waits == known {
@@ -180,11 +181,13 @@ impl Liveness {
                 )
             });
         }
+        // Finds the earliest time at which a limit can pass.
         let leader_due = self.led_at.is_none().then_some(leader_due);
         let answers_due = self.pending.values().map(|&(.., called)| called + self.bounds.answer);
         let job_due = self.job.map(|submitted| submitted + self.bounds.job);
         let late = self.followers.values().filter(|behind| behind.commit_index < behind.goal);
         let followers_due = late.map(|behind| behind.since.max(self.since) + self.bounds.follower);
+        // A limit that starts after now cannot pass before this time.
         let new_due = now + self.bounds.answer.min(self.bounds.job).min(self.bounds.follower);
         let due = answers_due.chain(followers_due).chain(leader_due).chain(job_due);
         self.look_again = due.chain([new_due]).min().unwrap_or(new_due);

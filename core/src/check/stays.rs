@@ -57,6 +57,7 @@ impl Stays {
     /// Records that a server heard from the leader of `term`. Does nothing unless that is the term of the recorded leader.
     pub fn heard(&mut self, now: Time, server: NodeId, term: Term) {
         if self.leads.is_some_and(|(_, led)| led == term) {
+            // The first `look` notices a gap that this message ends. The second notices a majority that this message completes.
             self.look(now);
             self.heard.insert(server, now);
             self.look(now);
@@ -105,6 +106,7 @@ impl Stays {
             .count();
         let majority = self.majority;
         for (&server, since) in &mut self.since {
+            // `hearing` includes the leader. The server itself is not counted, because it is the possible candidate.
             if hearing - usize::from(hears(server)) < majority {
                 *since = None;
             } else if since.is_none() {

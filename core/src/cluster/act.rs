@@ -148,6 +148,7 @@ impl Act {
             {
                 Err(format!("{} has no timer `election` running, because it leads", roster.name(node)))
             }
+            // The `Caller` is the client of a user's protocol. The claims are the properties that the protocol states about itself.
             Act::Fault(Fault::Crash { node } | Fault::Wipe { node }) if roster.kind(node) == Some(Kind::Caller) => {
                 Err("the client cannot crash, because the claims need all that it has asked: cut it off instead".into())
             }
@@ -191,6 +192,7 @@ impl Act {
                 )
             }
             Act::Quiet { client: node } => call_client(node, Request::Quiet),
+            // With `Host::Service` the key/value service executes the commands, not a tester.
             Act::Start { .. } | Act::Snapshot { .. } if config.host == Host::Service => {
                 Err("this cluster has no tester: its clients ask the servers".into())
             }
@@ -199,6 +201,7 @@ impl Act {
                 let request = raft::Request::Propose(kv::Command::of_tester(command));
                 single_action(Action::Call(node, member::Request::Server(request)))
             }
+            // `tester::written` encodes the server's commands up to `index` as the snapshot's data.
             Act::Snapshot { node, index } => match world.view(node) {
                 Some(View::Server(view)) => match tester::written(&view.raft, index) {
                     Some(data) => single_action(Action::Call(
@@ -227,6 +230,7 @@ impl Act {
                 single_action(Action::Call(node, member::Request::Server(request)))
             }
             Act::Request { node, what, value } => single_action(protocol::request(world, node, &what, &value)?),
+            // In a user's protocol, a request by name is a request with the value `null`.
             Act::Ask { node, what } if config.protocol.is_some() => single_action(protocol::request(world, node, &what, "null")?),
             Act::Ask { node, what } => {
 single_action(named_request(roster, node, &what)?)
@@ -238,6 +242,7 @@ single_action(named_request(roster, node, &what)?)
                 Some(MemberConfig::Worker(_)) => Err(format!("a speed of {percent} %: use 1 to 1000")),
                 _ => Err(format!("{} is no worker: only these compute", roster.name(node))),
             },
+            // `None` selects all links. They are slower if the servers run a user's own Raft.
             Act::Network { mode } => single_action(Action::Quality(None, mode.quality(config.program.is_some()))),
             Act::Submit { job } => {
                 let coordinator = in_charge(world, roster)
@@ -293,6 +298,7 @@ fn named_request(roster: Roster, node: NodeId, what: &str) -> Result<Action<Memb
 fn switch_rule(config: &Config, world: &World<Member>, rule: AnyRule, on: bool) -> Vec<Action<Member>> {
     let rules = AllRules::of(world).switched(rule, on);
     let configs = world.ids().zip(config.members(&rules)).map(|(node, member)| {
+        // The speed is in per cent. `config.members` builds each node's configuration anew, without a changed speed.
         let speed = world.config(node).map_or(100, MemberConfig::speed);
         (node, member.at_speed(speed))
     });

@@ -127,6 +127,7 @@ impl Attempts {
         if let Some((job, task, number, _)) = old_attempt
             && job == self.job
         {
+            // `Reporting` means that the worker had finished the task and was sending its report to the coordinator.
             let reported = before.is_some_and(|view| view.doing == mapreduce::Doing::Reporting);
             self.update_open(|attempt| {
                 if (attempt.task, attempt.attempt, attempt.worker) == (task, number, worker) {
@@ -136,6 +137,7 @@ impl Attempts {
                         _ if attempt.end != End::Running => {}
                         // The report may still be in flight, so the coordinator decides later.
                         (_, true) => {}
+                        // Before it could report, the worker crashed, or (next arm) dropped the attempt.
                         (None, false) => attempt.end = End::Crashed,
                         (Some(_), false) => attempt.end = End::Lost,
                     }
@@ -143,6 +145,7 @@ impl Attempts {
             });
         }
         let Some((job, task, attempt, backup)) = new_attempt else { return };
+        // Only the attempts of the latest job are kept.
         if job > self.job {
             *self = Attempts { job, epoch: self.epoch, ..Attempts::default() };
         }

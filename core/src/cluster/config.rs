@@ -185,6 +185,7 @@ impl Config {
         }
         // A user's protocol must load without a mistake.
         self.loaded().map_err(|mistake| format!("{mistake}"))?;
+        // A cluster needs a server, unless it has nodes of other kinds or a user's protocol.
         let fewest_servers = u16::from(self.others.is_empty() && self.protocol.is_none());
         in_range("servers", self.servers, fewest_servers, 101)?;
         let most_spares = if self.servers == 0 { 0 } else { 101 - self.servers.min(101) };
@@ -238,6 +239,7 @@ impl Config {
         if self.program.is_some() && self.spares > 0 {
             return Err("a user's program has the members that it began with: use no spare servers".into());
         }
+        // `Guests::program` is the hash of the guest's file that the caller has loaded.
         let loaded_hash = self.guests.as_ref().map(Guests::program);
         if let Some(Program { name, hash }) = &self.program
             && loaded_hash != Some(hash)
@@ -267,7 +269,9 @@ impl Config {
             loss: Ratio::per_mille(self.loss),
             duplication: Ratio::per_mille(self.duplication),
             reordering: Ratio::per_mille(self.reordering),
+            // The extra delay of a reordered message.
             long_delay: (Span::millis(200), Span::secs(2)),
+            // Replies travel as requests do.
             replies: None,
         }
     }

@@ -55,8 +55,10 @@ pub fn difference(ours: Script<Watch>, theirs: Script<Watch>) -> Result<Option<D
     let limit = ours.saved.at.max(theirs.saved.at) + EXTRA_TIME;
     let saved = Target { at: ours.saved.at, step: Some(ours.saved.step) };
     let mut here = Timeline::from_script(ours)?;
+    // The closure tells `seek` never to stop early.
     here.seek(saved, &mut || true);
     let mut there = here.clone();
+    // `branch` goes back to the moment at which the scripts begin to differ. The first run is then taken to the same moment.
     there.branch(theirs)?;
     here.seek(Target { at: there.now().at, step: Some(there.now().step) }, &mut || true);
 

@@ -74,6 +74,7 @@ impl Evidence {
         }
         for effect in &step.effects {
             if let Effect::Halt(why) = effect {
+                // The guest did not print this text, so there is no hash for it.
                 self.keep_printed(node, Printed { moment, text: (**why).into(), chain: 0 });
             }
         }
@@ -112,10 +113,12 @@ impl Evidence {
     fn count_request(&mut self, from: NodeId, to: NodeId, call: &Rc<Call>) {
         match call.sort {
             Sort::Heartbeat | Sort::Entries | Sort::Snapshot => {
+                // A request `repeats` another if it has the same method, terms and log indexes, even with more entries.
                 let same = self.requests.get(&(from, to)).filter(|last| call.repeats(&last.call));
                 let (sent, refused) = same.map_or((1, 0), |last| (last.sent + 1, last.refused));
                 self.requests.insert((from, to), Repeated { call: call.clone(), sent, refused });
             }
+            // A refusal goes from the follower to the leader, so the pair is reversed.
             Sort::Refusal => {
                 self.requests
                     .entry((to, from))
@@ -134,6 +137,8 @@ impl Evidence {
     /// a sentence about that server is appended.
     pub fn explain(&self, why: &str, world: &World<Member>, roster: Roster) -> String {
         let stuck = roster.servers().find_map(|node| {
+            // `tell` returns the guest's state and the stacks of its goroutines. `blocked` describes a wait for a lock in these stacks, if
+            // there is one.
             let [_, stacks] = guest(world, node)?.tell(world.now());
             Some(format!("{} {}", roster.name(node), goroutines::blocked(&stacks)?))
         });
@@ -154,6 +159,7 @@ impl Evidence {
         let (node, applied, Repeated { call, sent, refused }) = followers
             .filter(|(_, applied, last)| *applied < leader_last_index || last.refused >= NOTABLE_REPEATS)
             .min_by_key(|(_, applied, last)| (last.refused < NOTABLE_REPEATS, *applied))?;
+        // `outline` formats the request's method and the fields that say where in the log it begins.
         let (name, leader, call) = (roster.name(node), roster.name(leader), call.outline());
         let what = match (*sent >= NOTABLE_REPEATS, *refused) {
             (false, _) => format!("last sent it {call}"),
@@ -177,6 +183,7 @@ impl Evidence {
                 .extend(text.lines().map(|line| format!("{}, step {step}, {at}: {line}", roster.name(node))));
         }
         for (node, guest) in roster.servers().filter_map(|node| Some((node, guest(world, node)?))) {
+            // `tell` returns the guest's state and the stacks of its goroutines.
             let [_, stacks] = guest.tell(world.now());
             if goroutines::blocked(&stacks).is_some() {
                 lines.extend(

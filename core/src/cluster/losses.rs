@@ -42,6 +42,7 @@ impl Losses {
         let log = &before.raft.log;
         let is_kept = match after {
             Some(View::Server(after)) => has_all_entries_of(&after.raft.log, log),
+            // The server crashed, so only the log on its disk is left.
             _ => has_all_entries_of(durable(world, change.node).log, log),
         };
         if !is_kept {
@@ -57,6 +58,7 @@ impl Losses {
 
 /// Returns true if `log` has lost nothing of the log `earlier`: it still has the last entry of `earlier`, or a snapshot in its place.
 fn has_all_entries_of(log: &Log<Command>, earlier: &Log<Command>) -> bool {
+    // `base_index` is the last index that a snapshot has replaced. `extends` is true if `log` begins with all of `earlier`.
     earlier.last_index() <= log.base_index() || log.extends(earlier)
 }
 

@@ -136,6 +136,7 @@ impl Operations {
         let now = Moment { step: step.number, at: step.at };
         for deed in &step.deeds {
             match deed {
+                // A client reports that it began or finished an operation.
                 Deed::Handed { output: Output::Client(output), .. } => {
                     let asked = step.change.as_ref().is_some_and(was_asked);
                     news |= self.record_client_output(now, output, asked);
@@ -184,6 +185,7 @@ impl Operations {
                 let Some(operation) = self.find(*session, *number) else { return false };
                 operation.returned = Some((reply.clone(), now));
                 let (asked, waited) = (operation.asked, now.at.since(operation.called.at));
+                // Updates the statistics of answers and waiting times.
                 self.periods.add(now.at, waited);
                 asked && *reply != Reply::Done
             }
@@ -305,6 +307,7 @@ pub fn seen(
         None => None,
         Some((Reply::TooLong, _)) => return None,
         Some((Reply::Done, at)) => Some((at, linearizable::Reply::Done)),
+        // A compare-and-set found another value, or a put found another version.
         Some((Reply::NotEqual, at)) => Some((at, linearizable::Reply::Refused)),
         Some((Reply::Value(read), at)) => Some((at, linearizable::Reply::Value(read.clone()))),
         Some((Reply::Versioned(read, version), at)) => {

@@ -54,6 +54,7 @@ pub(super) fn request(
     if matches!(world.view(program.client()), Some(View::Caller(view)) if view.requests >= MOST_REQUESTS) {
         return Err(format!("the client has made {MOST_REQUESTS} requests, and no run has more"));
     }
+    // Parses the typed value; the empty path selects the whole value. The request carries it as text.
     let value = program.read(value, &[]).map_err(|mistake| mistake.message)?.text().clone();
     Ok(Action::Call(program.client(), member::Request::Caller(client::Request { node, name, value })))
 }
@@ -61,8 +62,10 @@ pub(super) fn request(
 /// Returns every kind of message that the nodes of a world can send: ours, and then those of its protocol.
 pub fn kinds(world: &World<Member>) -> Vec<&'static Kind> {
     let mut kinds = member::Message::kinds();
+    // All nodes of a protocol run the same program, and node 0 is one of them. Each message handler defines one kind.
     if let Some(member::MemberConfig::Scripted(node::Config { program, .. })) = world.config(NodeId(0)) {
         kinds.extend(program.handlers(Event::Message).map(|(handler, _)| program.kind(handler)));
+        // The client's requests and the answers to them have two fixed kinds, whatever the program calls a request.
         kinds.extend([&message::REQUEST, &message::ANSWER]);
     }
     kinds
@@ -85,6 +88,7 @@ pub fn failure(step: &Step<Member>) -> Option<&Mistake> {
 /// Returns the line, in the program's code, of the handler that a step has called; none if it has called none.
 pub fn handler_line(program: &Program, step: &Step<Member>) -> Option<u32> {
     let (event, name) = match &step.cause {
+        // The handler for a start has no name. The client runs none of the program's handlers.
         Cause::Start { node, .. } if *node != program.client() => (Event::Start, ""),
         Cause::Alarm { timer: member::Timer::Scripted(timer), .. } => (Event::Timer, timer.0),
         Cause::Arrival { body: member::Message::Scripted(Message::Own { kind, .. }), .. } => {
@@ -95,6 +99,7 @@ pub fn handler_line(program: &Program, step: &Step<Member>) -> Option<u32> {
         }
         _ => return None,
     };
+    // `handler` is an index into the list of handlers that the program declares.
     program.handler(event, name).map(|handler| program.outline().handlers[usize::from(handler)].line)
 }
 
@@ -133,6 +138,7 @@ pub(super) fn judge(claims: &mut Claims, world: &World<Member>, latency: Span, v
     }
     claims.judge_always(verdicts);
     // The claims that must hold eventually are judged only without faults. A lasting fault restarts the wait for them.
+    // They are due when the client plans no more requests, and a fixed time has passed since the last fault or request.
     if claims.is_due(step.at) {
         match is_fault_free(world, latency) {
             true => claims.judge_eventually(verdicts),
@@ -155,5 +161,6 @@ fn is_fault_free(world: &World<Member>, latency: Span) -> bool {
         world.gate(from, to) == Gate::Open && quality.loss.of == 0 && quality.latency.1 <= latency
     };
     world.ids().all(|from| works(from) && world.ids().all(|to| delivers(from, to)))
+        // A message in flight has no time of arrival while it is held back.
         && world.flights().all(|flight| flight.arrives_at.is_some())
 }

@@ -90,12 +90,15 @@ impl<'a> Judge<'a> {
         // A fast check for a lock or a collection; none if this key needs the general search.
         let direct = |places: &[u32]| direct::check(history, places, model);
         match model {
+            // Every key is missing at first.
             Model::Register | Model::KeyValue => Judge::starting_at(history, &None),
             Model::Versions => Judge::with_checks(history, Versions::new(), |_| None),
+            // `Lock(false)` is a lock that is free.
             Model::Lock => Judge::with_checks(history, Lock(false), direct),
             Model::Etcd => Judge::with_checks(history, etcd::Store::default(), |places| {
                 Some(Box::new(etcd::Check::new(history, places)))
             }),
+            // The user's model is not available here. `Cell::Unseen` is only a placeholder, because a stuck judge takes no step.
             Model::Own => Judge { is_stuck: true, ..Judge::with_checks(history, Cell::Unseen, |_| None) },
             _ => Judge::with_checks(history, Collection::new(model), direct),
         }
@@ -104,6 +107,7 @@ impl<'a> Judge<'a> {
     /// Creates a judge for a register or a key/value store in which every key holds this value at first.
     pub fn starting_at(history: &'a [Operation], initial: &Value) -> Judge<'a> {
         Judge::with_checks(history, Cell::Holds(initial.clone()), |places| {
+            // `traceable` decides without a search if each read shows which writes built its value. Otherwise it returns none.
             Some(Box::new(traceable::judge(history, places, initial)?))
         })
     }

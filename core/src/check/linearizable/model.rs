@@ -157,6 +157,7 @@ impl Object for Cell {
     /// Replaces the value by `Unseen` if no remaining operation reads or compares a text that begins with it.
     fn seen_by(self, questions: &Questions) -> Self {
         match &self {
+            // `are_left` is true if a remaining operation asks for a text with this beginning.
             Cell::Holds(Some(held)) if !held.is_empty() && !questions.are_left(held) => Cell::Unseen,
             _ => self,
         }
@@ -169,6 +170,7 @@ impl Object for Cell {
 
     fn hash(&self) -> u64 {
         match self {
+            // 0 and 1 stand for the two states without a text.
             Cell::Holds(Some(held)) => held.hash() ^ held.len().wrapping_add(2).rotate_left(32),
             Cell::Holds(None) => 0,
             Cell::Unseen => 1,

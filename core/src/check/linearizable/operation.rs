@@ -121,6 +121,7 @@ impl Operation {
     /// Returns true if the operation certainly changed nothing: it is a read, or its answer says so.
     pub(super) fn only_looked(&self) -> bool {
         match (&self.call, self.reply()) {
+            // A put that was not done, or a set's answer "no": the added value was not new, or the value was not there.
             (Call::Put(..), Some(Reply::Refused | Reply::Value(None))) | (_, Some(Reply::Whether(false))) => {
                 true
             }

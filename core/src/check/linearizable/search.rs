@@ -174,6 +174,7 @@ impl<S: Object> Advance for Search<'_, S> {
             *budget -= 1;
             let Some(frame) = self.frames.last_mut() else { return Found::None(self.failure()) };
             let candidates = &self.candidates[frame.first_candidate..];
+            // The candidates are gone through `PASSES` times. With several passes, the function `pass` assigns each to one of them.
             if frame.tried == S::PASSES * candidates.len() {
                 self.backtrack();
                 continue;
@@ -243,6 +244,7 @@ impl<S: Object> Search<'_, S> {
             first_answered = stuck;
             self.candidates.truncate(first_candidate);
         }
+        // `is_past` is true if the operation's answer fits neither this state nor any later one, which is a dead end too.
         if self.ops.get(first_answered as usize).is_some_and(|urgent| state.is_past(urgent)) {
             self.candidates.truncate(first_candidate);
         }
@@ -263,12 +265,14 @@ impl<S: Object> Search<'_, S> {
         if state.only_looked(operation) {
             return after().is_some_and(|after| after == *state);
         }
+        // `only_read` is true if the history has no compare-and-set.
         let is_value_irrelevant = state.is_unseen() && self.questions.only_read();
         // True if `op` is a write or a delete whose result no remaining operation can observe.
         let writes_unobserved_value = || {
             operation.call.replaces()
                 && after().is_some_and(|after| after.seen_by(&self.questions).is_unseen())
         };
+        // `never_show` is true for an append whose text is part of no value that any operation reads.
         is_value_irrelevant && (self.questions.never_show(op) || writes_unobserved_value())
     }
 

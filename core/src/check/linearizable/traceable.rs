@@ -132,6 +132,7 @@ impl<'a> Traceable<'a> {
             }
             let Some((op, after)) = texts.split_first(rest)? else { return Some(None) };
             let is_new = self.first_seen[op as usize] == NEVER;
+            // `replaces` is true for a write, and false for an append.
             let is_write = self.ops[op as usize].call.replaces();
             match is_write {
                 // A write can only be the first part of a text.
@@ -170,11 +171,13 @@ impl<'a> Traceable<'a> {
         // The time of the answer. An operation with a later answer than those counts as unanswered.
         let returned_at = |op: u32| if is_known(op) { self.ops[op as usize].returned_at() } else { u64::MAX };
         let called = |op: u32| self.ops[op as usize].called;
+        // Sorted by this sum, each era comes after all eras that must precede it; the top of this file has the proof.
         eras.sort_by_cached_key(|era| {
             let first_answer = era.iter().map(|&op| returned_at(op)).min().unwrap_or_default();
             let last_call = era.iter().map(|&op| called(op)).max().unwrap_or_default();
             u128::from(first_answer) + u128::from(last_call)
         });
+        // The era before any write comes first.
         let mut order = self.era(self.ops.len() as u32, answer_count);
         order.extend(eras.into_iter().flatten());
         let mut last_call = 0;

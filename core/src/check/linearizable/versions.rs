@@ -41,6 +41,7 @@ impl KeyState {
                 match reply {
                     Some(Reply::Done) => (matches, false),
                     Some(Reply::Refused) => (false, !matches),
+                    // This answer to a put means that the key does not exist.
                     Some(Reply::Value(None)) => (false, !matches && self.version == 0),
                     // `Maybe` means that a repeated put was refused: an earlier copy was done, or the version did not match.
                     Some(Reply::Maybe) => (matches, !matches),
@@ -52,6 +53,7 @@ impl KeyState {
         };
         let Call::Put(value, version) = call else { return [None, can_be_unchanged.then(|| self.clone())] };
         let mut unchanged = self.clone();
+        // A copy of the put may still be on its way, and is done if the key reaches the version that the put names.
         if reply == Some(&Reply::Maybe) && self.version < *version {
             unchanged.late.push((*version, value.clone()));
             unchanged.late.sort_unstable();

@@ -30,9 +30,12 @@ pub enum Flaw {
 /// The first flaw.
 pub fn explains(history: &[Operation], model: Model, order: &[u32]) -> Result<(), Flaw> {
     match model {
+        // A key is missing at first. A user's own model is not available here: a `Cell` rejects all its calls.
         Model::Register | Model::KeyValue | Model::Own => check_order(&Cell::Holds(None), history, order),
         Model::Versions => check_order(&Versions::new(), history, order),
+        // `Lock(false)` is a lock that is free.
         Model::Lock => check_order(&Lock(false), history, order),
+        // The store collects what the answers tell about each revision; `u64::MAX` includes the answers of all times.
         Model::Etcd => check_order(&Store::new(history.iter(), u64::MAX), history, order),
         _ => check_order(&Collection::new(model), history, order),
     }

@@ -138,6 +138,7 @@ impl Checker {
                     self.check_unchanged(store, file, before, after, verdicts);
                 }
             }
+            // The store has restarted, so its files are compared with those from before the crash.
             (None, Some(before)) => {
                 for (&file, _) in before.files.iter() {
                     self.check_unchanged(store, file, &before, after, verdicts);
@@ -154,6 +155,7 @@ impl Checker {
     /// Checks that a coordinator that takes over knows of every completed task. `before` and `after` are the job around the takeover.
     /// Checks nothing if they differ in how much output was lost.
     fn check_takeover(coordinator: NodeId, before: &JobView, after: &JobView, verdicts: &mut Verdicts) {
+        // `lost` counts completed maps that had to run again, so a task may rightly have stopped being completed.
         if before.lost != after.lost {
             return;
         }
@@ -176,6 +178,7 @@ impl Checker {
         after: &StoreView,
         verdicts: &mut Verdicts,
     ) {
+        // Inputs and temporary files are no task's committed output, so they are not checked.
         let Some(task) = name.file.task() else { return };
         let (was, is) = (before.files.get(&name), after.files.get(&name));
         if was == is || !self.jobs.get(&name.job).is_some_and(|job| is_completed(job, task)) {
@@ -237,6 +240,7 @@ impl Checker {
     fn check_failure(&self, node: NodeId, id: JobId, verdicts: &mut Verdicts) {
         // The job as it was submitted: a coordinator that has taken over does not have the input texts.
         let Some(job) = self.jobs.get(&id) else { return };
+        // Only a program that a user wrote has source `code`.
         if job.job.spec().app.code().is_none() && self.sequential_result(job).is_ok() {
             verdicts.broken(Property::OutputEqualsSequential, &[node], || {
                 format!("{id} has failed, and a sequential run of it does not")

@@ -62,6 +62,7 @@ impl Run<'_> {
     /// Runs map on each record of the input file `name`, whose contents are `text`. Gathers the emitted values under their keys, and
     /// updates the counters. Fails if the program fails, unless the job skips that record.
     fn map(&mut self, name: &str, text: &str) -> Result<(), Failure> {
+        // Splits the file into records, in the way that the job specifies.
         let records = self.spec.records.of(name, text);
         let mut emitted = Emitted::default();
         let skipped = match &self.spec.app {
@@ -124,7 +125,9 @@ impl Run<'_> {
     fn combines(&self) -> Result<bool, Failure> {
         Ok(self.spec.combine
             && match &self.spec.app {
+                // `Check` asks which functions the user's program defines.
                 Program::Script { code } => self.engine.ask(code, &Call::Check)?.combine,
+                // A built-in program without a combiner returns none, whatever the values are.
                 program => program.combine(&[]).is_some(),
             })
     }

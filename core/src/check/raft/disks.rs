@@ -156,6 +156,7 @@ impl Written {
         let chain = logs::chain_at(past, &after.log, index);
         // True if this server's disk has the same entries up to `index`.
         let holds = |&server: &NodeId| logs::chain_at(past, disks.of(server).log, index) == chain;
+        // During a change of members, this has the old and the new voters, and `is_majority` needs a majority of each.
         let mut holders = members.all();
         let count = holders.len();
         holders.retain(holds);

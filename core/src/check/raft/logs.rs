@@ -97,6 +97,7 @@ fn match_or_extend_term_log<C: Command>(
     link: &Link<C>,
 ) -> bool {
     let record = terms.of_mut(link.entry.term);
+    // `record.log` is the longest log seen so far that ends in an entry of this term, or the log that the term's leader was elected with.
     if link.index <= record.log.last_index() {
         chain_at(past, &record.log, link.index) == Some(link.chain)
     } else if holds(past, log, &record.log) {

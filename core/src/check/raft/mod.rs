@@ -60,6 +60,7 @@ pub struct Durable<'a, C> {
 /// Returns true if `servers` are a majority of the voting members. During a change of members, they must be a majority of both the old and
 /// the new voters.
 fn is_majority(members: &Members, servers: &[NodeId]) -> bool {
+    // `next` has the new voters while a joint change lasts.
     let groups = [Some(&members.voters), members.next.as_ref()];
     groups.into_iter().flatten().all(|voters| {
         let agreeing = voters.iter().filter(|&voter| servers.contains(voter)).count();
@@ -153,9 +154,13 @@ impl<C: Command> Checker<C> {
         // A `Court` runs the checks of one turn, that is, of a server's reaction to one input.
         let mut court = Court { turn, past: &self.applied, fresh, leases: self.leases, verdicts };
         // The server has decided by the members that it knew before. It may have learned of others in the same turn.
+        // A log names no members until they first change; `disks.first` has the members that the cluster began with.
         let members = turn.before.unwrap_or(turn.after).log.members().map_or(disks.first, |members| members);
+        // Checks the server's role, term, vote, election timer, removed entries and commit.
         court.judge(&self.promises, members);
+        // Checks that a leader's match index covers only entries on the follower's disk.
         court.progress(disks);
+        // Checks that the committed entries are on the disks of a majority.
         self.written.committed(turn.server, turn.after, members, disks, &self.applied, verdicts);
     }
 
@@ -226,6 +231,7 @@ impl<C: Command> Checker<C> {
                 check_not_fallen("applied index", before.last_applied, after.last_applied);
                 check_not_fallen("snapshot's last index", before.log.base_index(), after.log.base_index());
             }
+            // The server has just booted. `spoken` is the highest term in the messages that it sent before.
             None => check_not_fallen("term", self.promises.spoken(server).0, after.current_term.0),
         }
     }
@@ -246,6 +252,7 @@ impl<C: Command> Checker<C> {
             _ => self.terms.elected(&self.applied, server, after),
         }
         if let Some((earlier, entries)) = self.committed.before(term)
+            // `holds` is true if the leader's log begins with `entries`.
             && !logs::holds(&self.applied, &after.log, entries)
         {
             report_incomplete_leader(&self.applied, server, after, earlier, entries, verdicts);
@@ -257,6 +264,7 @@ impl<C: Command> Checker<C> {
     fn check_leader_commit(&mut self, server: NodeId, after: &View<C>, verdicts: &mut Verdicts) {
         let term = after.current_term;
         let entries = after.log.prefix(after.commit_index);
+        // `later.log` is the longest log of that term's leader. It must begin with `entries`, which `holds` tests.
         for later in self.terms.led_after(term) {
             if let Some(leader) = later.leader.filter(|_| !logs::holds(&self.applied, &later.log, &entries)) {
                 verdicts.broken(Property::LeaderCompleteness, &[leader, server], || {
@@ -283,6 +291,7 @@ impl<C: Command> Checker<C> {
         after: &View<C>,
         verdicts: &mut Verdicts,
     ) {
+        // `chain_at` is the hash of all entries up to an index, so equal hashes mean that the same entries were applied.
         let Some(chain) = after.log.chain_at(after.last_applied) else {
             return; // It applied more than it holds, which `check_view_is_consistent` has reported.
         };
@@ -290,6 +299,7 @@ impl<C: Command> Checker<C> {
         let mut longer = None;
         if after.last_applied > self.applied.last_index() {
             // A log that still has all its entries is shared, not copied.
+            // `base_index` is the last index that a snapshot has replaced.
             longer = Some(if after.log.base_index() == 0 && after.log.extends(&self.applied) {
                 after.log.prefix(after.last_applied)
             } else {
@@ -299,6 +309,7 @@ impl<C: Command> Checker<C> {
             });
         }
         let applied = longer.as_ref().unwrap_or(&self.applied);
+        // No log had the missing entries, so the server has them only as a snapshot.
         if applied.last_index() < after.last_applied {
             verdicts.broken(Property::TrueSnapshots, &[server], || {
                 format!(
@@ -357,6 +368,7 @@ fn check_view_is_consistent<C: Command>(server: NodeId, after: &View<C>, verdict
             )
         });
     }
+    // The snapshot's last index must be the log's `base_index`: the last index that the log has dropped, or 0 if it dropped none.
     let snapshot = after.snapshot.as_ref().map_or(0, |snapshot| snapshot.index);
     if after.log.base_index() > applied || snapshot != after.log.base_index() {
         verdicts.broken(Property::TrueSnapshots, &[server], || {

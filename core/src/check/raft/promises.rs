@@ -86,6 +86,8 @@ impl Promises {
             Message::VoteReply { granted: false, .. } => {}
             // The leader's own copy counts towards a majority as soon as followers answer, so it must be on disk by then.
             Message::AppendEntries { ref entries, .. } => {
+                // `entries` is the leader's whole log up to the last entry sent, and the log on disk must begin with it. A disk in a later
+                // term is not compared, because its entries may have been replaced since.
                 if durable.current_term == term && !logs::holds(past, durable.log, entries) {
                     report_not_durable(from, verdicts, || {
                         format!(
@@ -100,6 +102,7 @@ impl Promises {
             }
             // A snapshot replaces only committed entries, and its sender must have it on disk.
             Message::InstallSnapshot { last_included_index: index, last_included_chain: chain, .. } => {
+                // A chain is the hash of all entries up to an index. The message has the chain of the entries in its snapshot.
                 let held = logs::chain_at(past, durable.log, index);
                 if durable.current_term == term && held != Some(chain) {
                     report_not_durable(from, verdicts, || {
@@ -150,6 +153,7 @@ impl Promises {
                 )
             }),
         }
+        // A disk in a later term no longer has this term's vote. A disk in an earlier term is reported by `departed`.
         if durable.current_term == term && durable.voted_for != Some(candidate) {
             report_not_durable(voter, verdicts, || {
                 format!("it votes for {} in term {term}, but that vote is not on its disk", Server(candidate))
@@ -177,6 +181,7 @@ fn check_acknowledgement<C: Command>(
     }
     let empty = Log::new();
     let leader_log = terms.of(term).map_or(&empty, |record| &record.log);
+    // `chain_at` is the hash of a log's entries up to the index; none if the log ends before it.
     match (logs::chain_at(past, durable.log, index), logs::chain_at(past, leader_log, index)) {
         (_, None) => verdicts.broken(Property::TrueAcknowledgements, &[follower, leader], || {
             format!(

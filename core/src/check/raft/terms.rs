@@ -67,6 +67,8 @@ impl<C: Command> Terms<C> {
     pub(super) fn elected(&mut self, past: &Log<C>, server: NodeId, view: &View<C>) {
         let record = self.of_mut(view.current_term);
         record.leader = Some(server);
+        // The recorded log is usually still empty. If a server was already seen with entries of this term, the record must keep them:
+        // replacing it would hide a later conflict with those entries from the check of Log Matching.
         if logs::holds(past, &view.log, &record.log) {
             record.log = view.log.clone();
         }

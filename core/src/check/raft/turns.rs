@@ -75,6 +75,7 @@ impl<C: Command> Court<'_, '_, C> {
         self.check_election_timer();
         self.check_granted_vote();
         let Some(before) = self.turn.before else { return };
+        // The other checks are about changes of the view. Comparing addresses first saves comparing a view with itself.
         if !core::ptr::eq(before, self.turn.after) && before != self.turn.after {
             self.check_stale_message(before);
             self.check_truncation(before);
@@ -126,9 +127,11 @@ impl<C: Command> Court<'_, '_, C> {
                 has_message_term && (new_term > old_term || self.hears_leader())
             }
             (Role::Candidate { .. }, Role::Leader { .. }) => {
+                // `elect` is true if a majority of the members has sent votes for this server in this term.
                 new_term == old_term && promises.elect(server, new_term, members)
             }
             (Role::Leader { .. }, Role::Leader { .. }) => new_term == old_term,
+            // A leader steps down within its term only if no majority answers it, or if it was removed from the cluster.
             (Role::Leader { .. }, Role::Follower) if new_term == old_term => {
                 matches!(self.turn.cause, Cause::QuorumTimer) || is_removed(server, after)
             }
@@ -170,6 +173,7 @@ impl<C: Command> Court<'_, '_, C> {
         let may_ignore = match message {
             Message::RequestPreVote { .. } => true,
             Message::RequestVote { transfer, .. } => {
+                // A log names members only after a change of members. A removed server may then still ask for votes (§6).
                 let may_be_outside = self.turn.after.log.members().is_some() || !members.contain(from);
                 (self.leases || may_be_outside) && !transfer
             }
@@ -264,6 +268,8 @@ impl<C: Command> Court<'_, '_, C> {
             }
             _ => false,
         };
+        // `base_index` is the last index that the snapshot replaces. `chain` is the hash of all entries that the log ever had, replaced
+        // ones included, so an equal hash means that no entry was added or changed.
         !is_from_message
             && log.base_index() == before.last_applied
             && log.chain() == before.log.chain()
@@ -274,6 +280,7 @@ impl<C: Command> Court<'_, '_, C> {
     /// delete the existing entry and all that follow it" (Figure 2). A follower may remove entries for no other reason.
     fn check_truncation(&mut self, before: &View<C>) {
         let after = self.turn.after;
+        // Nothing was removed if the new log begins with the old one. Entries that a snapshot has replaced count as kept.
         if after.log == before.log || logs::holds(self.past, &after.log, &before.log) {
             return;
         }
@@ -352,10 +359,12 @@ impl<C: Command> Court<'_, '_, C> {
                 )
             });
         }
+        // A server without others sends its messages to itself.
         if new_match == old_match || follower == self.turn.server {
             return;
         }
         let disk = disks.of(follower);
+        // `chain_at` is the hash of all entries up to an index.
         let holds = logs::chain_at(self.past, disk.log, new_match)
             == logs::chain_at(self.past, &after.log, new_match);
         if disk.current_term <= after.current_term && !holds {

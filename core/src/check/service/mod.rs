@@ -150,6 +150,7 @@ impl Checker {
         let began = pending_id(after).is_some() && before.and_then(pending_id) != pending_id(after);
         if let Some(before) = before
             && let Some(pending) = before.pending.as_ref()
+            // The client no longer waits for that operation, so it may have got the answer.
             && pending_id(before) != pending_id(after)
         {
             self.judge_answer(clerk, before, pending, after, verdicts);
@@ -207,6 +208,7 @@ impl Checker {
                     self.model.apply(command);
                     self.reads.applied(&command.op, self.model.store());
                 }
+                // An entry without a command, such as a change of members, only advances the model's index.
                 None => self.model.pass(),
             }
             let model = fingerprint(self.model.store());
@@ -297,6 +299,7 @@ impl Checker {
             return;
         }
         let Some(returned) = after.history.last() else { return };
+        // `Maybe` says that a put was sent again and refused, so an earlier copy may have been done. `attempt` counts the requests sent.
         if returned.reply == Reply::Maybe && pending.attempt <= 1 {
             verdicts.broken(Property::ExactlyOnce, &[clerk], || {
                 format!(
@@ -327,6 +330,7 @@ impl Checker {
         reply: &Reply,
         verdicts: &mut Verdicts,
     ) {
+        // The model keeps only each session's last command. If a later one has replaced this write, its reply cannot be compared.
         let executed = self.model.last(session, pending.number);
         if let Some(executed) = executed.filter(|executed| executed.op == pending.op) {
             if !is_allowed_reply(&executed.reply, reply) {
@@ -354,6 +358,7 @@ impl Checker {
     /// `TooLong` always passes, because it is about the key and not about its value.
     fn may_read(&self, clerk: NodeId, reply: &Reply) -> bool {
         match reply {
+            // In a service without versions, every key has version 0.
             Reply::Value(value) => self.reads.is_fresh(clerk, value.as_ref().map(|value| (value, 0))),
             Reply::Versioned(value, version) => self.reads.is_fresh(clerk, Some((value, *version))),
             Reply::TooLong => true,

@@ -123,6 +123,7 @@ impl Observer {
             Cause::Configured { .. } => What::Configure,
             Cause::Action(Action::Call(..)) => What::Ask,
             Cause::Action(_) if crashed => What::Crash,
+            // A user dropped a message in flight. Its `Lose` event was prepared when it was sent.
             Cause::Action(Action::Fault(Fault::Flight { flight, fate: FlightAction::Drop })) => {
                 if let Some((_, lost)) = self.flying.remove(flight) {
                     events.push(Event { at: step.at, what: What::Lose, ..lost });
@@ -141,6 +142,7 @@ impl Observer {
             let Deed::Departed { flight, from, to, body, fate } = deed else { continue };
             let due = match fate {
                 Fate::Arrives(at) | Fate::Copy(at) => Some(*at),
+                // A lost message stays in the world's list of flights, with the time at which it would have arrived.
                 Fate::Lost => {
                     world.flights().find(|known| known.id == *flight).and_then(|known| known.arrives_at)
                 }
@@ -190,6 +192,7 @@ impl Observer {
             Message::Kv(kv::Message::Raft(message)) => Some(message.term().0),
             _ => None,
         };
+        // `u8::MAX` stands for a kind that is not in the list.
         Way { other, sent, due, kind: index.map_or(u8::MAX, |index| index as u8), term }
     }
 }

@@ -87,6 +87,8 @@ impl Diagram {
     /// if the runs differ only after the last moment that the diagram covers. Otherwise the diagram begins again.
     pub fn follow(&mut self, changed: Timeline<Watch>) {
         let mut script = changed.script();
+        // `changed` stands at its beginning, so the moment at which its script was saved is put back. `go_on_as` refuses a script that ends
+        // before the diagram's last moment; if it accepts, the diagram's run takes over the script's future acts.
         if let Some(saved) = changed.saved() {
             script.saved = Place { at: saved.at, step: saved.step };
         }
@@ -125,6 +127,7 @@ impl Diagram {
         let end = run.now().step.saturating_add(max_steps);
         while run.now().step < end {
             let has_arrived = to.step.is_some_and(|last| run.now().step >= last);
+            // `step_seen` calls `record_step` after each step, and returns false if no step is left up to the time `to.at`.
             if has_arrived || !run.step_seen(to.at, &mut record_step) {
                 return true;
             }

@@ -29,6 +29,7 @@ pub fn op(op: &Op) -> String {
     match op {
         // Only a tester's command has an empty key. Its value is the whole command.
         Op::Put { key, value } if key.is_empty() => short(value.as_str()),
+        // An empty value is written as `""`, so that it can be seen.
         Op::PutAt { key, value, version } if value.is_empty() => {
             format!("put {} \"\" at {version}", short(key.as_str()))
         }
@@ -91,6 +92,7 @@ impl Part for Clerk {
         ClerkConfig {
             id,
             servers: setup.all::<Server>(),
+            // The shortest and the longest time-out of a request.
             retry: (retry_after, retry_after + retry_after),
             pause: setup.config.heartbeat,
             rules: setup.rules(),
@@ -176,6 +178,7 @@ fn acquired_lock<'a>(turn: &'a Turn<'_, Clerk>) -> Option<&'a Text> {
 
 /// Describes a client's progress with a lock, for example `waits until it is free`.
 pub fn locked(lock: &Lock) -> &'static str {
+    // `wanted` is true until the client is asked to give the lock back. `known` is what it last learned about the holder.
     match (lock.wanted, lock.known) {
         (true, Known::Own(_)) => "has it",
         (true, Known::Taken) => "waits until it is free",
@@ -208,6 +211,7 @@ fn tell_timer(turn: &Turn<'_, Clerk>, names: Names<'_>, timer: Timer) -> Sentenc
     // True if the client began this operation in this step.
     let is_new = |pending: &Pending| before.is_none_or(|before| before.number != pending.number);
     match (timer, waiting_for) {
+        // `Retry` ends a request's time-out, or a pause. The client is `pausing` after it has asked every server without success.
         (Timer::Retry, Some(pending)) if !pending.pausing => {
             let (to, attempt) = (names.of(pending.to), pending.attempt);
             let paused = before.is_some_and(|pending| pending.pausing);
@@ -218,6 +222,7 @@ fn tell_timer(turn: &Turn<'_, Clerk>, names: Names<'_>, timer: Timer) -> Sentenc
         (Timer::Retry, Some(_)) => {
             Sentence::new(Topic::Client, "§8", format!("{name} has asked every server in vain and pauses."))
         }
+        // `Load` begins the client's next random operation. `Lock` makes it read again whether another client still has a lock.
         (Timer::Load | Timer::Lock, Some(pending)) if is_new(pending) => {
             let text = format!("{name} asks {} to “{}”.", names.of(pending.to), op(&pending.op));
             Sentence::plain(Topic::Client, text)
@@ -241,6 +246,7 @@ fn tell_reply(
 ) -> Sentence {
     // The operation that this reply is for, and whether the client still waits for it; none if the reply is out of date.
     let answered = match (turn.before.and_then(|view| view.pending.as_ref()), turn.after) {
+        // `sent_as` is the number in the operation's latest request.
         (Some(pending), Some(after)) if pending.sent_as == number => {
             let waits = after.pending.as_ref().is_some_and(|after| after.number == pending.number);
             Some((pending, waits))

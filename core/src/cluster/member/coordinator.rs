@@ -70,8 +70,10 @@ fn route_job_effect(
     out: &mut impl Outbox<Coordinator>,
 ) -> Option<PartInput> {
     if let Effect::Output(mapreduce::Output::Keep(keep)) = effect {
+        // `key` is the seed for requests that need random numbers. This request needs none.
         return Some(PartInput::Kv(Input::Call { request: clerk::Request::Do(to_op(keep)), key: 0 }));
     }
+    // `wrap` converts the part's timers, files, contents and outputs into the types of the combined node.
     out.effect(effect.wrap(Timer::from, File::from, Content::from, |output| output));
     None
 }
@@ -80,6 +82,7 @@ fn route_job_effect(
 fn route_kv_effect(effect: Effect<Clerk>, out: &mut impl Outbox<Coordinator>) -> Option<PartInput> {
     if let Effect::Output(output) = effect {
         let clerk::Output::Returned { reply, .. } = output else { return None };
+        // `key` is the seed for requests that need random numbers. An answer needs none.
         return Some(PartInput::Job(Input::Call {
             request: mapreduce::Request::Kept(to_kept(reply)),
             key: 0,

@@ -26,6 +26,7 @@ pub(super) fn config(id: NodeId, setup: &Setup<'_>) -> Config {
         engine: cluster.engine.clone(),
         rules: setup.rules(),
         coordinators: coordinators.clone(),
+        // The other settings keep their defaults.
         ..Config::new(first(&coordinators), first(&store))
     }
 }

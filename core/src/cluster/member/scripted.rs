@@ -28,6 +28,7 @@ impl Phrase for Message {
     /// Returns the message as a noun phrase, without its value.
     fn phrase(&self) -> String {
         match self {
+            // `Own` is a message that the user's program sends between its nodes. The other two are from and to the client.
             Message::Own { kind, .. } => format!("“{}”", kind.name),
             Message::Request { name, .. } => format!("the request “{}”", name.0),
             Message::Answer { .. } => "an answer".into(),
@@ -118,6 +119,7 @@ impl Part for Scripted {
         let did: Vec<String> =
             describe_set(&changed).into_iter().chain(describe_sent(&turn.sent, names)).collect();
         let answers = turn.sent.iter().any(|(_, message)| matches!(message, Message::Answer { .. }));
+        // The page filters steps by topic. Any change of state counts as `Replication`, and `Quiet` is routine.
         let topic = match (answers, changed.is_empty()) {
             (true, _) => Topic::Client,
             (false, false) => Topic::Replication,
@@ -141,6 +143,7 @@ impl Part for Scripted {
     /// two fields with short values.
     fn show(node::View { program, id, state }: &node::View, _: Names<'_>) -> Option<Shown> {
         // The name and the value of each field of the node.
+        // `outline` has what the program declares, and `state.0` has the values in the order of the declared fields.
         let fields = || program.outline().fields.iter().map(|field| &field.name).zip(&*state.0);
         let (role, number) = match program.outline().shows {
             true => program.show(*id, state).unwrap_or_else(|mistake| (mistake.to_string(), 0)),
@@ -148,6 +151,7 @@ impl Part for Scripted {
                 let short =
                     fields().filter(|(_, value)| value.text().len() <= 12 && !value.is_nothing()).take(2);
                 let labels = short.map(|(name, value)| {
+                    // Of a name with dots, only the last part is shown.
                     format!("{} {}", name.rsplit('.').next().unwrap_or(name), value.text())
                 });
                 (labels.collect::<Vec<_>>().join(" · "), 0)
@@ -163,6 +167,7 @@ fn changed_fields<'a>(
     before: &'a node::View,
     after: &'a node::View,
 ) -> impl Iterator<Item = (&'a str, &'a Data, &'a Data)> {
+    // `state.0` has the values in the order in which the program declares its fields.
     let fields = after.program.outline().fields.iter().zip(before.state.0.iter().zip(&*after.state.0));
     fields.filter(|(_, (was, is))| was != is).map(|(field, (was, is))| (&*field.name, was, is))
 }
@@ -257,6 +262,7 @@ impl Part for Client {
                     format!("The client ignored an answer from {}.", names.of(*from)),
                 );
             }
+            // The client has a timer that runs out every second, so that claims are also judged in a silent cluster.
             _ => return Sentence::plain(Topic::Quiet, "A second has passed.".into()),
         };
         Sentence::plain(Topic::Client, text)
@@ -274,6 +280,7 @@ impl Part for Client {
             (format!("r{number} {}", asked.request.short(MAX_BYTES_IN_SENTENCE)), answer)
         });
         let role = format!("{} of {} answered", view.answers, view.requests);
+        // `role` is the node's label on the page, and `number` only selects its colour.
         Some(Shown { role, number: 0, fields: fields.collect() })
     }
 }

@@ -52,6 +52,7 @@ pub struct Config {
 impl Config {
     /// Builds the configuration from the cluster's manager, participants and rules.
     fn new(setup: &Setup<'_>) -> Config {
+        // Node 0 is only a placeholder: a cluster with participants always has a manager.
         let manager = setup.all::<Manager>().first().copied().unwrap_or(NodeId(0));
         Config { manager, participants: setup.all::<Participant>(), rules: setup.rules() }
     }
@@ -105,6 +106,7 @@ impl Message {
 
 impl node::Message for Message {
     node::kinds! {
+        // The arguments are the kind's class for random draws, its name, and the letter on its mark on the page.
         Message::Prepare(_) => request(0, "request for a vote", "P");
         Message::Vote(_, true) => reply(1, "yes vote", "+");
         Message::Vote(_, false) => reply(1, "no vote", "–");
@@ -182,6 +184,7 @@ impl Manager {
     fn decide(&mut self, transaction: Transaction, commit: bool, out: &mut impl Outbox<Manager>) {
         self.answered.remove(&transaction);
         self.ledger.open.insert(transaction, Some(commit));
+        // A user can switch this rule off, to see what a crash then breaks.
         if self.config.rules.has(Rule::DecisionLogged) {
             out.write([FileOp::Put(File, self.ledger.clone())].into());
         }
@@ -225,6 +228,7 @@ impl Manager {
                 Some(commit) => self.send_to_unanswered(Message::Decision(transaction, commit), out),
             }
         }
+        // Every transaction that has begun by now aborts at the next time-out if it still lacks votes.
         self.overdue = self.ledger.begun;
         if !self.ledger.open.is_empty() {
             out.set_timer(Retry, RETRY_TIMEOUT);
@@ -255,6 +259,7 @@ impl Node for Manager {
             Input::Start | Input::Timer(Retry) => self.retry(out),
             Input::Message { from, body } => self.receive(from, body, out),
             Input::Call { .. } => {
+                // While another transaction is open, the timer is already running.
                 if self.ledger.open.is_empty() {
                     out.set_timer(Retry, RETRY_TIMEOUT);
                 }
@@ -282,6 +287,7 @@ impl Participant {
         {
             self.records.remove(&oldest);
         }
+        // A user can switch the rule off. Then a yes vote is not saved, and a crash loses it.
         if state != State::Prepared || self.config.rules.has(Rule::VoteLogged) {
             out.write([FileOp::Put(File, self.records.clone())].into());
         }
@@ -387,6 +393,7 @@ impl Part for Manager {
             let answered = if answered.is_empty() { "none" } else { &answered };
             (format!("transaction {number}"), format!("{state}; {what} {answered}"))
         });
+        // The label on the page is the phase of the latest open transaction.
         let role = view.ledger.open.values().next_back();
         let role = role.map_or("idle", |decision| decision.map_or("voting", decision_verb));
         Some(Shown { role: role.into(), number: view.ledger.begun, fields: open.collect() })

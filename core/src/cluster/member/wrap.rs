@@ -32,6 +32,7 @@ pub(super) fn boot<P: Wrapped>(config: &P::Config, durable: &Files<Member>) -> P
     assert!(P::can_exist(), "its configuration exists");
     let mut own = Files::<P>::new();
     for (file, content) in durable.iter() {
+        // Each file is passed as a `Put`, because `operation` is the conversion that unwraps a name and a content.
         if let Some(FileOp::Put(file, content)) = P::operation(&FileOp::Put(file.clone(), content.clone())) {
             own.insert(file, content);
         }
@@ -60,6 +61,7 @@ pub(super) fn tell<P: Wrapped>(step: &Step<Member>, node: NodeId, names: Names<'
     let input = match &step.cause {
         Cause::Arrival { from, body, .. } => Input::Message { from: *from, body: body.clone() },
         Cause::Alarm { timer, .. } => Input::Timer(*timer),
+        // `key` is the call's seed for random numbers, which no description needs.
         Cause::Action(Action::Call(_, request)) => Input::Call { request: request.clone(), key: 0 },
         _ => return None,
     };

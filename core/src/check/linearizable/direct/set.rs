@@ -83,6 +83,7 @@ impl Advance for ByValue<'_> {
                 Found::None(mut failure) => {
                     let time = self.history[failure.blamed as usize].returned_at();
                     self.first_failure = Some(time.min(self.first_failure.unwrap_or(time)));
+                    // `partial` has orders that explain all answers before the blamed one. Any of them will do.
                     failure.partial.swap_remove(0)
                 }
             };
@@ -123,6 +124,7 @@ impl<'a> Growing<'a> {
         let (mut adds, mut reads, mut add_indexes) = (Vec::new(), Vec::new(), BTreeMap::new());
         for &place in places {
             match (&history[place as usize].call, history[place as usize].reply()) {
+                // `Whether(true)` is the answer that the value was new, and `None` is an addition without an answer.
                 (Call::Add(value), None | Some(Reply::Done | Reply::Whether(true)))
                     if !add_indexes.contains_key(value) =>
                 {

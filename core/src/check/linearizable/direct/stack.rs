@@ -15,6 +15,7 @@ use alloc::vec::Vec;
 /// Returns the pushes and pops of `items` in an order that fits a stack, each with its point; none if no order does.
 pub(super) fn order(items: &[Item]) -> Option<Vec<Step>> {
     // True if the value is surely inside for some time: its push was answered before its pop was called.
+    // `add` is the push and `take` the pop. `first` is the point of an operation's call, and `last` that of its answer.
     let stays = |item: usize| items[item].add.last < items[item].take.first;
     // An edge is its point, true if the value begins (false if it ceases) to be surely inside, and the item.
     let edges_of = |item: usize| [(items[item].add.last, true, item), (items[item].take.first, false, item)];
@@ -40,6 +41,7 @@ pub(super) fn order(items: &[Item]) -> Option<Vec<Step>> {
             }
             let (end_edge, (latest_pop, item)) = tree.first_stretch();
             let (stretch_end, item) = (edges[end_edge].0, item as usize);
+            // No candidate can stay at the bottom until the stretch ends.
             if latest_pop < stretch_end {
                 return None;
             }
@@ -117,6 +119,7 @@ impl Tree {
         while index < width {
             index *= 2;
             let with_left = before.followed_by(self.0[index]);
+            // The stack is never empty within the left child, so the stretch ends in the right child.
             if with_left.lowest > 0 {
                 (before, index) = (with_left, index + 1);
             }

@@ -96,6 +96,7 @@ impl Values {
                 _ => return None,
             }
         }
+        // Only priority queues support `Poll`. `priority` sorts their values in the order in which they come out.
         let has_priorities = model.has(&Call::Poll);
         with_value.sort_by(
             |one, other| if has_priorities { priority(model, one.0, other.0) } else { one.0.cmp(other.0) },
@@ -124,6 +125,8 @@ impl Values {
         if takers.is_empty() {
             return self.linearize(&items, &empty, end).ok_or(NoOrder::Impossible);
         }
+        // Each lost item as its deadline (the point by which it must be gone) and its index, most urgent first. None means that no order
+        // exists, whichever operations take the lost items.
         let lost = lost::by_deadline(self.model, &items, &empty, end).ok_or(NoOrder::Impossible)?;
         // Tries to linearize with these unanswered operations taking the lost values, one each, the most urgent value first.
         let linearize_with = |takers: &mut dyn Iterator<Item = &Span>| {
@@ -189,6 +192,7 @@ impl Values {
         let mut order: Vec<(usize, u32)> = steps.iter().map(position_of).collect();
         order.extend(empty_answers.iter().map(|&(_, place)| place).enumerate());
         order.sort_by_key(|&(empties_before, _)| empties_before);
+        // Lost values are taken at the point `end` by no real operation, so the order stops at the first such step.
         Some(order.into_iter().map(|(_, place)| place).take_while(|&place| place != NEVER_TAKEN).collect())
     }
 }

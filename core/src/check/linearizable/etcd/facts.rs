@@ -54,6 +54,7 @@ impl Facts {
             }
             if let Some(Reply::Etcd(response)) = operation.reply()
                 && operation.is_answered_by(until)
+                // `revision_of` is none for an error, a compaction and a defragmentation.
                 && revision_of(operation) > Some(0)
             {
                 facts.record_response(request, response);
@@ -65,6 +66,7 @@ impl Facts {
     /// Records what one response shows: what it read, which revision it made, and which of its conditions held.
     fn record_response(&mut self, request: &Request, response: &Rc<Response>) {
         if let Some((range, result)) = request.range.as_ref().zip(response.range.as_ref()) {
+            // A request without a revision (0 or less) reads the current one, which the response names.
             let at = if range.revision > 0 { range.revision } else { response.revision };
             self.revisions.entry(at).or_default().reads.push((range.clone(), Rc::clone(response)));
             self.record_read(range, result, at);
@@ -82,6 +84,7 @@ impl Facts {
             }
         }
         // A condition on `mod_revision` that held shows that the key was unchanged since that revision.
+        // A condition compares `mod_revision` unless it has a positive `expected_version`.
         for condition in list(&txn.conditions)
             .iter()
             .filter(|condition| !outcomes.failure && condition.expected_version <= 0)

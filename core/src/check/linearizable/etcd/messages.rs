@@ -128,6 +128,7 @@ impl Request {
 impl Response {
     /// Returns true if the client did not learn the outcome.
     pub(crate) fn is_unknown(&self) -> bool {
+        // `error` leaves the outcome open. A definite refusal by etcd is in `client_error` instead.
         !self.error.is_empty()
     }
 

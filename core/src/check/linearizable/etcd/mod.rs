@@ -128,6 +128,7 @@ impl Advance for Check<'_> {
             // The shortest prefix known to fail, and the prefix that this search has explained, with its
             // order.
             let (failed, explained) = match (found, self.failed) {
+                // The search of this prefix has used up its steps, so it is given up and explains nothing.
                 (Found::NotYet, Some(failed)) if self.steps_left == 0 => {
                     (self.shortest_given_up, self.longest_given_up) = (
                         self.shortest_given_up.min(self.prefix_len),
@@ -136,6 +137,7 @@ impl Advance for Check<'_> {
                     (failed, (0, Vec::new()))
                 }
                 (Found::Order(order), Some(failed)) => (failed, (self.prefix_len, order)),
+                // `blamed` is the operation whose answer no order explains. Each order in `partial` explains the earlier answers.
                 (Found::None(mut failure), _) => {
                     let time = self.history[failure.blamed as usize].returned_at();
                     (
@@ -143,6 +145,7 @@ impl Advance for Check<'_> {
                         (self.times.partition_point(|&other| other < time), failure.partial.swap_remove(0)),
                     )
                 }
+                // The whole history has an order, or the search is paused.
                 (found, _) => return found,
             };
             self.failed = Some(failed);

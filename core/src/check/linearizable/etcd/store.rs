@@ -75,6 +75,8 @@ impl Store {
 
     /// Returns a word that etcd's error message must contain if etcd refuses this request now; none if it accepts the request.
     fn expected_error(&self, request: &Request) -> Option<&'static str> {
+        // The revision that the request names, and the oldest that it may name. The last compacted revision can still be read, but cannot
+        // be compacted again.
         let (revision, oldest) = match (&request.range, &request.compact) {
             (Some(range), _) if range.revision > 0 => (range.revision, self.compacted),
             (_, Some(compact)) => (compact.revision, self.compacted + 1),
@@ -138,6 +140,7 @@ impl Store {
 
     /// Writes a key at the next revision and returns the key. If the lease does not exist, writes nothing and returns none.
     fn put(&mut self, Put { key, value, lease }: &Put) -> Option<Text> {
+        // Lease 0 means that the key has no lease.
         if *lease != 0 && !self.leases.contains(lease) {
             return None;
         }
@@ -198,6 +201,7 @@ impl Object for Store {
                 .then_some(next);
         }
         match (request, response) {
+            // etcd refused a request that this state accepts.
             (_, Some(response)) if !response.client_error.is_empty() => return None,
             (Request { range: Some(range), .. }, Some(response))
                 if !self.read_is_possible(range, response.range.as_ref()?) =>

@@ -68,11 +68,13 @@ impl Part for Coordinator {
             Input::Message { from, .. } => tell_routine(turn, names, *from),
             Input::Timer(Timer::Job(timer)) => tell_timer(turn, &name, *timer),
             Input::Timer(Timer::Kv(_)) => job::tell_retry(&name),
+            // `Kept` is the key/value service's answer to a request for the coordinator's stored state.
             Input::Call { request: Request::Kept(_), .. } => {
                 Sentence::plain(Topic::Quiet, format!("{name} was told what is kept."))
             }
             Input::Call { request: Request::Submit(job), .. } => {
                 let app = &job.spec().app;
+                // Only a program that a user wrote has source `code`.
                 let app = if app.code().is_some() { "a user's program" } else { app.name() };
                 let (maps, reduces) = (job.map_tasks(), job.reduce_tasks());
                 let text =
@@ -128,6 +130,7 @@ fn tell_message(
             Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text)
         }
         mapreduce::Message::Report { task, attempt, .. } => tell_report(turn, &sender, name, *task, *attempt),
+        // `Alive` is the heartbeat of the coordinator in charge.
         mapreduce::Message::Alive { .. } if noted(Note::NotInCharge) => {
             let text = format!(
                 "{name} refuses the job that waited with it, as {sender} is in charge: submit it again."
@@ -162,6 +165,7 @@ fn tell_report(
         let text = format!("{coordinator} ignores {worker}'s report of {task}, attempt {attempt}.");
         return Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text);
     }
+    // Nothing has changed yet: a replicated coordinator first saves the report in the key/value service, and counts it later.
     let Some((before, after)) = turn.both() else {
         let text =
             format!("{coordinator} has it written down that {worker} completed {task}, before it counts.");

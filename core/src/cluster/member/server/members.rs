@@ -39,6 +39,7 @@ pub(super) fn tell_new_members(turn: &Turn<'_, Server>, names: Names<'_>) -> Opt
             list(&members.voters, names),
             list(next, names)
         ),
+        // The second entry of a joint change, which drops the old members.
         None if old.is_some_and(|old| old.next.is_some()) => {
             format!("{name} makes {} the only members.", list(&members.voters, names))
         }
@@ -55,6 +56,7 @@ pub(super) fn committed_members(
     last: u64,
     names: Names<'_>,
 ) -> Option<String> {
+    // `members_at` gives the members as of an index. A change is complete if they are not joint and differ from those before `first`.
     let members = log
         .members_at(last)
         .filter(|members| members.next.is_none() && log.members_at(first - 1) != Some(members))?;
@@ -101,6 +103,7 @@ pub(super) fn holders(
         }
         Some((voters, None)) => format!("with {from}, {} of {} servers hold", count(voters), voters.len()),
         None => {
+            // The log names no members, so the leader and the followers that it sends to are counted.
             let all: Vec<NodeId> = progress
                 .iter()
                 .map(|&(peer, _)| peer)

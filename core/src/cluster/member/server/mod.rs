@@ -36,6 +36,7 @@ impl Part for Server {
         let config = setup.config;
         let raft = crate::protocols::raft::Config {
             id,
+            // All servers but the spares, which a membership change can add later.
             peers: config.roster().first_members().voters,
             heartbeat: config.heartbeat,
             election_timeout: config.election_timeout,
@@ -46,6 +47,7 @@ impl Part for Server {
             rules: setup.rules(),
         };
         let (max_raft_state, reads, host) = (config.max_raft_state, config.reads, config.host);
+        // `seating` has the options with which the user's program is run.
         let guests = config
             .program
             .as_ref()

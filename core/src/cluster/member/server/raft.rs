@@ -35,6 +35,7 @@ pub fn describe(message: &Message<Command>) -> String {
             format!("vote {}, term {term}", if *granted { "granted" } else { "refused" })
         }
         Message::AppendEntries { term, prev_log_index, entries: log, leader_commit, .. } => {
+            // The message holds the leader's log up to the last entry sent. Only the entries after `prev_log_index` are new.
             let last = log.last_index();
             if last <= *prev_log_index {
                 format!("heartbeat, term {term}: committed up to {leader_commit}")
@@ -102,6 +103,7 @@ pub(super) fn tell_timer(turn: &Turn<'_, Server>, names: Names, timer: Timer) ->
             };
             Sentence::new(Topic::Election, "§5.2", text)
         }
+        // Only a repeated round of pre-votes sends messages without changing the view.
         (Timer::Election, None) if !turn.sent.is_empty() => {
             let text = format!("{name} still hears no leader, so it asks again who would vote for it.");
             Sentence::new(Topic::Election, "dissertation §9.6", text)
@@ -119,6 +121,7 @@ pub(super) fn tell_timer(turn: &Turn<'_, Server>, names: Names, timer: Timer) ->
             let text = format!("Nobody has taken over from {name} in time, so it goes on leading.");
             Sentence::new(Topic::Election, "dissertation §3.10", text)
         }
+        // Only a guest has this timer, which lets its program go on.
         (Timer::Wake, _) => guest::tell_wake_up(turn, names),
         (Timer::Heartbeat, _) if note(turn) == Some(Note::RemovedFromCluster) => {
             let text = format!(
@@ -126,6 +129,7 @@ pub(super) fn tell_timer(turn: &Turn<'_, Server>, names: Names, timer: Timer) ->
             );
             Sentence::new(Topic::Election, "§6", text)
         }
+        // A leader may append a membership entry on a heartbeat. Then that is described instead.
         (Timer::Heartbeat, _) => members::tell_new_members(turn, names).unwrap_or_else(|| {
             Sentence::new(Topic::Quiet, "§5.2", format!("{name} leads and tells everybody so."))
         }),
@@ -168,6 +172,7 @@ pub(super) fn tell_message(
             };
             Sentence::new(Topic::Election, "dissertation §9.6", text)
         }
+        // A guest's message was handled above and never gets here.
         Message::TimeoutNow { .. } | Message::Guest(_) => {
             let text = match turn.after {
                 Some(view) => {
@@ -189,6 +194,7 @@ pub(super) fn tell_message(
     };
     let sentence =
         tell_step_down(turn, &from, &to).or_else(|| tell_commit(turn, names, &from)).unwrap_or(sentence);
+    // A snapshot that came from the leader is already described, and must not be told as the server's own.
     if matches!(message, Message::InstallSnapshot { .. }) {
         sentence
     } else {
@@ -243,6 +249,7 @@ fn tell_vote_reply(turn: &Turn<'_, Server>, from: &str, to: &str, granted: bool)
         (Some(view), true) => match &view.raft.role {
             Role::Leader { progress } => {
                 // A server without others answers itself.
+                // `progress` has one item for each follower; the leader is added unless it is that follower.
                 let majority = members::majority(view, progress.len() + usize::from(from != to));
                 format!("{to} has {majority}: it leads term {}.", view.raft.current_term)
             }
@@ -256,6 +263,7 @@ fn tell_vote_reply(turn: &Turn<'_, Server>, from: &str, to: &str, granted: bool)
             }
             Role::Follower => format!("{to} received {from}'s vote."),
         },
+        // The reply changed nothing, here and in the next arm.
         (_, true) => {
             return Sentence::new(
                 Topic::Quiet,
@@ -323,6 +331,7 @@ fn tell_append_entries(turn: &Turn<'_, Server>, from: &str, to: &str) -> Sentenc
 /// Describes what a server did with an InstallSnapshot that covers the log up to `index`.
 fn tell_install_snapshot(turn: &Turn<'_, Server>, from: &str, to: &str, index: u64) -> Sentence {
     if let Some((before, after)) = turn.both() {
+        // The server installed a snapshot that is older than its own state, which correct Raft never does.
         if after.raft.last_applied < before.raft.last_applied {
             let text = format!("{to} went back to what {from}'s snapshot up to {index} holds.");
             return Sentence::new(Topic::Replication, "§7", text);
@@ -331,6 +340,7 @@ fn tell_install_snapshot(turn: &Turn<'_, Server>, from: &str, to: &str, index: u
             let text = format!("{to} installed {from}'s snapshot in place of all entries up to {index}.");
             return Sentence::new(Topic::Replication, "§7", text);
         }
+        // `receiving` is set while a snapshot arrives in chunks and is not complete.
         if let Some(receiving) = after.raft.receiving
             && note(turn) != Some(Note::ChunkOutOfPlace)
         {
@@ -360,6 +370,7 @@ fn tell_snapshot_reply(
     index: u64,
     outcome: Received,
 ) -> Sentence {
+    // A note in this step means that the leader ignored the reply.
     if note(turn).is_some() {
         return tell_ignored_reply(from, to);
     }
@@ -419,6 +430,7 @@ fn tell_commit(turn: &Turn<'_, Server>, names: Names, from: &str) -> Option<Sent
     if first > last {
         return None;
     }
+    // A clause such as `with S2, 3 of 5 servers hold`; none if this server does not lead.
     let holders = members::holders(turn, before, last, from)?;
     let what = entries(first, last);
     if let Some(new_members) = members::committed_members(&before.raft.log, first, last, names) {
@@ -429,6 +441,7 @@ fn tell_commit(turn: &Turn<'_, Server>, names: Names, from: &str) -> Option<Sent
         );
         return Some(Sentence::new(Topic::Election, "§6", text));
     }
+    // A single entry is named by its contents. `link` finds the entry at an index.
     let (what, them) = match before.raft.log.link(last) {
         Some(link) if first == last => (format!("{} is", members::entry(&link.entry, names)), &*what),
         _ => (format!("{} are", upper(&what)), "them"),
@@ -457,6 +470,7 @@ fn tell_step_down(turn: &Turn<'_, Server>, from: &str, to: &str) -> Option<Sente
 /// Returns the last index up to which the logs before and after a step are equal. Entries in a snapshot count as equal.
 fn last_common_index(before: &ServerView, after: &ServerView) -> u64 {
     let (old, new) = (&before.raft.log, &after.raft.log);
+    // `agreed` is the last index up to which two logs are equal, and `base_index` is the last index that a snapshot has replaced.
     old.agreed(new).max(old.base_index()).max(new.base_index())
 }
 

@@ -28,6 +28,7 @@ pub(crate) fn departed(
         Some(Content::Participant(records)) => is_in_records(message, records),
         _ => false,
     };
+    // An inquiry only asks for the decision, and promises nothing.
     if !is_on_disk && !matches!(message, Message::Inquiry(_)) {
         verdicts.broken(Property::PromisesDurable, &[from], || {
             format!("{} sent {}, but its disk does not say so.", upper(&roster.name(from)), message.phrase())

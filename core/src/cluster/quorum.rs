@@ -27,6 +27,7 @@ impl<'a> Quorum<'a> {
         // The log on each server's disk.
         let saved_logs = || roster.servers().map(|node| durable(world, node).log);
         let log = leader_log.or_else(|| saved_logs().max_by_key(|log| (log.last_term(), log.last_index())));
+        // A log names members only after they have changed. Until then the members are those that the run began with.
         let logged_members = log.and_then(|log| log.members());
         Quorum {
             world,
@@ -122,6 +123,7 @@ impl<'a> Quorum<'a> {
 
     /// Returns true if this server refuses votes while it hears a leader: with pre-votes, with leases, or after a change of members.
     fn sticks_to_leader(&self, node: NodeId) -> bool {
+        // `lease_drift`, the allowed drift of clocks, is set only if leases are used.
         let Some(MemberConfig::Server(config)) = self.world.config(node) else { return true };
         let has_changed_members =
             server(self.world, node).is_some_and(|view| view.raft.log.members().is_some());

@@ -85,6 +85,7 @@ impl Roster {
     pub fn name(self, node: NodeId) -> String {
         let Some(kind) = self.kind(node) else { return format!("node {}", node.0) };
         let position = self.all(kind).take_while(|&one| one != node).count();
+        // The nodes of a kind have either a letter with a number (`S1`) or a name each (`coordinator`, `standby`).
         match kind.called() {
             Called::Letter(letter) => format!("{letter}{}", position + 1),
             Called::Names(names) => names.get(position).copied().unwrap_or_default().into(),
@@ -95,6 +96,7 @@ impl Roster {
     pub fn name_in_sentence(self, node: NodeId) -> String {
         let name = self.name(node);
         match self.kind(node).map(Kind::called) {
+            // A name that is a word needs an article; a letter with a number does not.
             Some(Called::Names(_)) => format!("the {name}"),
             _ => name,
         }
@@ -155,6 +157,7 @@ impl Config {
             kind.map_or_else(|| Rc::from([]), |&kind| roster.all(kind).collect())
         };
         let off: Vec<&str> = rules.off().map(|rule| rule.name()).collect();
+        // Each kind builds the configuration of its nodes from this, and finds their peers with `nodes`.
         let setup = Setup { config: self, off: &off, nodes: &nodes };
         let all = Kind::ALL.iter().flat_map(|&kind| roster.all(kind).map(move |id| (kind, id)));
         all.map(|(kind, id)| kind.config(id, &setup)).collect()
@@ -192,6 +195,7 @@ pub fn in_charge(world: &World<Member>, roster: Roster) -> Option<NodeId> {
     // The coordinator's epoch, which grows with each take-over; none unless it is up and takes itself to be in charge.
     let epoch = |&node: &NodeId| {
         let view = coordinator(world, node)?;
+        // `Alone` is a coordinator without replicas, which is always in charge.
         matches!(view.seat, Seat::Alone | Seat::InCharge).then_some(view.epoch)
     };
     let leading = roster.coordinators().filter(|node| epoch(node).is_some());

@@ -97,6 +97,7 @@ impl AllRules {
 impl Config {
     /// Returns the rules that are on at the beginning. Fails if `without` names an unknown rule.
     pub fn rules(&self) -> Result<AllRules, String> {
+        // With local reads a server answers from its own store at once, which this rule would forbid.
         let local = (self.reads == Reads::Local).then_some("reads-through-the-log");
         let mut off = self.without.iter().map(String::as_str).chain(local);
         off.try_fold(AllRules::default(), |rules, name| Ok(rules.switched(AnyRule::named(name)?, false)))

@@ -16,15 +16,18 @@ use alloc::vec::Vec;
 pub fn written(view: &View<Command>, index: Index) -> Option<Bytes> {
     let mut bytes = index.to_le_bytes().to_vec();
     if let Some(snapshot) = &view.snapshot {
+        // Skip the index with which the old snapshot begins.
         let commands = snapshot.data.as_slice().get(size_of::<Index>()..)?;
         bytes.extend(commands);
     }
     // A guest's log may be unknown, so its delivered commands are used.
+    // Only a guest has `delivered`.
     let log = view.delivered.as_ref().unwrap_or(&view.log);
     let base = view.snapshot.as_ref().map_or(0, |snapshot| snapshot.index);
     if !(base..=log.last_index()).contains(&index) {
         return None;
     }
+    // These are the entries after `base`, up to `index`. A tester's command is stored as the value of a put.
     for link in log.range(base, index) {
         let command = link.entry.command()?.op.value()?;
         bytes.extend(u32::try_from(command.len()).ok()?.to_le_bytes());

@@ -135,6 +135,7 @@ impl Watch {
 
     /// Returns the checker of the claims of a user's protocol; none if the cluster runs no such protocol.
     pub fn claims(&self) -> Option<&Claims> {
+        // `is_used` is true whenever there are claims. It lets the optimiser drop this code from a build without an interpreter.
         self.claims.as_ref().filter(|_| scripted::is_used())
     }
 
@@ -175,6 +176,8 @@ impl Watch {
 
     /// Returns true if this property is checked in this run. A guest (a user's own Raft) is checked for other properties than our Raft.
     pub fn judges(&self, property: Property) -> bool {
+        // A user's protocol is checked only for its claims, and a guest only for the properties in `JUDGED`. `KeepsRunning` says that a
+        // guest does not end by itself, so our Raft is checked for all but that one.
         match self.config.program {
             _ if self.claims.is_some() || property == Property::Claim => {
                 self.claims.is_some() && property == Property::Claim
@@ -191,6 +194,7 @@ impl Watch {
 
     /// Returns the longest log that any server has applied.
     pub fn applied_log(&self) -> &Log<kv::Command> {
+        // A guest's log is not known, so the commands that guests have delivered take its place.
         if self.config.program.is_some() { self.guests.delivered() } else { self.raft.applied_log() }
     }
 
@@ -198,6 +202,7 @@ impl Watch {
     /// `earlier_violations` is the number of violations before that step.
     fn record(&mut self, world: &World<Member>, earlier_violations: usize, marks: &mut Vec<Mark>) {
         let first = marks.len();
+        // True if an operation that a user asked for was committed in this step, or got a reply other than `Done`.
         let answered = self.operations.observe(world);
         self.attempts.observe(world);
         let step = world.last_step();
@@ -225,6 +230,7 @@ impl Watch {
             mark(Some(change.node), MarkKind::Job(stage));
         }
         if let Some(change) = &step.change
+            // A node of a user's protocol has no Raft role, so its lane shows only up (as a follower in term 0) or down.
             && let Some((before, after)) = views::<scripted::Scripted>(change)
             && before.is_some() != after.is_some()
         {
@@ -250,8 +256,11 @@ impl Watch {
         let step = world.last_step();
         let verdicts = &mut self.verdicts;
         verdicts.begin_step(Moment { step: step.number, at: step.at });
+        // A user's protocol has only its claims checked. `is_used` lets the optimiser drop this from a build without an interpreter.
         if let Some(claims) = self.claims.as_mut().filter(|_| scripted::is_used()) {
+            // A failure of the program that another machine may not repeat makes the run not portable.
             self.portable &= protocol::failure(step).is_none_or(|mistake| mistake.is_portable);
+            // `latency.1` is the longest time that a message usually takes.
             return protocol::judge(claims, world, self.config.latency.1, verdicts);
         }
         if let Some(change) = &step.change {
@@ -262,6 +271,7 @@ impl Watch {
         }
         let verdicts = &mut self.verdicts;
         for effect in &step.effects {
+            // A guest halts if its program ends by itself, for example by a panic.
             if let (Effect::Halt(why), Some(node)) = (effect, step.node()) {
                 self.guests.halted(node, why, verdicts);
             }
@@ -273,6 +283,7 @@ impl Watch {
     fn check_change(&mut self, world: &World<Member>, change: &Change<Member>) {
         let step = world.last_step();
         let verdicts = &mut self.verdicts;
+        // `judges` has the checkers that a kind of node supplies for itself.
         self.judges.observe(change, verdicts);
         if let Some((before, after)) = views::<kv::Server>(change) {
             let (raft_before, raft_after) = (before.map(|view| &view.raft), after.map(|view| &view.raft));
@@ -281,6 +292,7 @@ impl Watch {
             } else {
                 self.raft.observe(change.node, raft_before, raft_after, verdicts);
             }
+            // With the other host, MIT's tester, no key/value service runs.
             if self.config.host == Host::Service {
                 let is_guest = self.config.program.is_some();
                 let applied = if is_guest { self.guests.delivered() } else { self.raft.applied_log() };
@@ -303,6 +315,7 @@ impl Watch {
         let verdicts = &mut self.verdicts;
         for deed in &world.last_step().deeds {
             if let Deed::Departed { from, to, body: Message::Kv(kv::Message::Raft(message)), .. } = deed {
+                // A guest's messages have their own format, and go to the checker for guests.
                 if let crate::protocols::raft::Message::Guest(call) = message {
                     self.guests.departed(*from, *to, call, verdicts);
                     continue;
@@ -310,6 +323,7 @@ impl Watch {
                 let durable = durable(world, *from);
                 self.raft.departed(*from, *to, message, durable, verdicts);
             } else if let Deed::Departed { from, body: Message::TwoPhaseCommit(message), .. } = deed {
+                // Checks that the sender's disk holds what its two-phase commit message says.
                 promises::departed(*from, *message, world, self.roster, verdicts);
             }
         }
@@ -348,6 +362,7 @@ impl Watch {
             }
         }
         if let Cause::Durable { .. } = step.cause {
+            // The server's oldest pending write is on its disk now.
             self.raft.completed(server);
         }
         let is_quiet = step.change.is_none() && step.effects.is_empty();
@@ -359,6 +374,7 @@ impl Watch {
             Some(change) => change.views().0.and_then(View::of::<kv::Server>).map(|view| &view.raft),
             None => Some(&view.raft),
         };
+        // `turned` checks that this reaction to the input was allowed, and that what the server loaded or committed is on disk.
         let turn = Turn { server, cause, before, after: &view.raft, timer_reset, granted };
         let disks = Disks { first: &self.first_members, on: &|server| durable(world, server) };
         self.raft.turned(&turn, &disks, &mut self.verdicts);
@@ -423,6 +439,7 @@ pub fn touched(step: &Step<Member>) -> impl Iterator<Item = mapreduce::FileName>
         FileOp::Put(name, _) | FileOp::Remove(name) => [Some(name), None],
         FileOp::Rename(old, new) => [Some(old), Some(new)],
     });
+    // The shared file system keeps each chunk of a file as a separate file on its own disk.
     names.flatten().filter_map(|name| if let File::Store(chunk) = name { Some(chunk.file) } else { None })
 }
 
@@ -486,6 +503,7 @@ impl Subject for Watch {
         let earlier_violations = self.verdicts.violations().len();
         self.run_checkers(world);
         if self.config.program.is_some() {
+            // These records help to explain a failure of the guest.
             self.evidence.observe(world);
         }
         self.portable &= heard(world.last_step()).is_none_or(is_reproducible);

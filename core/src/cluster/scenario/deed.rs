@@ -26,6 +26,7 @@ pub fn acts(script: Script<Watch>, line: &str) -> Result<Vec<Act>, String> {
     let empty = Scenario::parse("title A").map_err(|error| error.to_string())?;
     let mut runner = Runner::open(&empty).map_err(|failure| failure.why)?;
     runner.stage.timeline = Timeline::from_script(script)?;
+    // Replay up to the saved step. The closure says whether to keep going, so this seek is never interrupted.
     runner.stage.timeline.seek(Target { at: saved.at, step: Some(saved.step) }, &mut || true);
     if runner.stage.timeline.now().step != saved.step {
         return Err(format!("`{line}` is not possible in a run with texts or programs of its own"));

@@ -70,6 +70,7 @@ fn clause(fact: &Fact, negated: bool, name: &dyn Fn(&Word) -> String) -> Option<
         }
         Fact::EqualLogs => must("all logs", "be equal"),
         Fact::Flight { flights, held } => {
+            // `entries` is the only built-in kind of message whose name is a plural.
             let is_plural = flights.kind == "entries";
             let article = if flights.kind.starts_with(['a', 'e', 'i', 'o']) { "an " } else { "a " };
             let (article_or_none, possessive) = if is_plural { ("", "their") } else { (article, "its") };
@@ -86,9 +87,11 @@ fn clause(fact: &Fact, negated: bool, name: &dyn Fn(&Word) -> String) -> Option<
             must(&who, &if *held { "be held".to_string() } else { format!("be on {possessive} way") })
         }
         Fact::Number { what, node, least, most } => {
+            // All numbers but the two terms are indexes of log entries.
             let entry = if matches!(what, Many::Term | Many::SavedTerm) { "" } else { "entry " };
             let number = match (least, most) {
                 (least, most) if least == most => format!("be {entry}{least}"),
+                // The parser writes `at least` as a range up to `u64::MAX`.
                 (least, &u64::MAX) => format!("be {entry}{least} or a later one"),
                 (_, most) => format!("be {entry}{most} or an earlier one"),
             };
@@ -112,6 +115,7 @@ fn clause(fact: &Fact, negated: bool, name: &dyn Fn(&Word) -> String) -> Option<
         Fact::JobDone => must("the job", "be done"),
         Fact::OutputEquals => must("the output", "equal that of a run without a cluster"),
         Fact::AllHold => must("all properties", "hold"),
+        // A fact about a user's own protocol supplies its subject and verb phrase itself.
         Fact::Protocol(fact) => {
             let (who, what) = fact.demand(name);
             must(&who, &what)

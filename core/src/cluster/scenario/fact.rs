@@ -241,6 +241,7 @@ impl Scene<'_> {
             Fact::SplitVote => self.is_vote_split(),
             Fact::Crashed(node) => {
                 let node = (self.resolve)(node)?;
+                // The incarnation counts a node's starts, so more than 1 means that the node has been down.
                 self.world.status(node) == Status::Down || self.world.incarnation(node) > 1
             }
             Fact::VotedFor { node, candidate } => {
@@ -255,6 +256,7 @@ impl Scene<'_> {
                 let first = self.watch.roster().first_members();
                 self.server(node)?.is_some_and(|view| {
                     let current = view.raft.log.members().map_or(&first, |members| members);
+                    // `next` holds the new members during a joint change, which is what a fact without `members` asks for.
                     if members.is_none() { current.next.is_some() } else { *current == Members::new(wanted) }
                 })
             }
@@ -269,6 +271,7 @@ impl Scene<'_> {
                 logs.all(|log| Some(log) == first)
             }
             Fact::Flight { flights, held } => {
+                // A message has no arrival time while it is held.
                 let between = self.between(flights)?;
                 self.world
                     .flights()
@@ -339,6 +342,7 @@ impl Scene<'_> {
     /// Describes the cluster's actual state, for the error about the fact `instead_of`, which does not hold. The members are listed only if
     /// that fact is about them.
     pub(super) fn describe_state(&self, instead_of: &Fact) -> String {
+        // A cluster has claims only if it runs a user's own protocol. It then has no Raft servers to list.
         if let Some(claims) = self.watch.claims() {
             return self.describe_protocol(claims, instead_of);
         }
@@ -395,6 +399,7 @@ impl Scene<'_> {
             Many::Log => self.server(word)?.map(|view| view.raft.log.last_index()),
             Many::Commit => self.server(word)?.map(|view| view.raft.commit_index),
             Many::Applied => self.server(word)?.map(|view| view.raft.last_applied),
+            // A log's base index is that of the last entry in its snapshot.
             Many::Snapshot => self.server(word)?.map(|view| view.raft.log.base_index()),
             Many::SavedTerm => Some(saved.current_term.0),
             Many::SavedLog => Some(saved.log.last_index()),

@@ -53,7 +53,9 @@ pub fn kinds() -> Vec<&'static str> {
 /// Returns the names of the kinds of message in a cluster: those of `program`, a user's protocol, if it runs one, or else [`kinds`].
 pub(super) fn kinds_of(program: Option<&Program>) -> Vec<&'static str> {
     let Some(program) = program else { return kinds() };
+    // The program has one handler for each of its own kinds of message, under that kind's name.
     let own = program.handlers(Event::Message).map(|(_, name)| name.0);
+    // Every protocol also has two built-in kinds: the client's `request` to a node, and the `answer` to it.
     [ANY].into_iter().chain(own).chain([message::REQUEST.name, message::ANSWER.name]).collect()
 }
 
@@ -107,6 +109,7 @@ impl fmt::Display for Flights {
 pub(super) fn in_flight(world: &World<Member>, roster: Roster) -> String {
     // Describes one message: `vote from S3 to S1`.
     let describe = |flight: &Flight<Member>| {
+        // A message has no arrival time while it is held.
         let held = if flight.arrives_at.is_none() { " (held)" } else { "" };
         format!(
             "{} from {} to {}{held}",

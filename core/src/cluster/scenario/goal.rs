@@ -122,6 +122,7 @@ fn describe(what: &str) -> &str {
 
 /// Returns all words that `allow` can name.
 pub(super) fn words() -> impl Iterator<Item = &'static str> {
+    // `NAMES` are the names that acts and faults have in scripts, which are saved runs.
     let plain = Act::NAMES.iter().chain(Fault::NAMES).copied().filter(|name| !SCRIPT_ONLY.contains(name));
     [ANYTHING].into_iter().chain(SCENARIO_ONLY).chain(plain)
 }
@@ -145,6 +146,7 @@ pub(super) fn word(act: &Act) -> &'static str {
             FlightAction::Delay(_) => "delay",
             FlightAction::Hurry(_) => "hurry",
         },
+        // A request to a node of a user's protocol is written `ask N1 propose "red"`.
         Act::Request { .. } => "ask",
         act => act.name(),
     }
@@ -183,6 +185,7 @@ impl Goal {
             let position_of = |name: &str| self.allowance.iter().position(|allowed| allowed.what == name);
             let item = position_of(what).or_else(|| position_of(ANYTHING));
             let refused = match item.map(|item| (self.allowance[item].most, &mut used[item])) {
+                // The arms are: forbidden, allowed without a limit, within the limit, and over the limit.
                 None | Some((Some(0), _)) => Some(format!(
                     "To {} is not allowed here. Allowed: {}.",
                     describe(what),

@@ -127,6 +127,7 @@ impl Judge {
     /// Makes the replay follow `script`: from where the last call left it if possible, or else from the
     /// goal's beginning. Returns false if the script differs from the scenario before the goal begins.
     fn adopt(&mut self, script: &Script<Watch>) -> bool {
+        // `go_on_as` takes over the script's future acts. It returns false if the script's past is not the timeline's.
         if self.last.stage.timeline.go_on_as(script) {
             return true;
         }
@@ -144,6 +145,7 @@ impl Progress {
             let holds = goal.reach.iter().all(|wanted| self.stage.holds(&wanted.fact).unwrap_or(false));
             self.true_since = if holds { self.true_since.or(Some(before.at)) } else { None };
             let has_stepped = before.step < until.step && self.stage.timeline.step(until.at);
+            // This counts the reasons that nodes gave in the step, which facts such as `S3 noted …` read.
             self.stage.visit_new_steps(|_| {});
             // The facts were checked before the step, so they held up to the time of the step.
             let now = if has_stepped { self.stage.timeline.now().at } else { until.at };
@@ -169,6 +171,7 @@ impl Progress {
         let missing = goal.reach.iter().filter(|wanted| !self.stage.holds(&wanted.fact).unwrap_or(false));
         // The name by which the user knows a node.
         let name = |word: &Word| self.stage.display_name(word);
+        // `demand` words a fact as `S3 must lead`. Facts about notes and properties have no wording and are left out.
         let missing: Vec<_> = missing.filter_map(|wanted| demand(&wanted.fact, &name)).collect();
         match missing[..] {
             [] => "It has not happened yet.".into(),

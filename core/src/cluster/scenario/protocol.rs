@@ -65,6 +65,7 @@ impl Expected {
     /// Returns true if `value` is as expected. A value that is not a number is never at least or at most a limit.
     fn accepts(&self, value: &Data) -> bool {
         // Compares the value with `limit`; none if the value is not a number.
+        // Both sides are doubled, so that a fraction can be compared as an integer.
         let compare_with = |limit: i64| Some(parse_doubled(value.text())?.cmp(&(2 * i128::from(limit))));
         match self {
             Expected::Exactly(expected) => equals_ignoring_key_order(expected, value),
@@ -113,14 +114,17 @@ impl Scene<'_> {
             ProtocolFact::Field { node, field, path, is } => {
                 is.accepts(&self.field_value(claims, node, field, path)?)
             }
+            // `named` returns the recorded violation of a claim, if there is one.
             ProtocolFact::Broken(claim) => verdicts.named(claim).is_some(),
             ProtocolFact::True(claim) => {
+                // The checker identifies a claim by its index in the program's list of claims.
                 match (0..=u8::MAX).zip(claims.program().claims()).find(|(_, name)| *name == claim) {
                     Some((place, _)) => claims.is_true(place),
                     // `no node fails` has no function in the program.
                     None => verdicts.named(claim).is_none(),
                 }
             }
+            // `answers` and `requests` are counts. Requests are numbered from 1, so `requests` is also the latest one's number.
             ProtocolFact::Waits(None) => client.answers < client.requests,
             ProtocolFact::Waits(Some(number)) => {
                 client.asked.get(number).is_some_and(|asked| asked.answer.is_none())
@@ -204,6 +208,7 @@ impl Scene<'_> {
         if self.watch.roster().kind(node) == Some(Kind::Caller) {
             return Err("the client has no fields: write `client waits` or `client has the answer 1`".into());
         }
+        // A node's state is a list of values, in the order in which the program declares its fields.
         let fields = program.outline().fields.iter().zip(&*claims.states()[node.index()].0);
         let value = fields.into_iter().find(|(known, _)| known.name == field).map(|(_, value)| value);
         let value = value.ok_or_else(|| format!("this protocol has no field {field}"))?;
@@ -211,6 +216,7 @@ impl Scene<'_> {
             return Ok(value.clone());
         }
         let path: Vec<&str> = path.iter().map(String::as_str).collect();
+        // Values are stored as JavaScript text, so the interpreter must parse the text to follow the path.
         program.read(value.text(), &path).map_err(|mistake| mistake.message)
     }
 }
@@ -240,6 +246,7 @@ fn parse_doubled(number: &str) -> Option<i128> {
 /// Returns true if two values are equal, in whatever order their objects have got their keys.
 fn equals_ignoring_key_order(expected: &str, value: &Data) -> bool {
     let text = &**value.text();
+    // Another order of keys does not change the length, so texts of different lengths need no sorting.
     expected == text || expected.len() == text.len() && with_sorted_keys(expected) == with_sorted_keys(text)
 }
 
@@ -256,6 +263,7 @@ fn with_sorted_keys(value: &str) -> String {
     if let Some(items) = inside('[', ']') {
         return format!("[{}]", items.into_iter().map(with_sorted_keys).collect::<Vec<_>>().join(", "));
     }
+    // Values have the interpreter's format, with `, ` between items and `: ` after a key.
     let Some(entries) = inside('{', '}') else { return value.into() };
     // One `key: value` of an object, with the objects inside it sorted too.
     let entry =

@@ -109,6 +109,7 @@ pub(super) struct Runner {
 /// Runs a scenario. If its nodes run a user's program, also fails if that program keeps state outside of its
 /// declared fields, because the run could then not be replayed.
 pub(super) fn run(scenario: &Scenario) -> Result<Telling, Failure> {
+    // `source` and `program` are the user's protocol, as text and loaded. A scenario with built-in nodes has neither.
     let (Some(source), Ok(Some(program))) = (&scenario.source, scenario.config.loaded()) else {
         return play(scenario);
     };
@@ -116,6 +117,7 @@ pub(super) fn run(scenario: &Scenario) -> Result<Telling, Failure> {
         return play(scenario);
     }
     // Only programs that do not come with the project are checked for hidden state.
+    // The check repeats every call that `play` made to the program, and expects the same results.
     program.remembers_nothing(|| play(scenario)).unwrap_or_else(|mistake| {
         let ScenarioError { line, why } = source.blame(&mistake);
         Err(Failure { line, why })
@@ -191,6 +193,7 @@ impl Runner {
     fn run_lines(&mut self, lines: &[Line], scenario: &Scenario) -> Result<(), Failure> {
         for line in lines {
             let failed = |why| Failure { line: line.number, why };
+            // Version 0.1.0 accepted a client's answer to an earlier operation, so such a line now waits longer.
             if matches!(&line.beat, Beat::Until(fact, _) if self.stage.held_only_in_old_release(fact)) {
                 self.corrected.get_or_insert(line.number);
             }
@@ -237,6 +240,7 @@ impl Runner {
     pub(super) fn would_do(&mut self, beat: &Beat, act: &Act) -> bool {
         match beat {
             Beat::Do(Deed::Flight(flights, fate)) => {
+                // `between` is the sender and the receiver, as ids. The line must select exactly the act's message.
                 let between = self.stage.with_scene(|scene| scene.between(flights));
                 let found = between.map(|between| flights.find(between, self.stage.timeline.world()));
                 matches!(found.as_deref(), Ok([flight]) if *act == Fault::Flight { flight: *flight, fate: *fate }.into())
@@ -306,6 +310,7 @@ impl Runner {
     /// Advances the clock by `span`, which is not zero, but does not take the steps at its very end.
     fn wait_up_to(&mut self, span: Span) {
         let at = self.stage.timeline.now().at + span;
+        // Take the steps up to one microsecond before the end. The seek then moves only the clock, because its step is the present one.
         self.wait(Span(span.0 - 1));
         let step = Some(self.stage.timeline.now().step);
         self.stage.timeline.seek(Target { at, step }, &mut || true);
@@ -314,6 +319,7 @@ impl Runner {
     /// Takes this number of steps, however long they take. Fails if the cluster has no further step.
     fn take_steps(&mut self, count: u32) -> Result<(), String> {
         for _ in 0..count {
+            // `LATEST` is the latest possible time of a run, so this takes the next step whenever it is due.
             if !self.stage.timeline.step(LATEST) {
                 return Err("nothing else will ever happen here".into());
             }
@@ -424,6 +430,7 @@ impl Runner {
                 alloc::vec![Act::Transfer { node: self.stage.node(from)?, to: self.stage.node(to)? }]
             }
             Deed::Members(by, voters) => {
+                // `single: false` makes the change by joint consensus.
                 alloc::vec![Act::Members {
                     node: self.stage.node(by)?,
                     voters: nodes(voters)?,
@@ -436,6 +443,7 @@ impl Runner {
                     members_of(self.stage.timeline.world(), self.stage.timeline.subject().roster(), node);
                 voters.retain(|&voter| voter != who);
                 voters.extend(added.then_some(who));
+                // `single` changes one server at a time, without joint consensus.
                 alloc::vec![Act::Members { node, voters, single: true }]
             }
             Deed::Submit(spec) => {
@@ -480,6 +488,7 @@ impl Runner {
         }
         for flight in found {
             self.stage.timeline.act(Fault::Flight { flight, fate })?;
+            // Skip this step in `record_new_steps`, because the line below describes it.
             self.stage.last_visited_step = self.stage.timeline.now().step;
         }
         let at = format!("{}", self.stage.timeline.now().at);
@@ -545,11 +554,13 @@ fn node_act(node: NodeId, deed: NodeDeed) -> Act {
         NodeDeed::Snapshot(index) => Act::Snapshot { node, index },
         NodeDeed::Ask(op) => Act::ask(node, op),
         NodeDeed::Load(every, keys) => {
+            // The zeros mean: no favourite key, no compare-and-sets, no deletes and no locks.
             Act::Load { client: node, every, keys, writes: 500, hot: 0, cas: 0, deletes: 0, locks: 0 }
         }
         NodeDeed::Lock(key) => Act::Lock { client: node, key: key.as_str().into() },
         NodeDeed::Unlock(key) => Act::Unlock { client: node, key: key.as_str().into() },
         NodeDeed::Quiet => Act::Quiet { client: node },
+        // `Please` is a named request to a built-in node, such as `begin`. `Request` goes to a node of a user's protocol.
         NodeDeed::Please(what) => Act::Ask { node, what },
         NodeDeed::Request { what, value } => Act::Request { node, what, value },
     }

@@ -66,6 +66,7 @@ pub(super) fn head(Protocol { nodes, script, quiet }: &Protocol) -> Vec<String> 
         Some(shelved) => format!("protocol {}", shelved.name),
         None => SHELF.iter().find_map(as_change).unwrap_or_else(|| program_block(code)),
     };
+    // A client that is not `quiet` also makes the requests that the program plans with `client(…)`.
     let planned = (!quiet).then(|| "planned-requests on".into());
     [program, format!("nodes {nodes}")].into_iter().chain(planned).collect()
 }

@@ -37,11 +37,13 @@ impl Stage {
 
     /// Returns the user's own protocol that the nodes run; none for a cluster of built-in nodes, such as Raft servers.
     pub(super) fn program(&self) -> Option<&Program> {
+        // Only such a cluster has a checker of claims, and that checker holds the loaded program.
         self.timeline.subject().claims().map(|claims| claims.program())
     }
 
     /// Returns true if the cluster takes another step by this time.
     pub(super) fn is_step_due(&self, by: Time) -> bool {
+        // The step is tried on a copy, so the run does not move.
         self.timeline.world().clone().step_until(by).is_some()
     }
 
@@ -106,6 +108,7 @@ impl Stage {
         if let Some(&named) = self.names.get(&word.0) {
             return Ok(named);
         }
+        // A user's protocol has no Raft servers, so `leader` means nothing there.
         if let Some(program) = self.program() {
             let unknown =
                 || format!("nobody is called {}: use N1 to N{}, or client", word.0, program.nodes());

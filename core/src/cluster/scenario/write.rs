@@ -77,6 +77,7 @@ fn write_lines(
     expected: Option<&str>,
 ) -> Result<(String, String), String> {
     let head = head_lines(&script.config);
+    // A `Runner` needs a scenario, so it gets the shortest valid one, with the script's configuration.
     let empty = Scenario::parse("title A").map_err(|error| error.to_string())?;
     let mut writer = Writer {
         runner: Runner::open(&Scenario { config: script.config.clone(), ..empty })
@@ -87,6 +88,7 @@ fn write_lines(
     };
     // A script also has the acts that follow the moment it was saved at.
     for recorded in script.acts.iter().take_while(|recorded| recorded.after < script.saved.step) {
+        // `after` is the number of the step that the act followed.
         writer.write_waits(Place { at: recorded.at, step: recorded.after })?;
         writer.write_act(&recorded.act)?;
     }
@@ -104,6 +106,7 @@ fn write_lines(
     }
     let Writer { runner, text, .. } = writer;
     let run = &runner.stage.timeline;
+    // A fingerprint is a hash of all steps, so the two differ if the written lines gave another run.
     if script.fingerprint.is_some_and(|fingerprint| fingerprint != run.world().fingerprint()) {
         return Err("this run takes another way as a story, so it cannot be written as one".into());
     }
@@ -129,6 +132,7 @@ fn head_lines(config: &Config) -> Vec<String> {
 
 /// Returns the line for each setting that has a value.
 fn setting_lines(config: &Config) -> Vec<String> {
+    // `protocol` is a user's JavaScript, whose nodes take the place of the servers and clients.
     let mut lines = match &config.protocol {
         Some(protocol) => source::head(protocol),
         None => {
@@ -138,6 +142,7 @@ fn setting_lines(config: &Config) -> Vec<String> {
         }
     };
     lines.push(format!("workers {}", config.workers));
+    // `others` counts the nodes of further kinds, by the kind's name: `participants 3`.
     lines.extend(config.others.iter().map(|(kind, count)| format!("{kind}s {count}")));
     lines.push(format!("seed {}", config.seed));
     lines.push(format!("latency {}", format_range(config.latency)));
@@ -323,6 +328,7 @@ impl Writer<'_> {
         // The first word of the act's line, such as `crash`.
         let verb = word(act);
         Some(match act {
+            // The parser turns a request without a value into one with `null`.
             Act::Request { node, what, value } if value == "null" => format!("ask {} {what}", name(node)),
             Act::Request { node, what, value } => format!("ask {} {what} {value}", name(node)),
             Act::Get { client, key }
@@ -352,6 +358,7 @@ impl Writer<'_> {
             Act::Members { node, voters, single: false } => {
                 format!("members {} by {}", nodes(voters), name(node))
             }
+            // A single-server change lists all new members, but its line names only the one that is added or removed.
             Act::Members { node, voters, single: true } => {
                 let timeline = &self.runner.stage.timeline;
                 let old = members_of(timeline.world(), timeline.subject().roster(), *node);
@@ -422,11 +429,13 @@ impl Writer<'_> {
 /// Returns the `text` and `submit` lines for a job; none if the language cannot express the job.
 fn submit_lines(job: &Job) -> Option<Vec<String>> {
     let spec = job.spec();
+    // A `submit` line can name only the built-in programs in `PLAIN`.
     if !Program::PLAIN.contains(&spec.app) {
         return None;
     }
     let mut lines = Vec::new();
     for input in spec.inputs.iter() {
+        // An input has no text if the script gives only its hash.
         let text = core::str::from_utf8(input.text.as_ref()?.as_slice()).ok()?;
         // True if a `text` line can hold this text unchanged.
         let fits = |text: &str| text.trim() == text && !text.contains('\n');

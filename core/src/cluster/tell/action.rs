@@ -18,11 +18,13 @@ pub(super) fn sentence(
     names: Names<'_>,
 ) -> Sentence {
     let text = match action {
+        // `found` is what the action met: the state that it asked for (`Already`), or the message that it was done to.
         Action::Fault(fault) if step.found == Some(Found::Already) => tell_no_change(fault, names),
         Action::Fault(Fault::Flight { fate, .. })
             if let Some(Found::Message { from, to, body }) = &step.found =>
         {
             let (from, what, to) = (names.of(*from), body.name(), names.of(*to));
+            // `what` is a noun phrase such as `a vote request`, or a plural such as `entries`.
             let was = if what.ends_with('s') { "were" } else { "was" };
             format!("{what} from {from} to {to} {was} {}.", fate.done())
         }
@@ -31,6 +33,7 @@ pub(super) fn sentence(
                 Fault::Wipe { node } if roster.kind(*node) == Some(Kind::Worker) => {
                     ": what maps have left there is lost"
                 }
+                // A scripted node runs a user's JavaScript protocol, so the remark about Raft does not apply to it.
                 Fault::Crash { node } if roster.kind(*node) == Some(Kind::Scripted) => {
                     ": its memory and its timers are gone"
                 }
@@ -68,6 +71,7 @@ fn tell_no_change(fault: &Fault, names: Names<'_>) -> String {
         Fault::Isolate { node } => format!("{} is cut off from all others", names.of(*node)),
         Fault::Stall { node } => format!("{}'s disk is stopped", names.of(*node)),
         Fault::Unstall { node } => format!("{}'s disk works", names.of(*node)),
+        // The only other fault that can change nothing is a partition.
         _ => "the network is split like this".into(),
     };
     format!("Nothing changed: {unchanged_state} already.")
@@ -83,6 +87,7 @@ fn tell_configuration(name: &str, config: &MemberConfig) -> String {
     };
     let off = config.rules_off();
     let text = match (config, &off[..]) {
+        // The speed is in per cent.
         (MemberConfig::Worker(worker), _) if worker.speed != 100 => {
             format!("{name} now works at {} % of its usual speed.", worker.speed)
         }

@@ -146,9 +146,11 @@ impl Feats {
         first_mark: usize,
     ) {
         let step = world.last_step();
+        // `is_fault` is true for every act on the cluster but a request to a node.
         if is_fault(step) {
             self.last_act_at = Some(step.at);
         }
+        // Rules are set only at the start and by a new configuration.
         if step.number == 1 || matches!(step.cause, Cause::Action(Action::Configure(..))) {
             self.disqualified |= AllRules::of(world).off().next().is_some();
         }
@@ -169,6 +171,7 @@ impl Feats {
                 announcements.push(feat.sentence);
             }
         }
+        // This comes after the loop, because the first broken property is a feat itself.
         self.disqualified |= scene.marks.iter().any(|mark| matches!(mark.kind, MarkKind::Violation(_)));
         let mark =
             |sentence| Mark { at: step.at, step: step.number, node: None, kind: MarkKind::Feat(sentence) };
@@ -198,6 +201,7 @@ impl History {
             }
         }
         if let Some(change) = &step.change
+            // A node that is down has no view, so this worker has just crashed. `attempt` is its run of a task.
             && let Some((Some(before), None)) = views::<Worker>(change)
             && let Some(attempt) = &before.attempt
         {
@@ -275,6 +279,7 @@ fn vote_was_split(scene: &Scene<'_>) -> Option<String> {
     };
     let (_, before, _) = scene.raft()?;
     let term = before.current_term;
+    // A split vote counts only if neither this term nor a later one has had a leader.
     if term <= scene.history.last_led_term {
         return None;
     }
@@ -304,6 +309,7 @@ fn waiting_was_committed(scene: &Scene<'_>) -> Option<String> {
     let mut sent_since_outage =
         scene.operations.latest().take_while(|operation| operation.called.at >= outage_start);
     let committed = sent_since_outage.find(|operation| {
+        // `committed` is where and when a server first knew that the operation was committed.
         let step = operation.committed.map(|station| station.moment.step);
         operation.called.at < outage_end && step == Some(scene.step.number)
     })?;
@@ -370,11 +376,13 @@ fn result_was_late(scene: &Scene<'_>) -> Option<String> {
 
 /// Recognises a backup attempt that completes its task. It misses those of replicated coordinators, which count a report in a later step.
 fn backup_won(scene: &Scene<'_>) -> Option<String> {
+    // `heard` returns the MapReduce message that arrived in this step.
     let mapreduce::Message::Report { task, attempt, ending: Ending::Completed(_), .. } = heard(scene.step)?
     else {
         return None;
     };
     let (before, after) = scene.job()?;
+    // `run` is the first attempt at the task, and `backup` a second attempt at the same time (MapReduce §3.6).
     let TaskState::InProgress { run, backup: Some(backup) } = before.task(*task)?.state else { return None };
     let is_done = after.task(*task)?.is_completed();
     (is_done && backup.attempt == *attempt).then(|| {

@@ -52,6 +52,7 @@ pub fn tell(step: &Step<Member>, roster: Roster) -> Told {
         topic: sentence.topic,
         section: sentence.section,
         changes: views.map_or_else(Vec::new, |(before, after)| changes(before, after, names)),
+        // The reasons of a built-in node, then the texts that a user's protocol passed to `note(…)`.
         notes: step.notes().map(|note| note.why()).chain(protocol::notes(step)).map(String::from).collect(),
     }
 }
@@ -65,11 +66,13 @@ fn topic(step: &Step<Member>, roster: Roster) -> Topic {
 
 /// Describes the cause of a step and what the node did about it.
 fn sentence(step: &Step<Member>, roster: Roster, names: Names<'_>) -> Sentence {
+    // A node that runs a user's JavaScript protocol crashes when that program makes a mistake.
     if let Some((node, mistake)) = step.node().zip(protocol::failure(step)) {
         return Sentence::plain(Topic::Fault, format!("{} crashed: {mistake}.", names.of(node)));
     }
     // The sentence that the node's own kind has for this step, if any.
     let by_node = |node| roster.kind(node).and_then(|kind| kind.tell(step, node, names));
+    // `Topic::Quiet` marks routine, such as heartbeats. An `Alarm` is a timer that ran out.
     let told = match &step.cause {
         Cause::Action(action) => return action::sentence(action, step, roster, names),
         Cause::Start { node, incarnation, .. } => return describe_start(names, *node, *incarnation),
@@ -106,6 +109,7 @@ fn describe_start(names: Names<'_>, node: NodeId, incarnation: u64) -> Sentence 
 /// Describes a write that became durable, and the messages that had waited for it.
 fn describe_durable_write(step: &Step<Member>, roster: Roster, names: Names<'_>, node: NodeId) -> Sentence {
     let name = names.of(node);
+    // A message departs only after its sender's earlier writes are durable. `one` names it: `an acknowledgement`.
     let sent = step.deeds.iter().filter_map(|deed| match deed {
         Deed::Departed { to, body, .. } => Some((*to, one(body))),
         _ => None,
@@ -123,6 +127,7 @@ fn describe_durable_write(step: &Step<Member>, roster: Roster, names: Names<'_>,
         ),
     };
     match roster.kind(node) {
+        // Figure 2 of the Raft paper requires a server to save its state before it answers.
         Some(Kind::Server) => Sentence::new(Topic::Disk, "Figure 2", text),
         _ => Sentence::plain(Topic::Quiet, text),
     }

@@ -81,6 +81,7 @@ impl<'a> Moment<'a> {
     /// Chooses and describes the step for the headline. None if there is no recent one, or if the cluster's state matters more.
     fn choose_event(&self) -> Option<Event> {
         let (news, now) = (self.watch.news(), self.world.now());
+        // An event is an important recent step, such as an act, an election or a broken property.
         let event = news.event(now);
         // A split vote has its own headline, which is better than one about the write that saved the last
         // vote.
@@ -88,6 +89,7 @@ impl<'a> Moment<'a> {
         {
             return None;
         }
+        // Without an event, a less important step is described, unless the cluster has been unable to commit for a second.
         let step = event.or_else(|| news.other(now).filter(|_| self.seconds_without_commit().is_none()))?;
         let mut violations = self.watch.verdicts().violations().iter().rev();
         let (text, section) = match violations.find(|violation| violation.moment.step == step.number) {
@@ -132,6 +134,7 @@ impl<'a> Moment<'a> {
 
     /// Returns for how many whole seconds the cluster has been unable to commit; none if it can commit, or in the first second.
     pub(super) fn seconds_without_commit(&self) -> Option<u64> {
+        // `span` is the time for which the cluster has been unable to commit, in microseconds.
         let span = self.watch.news().standstill(self.world.now())?;
         Some(span.0 / 1_000_000).filter(|&seconds| seconds > 0 && !self.leader_can_commit)
     }
@@ -171,6 +174,7 @@ impl<'a> Moment<'a> {
             .members
             .iter()
             .any(|&from| self.members.iter().any(|&to| self.world.gate(from, to) != Gate::Open));
+        // Healing is advised only if the servers themselves work. `GoOn` means to resume paused servers and stalled disks.
         Some(if members.decide(&mut working) && leader_works && is_any_link_closed {
             Remedy::Heal
         } else {
@@ -233,6 +237,7 @@ impl<'a> Moment<'a> {
     pub(super) fn commits_unknown_to_leader(&self) -> Option<String> {
         self.roster.clients().next()?;
         let view = server(self.world, self.leader.filter(|_| self.leader_can_commit)?)?;
+        // `applied` is the longest log that any server has applied, so all its entries are committed.
         let (log, applied) = (&view.raft.log, self.watch.applied_log());
         let (first_unknown, last_committed) = (view.raft.commit_index + 1, applied.last_index());
         // There is nothing to say if the leader knows of all commits, has an entry of its own term already,
@@ -263,6 +268,7 @@ impl<'a> Moment<'a> {
             let names: Vec<String> = voters.iter().map(|&voter| self.name(voter)).collect();
             format!("{} of {}", voters.len() / 2 + 1, names.join(" "))
         };
+        // `voters` are the old members, and `next` the new ones, which exist only during a joint change.
         let members = self.quorum.members();
         Some((majority_of(&members.voters), majority_of(members.next.as_ref()?)))
     }

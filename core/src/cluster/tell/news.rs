@@ -119,6 +119,7 @@ impl News {
     /// `topic` is called last, because it takes longer than the step itself.
     fn is_worth_telling(&self, step: &Step<Member>, roster: Roster) -> bool {
         let told_long_enough = |told: &Rc<Step<Member>>| step.at.since(told.at) >= OTHER_LASTS;
+        // A step is routine if it changed no node's state, or is about heartbeats and the like (`Quiet`) or a disk write.
         step.change.is_some()
             && self.latest[Rank::Other as usize].as_ref().is_none_or(told_long_enough)
             && !matches!(topic(step, roster), Topic::Quiet | Topic::Disk)
@@ -127,6 +128,7 @@ impl News {
     /// Returns the event for the headline: the most important one within `EVENT_AT_LEAST` before `now`, or else the latest one within
     /// `EVENT_AT_MOST`. Returns none if all events are older.
     pub fn event(&self, now: Time) -> Option<&Step<Member>> {
+        // `latest` is ordered by rank, highest first. Its last item has the rank `Other`, which is no event.
         let [events @ .., _] = &self.latest;
         let within = |span| events.iter().flatten().filter(move |step| now.since(step.at) < span);
         within(EVENT_AT_LEAST)

@@ -170,6 +170,7 @@ impl Node for Clerk {
     /// numbers it has used in the old one.
     fn boot(config: &Config, durable: &Files<Self>) -> Self {
         let last_incarnation = durable.get(&File::Incarnation).map_or(0, |saved| saved.0);
+        // Users can switch rules off to see what breaks. Without this one, a restarted client uses its old session again.
         let incarnation = match config.rules.has(Rule::NewSessionAfterCrash) {
             true => last_incarnation.saturating_add(1),
             false => last_incarnation.max(1),
@@ -233,6 +234,7 @@ impl Clerk {
             Request::Lock { key } => self.enqueue(Work::Lock(key)),
             Request::Unlock { key } => self.enqueue(Work::Unlock(key)),
             Request::Load { every, mix } => {
+                // `begun` counts the load's operations, and gives each its own random draws from `key`.
                 self.load = Some(Load { every: every.max(Span(1)), mix, key, begun: 0 });
                 if self.pending.is_none() {
                     self.generate_load_work();
@@ -305,6 +307,7 @@ impl Clerk {
 
     /// Handles the lock timer: reads those locks again that other clients held, to see if they are free now.
     fn handle_lock_timer(&mut self, at: Time, out: &mut impl Outbox<Self>) {
+        // A lock about which the client knows `Nothing` is read by the next operation.
         for lock in self.locks.iter_mut().filter(|lock| lock.known == Known::Taken) {
             lock.known = Known::Nothing;
         }
@@ -374,6 +377,7 @@ impl Clerk {
                     None => out.note(Note::NoSuchLock),
                 },
             }
+            // Forget the locks that the client neither holds nor wants.
             self.locks.retain(|lock| !lock.can_be_forgotten());
         }
     }
@@ -381,6 +385,7 @@ impl Clerk {
     /// Sends a request for the pending operation to `pending.to`, and sets the retry timer. A retry keeps the first number.
     fn send_request(&mut self, out: &mut impl Outbox<Self>) {
         let Some(pending) = &mut self.pending else { return };
+        // `sent_as` is the number in the request. If a user has switched this rule off, a retry looks like a new command.
         if pending.attempt > 0 && !self.config.rules.has(Rule::RetryKeepsNumber) {
             pending.sent_as = self.next_number;
             self.next_number = self.next_number.saturating_add(1);
@@ -397,12 +402,14 @@ impl Clerk {
     fn handle_retry_timer(&mut self, out: &mut impl Outbox<Self>) {
         match &self.pending {
             None => out.note(Note::TimerOutOfPlace),
+            // `pausing` means that every server was asked in vain, and the client has waited before it asks again.
             Some(pending) if pending.pausing => self.send_request(out),
             Some(pending) if self.config.rules.has(Rule::RetryUntilAnswered) => {
                 self.unresponsive.insert(pending.to);
                 self.leader = None;
                 self.ask_another_server(None, out);
             }
+            // The rule is switched off, so the client waits for ever.
             Some(_) => {}
         }
     }
@@ -458,6 +465,7 @@ impl Clerk {
         if !self.config.servers.contains(&from) {
             return out.note(Note::ReplyFromStranger);
         }
+        // `sent_as` is the number in the latest request. A reply with another number is stale.
         let Some(pending) = self.pending.as_ref().filter(|pending| pending.sent_as == number) else {
             return out.note(Note::ReplyOutlived);
         };
@@ -469,6 +477,7 @@ impl Clerk {
                 self.leader = leader;
                 self.ask_another_server(leader, out);
             }
+            // The client has moved on to another server, or is pausing.
             Outcome::NotLeader { .. } => out.note(Note::RedirectOutlived),
         }
     }
@@ -492,6 +501,7 @@ impl Clerk {
             attempts: attempt,
         });
         out.cancel_timer(Timer::Retry);
+        // `asked` marks the lock for which this operation was sent. Only other operations start the load's pause.
         if self.locks.iter().any(|lock| lock.asked) {
             self.update_lock(&op, &reply, out);
         } else if let Some(load) = &self.load {

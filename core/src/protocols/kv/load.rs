@@ -84,6 +84,7 @@ impl Load {
         if !chance.key(DRAW_WRITE).happens(Ratio::per_mille(writes)) {
             return Op::Get { key };
         }
+        // A put must name the key's present version. If the client does not know that version, it reads the key first.
         if versions {
             return match last_version(history, &key) {
                 Some(version) => Op::PutAt { key, value: value.into(), version },
@@ -106,6 +107,7 @@ impl Load {
 fn last_version(history: &History, key: &Text) -> Option<u64> {
     let Some(last) = history.recent().filter(|one| one.op.key() == key).last() else { return Some(0) };
     match (&last.op, &last.reply) {
+        // A key that does not exist has version 0, and each successful put adds one.
         (_, Reply::Value(None)) => Some(0),
         (_, Reply::Versioned(_, version)) => Some(*version),
         (Op::PutAt { version, .. }, Reply::Done) => Some(version.saturating_add(1)),

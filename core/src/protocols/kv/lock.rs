@@ -75,12 +75,15 @@ impl Lock {
             _ => Known::Taken,
         };
         self.known = match (op, reply) {
+            // A key that was never written has version 0, and each successful put adds one.
             (Op::Get { .. }, Reply::Value(None)) => Known::Free(0),
             (Op::Get { .. }, Reply::Versioned(holder, version)) => known_from(holder, *version),
             (Op::PutAt { value, version, .. }, Reply::Done) => known_from(value, version.saturating_add(1)),
+            // A user can switch this rule off to see what breaks: the client then takes “maybe” for success.
             (Op::PutAt { value, version, .. }, Reply::Maybe) if !rules.has(Rule::LockReadAfterMaybe) => {
                 known_from(value, version.saturating_add(1))
             }
+            // The put was refused or its result is unclear, so the client must read the lock again.
             _ => Known::Nothing,
         };
     }

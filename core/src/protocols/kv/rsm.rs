@@ -37,6 +37,7 @@ impl Rsm {
     /// Boots Raft from the files on disk, and restores the state machine from Raft's snapshot, if there is one.
     pub(super) fn boot(config: &Config, durable: &Files<Server>) -> Rsm {
         let raft = AnyRaft::boot(&config.raft, config.guests.as_ref(), durable);
+        // The other host is a tester, which takes Raft's outputs itself. The state machine then stays empty.
         let is_service = config.host == Host::Service;
         let restores = is_service && config.rules.has(Rule::RestoreBeforeDelivery);
         let snapshot = raft.snapshot().filter(|_| restores);
@@ -95,6 +96,7 @@ impl Rsm {
         let Rsm { raft, executor } = self;
         raft.handle(at, input, &mut Through(|effect| executor.handle_raft_effect(effect, out)));
         if let Some(request) = executor.snapshot_due(raft) {
+            // `key` is a random seed for requests that need one. This request needs none.
             let input = Input::Call { request, key: 0 };
             raft.handle(at, input, &mut Through(|effect| executor.handle_raft_effect(effect, out)));
         }
@@ -106,6 +108,7 @@ impl Rsm {
     /// Puts a command into the log; its client gets the answer when the command is executed. A server that does not lead redirects the
     /// client.
     pub(super) fn submit(&mut self, at: Time, command: Command, out: &mut impl Outbox<Server>) {
+        // Raft's `Accepted` or `NotLeader` does not name the command, so it is kept here during the call. `key` is an unused random seed.
         self.executor.proposing = Some(command.clone());
         self.step_raft(at, Input::Call { request: raft::Request::Propose(command), key: 0 }, out);
         self.executor.proposing = None;
@@ -115,6 +118,7 @@ impl Rsm {
     /// redirected if Raft refuses.
     pub(super) fn read(&mut self, at: Time, command: Command, out: &mut impl Outbox<Server>) {
         let request = self.executor.begin_read(&command);
+        // Raft's `NotLeader` does not name the command, so it is kept here during the call. `key` is an unused random seed.
         self.executor.proposing = Some(command);
         self.step_raft(at, Input::Call { request, key: 0 }, out);
         self.executor.proposing = None;
@@ -168,6 +172,7 @@ impl Executor {
             Effect::CancelTimer(which) => out.cancel_timer(which),
             Effect::Note(note) => out.note(Note::Raft(note)),
             Effect::Halt(why) => out.effect(Effect::Halt(why)),
+            // A tester takes the place of the service, and gets Raft's outputs unchanged.
             Effect::Output(output) if self.host == Host::Tester => out.output(output),
             Effect::Output(raft::Output::Accepted { index, term }) => self.wait_for_entry(index, term, out),
             Effect::Output(raft::Output::NotLeader { leader }) => {
@@ -207,6 +212,7 @@ impl Executor {
         let Reader { session, number, key, .. } = Rc::make_mut(&mut self.readers).remove(position);
         let outcome = match is_confirmed {
             true => Outcome::Done(self.machine.store.read(&key)),
+            // Without this rule the client gets no answer, and must wait for its time-out.
             false if self.rules.has(Rule::ReleaseWaiters) => Outcome::NotLeader { leader: None },
             false => return,
         };
@@ -220,6 +226,7 @@ impl Executor {
         let takes_snapshots = self.host == Host::Service && self.rules.has(Rule::SnapshotNearLimit);
         let limit = self.max_raft_state.filter(|_| takes_snapshots)?;
         let near_limit = limit - limit / 8;
+        // `applied_size` is the part of the state that a snapshot of the applied entries would free.
         if raft.state_size() < near_limit || raft.applied_size() < limit / 2 {
             return None;
         }
@@ -247,6 +254,7 @@ impl Executor {
     /// answered yet, because another command may replace the entry.
     fn wait_for_entry(&mut self, index: Index, term: Term, out: &mut impl Outbox<Server>) {
         let Some(command) = self.proposing.take() else { return };
+        // Without this rule the leader answers at once, before the command is committed, which is unsafe.
         if !self.rules.has(Rule::AnswerAfterApply) {
             let reply = match &command.op {
                 Op::Get { key } => self.machine.store.read(key),
@@ -288,6 +296,7 @@ impl Executor {
                 out.note(Note::SkippedDuplicate);
                 Some(reply)
             }
+            // A later command of this session was executed, so the client has this reply already.
             Executed::LongBefore => {
                 out.note(Note::SkippedDuplicate);
                 None

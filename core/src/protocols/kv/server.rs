@@ -132,15 +132,18 @@ impl Server {
                     out.note(Note::AnsweredBefore);
                     return answer(&command, Outcome::Done(reply), out);
                 }
+                // A later command of this session was executed, so the client has this reply already.
                 Some(Executed::LongBefore) => return out.note(Note::RequestOutlived),
                 None => {}
             }
         }
+        // A user can switch this rule off. Any server then answers a read from its own store, which may be stale.
         if !rules.has(Rule::ReadsThroughTheLog)
             && let Op::Get { key } = &command.op
         {
             return answer(&command, Outcome::Done(machine.store.read(key)), out);
         }
+        // This is a retry of a command that this server has accepted and will answer.
         if self.rsm.is_awaited(&command) {
             return out.note(Note::AlreadyWaiting);
         }

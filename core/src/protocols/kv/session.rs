@@ -77,6 +77,7 @@ impl raft::Command for Command {
     /// Encodes the command for a user's Raft: a tester's command as its value alone, and a client's as a short JSON array.
     fn text(&self) -> String {
         match &self.op {
+            // A tester's command is a put with an empty key, as `of_tester` makes it.
             Op::Put { key, value } if key.is_empty() => value.as_str().into(),
             op => {
                 let Session { client, incarnation } = self.session;

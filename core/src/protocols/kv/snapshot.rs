@@ -30,6 +30,7 @@ const REPLY_NOT_EQUAL: u8 = 4;
 /// proportion to the whole state, so the caller decides how often it is worth it.
 pub fn encode(machine: &StateMachine, rules: Rules) -> Bytes {
     let mut bytes = Vec::new();
+    // Either all keys have versions, which start at 1, or all have version 0. So the first key decides.
     let has_versions = machine.store.iter().next().is_some_and(|(_, held)| held.version > 0);
     bytes.push(if has_versions { FORMAT_VERSIONED } else { FORMAT_PLAIN });
     bytes.extend(length_as_u32(machine.store.len()).to_le_bytes());
@@ -79,12 +80,14 @@ pub fn decode(bytes: &Bytes) -> Option<StateMachine> {
     for _ in 0..rest.u32()? {
         let (key, value) = (rest.text(KEY_LIMIT)?, rest.text(VALUE_LIMIT)?);
         let version = if has_versions { rest.u64()? } else { 0 };
+        // `encode` writes the keys in increasing order, and its versions start at 1.
         if last_key.as_ref().is_some_and(|last| *last >= key) || has_versions && version == 0 {
             return None;
         }
         store.restore(key.clone(), Held { value, version });
         last_key = Some(key);
     }
+    // `encode` writes an empty store in the plain format, and a state has only one encoding.
     if has_versions && store.is_empty() {
         return None;
     }

@@ -175,6 +175,7 @@ impl Store {
                 self.0.remove(key);
                 Reply::Done
             }
+            // The version is wrong. A key with version 0 does not exist (`ErrNoKey`); otherwise the reply is `ErrVersion`.
             Op::PutAt { key, version, .. } if self.version(key) != *version => match self.version(key) {
                 0 => Reply::Value(None),
                 _ => Reply::NotEqual,

@@ -93,6 +93,7 @@ impl Calls {
         N: Node<Message = Message, Timer = Timer>,
     {
         self.is_timer_set = false;
+        // Every request that is not about a file goes to the coordinator.
         let is_coordinator_silent = self
             .open
             .iter()
@@ -108,6 +109,7 @@ impl Calls {
                 out.send(open.question.addressee(config, coordinator), open.question.message(call));
             }
             open.timeouts += 1;
+            // `config.store` is the shared file system, whose reads are never given up. `patience` is a number of time-outs.
             if let Question::File(from, request @ FileRequest::Read { .. }) = &open.question
                 && *from != config.store
                 && open.timeouts > config.patience

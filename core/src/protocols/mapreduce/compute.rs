@@ -83,6 +83,7 @@ impl PairCollector<'_> {
     /// Counts an emitted pair, and returns the number of the reduce task that gets it.
     fn partition(&mut self, key: &str) -> usize {
         let reduces = self.files.len() as u32;
+        // A user can switch this rule off to see what breaks. Pairs are then dealt out in turn, so a key reaches several reduce tasks.
         let number = if self.rules.has(Rule::PartitionByHash) {
             let found = self.user_partitions.binary_search_by(|(known, _)| (*known).cmp(key));
             found.map_or_else(|_| self.program.partition(key, reduces), |index| self.user_partitions[index].1)
@@ -131,6 +132,7 @@ impl Compute<'_> {
         let answer = match self.recipe.program.code() {
             Some(code) => {
                 let records: Vec<(&str, &str)> = record_indexes.iter().filter_map(record).collect();
+                // `skipping: false` makes the call fail if the code throws for a record. Only the records in `self.skip` are left out.
                 let call = Call::Map { records: &records, skipping: false };
                 Some(self.call_user_code(code, &call, &record_indexes)?)
             }
@@ -148,6 +150,7 @@ impl Compute<'_> {
                     let Some((key, value)) = record(index) else { continue };
                     let program = &self.recipe.program;
                     program.map(key, value, &mut collector).map_err(|why| failure_at(why, *index))?;
+                    // Only the programs of MIT's timing tests take extra time.
                     sleep = add_ranges(sleep, program.sleep(Phase::Map, key));
                 }
             }
@@ -169,9 +172,11 @@ impl Compute<'_> {
         reduces: u32,
     ) -> Result<PairCollector<'b>, Failure> {
         let (program, reduces) = (&self.recipe.program, reduces.max(1));
+        // `combine` returns none if the built-in program has no combiner, so a call without values tests for one.
         let mut combines = self.recipe.combine && program.combine(&[]).is_some();
         let mut user_partitions = Vec::new();
         if let (Some(code), Some(answer)) = (program.code(), answer) {
+            // `Check` asks which of the optional functions the user's code defines.
             let defined_functions = self.call_user_code(code, &Call::Check, &[])?;
             combines = self.recipe.combine && defined_functions.combine;
             if defined_functions.partition {
@@ -213,6 +218,7 @@ impl Compute<'_> {
             None => {
                 let combine = |(_, values): &(&str, Vec<&str>)| self.recipe.program.combine(values);
                 let texts: Result<_, _> = groups.iter().filter_map(combine).collect();
+                // A combiner's failure belongs to no single record, so it is reported for the first one.
                 texts.map_err(|why| failure_at(why, 0))?
             }
         };
@@ -241,6 +247,7 @@ impl Compute<'_> {
                 }
             }
         }
+        // A user can switch this rule off to see what breaks: a key then forms several groups.
         if self.rules.has(Rule::SortByKey) {
             sort(&mut pairs);
         }
@@ -259,6 +266,7 @@ impl Compute<'_> {
         let mut sleep = (Span::ZERO, Span::ZERO);
         let texts = match self.recipe.program.code() {
             Some(code) => {
+                // `skipping: false` makes the call fail if the code throws for a key. Only the keys in `self.skip` are left out.
                 let answer = self.call_user_code(
                     code,
                     &Call::Reduce { groups: &groups, skipping: false },

@@ -170,6 +170,7 @@ impl Job {
         if let Some(Input { name, .. }) = self.spec.inputs.iter().find(|input| input.text.is_none()) {
             return Err(JobError::MissingText(name.clone()));
         }
+        // Only a user's program has code. `Check` fails if that code is invalid, or lacks `map` or `reduce`.
         let asked = self.spec.app.code().map(|code| engine.ask(code, &Call::Check));
         match asked {
             // Without an interpreter the program cannot be checked. A recorded run must go on, so the job is accepted, and its

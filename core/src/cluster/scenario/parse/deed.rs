@@ -210,6 +210,7 @@ pub(in crate::cluster::scenario) const DEEDS: &[Form<Reader<Deed>>] = &[
     Form::new("speed W1 25", "a worker works this quickly, in per cent", |rest, _| {
         node_deed(rest, |more| Ok(NodeDeed::Speed(number(more)?)))
     }),
+    // With a user's protocol this is a request that may have a value. Otherwise `Please` names a built-in node's request.
     Form::new("ask manager begin", "a node of another kind is asked for what it can do", |rest, program| {
         node_deed(
             rest,
@@ -218,6 +219,7 @@ pub(in crate::cluster::scenario) const DEEDS: &[Form<Reader<Deed>>] = &[
     }),
     Form::new("rule current-term-commit off", "every node works without this rule from now on", |rest, _| {
         let (name, state) = split(rest);
+        // This only checks that the rule exists.
         AnyRule::named(name)?;
         let on = switch(state).map_err(|_| format!("a rule is switched `on` or `off`, not `{state}`"))?;
         Ok(Deed::Plain(Act::Rule { rule: name.into(), on }))
@@ -303,6 +305,7 @@ fn client_operation(rest: &str, read: impl FnOnce(&str) -> Result<Op, Wrong>) ->
 fn request(text: &str) -> Result<NodeDeed, Wrong> {
     match split(text) {
         ("", _) => Err(Wrong::Why("a request is written like this: `ask N1 propose \"red\"`".into())),
+        // The value is JavaScript text, so a missing value is written `null`.
         (what, "") => Ok(NodeDeed::Request { what: what.into(), value: "null".into() }),
         (what, value) => Ok(NodeDeed::Request { what: what.into(), value: value.into() }),
     }
@@ -352,6 +355,7 @@ fn submit(text: &str, _: Loaded<'_>) -> DeedResult {
     let app = Program::PLAIN.into_iter().find(|program| program.name() == name);
     let app = app.ok_or_else(|| format!("there is no program `{name}`; there are: {}", known()))?;
     let reduce_tasks = number(reduces)?;
+    // The inputs stay empty here. They come from the earlier `text` lines when the scenario runs.
     let (records, inputs) = (Records::Whole, [].into());
     let mut spec = Spec { app, records, combine: false, skip_bad_records: false, reduce_tasks, inputs };
     while let Some(word) = words.next() {

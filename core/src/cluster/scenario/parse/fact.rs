@@ -153,6 +153,7 @@ pub(super) fn fact(text: &str, program: Loaded<'_>) -> Read<Fact> {
         return Ok(Fact::Not(Box::new(fact(text, program)?)));
     }
     if let Some(program) = program {
+        // A user's protocol has its own facts, and the tables above are not used.
         return protocol::fact(text, program);
     }
     if let Some((.., fact)) = FIXED.into_iter().find(|(words, ..)| *words == text) {
@@ -186,6 +187,7 @@ pub(super) fn flight(text: &str, program: Loaded<'_>) -> Option<Read<Fact>> {
     let (rest, held) = forms.into_iter().find_map(|(end, held)| Some((text.strip_suffix(end)?, held)))?;
     let without_article = ["a ", "an "].into_iter().find_map(|article| rest.strip_prefix(article));
     let rest = without_article.map(String::from).or_else(|| singular(rest, program))?;
+    // The fact holds if any message matches, so `Which::First` has no effect.
     Some(addressed(&rest, Which::First, program).map(|flights| Fact::Flight { flights, held }))
 }
 
@@ -194,6 +196,7 @@ pub(super) fn flight(text: &str, program: Loaded<'_>) -> Option<Read<Fact>> {
 fn singular(text: &str, program: Loaded<'_>) -> Option<String> {
     kinds_of(program).into_iter().find_map(|kind| {
         let rest = text.strip_prefix(kind)?;
+        // The name `entries` is a plural already.
         let rest = if kind == "entries" { rest } else { rest.strip_prefix('s')? };
         (rest.is_empty() || rest.starts_with(' ')).then(|| format!("{kind}{rest}"))
     })

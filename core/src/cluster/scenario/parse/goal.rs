@@ -33,6 +33,7 @@ pub(super) fn begin(line: u32, task: &str) -> Goal {
 pub(super) fn line(goal: &mut Goal, word: &str, rest: &str, program: Loaded<'_>) -> Read<()> {
     match word {
         "reach" => {
+            // An ending such as `for 5 s` says how long the facts must stay true. Without it, one moment is enough.
             let lasting = rest.rsplit_once(" for ").and_then(|(facts, time)| Some((facts, span(time).ok()?)));
             let (facts, lasting) = lasting.unwrap_or((rest, Span(0)));
             // Parses one fact that the goal needs, and keeps its text.

@@ -132,6 +132,7 @@ pub(in crate::cluster::scenario) const HEAD: &[Form<Setting>] = &[
     ),
     Form::new("without current-term-commit", "rules that are off from the beginning", |rest, scenario| {
         for name in rest.split_whitespace() {
+            // This only checks that the rule exists.
             AnyRule::named(name)?;
             scenario.config.without.push(name.into());
         }
@@ -141,6 +142,7 @@ pub(in crate::cluster::scenario) const HEAD: &[Form<Setting>] = &[
         "breaks state-machine-safety",
         "these properties will be broken, and without a rule off no others",
         |rest, scenario| {
+            // If the nodes run a user's protocol, the line lists that protocol's claims, in quotes, and no built-in properties.
             match scenario.config.loaded() {
                 Ok(Some(program)) => scenario.breaks_claims = claims(rest, &program)?,
                 _ => scenario.breaks = rest.split_whitespace().map(fact::property).collect::<Read<_>>()?,
@@ -170,6 +172,7 @@ pub(super) fn apply_setting(word: &str, rest: &str, scenario: &mut Scenario) -> 
 
 /// Returns the error for an unknown word in the head, with a list of the known words.
 pub(super) fn unknown(word: &str) -> String {
+    // `PROGRAM` has the other lines of the head: those that name a user's protocol.
     let mut head: Vec<_> = HEAD.iter().map(Form::word).chain(PROGRAM.iter().map(Form::word)).collect();
     head.dedup();
     let (head, verbs) = (head.join(", "), deed::verbs());

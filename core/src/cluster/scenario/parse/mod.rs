@@ -82,6 +82,7 @@ pub(super) fn scenario(
     for StoryLine { number, text: line, .. } in lines {
         let failed = |why| ScenarioError { line: number, why };
         let (word, rest) = split(line);
+        // Lines of the head are allowed only before the first beat. `program::source` has read those about the protocol already.
         if program::is_protocol_setting(word)
             || head::apply_setting(word, rest, &mut scenario).map_err(failed)?
         {

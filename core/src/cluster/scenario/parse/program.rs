@@ -164,6 +164,7 @@ pub(super) fn source(
     let shelved = if let Some(ProgramOrigin::Shelf(shelved)) = named { Some(*shelved) } else { None };
     let mut source = Source {
         protocol: Protocol {
+            // A quiet client leaves out the requests that the program plans with `client(…)`.
             quiet: !head.has_planned_requests,
             ..Protocol::new(code, head.nodes.unwrap_or(nodes))
         },
@@ -236,6 +237,7 @@ fn apply_change(source: &mut Source, line: u32, from: &str, to: &str) -> Result<
     };
     let line_breaks = |text: &str| text.matches('\n').count();
     let first_changed_line = line_breaks(&code[..offset]);
+    // `origins` has the story's line for each line of the code. The lines of the new text all come from `line`.
     source.origins.splice(
         first_changed_line..=first_changed_line + line_breaks(from),
         core::iter::repeat_n(line, line_breaks(to) + 1),

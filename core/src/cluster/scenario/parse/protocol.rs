@@ -116,6 +116,7 @@ fn about_claim(text: &str, program: &Program) -> Option<Read<Fact>> {
 /// Parses a fact about the client or one of its requests.
 fn about_request(text: &str, program: &Program) -> Option<Read<Fact>> {
     let (who, predicate) = text.split_once(' ')?;
+    // `r2` is the client's second request. `client` has no number: it means the latest request, or any request for `waits`.
     let request = if who == "client" { None } else { Some(who.strip_prefix('r')?.parse().ok()?) };
     let fact = match predicate {
         "waits" => Ok(ProtocolFact::Waits(request)),
@@ -154,6 +155,7 @@ fn about_field(text: &str, program: &Program) -> Option<Read<Fact>> {
 
 /// Parses `proposer.promises.N2` or `promises.N2` into the full name of a field and the path in that field.
 fn field(text: &str, program: &Program) -> Read<(String, Vec<String>)> {
+    // A field's full name is its object and its key, as in `acceptor.promised`. The path may also use brackets: `accepts[0]`.
     let keys: Vec<&str> = text.split(['.', '[', ']', '"']).filter(|key| !key.is_empty()).collect();
     // The full names of the program's fields.
     let all = || program.outline().fields.iter().map(|field| field.name.as_str());
@@ -182,5 +184,6 @@ fn field(text: &str, program: &Program) -> Read<(String, Vec<String>)> {
 
 /// Parses a JavaScript value, and returns it as the interpreter writes it.
 fn value(text: &str, program: &Program) -> Read<String> {
+    // The empty path selects the whole value, and not a part of it.
     program.read(text, &[]).map(|value| String::from(&**value.text())).map_err(|mistake| mistake.message)
 }

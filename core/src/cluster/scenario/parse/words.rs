@@ -23,6 +23,7 @@ pub(super) fn word(text: &str) -> Read<Word> {
 /// Parses the names of one or more nodes.
 pub(super) fn nodes(text: &str) -> Read<Vec<Word>> {
     if text.trim().is_empty() {
+        // This always fails, with the message of `word` for a missing node.
         return word(text).map(|word| alloc::vec![word]);
     }
     text.split_whitespace().map(word).collect()

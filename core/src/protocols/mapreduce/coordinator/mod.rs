@@ -103,6 +103,7 @@ impl Node for Coordinator {
                 self.start_replica(self.journal.incarnation == 1, out);
             }
             Input::Call { request: Request::Submit(job), .. } => self.submit(at, job, out),
+            // `Kept` is an answer of the replicated key/value store in which replicas keep their state, not of the file system.
             Input::Call { request: Request::Kept(kept), .. } => self.handle_store_answer(at, &kept, out),
             Input::Message { body: Message::Ask { .. } | Message::Report { .. }, .. }
                 if !self.replica.leads() =>
@@ -112,6 +113,7 @@ impl Node for Coordinator {
             Input::Message { from, body } => match body {
                 Message::Ask { call } => self.handle_task_request(at, from, call, out),
                 Message::Report { call, job, task, attempt, ending } => {
+                    // True means that the report may be acknowledged. Otherwise the worker will send it again.
                     if self.handle_report(at, from, ReportId { call, job, task, attempt }, &ending, out) {
                         out.send(from, Message::Reported { call });
                     }
@@ -120,10 +122,12 @@ impl Node for Coordinator {
                 Message::FileReply { call, outcome } => self.handle_file_reply(at, call, &outcome, out),
                 _ => out.note(Note::NotForMe),
             },
+            // The result is an overdue read from a worker's disk, and a coordinator makes no such reads.
             Input::Timer(Timer::Retry) => drop(self.calls.retry(&self.config, out)),
             Input::Timer(Timer::Overdue) => self.handle_task_timeout(at, out),
             Input::Timer(Timer::Alive) => self.send_alive(at, out),
             Input::Timer(Timer::TakeOver) => self.begin_take_over(at, out),
+            // Only workers set these timers.
             Input::Timer(Timer::Poll | Timer::Work) => {}
             Input::Configure(config) => self.configure(at, config, out),
         }
@@ -138,6 +142,7 @@ impl Node for Coordinator {
             jobs: self.journal.jobs,
             job: self.job.as_ref().map(|job| job.view.clone()),
             died: self.journal.died,
+            // A submitted job has no number while it waits for a take-over (`held`), or for the replicas to record it.
             is_claiming: self.replica.held.is_some() || self.replica.unconfirmed_job().is_some(),
         }
     }
@@ -149,6 +154,7 @@ impl Coordinator {
     /// in charge, and otherwise accepts it.
     fn submit(&mut self, at: Time, job: Job, out: &mut impl Outbox<Coordinator>) {
         let running = self.job.as_ref().filter(|job| job.view.is_running()).map(|job| job.view.id);
+        // A job that the replicas have not recorded yet counts as running too.
         if let Some(running) = running.or_else(|| self.replica.unconfirmed_job()) {
             out.note(Note::JobRunning);
             out.output(Output::Refused(Refused::Running { job: running }));
@@ -173,15 +179,18 @@ impl Coordinator {
         self.journal = Journal { jobs: id.0, running, died: None, ..self.journal };
         self.save_journal(out);
         out.output(Output::Accepted { job: id });
+        // Requests that are still open belong to the previous job.
         self.calls.forget();
         for split in 0..job.map_tasks() {
             self.create_split(FileName { job: id, file: File::Split(split) }, out);
         }
+        // 0 is the number of earlier attempts, so each task's attempts are numbered from 1.
         self.job = Some(Running::new(id, job, 0, submitted_at));
     }
 
     /// Asks the shared file system to create the file of an input.
     fn create_split(&mut self, file: FileName, out: &mut impl Outbox<Coordinator>) {
+        // Without `truncate`, a late copy of this request cannot empty a file that is being loaded.
         let request = FileRequest::Create { files: Rc::from([file]), truncate: false };
         self.calls.ask(Question::File(self.config.store, request), &self.config, out);
     }
@@ -267,6 +276,7 @@ impl Coordinator {
         out: &mut impl Outbox<Coordinator>,
     ) {
         let answer = match self.answered.get(&worker) {
+            // A `Call` identifies a request, and a worker's later requests have greater ones, even after its restart.
             Some((last, _)) if call < *last => {
                 out.note(Note::AskStale);
                 return;
@@ -308,12 +318,14 @@ impl Coordinator {
     /// finish; the first attempt that finishes completes the task.
     fn handle_task_timeout(&mut self, at: Time, out: &mut impl Outbox<Coordinator>) {
         let Some(job) = &mut self.job else { return };
+        // Record that the timer is no longer set, so that `set_task_timer` can set it again.
         job.disarm();
         if !self.config.rules.has(Rule::ReissueAfterTimeout) {
             return;
         }
         // The timer decides, not the clock: a user can make the timer run out early, and then the oldest attempt loses its
         // task. If the next attempt has also reached its time-out, the timer is armed with a delay of zero.
+        // `expire` ends the oldest attempt, and returns false if that attempt had ended already.
         if job.expire() {
             out.note(Note::Overdue);
         }
@@ -333,6 +345,7 @@ impl Coordinator {
 /// rule `reissue-after-timeout` is off.
 fn set_task_timer(job: &mut Running, at: Time, rules: Rules, out: &mut impl Outbox<Coordinator>) {
     if rules.has(Rule::ReissueAfterTimeout)
+        // `arm` records that the timer is set, and returns the time until the oldest attempt's time-out.
         && let Some(left) = job.arm(at)
     {
         out.set_timer(Timer::Overdue, (left, left));

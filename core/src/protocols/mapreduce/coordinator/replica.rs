@@ -94,6 +94,7 @@ impl Replica {
 
     /// Returns true if the job is newer than all jobs in the known state. Another coordinator must have accepted it.
     pub(super) fn is_newer_than_known(&self, job: JobId) -> bool {
+        // Jobs are numbered from 1, and `shared.jobs` counts those that were ever accepted.
         self.seat != Seat::Alone && job.0 > self.shared.jobs
     }
 
@@ -188,6 +189,7 @@ impl Coordinator {
         }
         let mut events = core::mem::take(&mut replica.waiting);
         let reduces = self.job.as_ref().map_or(0, |job| job.view.job.reduce_tasks());
+        // The state that these events would give, as JSON text and parsed. `replica.shared` changes only when the store confirms it.
         let (mut value, mut shared) = replica.shared.after_events(at, &events, reduces);
         let completed = events.iter().find_map(|proposal| match &proposal.event {
             Event::Completed { task, .. } => Some(*task),
@@ -199,6 +201,7 @@ impl Coordinator {
             events = [Proposal { event, is_applied: false }].into();
             (value, shared) = replica.shared.after_events(at, &events, reduces);
         }
+        // `Change` is a compare-and-set. It fails if another coordinator has written the state since this one last saw it.
         let change =
             Keep::Change { key: STATE.into(), expected: replica.stored_value.clone(), value: value.clone() };
         self.ask_store(at, change, StoreRequest::Change { value, shared, events }, out);
@@ -252,6 +255,7 @@ impl Coordinator {
         let Some(asked) = self.replica.open_requests.pop_front() else { return };
         self.replica.silent_since = (!self.replica.open_requests.is_empty()).then_some(at);
         match (asked, kept) {
+            // A take-over has three steps: read the state, read the job, and write the state with the next epoch.
             (StoreRequest::ReadState, Kept::Value(value)) => self.handle_state_read(at, value.as_ref(), out),
             (StoreRequest::ReadJob, Kept::Value(value)) => {
                 let read = value.as_ref().and_then(|text| json::read(text).ok());
@@ -261,6 +265,7 @@ impl Coordinator {
             (StoreRequest::TakeOver { value, shared }, Kept::Done) => {
                 self.finish_take_over(at, value, shared, out)
             }
+            // The events are recorded, so they count now.
             (StoreRequest::Change { value, shared, events }, Kept::Done)
                 if self.replica.seat == Seat::InCharge =>
             {
@@ -273,12 +278,14 @@ impl Coordinator {
                 self.record_waiting_events(at, out);
             }
             (StoreRequest::WriteJob, _) => {}
+            // The store refused the change, or this coordinator has stepped back since it asked.
             (StoreRequest::Change { events, .. }, _) => {
                 refuse_submitted_job(&events, out);
                 if self.replica.seat == Seat::InCharge {
                     self.stand_by(out);
                 }
             }
+            // A step of a take-over failed, for example because another coordinator wrote the state first.
             _ => self.stand_by(out),
         }
     }
@@ -322,6 +329,7 @@ impl Coordinator {
             return;
         }
         match &replica.shared.job {
+            // A job can be continued only if its inputs are `loaded` into the shared file system.
             Some(job) if job.loaded => {
                 let key = job_key(job.id);
                 self.ask_store(at, Keep::Get { key }, StoreRequest::ReadJob, out);
@@ -361,12 +369,14 @@ impl Coordinator {
         out: &mut impl Outbox<Coordinator>,
     ) {
         out.note(Note::TookOver);
+        // `died` is the last job that was lost with its coordinator. It has changed if this take-over gave a job up.
         self.journal.died = shared.died;
         if shared.died != self.replica.shared.died {
             out.note(Note::JobDied);
         }
         self.replica.seat = Seat::InCharge;
         self.replica.stored_value = Some(value);
+        // These are the remembered answers to workers' requests for tasks, from an earlier time in charge.
         self.answered.clear();
         let attempt_base = (shared.epoch - 1).saturating_mul(ATTEMPTS_PER_EPOCH);
         let stored_job = self.replica.stored_job.take().zip(shared.job.as_ref());
@@ -454,14 +464,17 @@ impl Coordinator {
 fn restore_job(job: Job, recorded: &SharedJob, attempt_base: u32, rules: Rules) -> Running {
     let mut running = Running::new(recorded.id, job, attempt_base, recorded.submitted_at);
     running.view.stage = Stage::Map;
+    // The tasks get empty counters, because the job's totals are restored below.
     for &(phase, number, worker, attempt) in &recorded.done {
         let task = TaskId { phase, number };
         running.complete(task, worker, attempt, &Counters::new(), rules);
     }
+    // `lost` has each map whose output was lost, with the number of losses. Its counters must not be added again when it reruns.
     recorded.lost.iter().for_each(|&(map, _)| running.has_counted(TaskId::map(map)));
     running.view.loaded = running.view.job.map_tasks();
     running.view.lost = recorded.lost.iter().fold(0, |sum: u32, &(_, times)| sum.saturating_add(times));
     running.view.counters = Rc::new(recorded.counters.clone());
+    // `over_at` is the time at which the job ended, if it has.
     if let Some(at) = recorded.over_at {
         running.end(at, recorded.failure.clone());
     }

@@ -60,6 +60,7 @@ impl Coordinator {
             return true;
         }
         let known_task = job.view.task(task);
+        // The report is unmatched if the job has no such task, or if this attempt was never handed out. `attempts` is the latest number.
         if known_task.is_none_or(|known_task| {
             rules.has(Rule::ReportsMatched) && !(1..=known_task.attempts).contains(&attempt)
         }) {
@@ -71,6 +72,7 @@ impl Coordinator {
         match ending {
             Ending::Completed(counters) => {
                 if self.needs_no_more_work(task) {
+                    // The report is late and need not be recorded. `complete_task` notes it as late.
                     self.complete_task(at, worker, task, attempt, counters, out);
                 } else if !self.replica.is_recording_completion(task) {
                     let counters = counters.clone();
@@ -111,6 +113,8 @@ impl Coordinator {
         let Some(job) = &mut self.job else { return };
         let is_repeat = job.view.task(task).is_some_and(|task| task.is_completed());
         job.view.late_reports += u32::from(is_repeat);
+        // Users can switch rules off to see what breaks. Without `FirstCompletionWins` a repeat completes the task again, and without
+        // `CountersOnce` its counters are added again.
         if !job.view.is_running() || is_repeat && rules.has(Rule::FirstCompletionWins) {
             if job.view.is_running() && !rules.has(Rule::CountersOnce) {
                 job.count(task, counters, rules);
@@ -134,6 +138,7 @@ impl Coordinator {
         failure: &Failure,
         out: &mut impl Outbox<Coordinator>,
     ) {
+        // `may_fail` is true if the attempt is in progress, or has timed out while its task is still not completed.
         let Some(job) =
             self.job.as_mut().filter(|job| job.view.is_running() && job.may_fail(task, worker, attempt))
         else {
@@ -141,6 +146,7 @@ impl Coordinator {
             return;
         };
         out.note(Note::AttemptFailed);
+        // If the job allows it, a record on which the program has failed twice is left out of later attempts (§4.6).
         let (will_retry, skips_record) = job.fail(task, attempt, failure, &self.config);
         if skips_record {
             out.note(Note::RecordSkipped);
@@ -165,6 +171,7 @@ impl Coordinator {
         out: &mut impl Outbox<Coordinator>,
     ) {
         let Some(job) = self.job.as_mut().filter(|job| job.view.is_running()) else { return };
+        // The reduce becomes idle again, unless another attempt at it still runs.
         job.end_run(task, attempt);
         if self.is_completed_by(map, map_attempt) && self.config.rules.has(Rule::RerunLostMaps) {
             self.propose(at, Event::Lost { map, attempt: map_attempt }, out);
@@ -202,6 +209,7 @@ impl Coordinator {
         // Replicated coordinators use the end time in the shared state, so that all of them show the same time.
         let shared_end = self.replica.shared.job.as_ref().and_then(|job| job.over_at);
         job.end(shared_end.unwrap_or(at), failure);
+        // `disarm` returns true if the timer for the time-outs of attempts was set.
         if job.disarm() {
             out.cancel_timer(Timer::Overdue);
         }

@@ -143,6 +143,7 @@ export class Page extends LitElement {
       this.parts = NONE;
       this.#connection.tellError(error);
     }
+    // `tabsOf` lists the permanent panels and the open one.
     if (this.#started && !tabsOf(this.parts, this.tab).length) this.tab = this.parts.panels[0] ?? null;
   }
 
@@ -189,6 +190,7 @@ export class Page extends LitElement {
   async #openFirstRun() {
     if (this.parts.all) {
       this.theme = storedTheme() ?? this.theme;
+      // `SMALL` is the plain view of only the cluster. `wantsDetails` is the choice that the visitor saved.
       this.parts = wantsDetails() ? ALL : SMALL;
     }
     const { all, panels } = this.parts;
@@ -196,6 +198,7 @@ export class Page extends LitElement {
     this.tab = isOwnRaft ? "labs" : (panels[0] ?? null);
     // A text about Raft has no use for the workers of MapReduce.
     const defaultConfig = all || panels.includes("mapreduce") ? {} : { workers: 0 };
+    // `bringBack` reopens the run that was saved before a reload, and returns whether it did.
     const isRestored = all && (await bringBack(this.#connection));
     // A visitor who opens a link came for that run.
     this.showsWelcome = all && !isRestored && !isLink(this.link) && !isOwnRaft && isFirstVisit();
@@ -219,6 +222,7 @@ export class Page extends LitElement {
   /** Loads the code that the first picture does not need, enables the quiz, and offers a returning visitor the next lesson. */
   async #loadRest() {
     const later = await loadLater();
+    // `later` is null if the download failed. `watch` listens to the user's actions, and asks a quiz question after a fault.
     later?.watch(this.#connection);
     if (later && !this.showsWelcome && !this.#connection.story)
       this.offeredLesson = await later.nextLesson().catch(() => null);
@@ -232,14 +236,18 @@ export class Page extends LitElement {
     this.#wasPlaying = playing;
     if (view && (!playing || now - this.#panelsAt >= PANELS_EVERY_MS || this.panelView === null)) {
       this.#panelsAt = now;
+      // `view.opened` is a number that changes whenever a run is opened.
       const isNewRun = view.opened !== this.panelView?.opened;
       if (isNewRun) this.#clearSelectionFor(view);
       this.panelView = view;
       this.surroundingTheme = themeAround(this);
+      // The announcer tells screen readers what is new in the view.
       this.#announcer.look(view);
     }
     if (this.#connection.story !== this.#story) this.#storyChanged(this.#connection.story);
+    // `config.protocol` is set if the nodes run a user's protocol instead of Raft.
     if (view && Boolean(view.config.protocol) !== this.#hasProtocol) void this.#switchBench();
+    // Downloads the code of the logs panel, once, as soon as the run needs it.
     if (view) this.#loadLogs(view, this.parts.all);
     this.#observer?.changed();
     this.requestUpdate();
@@ -294,6 +302,7 @@ export class Page extends LitElement {
     this.toggleAttribute("embedded", !this.parts.all);
     this.toggleAttribute("small", this.parts.small);
     const { foreign: awaitsConsent, story } = this.#connection;
+    // The logs panel is not part of that code: `#loadLogs` fetches it.
     const hasLazyPanel = this.tab !== null && this.tab !== "logs";
     const shown = [hasLazyPanel, this.selected, awaitsConsent, story].filter(Boolean).length;
     // Once for each thing that opens: without a network every attempt is an error in the console.
@@ -318,6 +327,7 @@ export class Page extends LitElement {
       parts: this.parts,
       theme: this.theme,
       open: (dialog) => void this.#openDialog(dialog),
+      // `doors` tells the header that the welcome screen is shown.
       doors: this.showsWelcome,
       showTab: (tab) => void this.#openTab(tab),
       present: () => this.#setPresenting(true),
@@ -421,6 +431,7 @@ export class Page extends LitElement {
         panelView && selected
           ? html`<sb-inspector .connection=${connection} .view=${panelView} .selected=${selected} .playing=${connection.playing}></sb-inspector>`
           : null,
+      // `one` means that only one of the two fits. The inspector then replaces the panel.
       one: parts.all && (parts.small || connection.story !== null),
       show: (id, byMouse) => {
         this.#showTab(id);
@@ -436,6 +447,7 @@ export class Page extends LitElement {
   async #openDialog(name: DialogName) {
     await loadLater();
     const dialog = this.renderRoot.querySelector<Dialog | BreakMenu>(name);
+    // The element has the method `show` only if its code has arrived.
     if (dialog && "show" in dialog) dialog.show();
     else this.#connection.say(NOT_FETCHED, "error");
   }
@@ -469,6 +481,7 @@ export class Page extends LitElement {
     this.selected = selection;
     if (selection && this.showsWelcome) this.#leaveFirstScreen();
     if (selection) void loadLater().then((later) => later ?? this.#connection.say(NOT_FETCHED, "error"));
+    // A “flight” is a message on its way. It would arrive and disappear if the run played on.
     if (selection && "flight" in selection) this.#connection.pause();
   }
 
@@ -537,6 +550,7 @@ export class Page extends LitElement {
   #setSmall(small: boolean, { remember = true } = {}) {
     this.#leaveFirstScreen();
     if (remember) keepDetails(!small);
+    // `bench.details` is the detailed view for a user's protocol, without the panels that are about Raft.
     this.parts = small ? SMALL : (this.bench?.details ?? ALL);
     this.tab = small ? null : (this.tab ?? this.parts.panels[0] ?? null);
     if (small) this.scene = "ring";
@@ -562,6 +576,7 @@ export class Page extends LitElement {
       return;
     }
     const { node } = this.selected;
+    // `whyNothing` returns the reason why the command would do nothing now. `toggles` has each command's actions for the node's state.
     const why = whyNothing(view.frame, node, command);
     if (why) this.#connection.say(why);
     else void this.#connection.act(...toggles(view.frame, node)[command]);

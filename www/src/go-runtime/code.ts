@@ -57,6 +57,7 @@ export function rewriteBody(code: Reader, functionIndex: number, additions: Addi
   const spendBefore = (branch: number, target: number) => {
     const isScheduler = !nesting.hasJumps && indirectCall > target;
     const cost = branch - target + (isScheduler ? SCHEDULER_PASS_COST : LOOP_PASS_COST);
+    // `nesting.block` is the number of the block to which the jump leads. With the function's number it names a position in the code.
     const place = ((functionIndex & 0x7fff) << 16) | nesting.block;
     insert(branch, spendInstructions(additions, cost, place), branch);
   };
@@ -70,6 +71,7 @@ export function rewriteBody(code: Reader, functionIndex: number, additions: Addi
         constant = smallConstant(code);
         break;
       case OP.localSet:
+        // Go jumps by storing the target block's number in a local variable. `nesting` keeps that number until `forget` below.
         nesting.set(code.number(), previousConstant);
         // The branch of a jump follows at once, so nothing may forget what was set.
         continue;
@@ -93,6 +95,7 @@ export function rewriteBody(code: Reader, functionIndex: number, additions: Addi
       }
       case OP.branchTable: {
         let target: number | null = null;
+        // A table has `count` labels and a default one. It uses up work if any of them leads backward.
         for (let count = code.number(); count >= 0; count--) target = nesting.targetOf(code.number()) ?? target;
         if (target !== null) spendBefore(start, target);
         break;

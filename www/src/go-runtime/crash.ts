@@ -51,6 +51,7 @@ export function crashOf(error: unknown, { machine }: Process, names: Uint8Array 
   const functions = [...(error.stack ?? "").matchAll(/wasm-function\[([^\]]+)\]/g)].map(
     ([, found = ""]) => namesByIndex.get(Number(found)) ?? found,
   );
+  // `machine.work` is the budget that each pass of a loop lowers. The rewritten program traps when the budget is negative.
   const isSpent = machine.work < 0;
   if (isSpent) return { isSpent, reason: "the program does not pause", functions };
   // Browsers have different names and texts for a full stack.

@@ -100,6 +100,7 @@ export class Instance {
       this.#phase = "over";
       this.#records.add("exit", process.exitCode);
     }
+    // `due` is the time of the process's next time-out. The record asks the engine to wake the process then.
     if (process.due !== null) this.#records.add("timer", process.due);
     return this.#records.take();
   }
@@ -113,6 +114,7 @@ export class Instance {
 
   /** Frees the memory for another instance. This one must not be used any more. */
   release(): void {
+    // `user` is the process that runs on the machine now. `giveBack` clears it, and puts the machine into the program's pool.
     if (this.#process.machine.user !== this.#process) throw new Error("an instance is released once only");
     this.#program.giveBack(this.#process.machine);
   }
@@ -124,6 +126,7 @@ export class Instance {
   #applyOptions(event: Uint8Array): void {
     const numbers = new DataView(event.buffer, event.byteOffset + 1);
     this.#process.advanceDate(Number(numbers.getBigInt64(0, true)));
+    // With this setting, the goroutine that reads the `applyCh` calls `Snapshot` between two commands, as in MIT's tests.
     this.#setEnvironment(numbers.getBigInt64(8, true) === 1n ? { SPLITBRAIN_SNAPSHOTS: "between" } : {});
   }
 
@@ -150,6 +153,7 @@ export class Instance {
   #recordCrash(error: unknown): void {
     const { isSpent: isOutOfWork, reason, functions } = crashOf(error, this.#process, this.#program.names);
     this.#phase = "over";
+    // `program.lines` is Go's table of source lines. An older run (no environment) lists only function names, to replay unchanged.
     const lines = this.#environment && this.#program.lines;
     if (isOutOfWork) this.#records.add("spent", 0, lines?.trace(this.#process.machine) ?? functions.join("\n"));
     else this.#records.add("broken", 0, [reason, ...functions].join("\n"));

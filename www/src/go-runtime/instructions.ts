@@ -111,6 +111,7 @@ function skipBulk(code: Reader): void {
  */
 function skipVector(code: Reader): void {
   const op = code.number();
+  // 12 is v128.const, and 13 is i8x16.shuffle. 21 to 34 read or replace a lane, and 84 to 91 load or store one.
   const isConstant = op === 12 || op === 13;
   const isMemory = op <= 11 || (op >= 84 && op <= 93);
   const isLane = (op >= 21 && op <= 34) || (op >= 84 && op <= 91);

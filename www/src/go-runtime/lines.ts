@@ -54,6 +54,7 @@ export class Lines {
     const numbers = files
       .filter(({ file }) => ourTestFile && folderOf(file) === folderOf(ourTestFile.file))
       .map(({ number }) => number);
+    // If the user's package is not found, the range covers all functions.
     this.own = { from: (numbers[0] ?? 0) << 16, to: ((numbers.at(-1) ?? 0x7ffe) + 1) << 16 };
   }
 

@@ -41,6 +41,7 @@ export class Machine {
    * left, and those that say where an endless loop is stopped.
    */
   constructor(module: WebAssembly.Module, { globals, work, stop }: Omit<Rewritten, "bytes">) {
+    // `callsFor` builds the functions that the Go program imports from its host.
     const { exports } = new WebAssembly.Instance(module, callsFor(this));
     // Returns the export `name`. Throws if it is missing or `hasType` refuses its type.
     const exported = <T>(name: string, hasType: (value: unknown) => value is T): T => {

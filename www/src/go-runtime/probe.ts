@@ -12,9 +12,11 @@ const NO_SNAPSHOTS = "no method Snapshot";
 
 /** Returns whether the Raft can take snapshots. Throws a `NotAProgram` if it cannot be a server. */
 export function probe(program: Program): { readonly snapshots: boolean } {
+  // The seed 1 is arbitrary. `feed` delivers the event at virtual time 0, and returns all that the program has written.
   const instance = program.boot(1);
   const output = new TextDecoder().decode(instance.feed(0, BOOT));
   instance.release();
+  // Our file splitbrain_test.go, which is built into the program, writes a sentence if it cannot run this Raft.
   const refusal = refusalIn(output);
   if (refusal) throw new NotAProgram(refusal);
   return { snapshots: !output.includes(NO_SNAPSHOTS) };

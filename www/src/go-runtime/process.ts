@@ -74,6 +74,7 @@ export class Process implements Caller {
     // The places of these values are part of `syscall/js`.
     const references = new References([Number.NaN, 0, null, true, false, surroundings(), goSide()]);
     const process = new Process(machine, state, references, new Files(), listener);
+    // Each process's date is ahead by a random part of a millisecond, so that processes do not all read the same date.
     process.#state.skew = process.#nextRandom() % MILLISECOND;
     return process;
   }

@@ -49,16 +49,19 @@ export class Program {
         throw new NotAProgram(
           "The browser has no memory left for this program. Close other tabs, and load this page again.",
         );
+      // Any other error is reported as a damaged or incomplete file.
       throw cutShort();
     }
   }
 
   /** Checks the file, rewrites it so that its work and memory can be limited, compiles it, and saves its initial memory as `birth`. */
   private constructor(bytes: Uint8Array) {
+    // `refuseOthers` throws for a file that is not WebAssembly, and `refuseForeign` for one that is not from Go 1.21+ with GOOS=js.
     refuseOthers(bytes);
     const sections = sectionsOf(bytes);
     const modules = new Set(importsOf(sections).map(({ module }) => module));
     refuseForeign(modules);
+    // Our file splitbrain_test.go imports the host's functions from the module `lab`.
     this.serves = modules.has("lab");
     this.tests = contains(bytes, RUNS_TESTS, "*");
     this.startsProcesses = contains(bytes, STARTS_PROCESSES, "D");

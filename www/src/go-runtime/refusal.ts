@@ -43,6 +43,7 @@ export function refuseOthers(bytes: Uint8Array): void {
 /** Says what kind of text a file is and what to do instead, to follow “This file is”; undefined if it is no text. */
 function describeText(bytes: Uint8Array): string | undefined {
   const start = bytes.subarray(0, 4096);
+  // A text has no control characters except white space (9 to 13).
   if (start.some((byte) => byte < 9 || (byte > 13 && byte < 32))) return undefined;
   const text = new TextDecoder().decode(start);
   if (/^\s*package\s+\w+/m.test(text)) return `Go source code, which must be compiled first. ${BUILD_IT}.`;
@@ -60,6 +61,7 @@ export const cutShort = (): NotAProgram =>
  * JavaScript.
  */
 export function refuseForeign(modules: ReadonlySet<string>): void {
+  // Go's runtime imports from `gojs` since 1.21, and from `go` before. Our file splitbrain_test.go imports from `lab`.
   if (modules.has("go"))
     throw new NotAProgram(
       `This program was built with a Go older than 1.21. Install a newer one from go.dev/dl, and build again with “${BUILD}”.`,
@@ -71,6 +73,7 @@ export function refuseForeign(modules: ReadonlySet<string>): void {
   if (!modules.has("gojs"))
     throw new NotAProgram(`This WebAssembly program was not made by Go. Build your Go Raft with “${BUILD}”.`);
   const other = [...modules].find((module) => module !== "gojs" && module !== "lab");
+  // A name that does not look like a module's name comes from a damaged file, and is not shown to the user.
   if (other !== undefined && !/^[\w./-]{1,60}$/.test(other)) throw cutShort();
   if (other !== undefined)
     throw new NotAProgram(

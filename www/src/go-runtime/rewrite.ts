@@ -100,6 +100,7 @@ export function rewrite(bytes: Uint8Array): Rewritten {
     ],
   ]);
 
+  // The buffer has an eighth more room for the added code. The first 8 bytes are the module's magic number and version.
   const out = new Writer(bytes.length + (bytes.length >> 3)).append(bytes.subarray(0, 8));
   for (const { id, body } of sections) out.byte(id).sized(changed.get(id) ?? body);
   return {

@@ -41,6 +41,7 @@ const TIMEOUT = "5m";
 /** Runs the program with `-test.list`, and returns the names of its tests in the order of the source code. */
 export function testsIn(program: Program): string[] {
   const lines: string[] = [];
+  // The seed 1 is arbitrary, and the pattern `.` matches every test.
   const run = new Run(program, 1, ["-test.list", "."], {}, (line) => lines.push(line));
   while (!run.step());
   run.release();
@@ -152,6 +153,7 @@ class Run implements Listener {
 
   /** Runs the process until it waits again: from its start, or from its next timer. Returns true if it has exited or crashed. */
   step(): boolean {
+    // Work counts the bytes of code executed in loops. A process that uses it up traps, which stops an endless loop.
     const process = this.#process;
     process.workLeft = MOST_WORK;
     try {

@@ -148,6 +148,7 @@ export class Allowed {
     const usesByItem = new Map<number, number>();
     let previous: Action | undefined;
     for (const action of actions) {
+      // Cutting or opening a link in both directions is two actions, but uses up only one act.
       const isSameActReversed = isOtherDirection(previous, action);
       previous = isSameActReversed ? undefined : action;
       if (isSameActReversed) continue;

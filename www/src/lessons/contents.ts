@@ -60,10 +60,13 @@ export async function openStory(
   from: "beginning" | "task" = "beginning",
 ): Promise<void> {
   const [program, list] = await Promise.all([programOf(listed), listing()]);
+  // `program` is the JavaScript protocol that the story's nodes run, if any. Code that comes with the page (`isOurs`, or in a listed story)
+  // is trusted.
   const needsConsent =
     program && !program.isOurs && !listed.program && !list.stories.some(({ text }) => text === listed.text);
   if (needsConsent) {
     const { code, nodes } = program;
+    // Shows the code in the consent dialog. If the user agrees, `open` calls this function again with the code marked as allowed.
     connection.askFirst({
       json: JSON.stringify({ config: { protocol: { nodes, script: { code } } } }),
       programs: [{ code, times: [] }],
@@ -80,9 +83,11 @@ export async function openStory(
     lesson: all[lessonIndex] ?? null,
     next: (lessonIndex >= 0 && all[lessonIndex + 1]) || null,
   });
+  // From now on, the open story is told of the user's actions, so that it notices when the run no longer follows it.
   watch(connection);
   if (lessonIndex >= 0) saveProgress({ last: listed.name });
   await connection.openStory(open, story.script, (from === "task" ? story.goal : open.scenes[0]) ?? story.end);
+  // `corrected` is a sentence that says which line runs differently than in an earlier release. Only a user's own story shows it.
   if (story.corrected && isLaboratory() && !list.stories.some(({ name }) => name === listed.name))
     connection.say(story.corrected);
 }

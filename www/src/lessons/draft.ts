@@ -39,6 +39,7 @@ class Draft {
   async write(connection: Connection): Promise<void> {
     connection.pause();
     await this.working(async () => {
+      // `extras` is the worker that writes stories. For a run whose nodes run a user's JavaScript protocol, it needs the interpreter.
       if (connection.view?.config.protocol) await extras.allowPrograms();
       const text = await extras.writeStory(await connection.script(), TITLE);
       this.isNew = true;
@@ -48,6 +49,7 @@ class Draft {
 
   /** Opens the text as a story and runs it. Code in it runs without a question, as it is the user's own. An error goes to `problem`. */
   async run(connection: Connection): Promise<void> {
+    // `listedAs` wraps the text as an entry of the story list. Setting `program`, even empty, skips the consent dialog.
     await this.working(() => openStory(connection, { ...listedAs(this.text), program: {} }));
   }
 

@@ -53,6 +53,7 @@ export class FeatCard extends Panel {
   override render() {
     const [last] = this.done;
     if (!last) return html``;
+    // `managed` has the step that achieved the feat, and what happened in it. `sentence` describes the feat, and `section` cites the paper.
     const { step, text } = last.managed;
     return html`<div class="card good" role="region" aria-label="Managed">
       <span class="mark" aria-hidden="true">★</span>

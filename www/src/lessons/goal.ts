@@ -136,6 +136,7 @@ export class Goal extends LitElement {
           : "You only need to wait: let time go on."
       }</p>`;
     const places = new Set(goal.allowance.filter(({ most }) => most !== 0).map(({ what }) => kindOf(what).at));
+    // `frame.protocol` is set if the nodes run a user's own protocol instead of Raft.
     const noun = this.connection.view?.frame.protocol ? "node" : "server";
     const onStage = [...places].flatMap((place) => (place === "node" ? `a ${noun}` : (ON_STAGE[place] ?? [])));
     const where = onStage.length > 0 ? `Click ${list(onStage, "or")} to act on it.` : "Click what you want to do.";
@@ -150,6 +151,7 @@ export class Goal extends LitElement {
     const forbidden = allowance.filter(({ most }) => most === 0).map(({ what }) => what);
     return html`<ul class="allowed" aria-label="Allowed acts"><li>You may</li>${allowance.map(({ what, most }, i) => {
       if (most === 0) return nothing;
+      // `judged.done` counts the uses of each item of the allowance, in the same order.
       const spent = this.judged?.done[i] ?? 0;
       const left = most === null ? "as often as you like" : `${most - spent} of ${most} left`;
       return html`<li title=${left}>${this.#drawActName(what)}

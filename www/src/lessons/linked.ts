@@ -54,6 +54,7 @@ const isFile = (reference: string) => reference.includes(".") && !reference.incl
 async function customStoryText(reference: string): Promise<string | null> {
   if (reference.includes("\n")) return reference;
   if (isFile(reference)) return authorsFile(reference, "story");
+  // Only a built-in story's name has a slash. Anything else is a story's text, encoded for a link.
   return reference.includes("/") ? null : decode(reference);
 }
 
@@ -72,6 +73,7 @@ export async function reopen(connection: Connection, { run, story: text }: Pick<
   const { stories } = await listing();
   // The story was open before the reload, so its code was allowed to run.
   await openStory(connection, stories.find((story) => story.text === text) ?? { ...listedAs(text), program: {} });
+  // The story has opened at its beginning. This replaces its run by the saved one, at the saved moment (`run.at` and `run.step`).
   if (connection.story) await connection.openStory(connection.story, run.script, run);
 }
 

@@ -167,6 +167,7 @@ export class Narrator extends Panel {
     void story.judge();
     const { listed, lesson } = story.context;
     if (listed && lesson && story.isOver(this.view) && !progress().done.has(listed.name)) {
+      // Null means that no task was solved, so there is no number of acts to save as a score.
       finish(listed.name, null);
       this.requestUpdate();
     }
@@ -180,6 +181,7 @@ export class Narrator extends Panel {
     const { story, playing } = this.connection;
     const isOver = this.renderRoot.querySelector(".take, .next") !== null;
     const isBelowStage = isNarrow() && !this.hasAttribute("embedded");
+    // The key changes with playback, the scene, the open question, the task, the revealing of an answer (`isKnown`), and the ending.
     const contentKey =
       story &&
       `${playing} ${story.sceneAt(this.view)} ${story.asked(this.view)?.text} ${this.hasAttribute("task")} ${story.answered(this.view)?.isKnown} ${isOver}`;
@@ -195,6 +197,7 @@ export class Narrator extends Panel {
       // A question is about the cluster above it, so the page scrolls no further than to its end.
       const newContent = this.renderRoot.querySelector("sb-question") ?? this;
       if (isBelowStage)
+        // While the run plays, the page scrolls to the element before this card, which is the drawing of the cluster.
         (playing ? this.previousElementSibling : newContent)?.scrollIntoView({ block: playing ? "start" : "nearest" });
     });
   }
@@ -222,6 +225,8 @@ export class Narrator extends Panel {
     const isSceneRead = !asked && answered !== null && answered.scene === sceneIndex;
     // Two-phase commit waits where Raft goes on, which is best seen side by side.
     const isTwoPhaseCommit = view.frame.nodes.some(({ kind }) => kind === "participant");
+    // `isReached(a, b)` is true if the moment `a` is at or after `b`. So the text is dimmed once playback has moved past its scene's
+    // moment.
     const isSceneOver = playing && scene !== undefined && !isReached(scene, view.frame.moment) && !asked;
     if (story.isQuiz) return this.#quiz(story);
     return html`<div role="region" aria-label=${this.hasAttribute("embedded") ? `Story: ${story.title}` : "Story"}>
@@ -303,6 +308,7 @@ export class Narrator extends Panel {
     if (!story.isFollowed(view))
       return html`<span class="soft">You changed this run, so it no longer follows the story.</span>
         <button title="Go on with the run of the story" @click=${() => void story.resume()}>Back to the story</button>`;
+    // `isReached(a, b)` is true if the moment `a` is at or after `b`. So this holds until the run moves past the first scene's moment.
     const isFirst = sceneIndex === 0 && isReached(story.scenes[0] ?? story.end, view.frame.moment);
     const next = story.next(view);
     if (isFirst && story.asked(view)) return nothing;
@@ -372,6 +378,7 @@ export class Narrator extends Panel {
     if (isFreeEnter && !awaitsAnswer) {
       if (this.connection.playing) return;
       const { next } = story.context;
+      // `goOn` plays to the next scene or question, and returns false if there is none.
       if (!story.goOn() && next && story.isOver(this.view)) void openStory(this.connection, next.story);
     } else if (asked?.choices[Number(event.key) - 1]) story.pick(Number(event.key) - 1);
     else return;
@@ -392,6 +399,7 @@ export function nextTry(frame: Frame): Try | null {
   const busy = frame.nodes.find((node) => node.worker && node.status === "up" && node.worker.task !== null);
   if (busy && !isOver(frame.job)) return { text: `Crash ${busy.name}, which is at work`, actions: [crash(busy.id)] };
   const whatToWatch = frame.protocol ? "what the nodes do" : "who follows whom";
+  // `frame.links` lists only the links that are not open.
   if (frame.links.length > 0) return { text: `Heal the network and see ${whatToWatch}`, actions: [{ do: "heal" }] };
   if (frame.leader !== null && down.length === 0)
     return {

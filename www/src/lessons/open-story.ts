@@ -158,6 +158,7 @@ export class OpenStory {
     if (!question || answer === undefined) return null;
     const scene = sceneAt(this.scenes, askedAt(question));
     if (this.sceneAt(view) - scene > 1) return null;
+    // `end` is the furthest moment that the run has reached, so an answer stays revealed when the user goes back.
     return { question, answer, scene, isKnown: isReached(end, answeredAt(question)) };
   }
 
@@ -209,9 +210,11 @@ export class OpenStory {
       this.#answers.set(asked, this.#picked);
       this.#picked = null;
       this.changed();
+      // The moment shown already reveals the answer, so the run stays here while the user reads it.
       if (isReached(view.frame.moment, answeredAt(asked))) return true;
     }
     const next = this.next(view);
+    // A step of 0 means that only the time matters.
     if (next) this.#connection.playTo(next.at, next.step || undefined);
     return next !== null;
   }
@@ -242,6 +245,7 @@ export class OpenStory {
     if (!view) return;
     const sceneIndex = this.sceneAt(view);
     const scene = this.scenes[sceneIndex];
+    // If the run is past the scene's own moment, it goes back to that moment. If it is exactly there, it goes to the scene before.
     const to = scene && !isReached(scene, view.frame.moment) ? scene : this.scenes[sceneIndex - 1];
     if (to) this.#connection.goTo(to.at, to.step);
   }
@@ -305,6 +309,7 @@ export class OpenStory {
     const { listed } = this.context;
     if (listed && this.questions.length > 0) finish(listed.name, null);
     await this.#open(this.goal.solution, this.goal);
+    // The solution's script records the moment at which it was saved, and playback stops there.
     const end = savedMoment(this.goal.solution);
     if (end) this.#connection.playTo(end.at, end.step);
   }
@@ -320,6 +325,7 @@ export class OpenStory {
   /** Plays quickly to the time `due` (microseconds), at which waiting solves the task. With null it returns to the usual speed. */
   #fastForward(due: number | null): void {
     const connection = this.#connection;
+    // `playsOn` is true while the run plays without a target moment. Pausing and playing again drops the target and its speed.
     if (due !== null && connection.playsOn) connection.playTo(due, undefined, HEAD_START_MS);
     else if (due === null && this.#isFastForwarding && connection.playing) {
       connection.pause();

@@ -47,6 +47,7 @@ async function openQuestion(connection: Connection, occasion: Occasion, actions:
   const { view } = connection;
   if (!view || view.config.servers < 3) return;
   connection.pause();
+  // `marks` are the notable events on the timeline; one of the kind `leader` is a won election.
   const leader = view.marks.findLast((mark) => mark.kind === "leader")?.node ?? null;
   const client = view.frame.nodes.find((node) => node.client && node.status === "up" && !node.client.pending);
   const isLeaderDown = actions.some((action) => action.do === "crash" && action.node === leader);
@@ -59,8 +60,10 @@ async function openQuestion(connection: Connection, occasion: Occasion, actions:
     await connection.act(hasVersions ? { ...write, do: "put-at", version: 0 } : { ...write, do: "put" });
   }
   const ahead = await connection.foresee(LOOK_AHEAD);
+  // The user may have pressed Play or opened a story while the future was simulated.
   if (!connection.view || connection.playing || connection.story) return;
   const asked = askWhoLeads ? whoLeads(connection.view, ahead, leader) : canCommit(connection.view, ahead, client.name);
+  // `tell` shows the question's card, and keeps the current run.
   connection.tell(OpenStory.quiz(connection, asked));
 }
 
@@ -132,6 +135,7 @@ function buildQuestion(view: View, text: string, answer: Place, choices: Questio
     choices,
     answeredAt: answer.at,
     answeredStep: answer.step,
+    // `decidedStep` is where “Show me where and why” leads. A step of 0 means that no event gave the answer; the asking step stands in.
     decidedStep: answer.step || step,
   };
 }

@@ -33,6 +33,7 @@ export interface Picture extends Chart {
 export function drawAttempts(canvas: HTMLCanvasElement, picture: Picture): void {
   drawChart(canvas, picture, {
     bar: (ink, bar, y) => drawBar(ink, picture, bar, y),
+    // A bar that `matters` is drawn on top of the others, and is never left out of a crowded chart.
     matters: ({ place }) => place === picture.chosen || picture.attempts[place]?.end !== "committed",
     over: (ink) => drawCrashes(ink, picture),
   });
@@ -71,6 +72,7 @@ function drawBar(ink: CanvasRenderingContext2D, picture: Picture, bar: Bar, y: n
     ink.stroke();
     ink.setLineDash([]);
   }
+  // A tick marks the time at which the attempt timed out, so that another worker could get the task.
   if (attempt.overdueAt !== null) {
     const x = xOf(picture, attempt.overdueAt);
     if (x <= left + width + 1) {
@@ -156,6 +158,7 @@ function drawCrashes(ink: CanvasRenderingContext2D, picture: Picture): void {
   ink.font = `700 12px ${FONT}`;
   ink.textAlign = "center";
   for (const { at, worker } of picture.crashes) {
+    // A lane's `process` is the node id of its worker.
     const lane = picture.lanes.findIndex(({ process }) => process === worker);
     if (at < picture.from || at > picture.to || (worker !== null && lane < 0)) continue;
     const x = xOf(picture, at);

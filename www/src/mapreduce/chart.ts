@@ -71,6 +71,7 @@ export class JobChart extends BarChart {
     const jobKey = keyOf(this.view);
     if (this.#drawn?.jobKey !== jobKey)
       [this.#drawn, this.chosen, this.hovered, this.window] = [null, null, null, null];
+    // After a seek back the engine lists fewer attempts. `known` then keeps the longer list, so that the chart does not shrink.
     this.#drawn = { jobKey, ...gantt.known(this.#drawn, this.view.attempts, now) };
     this.#ordinals = gantt.ordinals(this.#attempts);
     const workers = frame.nodes.filter((node) => node.kind === "worker").map((node) => node.id);
@@ -90,6 +91,7 @@ export class JobChart extends BarChart {
   /** The crashes of workers and coordinators since the job was submitted. */
   get #crashes(): Crash[] {
     const kinds = new Map(this.view.frame.nodes.map(({ id, kind }) => [id, kind]));
+    // `marks` are the events on the timeline. A crash has no kind of its own: it is a fault with a text such as “W1 crashed”.
     return this.view.marks
       .filter(({ kind, at, text }) => kind === "fault" && at >= this.job.submittedAt && /crash/.test(text))
       .flatMap(({ node, at }): Crash[] => {

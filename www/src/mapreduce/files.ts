@@ -85,6 +85,7 @@ export class JobFiles extends LitElement {
     const wanted = this.searchText.trim().toLowerCase();
     const found = files.filter(({ name }) => name.toLowerCase().includes(wanted));
     const offered = found.slice(0, MAX_LISTED);
+    // A file's `at` is the id of the node that stores it.
     const nodeIds = [...new Set(offered.map(({ at }) => at))].sort((a, b) => a - b);
     return html`<div class="row">
         <input type="search" aria-label="Search the files" title="A part of the name" placeholder="Part of a name" .value=${this.searchText} @input=${(

@@ -293,6 +293,7 @@ export class JobForm extends LitElement {
       if (draft.app === "script" && !(await this.#checkProgram(job))) return;
       await this.submit(job);
     } catch (error) {
+      // A `Handled` error was already shown in a notice.
       if (!(error instanceof Handled)) this.error = errorText(error);
     } finally {
       this.preparing = false;

@@ -7,6 +7,7 @@ import { seconds, sentence, span } from "../parse-and-format/format.js";
 
 /** The lanes of all workers, in their order. A worker without attempts has an empty lane. */
 export function lanesByWorker(attempts: readonly Attempt[], workers: readonly number[]): Lane[] {
+  // `lanesOf` groups bars by `process`. It takes the field names of a client's operation, because the history chart uses it too.
   const lanes = lanesOf(attempts.map(({ worker, from, to }) => ({ process: worker, called: from, returned: to })));
   const idle = workers.filter((worker) => !lanes.some(({ process }) => process === worker));
   return [...lanes, ...idle.map((worker) => ({ process: worker, bars: [] }))].sort((a, b) => a.process - b.process);

@@ -32,6 +32,7 @@ const LEGEND = [
 /** Draws a job's progress: a bar for each phase, a tile for each task, the repeated work, and its failure or the check of its output. */
 export function progressView(view: View, job: Job, actions: JobActions): TemplateResult {
   const name = (node: number) => nameIn(view.frame, node);
+  // Short texts on the work that was done more than once. Below, `job.unportable` means that the run may differ on another machine.
   const repeated = repetitions(job);
   const finished = `${countDone(job.maps)} of ${job.maps.length} maps and ${countDone(job.reduces)} of ${job.reduces.length} reduces done`;
   return html`<section>
@@ -85,6 +86,7 @@ function progressBar(name: string, label: string, done: number, all: number) {
 
 /** Draws the error of a failed job, with advice and buttons to edit or resubmit the job. */
 function failure(job: Job, actions: JobActions) {
+  // `code` is the user's own program; null for a built-in application, which cannot be edited.
   const { failure, code } = job;
   if (job.phase !== "failed" || !failure) return nothing;
   return html`<div class="trouble" role="alert"><p><b>The job failed</b> in ${failure.task}: ${positionText(failure)}${failure.message}</p>

@@ -23,6 +23,7 @@ export const TEXTS: readonly { readonly name: Draft["text"]; readonly label: str
  * much, or a bundled text cannot be fetched.
  */
 export async function inputsOf({ text, pasted, files }: Draft): Promise<Input[]> {
+  // A `bundled` input comes with every copy of the page, so a saved run holds only its hash.
   if (text !== "own") return (await bundledTexts(text)).map((input) => ({ ...input, bundled: true }));
   const parts = pasted.split(/\n\s*\n/).filter((part) => part.trim() !== "");
   const inputs = [

@@ -44,6 +44,7 @@ function workerState(node: Node) {
   const task = node.worker?.task;
   const doing = node.worker?.doing ?? "";
   if (!task) return html`<span class="soft">${doing || "no task"}</span>`;
+  // `nth` gives the attempt's number from 1, without the offset that a coordinator adds when it takes over.
   return html`${task.phase} ${task.number}${nth(task.attempt) > 1 ? ", again" : ""}${doing ? html`<div class="fine">${doing}</div>` : nothing}`;
 }
 

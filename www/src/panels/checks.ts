@@ -65,6 +65,7 @@ export class Checks extends Panel {
     const { checks } = this.view;
     if (checks.length === 0)
       return html`<section><div class="empty"><p>Checks start with the first step. Press Play.</p></div></section>`;
+    // The nouns for the tooltips, which differ between Raft and a user's protocol (`frame.protocol`), whose properties are claims.
     const { property, properties } = wordsFor(this.view);
     /** Draws the button `name`, which switches to the searches if `searches` is true, and else to this run's checks. */
     const viewButton = (searches: boolean, name: string, title: string) =>
@@ -109,6 +110,7 @@ export class Checks extends Panel {
     /** Draws one claim: whether it holds, is broken or is not true yet, with its line in the code and any violation. */
     const row = (check: Check) => {
       const { name, holds, citation, sentence, claim } = check;
+      // `soNow` says whether an `eventually` claim is true at this moment. It is null for other claims.
       const isNotTrueYet = holds && claim?.soNow === false;
       const due = `${isNotTrueYet ? "Not true yet" : "True now"}. It must be true ten seconds after the last fault and request.`;
       return html`<li class=${holds ? "" : "bad"}>

@@ -72,6 +72,7 @@ export class Console extends LitElement {
 
   /** Draws the input line, with examples below it while it is empty and completions while the user types, and any remark. */
   override render() {
+    // The operation names or keys that the last word can become. A single one that is already typed in full is not offered.
     const choices = choicesFor(this.typed, this.keys, this.service);
     const isComplete = choices.length === 1 && this.typed.endsWith(choices[0] ?? "");
     const examples = examplesOf(this.service);
@@ -172,6 +173,7 @@ export class Console extends LitElement {
       return;
     }
     this.#setLine("");
+    // The operation is sent in any case. A warning says that text such as `at 3` is stored as part of the value; usually it is empty.
     this.remark = warning(operation);
     void this.connection.act({ ...operation, client: this.node.id });
   }

@@ -61,6 +61,7 @@ export class Facts extends Panel {
     const { node } = this;
     if (node.server) return this.#server(node, node.server);
     // The inspector shows the fields of a user's protocol in another place.
+    // `node.shown` has the fields that a node reports about itself, as pairs of name and value.
     const shown = this.view.frame.protocol ? undefined : node.shown;
     const fields = (shown?.fields ?? []).map(([name, value]) => html`<dt>${name}</dt><dd>${value}</dd>`);
     const worker = node.worker ? this.#worker(node) : nothing;
@@ -109,6 +110,8 @@ export class Facts extends Panel {
       last === 0 ? "empty" : `${base > 0 ? `${base + 1} ` : ""}to ${last}${term === null ? "" : `, term ${term}`}`;
     /** Describes a snapshot by the last index that it covers; 0 means that there is none. */
     const base = (index: number) => (index === 0 ? "none" : `to ${index}`);
+    // `config.maxRaftState` is set if the servers take snapshots. `server.waiting` lists the clients' requests that await a reply, and
+    // `server.receiving` counts the bytes that have arrived of a snapshot.
     return html`
       <table class="state" aria-label="Persistent state of ${node.name}">
         <thead><tr><th scope="col">Figure 2</th><th scope="col">in memory</th><th scope="col">on disk</th></tr></thead>
@@ -200,6 +203,8 @@ export class Facts extends Panel {
 
   /** Draws the rows that any node can have: timers, disk writes, slowness, clock drift and restarts. */
   #drawCommonRows(node: Node) {
+    // `node.disk` is the range of a write's duration; it is compared as text, and shown only if it differs from the run's setting.
+    // `incarnation` counts the node's boots.
     const { now, config } = this.view;
     return html`
       ${timersOf(node).map(

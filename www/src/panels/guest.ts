@@ -261,6 +261,7 @@ export class GuestView extends LitElement {
 
   /** Opens a saved run. If the run needs a program that is not open, it waits until the user opens that program. */
   async #openRun(json: string) {
+    // The name and the hash of the program that ran as the servers; undefined for a run of the built-in Raft.
     const wanted = raftIn(json);
     const isMissing = wanted && wanted.hash !== guest.raft?.hash;
     this.#pendingRun = isMissing ? json : null;
@@ -293,12 +294,14 @@ export class GuestView extends LitElement {
     const before = guest.raft;
     this.reading = true;
     this.problem = null;
+    // A temporary worker loads the program and finds out what it can do. `serves` means that it can run as a server.
     const { extras, engine } = new ExtrasWorker();
     try {
       guest.raft = await guestFile(name, new Uint8Array(await load()));
       guest.can = await extras.guestAbilities();
       this.failedBefore = guestTests.findings.map((finding) => finding.task);
       guestTests.clear();
+      // Keeps the program in this browser for the next visit.
       void storeGuest();
       if (this.#pendingRun && raftIn(this.#pendingRun)?.hash === guest.raft.hash) await this.#openRun(this.#pendingRun);
       else if (guest.can.serves) await this.#startRun();
@@ -320,6 +323,7 @@ export class GuestView extends LitElement {
       servers: this.servers,
       workers: 0,
       program: { name, hash },
+      // Options for running the program: the servers' dates differ, and `Snapshot` is called between two commands, as in MIT's tests.
       seating: SEATING,
     };
     await this.connection.open(config).catch(() => {});
@@ -331,6 +335,7 @@ export class GuestView extends LitElement {
   #drawOpenProgram(name: string, size: number) {
     const { isRunning } = guestTests;
     const { serves, startsProcesses, lacksSnapshots, tests: ownTests } = guest.can;
+    // The engine names the Raft labs 2A to 2D. 2D is log compaction, which needs snapshots.
     const tests = mit.tests.filter(({ suite }) => (lacksSnapshots ? /^2[A-C]$/ : /^2[A-D]$/).test(suite));
     return html`<section>
         <h2>${name} <span class="soft">${bytes(size)}</span></h2>
@@ -461,6 +466,7 @@ export class GuestView extends LitElement {
   /** Opens the run of a failure a little earlier, and plays to it. */
   async #replay(finding: Finding) {
     await this.#openFailedRun(finding);
+    // The run has opened at the moment of its failure.
     const { at, step } = this.connection.view?.frame.moment ?? { at: 0, step: 0 };
     await this.connection.seek(Math.max(0, at - REPLAY_LEAD));
     this.connection.playTo(at, step);

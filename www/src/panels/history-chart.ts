@@ -72,6 +72,7 @@ export class HistoryChart extends BarChart {
       this.#laneOf = new Map(
         this.lanes.flatMap(({ bars }, lane) => bars.map((bar): [number, number] => [bar.place, lane])),
       );
+      // Resets the zoom and the scrolling, so that the whole history is in view.
       this.fit();
     }
     if (changed.has("operations") || changed.has("order"))

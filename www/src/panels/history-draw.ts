@@ -34,10 +34,12 @@ export interface Picture extends Chart {
 export function drawHistory(canvas: HTMLCanvasElement, picture: Picture): void {
   drawChart(canvas, picture, {
     bar: (ink, bar, y) => drawBar(ink, picture, bar, y),
+    // A bar that `matters` is drawn on top and is never left out. `isBad` means blamed or unplaced. Notes are numbered after operations.
     matters: ({ place }) =>
       isBad(picture.standings, place) ||
       place === picture.chosen ||
       picture.notes[place - picture.operations.length]?.kind === "failed",
+    // This layer lies above the ordinary bars and below those that matter.
     between: (ink) => drawOrder(ink, picture),
   });
 }
@@ -55,6 +57,7 @@ function drawBar(ink: CanvasRenderingContext2D, picture: Picture, bar: Bar, y: n
   const standing = standings.standings[bar.place];
   const bad = isBad(standings, bar.place);
   const isUnanswered = bar.to === Number.POSITIVE_INFINITY;
+  // `LABELS` is the width of the lane names at the left. A long bar is cut 20 pixels outside the plot, so that the cut end is not seen.
   const left = Math.max(LABELS - 20, xOf(picture, bar.from));
   const right = Math.min(width + 20, isUnanswered ? width + 20 : xOf(picture, bar.to));
   const length = Math.max(1.5, right - left);
@@ -105,6 +108,7 @@ function drawNote(ink: CanvasRenderingContext2D, picture: Picture, bar: Bar, y: 
   ink.stroke();
   if (bar.place === picture.chosen) outline(ink, theme, left, y, length, BAR, 2);
   const start = Math.max(left, LABELS - 4) + 5;
+  // A character of this font is about 6.2 pixels wide.
   const maxCharacters = Math.floor((left + length - 3 - start) / 6.2);
   if (note.kind === "failed" && length < 16) drawCross(ink, left + length / 2, y - 5, theme);
   const mark = note.kind === "failed" ? "✕ " : "";
@@ -136,6 +140,7 @@ function drawText(
   const number = standings.numbers[place];
   const mark = isBad(standings, place) ? "✕ " : number === null ? "" : `${number}· `;
   const words = `${mark}${operations[place]?.text ?? ""}`;
+  // A character of this font is about 6.7 pixels wide.
   const maxCharacters = Math.floor(room / 6.7);
   if (maxCharacters >= words.length) ink.fillText(words, left, y);
   else if (maxCharacters >= Math.max(5, mark.length + 3))

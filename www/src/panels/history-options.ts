@@ -76,9 +76,11 @@ export function remarksOn(
         @click=${() => open({ ...source, options: { ...source.options, ...change } })}>${label}</button>`
       : nothing;
   const largerMemory = MEMORIES.find((one) => source.kind === "text" && one > (source.options.memory ?? USUAL_MEMORY));
+  // A doubt suggests either another initial value (`doubt.initial`), or else that a read of nil means “unknown”.
   const doubtButton = doubt?.initial
     ? recheckButton(`Begin with ${cut(doubt.initial, 20)}`, { initial: doubt.initial })
     : recheckButton("Take nil as unknown", { nilIsUnknown: true });
+  // In a note, the parts between backquotes are code.
   return html`${doubt ? html`<p class="said">${doubt.text} ${doubtButton}</p>` : nothing}
     ${
       shortage && verdict === "undecided"

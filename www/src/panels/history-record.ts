@@ -20,8 +20,10 @@ export function headOf(record: TestRecord, tests: readonly LabTest[], operationC
   const failed = record.notes.findLast((note) => note.kind === "failed");
   /** Starts our own version of the recorded test, and opens the Labs panel, which shows it. */
   const run = () => {
+    // `mit` is the runner of the course's tests. The Labs panel scrolls to the test that is named in `wanted`.
     mit.wanted = matchingTests[0]?.name ?? null;
     const seed = 1;
+    // The empty list means that no rule of Raft is switched off.
     void mit.run(matchingTests, seed, []);
     send(from, "sb-tab", "labs");
   };
@@ -100,6 +102,7 @@ export class HistoryNotes extends LitElement {
   protected override willUpdate(changed: Map<string, unknown>) {
     if (changed.has("notes")) this.page = 0;
     // The chart can choose a note on another page.
+    // `chosen` is negative while an operation is selected, and not a note.
     if (changed.has("chosen") && this.chosen !== null && this.chosen >= 0) this.page = Math.floor(this.chosen / ROWS);
   }
 

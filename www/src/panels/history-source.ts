@@ -86,6 +86,7 @@ export class HistorySource extends LitElement {
     const { source } = this;
     if (!changed.has("source") || source?.kind !== "text") return;
     this.options = source.options;
+    // `source.code` is the JavaScript of the user's own model; null with a built-in model. `any` means that the calls decide the model.
     this.model = source.code === null ? (source.options.model ?? "any") : "own";
     this.code = source.code ?? this.code;
   }

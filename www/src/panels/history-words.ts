@@ -26,6 +26,7 @@ export function linearized(judged: JudgedHistory, operations: readonly HistoryOp
       const failed = judged.keys.find((key) => key.verdict === "no");
       const blamed = failed && operations[failed.blamed ?? -1];
       if (!failed || !blamed) return nothing;
+      // `unplaced` includes the blamed operation. If one of the others was answered at another time, an earlier answer may be wrong.
       const areEarlierAnswersExplained = failed.unplaced.every(
         (place) => operations[place]?.returned === blamed.returned,
       );

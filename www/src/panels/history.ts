@@ -143,6 +143,7 @@ export class HistoryPanel extends Panel {
   override disconnectedCallback() {
     super.disconnectedCallback();
     if (this.#isEmbedded) this.#histories.rest();
+    // `connection.operations` is the number of recent operations whose ways the engine reports in each view.
     this.connection.operations = 0;
   }
 
@@ -170,6 +171,7 @@ export class HistoryPanel extends Panel {
   protected override willUpdate(changed: PropertyValues) {
     // The panel may be in the page before its code is there, and has its properties only from now on.
     if (changed.has("connection")) this.#histories.redraws(this);
+    // `connection.operations` is the number of recent operations whose ways the engine reports; 0 until a panel asks.
     if (this.#isFromRun && this.connection.operations === 0) {
       this.connection.operations = FOLLOWED;
       void this.connection.refresh();
@@ -191,6 +193,7 @@ export class HistoryPanel extends Panel {
    * after the last check.
    */
   async #recheckIfChanged() {
+    // `life` counts a client's starts, and `next` is the number of its next operation. `view.opened` identifies the run.
     const clients = this.view.frame.nodes.map(
       ({ client }) => client && [client.life, client.next, client.pending?.number],
     );
@@ -218,6 +221,7 @@ export class HistoryPanel extends Panel {
 
   /** Whether any client of the run has sent an operation or has restarted. */
   get #hasOperations(): boolean {
+    // The number of the next operation (`next`) and the count of the client's starts (`life`) both begin at 1.
     return this.view.frame.nodes.some((node) => node.client && (node.client.next > 1 || node.client.life > 1));
   }
 
@@ -233,6 +237,7 @@ export class HistoryPanel extends Panel {
 
   /** Names a process of the history. A client of the run is a new process after each restart: `C1`, then `C1'2`. */
   readonly #processName = (process: number) => {
+    // A test's record has its own number for each client.
     if (this.#histories.record) return `C${this.#histories.record.clients[process]}`;
     if (!this.#isFromRun) return String(process);
     const life = Math.floor(process / PROCESSES_PER_RESTART) + 1;
@@ -272,6 +277,7 @@ export class HistoryPanel extends Panel {
   async #openRun({ keepsOld = false } = {}) {
     const step = this.view.frame.moment.step;
     const script = await this.connection.script().catch(() => null);
+    // The checker replays the run's script. It may run the user programs in it only if the user has allowed them for this run.
     const programs = this.connection.programs === "run";
     if (script !== null) await this.#histories.open({ kind: "run", script, step, programs }, keepsOld);
   }
@@ -298,6 +304,7 @@ export class HistoryPanel extends Panel {
         <p><button title="Search again from the beginning" @click=${() => void this.#histories.judge()}>Judge it</button></p></section>`;
     if (!judged) return nothing;
     const onKeys = judged.keys.length > 1 ? ` on ${judged.keys.length} keys` : "";
+    // `shortage.stuck` means that the search has no memory to go on. EDN is not offered for the models that could not be read back from it.
     const size = `${count(operations.length, "operation")}${onKeys}, ${count(judged.steps, "step")} of the search.`;
     return html`<section role="region" aria-label="Verdict">${linearized(judged, operations, this.#processName)}
       <p class="soft said">${size} ${this.#drawRecheckButton()}</p>
@@ -356,6 +363,7 @@ export class HistoryPanel extends Panel {
     const keys = judged?.keys ?? [];
     const failed = keys.find((one) => one.verdict === "no");
     const standings = this.#drawn?.standings ?? { numbers: [], standings: [] };
+    // A key's `orders[0]` is its linearization, or the longest partial order if it has none.
     const order = this.keyIndex === null ? [] : (keys[this.keyIndex]?.orders[0] ?? []);
     const now = this.#isFromRun ? this.view.now : null;
     return html`<section>
@@ -428,6 +436,7 @@ export class HistoryPanel extends Panel {
    * `FOLLOWED`.
    */
   get #chosenWay(): Way | undefined {
+    // `origin` identifies the operation in the simulated run. An operation from a file has none.
     const origin = this.#histories.operations[this.chosen ?? -1]?.origin;
     return origin ? this.view.operations.find((one) => isOperation(one, origin)) : undefined;
   }

@@ -30,6 +30,7 @@ const MIN_HEIGHT_FOR_STATE = 800;
 
 /** Whether one direction of a link differs from the run's configuration. */
 const isLinkChanged = (frame: Frame, from: NodeId, to: NodeId) =>
+  // `frame.qualities` lists only the links whose quality differs from the configuration.
   stateOf(frame, from, to) !== "open" || frame.qualities.some((link) => link.from === from && link.to === to);
 
 /** Returns true for the nodes that store nothing: a key/value client, and the client of a protocol (`caller`). */
@@ -161,6 +162,7 @@ export class Inspector extends Panel {
   #node(node: Node) {
     const state = node.status === "down" ? "crashed" : node.status === "paused" ? "paused" : null;
     const { protocol } = this.view.frame;
+    // `node.server` is the Raft state of a running server. The set drops a kind that only repeats the node's name.
     const title = node.server
       ? `${node.name}, ${state ?? `${node.server.role} in term ${node.server.term}`}`
       : [...new Set([node.name, !protocol && node.kind, state])].filter(Boolean).join(", ");
@@ -240,6 +242,7 @@ export class Inspector extends Panel {
   #drawSpeedSettings(node: Node, allowed: Allowed | null) {
     const { config } = this.view;
     const { id, name } = node;
+    // Both are ranges of a write's duration, compared as text. In the list `DISKS`, null stands for the configured range.
     const usualDisk = String(node.disk) === String(config.diskLatency);
     /** Returns true if no task is open, or if it allows the kind of action with this keyword. */
     const isAllowed = (word: string) => !allowed || allowed.some(word);
@@ -267,6 +270,7 @@ export class Inspector extends Panel {
 
   /** Draws the button that erases the disk of a server or of a protocol's node, with a warning. Draws nothing for other nodes. */
   #wipe({ kind, id, name }: Node) {
+    // The kind `node` is a node of a user's protocol.
     if (kind !== "server" && kind !== "node") return nothing;
     return html`<details><summary>Wipe its disk…</summary>
         ${
@@ -282,6 +286,7 @@ export class Inspector extends Panel {
   /** Draws the buttons that add or remove a server as a voting member. The user's own Raft has none. */
   #membership({ id }: Node) {
     const { frame, config } = this.view;
+    // `config.program` is set if the servers run the user's own Raft in Go.
     if (config.program) return nothing;
     const { voters } = frame.members;
     const isMember = voters.includes(id);
@@ -314,6 +319,7 @@ export class Inspector extends Panel {
   #links(node: Node) {
     const { frame, config } = this.view;
     const peers = peersOf(frame, node);
+    // The links that are cut, held or changed in quality are marked, and the first of them is shown by default.
     const unusual = peers.filter(
       (peer) => isLinkChanged(frame, node.id, peer.id) || isLinkChanged(frame, peer.id, node.id),
     );

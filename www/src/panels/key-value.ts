@@ -160,6 +160,7 @@ export class KeyValue extends Panel {
 
   /** Draws the selected client's console and operations, and then the store of every server. */
   override render() {
+    // Nodes that run a user's own protocol have no key/value service.
     if (this.view.frame.protocol) return onlyRaft("Raft's key/value service");
     const node = this.#client;
     if (!node)
@@ -169,6 +170,8 @@ export class KeyValue extends Panel {
 
   /** Draws the choice of client, and the locks, the command line and the load settings of the client `node`. */
   #console(node: Node) {
+    // `node.client` is missing while the client is crashed. Its `load` is set while it sends operations by itself; `toggled` starts or ends
+    // that.
     const loaded = node.client?.load ?? null;
     return html`<section>
       <div class="row" role="group" aria-label="Client">
@@ -218,13 +221,16 @@ export class KeyValue extends Panel {
       (a, b) => (b.lastApplied > a.lastApplied ? b : a),
       servers[0] ?? { lastApplied: 0, store: [] },
     );
+    // An item of a store is its key, its value and its version.
     return new Map(ahead.store.map(([key, , version]) => [key, version]));
   }
 
-  /** The keys in the stores and in recent operations. */
+  /** The keys that the console offers for completion: those in the stores and in recent operations. */
   get #keys(): string[] {
     const stored = this.view.frame.nodes.flatMap((node) => node.server?.store.map(([key]) => key) ?? []);
+    // An operation's text is as users type it, such as `put x 1`, so its second word is the key.
     const asked = this.view.operations.map((way) => way.text.split(" ")[1] ?? "");
+    // The engine shortens a long key and ends it with “…”. That is not the real key, so it is not offered.
     return [...new Set([...stored, ...asked])].filter((key) => key !== "" && !key.endsWith("…")).sort();
   }
 
@@ -232,6 +238,7 @@ export class KeyValue extends Panel {
   #history(node: Node) {
     const operations = this.view.operations.filter((way) => way.client === node.id);
     if (operations.length === 0) {
+      // `next` is the number of the client's next operation, from 1.
       const hasOnlyOlderOperations = (node.client?.next ?? 1) > 1 && !this.#isLoading;
       return html`<section><div class="empty"><p>${
         hasOnlyOlderOperations
@@ -268,6 +275,7 @@ export class KeyValue extends Panel {
   #operation(way: Way) {
     const open = this.followed !== null && isOperation(way, this.followed);
     const reply = way.returned?.reply;
+    // `way.logged` says at which index each server has appended the operation. The server that committed it is preferred.
     const index = (way.logged.find((one) => one.node === way.committed?.node) ?? way.logged[0])?.index;
     /** Highlights this operation's nodes and entries while its row has the mouse or the focus. */
     const highlightRow = () => this.#setHighlight(highlightOf(way));

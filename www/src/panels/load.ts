@@ -85,6 +85,7 @@ export class LoadSliders extends LitElement {
         name: "Pause",
         title: "From an answer to the next call",
         max: PAUSES.length - 1,
+        // `every` is the pause in microseconds. The slider's value (“notch”) is an index into `PAUSES`, the pauses that are offered.
         value: notchOf(mix.every),
         format: (notch) => span(PAUSES[notch] ?? 0),
         toChange: (notch) => ({ every: PAUSES[notch] ?? mix.every }),
@@ -149,6 +150,7 @@ export class LoadSliders extends LitElement {
   /** Changes the load of all clients under load. If there are none, the settings are kept for the next one. */
   async #applyMix() {
     const { mix } = this;
+    // One action for each client under load, which gives it the new settings.
     const actions = renewed(this.clients, mix);
     if (actions.length === 0) return;
     await this.connection.act(...actions).catch(() => {});

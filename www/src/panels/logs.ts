@@ -233,10 +233,12 @@ export class Logs extends Panel {
    * Draws the logs with the buttons that scroll them and a sentence on lost entries, and below them the last steps that are not routine.
    */
   override render() {
+    // Nodes that run a user's own protocol have no Raft logs.
     if (this.view.frame.protocol) return onlyRaft("the logs of Raft's servers");
     const { frame, logs, now, steps } = this.view;
     const commit = this.#commitIndex;
     const lossSentences = tellLosses(logs.rows, now, (node) => nameIn(frame, node));
+    // A step of the kind `quiet` is routine, such as a heartbeat.
     const notableSteps = steps
       .filter((step) => step.kind !== "quiet")
       .slice(-8)
@@ -288,6 +290,7 @@ export class Logs extends Panel {
   #scroll(by: number) {
     const { longest } = this.view.logs;
     const from = Math.max(1, this.view.logs.from + by);
+    // `latest(longest)` is the first visible index when the end of the longest log is in view.
     this.connection.showLogs(from >= latest(longest) ? "latest" : from);
   }
 
@@ -352,6 +355,7 @@ export class Logs extends Panel {
     const { frame } = this.view;
     const { first, columns, pitch } = grid;
     const width = pitch - 3;
+    // The visible entries that this log has lost in the last three seconds of the run.
     const lost =
       lostBy(row, this.view.now)?.entries.filter(({ index }) => index >= first && index < first + columns) ?? [];
     /** Returns the pixels that the entry at `index` leaves free for the crossed-out entry that it has replaced; 0 if there is none. */
@@ -423,7 +427,9 @@ export class Logs extends Panel {
       (one) => one.node === row.server && one.index === entry.index && one.term === entry.term,
     );
     const follow = entry.client === null ? nothing : () => this.#follow({ node: row.server, ...entry });
+    // `h0` to `h6` choose the term's colour. `open` draws an uncommitted entry dashed, and `asked` makes a client's entry clickable.
     const classes = `entry h${hue(entry.term)} ${entry.index <= row.commitIndex ? "" : "open"} ${entry.client === null ? "" : "asked"}`;
+    // A letter is about 6.6 pixels wide. `shorthand` below writes `put x 1` as `x=1`.
     const letters = Math.max(1, Math.floor((width - termWidth(entry) - lostWidth - 2) / 6.6));
     return svg`<g class=${classes} @click=${follow}>
       <title>${this.#entryText(entry)}</title>
@@ -523,6 +529,7 @@ export class Logs extends Panel {
   #drawDiskState(row: LogRow, y: number) {
     const write = nodeOf(this.view.frame, row.server)?.writes[0];
     const barWidth = LABEL_WIDTH - 10;
+    // A write on a stalled disk has no `doneAt`. It is drawn as a full, dashed bar.
     const fractionWritten = !write
       ? 0
       : write.doneAt === null
@@ -549,6 +556,7 @@ export class Logs extends Panel {
 
   /** Draws the visible entries that a snapshot has replaced as one block, in the row at pixel `y`. */
   #snapshotBlock(row: LogRow, y: number, { first, columns, pitch }: Grid) {
+    // `row.first` is the first index that the log still has, so `base` is the last index in the snapshot.
     const base = row.first - 1;
     const last = Math.min(base, first + columns - 1);
     if (last < first) return nothing;

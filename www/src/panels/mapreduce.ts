@@ -36,6 +36,7 @@ const MAX_RUN_TIME = 600_000_000;
  * restarted. Returns null if there is nothing to wait for.
  */
 function waitsFor({ config, frame }: View): Wait | null {
+  // A submitted job is “claiming” until its coordinator has got a number for it through the servers' log.
   if (isClaiming(frame)) return "number";
   if (config.coordinator !== "replicated" || isInCharge(frame)) return null;
   return frame.nodes.some(({ kind, status }) => kind === "coordinator" && status !== "down") ? "standby" : "restart";
@@ -120,13 +121,16 @@ export class MapReduce extends Panel {
     const { config, frame, marks } = this.view;
     const coordinators = frame.nodes.filter((node) => node.kind === "coordinator");
     const replicated = config.coordinator === "replicated";
+    // A coordinator's `died` is the number of the job that its crash has lost, until it accepts another job.
     const died = coordinators.some(({ coordinator }) => coordinator?.seat !== "standby" && coordinator?.died);
     // A coordinator that is down cannot report whether it had a job.
     const down = !replicated && coordinators.some(({ status }) => status === "down");
     if (!died && !down) return nothing;
+    // `marks` are the events on the timeline. A crash has no kind of its own: it is a fault whose text says “crashed”.
     const crash = marks.findLast(
       ({ kind, node, text }) => kind === "fault" && coordinators.some(({ id }) => id === node) && /crash/.test(text),
     );
+    // `draft.last` is the job that the form submitted last. If there is one, the crash is taken to have lost it.
     return diedView(died || draft.last !== null, replicated, crash?.at ?? null, this.#actions.resubmit);
   }
 
@@ -134,6 +138,7 @@ export class MapReduce extends Panel {
   get #actions(): JobActions {
     const { last } = draft;
     return {
+      // The user has refused to let the programs in this run execute.
       refused: this.connection.programs === "refuse",
       runToEnd: () => this.#runToEnd(),
       edit: (code) => void this.form?.edit(code),
@@ -156,6 +161,7 @@ export class MapReduce extends Panel {
 
   /** Scrolls to the progress of a new job, which stands above the form. */
   protected override updated() {
+    // `keyOf` identifies a view's job. The panel's view can lag behind the connection's, so this waits until both have the same job.
     if (!this.#submitted || !this.connection.view || keyOf(this.view) !== keyOf(this.connection.view)) return;
     this.#submitted = false;
     this.renderRoot.querySelector("section")?.scrollIntoView({ block: "nearest" });

@@ -189,6 +189,7 @@ export class MitPanel extends Panel {
     // Another panel may lead to a test of other years.
     const wanted = tests.find((test) => test.name === (mit.wanted ?? this.markedTest));
     const years = mit.years ?? "since-2025";
+    // `yearsWith` keeps the chosen years if they have the wanted test's lab, and else gives the latest years that have it.
     const suites = labsOf(wanted ? yearsWith(wanted.suite, years) : years);
     const shown = tests.filter((test) => suites.some(({ suite }) => suite === test.suite));
     const done = shown.flatMap((test) => outcomes.get(test.name) ?? []);

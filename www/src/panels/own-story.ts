@@ -149,6 +149,7 @@ export class OwnStory extends Panel {
   /** Copies a link that opens the page with the story, or a snippet that shows it in another page. */
   async #copy(what: "link" | "snippet") {
     await draft.working(async () => {
+      // The URL fragment `#story=` followed by the whole text, encoded.
       const fragment = STORY + (await encode(draft.text));
       const title = /^\s*title (.+)$/m.exec(draft.text)?.[1] ?? "A story";
       const text = what === "link" ? location.href.replace(/#.*$/, "") + fragment : snippet(fragment, title);

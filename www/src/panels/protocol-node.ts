@@ -72,6 +72,7 @@ export class ProtocolNode extends Panel {
 
   /** Draws the form for a request to this node or, at the client, to any node. A protocol that takes no requests has none. */
   #form() {
+    // The kind `caller` is the protocol's client. `ringOf` lists the nodes that run the protocol; all take the same requests.
     const nodes = this.node.kind === "caller" ? ringOf(this.view.frame) : [this.node];
     const asks = nodes[0]?.asks ?? [];
     if (asks.length === 0) return nothing;
@@ -94,6 +95,7 @@ export class ProtocolNode extends Panel {
     const [node, what, value] = [Number(form.get("node")), String(form.get("what")), String(form.get("value")).trim()];
     void this.connection.act({ do: "request", node, what, value: value || "null" });
     // On a phone the inspector covers the task, which says how to go on.
+    // `allowed` is set only while a lesson's task is open.
     if (this.connection.story?.allowed(this.view) && isNarrow()) send(this, "sb-select", null);
   }
 
@@ -119,6 +121,7 @@ export class ProtocolNode extends Panel {
 
   /** Draws a list of fields under a heading, or the sentence `none`. After a step, a field that has changed says what it was. */
   #fields(heading: string, remark: string, fields: readonly Field[], none: string) {
+    // `view.before` has the nodes as they were before the last step, by id.
     const before = new Map(this.playing ? [] : this.view.before?.[this.node.id]?.shown?.fields);
     /** Draws a field, with its value before the last step if that differs. */
     const row = ([name, value]: Field) => {

@@ -79,6 +79,7 @@ export class Rules extends Panel {
 
   /** Draws how many rules are off, the search for a run that breaks, the filters, and the matching rules by protocol and kind. */
   override render() {
+    // Nodes that run a user's own protocol have no rules to switch off.
     if (this.view.frame.protocol) return onlyRaft("the rules of Raft and MapReduce");
     const { rules, frame } = this.view;
     if (rules.length === 0)

@@ -53,6 +53,7 @@ export interface StepOptions {
 
 /** Draws a step as a list item. `go` and `why` add buttons, `detail` adds the state changes, and `now` marks the current step. */
 export function stepRow(step: ToldStep, { why, go, detail = false, now = false }: StepOptions = {}): TemplateResult {
+  // `changes` describes the state that the step changed, and `notes` are the reasons that the node gave for its decisions.
   const facts = detail ? [...step.changes, ...step.notes] : [];
   return html`<li class="${step.kind} ${now ? "now" : ""}" aria-current=${now ? "step" : nothing} data-step=${step.number}>
     ${

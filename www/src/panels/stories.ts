@@ -249,6 +249,7 @@ export class Stories extends Panel {
   /** Draws the button that opens a lesson, with its state and its duration or best score. */
   #lesson(story: Listed, isOpen: boolean) {
     const { done } = progress();
+    // `done` has each finished story, with the fewest acts that solved its task; null if no task was solved.
     const acts = done.get(story.name);
     const mark = isOpen ? "▸" : !done.has(story.name) ? "" : isChallenge(story) ? "★" : "✓";
     const kind = isChallenge(story) ? "Challenge: " : "";
@@ -280,6 +281,7 @@ export class Stories extends Panel {
   /** Draws the achievements (“feats”), such as a split vote, that the visitor has not reached yet, each with a hint. */
   #drawAchievements() {
     const { feats } = this.view;
+    // `managed()` has the names of the feats that were reached in this or an earlier visit.
     const missing = feats.filter(({ name }) => !managed().has(name));
     return html`<section aria-label="Free play"><details>
       <summary>Free play<span>${feats.length - missing.length} of ${feats.length} things managed</span></summary>
@@ -296,6 +298,7 @@ export class Stories extends Panel {
       event: Event,
     ) => {
       saveProgress({ quiz: isChecked(event) });
+      // Starts listening to the user's actions, after which the quiz asks its questions.
       watch(this.connection);
       this.requestUpdate();
     }} /><b>Quiz me in free play</b>
@@ -351,6 +354,7 @@ export class Stories extends Panel {
     try {
       await openStory(this.connection, story);
     } catch (error) {
+      // A `Handled` error was already shown in a notice.
       if (!(error instanceof Handled)) this.connection.say(errorText(error), "error");
     } finally {
       this.opening = null;

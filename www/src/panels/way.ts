@@ -28,6 +28,7 @@ export const wayStyle = css`
 /** Draws an operation's path through the cluster. Pointing at a stop highlights only that node and its log entry. */
 export function drawWay(way: Way, connection: Connection, view: View): TemplateResult {
   const name = (node: number) => nameIn(view.frame, node);
+  // The nodes and the log entries that the operation has touched. A phase without stops shows the text `part.empty` instead.
   const wayHighlight = highlightOf(way);
   return html`<dl class="way small" aria-label="The way of ${way.text}">${partsOf(way, name).map(
     (part) =>

@@ -112,6 +112,7 @@ function parseVersionedPut(
 ): Operation | { error: string } {
   const [, value, version] = AT_VERSION.exec(rest) ?? [];
   if (value === undefined) {
+    // Drops an unfinished `at` from the end, so that the suggested line does not have it twice.
     const typedValue = rest.replace(/(?:^|\s)at(?:\s+\d*)?$/, "") || EMPTY;
     const known = versions.get(key) ?? 0;
     return {

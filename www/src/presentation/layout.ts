@@ -32,6 +32,7 @@ const NARROWEST = 560;
 
 /** Places the nodes in `width` × `height` pixels: the MapReduce job if that is the subject, else the servers and clients. */
 export function layout(width: number, height: number, shape: Shape): Layout {
+  // A height of 0 lets the page's layout take the height that it needs. Workers are shown only while a job runs (`working`).
   if (width < NARROWEST) return pageLayout(width, 0, { ...shape, workers: shape.working ? shape.workers : 0 });
   const isAboutJob = shape.workers > 0 && (shape.clients === 0 || shape.working);
   const size = isAboutJob ? JOB : CLUSTER;
@@ -45,6 +46,7 @@ type Size = Pick<Box, "width" | "height">;
 /** Fills the picture with the MapReduce job, without servers and clients. */
 function jobLayout({ width, height }: Size, shape: Shape): Layout {
   const place = { x: MARGIN, y: 22, width: width - 2 * MARGIN, height: height - 22 - MARGIN };
+  // `partyOf` gives the node ids of the coordinators, the file store and the workers. `narrow` would select the drawing for phones.
   return jobAlone({ width, height, narrow: false }, place, partyOf(shape));
 }
 
@@ -64,6 +66,7 @@ function clusterLayout({ width, height }: Size, shape: Shape): Layout {
     shape.others ? FIELDS_WIDTH : MARGIN,
   );
 
+  // `put` records a node's card in `cards`, and the point where its messages start in `at`.
   const { at, inset, cards, put } = emptyPlaces();
   // Node ids are given in this order: servers, clients, coordinators, the file store, workers, others.
   const firstOther = servers + clients + (shape.workers > 0 ? (shape.coordinators ?? 1) + 1 + shape.workers : 0);
@@ -82,5 +85,6 @@ function clusterLayout({ width, height }: Size, shape: Shape): Layout {
     };
     put(servers + i, box, { x: box.x, y: box.y + box.height / 2 });
   }
+  // `ground` is the place for the tiles of a MapReduce job, which this picture does not have.
   return { width, height, narrow: false, ring: { centre, r, wide }, nodeR, timerR, at, inset, cards, ground: null };
 }

@@ -35,6 +35,8 @@ function drawEntry(row: LogRow, index: number, now: number) {
   const entry = row.entries.find((one) => one.index === index);
   const lost = lostBy(row, now)?.entries.find((one) => one.index === index);
   const isOpen = index > row.commitIndex;
+  // Below, `row.first` is the first index after the snapshot, `h…` is the class of a term's colour, and `shorthand` writes `put x 1` as
+  // `x=1`.
   const note = isOpen ? html`<span class="hidden-text"> not committed</span>` : nothing;
   return html`${
     entry

@@ -17,7 +17,9 @@ const TILE = 15;
 
 /** Draws a server with its name, its role, its term and, if `withLog` is true, the end of its log. */
 export function drawLargeServer(context: Context, node: Node, withLog = true): SVGTemplateResult {
+  // A narrow window has no room for the large drawing, and gets the page's usual one.
   if (context.layout.narrow) return drawServer(context, node);
+  // The server's role and term. For a crashed server they come from its disk.
   const server = stateOf(node);
   const centre = context.layout.at.get(node.id) as Point;
   const radius = context.layout.nodeR;
@@ -35,6 +37,7 @@ export function drawLargeServer(context: Context, node: Node, withLog = true): S
           ? inWords(replication)
           : `${isLeader ? "leads, " : ""}term ${server.term}`;
   // Without the log there is room for a second line.
+  // The text breaks at its comma: `leads, term 3`, `2 of 5, needs 3`, or `3 of 5 copies, of an old term`, which drops “of an” to fit.
   const [first, second] = withLog ? [state] : state.split(/, (?:of an )?/);
   /** Draws a line of the server's status, `down` pixels below the first line; nothing without a text. */
   const line = (text: string | undefined, down: number) =>
@@ -50,6 +53,8 @@ export function drawLargeServer(context: Context, node: Node, withLog = true): S
             : svg`<text class="name" x=${n(centre.x)} y=${n(radius < 26 ? centre.y + 4 : centre.y - radius * 0.12)}
               font-size=${n(Math.max(12, radius * 0.48))}>${node.name}</text>`
         }`;
+  // `serverButton` adds the circle, the timer, the crown and the votes around `face`. `haloGap` is the pixels between the timer and the
+  // selection ring, and "member" draws every server as a full member of the cluster.
   const haloGap = 3;
   return serverButton(context, node, "member", replication, face, haloGap);
 }

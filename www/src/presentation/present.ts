@@ -239,12 +239,14 @@ export class Present extends LitElement {
       const { question } = answered;
       const right = question.choices.find((choice) => choice.right)?.text ?? "";
       const answer = { text: `${question.text} ${right}` };
+      // The question was asked in this scene too, so its paragraphs have been shown already.
       if (isReached(askedAt(question), scene)) return [answer];
       slides.unshift(answer);
     }
     const openQuestion = story.asked(view) ?? (isAnswered ? null : answered?.question);
     if (openQuestion)
       return [...slides, { text: openQuestion.text, choices: openQuestion.choices.map(({ text }) => text) }];
+    // `story.next` is null at the story's end. `take` is its closing summary.
     const closingTexts = story.next(view) ? [] : [story.take, story.goal?.task];
     return [...slides, ...closingTexts.flatMap((text) => (text ? { text } : []))];
   }
@@ -269,6 +271,7 @@ export class Present extends LitElement {
     // While a story plays on, the subtitle tells what happens.
     const subtitle: Slide =
       (story && !this.connection.playing && this.#slides(story)[this.slide]) || headline(this.view);
+    // `story.paper` is what the story cites, and a headline's `section` is the section of the paper that explains it.
     const caption = story
       ? `${story.paper} · ${sceneIndex + 1} of ${story.scenes.length}`
       : (headline(this.view).section ?? "");
@@ -326,6 +329,7 @@ export class Present extends LitElement {
   protected override updated() {
     const { at, step, branch } = this.view.frame.moment;
     const moment = this.connection.playing ? "" : `${this.view.opened} ${branch} ${step} ${at}`;
+    // `isReachable` is false for a page on this computer only, whose link no phone could open.
     if (moment === this.#linkedMoment || !isReachable(location)) return;
     this.#linkedMoment = moment;
     clearTimeout(this.#timer);
@@ -360,6 +364,7 @@ export class Present extends LitElement {
     else if (story.asked(view) || story.next(view)) {
       // The answer may be known at the same moment.
       this.slide = 0;
+      // Plays to the next scene or question, and leaves an open question unanswered.
       story.skip();
     }
   }

@@ -77,6 +77,7 @@ export class Bench {
   /** Updates the workshop for the run shown. If that has another source, ends any comparison and writes the source's key into the URL. */
   #syncWithRun(): void {
     const { workshop } = this;
+    // If a link, a lesson or a reload has opened the run, this loads its protocol into the editor.
     workshop.follow();
     const source = workshop.connection.view?.config.protocol ? workshop.source : null;
     const key = source?.key ?? null;
@@ -86,6 +87,8 @@ export class Bench {
     if (source?.challenge) import("./challenge-view.js").catch(() => workshop.connection.say(NOT_FETCHED, "error"));
     // The address of a link or a story stays, because it holds more than the name of a protocol.
     const mayReplaceAddress = location.hash === "" || location.hash.startsWith(PROTOCOL);
+    // A key that begins with `OWN` belongs to a file or a link, which no name in the URL can reopen. `isChosen` means that the user opened
+    // the source by name or from a file, and not as part of a run.
     const isNamed = key !== null && !key.startsWith(OWN);
     if (this.isLaboratory && (mayReplaceAddress || (source && workshop.isChosen)))
       this.#page.setAddress(isNamed ? PROTOCOL + key : "");
@@ -172,6 +175,7 @@ export class Bench {
     const broken = view?.checks.find(({ violation }) => violation?.step === view.frame.moment.step);
     if (!this.isLaboratory || connection.story || !source || !broken?.violation) return null;
     const { step } = broken.violation;
+    // `source.changes` are prepared edits that each break a claim. `isMade` means that the running code (`working`) contains the edit.
     const appliedChange = source.changes.find(
       (change) => change.claim === broken.name && toggled(originalOf(source), working.code, change)?.isMade,
     );
@@ -183,6 +187,7 @@ export class Bench {
   /** Draws the choice among the other protocols of the shelf that take the same requests, if there are any. */
   rivals() {
     const { source } = this.workshop;
+    // Protocols with the same `task` take the same requests.
     const rivals = this.#shelved.filter(({ task, code }) => task === source?.task && code !== source.code);
     if (rivals.length === 0) return nothing;
     const choose = (event: Event) => void this.#compare(rivals.find(({ name }) => name === textOf(event)) ?? null);
@@ -244,6 +249,7 @@ export class Bench {
   /** Goes back to the visitor's Raft cluster, or to a new one. */
   readonly leave = () => {
     const { connection } = this.workshop;
+    // `connection.left` lists the visitor's runs that others have replaced, the latest last. `takeBack` reopens that one.
     const previousRun = connection.left.at(-1);
     const opening =
       previousRun && !protocolIn(previousRun.script)
@@ -259,7 +265,9 @@ export class Bench {
     q: (event) => consume(event, this.#openRequestDialog),
     b: this.test,
     r: () => this.workshop.replay(),
+    // Plays the requests of the protocol's `client(…)` lines from the start.
     z: () => this.workshop.plan(),
+    // Opens or closes the reference beside the editor.
     k: () => this.#element<Desk>("sb-desk")?.toggleWords(),
     g: (event) => consume(event, () => this.#element<Desk>("sb-desk")?.editor?.focus()),
     // These keys open Raft's members, logs, keys, history, jobs and rules. A protocol has none of them, so the keys do nothing.

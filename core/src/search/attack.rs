@@ -90,6 +90,7 @@ impl<S: Searchable> Attack<S> {
     /// Begins a run at time zero. Fails if the configuration is not valid.
     pub fn open(config: &S::Config) -> Result<Attack<S>, String> {
         let (subject, world) = S::open(config)?;
+        // `for_search` turns off the records that only the page needs.
         Ok(Attack::from(config.clone(), subject.for_search(), world, Vec::new()))
     }
 
@@ -138,6 +139,7 @@ impl<S: Searchable> Attack<S> {
             let mut faults = Vec::new();
             if self.step(next_repair.min(next_strike).min(next_request).min(end)) {
                 let step = self.world.last_step();
+                // `change` is set if the node's visible state changed, and `Durable` means that one of its writes was completed.
                 let changes_state = step.change.is_some() || matches!(step.cause, Cause::Durable { .. });
                 let per_mille = if changes_state { strikes_per_mille } else { strikes_per_mille / 10 };
                 if adversary.dice.happens(per_mille) {
@@ -173,6 +175,7 @@ impl<S: Searchable> Attack<S> {
 
     /// Does and records an act, if it is possible and the run is not over.
     pub fn act(&mut self, act: S::Act) {
+        // `translate` turns the act into the world's actions. The act is done only if all of them are allowed.
         let Ok(actions) = self.subject.translate(&act, &self.world) else { return };
         if self.is_over() || actions.iter().any(|action| self.world.allows(action).is_err()) {
             return;
@@ -201,6 +204,7 @@ impl<S: Searchable> Attack<S> {
 
     /// Shows the step just taken to the checkers.
     fn check_last_step(&mut self) {
+        // The list would receive marks for the page's timeline, which a search does not need.
         self.subject.observe(&self.world, &mut Vec::new());
     }
 }
@@ -212,6 +216,7 @@ impl Adversary {
         let mut dice = Dice::new(seed, 0);
         let allowed = TACTICS.iter().filter(|(_, trouble, _)| troubles.contains(trouble));
         let allowed: Vec<(Tactic, u32)> = allowed.map(|&(tactic, _, weight)| (tactic, weight)).collect();
+        // One tactic is always in use, with the weight 4. Each allowed tactic also joins with a chance of 40%.
         let guaranteed = dice.weighted(&allowed).map(|tactic| (tactic, 4));
         let tactics = allowed.into_iter().filter(|_| dice.happens(400)).chain(guaranteed).collect();
         // Returns this many thousandths of the patience.
@@ -230,6 +235,7 @@ impl Adversary {
     fn strike<N: Node>(&mut self, world: &World<N>, actor: Option<NodeId>) -> Vec<Fault> {
         let (faults, repairs) = self.draw(world, actor).unwrap_or_default();
         self.strikes_left -= u32::from(!faults.is_empty());
+        // `span` draws a short, a medium or a long time from these ranges.
         let end = world.now() + self.dice.span(&self.spans);
         self.repairs.extend(repairs.into_iter().map(|repair| (end, repair)));
         faults
@@ -282,12 +288,14 @@ impl Adversary {
                 flight: pick_flight(world, dice)?,
                 fate: FlightAction::Delay(dice.span(&self.spans)),
             }),
+            // Only one fault of link quality runs at a time. A second one would take the faulty quality for the usual one.
             Tactic::Loss | Tactic::Jitter
                 if self.repairs.iter().any(|(_, one)| matches!(one, Fault::Quality { .. })) =>
             {
                 None
             }
             Tactic::Loss => {
+                // These faults set all links alike, so any link shows the usual quality. The ratio is converted to thousandths.
                 let usual = world.quality(node, node).loss;
                 let usual = usual.of * 1_000 / usual.out_of.max(1);
                 lasting(quality_fault(None, Some(dice.between(100, 500))), quality_fault(None, Some(usual)))
@@ -310,6 +318,7 @@ impl Adversary {
 
 /// Picks a message in flight as the target of a fault: one that the last step has sent, or else any; none if there is no message.
 fn pick_flight<N: Node>(world: &World<N>, dice: &mut Dice) -> Option<FlightId> {
+    // A step's `deeds` are what the world did in it, and `Departed` is a message that left its sender.
     let sent = world.last_step().deeds.iter().filter_map(|deed| match deed {
         Deed::Departed { flight, .. } => Some(*flight),
         _ => None,
@@ -333,6 +342,7 @@ fn repairs<N: Node>(world: &World<N>, latency: (Span, Span)) -> Vec<Fault> {
     let mut repairs = Vec::new();
     repairs.extend(links().any(is_bad).then(|| quality_fault(Some(latency), Some(0))));
     repairs.extend(links().any(|(from, to)| world.gate(from, to) != Gate::Open).then_some(Fault::Heal));
+    // A message without a time of arrival is being held.
     let held = world.flights_in_order().filter(|flight| flight.arrives_at.is_none());
     repairs.extend(held.map(|flight| Fault::Flight { flight: flight.id, fate: FlightAction::Release }));
     for node in world.ids() {

@@ -28,6 +28,7 @@ use serde::{Deserialize, Serialize};
 
 /// Returns the fault profiles for this cluster; a future's seed picks one of them. The first two find most bugs.
 fn fault_profiles(config: &Config) -> Vec<&'static Profile> {
+    // A profile is a mix of faults and client load. Each optional feature of the cluster adds the profiles that aim at that feature.
     let mut fault_profiles = alloc::vec![&profile::RAFT, &profile::SERVICE, &profile::RIVALS];
     if config.service == Service::Versions {
         fault_profiles.extend([&profile::VERSIONS, &profile::LOCKS]);
@@ -156,6 +157,7 @@ impl Here {
     pub fn of(script: Script<Watch>) -> Result<Here, String> {
         let Place { at, step } = script.saved;
         let mut timeline = Timeline::from_script(script)?;
+        // The closure says whether to go on, so the replay is never interrupted.
         timeline.seek(crate::sim::timeline::Target { at, step: Some(step) }, &mut || true);
         Ok(Here::at(&timeline))
     }
@@ -164,8 +166,10 @@ impl Here {
     pub fn at(timeline: &Timeline<Watch>) -> Here {
         Here {
             config: timeline.config().clone(),
+            // `only_checks` turns off the records that only the page needs.
             watch: timeline.subject().clone().only_checks(),
             world: timeline.world().clone(),
+            // Only the acts up to this moment, not those that a rewound run still has ahead.
             acts: timeline.done().to_vec(),
         }
     }
@@ -194,11 +198,13 @@ impl Here {
     /// all of this cluster's profiles, except for faults of MapReduce and changes of the members.
     pub(super) fn play(&self) -> Play {
         // The plan has no kinds of fault at first, so that `Play::new` schedules none.
+        // It is drawn for seed 0 and one second from the general profile, and `onto` scales its times to this cluster's latencies.
         let mut plan = Plan::draw(0, &profile::SWARM, 1).onto(&self.config);
         (plan.config, plan.loads, plan.kinds) = (self.config.clone(), Vec::new(), Vec::new());
         let mut play = Play::new(plan, self.watch.clone(), self.world.clone(), self.acts.clone());
         let kinds = fault_profiles(&self.config).into_iter().flat_map(|fault_profile| fault_profile.kinds);
         let kinds = kinds.filter(|(kind, ..)| trouble(*kind).is_some());
+        // A kind's weight here is the share of seeds in which its profile uses it, times its weight in those seeds.
         play.plan.kinds =
             kinds.map(|&(kind, per_mille_of_seeds, weight)| (kind, per_mille_of_seeds * weight)).collect();
         play
@@ -213,9 +219,11 @@ impl Here {
         let violations_before = self.watch.verdicts().violations().len();
         let plan = self.plan(terms, seed);
         let quality = self.link_fault(&plan.config, terms);
+        // A drawn plan comes with a random cluster. Only its rates of message faults are used, and the run keeps its own cluster.
         let plan = Plan { config: self.config.clone(), ..plan };
         let mut play = Play::new(plan, self.watch.clone(), self.world.clone(), self.acts.clone());
         let mut waits = Waits::from(&self.world);
+        // The new seed gives each future its own latencies and time-outs. `None` says that the act is not one of the plan's faults.
         play.act(Fault::Reseed { seed }.into(), None, &mut waits);
         if let Some(quality) = quality {
             play.act(quality.into(), None, &mut waits);
@@ -223,6 +231,7 @@ impl Here {
         if terms.busy {
             play.begin_loads();
         }
+        // `is_consequence` is true for a property that matters outside the servers.
         let matters = |broken: &Rc<Violation>| broken.property.is_consequence();
         while !worst(&play, violations_before).is_some_and(matters) && play.turn(&mut waits) != Turn::Over {}
         let future = Future {
@@ -255,6 +264,7 @@ impl Here {
     /// ended, and the run goes on until the protocol's `eventually` claims are judged.
     pub(super) fn run_protocol(&self, terms: &Terms, seed: u64, calm: bool) -> (Future, Script<Watch>) {
         let mut run = self.attack();
+        // The new seed gives each future its own latencies and time-outs. `strike` then runs the cluster under random faults.
         run.act(Fault::Reseed { seed }.into());
         run.strike(seed, terms.lasts, &terms.troubles);
         // Returns the number of messages between the protocol's nodes so far.
@@ -280,6 +290,7 @@ impl Here {
     /// Returns how long each request in the future `run` of a user's protocol has waited, in ascending order, and how many of them were
     /// answered. Requests that were answered before the future began are left out.
     fn request_waits(&self, run: &Attack<Watch>) -> (Vec<Span>, u32) {
+        // The checker of the protocol's claims keeps the client's list of all requests and answers.
         let asked = run.subject.claims().into_iter().flat_map(|claims| claims.client().asked.iter());
         let waits = asked.map(|(_, asked)| (asked.at, asked.answer.as_ref().map(|answer| answer.waited)));
         let waits: Vec<_> = waits
@@ -301,6 +312,7 @@ impl Here {
     fn plan(&self, terms: &Terms, seed: u64) -> Plan {
         let fault_profiles = fault_profiles(&self.config);
         let fault_profile = fault_profiles[(seed % fault_profiles.len() as u64) as usize];
+        // The plan is drawn for a length of one second, which `plan.end` replaces below.
         let mut plan = Plan::draw(seed, fault_profile, 1).onto(&self.config);
         let is_allowed = |kind| trouble(kind).is_some_and(|trouble| terms.troubles.contains(&trouble));
         plan.kinds.retain(|&(kind, _)| is_allowed(kind));
@@ -316,6 +328,7 @@ impl Here {
 /// Returns none if there is no new violation.
 pub(super) fn worst(play: &Play, violations_before: usize) -> Option<&Rc<Violation>> {
     let new = &play.watch.verdicts().violations()[violations_before..];
+    // `is_consequence` is true for a property that matters outside the servers.
     new.iter().find(|violation| violation.property.is_consequence()).or(new.first())
 }
 
@@ -361,6 +374,7 @@ impl Onlooker for Waits {
     /// Records whether a client's operation began or ended in the last step, and how long the client waited.
     fn see(&mut self, world: &World<Member>, _: &Watch) {
         let step = world.last_step();
+        // `change` holds the views of the step's node before and after it, and is none if the view stayed the same.
         let Some(change) = &step.change else { return };
         let (_, Some(View::Client(after))) = change.views() else { return };
         let number = after.pending.as_ref().map(|pending| pending.number);

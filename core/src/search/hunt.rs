@@ -136,6 +136,7 @@ impl Hunt {
     /// Extends a copy of a kept run by one random act. Then lets it run for a random time, and records any violation.
     fn try_act(&mut self) {
         if self.kept.len() >= MOST_KEPT {
+            // The search starts over with only the first run, which is the starting moment.
             self.kept.truncate(1);
             self.suspects.clear();
             self.run_of_situation.clear();
@@ -147,21 +148,25 @@ impl Hunt {
         if play.acts.len() - self.acts_before >= MOST_ACTS {
             return;
         }
+        // If `draw` gives no act, `strike` lets the fault injector choose a fault, preferably at the node of the last event.
         match acts::draw(&play, &mut self.dice, actor, self.tried) {
             Some(act) => play.act(act, None, &mut NoOnlooker),
             None => play.strike(u64::from(self.tried), actor),
         }
         let (span, until_event) = self.draw_run_time(&play.plan.config);
+        // Each `turn` below takes one step or does one planned fault, and returns `Over` at `plan.end`.
         play.plan.end = play.world.now() + span;
         let violations_so_far = play.watch.verdicts().violations().len();
         let mut actor = None;
         while play.turn(&mut NoOnlooker) != Turn::Over {
+            // `worst` picks among the new violations the first that matters outside the servers, or else the earliest.
             if let Some(broken) = worst(&play, violations_so_far).cloned() {
                 self.record_violation(broken, play.script());
                 if self.is_over {
                     return;
                 }
             }
+            // `moment::after` names the node at which this step was an interesting event, such as an election; none for other steps.
             actor = moment::after(play.world.last_step()).map(|(_, node)| node);
             if until_event && actor.is_some() {
                 break;
@@ -192,6 +197,7 @@ impl Hunt {
     fn try_future(&mut self) {
         // Slow clusters need more time for the same events.
         let lasts = Span(self.here.config().election_timeout.1.0 * 40);
+        // Every category of fault is allowed, and `busy` makes all clients send operations. The seed's low 24 bits number the future.
         let terms = Terms { lasts, troubles: Trouble::ALL.into(), busy: true };
         let (future, script) =
             self.here.run(&terms, self.seed << 24 | u64::from(self.tried / BETWEEN_FUTURES));
@@ -206,6 +212,7 @@ impl Hunt {
         // 29 bits of the search's seed and 24 bits for the number of the run fit into the 53 bits of a JavaScript number.
         let seed = (self.seed % (1 << 29)) << 24 | u64::from(self.tried);
         let terms = Terms {
+            // A random length that depends on when the protocol's last planned request is due.
             lasts: protocol::lasts(&self.here.attack(), seed),
             troubles: Trouble::ALL.into(),
             busy: true,
@@ -221,6 +228,7 @@ impl Hunt {
     /// Stores a run that breaks a property in `found`, if it has fewer acts than the best so far. A violation that matters outside the
     /// servers is always stored, and ends the search.
     fn record_violation(&mut self, broken: Rc<Violation>, script: Script<Watch>) {
+        // `is_consequence` is true for a property that matters outside the servers.
         self.is_over = broken.property.is_consequence();
         let best = self.found.as_ref().map_or(usize::MAX, |(_, best)| best.acts.len());
         if self.is_over || script.acts.len() < best {
@@ -230,6 +238,7 @@ impl Hunt {
 
     /// Picks the index of a kept run to extend, preferring runs that were tried less. Half of the picks are among runs with a violation.
     fn choose_run(&mut self) -> usize {
+        // `happens(500)` is true half of the time. Of four random candidates, the least tried one wins.
         let is_suspect = !self.suspects.is_empty() && self.dice.happens(500);
         let candidates = (0..4).map(|_| match self.dice.pick(&self.suspects).filter(|_| is_suspect) {
             Some(suspect) => suspect,
@@ -240,6 +249,7 @@ impl Hunt {
 
     /// Draws the longest time to run after an act, and whether to stop earlier at an interesting event, such as an election.
     fn draw_run_time(&mut self, config: &Config) -> (Span, bool) {
+        // The longest time of a message plus a write, and the longest election time-out.
         let (message, election) = (config.latency.1 + config.disk_latency.1, config.election_timeout.1);
         let longest = Span(election.0 * 4);
         match self.dice.below(4) {

@@ -45,6 +45,7 @@ impl Onlooker for Wait {
     fn see(&mut self, world: &World<Member>, _: &Watch) {
         let Some(View::Client(view)) = world.view(self.client) else { return };
         let pending = view.pending.as_ref().map(|pending| pending.number);
+        // The first pending operation that is seen is the one that is followed.
         self.number = self.number.or(pending);
         self.is_over |= pending.is_none() || pending != self.number;
     }
@@ -67,6 +68,7 @@ impl LongWait {
         let client = start.watch.roster().clients().find(|&client| start.world.status(client) == Status::Up);
         let client = client.ok_or("no client is running: restart one, or begin a new run with a client")?;
         let mut wait = Wait { client, number: None, is_over: false };
+        // `wait` sees the steps of this act, and takes the number of the client's pending operation from them.
         start.act(Act::Get { client, key: "x".into() }, None, &mut wait);
         if wait.number.is_none() {
             return Err("the clients of this run take no operations".into());
@@ -128,6 +130,7 @@ impl LongWait {
 
 /// Advances `play` to the time `until`, and returns true if the client still waits then. Stops and returns false when it has its answer.
 fn still_waits(until: Time, play: &mut Play, wait: &mut Wait) -> bool {
+    // Each `turn` takes one step and shows it to `wait`. It returns `Over` at `plan.end`.
     play.plan.end = until;
     while !wait.is_over && play.turn(wait) != Turn::Over {}
     !wait.is_over

@@ -102,6 +102,7 @@ pub fn find<S: System>(seeds: Range<u64>, lasts: Span) -> Option<Finding<S>> {
     const REPEATS: &str = "a run repeats exactly if nodes and checker depend only on their inputs";
     let (claim, script) = seeds.into_iter().find_map(|seed| {
         let mut run = Attack::<Checked<S>>::open(&seed).ok()?;
+        // Runs for `lasts` under random requests and all kinds of fault, and stops at the first violation.
         run.strike(seed, lasts, &Trouble::ALL);
         Some((run.broken()?.name(), run.script()))
     })?;
@@ -110,6 +111,7 @@ pub fn find<S: System>(seeds: Range<u64>, lasts: Span) -> Option<Finding<S>> {
     let script = shrink.script();
     let mut run = Timeline::from_script(script.clone()).expect(REPEATS);
     let mut acts = Vec::new();
+    // `script.saved` is the time and the step at which the script ends, which is the violation.
     while run.now().step < script.saved.step && run.step(script.saved.at) {
         acts.extend(describe_act(run.world().last_step()));
     }
@@ -118,6 +120,7 @@ pub fn find<S: System>(seeds: Range<u64>, lasts: Span) -> Option<Finding<S>> {
 
 /// Describes the fault or request that caused a step, after its time; none if the step had another cause.
 fn describe_act<N: Node>(step: &Step<N>) -> Option<String> {
+    // For a fault on a message, `found` is that message, and `fate.done()` says in words what was done to it.
     let text = match (&step.cause, &step.found) {
         (
             Cause::Action(Action::Fault(Fault::Flight { fate, .. })),
@@ -125,6 +128,7 @@ fn describe_act<N: Node>(step: &Step<N>) -> Option<String> {
         ) => {
             format!("“{}” from {from} to {to} was {}", body.kind().name, fate.done())
         }
+        // `told` describes the fault in a sentence, with the closure's names for the nodes.
         (Cause::Action(Action::Fault(fault)), _) => fault.told(&|node| format!("{node}")),
         (Cause::Action(Action::Call(node, request)), _) => format!("{node} was asked: {request:?}"),
         _ => return None,
@@ -148,6 +152,7 @@ impl<S: System> Subject for Checked<S> {
 
     /// Runs the system's `check` on the step that the world has just taken.
     fn observe(&mut self, world: &World<S::Node>, _: &mut Vec<()>) {
+        // Violations that the check reports get this step and time.
         self.verdicts.begin_step(Moment { step: world.steps(), at: world.now() });
         self.system.check(world, &mut self.verdicts);
     }

@@ -29,9 +29,11 @@ const AFTER_THE_PLAN: Span = Span::secs(3);
 /// Draws, from `seed`, for how long faults are injected into `run`: they end while planned requests are made, or somewhat later.
 pub(super) fn lasts(run: &Attack<Watch>, seed: u64) -> Span {
     let plan = run.subject.claims().map_or(&[][..], |claims| &claims.program().outline().plan);
+    // In microseconds from now; 0 if no request is planned or the last one is past.
     let until_last_request =
         plan.last().map_or(0, |last| Span::millis(last.at.into()).0.saturating_sub(run.world.now().0));
     let longest = Span(until_last_request) + AFTER_THE_PLAN;
+    // The 1 selects another sequence of draws than the adversary's, which has the same seed.
     Dice::new(seed, 1).within(Span(longest.0 / 3), longest)
 }
 
@@ -52,6 +54,7 @@ pub fn run(config: &Config, seed: u64) -> Result<Attack<Watch>, String> {
 pub fn trial(config: &Config) -> Result<Option<Mistake>, Mistake> {
     let Some(program) = config.loaded()? else { return Ok(None) };
     let start = Attack::<Watch>::open(config).map_err(|why| Mistake::new(None, why))?;
+    // `remembers_nothing` records each call of the protocol in these runs, repeats it afterwards, and fails if an answer differs.
     program.remembers_nothing(|| {
         (0..=TRIAL_RUNS).find_map(|seed| {
             let mut run = start.clone();
@@ -62,6 +65,7 @@ pub fn trial(config: &Config) -> Result<Option<Mistake>, Mistake> {
             }
             // Returns the mistake that a claim has made, such as an exception. Only the run without faults counts for that.
             let claim_mistake = || run.subject.claims().filter(|_| is_fault_free)?.mistake();
+            // A handler's mistake crashes its node and ends the run, so `failure` looks for it in the last step.
             failure(run.world.last_step()).cloned().or_else(claim_mistake)
         })
     })
@@ -74,6 +78,7 @@ pub fn trial(config: &Config) -> Result<Option<Mistake>, Mistake> {
 pub fn confirm(script: &Script<Watch>) -> Result<(), Mistake> {
     let Some(program) = script.config.loaded()? else { return Ok(()) };
     let mut run = Timeline::from_script(script.clone()).map_err(|why| Mistake::new(None, why))?;
+    // Replays to the script's end. `remembers_nothing` repeats each call of the protocol, and fails if an answer differs.
     let end = Target { at: script.saved.at, step: Some(script.saved.step) };
     program.remembers_nothing(|| run.seek(end, &mut || true)).map(drop)
 }

@@ -67,6 +67,7 @@ impl<S: Searchable> Shrink<S> {
     pub fn of(script: &Script<S>, name: &str) -> Result<Shrink<S>, String> {
         // The error for a run in which there is nothing to shrink.
         let holds = || alloc::format!("`{name}` holds in this run: choose a property that is broken");
+        // `attempt` runs the script's acts until the property breaks, and gives none if it never does.
         let best = Case::read(script)?.attempt(name, None).ok_or_else(holds)?;
         let name = best.subject().verdicts().named(name).ok_or_else(holds)?.name();
         let edits = Edit::fewer_acts().into_iter().chain([Edit::new(edits::halve_pause)]).collect();
@@ -108,6 +109,7 @@ impl<S: Searchable> Shrink<S> {
                     self.round += 1;
                 }
                 if self.round == self.seeds.len() {
+                    // The round stays in range, so that a further call also ends here.
                     self.round -= 1;
                     return None;
                 }
@@ -186,6 +188,7 @@ impl Shrink {
     /// # Errors
     /// If the language of scenarios cannot express the run.
     pub fn test(&self) -> Result<String, String> {
+        // `config.without` lists the names of the protocol's rules that are switched off in this run.
         let without = match self.best.case.config.without.join(" and ") {
             rules if rules.is_empty() => rules,
             rules => alloc::format!(" without {rules}"),

@@ -12,7 +12,10 @@ use crate::protocols::scripted::Protocol;
 /// # Errors
 /// If the protocol keeps state where the engine cannot see it. The error has the line of the story.
 pub fn trial_of_story(story: &Scenario) -> Result<(), ScenarioError> {
+    // `source` is the story's protocol, if it has one, and `is_ours` is true for an unchanged built-in one.
     let Some(source) = story.source.as_ref().filter(|source| !source.is_ours()) else { return Ok(()) };
+    // The trial needs the protocol's planned requests, even if the story turns them off with `quiet`.
     let protocol = Some(Protocol { quiet: false, ..source.protocol.clone() });
+    // A mistake in a handler is dropped here: only a protocol that cannot run is an error. `blame` finds its line in the story.
     trial(&Config { protocol, ..story.config.clone() }).map(drop).map_err(|mistake| source.blame(&mistake))
 }

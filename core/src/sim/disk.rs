@@ -114,6 +114,7 @@ impl<N: Node> Disk<N> {
 
     /// Makes the disk lie: from now on it reports writes as complete but keeps them only in a cache, which a crash empties.
     pub(super) fn lie(&mut self) {
+        // If the disk lies already, the state that a crash goes back to stays the same.
         self.written = self.written.take().or_else(|| Some(self.files.clone()));
     }
 
@@ -132,6 +133,7 @@ impl<N: Node> Disk<N> {
     pub(super) fn crash(&mut self, chance: Chance) -> (bool, bool) {
         let (lost, torn) = self.interrupt(chance);
         match &self.written {
+            // A lying disk goes back to the files that it had when it began to lie, so no half-written file remains.
             Some(written) if *written != self.files => {
                 self.files = written.clone();
                 (true, false)
@@ -154,6 +156,7 @@ impl<N: Node> Disk<N> {
     /// Returns two flags: whether the whole batch was done, and whether the interrupted put left a half-written file.
     fn break_off(&mut self, batch: &Batch<N>, chance: Chance) -> (bool, bool) {
         let puts = batch.iter().filter(is_put);
+        // The crash comes after 0 to `whole` puts. If the batch also renames or removes, one more point stands for "after all of those".
         let whole = puts.clone().count();
         let points = if whole < batch.len() { whole + 2 } else { whole + 1 };
         let done = chance.key(0).below(points as u32) as usize;
@@ -165,6 +168,7 @@ impl<N: Node> Disk<N> {
         let Some(FileOp::Put(file, content)) = puts.clone().nth(done) else {
             return (done == batch.len(), false);
         };
+        // The interrupted put leaves nothing if it is small, or if its content has no length and so cannot be torn.
         let Some(len) = content.bytes().filter(|&len| len > ATOMIC_BYTES) else {
             return (false, false);
         };

@@ -134,6 +134,7 @@ pub(super) const DOOR: u16 = 980;
 impl<N: Node> Flight<N> {
     /// Returns how far the message has travelled at `now`, in thousandths of its way.
     pub(super) fn travelled(&self, now: Time) -> u16 {
+        // A held message stays where it is.
         let Some(at) = self.arrives_at else { return self.leg.from };
         let (gone, whole) = (now.since(self.leg.since).0, at.since(self.leg.since).0.max(1));
         let left = u64::from(1_000 - self.leg.from);
@@ -144,6 +145,7 @@ impl<N: Node> Flight<N> {
     /// delayed or hurried message from there.
     pub(super) fn travelled_if(&self, now: Time, arrives_at: Time) -> u16 {
         let left = self.arrives_at.map_or(0, |at| at.since(now).0).max(1);
+        // The rest of the way, which takes the time `left`. It is never 0, so that a message that has almost arrived can be moved back.
         let part = u64::from(1_000 - self.travelled(now).min(DOOR));
         1_000 - (part * arrives_at.since(now).0 / left).min(1_000) as u16
     }
@@ -252,6 +254,8 @@ impl<N: Node> Network<N> {
         let class = usize::from(kind.class) % CLASSES;
         let sent = &mut self.sent[link * CLASSES + class];
         *sent += 1;
+        // Each `key.key(n)` below is an independent draw: 1 for loss, 2 for duplication, 3 for reordering, 4 and 7 for the extra delay, and
+        // 5 for the duplicate's latency. `of > 0` only skips a draw that cannot succeed.
         let lot = (class as u64) << 32 | u64::from(*sent);
         let key = lot_key(chance, from, to, lot);
         let quality = self.links[link].quality.as_ref().unwrap_or(&self.quality);
@@ -286,6 +290,7 @@ impl<N: Node> Network<N> {
         let (from, to, lot, draws) = (flight.from, flight.to, flight.lot, flight.draws);
         let own = self.links.get(from.index() * self.nodes + to.index()).and_then(|link| link.quality);
         let latency = own.unwrap_or(self.quality).latency_of(&flight.body);
+        // Key 6 keeps these draws apart from those that `draw` made for the same message.
         let key = lot_key(chance, from, to, lot).key(6).key(u64::from(draws));
         Some((key.within(latency), copy_of(lot, draws)))
     }

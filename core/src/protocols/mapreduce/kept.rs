@@ -162,6 +162,7 @@ impl Shared {
             Event::Claimed(_) => {}
             Event::Loaded => job.loaded = true,
             Event::Completed { worker, task, attempt, counters, .. } => {
+                // A later completion of a task replaces the earlier one in `done`.
                 let before = job.done.len();
                 job.done.retain(|&(phase, number, ..)| (phase, number) != (task.phase, task.number));
                 let ran_before =
@@ -176,6 +177,7 @@ impl Shared {
                     job.over_at = Some(at);
                 }
             }
+            // The loss counts only if `done` still names this attempt. Otherwise it is recorded already, or the map has run again.
             Event::Lost { map, attempt } => {
                 let before = job.done.len();
                 job.done.retain(|&(phase, number, _, by_attempt)| {

@@ -25,6 +25,7 @@ pub struct Local {
 /// Runs all map tasks and then all reduce tasks, and returns the output files and the counters. `engine` runs a user's program. The run
 /// stops at the first failure: no task is repeated, and no record is skipped.
 pub fn run(job: &Job, engine: &Engine) -> Result<Local, Failure> {
+    // `Compute` is the code with which workers run a task. The recipe has the job's program, and `skip` the records to leave out.
     let compute = Compute { recipe: job.recipe(), engine, rules: Rules::ALL, skip: &[] };
     let mut counters = Counters::new();
     let mut maps = Vec::new();
@@ -32,6 +33,7 @@ pub fn run(job: &Job, engine: &Engine) -> Result<Local, Failure> {
         let text = input.text.as_ref().map(Bytes::text).unwrap_or_default();
         let computed = compute.map(&input.name, &text, job.reduce_tasks())?;
         counters.merge(&computed.counters);
+        // A map writes one file for each reduce task, in the order of their numbers.
         maps.push(computed.files);
     }
     let mut outputs = Vec::new();

@@ -209,6 +209,8 @@ pub enum FileOutcome {
 }
 
 impl node::Message for Message {
+    // Each row gives a class, a name and the letter that the page draws on the message. The network draws random delays and losses for each
+    // class separately.
     node::kinds! {
         Message::Ask { .. } => request(16, "request for a task", "T");
         Message::Answer { answer: Answer::Run(_), .. } => reply(17, "assignment", "+");

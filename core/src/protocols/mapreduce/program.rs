@@ -149,6 +149,7 @@ impl Program {
             Program::Grep { pattern } => {
                 value.lines().filter(|line| line.contains(&**pattern)).for_each(|line| out.emit(line, key));
             }
+            // The remaining built-in programs imitate MIT's test programs. Their pairs mean nothing, and only give the reduce tasks work.
             Program::ReduceTiming => {
                 ["a", "b", "c", "d", "e", "f", "g", "h", "i", "j"]
                     .iter()

@@ -122,6 +122,7 @@ impl Running {
     /// Returns the idle task to hand out next; none if no task is idle, or if the job has not reached that task's stage. A reduce task
     /// reads the output of every map, so it waits until all maps are completed.
     pub(super) fn next_idle(&self, rules: Rules) -> Option<TaskId> {
+        // Maps come first in `idle`, so if the first task may not run, no other may.
         let task = *self.idle.iter().next()?.0;
         self.may_run(task, rules).then_some(task)
     }
@@ -129,6 +130,7 @@ impl Running {
     /// Returns true if the job has reached the stage in which this task may be handed out.
     fn may_run(&self, task: TaskId, rules: Rules) -> bool {
         match task.phase {
+            // The stages are ordered: `Loading`, `Map`, `Reduce`, `Done`, `Failed`.
             Phase::Map => self.view.stage >= Stage::Map,
             Phase::Reduce => self.view.stage >= Stage::Reduce || !rules.has(Rule::ReduceAfterAllMaps),
         }
@@ -137,6 +139,7 @@ impl Running {
     /// Returns the task for a backup attempt by this worker (§3.6): the one that another worker has been working on for
     /// longest, if that is long enough and the task has no backup yet.
     pub(super) fn next_backup(&self, worker: NodeId, at: Time, config: &Config) -> Option<TaskId> {
+        // `backup_after` is how long a task must be in progress before it gets a backup; none if backups are off.
         let backup_after = config.backup_after.filter(|_| config.rules.has(Rule::BackupTasks))?;
         let without_backup =
             self.in_progress.iter().filter_map(|(&id, ())| match self.view.task(id)?.state {
@@ -175,6 +178,7 @@ impl Running {
             Phase::Reduce => None,
         };
         let (maps, reduces, recipe) = (job.map_tasks(), job.reduce_tasks(), job.recipe().clone());
+        // With `Disks::Local`, map output stays on the workers' own disks, so a reduce must be told where it is.
         let sources = match (id.phase, config.disks) {
             (Phase::Reduce, Disks::Local) => self.sources(),
             _ => [].into(),
@@ -214,6 +218,7 @@ impl Running {
         let run = self.view.task(id).and_then(|task| task.runs().find(|run| run.attempt == attempt));
         if let Some(run) = run {
             self.overdue.insert((id, attempt), run.worker);
+            // `reissued` counts the time-outs that made a task idle again.
             self.view.reissued += u32::from(self.end_run(id, attempt));
             return true;
         }
@@ -306,6 +311,7 @@ impl Running {
         let Some(task) = self.view.task(id) else { return (true, false) };
         let failures = task.failures.saturating_add(1);
         self.set_task(id, Task { failures, ..task });
+        // If the job may skip bad records, a failure that one record caused never ends the job, however often it happens.
         match failure.record {
             Some(record) if failure.kind.is_of_a_record() && self.view.job.spec().skip_bad_records => {
                 (true, self.count_record_failure(id, record, config.rules))

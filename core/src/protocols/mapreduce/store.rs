@@ -74,6 +74,7 @@ impl Node for Store {
                 }
             };
             // If a chunk is missing, the chunks after it do not belong to the file.
+            // An empty chunk only marks an empty file. `put` refuses a chunk that comes after a gap.
             if !bytes.is_empty() {
                 stored.put(index, bytes.clone());
             }
@@ -124,6 +125,7 @@ impl Store {
             match self.view.files.get(&file) {
                 Some(_) if !truncate => continue,
                 Some(old) => {
+                    // Chunk 0 is not removed, because it is overwritten below.
                     removes.extend((1..old.chunks()).map(|index| FileOp::Remove(Chunk { file, index })));
                 }
                 None => {}
@@ -131,6 +133,7 @@ impl Store {
             puts.push(FileOp::Put(Chunk { file, index: 0 }, Bytes::new(&[])));
             self.view.files.insert(file, StoredFile::default());
         }
+        // A note only tells the user why nothing changed.
         if puts.is_empty() {
             out.note(Note::DoneBefore);
         } else {
@@ -187,10 +190,12 @@ impl Store {
         let mut batch = Vec::new();
         for &Move { from, to, .. } in moves {
             let Some(stored) = self.view.files.get(&from).cloned() else { continue };
+            // An empty file still has an empty chunk 0 on the disk.
             let chunks = stored.chunks().max(1);
             let replaced = self.view.files.get(&to).map_or(0, StoredFile::chunks);
             let chunk = |file, index| Chunk { file, index };
             batch.extend((0..chunks).map(|index| FileOp::Rename(chunk(from, index), chunk(to, index))));
+            // If the replaced file was longer, its remaining chunks must go.
             batch.extend((chunks..replaced).map(|index| FileOp::Remove(chunk(to, index))));
             self.view.files.remove(&from);
             self.view.files.insert(to, stored);
@@ -201,6 +206,7 @@ impl Store {
 
     /// Returns the newest job that has files here; job 0 if there are no files.
     pub(super) fn newest_job(&self) -> JobId {
+        // File names are sorted by job first.
         self.view.files.iter().last().map_or(JobId(0), |(name, _)| name.job)
     }
 
@@ -213,6 +219,7 @@ impl Store {
 
     /// Removes all temporary files of a job. A repeated request also succeeds.
     fn remove_temporary(&mut self, job: JobId, out: &mut impl Outbox<Store>) -> FileOutcome {
+        // Temporary files sort after all other files of their job, so they are the rest of the job's range.
         let first = FileName { job, file: File::FIRST_TEMPORARY };
         let all = self.view.files.range(first..).take_while(|(name, _)| name.job == job);
         let all: Vec<(FileName, u32)> = all.map(|(&name, stored)| (name, stored.chunks())).collect();
@@ -228,6 +235,7 @@ impl Store {
         let mut batch = Vec::new();
         for (file, chunks) in files {
             self.view.files.remove(&file);
+            // An empty file still has an empty chunk 0 on the disk.
             batch.extend((0..chunks.max(1)).map(|index| FileOp::Remove(Chunk { file, index })));
         }
         if !batch.is_empty() {

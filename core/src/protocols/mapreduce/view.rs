@@ -294,6 +294,7 @@ impl StoredFile {
 
     /// Returns the hash of the file's chunks.
     pub fn hash(&self) -> Hash {
+        // A `Summed` map keeps the sum of its entries' hashes up to date, so no chunk is read here.
         Hash(self.chunks.sum())
     }
 

@@ -52,11 +52,13 @@ impl<C: Command> Raft<C> {
         let joint = joint && self.keeps(Rule::BothMajorities);
         self.standing.change = Some(if joint { self.members.joint(voters) } else { Members::new(voters) });
         self.follow_members();
+        // Sends every follower, and so each new server, an AppendEntries request at once.
         self.turn_to_all(out);
     }
 
     /// Returns true if the latest members are committed and no joint change is left to finish.
     pub(super) fn has_settled(&self) -> bool {
+        // `members_at` gives the members as of an index, and `members` those of the latest membership entry.
         let log = &self.hard.log;
         log.members_at(self.commit_index) == log.members() && self.members.next.is_none()
     }
@@ -79,10 +81,13 @@ impl<C: Command> Raft<C> {
         let log = &self.hard.log;
         let is_committed = log.members_at(self.commit_index) == log.members();
         let next = match (&self.standing.change, &self.members.next) {
+            // The joint entry is committed, so the entry with the new voters alone follows.
             (None, Some(next)) if is_committed && self.keeps(Rule::JointChangeEnds) => {
                 Members::new(next.iter().copied())
             }
+            // No change is requested or under way.
             (None, _) if is_committed => return,
+            // A requested change gets its first entry, as soon as the new servers hold the log.
             (Some(new), _) if !self.lacks_own_commit() => {
                 if !self.have_caught_up(new) && self.keeps(Rule::NewcomersCatchUp) {
                     return;
@@ -91,12 +96,15 @@ impl<C: Command> Raft<C> {
                 self.standing.change = None;
                 new
             }
+            // A requested change waits for a commit, or the last membership entry is uncommitted, and the log has no entry of this term.
             // Something of this term must be committed first. Clients may have no command for it, so it is an entry with the same members.
             _ if log.last_term() < self.hard.current_term => (*self.members).clone(),
+            // The log has an entry of this term, and the leader waits until it is committed.
             _ => return,
         };
         let term = self.hard.current_term;
         self.hard.log.push(Entry { term, content: Content::Members(Rc::new(next)) });
+        // A membership entry takes effect as soon as it is in the log, before it is committed (§6).
         self.learn_members();
         self.persist_entries(out);
     }
@@ -104,6 +112,7 @@ impl<C: Command> Raft<C> {
     /// If a change is committed, stops sending the log to the removed servers, and steps down if this server is one of them. A leader does
     /// this after each heartbeat, so the removed servers have just been told, unless the network lost the message.
     pub(super) fn end_change(&mut self, out: &mut impl Outbox<Self>) {
+        // `log.members()` is none if the members have never changed.
         if self.hard.log.members().is_none() || !self.has_settled() {
             return;
         }
@@ -149,6 +158,7 @@ impl<C: Command> Raft<C> {
         }
         // The server's present entry in `progress`; none if it is new.
         let known = |server: NodeId| progress.iter().find(|&&(peer, _)| peer == server).copied();
+        // As after an election, a new server is first assumed to hold the whole log. Its refusal corrects that.
         let new = Progress { next_index, match_index: 0, sending: Sending::Replicating };
         let all: Vec<_> = servers.into_iter().map(|server| known(server).unwrap_or((server, new))).collect();
         *progress = Rc::new(all);

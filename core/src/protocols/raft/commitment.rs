@@ -34,6 +34,7 @@ impl<C: Command> Raft<C> {
         // True if enough servers hold the entry `n` to commit it: a majority, or any one while that rule is off.
         let is_held =
             |n: Index| self.members.decide(&mut holders(n)) || !needs_all && holders(n).next().is_some();
+        // The candidates for N: the last index that each follower, or the leader itself, holds.
         let held =
             progress.iter().map(|(_, follower)| follower.match_index).chain(once(self.hard.log.last_index()));
         let Some(n) = held.filter(|&n| n > self.commit_index && is_held(n)).max() else { return };
@@ -58,6 +59,7 @@ impl<C: Command> Raft<C> {
     /// increment lastApplied, apply log[lastApplied] to state machine" (Figure 2).
     fn commit(&mut self, index: Index, out: &mut impl Outbox<Self>) {
         self.commit_index = self.commit_index.max(index);
+        // With this rule off, the whole log is applied, committed or not.
         let ready = if self.keeps(Rule::ApplyOnlyCommitted) { self.commit_index } else { Index::MAX };
         while self.last_applied < ready {
             // With a rule switched off, the log may have lost a committed entry. Then there is nothing to apply.

@@ -31,6 +31,7 @@ impl<C: Command> Raft<C> {
         if let Role::Leader { .. } = self.role {
             return out.note(Note::TimerOutOfPlace);
         }
+        // `is_outside` is true if this server is no member according to the latest membership entry, and that entry is committed.
         if self.is_outside() {
             // Clients must not be sent to a leader of the past.
             self.leader = None;
@@ -44,6 +45,7 @@ impl<C: Command> Raft<C> {
         }
         match self.hard.current_term.0.checked_add(1) {
             Some(_) if self.config.pre_vote && !self.is_alone() => self.canvass(out),
+            // `false`: this election is no leadership transfer.
             Some(next) => self.become_candidate(Term(next), false, out),
             None => {
                 out.note(Note::NoTermLeft);
@@ -148,6 +150,7 @@ impl<C: Command> Raft<C> {
         let Some(mut place) = votes.iter().position(|&(peer, _)| peer == voter) else {
             return out.note(Note::VoteReplyFromStranger);
         };
+        // With this rule off, a repeated vote counts again: it is credited to a server that has not answered.
         if votes[place].1 == Vote::Granted && granted && !self.config.rules.has(Rule::CountEachVoterOnce) {
             place = votes.iter().position(|&(_, vote)| vote == Vote::Asked).unwrap_or(place);
         }
@@ -163,6 +166,7 @@ impl<C: Command> Raft<C> {
     fn count_votes(&mut self, out: &mut impl Outbox<Self>) {
         let Role::Candidate { votes } = &self.role else { return };
         let mut granted = votes.iter().filter(|&&(_, vote)| vote == Vote::Granted).map(|&(peer, _)| peer);
+        // `decide` is true for a majority; during joint consensus, of both the old and the new voters. With the rule off, one vote wins.
         if self.members.decide(&mut granted.clone())
             || granted.next().is_some() && !self.keeps(Rule::MajorityToWin)
         {
@@ -178,10 +182,12 @@ impl<C: Command> Raft<C> {
         let next_index = self.hard.log.last_index() + 1;
         let progress = Progress { next_index, match_index: 0, sending: Sending::Replicating };
         let mut progress = Rc::new(self.followers().into_iter().map(|peer| (peer, progress)).collect());
+        // With this rule off, the leader reuses what it knew of its followers when it last led.
         if let Some(past) = self.past_progress.take().filter(|_| !self.keeps(Rule::ProgressResetAtElection)) {
             progress = within(next_index, past);
         }
         self.role = Role::Leader { progress };
+        // Resets the state for reads, leases and quorum checks, which must not carry over from an earlier term.
         self.begin_standing(out);
         self.leader = Some(self.config.id);
         // A pre-vote for the next term may still be running. The new leader does not need it any more.

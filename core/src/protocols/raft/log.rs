@@ -400,6 +400,7 @@ impl<C: Command> Log<C> {
         let (term, members) = (link.entry.term, link.members.clone());
         self.base =
             Base { index: upto, term, chain: link.chain, bytes: link.bytes, members: members.clone() };
+        // Fewer links are dropped than remain, so they stay in memory for now.
         if upto - self.root < self.last_index() - upto {
             return;
         }
@@ -450,6 +451,7 @@ impl<C> Eq for Log<C> {}
 impl<C: Debug> Debug for Log<C> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let last = self.last_index();
+        // Only the last eight entries are printed.
         let shown = last.saturating_sub(8);
         write!(f, "log from {} to {last}", self.base.index)?;
         f.debug_list()

@@ -32,6 +32,7 @@ impl Members {
     /// Returns the encoded size of the membership in bytes.
     pub fn size(&self) -> u64 {
         let ids = self.voters.len() + self.next.as_ref().map_or(0, |next| next.len());
+        // Four bytes of overhead, and two for each id.
         4 + 2 * ids as u64
     }
 

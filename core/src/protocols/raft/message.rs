@@ -174,8 +174,10 @@ impl<C: Command> Message<C> {
     }
 }
 
-/// A heartbeat is an AppendEntries request without entries. Its reply looks like it.
+/// A heartbeat is an AppendEntries request without entries. The page draws a heartbeat and its acknowledgement without a letter.
 impl<C: Command> node::Message for Message<C> {
+    // Each row gives a class, a name and the letter that the page draws on the message. The network draws random delays and losses for each
+    // class separately.
     node::kinds! {
         Message::RequestVote { .. } => request(0, "vote request", "V");
         Message::VoteReply { granted: true, .. } => reply(1, "vote", "+");
@@ -194,6 +196,7 @@ impl<C: Command> node::Message for Message<C> {
         Message::PreVoteReply { granted: true, .. } => reply(7, "pre-vote", "+");
         Message::PreVoteReply { .. } => reply(7, "refused pre-vote", "–");
         Message::TimeoutNow { .. } => request(8, "take-over", "V");
+        // A guest is a user's own Raft program. `sort` is the kind of its message, guessed from the names of the method and the fields.
         Message::Guest(call) if call.sort == Sort::VoteRequest => request(0, "vote request", "V");
         Message::Guest(call) if call.sort == Sort::Vote => reply(1, "vote", "+");
         Message::Guest(call) if call.sort == Sort::RefusedVote => reply(1, "refused vote", "–");

@@ -99,6 +99,7 @@ impl<C: Command> Node for Raft<C> {
     /// Passes one input (the start, a message, a timer or a request of the host) to its handler. `at` is this server's clock.
     fn handle(&mut self, at: Time, input: Input<Self>, out: &mut impl Outbox<Self>) {
         self.now = at;
+        // With this rule off, the server makes a common mistake: every input restarts its election timer.
         if !matches!(self.role, Role::Leader { .. }) && !self.keeps(Rule::ResetTimerOnlyWhen) {
             self.reset_election_timer(out);
         }
@@ -107,12 +108,15 @@ impl<C: Command> Node for Raft<C> {
             Input::Message { from, body } => self.receive(from, body, out),
             Input::Timer(Timer::Election) => self.election_timed_out(out),
             Input::Timer(Timer::Heartbeat) => self.heartbeat_due(out),
+            // The leader checks that a majority still answers it, and steps down if not.
             Input::Timer(Timer::Quorum) => self.look_for_quorum(out),
             Input::Timer(Timer::Transfer) => self.transfer_timed_out(out),
+            // Only a guest sets this timer.
             Input::Timer(Timer::Wake) => {}
             Input::Call { request, .. } => match request {
                 Request::Propose(command) => self.propose(command, out),
                 Request::Snapshot { index, data } => self.take_snapshot(index, data, out),
+                // The host asks whether it may still install a snapshot that it was handed earlier.
                 Request::CondInstall { term, index } => self.may_install(term, index, out),
                 Request::Read { read } => self.read(read, out),
                 Request::Transfer { to } => self.transfer(to, out),
@@ -137,9 +141,11 @@ impl<C: Command> Node for Raft<C> {
             commit_index: self.commit_index,
             last_applied: self.last_applied,
             leader: self.leader,
+            // The answers in a running pre-vote.
             canvassed: self.canvassed.clone(),
             transfer: self.standing.transfer,
             lease: self.standing.lease,
+            // Only a guest's view lists the delivered commands.
             delivered: None,
         }
     }
@@ -149,6 +155,7 @@ impl<C: Command> Node for Raft<C> {
 /// `snapshot-with-state` is off, the snapshot is written separately, to `apart`. A crash between the two writes then leaves the log with an
 /// older snapshot or with none, and the server cannot detect this from the bytes.
 fn snapshot_of<C: Command>(hard: &HardState<C>, apart: Option<&HardState<C>>) -> Option<Rc<Snapshot>> {
+    // The log's base is the last entry that a snapshot has replaced, and `chain` is the hash of all entries up to it.
     let (index, term, chain) = (hard.log.base_index(), hard.log.base_term(), hard.log.base_chain());
     let fits = hard.snapshot.as_ref().is_some_and(|snapshot| snapshot.index == index);
     if fits || index == 0 {
@@ -209,6 +216,8 @@ impl<C: Command> Raft<C> {
 
     /// Handles a message from another server: adopts a later term (§5.1), then calls the handler for that kind of message.
     fn receive(&mut self, from: NodeId, body: Message<C>, out: &mut impl Outbox<Self>) {
+        // `owes_a_leader` is true if this server has recently heard a leader, and either that leader's lease depends on this server or the
+        // candidate may not be a member. An election that the leader asked for (`transfer`) is exempt.
         if let Message::RequestVote { transfer: false, .. } = body
             && self.owes_a_leader(from)
         {
@@ -256,6 +265,7 @@ impl<C: Command> Raft<C> {
             Message::RequestPreVote { term, last_log_index, last_log_term } => {
                 self.pre_vote_requested(from, term, (last_log_term, last_log_index), out);
             }
+            // The leader hands over leadership, and tells this server to start an election at once.
             Message::TimeoutNow { term } => self.told_to_stand(term, newer, out),
             // A guest is never in a cluster with servers of ours.
             Message::Guest(_) => {}
@@ -303,6 +313,7 @@ impl<C: Command> Raft<C> {
         if let Role::Leader { progress } = core::mem::replace(&mut self.role, Role::Follower) {
             self.past_progress = Some(progress);
             self.outgoing.clear();
+            // Fails the waiting reads, and drops the lease and any transfer or requested change of members.
             self.lose_standing(out);
             out.cancel_timer(Timer::Heartbeat);
             self.reset_election_timer(out);
@@ -311,6 +322,7 @@ impl<C: Command> Raft<C> {
 
     /// Saves the persistent state. Every message sent after this waits until the state is durable.
     pub(super) fn persist(&self, out: &mut impl Outbox<Self>) {
+        // Each rule that is switched off leaves its part out of the write, so that a crash loses that part.
         let mut saved = self.hard.clone();
         if !self.keeps(Rule::VotePersisted) {
             saved.voted_for = None;
@@ -342,6 +354,7 @@ impl<C: Command> Raft<C> {
         self.config.snapshot_chunk = config.snapshot_chunk;
         self.config.pre_vote = config.pre_vote;
         self.config.lease_drift = config.lease_drift;
+        // This is the old setting. A leader that did not check its quorum has no such timer yet, and starts one if the check is now on.
         let checks_quorum = core::mem::replace(&mut self.config.check_quorum, config.check_quorum);
         if matches!(self.role, Role::Leader { .. }) && !checks_quorum {
             self.set_quorum_timer(out);

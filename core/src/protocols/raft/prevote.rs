@@ -21,6 +21,7 @@ impl<C: Command> Raft<C> {
     /// one.
     pub(super) fn canvass(&mut self, out: &mut impl Outbox<Self>) {
         self.leader = None;
+        // `votes_asked` lists every member as not answered yet, and this server's own vote as granted.
         self.canvassed = Some(Rc::new(self.votes_asked()));
         self.reset_election_timer(out);
         let term = self.hard.current_term;
@@ -40,6 +41,8 @@ impl<C: Command> Raft<C> {
         last: (Term, Index),
         out: &mut impl Outbox<Self>,
     ) {
+        // A follower `hears_a_leader` for the shortest election time-out after a leader's message. A leader hears itself; with leases,
+        // only while its lease lasts.
         let refusal = if term < self.hard.current_term {
             Some(Note::PreVoteRefusedStaleTerm)
         } else if self.hears_a_leader() && self.keeps(Rule::PreVoteNeedsSilence) {
@@ -70,11 +73,13 @@ impl<C: Command> Raft<C> {
         let Some(place) = votes.iter().position(|&(peer, _)| peer == voter) else {
             return out.note(Note::VoteReplyFromStranger);
         };
+        // A granted pre-vote stays granted, whatever arrives later.
         if votes[place].1 == Vote::Granted {
             return;
         }
         Rc::make_mut(votes)[place].1 = if granted { Vote::Granted } else { Vote::Refused };
         let mut granted = votes.iter().filter(|&&(_, vote)| vote == Vote::Granted).map(|&(peer, _)| peer);
+        // `decide` is true for a majority. The `false` below says that the election is no leadership transfer.
         if self.members.decide(&mut granted)
             && let Some(next) = self.hard.current_term.0.checked_add(1)
         {

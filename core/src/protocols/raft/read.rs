@@ -78,6 +78,7 @@ impl<C: Command> Raft<C> {
             return out.output(Output::NotLeader { leader: self.leader });
         };
         let confirmed = self.standing.confirmed;
+        // The round that a majority must answer before this read is served. Under a lease, the round that is already confirmed will do.
         let round = match self.standing.reads.iter().any(|read| read.round > confirmed) {
             _ if self.holds_lease() || !self.keeps(Rule::ReadsConfirmed) => confirmed,
             // An earlier round is still unanswered. It began before this read arrived, so its answers do not prove
@@ -95,6 +96,7 @@ impl<C: Command> Raft<C> {
     /// Advances the number of the heartbeat round and, with leases, records when the round began. The caller sends the heartbeats.
     pub(super) fn begin_round(&mut self) {
         self.round = self.round.saturating_add(1);
+        // `lease_drift`, the bound on clock drift, is set only if leases are on.
         if self.config.lease_drift.is_some() {
             if self.standing.sent.len() == ROUNDS {
                 self.standing.sent.remove(0);
@@ -112,6 +114,7 @@ impl<C: Command> Raft<C> {
             Some((_, last, at)) => (*last, *at) = (round, self.now),
             None => answered.push((follower, round, self.now)),
         }
+        // Only leases (on if `lease_drift` is set) and waiting reads need to know which round a majority has answered.
         if self.config.lease_drift.is_some() || !self.standing.reads.is_empty() {
             self.round_answered(out);
         }
@@ -125,6 +128,7 @@ impl<C: Command> Raft<C> {
         let heard =
             |round: u64| answered.iter().filter(move |(_, last, _)| *last >= round).map(|&(peer, ..)| peer);
         let rounds = answered.iter().map(|&(_, round, _)| round);
+        // `agree` is true if these followers and this server are a majority. A server that is alone confirms its latest round itself.
         let last = rounds
             .chain(self.is_alone().then_some(self.round))
             .filter(|&round| self.agree(heard(round)))
@@ -152,6 +156,7 @@ impl<C: Command> Raft<C> {
     fn renew_lease(&mut self, sent_at: Option<Time>) {
         let (Some(drift), Some(sent_at)) = (self.config.lease_drift, sent_at) else { return };
         let from = if self.keeps(Rule::LeaseFromSendTime) { sent_at } else { self.now };
+        // The shortest election time-out, in microseconds. `drift` is in parts per million.
         let shortest = u128::from(self.config.election_timeout.0.0);
         let safe = shortest * 1_000_000 / (1_000_000 + u128::from(drift));
         let until = from + Span(u64::try_from(safe).unwrap_or(u64::MAX));
@@ -161,6 +166,7 @@ impl<C: Command> Raft<C> {
     /// Returns true if this leader's lease guarantees that no other server can be elected now.
     pub(super) fn holds_lease(&self) -> bool {
         let Standing { lease, transfer, handed_over, .. } = &self.standing;
+        // Servers vote in a transfer's election in spite of the lease, so the lease guarantees nothing once a transfer has begun.
         let given_up = (transfer.is_some() || *handed_over) && self.keeps(Rule::LeaseEndsAtTransfer);
         self.config.lease_drift.is_some() && !given_up && lease.is_some_and(|until| self.now < until)
     }
@@ -239,6 +245,7 @@ impl<C: Command> Raft<C> {
         };
         let checked = core::mem::replace(&mut self.standing.checked, self.round);
         let answered = self.standing.answered.iter().filter(|(_, round, _)| *round > checked);
+        // `agree` is true if these followers and this server are a majority.
         if self.agree(answered.map(|&(peer, ..)| peer)) {
             return self.set_quorum_timer(out);
         }

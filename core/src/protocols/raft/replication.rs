@@ -29,6 +29,7 @@ impl<C: Command> Raft<C> {
             out.note(Note::ProposalWithoutLeading);
             return out.output(Output::NotLeader { leader: self.leader });
         };
+        // During a transfer the log must not grow, so that the chosen server can catch up (dissertation §3.10).
         if self.standing.transfer.is_some() {
             out.note(Note::ProposalWhileHandingOver);
             return out.output(Output::NotLeader { leader: None });
@@ -66,6 +67,7 @@ impl<C: Command> Raft<C> {
         self.go_on_with_change(out);
         self.turn_to_all(out);
         out.set_timer(Timer::Heartbeat, (self.config.heartbeat, self.config.heartbeat));
+        // If a change of members is committed, this stops sending to the removed servers, and a removed leader steps down.
         self.end_change(out);
     }
 
@@ -91,6 +93,7 @@ impl<C: Command> Raft<C> {
             follower,
             Message::AppendEntries {
                 term: self.hard.current_term,
+                // The base is the last entry that a snapshot has replaced, or index 0. The prefix up to it has no entries.
                 prev_log_index: log.base_index(),
                 prev_log_term: log.base_term(),
                 entries: log.prefix(log.base_index()),
@@ -114,6 +117,7 @@ impl<C: Command> Raft<C> {
         let Role::Leader { progress } = &mut self.role else { return };
         let (follower, Progress { next_index, match_index, sending }) = progress[place];
         let (term, log) = (self.hard.current_term, &self.hard.log);
+        // Only a server that is alone in its cluster is its own follower.
         if follower == self.config.id {
             return acknowledge_self(follower, term, match_index, log.last_index(), out);
         }
@@ -126,6 +130,7 @@ impl<C: Command> Raft<C> {
         // "Once the matchIndex immediately precedes the nextIndex, the leader should begin to send the actual
         // entries" (dissertation §3.5).
         let searching = probing && prev_log_index != match_index;
+        // A message carries a cheap copy of the log, of which only the part after `prev_log_index` counts. So the prefix sends nothing.
         let entries = if searching { log.prefix(prev_log_index) } else { log.clone() };
         if !probing && next_index <= log.last_index() {
             Rc::make_mut(progress)[place].1.next_index = log.last_index() + 1;
@@ -159,6 +164,7 @@ impl<C: Command> Raft<C> {
         };
         match outcome {
             Appended::Match(index) if self.keeps(Rule::MatchFromRequest) => self.matched(place, index, out),
+            // With this rule off, the leader wrongly assumes that the follower holds its whole current log.
             Appended::Match(_) => self.matched(place, self.hard.log.last_index(), out),
             Appended::TooShort { .. } | Appended::Conflict { .. } => {
                 self.refused(place, prev_log_index, &outcome, out);
@@ -166,6 +172,7 @@ impl<C: Command> Raft<C> {
             // A follower answers `Stale` only to a request of an earlier term, even if this server leads again by now.
             Appended::Stale => return out.note(Note::AppendReplyOfOtherTerm),
         }
+        // A refusal too shows that the follower accepts this leader, so it counts for reads, leases and the quorum check.
         self.heard_from_follower(follower, round, out);
     }
 
@@ -179,6 +186,7 @@ impl<C: Command> Raft<C> {
             return out.note(Note::MatchBeyondLog);
         }
         let Progress { next_index, match_index, sending } = progress[place].1;
+        // True if this reply ends a probe or a snapshot transfer, so that normal replication resumes.
         let found = match sending {
             Sending::Replicating => false,
             Sending::Probing => index + 1 >= next_index,
@@ -205,6 +213,7 @@ impl<C: Command> Raft<C> {
             }
         }
         self.advance_commit(out);
+        // If leadership is being handed to this follower and it now has the whole log, tell it to start its election.
         self.hand_over_if_ready(place, out);
     }
 
@@ -214,6 +223,7 @@ impl<C: Command> Raft<C> {
     fn refused(&mut self, place: usize, prev: Index, outcome: &Appended, out: &mut impl Outbox<Self>) {
         let Role::Leader { progress } = &mut self.role else { return };
         let Progress { next_index, match_index, sending } = progress[place].1;
+        // True if the refusal answers a request that the leader has not given up yet.
         let outstanding = match sending {
             Sending::Replicating => prev < next_index,
             Sending::Probing => prev == next_index - 1,
@@ -300,6 +310,7 @@ impl<C: Command> Raft<C> {
             out.note(Note::EntriesRefusedStaleTerm);
             return self.answer(leader, request, Appended::Stale, out);
         }
+        // In a correct run no leader gets here: it takes two leaders in one term, or a leader that did not step down for a later term.
         if let Role::Leader { .. } = self.role {
             if newer {
                 self.persist(out);
@@ -364,6 +375,7 @@ impl<C: Command> Raft<C> {
         let only_on_conflict = self.keeps(Rule::TruncateOnlyOnConflict);
         let (log, new) = (&mut self.hard.log, &request.entries);
         let prev = request.prev_log_index.max(log.base_index());
+        // `chain` is a hash of all entries, so this pair changes whenever the log does.
         let before = (log.last_index(), log.chain());
         if prev > log.last_index() {
             // Without the consistency check, entries can arrive although earlier ones are missing. A log has no gaps,
@@ -377,8 +389,10 @@ impl<C: Command> Raft<C> {
                 Some(conflict) => conflict - 1,
                 None => log.last_index(),
             });
+            // `new` is the leader's log up to the last entry sent. `extend` adds only the entries after this log's end.
             log.extend(new);
         }
+        // The added or removed entries may have changed the cluster's members.
         self.learn_members();
         let log = &self.hard.log;
         before != (log.last_index(), log.chain())
@@ -387,6 +401,7 @@ impl<C: Command> Raft<C> {
 
 /// Returns the first index after `prev` at which the two logs hold different terms; none if they agree as far as both go.
 fn first_conflict<C: Command>(log: &Log<C>, new: &Log<C>, prev: Index) -> Option<Index> {
+    // `chain_at` is a hash of all entries up to an index. Equal hashes mean that the logs agree, without a look at each entry.
     let both = log.last_index().min(new.last_index());
     if both <= prev || log.chain_at(both) == new.chain_at(both) {
         return None;

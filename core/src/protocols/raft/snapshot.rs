@@ -54,9 +54,11 @@ impl<C: Command> Raft<C> {
     /// entries, or if the current snapshot is at least as recent.
     pub(super) fn take_snapshot(&mut self, index: Index, data: Bytes, out: &mut impl Outbox<Self>) {
         let log = &self.hard.log;
+        // The log's base is the last entry that the current snapshot replaces.
         if index <= log.base_index() {
             return out.note(Note::SnapshotOutdated);
         }
+        // With this rule off, the server wrongly drops its whole log, although the snapshot ends at `index`.
         let upto = if self.keeps(Rule::SnapshotOnlyApplied) { index } else { log.last_index() };
         let (Some(term), Some(chain)) = (log.term_at(upto), log.chain_at(upto)) else {
             return out.note(Note::SnapshotOfUnapplied);
@@ -65,6 +67,7 @@ impl<C: Command> Raft<C> {
             return out.note(Note::SnapshotOfUnapplied);
         }
         let members = log.members_at(upto).cloned();
+        // `may_install` uses this to refuse snapshots that the host's state has passed.
         self.host_applied = index;
         self.hard.log.compact(upto);
         self.replace_snapshot(Snapshot { index: upto, term, chain, members, data }, out);
@@ -75,6 +78,7 @@ impl<C: Command> Raft<C> {
     /// unless the host has since taken a snapshot at that index or a later one.
     pub(super) fn may_install(&self, term: Term, index: Index, out: &mut impl Outbox<Self>) {
         let log = &self.hard.log;
+        // True if the snapshot is this server's current one, which ends at the log's base, or an older one.
         let handed_out = index < log.base_index() || (index, term) == (log.base_index(), log.base_term());
         out.output(Output::CondInstall { index, install: handed_out && index > self.host_applied });
     }
@@ -98,6 +102,7 @@ impl<C: Command> Raft<C> {
     pub(super) fn send_snapshot(&mut self, place: usize, out: &mut impl Outbox<Self>) {
         let (Role::Leader { progress }, Some(latest)) = (&mut self.role, &self.hard.snapshot) else { return };
         let (follower, Progress { sending, .. }) = progress[place];
+        // `outgoing` has the snapshot that each follower is being sent. If no byte has arrived yet, the latest snapshot replaces it.
         let begun = self.outgoing.iter().position(|&(to, _)| to == follower);
         let (snapshot, offset) = match (sending, begun) {
             (Sending::Installing { offset }, Some(begun)) if offset > 0 => {
@@ -113,6 +118,7 @@ impl<C: Command> Raft<C> {
             Rc::make_mut(progress)[place].1.sending = Sending::Installing { offset };
         }
         let len = snapshot.data.len();
+        // Without a chunk size, the snapshot is sent whole.
         let chunk = self.config.snapshot_chunk.map_or(len, |chunk| u64::from(chunk.max(1)));
         let end = offset.saturating_add(chunk).min(len);
         out.send(
@@ -154,6 +160,7 @@ impl<C: Command> Raft<C> {
         match outcome {
             // The follower holds the leader's log up to this index, even if the leader has sent more since (§7).
             Received::Installed => self.matched(place, last_included_index, out),
+            // The follower has the first `held` bytes. The reply counts only if it is about the snapshot and the chunk that were sent last.
             Received::Upto(held) => {
                 let sent = self.outgoing.iter().find(|&&(to, _)| to == follower);
                 let known = sent
@@ -171,6 +178,7 @@ impl<C: Command> Raft<C> {
             }
             Received::Stale => return out.note(Note::SnapshotReplyOfOtherTerm),
         }
+        // The reply shows that the follower accepts this leader, so it counts for reads, leases and the quorum check.
         self.heard_from_follower(follower, round, out);
     }
 }
@@ -206,10 +214,12 @@ impl<C: Command> Raft<C> {
         if newer {
             self.persist(out);
         }
+        // In a correct run no leader gets here: it takes two leaders in one term, or a leader that did not step down for a later term.
         if let Role::Leader { .. } = self.role {
             return out.note(Note::EntriesFromSecondLeader);
         }
         self.heard_from_leader(leader, out);
+        // An index above `LONGEST` could overflow when entries are added after it.
         if chunk.last_included_index > LONGEST {
             return out.note(Note::SnapshotBeyondCounting);
         }
@@ -277,6 +287,7 @@ impl<C: Command> Raft<C> {
             *log = Log::starting_after(snapshot.index, snapshot.term, snapshot.chain)
                 .with_members(snapshot.members.clone().filter(|_| keeps_members));
         }
+        // The cluster's members come from the log, which has just changed.
         self.learn_members();
         (self.commit_index, self.last_applied) = (snapshot.index, snapshot.index);
         self.replace_snapshot(snapshot, out);

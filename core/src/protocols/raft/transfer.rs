@@ -32,6 +32,7 @@ impl<C: Command> Raft<C> {
         if self.keeps(Rule::HandOverEnds) {
             out.set_timer(Timer::Transfer, (longest, longest));
         }
+        // Sends the missing entries, unless the leader is still looking for the point where the logs agree, or is sending a snapshot.
         self.send_unless_probing(place, out);
         self.hand_over_if_ready(place, out);
     }
@@ -42,6 +43,7 @@ impl<C: Command> Raft<C> {
         let Role::Leader { progress } = &self.role else { return };
         let (follower, known) = progress[place];
         if self.standing.transfer == Some(follower) && known.match_index == self.hard.log.last_index() {
+            // From now on this leader trusts no read lease, even if the transfer times out: the message may still arrive.
             self.standing.handed_over = true;
             out.send(follower, Message::TimeoutNow { term: self.hard.current_term });
         }
@@ -65,7 +67,9 @@ impl<C: Command> Raft<C> {
         match (&self.role, next) {
             _ if term < self.hard.current_term => out.note(Note::TimeoutNowOutlived),
             (Role::Leader { .. }, _) => out.note(Note::TimeoutNowOutlived),
+            // This server is no member of the cluster, and knows that for certain.
             _ if self.is_outside() => out.note(Note::StandsNotOutside),
+            // `true` marks the vote requests as a transfer, so that voters answer although they have just heard the leader.
             (_, Some(next)) => self.become_candidate(Term(next), true, out),
             (_, None) => out.note(Note::NoTermLeft),
         }

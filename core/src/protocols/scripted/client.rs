@@ -58,6 +58,7 @@ impl Request {
     /// Formats the request for use in a sentence, such as `propose "red"`. The value is cut off after about `bytes` bytes.
     pub fn short(&self, bytes: usize) -> String {
         let value = Data::new(self.value.clone());
+        // `null` and `{}` stand for a request without a value, which is shown by its name alone.
         if value.is_nothing() {
             self.name.0.into()
         } else {
@@ -121,6 +122,7 @@ impl View {
         let mut text = String::from("[");
         for (number, Asked { request: Request { node, name, value }, began, answer, .. }) in self.asked.iter()
         {
+            // Node ids count from 0, but protocols name the nodes N1, N2 and so on.
             let (node, name) = (node.0 + 1, name.0);
             let _ = write!(
                 text,
@@ -129,6 +131,7 @@ impl View {
             let _ = match answer {
                 None => write!(text, "answered:false,answer:null,by:null,waited:null,ended:Infinity}},"),
                 Some(Answered { by, value, waited, ended }) => {
+                    // `waited` is converted from microseconds to milliseconds.
                     let (value, by, waited) = (value.text(), by.0 + 1, waited.0 / 1_000);
                     write!(
                         text,
@@ -215,6 +218,7 @@ impl Client {
     /// Sets the timer for the next planned request. `previous_ms` is the planned time of the one before, in milliseconds.
     fn schedule_planned_request(&self, previous_ms: u32, out: &mut impl Outbox<Client>) {
         let plan = &self.program.outline().plan;
+        // `planned` counts the requests that are still to come, so they are the last ones of the plan.
         if let Some(next) = plan.get(plan.len() - usize::from(self.view.planned)) {
             let pause = Span::millis((next.at - previous_ms).into());
             out.set_timer(Timer::NextRequest, (pause, pause));
@@ -226,6 +230,7 @@ impl Client {
         let plan = &self.program.outline().plan;
         let Some(next) = plan.get(plan.len() - usize::from(self.view.planned)).cloned() else { return };
         self.view.planned -= 1;
+        // The plan names a request by the index of its handler, and `kind` gives that handler's name.
         let name = Name(self.program.kind(next.handler).name);
         self.make_request(at, Request { node: NodeId(next.node), name, value: next.value }, out);
         self.schedule_planned_request(next.at, out);

@@ -87,6 +87,7 @@ impl Node for Scripted {
     /// Creates the node with the state on its disk, or else the protocol's initial state. Each node gets its own random numbers.
     fn boot(Config { program, id, seed }: &Config, durable: &Files<Scripted>) -> Scripted {
         let state = durable.get(&()).unwrap_or(program.initial()).clone();
+        // `key` derives a separate source of random numbers from the seed and the node's id.
         let dice = Chance::new(*seed).key(id.0.into()).draw();
         Scripted {
             view: View { program: program.clone(), id: *id, state },
@@ -99,6 +100,7 @@ impl Node for Scripted {
     /// Calls the protocol's handler for this input, if it has one, and carries out what the handler did. If the handler fails or sends too
     /// many messages, the node reports the mistake and crashes.
     fn handle(&mut self, at: Time, input: Input<Scripted>, out: &mut impl Outbox<Scripted>) {
+        // `from` is the sender of a message or the number of a request, and otherwise unused. `Own` is a message between the nodes.
         let (event, name, value, from) = match &input {
             Input::Start => {
                 // A node that restarts must not draw the same numbers again.
@@ -117,6 +119,7 @@ impl Node for Scripted {
         let View { program, id, state } = &self.view;
         let Some(handler) = program.handler(event, name) else { return };
         let (state, value) = (texts(state).collect(), value.map(|value| value.text().clone()));
+        // A protocol's clock is in milliseconds, and ours in microseconds.
         let call = Call { node: id.0, state, handler, value, from, now: at.0 / 1_000, dice: self.dice };
         match program.handle(call).and_then(|reaction| self.count_messages(at, handler, reaction)) {
             Ok(reaction) => self.carry_out(reaction, out),
@@ -172,8 +175,10 @@ impl Scripted {
             writes |= program.outline().fields[usize::from(field)].is_on_disk;
         }
         if writes {
+            // The node's only file, named `()`, holds the state as a crash would leave it: the fields in memory have their first values.
             out.write([FileOp::Put((), program.after_crash(state))].into());
         }
+        // Returns the timer that a handler serves. A timer is identified by its handler's name.
         let timer = |handler| Name(program.kind(handler).name);
         for deed in deeds {
             match deed {

@@ -101,6 +101,7 @@ impl Runtime {
     pub fn load(&self, protocol: &Protocol) -> Result<Program, Mistake> {
         let refused =
             || Mistake::new(None, "the nodes of this run are a program, which was not allowed to run");
+        // `is_used` is true whenever there is a loader. The test only lets the optimiser remove the call from a module without one.
         let load = self.0.as_ref().filter(|_| is_used()).ok_or_else(refused)?;
         load(protocol)
     }
@@ -175,6 +176,7 @@ impl Program {
             nodes,
             initial: State(outline.fields.iter().map(|field| Data::new(field.initial.clone())).collect()),
             kinds: outline.handlers.iter().map(|handler| intern_kind(kinds, &handler.name)).collect(),
+            // A claim is no message. It is interned only to get a static name.
             claims: outline.claims.iter().map(|claim| intern_kind(kinds, &claim.name).name).collect(),
             outline,
             recorded_calls: RefCell::default(),
@@ -267,6 +269,7 @@ impl Program {
     /// The interpreter cannot see the variables that a closure has captured. So all calls are repeated, the last one first, and each must
     /// give the same answer.
     pub fn remembers_nothing<T>(&self, work: impl FnOnce() -> T) -> Result<T, Mistake> {
+        // Loading the protocol again clears whatever earlier calls have left in it.
         self.run(Task::Load)?;
         self.0.recorded_calls.replace(Some(Vec::new()));
         let result = work();

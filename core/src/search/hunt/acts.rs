@@ -25,6 +25,7 @@ pub(super) fn draw(play: &Play, dice: &mut Dice, actor: Option<NodeId>, number: 
     let servers = |status| roster.servers().filter(move |&server| world.status(server) == status);
     // Picks a random client; none if the cluster has no clients.
     let client = |dice: &mut Dice| dice.pick(&roster.clients().collect::<Vec<_>>());
+    // Spares are the servers that a change of members can add.
     if config.spares > 0 && dice.happens(150) {
         return draw_member_change(play, dice);
     }
@@ -40,6 +41,7 @@ pub(super) fn draw(play: &Play, dice: &mut Dice, actor: Option<NodeId>, number: 
         }
         6 => {
             let (client, every) = (client(dice)?, Span(config.latency.1.0 * 4));
+            // The shares are in thousandths: 70% of the operations write, and of those 30% are compare-and-sets and 10% deletes.
             Act::Load { client, every, keys: 2, writes: 700, hot: 0, cas: 300, deletes: 100, locks: 0 }
         }
         7..=10 => {
@@ -65,6 +67,7 @@ pub(super) fn draw(play: &Play, dice: &mut Dice, actor: Option<NodeId>, number: 
         19 | 20 => Fault::Heal.into(),
         21 | 22 => {
             let to: Vec<NodeId> = servers(Status::Up).collect();
+            // Asks `node` to hand leadership to `to`.
             Act::Transfer { node: actor.or_else(|| dice.pick(&to))?, to: dice.pick(&to)? }
         }
         23..=26 => draw_message_fault(world, dice, config.election_timeout.1)?,
@@ -77,6 +80,7 @@ fn draw_versioned_request(client: NodeId, every: Span, dice: &mut Dice, number: 
     let key = Text::from("x");
     match dice.below(8) {
         0 => Act::Get { client, key },
+        // The shares are in thousandths: `locks` is that of the operations that take or release a lock.
         6 | 7 => Act::Load { client, every, keys: 1, writes: 500, hot: 0, cas: 0, deletes: 0, locks: 700 },
         // A version that the key can have by now.
         1 | 2 => Act::PutAt { client, key, value: number.to_string().into(), version: dice.below(4).into() },
@@ -93,6 +97,7 @@ fn draw_member_change(play: &Play, dice: &mut Dice) -> Option<Act> {
     };
     let node = dice.pick(&roster.servers().filter(leads).collect::<Vec<_>>())?;
     let one = dice.pick(&roster.servers().collect::<Vec<_>>())?;
+    // A single change adds or removes the server `one`. Any other change goes to a random set, by joint consensus.
     let single = dice.happens(700);
     let mut voters = members_of(world, roster, node);
     if !single {

@@ -44,8 +44,10 @@ pub(super) fn situation(world: &World<Member>, config: &Config) -> u64 {
                 Role::Leader { .. } => 2,
             };
             let others = config.roster().servers().filter(|other| other != server);
+            // An open gate means that the link from `other` is neither cut nor holding messages.
             let reachable_peers = others.filter(|&other| world.gate(other, *server) == Gate::Open).count();
             let hears_majority = 2 * reachable_peers + 1 >= usize::from(config.servers);
+            // The lead is capped at 2, and only three uncommitted entries count below, so that the number of situations stays small.
             let commit_lead = (raft.commit_index - lowest_commit).min(2);
             let has_newer_snapshot = raft.log.base_index() > lowest_commit;
             hash.word(role);

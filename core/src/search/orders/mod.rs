@@ -120,6 +120,7 @@ impl<N: Node, J: Judge<N>> Orders<N, J> {
     pub fn new(world: &World<N>, limits: Limits, judge: J, part: impl Fn(NodeId) -> Part) -> Orders<N, J> {
         let mut turns = Turns::new(world);
         let node_states: Vec<u32> = world.ids().map(|id| turns.intern_state_of(world, id)).collect();
+        // A damaged message is left out, because its receiver would notice the damage and drop it.
         let flights = world.flights().filter(|flight| !flight.corrupt);
         let mut messages: Vec<u32> = flights
             .filter_map(|flight| turns.intern_message(flight.from, flight.to, flight.body.clone()))
@@ -134,6 +135,7 @@ impl<N: Node, J: Judge<N>> Orders<N, J> {
             .fold(0, u64::wrapping_add);
         let hash = hash.wrapping_add(hash_part(PAST, 0)).wrapping_add(hash_part(SPENT, 0));
         let mut seen = Table::new();
+        // A `Table` does not allow the key 0.
         seen.add(hash.max(1), ());
         let mut layer = header(messages.len(), 0, Spent(0), hash).to_vec();
         layer.extend(node_states);
@@ -144,6 +146,7 @@ impl<N: Node, J: Judge<N>> Orders<N, J> {
             turns,
             pasts: Pasts::new(judge),
             seen,
+            // The first state has no origin, so its entry is never read.
             origins: [(0, Code(0))].into(),
             layer,
             next_offset: 0,
@@ -188,6 +191,7 @@ impl<N: Node, J: Judge<N>> Orders<N, J> {
     pub fn found(&self) -> Option<(&Violation, Vec<Event<N>>)> {
         let violation = self.found.as_ref()?;
         let mut events = Vec::new();
+        // `visit` adds the violating event as the last origin. The way is followed back from there to state 0.
         let mut state = self.origins.len() - 1;
         while state > 0 {
             let (before, code) = self.origins[state];
@@ -200,6 +204,7 @@ impl<N: Node, J: Judge<N>> Orders<N, J> {
 
     /// Returns the memory that the states take, in bytes.
     pub fn bytes(&self) -> u64 {
+        // A word has four bytes, and an origin two words.
         let words = self.layer.capacity() + self.next_layer.capacity() + 2 * self.origins.capacity();
         self.seen.bytes() + 4 * words as u64
     }
@@ -224,6 +229,7 @@ impl<N: Node, J: Judge<N>> Orders<N, J> {
             let code = Code::delivery(message);
             let turn = Some((node, self.turns.turn_number(node_states[node], code)));
             self.visit(&state, Successor { code, taken, turn, spent });
+            // `loss`, like `alarm` and `crash` below, counts one more such event, and gives none if the limit allows no more.
             if let Some(spent) = spent.loss(&self.limits) {
                 self.visit(&state, Successor { code: Code::loss(message), taken, turn: None, spent });
             }
@@ -273,6 +279,7 @@ impl<N: Node, J: Judge<N>> Orders<N, J> {
         let mut sent: &[u32] = &[];
         if let Some((node, number)) = turn {
             let (node_state, turn) = (state[HEAD + node], self.turns.get(number));
+            // The checkers need to see a turn only if the node's view changed or the node halted. `after` gives their next state.
             if turn.is_visible {
                 match self.pasts.after(past, number, (node, node_state), &self.turns) {
                     Ok(past) => next_past = past,
@@ -295,6 +302,7 @@ impl<N: Node, J: Judge<N>> Orders<N, J> {
         }
         hash = hash.wrapping_sub(hash_part(PAST, past)).wrapping_add(hash_part(PAST, next_past));
         hash = hash.wrapping_sub(hash_part(SPENT, state[SPENT_WORD])).wrapping_add(hash_part(SPENT, spent.0));
+        // `add` is false for a state that was seen before. A `Table` does not allow the key 0.
         if !self.seen.add(hash.max(1), ()) {
             return;
         }
@@ -338,6 +346,7 @@ const NODES: u32 = 3;
 /// additions, and the order of the messages does not matter.
 #[inline]
 fn hash_part(part: u32, number: u32) -> u64 {
+    // The mixing function of SplitMix64.
     let z = (u64::from(part) << 32 | u64::from(number)).wrapping_add(0x9e37_79b9_7f4a_7c15);
     let z = (z ^ (z >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
     let z = (z ^ (z >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);

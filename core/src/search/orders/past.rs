@@ -52,6 +52,7 @@ impl<J> Pasts<J> {
         J: Judge<N>,
     {
         let mut number_of_hash = Table::new();
+        // A `Table` does not allow the key 0.
         number_of_hash.add(first.memory().max(1), 0);
         Pasts { pasts: [first].into(), number_of_hash, transitions: Table::new() }
     }
@@ -75,6 +76,7 @@ impl<J> Pasts<J> {
             Some(after) => Ok(after),
             None => {
                 let mut judge = self.pasts[past as usize].clone();
+                // `change` has the node's views before and after the turn. A halt reason is there if the node ended its own process.
                 let change = turns.change(node, node_state, turns.get(turn));
                 let halted = turns.halt_reason(turn).and_then(|why| judge.halted(change.node, why));
                 if let Some(violation) = halted.or_else(|| judge.observe(&change)) {

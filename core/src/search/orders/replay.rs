@@ -19,6 +19,7 @@ const PAUSE: Span = Span::millis(20);
 
 /// Freezes the run, so that messages stay in flight and timers do not run out. Then waits until all writes are durable.
 pub(super) fn freeze(run: &mut Timeline<Watch>) -> Result<(), String> {
+    // On all links, new messages take an hour and are never lost or copied. Messages that are already under way are held below.
     let (latency, none) = (Some((NEVER, NEVER)), Some(0));
     run.act(Fault::Quality {
         from: None,
@@ -83,6 +84,7 @@ fn finish_writes(run: &mut Timeline<Watch>) -> Result<(), String> {
     loop {
         while run.step(run.now().at) {}
         let world = run.world();
+        // A disk completes its writes in order, so its last pending write says when it is done.
         let pending = world.ids().filter_map(|node| world.disk(node)?.pending.back()?.done_at);
         let Some(last) = pending.max() else { return Ok(()) };
         advance_without_timers(run, last)?;

@@ -50,11 +50,13 @@ impl Search {
     /// Nothing happens to paused nodes and to those of MapReduce.
     pub fn open(mut run: Timeline<Watch>, limits: Limits) -> Result<Search, String> {
         check_config(run.config())?;
+        // Holds all messages and lets pending writes finish, so that nothing happens unless the search chooses it.
         freeze(&mut run)?;
         let (world, roster) = (run.world(), run.subject().roster());
         // Says what can happen to a node in the search.
         let part = |node: NodeId| match roster.kind(node) {
             _ if world.status(node) == Status::Paused => Part::Still,
+            // `Manager` and `Participant` are the nodes of two-phase commit, and `Scripted` those of a user's protocol.
             Some(Kind::Server | Kind::Manager | Kind::Participant | Kind::Scripted) => Part::MayCrash,
             Some(Kind::Client | Kind::Caller) => Part::Runs,
             _ => Part::Still,
@@ -112,6 +114,7 @@ fn check_config(config: &Config) -> Result<(), String> {
                     up a cluster without them"
             .into());
     }
+    // `program` is a user's own Raft, which the servers run instead of ours.
     if config.program.is_some() {
         return Err(
             "this searches clusters of our own servers only: a program can hide a part of its state".into()
@@ -153,8 +156,11 @@ impl Judge<Member> for Checkers {
             Checkers::Ours(safety) => return safety.observe(change),
             Checkers::Claims(claims, verdicts_before) => (claims, verdicts_before),
         };
+        // The views before and after the event; none where the node is down. The third case is a crash, which leaves only the disk's
+        // fields.
         match change.views() {
             (_, Some(View::Scripted(view))) => claims.saw_node(change.node, &view.state),
+            // The time matters only to `eventually` claims, which this search does not judge.
             (_, Some(View::Caller(view))) => claims.saw_client(view, Time::ZERO),
             // In this search writes are durable at once.
             (Some(View::Scripted(view)), None) => {
@@ -197,6 +203,7 @@ impl Safety {
     /// Copies the run's safety checkers, and notes which properties are already broken.
     fn from_run(run: &Timeline<Watch>) -> Safety {
         let (raft, service, judges) = run.subject().checkers();
+        // The service's checker applies only if the key/value service executes the commands, and not a tester.
         let service = Some(service).filter(|_| run.config().host == Host::Service);
         let violations = run.subject().verdicts().violations().iter();
         let broken = violations.map(|violation| violation.property).collect();
@@ -207,6 +214,7 @@ impl Safety {
     fn observe(&mut self, change: &Change<Member>) -> Option<Violation> {
         let mut verdicts = Verdicts::new();
         self.judges.observe(change, &mut verdicts);
+        // `views` gives the node's views before and after the change if the node is of this kind. A `Clerk` is a client of the service.
         if let Some((before, after)) = views::<kv::Server>(change) {
             let rafts = (before.map(|view| &view.raft), after.map(|view| &view.raft));
             self.raft.observe(change.node, rafts.0, rafts.1, &mut verdicts);
@@ -226,6 +234,7 @@ impl Safety {
         let mut memory = Fingerprint::default();
         memory.word(self.raft.memory());
         memory.word(self.service.as_ref().map_or(0, service::Checker::memory));
+        // The other protocols' checkers are hashed through their debug text.
         memory.bytes(format!("{:?}", self.judges).as_bytes());
         memory.value()
     }

@@ -287,6 +287,7 @@ impl<N: Node> Turns<N> {
                     let message = self.intern_message(id, to, body);
                     self.sent.extend(message);
                 }
+                // The duration is ignored, because in this search any running timer can run out next.
                 Effect::SetTimer { which, .. } => {
                     if let Err(place) = node_state.timers.binary_search(&which) {
                         node_state.timers.insert(place, which);
@@ -295,6 +296,7 @@ impl<N: Node> Turns<N> {
                 Effect::CancelTimer(which) => node_state.timers.retain(|&running| running != which),
                 Effect::Halt(why) => {
                     node_state.node = None;
+                    // `turns.len()` is the number that this turn is about to get.
                     self.halts.insert(self.turns.len() as u32, why);
                 }
                 Effect::Output(_) | Effect::Note(_) => {}

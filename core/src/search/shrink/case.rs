@@ -84,6 +84,7 @@ impl<S: Searchable> Live<S> {
         }
         let now = self.world.now();
         (self.latest_step_at, self.steps_at_latest) = (now, self.steps_taken_at(now) + 1);
+        // The list would receive marks for the page's timeline, which a search does not need.
         self.watch.observe(&self.world, &mut Vec::new());
         true
     }
@@ -94,6 +95,7 @@ impl<S: Searchable> Live<S> {
         let until = next.map_or(deadline, |next| next.at.min(deadline));
         // Of the steps at the act's own time, only the first `steps_before` may be taken.
         let may_step = next.is_none_or(|next| self.steps_taken_at(next.at) < next.steps_before);
+        // Once those are taken, only steps before `until` are allowed.
         let limit = if may_step { Some(until) } else { until.0.checked_sub(1).map(Time) };
         let stepped = limit.is_some_and(|limit| self.step(limit));
         if !stepped {
@@ -114,6 +116,7 @@ impl<S: Searchable> Live<S> {
 
     /// Does an act. Returns false if that is not possible.
     fn act(&mut self, act: &S::Act) -> bool {
+        // `translate` turns the act into the world's actions. The act is done only if all of them are allowed.
         let Ok(actions) = self.watch.translate(act, &self.world) else { return false };
         if actions.iter().any(|action| self.world.allows(action).is_err()) {
             return false;
@@ -172,6 +175,7 @@ impl<S: Searchable> Case<S> {
     pub(super) fn read(script: &Script<S>) -> Result<Case<S>, String> {
         let mut live = Live::<S>::open(&script.config)?;
         let mut acts = Vec::new();
+        // `after` is the number of steps that the run had taken before the act.
         for Recorded { at, after, act } in &script.acts {
             while live.world.steps() < *after && live.step(*at) {}
             let has_more_steps_now = live.world.clone().step_until(*at).is_some();
@@ -186,6 +190,7 @@ impl<S: Searchable> Case<S> {
     /// Does all acts, and returns the run as a script that is saved at `end`, with the number of acts that were not possible.
     pub(super) fn play(&self) -> Result<(Script<S>, u32), String> {
         let mut live = Live::<S>::open(&self.config)?;
+        // A run that was rewound has acts after the moment at which it was saved. They stay in the script.
         let (before, after) = self.acts.split_at(self.acts.partition_point(|planned| planned.at <= self.end));
         // Runs through these acts, and returns the records of those that were possible.
         let perform_all = |live: &mut Live<S>, acts: &[Planned<S::Act>]| -> Vec<_> {
@@ -213,6 +218,7 @@ impl<S: Searchable> Case<S> {
         let deadline = self.end + slack + slack;
         let most_steps = best.map_or(u64::MAX, |best| 2 * best.live.world.steps() + 1_000);
         let best_ending = best.map(|best| &best.live);
+        // Checkpoints can be reused only if both runs have the same configuration, which includes the seed.
         let best = best.filter(|best| best.case.config == self.config);
         // Counts the acts at the beginning that this case shares with an earlier run.
         let count_shared_acts = |best: &Broken<S>| {

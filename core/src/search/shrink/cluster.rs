@@ -19,6 +19,7 @@ use alloc::vec::Vec;
 
 /// Returns the edits for a cluster in which the property or claim `name` breaks, in the order in which they are tried.
 pub(super) fn edits(config: &Config, name: &str) -> Vec<Edit<Watch>> {
+    // The edits to try before and after those that leave out acts. `config.protocol` is none for a cluster of Raft or MapReduce.
     let (first, last): (&[Edit<Watch>], &[Edit<Watch>]) = match config.protocol {
         Some(_) if needs_requests(config, name) => (&[Edit::new(seed_as_setting)], &[Edit::new(halve_pause)]),
         Some(_) => (&[Edit::new(requests_as_acts), Edit::new(seed_as_setting)], &[Edit::new(halve_pause)]),
@@ -36,6 +37,7 @@ pub(super) fn edits(config: &Config, name: &str) -> Vec<Edit<Watch>> {
 fn needs_requests(config: &Config, claim: &str) -> bool {
     let protocol = config.protocol.clone().map(|protocol| Protocol { quiet: true, ..protocol });
     Attack::<Watch>::open(&Config { protocol, ..config.clone() }).is_ok_and(|mut run| {
+        // Runs for a second with no kind of fault allowed. `calm` then runs on until all claims are judged.
         run.strike(0, Span::secs(1), &[]);
         run.calm(config.latency);
         run.subject.verdicts().named(claim).is_some()
@@ -85,6 +87,7 @@ fn reset_timing(Broken { case, .. }: &Broken<Watch>, place: usize) -> Option<Cas
 fn requests_as_acts(best: &Broken<Watch>, place: usize) -> Option<Case<Watch>> {
     let mut case = best.case.clone();
     case.config.protocol.as_mut().filter(|protocol| place == 0 && !protocol.quiet)?.quiet = true;
+    // The client's list `asked` has every request, planned or made by an act, so the old acts would be duplicates.
     case.acts.retain(|planned| !matches!(planned.act, Act::Request { .. } | Act::Ask { .. }));
     for (_, asked) in best.subject().claims()?.client().asked.iter() {
         let request = &asked.request;
@@ -144,6 +147,7 @@ impl Case<Watch> {
             if let Some(target) = &mut planned.flight {
                 (target.from, target.to) = (new_id(target.from)?, new_id(target.to)?);
             }
+            // `renumber` is false for an act that makes no sense without the removed node.
             renumber(&mut planned.act, &new_id).then_some(planned)
         });
         Case { acts: acts.collect(), config, end: self.end }
@@ -153,6 +157,7 @@ impl Case<Watch> {
     /// time, so that they begin right after the first election.
     fn with_last_acts(&self, kept: usize) -> Self {
         let (before, last_acts) = self.acts.split_at(self.acts.len() - kept);
+        // The longest plus the shortest election time-out: by then the first leader is usually elected.
         let election = Time::ZERO + self.config.election_timeout.1 + self.config.election_timeout.0;
         let shift = last_acts[0].at.since(election).0;
         let mut acts: Vec<Planned<Act>> =

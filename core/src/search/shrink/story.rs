@@ -25,6 +25,7 @@ pub(super) fn story(script: &Script<Watch>, name: &str, end: &Watch) -> Result<V
     let mut last_commit_term = 0;
     let (mut previous_step, mut retries) = (0, 0);
     let fields_read = end.claims().map_or(0, |claims| claims.read_by(name));
+    // `script.saved` is the time and the step at which the script ends.
     while run.now().step < script.saved.step && run.step(script.saved.at) {
         let step = run.world().last_step();
         let verdicts = run.subject().verdicts();
@@ -32,6 +33,7 @@ pub(super) fn story(script: &Script<Watch>, name: &str, end: &Watch) -> Result<V
             continue; // An act that was not possible.
         }
         previous_step = step.number;
+        // Adds a sentence for this step, with a capital first letter.
         let mut say = |text: &str| sentences.push(Said { step: step.number, text: upper(text) });
         if matters_to_raft(step, &mut last_commit_term)
             || matters_to_claim(step, fields_read)
@@ -54,6 +56,7 @@ pub(super) fn story(script: &Script<Watch>, name: &str, end: &Watch) -> Result<V
 fn matters_to_claim(step: &Step<Member>, fields_read: u64) -> bool {
     match step.change.as_ref().map(|change| change.views()) {
         Some((Some(View::Scripted(before)), Some(View::Scripted(after)))) => {
+            // `difference` has one bit for each field that changed.
             before.state.difference(&after.state) & fields_read != 0
         }
         Some((Some(View::Caller(before)), Some(View::Caller(after)))) => {
@@ -87,6 +90,8 @@ fn matters_to_raft(step: &Step<Member>, last_commit_term: &mut u64) -> bool {
     if first_commit {
         *last_commit_term = after.current_term.0;
     }
+    // Entries were removed if the new log does not begin with the old one. That cannot be told if a snapshot has replaced all of the old
+    // log and more.
     let removed = after.log.base_index() <= before.log.last_index() && !after.log.extends(&before.log);
     elected || first_commit || removed
 }

@@ -77,6 +77,7 @@ impl Worker {
         let (job, task) = (assignment.job, assignment.task);
         if job > self.job_on_disk {
             self.job_on_disk = job;
+            // The worker's disk is a `Store` of its own. `Through` passes that store's writes on as effects of this worker.
             self.disk.remove_other_jobs(job, &mut Through(|effect| forward_disk_effect(effect, out)));
         }
         let reading = Reading { known_chunks: inputs, unfinished: inputs, ..Reading::default() };
@@ -110,13 +111,16 @@ impl Worker {
             (Stage::Reading(_), &FileRequest::Read { file, chunk }, FileOutcome::Chunk { bytes, of }) => {
                 self.receive_chunk(file, chunk, bytes, of, out);
             }
+            // A map's output is missing on the worker that should have it.
             (Stage::Reading(_), FileRequest::Read { .. }, _) if !assignment.sources.is_empty() => {
                 self.report_unread_output(&request, out);
             }
+            // A map's output is missing in the store. The reduce goes on as if that file were empty.
             (Stage::Reading(_), FileRequest::Read { .. }, _) if assignment.task.phase == Phase::Reduce => {
                 out.note(Note::IntermediateMissing);
                 self.finish_input_file(out);
             }
+            // The output files exist now, so the writing of each begins.
             (Stage::Writing(_), FileRequest::Create { files, .. }, FileOutcome::Done) => {
                 files.iter().for_each(|&file| self.write_chunk(file, 0, out));
             }
@@ -127,6 +131,7 @@ impl Worker {
                 let ending = Ending::Completed(Rc::new(computed.counters.clone()));
                 self.report(ending, out);
             }
+            // A map's input or one of this attempt's own files is missing.
             (Stage::Reading(_), FileRequest::Read { .. }, _)
             | (Stage::Writing(_), FileRequest::Create { .. } | FileRequest::Append { .. }, _)
             | (Stage::Renaming(_), FileRequest::Rename { .. }, _) => self.give_up(out),
@@ -146,6 +151,7 @@ impl Worker {
         out: &mut impl Outbox<Worker>,
     ) {
         let Some(Stage::Reading(reading)) = self.stage() else { return };
+        // Until now the file was counted as one chunk.
         if chunk == 0 {
             reading.known_chunks = reading.known_chunks.saturating_add(chunk_count.saturating_sub(1));
         }
@@ -169,10 +175,12 @@ impl Worker {
         let reading = core::mem::take(reading);
         let State::Attempting(Attempt { assignment, .. }) = &self.state else { return };
         let outcome = compute(assignment, &reading, &self.config);
+        // `sleep` is the shortest and the longest extra time that the program itself asks for.
         let (records, sleep) = match &outcome {
             Ok(computed) => (computed.records, computed.sleep),
             Err(_) => (0, (Span::ZERO, Span::ZERO)),
         };
+        // `whole` is false if an input file was not valid to its end, so that only its beginning was used.
         if outcome.as_ref().is_ok_and(|computed| !computed.whole) {
             out.note(Note::IntermediateTorn);
         }
@@ -195,6 +203,7 @@ impl Worker {
                 return self.report(ending, out);
             }
         };
+        // Without atomic renaming, all attempts at a task write the same files, so each must first empty them.
         let in_place = !self.config.rules.has(Rule::AtomicRename);
         let names = (0..assignment.outputs()).map(|part| match in_place {
             true => assignment.final_name(part),
@@ -208,6 +217,7 @@ impl Worker {
     /// Sends the chunk number `chunk` of an output file; the chunks before it are written already. If there is no such chunk, the file is
     /// complete. After the last file, asks for the renaming, or reports at once if the files were written under their final names.
     fn write_chunk(&mut self, file: FileName, chunk: u32, out: &mut impl Outbox<Worker>) {
+        // The size of a chunk, in bytes.
         let size = self.config.chunk;
         let Some(Stage::Writing(writing)) = self.stage() else { return };
         let contents = writing.computed.files.get(output_number(file.file) as usize);
@@ -359,6 +369,7 @@ fn compute(assignment: &Assignment, reading: &Reading, config: &Config) -> Resul
     let compute = Compute { recipe: &assignment.recipe, engine, rules: *rules, skip: &assignment.skip };
     match assignment.task.phase {
         Phase::Map => {
+            // A map has one input file, number 0.
             let contents = reading.contents(0);
             let name = assignment.input.as_deref().unwrap_or_default();
             compute.map(name, &String::from_utf8_lossy(&contents), assignment.reduces)
@@ -373,6 +384,7 @@ fn compute(assignment: &Assignment, reading: &Reading, config: &Config) -> Resul
 /// Returns the shortest and the longest simulated time that this worker needs to compute a task with this many bytes and records of input.
 /// `sleep` is the shortest and the longest delay that the program adds.
 fn computing_time(config: &Config, bytes: u64, records: u64, sleep: (Span, Span)) -> (Span, Span) {
+    // `work_per_kib` is the time for 1,024 bytes, `work_per_thousand` for 1,000 records, and `work_base` the fixed time of a task.
     let for_bytes = Span(config.work_per_kib.0.saturating_mul(bytes) / 1024);
     let for_records = Span(config.work_per_thousand.0.saturating_mul(records) / 1000);
     let speed_percent = u64::from(config.speed.max(1));

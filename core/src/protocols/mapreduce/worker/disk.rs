@@ -44,5 +44,6 @@ impl Content for WorkerContent {
 
 /// Adds an effect of the `Store` that manages the worker's own disk, such as a write or a reply, to the worker's effects.
 pub(super) fn forward_disk_effect(effect: Effect<Store>, out: &mut impl Outbox<Worker>) {
+    // The four functions convert the store's timers, file names, file contents and outputs to the worker's types.
     out.effect(effect.wrap(|timer| timer, WorkerFile::Chunk, WorkerContent::Bytes, |nothing| nothing));
 }

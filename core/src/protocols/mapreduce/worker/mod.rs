@@ -91,6 +91,7 @@ impl Node for Worker {
                 out.write([FileOp::Put(WorkerFile::Incarnation, content)].into());
                 self.ask_for_a_task(out);
             }
+            // A request for map output on this worker's disk. `Through` passes the disk's writes and its reply on as this worker's effects.
             Input::Message { from, body: body @ Message::File { .. } } => {
                 self.disk.handle(
                     at,
@@ -100,6 +101,7 @@ impl Node for Worker {
             }
             Input::Message { body, .. } => self.handle_reply(at, body, out),
             Input::Timer(Timer::Retry) => {
+                // `retry` repeats the unanswered requests. It returns a read from a worker's disk that has had no answer for too long.
                 if let Some(request) = self.calls.retry(&self.config, out) {
                     self.report_unread_output(&request, out);
                 }
@@ -110,6 +112,7 @@ impl Node for Worker {
                 }
             }
             Input::Timer(Timer::Work) => self.work_done(out),
+            // The other timers are the coordinator's.
             Input::Timer(_) => {}
             Input::Call { request, .. } => match request {},
             Input::Configure(config) => self.configure(config, out),
@@ -141,6 +144,7 @@ impl Worker {
     /// the first boot, in microseconds. No earlier incarnation can be as high, because a worker does not boot more than once
     /// per microsecond.
     fn choose_incarnation(&mut self, at: Time) {
+        // `boot` gives 1 only if the disk holds no incarnation.
         if self.incarnation == 1 {
             self.incarnation = at.0.saturating_add(1);
             self.calls = Calls::new(self.incarnation);

@@ -75,6 +75,7 @@ impl Call {
     /// Creates a call or a reply: decodes `body`, and guesses the message's kind and term from the names in it. `request_term` is none for
     /// a call, and for a reply the term of its call.
     fn decode(caller: u64, number: u64, method: Rc<str>, body: Bytes, request_term: Option<Term>) -> Call {
+        // A body that is no gob-encoded struct has no fields, so its kind is guessed from the method alone.
         let fields = gob::fields(body.as_slice()).unwrap_or_default();
         let is_reply = request_term.is_some();
         let sort = guess_sort(&method, &fields, is_reply);
@@ -124,6 +125,7 @@ fn guess_sort(method: &str, fields: &[Field], is_reply: bool) -> Sort {
     match (is_reply, normalised(method).as_str()) {
         (false, method) if method.contains("vote") => Sort::VoteRequest,
         (true, method) if method.contains("vote") => {
+            // Users name their fields freely. These are parts of the usual names, such as `VoteGranted`; "entr" below finds `Entries`.
             if any_is_true(&["grant", "vote", "success", "ok"]) {
                 Sort::Vote
             } else {

@@ -145,6 +145,7 @@ impl<'a> Reader<'a> {
     ) -> Option<Vec<Field>> {
         let (mut field_number, mut fields) = (0, Vec::new());
         while self.next_field(&mut field_number)? {
+            // `next_field` counts fields from 1.
             let (name, id) = declared.get(usize::try_from(field_number).ok()? - 1)?;
             fields.push((name.clone(), self.value(*id, types, depth)?));
         }

@@ -104,6 +104,7 @@ impl Program {
         if self.rewinds {
             cache.add_answer(event.chain, &answer);
             let before = process.past.last().map_or(Time::ZERO, |last| last.at);
+            // `is_the_end` is true for the record with which a process exits, breaks or is stopped.
             let is_alive = !answer.iter().any(Record::is_the_end);
             let is_copy_due = before.0 / SAVE_EVERY.0 != event.at.0 / SAVE_EVERY.0;
             if is_alive && is_copy_due {

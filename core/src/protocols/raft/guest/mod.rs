@@ -134,6 +134,7 @@ fn encode_snapshot(index: Index, data: &Bytes) -> Vec<u8> {
 /// Decodes the result of [`encode_snapshot`]; none if the bytes are too short.
 fn decode_snapshot(bytes: &Bytes) -> Option<Snapshot> {
     let index = Index::from_le_bytes(*bytes.as_slice().first_chunk()?);
+    // The bytes hold neither the last entry's term nor the hash of the log (`chain`), so both are left at 0.
     Some(Snapshot { index, term: Term(0), chain: 0, members: None, data: bytes.slice(8, bytes.len()) })
 }
 
@@ -146,10 +147,12 @@ impl<C: Command> WasmGuest<C> {
         seed: u64,
         durable: Option<&HardState<C>>,
     ) -> WasmGuest<C> {
+        // All that the guest saved, its state included, is stored in the `snapshot` field of the `HardState`.
         let file = durable.and_then(|state| state.snapshot.as_ref());
         let saved = file.map(|file| Saved::from_file(&file.data)).unwrap_or_default();
         let snapshot = saved.snapshot();
         let base = snapshot.as_ref().map_or(0, |snapshot| snapshot.index);
+        // The view's log is empty until the guest reports its entries. The term and the hash at the snapshot are unknown, and left at 0.
         let log = Log::starting_after(base, Term(0), 0);
         let view = View {
             delivered: Some(log.clone()),
@@ -194,6 +197,7 @@ impl<C: Command> WasmGuest<C> {
     /// Returns two texts for debugging: the guest's state, and the stacks of its goroutines. The run does not change.
     pub(crate) fn tell(&self, at: Time) -> [String; 2] {
         let mut texts = [String::new(), String::new()];
+        // The guest answers `TELL` with two `TOLD` records: its state (`a` is 0) and its stacks (`a` is 1).
         for record in self.process.tell(at, &encode(event::TELL, [0; 3], &[])) {
             let is_stacks = record.a == 1;
             if let (deed::TOLD, Some(text)) = (record.op, texts.get_mut(usize::from(is_stacks))) {
@@ -211,12 +215,15 @@ impl<C: Command> WasmGuest<C> {
                 Some(event) => event,
                 None => return,
             },
+            // An event without bytes tells the program that its timer is due.
             Input::Timer(Timer::Wake) => Bytes::default(),
             Input::Call { request, .. } => match request {
+                // `START` calls the guest's `Start(command)`, as in MIT's labs. It does not start the process.
                 Request::Propose(command) => encode(event::START, [0; 3], &[command.text().as_bytes()]),
                 Request::Snapshot { index, data } => {
                     let event =
                         encode(event::SNAPSHOT, [index as i64, 0, 0], &[&encode_snapshot(index, &data)]);
+                    // Only the view is updated here. The guest shortens its own log when it gets the event.
                     self.compact(Snapshot { index, term: Term(0), chain: 0, members: None, data });
                     event
                 }
@@ -224,6 +231,7 @@ impl<C: Command> WasmGuest<C> {
                 Request::Read { .. } | Request::Transfer { .. } | Request::Change { .. } => {
                     return out.output(Output::NotLeader { leader: self.view.leader });
                 }
+                // The host asks whether it may still install a delivered snapshot. The guest is not asked, and the answer is always yes.
                 Request::CondInstall { index, .. } => {
                     return out.output(Output::CondInstall { index, install: true });
                 }
@@ -244,6 +252,7 @@ impl<C: Command> WasmGuest<C> {
             if let Some(effect) = self.effect_of_record(record) {
                 out.effect(effect);
             } else if record.op == deed::TIMER {
+                // `a` is the time at which the guest wants to be woken, in microseconds.
                 let within = Time(record.a.unsigned_abs()).since(at);
                 out.set_timer(Timer::Wake, (within, within));
                 has_timer = true;
@@ -257,6 +266,7 @@ impl<C: Command> WasmGuest<C> {
         if let Some(why) = exit_reason(answer, &printed) {
             out.effect(Effect::Halt(why.into()));
         } else if !printed.is_empty() {
+            // Only the previous text stays beside the new one, because a step has at most two events.
             self.printed.drain(..self.printed.len().saturating_sub(1));
             self.printed.push((self.chain(), printed.into()));
         }
@@ -266,6 +276,7 @@ impl<C: Command> WasmGuest<C> {
     fn start(&mut self, at: Time) -> Bytes {
         let seed = fingerprint(&(self.seed, self.id, at)) as u32;
         (self.process, self.boot_id) = (Process::new(self.process.program(), seed), seed.into());
+        // With the default options no `OPTIONS` event is sent, so that saved runs without options replay as before.
         if !self.options.is_default() {
             // The date of server n is n hours and up to half an hour more ahead, in microseconds.
             const HOUR: u64 = 3_600_000_000;
@@ -284,11 +295,13 @@ impl<C: Command> WasmGuest<C> {
     fn event_of_call(&mut self, from: NodeId, call: &Rc<Call>) -> Option<Bytes> {
         self.update_view_on_receive(from, call);
         if call.sort.is_reply() {
+            // `a` is 1 for a call that succeeded, and `b` is the number that the guest gave the call.
             let numbers = [1, call.number as i64, 0];
             return (call.caller == self.boot_id)
                 .then(|| encode(event::REPLY, numbers, &[call.body.as_slice()]));
         }
         self.last_handle += 1;
+        // `a` is the caller, and `b` a handle that the guest's reply repeats. The data is the method, a zero byte and the arguments.
         let numbers = [i64::from(from.0), self.last_handle, 0];
         let event = encode(event::REQUEST, numbers, &[call.method.as_bytes(), &[0], call.body.as_slice()]);
         self.unanswered_calls.push((self.last_handle, from, call.clone()));
@@ -326,6 +339,7 @@ impl<C: Command> WasmGuest<C> {
             deed::STARTED => Effect::Output(Output::NotLeader { leader: self.view.leader }),
             // The guest delivers the command in the data at the index `a`.
             deed::APPLIED => {
+                // The record has no term. Use the one that `Start` returned for this index, or else the one in the view's log, or else 0.
                 let known = self.started.iter().position(|(other, _)| *other == index);
                 let term = known.map(|place| self.started.remove(place).1);
                 let term = term.or_else(|| self.view.log.term_at(index)).unwrap_or_default();
@@ -364,8 +378,10 @@ impl<C: Command> WasmGuest<C> {
 fn exit_reason(answer: &[Record], printed: &str) -> Option<String> {
     let end = answer.iter().find(|record| record.is_the_end())?;
     Some(match end.op {
+        // `EXIT`: the program ended itself, with the code `a`.
         deed::EXIT if printed.trim().is_empty() => alloc::format!("the program ended with code {}", end.a),
         deed::EXIT => printed.trim().into(),
+        // `SPENT`: it computed for too long without waiting. The data names the functions that it was in.
         deed::SPENT => {
             let stack = end.data.text();
             alloc::format!(
@@ -373,6 +389,7 @@ fn exit_reason(answer: &[Record], printed: &str) -> Option<String> {
                 stack.trim()
             )
         }
+        // `BROKEN`: it failed in another way, which the data describes.
         _ => end.data.text().trim().into(),
     })
 }

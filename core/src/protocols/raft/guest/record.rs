@@ -30,7 +30,7 @@ pub(super) mod event {
     pub(crate) const BOOT: u8 = 1;
     /// Server `a` calls a method. `b` is the handle of the call; the data is the method, a zero and the arguments.
     pub(crate) const REQUEST: u8 = 2;
-    /// The call number `b` was answered.
+    /// The call number `b` was answered, with success if `a` is 1.
     pub(crate) const REPLY: u8 = 3;
     /// Replicate the command in the data.
     pub(crate) const START: u8 = 4;

@@ -43,6 +43,7 @@ impl<C: Command> WasmGuest<C> {
             Sort::RefusedVote => Vote::Refused,
             _ => return,
         };
+        // A vote counts only if it answers a call made since the last boot.
         if let Role::Candidate { votes } = &mut self.view.role
             && call.caller == self.boot_id
             && let Some((_, vote)) = Rc::make_mut(votes).iter_mut().find(|(voter, _)| *voter == from)
@@ -72,6 +73,7 @@ impl<C: Command> WasmGuest<C> {
         match record.op {
             deed::STATE => self.update_state(record),
             deed::LOG => self.update_log(record),
+            // The guest delivered the command in the data at the index `a`. `view.delivered` lists such commands, without terms.
             deed::APPLIED => {
                 let index = record.a.unsigned_abs();
                 let delivered = self.view.delivered.get_or_insert_default();
@@ -80,6 +82,7 @@ impl<C: Command> WasmGuest<C> {
                     && let Some(command) = C::of_text(&record.data.text())
                 {
                     let log = &mut self.view.log;
+                    // If the guest's own log cannot be read from its memory, the view shows the delivered commands in its place.
                     if !self.is_log_readable && log.last_index() + 1 == index {
                         log.push(Entry::of(self.view.current_term, command.clone()));
                     }
@@ -87,6 +90,7 @@ impl<C: Command> WasmGuest<C> {
                 }
                 self.mark_applied(index);
             }
+            // The guest delivered a snapshot, so the list of delivered commands begins again after the snapshot's index.
             deed::INSTALLED => {
                 if let Some(snapshot) = super::decode_snapshot(&record.data) {
                     self.view.delivered = Some(Log::starting_after(snapshot.index, Term(0), 0));
@@ -133,12 +137,14 @@ impl<C: Command> WasmGuest<C> {
                 .collect()
         };
         self.view.voted_for = value("vote").and_then(|vote| vote.parse().ok()).map(NodeId);
+        // A number that is no server's id stands for "no vote".
         self.view.voted_for = self.view.voted_for.filter(|vote| self.peers.contains(vote));
         if let Some(commit) = value("commit").and_then(|index| index.parse().ok()) {
             self.view.commit_index = commit;
         }
         let leads = record.b == 1;
         if leads {
+            // The guest's `nextIndex` and `matchIndex` (Figure 2).
             let (next, matched) = (list("next"), list("match"));
             let progress = self.peers.iter().map(|&peer| {
                 // Returns this peer's index from such a list; 0 if the list has none.
@@ -167,6 +173,7 @@ impl<C: Command> WasmGuest<C> {
             *log = self.view.delivered.clone().unwrap_or_default();
             return;
         }
+        // If the new entries do not connect to the view's log, it begins again just before them, with an unknown term and hash.
         if (log.base_index()..=log.last_index()).contains(&(first - 1)) {
             log.truncate(first - 1);
         } else {

@@ -14,9 +14,9 @@ export default defineConfig({
     emptyOutDir: true,
     rolldownOptions: {
       input: {
-        splitbrain: from("src/terminal-command/main.ts"),
-        worker: from("src/terminal-command/worker.ts"),
-        "check-worker": from("src/terminal-command/check-worker.ts"),
+        splitbrain: from("src/command-line-program/main.ts"),
+        worker: from("src/command-line-program/worker.ts"),
+        "check-worker": from("src/command-line-program/check-worker.ts"),
       },
       external: /^splitbrain\//,
       output: { entryFileNames: "[name].js", chunkFileNames: "[name].js" },

@@ -4,14 +4,14 @@
 import { Worker } from "node:worker_threads";
 import type { LabTest } from "splitbrain/extras";
 import { expect, test } from "vitest";
-import { performAll } from "../src/terminal-command/crew.js";
-import { plain } from "../src/terminal-command/keep.js";
-import { optionsOf } from "../src/terminal-command/options.js";
-import { type Result, reasonIn } from "../src/terminal-command/perform.js";
-import { line } from "../src/terminal-command/progress.js";
-import { summary } from "../src/terminal-command/summary.js";
-import { Tally } from "../src/terminal-command/tally.js";
-import { courseTests, ownTests, type Run, runsOf, type Test } from "../src/terminal-command/tests.js";
+import { performAll } from "../src/command-line-program/crew.js";
+import { plain } from "../src/command-line-program/keep.js";
+import { optionsOf } from "../src/command-line-program/options.js";
+import { type Result, reasonIn } from "../src/command-line-program/perform.js";
+import { line } from "../src/command-line-program/progress.js";
+import { summary } from "../src/command-line-program/summary.js";
+import { Tally } from "../src/command-line-program/tally.js";
+import { courseTests, ownTests, type Run, runsOf, type Test } from "../src/command-line-program/tests.js";
 
 const options = (words = "") => optionsOf(["raft.wasm", ...words.split(" ").filter((word) => word !== "")]);
 

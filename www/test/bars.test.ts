@@ -7,8 +7,8 @@ import {
   nearestInNextLane,
   nextInTime,
   revealed,
-} from "../src/bar-chart/bars.js";
-import { panned, zoomed } from "../src/bar-chart/window.js";
+} from "../src/bars-over-time/bars.js";
+import { panned, zoomed } from "../src/bars-over-time/window.js";
 
 const item = (process: number, called: number, returned: number | null) => ({ process, called, returned });
 

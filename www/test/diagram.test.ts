@@ -1,6 +1,6 @@
 import type { DiagramEvents, DiagramWords } from "splitbrain/extras";
 import { expect, test } from "vitest";
-import { panned, zoomed } from "../src/bar-chart/window.js";
+import { panned, zoomed } from "../src/bars-over-time/window.js";
 import { Events } from "../src/diagram/events.js";
 import { type Excerpt, mermaid, shiviz, trace } from "../src/diagram/formats.js";
 import { SvgInk } from "../src/diagram/ink.js";

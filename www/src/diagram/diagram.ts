@@ -4,8 +4,8 @@
 import { html, LitElement, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import type { DiagramTold } from "splitbrain/extras";
-import { Gestures } from "../bar-chart/gestures.js";
-import { panned, type TimeWindow, zoomed } from "../bar-chart/window.js";
+import { Gestures } from "../bars-over-time/gestures.js";
+import { panned, type TimeWindow, zoomed } from "../bars-over-time/window.js";
 import type { Connection } from "../connection/connection.js";
 import { blank } from "../dom/canvas.js";
 import { Resized } from "../dom/resized.js";

@@ -3,7 +3,7 @@
 
 import type { Mark } from "splitbrain";
 import type { DiagramCounts, DiagramOutage } from "splitbrain/extras";
-import { type Limits, panned, type TimeWindow } from "../bar-chart/window.js";
+import { type Limits, panned, type TimeWindow } from "../bars-over-time/window.js";
 import type { Theme } from "../style/palette.js";
 import type { Events } from "./events.js";
 

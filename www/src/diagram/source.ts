@@ -1,7 +1,7 @@
 // The events that the diagram shows. An engine of its own goes through the run again, so that the run on the page is never held up.
 
 import type { DiagramCounts, DiagramOutage, DiagramTold } from "splitbrain/extras";
-import type { TimeWindow } from "../bar-chart/window.js";
+import type { TimeWindow } from "../bars-over-time/window.js";
 import type { Connection } from "../connection/connection.js";
 import { DiagramWorker } from "../connection/diagram.js";
 import { GivenUp } from "../connection/watchdog.js";

@@ -3,8 +3,8 @@
 // An attempt is one execution of a task by a worker. A bar's `place` is the index of its attempt in `picture.attempts`.
 
 import type { Attempt } from "splitbrain";
-import type { Bar } from "../bar-chart/bars.js";
-import { BAR, type Chart, drawChart, LANE, outline, xOf, yOf } from "../bar-chart/draw.js";
+import type { Bar } from "../bars-over-time/bars.js";
+import { BAR, type Chart, drawChart, LANE, outline, xOf, yOf } from "../bars-over-time/draw.js";
 import { FONT } from "../dom/canvas.js";
 import { fill, onFill, plain } from "../style/palette.js";
 import { reasonOf, signOf } from "./gantt.js";

@@ -3,8 +3,8 @@
 import { css, html, nothing, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { Attempt, Job } from "splitbrain";
-import { BarChart, chartStyle } from "../bar-chart/bar-chart.js";
-import type { Scale } from "../bar-chart/draw.js";
+import { BarChart, chartStyle } from "../bars-over-time/bar-chart.js";
+import type { Scale } from "../bars-over-time/draw.js";
 import type { Connection } from "../connection/connection.js";
 import { seconds, trim } from "../parse-and-format/format.js";
 import { controls } from "../style/controls.js";

@@ -2,7 +2,7 @@
 // An attempt is one execution of a task by a worker. A lane is a row of the Gantt chart.
 
 import type { Attempt } from "splitbrain";
-import { type Lane, lanesOf } from "../bar-chart/bars.js";
+import { type Lane, lanesOf } from "../bars-over-time/bars.js";
 import { seconds, sentence, span } from "../parse-and-format/format.js";
 
 /** The lanes of all workers, in their order. A worker without attempts has an empty lane. */

@@ -5,9 +5,9 @@
 import { css, html, type PropertyValues } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import type { HistoryOperation, TestNote } from "splitbrain/extras";
-import { BarChart, chartStyle } from "../bar-chart/bar-chart.js";
-import { lanesOf } from "../bar-chart/bars.js";
-import type { Scale } from "../bar-chart/draw.js";
+import { BarChart, chartStyle } from "../bars-over-time/bar-chart.js";
+import { lanesOf } from "../bars-over-time/bars.js";
+import type { Scale } from "../bars-over-time/draw.js";
 import { controls } from "../style/controls.js";
 import { extentOf, pointsOf, type Standings, windowAround } from "../view-model/history.js";
 import { noteLanes, rowName, rowsOf } from "../view-model/record.js";

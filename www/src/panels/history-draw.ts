@@ -5,8 +5,8 @@
 // and else `open`. A note is a fault, a check or a remark that a test of MIT's course has recorded.
 
 import type { HistoryOperation, TestNote } from "splitbrain/extras";
-import type { Bar } from "../bar-chart/bars.js";
-import { BAR, type Chart, drawChart, LABELS, outline, xOf, yOf } from "../bar-chart/draw.js";
+import type { Bar } from "../bars-over-time/bars.js";
+import { BAR, type Chart, drawChart, LABELS, outline, xOf, yOf } from "../bars-over-time/draw.js";
 import { FONT } from "../dom/canvas.js";
 import { cut } from "../parse-and-format/format.js";
 import { plain, type Theme } from "../style/palette.js";

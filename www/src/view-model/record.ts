@@ -2,8 +2,8 @@
 // a time span, each in the row that its *tag* names.
 
 import type { LabTest, TestNote } from "splitbrain/extras";
-import type { Lane } from "../bar-chart/bars.js";
-import { lanesOf } from "../bar-chart/bars.js";
+import type { Lane } from "../bars-over-time/bars.js";
+import { lanesOf } from "../bars-over-time/bars.js";
 import { cut } from "../parse-and-format/format.js";
 
 /** The rows that the tester writes, by their tags. Any other row is the student's. */

@@ -117,6 +117,9 @@ type splitbrain struct {
 	looks   chan bool
 	view    splitbrainView
 
+	// The objects whose methods others can call, the first one for any name that none of them has.
+	receivers []reflect.Value
+
 	// The snapshots for the goroutine that reads the applyCh; nil if another goroutine takes them.
 	snapshots chan splitbrainEvent
 
@@ -128,6 +131,7 @@ type splitbrain struct {
 	calls    map[int64]splitbrainCall
 	lastCall int64
 	booted   time.Time
+	patience time.Duration // The shortest time that a call waits for its reply.
 	slowest  time.Duration
 	slowAt   time.Time
 }
@@ -137,6 +141,8 @@ var splitbrainServer = splitbrain{
 	work:    make(chan func()),
 	looks:   make(chan bool),
 	calls:   map[int64]splitbrainCall{},
+
+	patience: 100 * time.Millisecond,
 }
 
 // The page calls this function after it has put an event in place. It must be the first js.Func of the program, so it
@@ -149,28 +155,14 @@ var splitbrainWake = js.FuncOf(func(js.Value, []js.Value) interface{} {
 // The program is a server if an event waits for it at the start. Otherwise it runs the tests that it also contains.
 func init() {
 	if event, ok := splitbrainNextEvent(); ok {
+		splitbrainServer.booted = time.Now()
 		splitbrainServer.boot(event)
 	}
 }
 
-func (s *splitbrain) boot(event splitbrainEvent) {
-	me, servers, state, snapshot := int(event.a), int(event.b), event.data[:event.c:event.c], event.data[event.c:]
-
-	create := reflect.ValueOf(Make) // If Make is undefined here, this file is not in the folder of your Raft.
-	t := create.Type()
-	if t.NumIn() != 4 && !(t.NumIn() == 5 && t.IsVariadic()) ||
-		t.NumOut() != 1 || t.In(0).Kind() != reflect.Slice || t.In(1).Kind() != reflect.Int ||
-		t.In(2).Kind() != reflect.Ptr || t.In(3).Kind() != reflect.Chan {
-		splitbrainStop("your Make is a %v. Give it the course's form again: "+
-			"Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan ApplyMsg).", t)
-	}
-	for _, name := range [...]string{"CommandValid", "Command", "CommandIndex"} {
-		if _, ok := t.In(3).Elem().FieldByName(name); !ok {
-			splitbrainStop("%v has no field %s. Give it the fields that it has in the course since 2018.", t.In(3).Elem(), name)
-		}
-	}
-
-	persister := reflect.New(t.In(2).Elem())
+// load makes the server's persister, of the pointer type t, with what the server had saved.
+func (s *splitbrain) load(t reflect.Type, state, snapshot []byte) reflect.Value {
+	persister := reflect.New(t.Elem())
 	s.state = splitbrainField(persister, "raftstate").Addr().Interface().(*[]byte)
 	s.snapshot = splitbrainField(persister, "snapshot").Addr().Interface().(*[]byte)
 	if len(state) > 0 {
@@ -181,26 +173,19 @@ func (s *splitbrain) boot(event splitbrainEvent) {
 		*s.snapshot, s.view.snapshot = snapshot, -1
 	}
 	s.savedState, s.savedSnapshot = *s.state, *s.snapshot
+	return persister
+}
 
-	s.booted = time.Now()
-	applyCh := reflect.MakeChan(t.In(3), 0)
-	raft := create.Call([]reflect.Value{s.peers(t.In(0), servers), reflect.ValueOf(me), persister, applyCh})[0]
-	if raft.Kind() == reflect.Interface {
-		raft = raft.Elem()
-	}
-	if raft.Kind() != reflect.Ptr || raft.IsNil() || !raft.Type().Implements(reflect.TypeOf(&s.raft).Elem()) {
-		splitbrainStop("your Make must return a *Raft with the course's methods " +
-			"Start(command interface{}) (int, int, bool) and GetState() (int, bool).")
-	}
-	s.view.find(raft.Elem(), len(state) == 0)
+// isRaft returns true if the value is a pointer to something with the methods Start and GetState.
+func (s *splitbrain) isRaft(value reflect.Value) bool {
+	return value.Kind() == reflect.Ptr && !value.IsNil() && value.Type().Implements(reflect.TypeOf(&s.raft).Elem())
+}
+
+// show lets the page see this Raft from now on.
+func (s *splitbrain) show(raft reflect.Value, isNew bool) {
+	s.view.find(raft.Elem(), isNew)
 	reflect.ValueOf(&s.raft).Elem().Set(raft)
-	if _, ok := s.raft.(splitbrainSnapshots); !ok {
-		s.send(splitbrainTold, 2, 0, 0, []byte("no method Snapshot"))
-	} else if _, between := syscall.Getenv("SPLITBRAIN_SNAPSHOTS"); between {
-		s.snapshots = make(chan splitbrainEvent)
-	}
 	go s.watch()
-	s.apply(applyCh)
 }
 
 // handle must not wait for anything: the page's events all come through here.
@@ -219,28 +204,15 @@ func (s *splitbrain) handle() {
 		s.replied(event)
 		return
 	case splitbrainEventTell:
-		s.send(splitbrainTold, 0, 0, 0, []byte(fmt.Sprintf("%+v", s.view.raft)))
+		s.send(splitbrainTold, 0, 0, 0, []byte(s.describe()))
 		stacks := make([]byte, 1<<20)
 		s.send(splitbrainTold, 1, 0, 0, stacks[:runtime.Stack(stacks, true)])
 		return
 	}
-	if s.raft == nil {
-		return // Your Make has not returned yet, so others cannot reach this server.
-	}
-	switch event.kind {
-	case splitbrainEventRequest:
+	if event.kind != splitbrainEventRequest {
+		s.obey(event)
+	} else if s.receivers != nil { // Otherwise the server is still starting, so others cannot reach it.
 		s.run(func() { s.serve(event) })
-	case splitbrainEventStart:
-		s.run(func() {
-			index, term, leads := s.raft.Start(string(event.data))
-			s.send(splitbrainStarted, int64(index), int64(term), splitbrainBit(leads), nil)
-		})
-	case splitbrainEventSnapshot:
-		if s.snapshots != nil {
-			s.run(func() { s.snapshots <- event })
-		} else {
-			s.run(func() { s.takeSnapshot(event) })
-		}
 	}
 }
 
@@ -280,6 +252,9 @@ func splitbrainRecord(kind byte, a, b, c int64, data []byte) []byte {
 // whenever memory is allocated, so nothing is allocated between the last comparison and the end. The page takes a snapshot and
 // the state right after it as one write.
 func (s *splitbrain) flush() {
+	if s.state == nil {
+		return // A client has no disk.
+	}
 	same := func(a, b []byte) bool { return len(a) == len(b) && (len(a) == 0 || &a[0] == &b[0]) }
 	for !same(*s.snapshot, s.savedSnapshot) || !same(*s.state, s.savedState) {
 		snapshot, state := *s.snapshot, *s.state
@@ -292,68 +267,12 @@ func (s *splitbrain) flush() {
 		}
 		if !same(snapshot, s.savedSnapshot) {
 			splitbrainEmit(unsafe.Pointer(&first[0]), int32(len(first)))
+			if s.view.snapshot == 0 && splitbrainLab == "service" {
+				s.view.snapshot = -1 // The service has shortened the log, and only its Raft knows how far.
+			}
 		}
 		splitbrainEmit(unsafe.Pointer(&second[0]), int32(len(second)))
 		s.savedSnapshot, s.savedState = snapshot, state
-	}
-}
-
-// apply reads the applyCh. As in the course's tests, it reads nothing while it calls Snapshot.
-func (s *splitbrain) apply(applyCh reflect.Value) {
-	sources := []reflect.SelectCase{
-		{Dir: reflect.SelectRecv, Chan: applyCh},
-		{Dir: reflect.SelectRecv, Chan: reflect.ValueOf(s.snapshots)},
-	}
-	for {
-		source, message, open := reflect.Select(sources)
-		if source == 1 {
-			s.takeSnapshot(message.Interface().(splitbrainEvent))
-			continue
-		}
-		if !open {
-			select {}
-		}
-		field := message.FieldByName
-		if field("CommandValid").Bool() {
-			text, isString := splitbrainText(field("Command"))
-			s.send(splitbrainApplied, field("CommandIndex").Int(), splitbrainBit(isString), 0, []byte(text))
-			// The course takes a snapshot at these indexes. The page hears of a command only when all goroutines wait.
-			if s.snapshots != nil && (field("CommandIndex").Int()+1)%10 == 0 {
-				select {
-				case event := <-s.snapshots:
-					s.takeSnapshot(event)
-				case <-time.After(time.Millisecond):
-				}
-			}
-		} else if valid := field("SnapshotValid"); valid.IsValid() && valid.Bool() {
-			index, term := field("SnapshotIndex").Int(), field("SnapshotTerm").Int()
-			snapshot := field("Snapshot").Bytes()
-			// Until 2022 the service asked your Raft whether it may install the snapshot.
-			raft, asks := s.raft.(interface {
-				CondInstallSnapshot(term int, index int, snapshot []byte) bool
-			})
-			if !asks || raft.CondInstallSnapshot(int(term), int(index), snapshot) {
-				s.view.snapshot = int(index)
-				s.send(splitbrainInstalled, index, term, 0, snapshot)
-			}
-		}
-	}
-}
-
-type splitbrainSnapshots interface {
-	Snapshot(index int, snapshot []byte)
-}
-
-func (s *splitbrain) takeSnapshot(event splitbrainEvent) {
-	raft, ok := s.raft.(splitbrainSnapshots)
-	if !ok {
-		return // The labs until 2020 have no such method. The page was told at the start.
-	}
-	index := int(event.a)
-	before := s.view.length()
-	raft.Snapshot(index, event.data)
-	if s.view.length() < before { // Otherwise yours does nothing yet.
-		s.view.snapshot = index
 	}
 }
 
@@ -425,7 +344,7 @@ func (s *splitbrain) call(peer, method string, args []byte, answer func(ok bool,
 	}
 	s.lastCall = number
 	// As in the labs, a call without a reply returns false after a moment. Slow links need a longer one.
-	patience := 100*time.Millisecond + time.Duration(rand.Int63n(int64(100*time.Millisecond)))
+	patience := s.patience + time.Duration(rand.Int63n(int64(s.patience)))
 	if patience < 2*s.slowest {
 		patience = 2 * s.slowest
 	}
@@ -482,10 +401,16 @@ func (s *splitbrain) method(name string) *splitbrainMethod {
 	if method := s.methods[name]; method != nil {
 		return method
 	}
-	function := reflect.ValueOf(s.raft).MethodByName(name[strings.LastIndexByte(name, '.')+1:])
+	receiver := s.receivers[0]
+	for _, other := range s.receivers {
+		if strings.HasPrefix(name, reflect.Indirect(other).Type().Name()+".") {
+			receiver = other
+		}
+	}
+	function := receiver.MethodByName(name[strings.LastIndexByte(name, '.')+1:])
 	if !function.IsValid() {
-		splitbrainStop("another server called %s, but your Raft has no such method. "+
-			"Its name must start with a capital letter.", name)
+		splitbrainStop("another node called %s, but %v has no such method. "+
+			"Its name must start with a capital letter.", name, receiver.Type())
 	}
 	t := function.Type()
 	if t.NumIn() != 2 || t.In(1).Kind() != reflect.Ptr {
@@ -863,5 +788,126 @@ func splitbrainBit(yes bool) int64 {
 }
 
 func splitbrainStop(format string, args ...interface{}) {
-	panic("Splitbrain cannot run this Raft: " + fmt.Sprintf(format, args...))
+	panic("Splitbrain cannot run this " + splitbrainLab + ": " + fmt.Sprintf(format, args...))
+}
+
+// ---- Your lab -----------------------------------------------------------------------------------------------------
+
+const splitbrainLab = "Raft"
+
+func (s *splitbrain) boot(event splitbrainEvent) {
+	me, servers, state, snapshot := int(event.a), int(event.b), event.data[:event.c:event.c], event.data[event.c:]
+
+	create := reflect.ValueOf(Make) // If Make is undefined here, this file is not in the folder of your Raft.
+	t := create.Type()
+	if t.NumIn() != 4 && !(t.NumIn() == 5 && t.IsVariadic()) ||
+		t.NumOut() != 1 || t.In(0).Kind() != reflect.Slice || t.In(1).Kind() != reflect.Int ||
+		t.In(2).Kind() != reflect.Ptr || t.In(3).Kind() != reflect.Chan {
+		splitbrainStop("your Make is a %v. Give it the course's form again: "+
+			"Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan ApplyMsg).", t)
+	}
+	for _, name := range [...]string{"CommandValid", "Command", "CommandIndex"} {
+		if _, ok := t.In(3).Elem().FieldByName(name); !ok {
+			splitbrainStop("%v has no field %s. Give it the fields that it has in the course since 2018.", t.In(3).Elem(), name)
+		}
+	}
+
+	persister, applyCh := s.load(t.In(2), state, snapshot), reflect.MakeChan(t.In(3), 0)
+	raft := create.Call([]reflect.Value{s.peers(t.In(0), servers), reflect.ValueOf(me), persister, applyCh})[0]
+	if raft.Kind() == reflect.Interface {
+		raft = raft.Elem()
+	}
+	if !s.isRaft(raft) {
+		splitbrainStop("your Make must return a *Raft with the course's methods " +
+			"Start(command interface{}) (int, int, bool) and GetState() (int, bool).")
+	}
+	s.show(raft, len(state) == 0)
+	s.receivers = []reflect.Value{raft}
+	if _, ok := s.raft.(splitbrainSnapshots); !ok {
+		s.send(splitbrainTold, 2, 0, 0, []byte("no method Snapshot"))
+	} else if _, between := syscall.Getenv("SPLITBRAIN_SNAPSHOTS"); between {
+		s.snapshots = make(chan splitbrainEvent)
+	}
+	s.apply(applyCh)
+}
+
+// obey does what the page asks for in the place of a service. It must not wait.
+func (s *splitbrain) obey(event splitbrainEvent) {
+	if s.raft == nil {
+		return // Your Make has not returned yet.
+	}
+	switch event.kind {
+	case splitbrainEventStart:
+		s.run(func() {
+			index, term, leads := s.raft.Start(string(event.data))
+			s.send(splitbrainStarted, int64(index), int64(term), splitbrainBit(leads), nil)
+		})
+	case splitbrainEventSnapshot:
+		if s.snapshots != nil {
+			s.run(func() { s.snapshots <- event })
+		} else {
+			s.run(func() { s.takeSnapshot(event) })
+		}
+	}
+}
+
+func (s *splitbrain) describe() string { return fmt.Sprintf("%+v", s.view.raft) }
+
+// apply reads the applyCh. As in the course's tests, it reads nothing while it calls Snapshot.
+func (s *splitbrain) apply(applyCh reflect.Value) {
+	sources := []reflect.SelectCase{
+		{Dir: reflect.SelectRecv, Chan: applyCh},
+		{Dir: reflect.SelectRecv, Chan: reflect.ValueOf(s.snapshots)},
+	}
+	for {
+		source, message, open := reflect.Select(sources)
+		if source == 1 {
+			s.takeSnapshot(message.Interface().(splitbrainEvent))
+			continue
+		}
+		if !open {
+			select {}
+		}
+		field := message.FieldByName
+		if field("CommandValid").Bool() {
+			text, isString := splitbrainText(field("Command"))
+			s.send(splitbrainApplied, field("CommandIndex").Int(), splitbrainBit(isString), 0, []byte(text))
+			// The course takes a snapshot at these indexes. The page hears of a command only when all goroutines wait.
+			if s.snapshots != nil && (field("CommandIndex").Int()+1)%10 == 0 {
+				select {
+				case event := <-s.snapshots:
+					s.takeSnapshot(event)
+				case <-time.After(time.Millisecond):
+				}
+			}
+		} else if valid := field("SnapshotValid"); valid.IsValid() && valid.Bool() {
+			index, term := field("SnapshotIndex").Int(), field("SnapshotTerm").Int()
+			snapshot := field("Snapshot").Bytes()
+			// Until 2022 the service asked your Raft whether it may install the snapshot.
+			raft, asks := s.raft.(interface {
+				CondInstallSnapshot(term int, index int, snapshot []byte) bool
+			})
+			if !asks || raft.CondInstallSnapshot(int(term), int(index), snapshot) {
+				s.view.snapshot = int(index)
+				s.send(splitbrainInstalled, index, term, 0, snapshot)
+			}
+		}
+	}
+}
+
+type splitbrainSnapshots interface {
+	Snapshot(index int, snapshot []byte)
+}
+
+func (s *splitbrain) takeSnapshot(event splitbrainEvent) {
+	raft, ok := s.raft.(splitbrainSnapshots)
+	if !ok {
+		return // The labs until 2020 have no such method. The page was told at the start.
+	}
+	index := int(event.a)
+	before := s.view.length()
+	raft.Snapshot(index, event.data)
+	if s.view.length() < before { // Otherwise yours does nothing yet.
+		s.view.snapshot = index
+	}
 }

@@ -130,7 +130,9 @@ impl Generic {
         let reply = t.call(reader, Op::Get { key: putter::key(0) })?;
         // A key that was never put is read without a version, and counts as version 0.
         let version = if let Reply::Versioned(_, version) = reply { version } else { 0 };
-        let allowed_extra = if self.restarts || self.partitions || !t.is_reliable() { maybe } else { 0 };
+        // A call of a user's clerk also fails if its answer takes long.
+        let may_repeat = self.restarts || self.partitions || !t.is_reliable() || t.has_own_service();
+        let allowed_extra = if may_repeat { maybe } else { 0 };
         t.expect((u64::from(done)..=u64::from(done + allowed_extra)).contains(&version), || {
             format!(
                 "the key has version {version}, but {done} puts were done, and {maybe} more may have been"
@@ -156,7 +158,8 @@ fn check_limits(t: &ServiceTester) -> Try<()> {
 /// snapshots.
 pub(super) fn check_sizes(t: &ServiceTester) -> Try<()> {
     check_limits(t)?;
-    t.expect(t.max_raft_state().is_none() || t.largest_snapshot() > 0, || {
+    // MIT lets a service choose when to take a snapshot, as long as its log stays within the limit.
+    t.expect(t.max_raft_state().is_none() || t.has_own_service() || t.largest_snapshot() > 0, || {
         "no server has taken a snapshot".into()
     })
 }

@@ -1,5 +1,6 @@
 //! The history of all operations of a service's clients, and the check that it is linearizable.
 
+use super::diagnosis;
 use alloc::collections::BTreeMap;
 use alloc::format;
 use alloc::string::String;
@@ -7,6 +8,7 @@ use alloc::vec::Vec;
 use serde::Serialize;
 use splitbrain::base::time::Time;
 use splitbrain::check::linearizable::{self, Model};
+use splitbrain::cluster::Config;
 use splitbrain::cluster::operations::seen;
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::clerk::Output;
@@ -75,6 +77,16 @@ impl History {
         self.last.get(&client).and_then(|&index| self.operations.get(index))
     }
 
+    /// Returns the index of the operation that [`History::last`] returns.
+    pub(super) fn last_index(&self, client: NodeId) -> Option<usize> {
+        self.last.get(&client).copied()
+    }
+
+    /// Returns true if no client waits for an answer.
+    pub(super) fn is_idle(&self) -> bool {
+        self.last.values().all(|&index| self.operations[index].returned.is_some())
+    }
+
     /// Returns how many operations have returned.
     pub(super) fn count(&self) -> u64 {
         self.returned
@@ -93,14 +105,9 @@ const MAX_STEPS: u64 = 100_000_000;
 /// these replies. MIT's tests also pass if their checker finds no answer within a second; here an unfinished check is
 /// an error.
 pub(super) fn judge_history(history: &History, service: Service) -> Result<(), String> {
-    // Converts an operation to the form that the linearizability checker reads; none if the store refused it as too long.
-    let convert = |operation: &Operation| {
-        let returned = operation.returned.as_ref().map(|(reply, at)| (reply, at.0));
-        seen(operation.client.0.into(), &operation.op, operation.called.0, returned)
-    };
-    let operations: Vec<linearizable::Operation> = history.operations.iter().filter_map(convert).collect();
-    let model = if service == Service::Versions { Model::Versions } else { Model::KeyValue };
-    let judge = linearizable::judge(&operations, model, MAX_STEPS);
+    let operations: Vec<linearizable::Operation> =
+        history.operations.iter().filter_map(for_checker).collect();
+    let judge = linearizable::judge(&operations, model_of(service), MAX_STEPS);
     match (judge.is_linearizable(), judge.failed()) {
         (_, Some((_, failure))) => {
             // `blamed` is the index of the operation whose reply cannot be explained.
@@ -113,6 +120,27 @@ pub(super) fn judge_history(history: &History, service: Service) -> Result<(), S
         (Some(_), None) => Ok(()),
         (None, None) => Err(format!("{} steps did not suffice to judge the history", judge.steps())),
     }
+}
+
+/// Finds the first operation whose answer is not linearizable. Returns its index in the history, and a sentence about the mistake.
+pub(super) fn first_wrong_answer(history: &History, config: &Config) -> Option<(usize, String)> {
+    let all = &history.operations;
+    let (indexes, operations): (Vec<usize>, Vec<_>) =
+        all.iter().enumerate().filter_map(|(index, one)| Some((index, for_checker(one)?))).unzip();
+    let judge = linearizable::judge(&operations, model_of(config.service), MAX_STEPS);
+    let index = indexes[judge.failed()?.1.blamed as usize];
+    Some((index, diagnosis::explain(all, &all[index], config.roster())?))
+}
+
+/// Converts an operation to the form that the linearizability checker reads; none if the store refused it as too long.
+fn for_checker(operation: &Operation) -> Option<linearizable::Operation> {
+    let returned = operation.returned.as_ref().map(|(reply, at)| (reply, at.0));
+    seen(operation.client.0.into(), &operation.op, operation.called.0, returned)
+}
+
+/// Returns the model by which the history of this service is judged.
+fn model_of(service: Service) -> Model {
+    if service == Service::Versions { Model::Versions } else { Model::KeyValue }
 }
 
 #[cfg(test)]

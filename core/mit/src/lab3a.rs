@@ -95,22 +95,21 @@ pub(super) const TESTS: &[Test] = &[
 /// Makes a thousand appends one after the other. The limit allows three appends per heartbeat of an idle leader, so a server
 /// that sends new entries only with the next heartbeat is too slow.
 pub(super) fn fast_enough(t: &mut ServiceTester) -> Try<()> {
-    const APPENDS: u32 = 1_000;
+    let (count, limit) = t.speed_limit();
     let client = t.client(0);
     // With this operation the client finds the leader.
     t.get(client, "x")?;
     let began = t.now();
-    for j in 0..APPENDS {
-        if j == APPENDS / 2 {
+    for j in 0..count {
+        if j == count / 2 {
             t.interesting();
         }
         t.write(client, Op::Append { key: "x".into(), value: appends::text(0, j).into() })?;
     }
     let took = t.now().since(began);
     let value = t.get(client, "x")?;
-    appends::check(value.as_str(), 0, APPENDS).or_else(|why| t.fail(|| why))?;
-    let limit = Span(super::HEARTBEAT.0 * u64::from(APPENDS) / 3);
-    t.expect(took <= limit, || format!("{APPENDS} appends took {took}; {limit} are enough"))
+    appends::check(value.as_str(), 0, count).or_else(|why| t.fail(|| why))?;
+    t.expect(took <= limit, || format!("{count} appends took {took}; {limit} are enough"))
 }
 
 /// Tests that no append is lost, repeated or reordered when five clients each append ten times to one key.
@@ -190,7 +189,11 @@ pub(super) fn no_progress_in_minority(t: &mut ServiceTester, sides: &Sides, writ
     let both_wait_or_deposed = |t: &ServiceTester| {
         t.view(old_leader).is_some_and(|view| view.waiting.len() == 2) || !t.leads(old_leader)
     };
-    let reached_leader = t.wait_until(t.now() + Span::secs(10), both_wait_or_deposed)?;
+    // It cannot be seen who waits in a user's own service, but in two seconds its clerks have asked every server.
+    let reached_leader = match t.has_own_service() {
+        true => t.sleep(Span::secs(2)).map(|()| true)?,
+        false => t.wait_until(t.now() + Span::secs(10), both_wait_or_deposed)?,
+    };
     t.expect(reached_leader, || "the leader that was cut off does not let both clients wait".into())?;
     t.sleep(Span::secs(1))?;
     for client in [writer, reader] {
@@ -215,6 +218,8 @@ pub(super) fn heal(t: &mut ServiceTester, patience: Span) -> Try<()> {
     }
     t.sleep(RAFT_ELECTION_TIMEOUT)?;
     // MIT's tester does not require that the read returns after the partition is healed. Here it must return.
+    // A user's clerk learns later than in MIT's tests that a call has failed.
+    let patience = if t.has_own_service() { patience.max(Span::secs(10)) } else { patience };
     let latest = t.now() + patience;
     for client in clients {
         let returned = t.returns_by(client, latest)?;

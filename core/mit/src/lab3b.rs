@@ -82,7 +82,8 @@ pub(super) fn install_snapshot(t: &mut ServiceTester) -> Try<()> {
     for server in [0, 1] {
         // The base is the last index that the server has discarded from its log.
         let base = t.view(server).map_or(0, |view| view.raft.log.base_index());
-        t.expect(base > last, || {
+        // A user's log cannot always be read, so only MIT's own limit holds for it.
+        t.expect(base > last || t.has_own_service(), || {
             format!("the log of S{} goes back to index {base}, and S3 has all up to {last}", server + 1)
         })?;
     }
@@ -115,8 +116,10 @@ pub(super) fn snapshots_stay_small(t: &mut ServiceTester, state_bytes: u64) -> T
     // MIT's limit, which is made for MIT's encoding.
     const LIMIT: u64 = 500;
     let client = t.client(0);
-    for round in 0..200 {
-        if round == 100 {
+    // A user's own service takes far more real time. A quarter of the operations still shows a snapshot that grows with each.
+    let rounds = if t.has_own_service() { 50 } else { 200 };
+    for round in 0..rounds {
+        if round == rounds / 2 {
             t.interesting();
         }
         for value in ["0", "1"] {
@@ -126,8 +129,13 @@ pub(super) fn snapshots_stay_small(t: &mut ServiceTester, state_bytes: u64) -> T
     }
     check_sizes(t)?;
     let largest = t.largest_snapshot();
-    for limit in [LIMIT, state_bytes] {
-        t.expect(largest <= limit, || format!("a snapshot takes {largest} bytes; {limit} are enough"))?;
+    let fits = |limit| {
+        t.expect(largest <= limit, || format!("a snapshot takes {largest} bytes; {limit} are enough"))
+    };
+    fits(LIMIT)?;
+    if t.has_own_service() {
+        return Ok(()); // The other two limits are made for our service.
     }
+    fits(state_bytes)?;
     t.expect(t.now().since(Time::ZERO) < Span::secs(20), || "800 operations took twenty seconds".into())
 }

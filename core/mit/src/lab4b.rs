@@ -118,22 +118,22 @@ fn minority_put() -> Op {
 
 /// Tests that a thousand puts in a row take, on average, at most a third of a heartbeat interval each.
 pub(super) fn fast_enough(t: &mut ServiceTester) -> Try<()> {
-    const PUTS: u64 = 1_000;
+    let (puts, limit) = t.speed_limit();
+    let puts = u64::from(puts);
     let client = t.client(0);
     // With this operation the client finds the leader.
     t.get(client, "x")?;
     let began = t.now();
-    for version in 0..PUTS {
-        if version == PUTS / 2 {
+    for version in 0..puts {
+        if version == puts / 2 {
             t.interesting();
         }
         t.write(client, Op::PutAt { key: "k".into(), value: format!("{version}").into(), version })?;
     }
     let took = t.now().since(began);
     let reply = t.call(client, Op::Get { key: "k".into() })?;
-    t.expect(matches!(reply, Reply::Versioned(_, PUTS)), || {
-        format!("after {PUTS} puts the key reads {reply:?}")
+    t.expect(matches!(reply, Reply::Versioned(_, version) if version == puts), || {
+        format!("after {puts} puts the key reads {reply:?}")
     })?;
-    let limit = Span(super::HEARTBEAT.0 * PUTS / 3);
-    t.expect(took <= limit, || format!("{PUTS} puts took {took}; {limit} are enough"))
+    t.expect(took <= limit, || format!("{puts} puts took {took}; {limit} are enough"))
 }

@@ -110,6 +110,7 @@ mod lab2c;
 mod lab2d;
 pub mod drills;
 mod history;
+mod diagnosis;
 mod appends;
 mod appender;
 mod putter;
@@ -123,6 +124,7 @@ mod lab2;
 mod lab4a;
 mod lab4b;
 mod lab4c;
+pub mod own_service;
 mod jobs;
 mod lab1;
 #[cfg(test)]
@@ -365,6 +367,13 @@ impl Test {
             tester
                 .expect(tester.now().since(Time::ZERO) <= LIMIT, || "the test took longer than 120 s".into())
         });
+        // A wrong answer to a client is the first cause of whatever else a user's service has failed, unless a check has found one before.
+        let result = match result {
+            Err(failure) if failure.violation.is_none() => {
+                Err(tester.first_wrong_answer().unwrap_or(failure))
+            }
+            result => result,
+        };
         let verdict = match result {
             Ok(()) => Verdict::Passed,
             // A failure is unlucky if a correct Raft may fail in that way too.

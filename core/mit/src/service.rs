@@ -5,10 +5,11 @@
 //!
 //! A *user* is a loop that runs in parallel with the test and calls operations through one client of the service.
 
-use super::history::{History, Operation, judge_history};
+use super::history::{History, Operation, first_wrong_answer, judge_history};
 use super::stage::{Lab, Stage, Try, id};
 use super::user::{User, Work, Written};
 use super::{Given, LIMIT, ServiceLab, Test};
+use alloc::collections::BTreeMap;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec;
@@ -17,7 +18,8 @@ use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::member::{Output, View};
 use splitbrain::cluster::{Act, Config, Member};
 use splitbrain::node::NodeId;
-use splitbrain::protocols::kv::{Op, Reply, Service, Text};
+use splitbrain::protocols::kv::{Op, Reply, Service, Text, clerk};
+use splitbrain::sim::timeline::Place;
 use splitbrain::sim::{Deed, Fault, Gate, World};
 
 /// A running test of a key/value service.
@@ -27,6 +29,8 @@ pub(super) type ServiceTester = Stage<Clients>;
 pub(super) struct Clients {
     service: Service,
     history: History,
+    /// For the index of each answered operation: the moment of its answer, and the fingerprint of the run up to it.
+    answered: BTreeMap<usize, (Place, u64)>,
     users: Vec<User>,
     /// What each user has written; recorded when the user has finished.
     written: Vec<Written>,
@@ -46,6 +50,9 @@ impl Lab for Clients {
             // A client node outputs each call that it begins and each reply that it gets.
             let Deed::Handed { node, output: Output::Client(output) } = deed else { continue };
             self.history.handed(*node, output, step.at)?;
+            if let (clerk::Output::Returned { .. }, Some(index)) = (output, self.history.last_index(*node)) {
+                self.answered.insert(index, (Place { at: step.at, step: step.number }, world.fingerprint()));
+            }
             if self.history.last(*node).is_some_and(|last| last.returned.is_some())
                 && let Some(user) = self.users.iter_mut().find(|user| user.clerk == *node)
             {
@@ -93,6 +100,12 @@ impl Lab for Clients {
         judge_history(&self.history, self.service)
     }
 
+    /// Judges the history of a user's own service, and explains its first wrong answer.
+    fn first_wrong_answer(&self, config: &Config) -> Option<(String, (Place, u64))> {
+        let (index, why) = config.seating.service.then(|| first_wrong_answer(&self.history, config))??;
+        Some((why, *self.answered.get(&index)?))
+    }
+
     /// Returns all operations that the clients have called.
     fn history(self) -> Vec<Operation> {
         self.history.into_operations()
@@ -119,7 +132,8 @@ impl ServiceTester {
             ..Config::default()
         };
         let (history, users, written) = (History::default(), Vec::new(), Vec::new());
-        let clients = Clients { service, history, users, written, partitioner: None };
+        let clients =
+            Clients { service, history, answered: BTreeMap::new(), users, written, partitioner: None };
         Stage::open(config, place, seed, given.into(), clients)
     }
 }
@@ -157,6 +171,16 @@ impl ServiceTester {
         Ok(())
     }
 
+    /// Fails the test if the history so far is not linearizable.
+    pub(super) fn judge_so_far(&self) -> Try<()> {
+        self.lab.judge().or_else(|why| self.fail(|| why))
+    }
+
+    /// Returns true if all users have finished, and no client waits for an answer.
+    pub(super) fn is_idle(&self) -> bool {
+        self.lab.clients_have_ended() && self.lab.history.is_idle()
+    }
+
     /// Starts an operation of a client.
     pub(super) fn begin(&mut self, client: NodeId, op: Op) -> Try<()> {
         self.act(Act::ask(client, op))
@@ -185,6 +209,9 @@ impl ServiceTester {
         self.returns_by(client, Time::ZERO + LIMIT)?;
         match self.answer(client).cloned() {
             Some(reply) => Ok(reply),
+            None if self.has_own_service() => {
+                self.fail(|| self.stalled(&format!("{} has no answer after 120 s", self.name(client))))
+            }
             None => self.fail(|| format!("{description} has not returned after 120 s")),
         }
     }
@@ -255,6 +282,15 @@ impl ServiceTester {
             self.lab.users.push(User::new(me, node, work, self.now()));
         }
         Ok(())
+    }
+
+    /// Returns how many operations a test of speed makes, and how long they may take in all. MIT allows a third of a heartbeat interval for
+    /// each of a thousand. A user's own service takes far more real time, so it makes fewer; and its links are slower, so each operation has
+    /// time for four messages more.
+    pub(super) fn speed_limit(&self) -> (u32, Span) {
+        let (operations, travel) =
+            if self.has_own_service() { (200, Span::millis(4 * 8)) } else { (1_000, Span::ZERO) };
+        (operations, Span((super::HEARTBEAT.0 + 3 * travel.0) * u64::from(operations) / 3))
     }
 
     /// Returns the number of users, including those that have finished.

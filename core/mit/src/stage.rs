@@ -18,10 +18,12 @@ use alloc::vec::Vec;
 use splitbrain::base::chance::Chance;
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::act::MitNetwork;
+use splitbrain::cluster::evidence::guest;
 use splitbrain::cluster::member::{Content, File, View};
 use splitbrain::cluster::{Act, Config, Member, Watch};
 use splitbrain::node::{Message as _, NodeId};
-use splitbrain::protocols::kv::ServerView;
+use splitbrain::protocols::kv::guest::Guest;
+use splitbrain::protocols::kv::{Guests, ServerView};
 use splitbrain::protocols::raft;
 use splitbrain::protocols::raft::view::Role;
 use splitbrain::sim::timeline::{Place, Recorded, Script, Subject};
@@ -64,6 +66,12 @@ pub(super) trait Lab: Sized {
         Ok(())
     }
 
+    /// Finds the first answer of a user's own service that is not linearizable. Returns why, and the moment at which the answer came, with the
+    /// fingerprint of the run up to it. Returns none if there is no such answer, or if the service is ours.
+    fn first_wrong_answer(&self, _config: &Config) -> Option<(String, (Place, u64))> {
+        None
+    }
+
     /// Returns all operations of clients.
     fn history(self) -> Vec<Operation> {
         Vec::new()
@@ -83,6 +91,8 @@ pub(super) struct Stage<L> {
     pub(super) counts: Counts,
     /// The moment at which the page opens this test, with the fingerprint of the run up to it.
     opening_moment: Option<(Place, u64)>,
+    /// The moment of a failure that was noticed only later, in the same form.
+    failure_moment: Option<(Place, u64)>,
     /// The figures at the time when the actual test began.
     figures_before_test: Figures,
     /// True if only MIT's conditions decide, and violations found by `watch` are ignored.
@@ -117,7 +127,9 @@ impl<L: Lab> Stage<L> {
         };
         // `seating` has the options for a guest. They apply only if the servers run one.
         let (program, guests) = given.program.cloned().unzip();
-        let seating = program.as_ref().map(|_| config.seating).unwrap_or_default();
+        let seating_of =
+            |guests: &Guests| if guests.seating().service { guests.seating() } else { config.seating };
+        let seating = guests.as_ref().map(seating_of).unwrap_or_default();
         let config = Config { program, seating, guests, ..config };
         let (watch, world) = Watch::open(&config)?;
         Ok(Stage {
@@ -131,6 +143,7 @@ impl<L: Lab> Stage<L> {
             draws: 0,
             clients_stop: false,
             opening_moment: None,
+            failure_moment: None,
             figures_before_test: Figures::default(),
             course_only: given.options.course_only,
             lab,
@@ -208,6 +221,18 @@ impl<L: Lab> Stage<L> {
         self.opening_moment = Some(self.current_moment());
     }
 
+    /// Returns true if the nodes run a user's own key/value service.
+    pub(super) fn has_own_service(&self) -> bool {
+        self.config.seating.service
+    }
+
+    /// Returns the failure for the first answer of a user's own service that is not linearizable, and lets the run open at that answer.
+    pub(super) fn first_wrong_answer(&mut self) -> Option<Failure> {
+        let (why, moment @ (Place { at, step }, _)) = self.lab.first_wrong_answer(&self.config)?;
+        self.failure_moment = Some(moment);
+        Some(Failure { why, at, step, unlucky: false, violation: None })
+    }
+
     /// Returns the present moment, with the fingerprint of the run up to it.
     fn current_moment(&self) -> (Place, u64) {
         (Place { at: self.world.now(), step: self.world.steps() }, self.world.fingerprint())
@@ -216,8 +241,8 @@ impl<L: Lab> Stage<L> {
     /// Returns the run as a script, and all operations of clients. The script opens at the marked moment, or at the end of the
     /// run if the test failed or marked no moment.
     pub(super) fn into_run(self, failed: bool) -> (Script<Watch>, Vec<Operation>) {
-        let (saved, fingerprint) =
-            self.opening_moment.filter(|_| !failed).unwrap_or_else(|| self.current_moment());
+        let (saved, fingerprint) = if failed { self.failure_moment } else { self.opening_moment }
+            .unwrap_or_else(|| self.current_moment());
         let script = Script {
             engine: env!("CARGO_PKG_VERSION").into(),
             config: self.config,
@@ -278,7 +303,8 @@ impl<L: Lab> Stage<L> {
     /// Waits until all clients have finished.
     pub(super) fn join_clients(&mut self) -> Try<()> {
         let ended = self.wait_until(Time::ZERO + LIMIT, |stage| stage.lab.clients_have_ended())?;
-        self.expect(ended, || "a client was not done after 120 s".into())
+        let why = "a client was not done after 120 s";
+        self.expect(ended, || if self.has_own_service() { self.stalled(why) } else { why.into() })
     }
 
     /// Takes all steps that are due at the present time.
@@ -387,6 +413,10 @@ impl<L: Lab> Stage<L> {
 
     /// Returns the size of the longest log on a server's disk, in bytes.
     pub(super) fn log_size(&self) -> u64 {
+        if self.has_own_service() {
+            let guests = (0..self.servers()).filter_map(|server| guest(&self.world, id(server)));
+            return guests.map(Guest::state_size).max().unwrap_or_default();
+        }
         let files = (0..self.servers()).filter_map(|server| self.world.durable(id(server)));
         let states = files.filter_map(|files| match files.get(&File::Server(raft::File::State)) {
             Some(Content::Server(state)) => Some(state.log.bytes()),

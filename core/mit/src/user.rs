@@ -115,7 +115,8 @@ impl User {
 /// Returns how long a user pauses: 1 to 5 ms for each user of the test. MIT's clients do not pause, because the speed of
 /// the service limits them. Here the simulated service would not limit them.
 pub(super) fn thought(tester: &mut ServiceTester) -> Span {
-    let users = tester.users();
+    // A user's own service takes about a hundred times as much real time for an operation as ours.
+    let users = tester.users() * if tester.has_own_service() { 5 } else { 1 };
     tester.next_chance().within((Span::millis(users), Span::millis(5 * users)))
 }
 

@@ -30,6 +30,15 @@ pub const JUDGED: [Property; 11] = [
     Property::FreshReads,
 ];
 
+/// The properties that are judged step by step when the program is a whole key/value service. What its Raft delivers is then not visible.
+pub const JUDGED_IN_A_SERVICE: [Property; 5] = [
+    Property::ElectionSafety,
+    Property::RoleChanges,
+    Property::OnlyForward,
+    Property::SingleVote,
+    Property::KeepsRunning,
+];
+
 /// The checker of one group of such servers. Start it at the beginning of a run. It is cheap to clone at any time.
 #[derive(Clone, Debug)]
 pub struct Checker<C> {
@@ -105,6 +114,9 @@ impl<C: Command> Checker<C> {
                     Rc::make_mut(&mut self.leaders).push((term, server));
                 }
             }
+        }
+        if after.delivered.is_none() {
+            return; // The program is a whole service, whose own code takes the deliveries.
         }
         // The last index of the commands that a server has delivered to its service; 0 if there are none.
         let delivered = |view: &View<C>| view.delivered.as_ref().map_or(0, Log::last_index);
@@ -220,7 +232,10 @@ impl<C: Command> Checker<C> {
     /// Reports that a server's program ended by itself, for example by a panic.
     pub fn halted(&mut self, server: NodeId, why: &str, verdicts: &mut Verdicts) {
         verdicts.broken(Property::KeepsRunning, &[server], || {
-            format!("The program of {} ended: {}", Server(server), super::goroutines::ending(why))
+            // The clients of a user's own service are numbered after its servers.
+            let client = server.0.checked_sub(self.voters).map(|client| format!("C{}", client + 1));
+            let name = client.unwrap_or_else(|| format!("{}", Server(server)));
+            format!("The program of {name} ended: {}", super::goroutines::ending(why))
         });
     }
 }

@@ -153,6 +153,9 @@ impl Act {
                 Err("the client cannot crash, because the claims need all that it has asked: cut it off instead".into())
             }
             Act::Fault(fault) => single_action(fault.into()),
+            Act::Cas { .. } | Act::Delete { .. } | Act::Load { cas: 1.., .. } | Act::Load { deletes: 1.., .. } if config.seating.service => {
+                Err("your Clerk has no method for a compare-and-set or a delete: use its other operations".into())
+            }
             Act::Get { client: node, key } => call_client(node, checked(Op::Get { key })?),
             Act::Put { client: node, key, value } => call_client(node, checked(Op::Put { key, value })?),
             Act::Append { client: node, key, value } => call_client(node, checked(Op::Append { key, value })?),

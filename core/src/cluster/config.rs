@@ -240,6 +240,12 @@ impl Config {
             return Err("a user's program has the members that it began with: use no spare servers".into());
         }
         // `Guests::program` is the hash of the guest's file that the caller has loaded.
+        if self.seating.service && (self.program.is_none() || self.host != Host::Service || self.workers > 0)
+        {
+            return Err(
+                "a user's own service needs its `program`, and a cluster without a tester or workers".into(),
+            );
+        }
         let loaded_hash = self.guests.as_ref().map(Guests::program);
         if let Some(Program { name, hash }) = &self.program
             && loaded_hash != Some(hash)

@@ -55,9 +55,13 @@ struct Repeated {
     refused: u32,
 }
 
-/// Returns the guest that runs as this server; none if the server is down or runs our Raft.
+/// Returns the guest that runs as this server or client; none if the node is down or runs our code.
 pub fn guest(world: &World<Member>, node: NodeId) -> Option<&dyn Guest> {
-    if let Member::Server(server) = world.node(node)? { server.guest() } else { None }
+    match world.node(node)? {
+        Member::Server(server) => server.guest(),
+        Member::Client(client) => client.guest(),
+        _ => None,
+    }
 }
 
 impl Evidence {
@@ -175,7 +179,7 @@ impl Evidence {
     /// each server that waits for a lock.
     pub fn trace(&self, world: &World<Member>, roster: Roster) -> Vec<String> {
         let mut all: Vec<_> =
-            roster.servers().flat_map(|node| self.printed(node).map(move |one| (node, one))).collect();
+            world.ids().flat_map(|node| self.printed(node).map(move |one| (node, one))).collect();
         all.sort_by_key(|(_, one)| one.moment);
         let mut lines = Vec::new();
         for (node, Printed { moment: Moment { step, at }, text, .. }) in all {

@@ -5,7 +5,7 @@ use super::member::part::{Called, Setup};
 use super::member::{Kind, Member, MemberConfig, View};
 use super::rules::AllRules;
 use crate::node::NodeId;
-use crate::protocols::kv::ServerView;
+use crate::protocols::kv::{Guests, ServerView};
 use crate::protocols::mapreduce::{CoordinatorView, Seat};
 use crate::protocols::raft::Role;
 use crate::protocols::raft::members::Members;
@@ -160,7 +160,23 @@ impl Config {
         // Each kind builds the configuration of its nodes from this, and finds their peers with `nodes`.
         let setup = Setup { config: self, off: &off, nodes: &nodes };
         let all = Kind::ALL.iter().flat_map(|&kind| roster.all(kind).map(move |id| (kind, id)));
-        all.map(|(kind, id)| kind.config(id, &setup)).collect()
+        let configs = all.map(|(kind, id)| match (kind.config(id, &setup), self.seated_guests()) {
+            (MemberConfig::Client(config), Some(guests)) if self.seating.service => {
+                MemberConfig::GuestClient(config, guests)
+            }
+            (config, _) => config,
+        });
+        configs.collect()
+    }
+
+    /// Returns the user's program with this run's seed and options; none if the nodes run our code.
+    pub(crate) fn seated_guests(&self) -> Option<Guests> {
+        let mut seating = self.seating;
+        seating.max_raft_state = self.max_raft_state.filter(|_| seating.service);
+        self.program
+            .as_ref()
+            .and(self.guests.as_ref())
+            .map(|guests| guests.with_seed(self.seed).with_seating(seating))
     }
 }
 

@@ -182,6 +182,7 @@ impl Watch {
             _ if self.claims.is_some() || property == Property::Claim => {
                 self.claims.is_some() && property == Property::Claim
             }
+            Some(_) if self.config.seating.service => guest::JUDGED_IN_A_SERVICE.contains(&property),
             Some(_) => guest::JUDGED.contains(&property),
             None => property != Property::KeepsRunning,
         }
@@ -293,13 +294,16 @@ impl Watch {
                 self.raft.observe(change.node, raft_before, raft_after, verdicts);
             }
             // With the other host, MIT's tester, no key/value service runs.
-            if self.config.host == Host::Service {
+            if self.config.host == Host::Service && !self.config.seating.service {
                 let is_guest = self.config.program.is_some();
                 let applied = if is_guest { self.guests.delivered() } else { self.raft.applied_log() };
                 self.service.observe_server(change.node, before, after, applied, verdicts);
             }
         } else if let Some((before, after)) = views::<kv::Clerk>(change) {
-            self.service.observe_clerk(change.node, before, after, verdicts);
+            // The commands of a user's own service cannot be read, so its clients' history is judged instead, by whoever runs it.
+            if !self.config.seating.service {
+                self.service.observe_clerk(change.node, before, after, verdicts);
+            }
         } else if let Some((before, after)) = views::<Coordinator>(change) {
             let heard = heard(step);
             let store = self.roster.store().and_then(|store| world.view(store)?.of::<mapreduce::Store>());

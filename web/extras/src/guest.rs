@@ -4,8 +4,9 @@
 use splitbrain::base::time::Time;
 use splitbrain::cluster::config;
 use splitbrain::protocols::kv::Guests;
-use splitbrain::protocols::raft::guest::Program;
 use splitbrain::protocols::raft::guest::machines::{Instance, Machine, Saved};
+use splitbrain::protocols::raft::guest::{GuestOptions, Program};
+use splitbrain_mit::own_service::Form;
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsError;
@@ -19,7 +20,12 @@ export interface GuestProgram {
     boot(seed: number): GuestInstance;
     /** Creates a process that goes on where another one was saved. */
     restore(saved: GuestSaved): GuestInstance;
+    /** Set if the program is a whole key/value service and not only a Raft. */
+    readonly service?: ServiceForm | undefined;
 }
+
+/** A key/value service: replicated with `Append` (until 2024), replicated with versions, or a single server with versions. */
+export type ServiceForm = "sessions" | "versions" | "single";
 
 /** A process. */
 export interface GuestInstance {
@@ -49,6 +55,10 @@ extern "C" {
     /// Creates a process that continues from a saved copy of its memory.
     #[wasm_bindgen(method)]
     fn restore(this: &GuestProgram, saved: &GuestSaved) -> GuestInstance;
+
+    /// Returns the form of the key/value service that the program is; none if it is only a Raft.
+    #[wasm_bindgen(method, getter)]
+    fn service(this: &GuestProgram) -> Option<String>;
 
     #[wasm_bindgen(typescript_type = "GuestInstance")]
     type GuestInstance;
@@ -97,7 +107,19 @@ pub(crate) fn guests(rewinds: bool) -> Option<Guests> {
 /// If no program is set.
 pub(crate) fn named_guest(name: String) -> Result<(config::Program, Guests), JsError> {
     let guests = guests(false).ok_or_else(|| JsError::new("no program was opened here yet"))?;
+    let guests =
+        if service_form().is_some() { guests.with_seating(GuestOptions::of_service()) } else { guests };
     Ok((config::Program { name, hash: guests.program().to_owned() }, guests))
+}
+
+/// Returns the form of the key/value service that the registered program is; none if it is only a Raft, or if there is no program.
+pub(crate) fn service_form() -> Option<Form> {
+    match PROGRAM.with_borrow(Option::clone)?.1.service()?.as_str() {
+        "sessions" => Some(Form::Sessions),
+        "versions" => Some(Form::Versions),
+        "single" => Some(Form::Single),
+        _ => None,
+    }
 }
 
 struct JsProgram(GuestProgram);

@@ -72,14 +72,27 @@ struct LabOutcome {
 /// None that a caller could cause.
 #[wasm_bindgen(unchecked_return_type = "LabTest[]")]
 pub fn tests() -> Result<JsValue, JsError> {
-    // Converts a test to its entry in the page's list.
-    let list_entry = |test: &'static mit::Test| LabTest {
+    list(mit::all())
+}
+
+/// Returns the tests that judge the key/value service that was passed to `setGuestProgram`; none if that program is only a Raft.
+///
+/// # Errors
+/// None that a caller could cause.
+#[wasm_bindgen(js_name = serviceTests, unchecked_return_type = "LabTest[]")]
+pub fn service_tests() -> Result<JsValue, JsError> {
+    list(crate::guest::service_form().into_iter().flat_map(mit::own_service::Form::tests))
+}
+
+/// Converts tests to the entries of the page's list.
+fn list(tests: impl Iterator<Item = &'static mit::Test>) -> Result<JsValue, JsError> {
+    let entry = |test: &'static mit::Test| LabTest {
         suite: test.suite,
         name: test.name,
         function: test.function,
         handout: test.handout,
     };
-    give(&mit::all().map(list_entry).collect::<Vec<_>>())
+    give(&tests.map(entry).collect::<Vec<_>>())
 }
 
 /// Runs the test called `name` with this seed, and returns its report and the recorded run. The rules of the protocols that `without` names

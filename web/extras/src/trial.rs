@@ -1,6 +1,6 @@
 //! Runs of a user's program under faults that a seed draws, with an adversary that strikes at the worst moments.
 
-use crate::guest::named_guest;
+use crate::guest::{named_guest, service_form};
 use crate::mit::script_of;
 use crate::{give, seed_of};
 use serde::Serialize;
@@ -88,7 +88,7 @@ impl TrialFailure {
 }
 
 /// Runs the user's program that was passed to `setGuestProgram` as the servers of a cluster, under the faults of this seed, until a
-/// property is broken or `seconds` of virtual time are over. Some seeds choose a scripted test instead, which ignores `seconds`. `program`
+/// property is broken or `seconds` of virtual time are over. Some seeds choose a scripted test instead, which ignores `seconds`, as all do for a key/value service. `program`
 /// is the program's name for messages. Returns the run and its first failure, if any.
 ///
 /// # Errors
@@ -97,6 +97,9 @@ impl TrialFailure {
 pub fn trial(seed: f64, program: String, seconds: u32) -> Result<JsValue, JsError> {
     let seed = seed_of(seed)?;
     let (program, guests) = named_guest(program)?;
+    if let Some(form) = service_form() {
+        return run_drill(&form.worst_moments(seed), seed, &(program, guests));
+    }
     let profile = match SOURCES[(seed % SOURCES.len() as u64) as usize] {
         Source::Faults(profile) => profile,
         Source::Drill(test) => return run_drill(test, seed, &(program, guests)),

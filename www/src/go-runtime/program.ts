@@ -1,5 +1,7 @@
 // A student's Go program, checked and prepared for the cluster. It is built from the package of their Raft with our file in it.
 
+import type { ServiceForm } from "splitbrain/extras";
+import { probe } from "./probe.js";
 import { sectionsOf } from "./binary.js";
 import { nameSection } from "./crash.js";
 import { Instance, type Saved } from "./instance.js";
@@ -14,6 +16,9 @@ export { NotAProgram };
 const RUNS_TESTS = "testing.(*M).Run";
 /** A function of MIT's tester since 2026. */
 const STARTS_PROCESSES = "tester1.runDaemon";
+
+/** A function that only our file for a key/value service has. */
+const OF_A_SERVICE = ".splitbrainForm";
 
 /** A machine with a larger memory is not kept for the next process, since a memory cannot shrink. */
 const MOST_KEPT = 64 * 1024 * 1024;
@@ -30,6 +35,9 @@ export class Program {
   readonly names: Uint8Array | null;
   readonly lines: Lines | null;
 
+  /** Whether our file in it is the one for a key/value service. */
+  readonly #hasClerk: boolean;
+  #service: ServiceForm | undefined;
   readonly #module: WebAssembly.Module;
   readonly #exports: Omit<Rewritten, "bytes">;
   /** Machines that no process uses. */
@@ -63,6 +71,7 @@ export class Program {
     refuseForeign(modules);
     // Our file splitbrain_test.go imports the host's functions from the module `lab`.
     this.serves = modules.has("lab");
+    this.#hasClerk = this.serves && contains(bytes, OF_A_SERVICE, "F");
     this.tests = contains(bytes, RUNS_TESTS, "*");
     this.startsProcesses = contains(bytes, STARTS_PROCESSES, "D");
     if (!this.serves && !this.tests)
@@ -77,6 +86,12 @@ export class Program {
     this.birth = first.save();
     this.lines = Lines.of(first);
     this.giveBack(first);
+  }
+
+  /** The form of the key/value service that the program is; undefined for a Raft alone. Throws `NotAProgram` if it cannot be a server. */
+  get service(): ServiceForm | undefined {
+    if (this.#hasClerk) this.#service ??= probe(this).service;
+    return this.#service;
   }
 
   /** Creates a server process, which starts at its first event. All its random numbers come from the 32-bit `seed`. */

@@ -16,6 +16,7 @@ use crate::protocols::kv::lock::{Known, Lock};
 use crate::protocols::kv::message::Outcome;
 use crate::protocols::kv::view::Pending;
 use crate::protocols::kv::{Clerk, ClerkView, Message, Op, Reply, Server, Text};
+use crate::protocols::raft::Message as GuestMessage;
 use alloc::collections::BTreeSet;
 use alloc::format;
 use alloc::string::String;
@@ -114,6 +115,14 @@ impl Part for Clerk {
             Input::Message { from, body: Message::Reply { number, outcome, .. } } => {
                 tell_reply(turn, names, &names.of(*from), &names.of(turn.node), *number, outcome)
             }
+            Input::Message { from, body: Message::Raft(GuestMessage::Guest(call)) } => {
+                tell_guest(turn, names, &format!("got “{}” from {}", call.describe(), names.of(*from)))
+            }
+            Input::Timer(Timer::Retry)
+                if turn.sent.iter().any(|(_, sent)| matches!(sent, Message::Raft(_))) =>
+            {
+                tell_guest(turn, names, "has waited")
+            }
             Input::Message { from, .. } => tell_routine(turn, names, *from),
             Input::Timer(timer) => tell_timer(turn, names, *timer),
             Input::Call { request, .. } => {
@@ -155,6 +164,18 @@ impl Part for Clerk {
         }
         changes
     }
+}
+
+/// Describes a step of a client that runs a user's own `Clerk`. `cause` continues a sentence that begins with the client's name.
+fn tell_guest(turn: &Turn<'_, Clerk>, names: Names<'_>, cause: &str) -> Sentence {
+    let name = names.of(turn.node);
+    let returned = turn.both().filter(|(before, after)| after.history.count() > before.history.count());
+    let text = match (returned.and_then(|(_, after)| after.history.last()), turn.sent.first()) {
+        (Some(last), _) => format!("{name} {cause}. Its “{}” returns: {}.", op(&last.op), reply(&last.reply)),
+        (None, Some((to, _))) => format!("{name} {cause}, and asks {} next.", names.of(*to)),
+        (None, None) => return Sentence::plain(Topic::Quiet, format!("{name} {cause}.")),
+    };
+    Sentence::new(Topic::Client, "§8", text)
 }
 
 /// Explains why a put with a version did nothing, or may have done nothing. The text has the name that MIT's labs give to the error.

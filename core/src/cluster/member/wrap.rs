@@ -30,6 +30,11 @@ pub trait Wrapped: Part<Note: TryFrom<Note>, Message: TryFrom<super::Message>> {
 /// Boots a node of the kind `P` from those files that belong to that kind.
 pub(super) fn boot<P: Wrapped>(config: &P::Config, durable: &Files<Member>) -> P {
     assert!(P::can_exist(), "its configuration exists");
+    P::boot(config, &files::<P>(durable))
+}
+
+/// Returns those of a node's files that belong to the kind `P`, unwrapped.
+pub(super) fn files<P: Wrapped>(durable: &Files<Member>) -> Files<P> {
     let mut own = Files::<P>::new();
     for (file, content) in durable.iter() {
         // Each file is passed as a `Put`, because `operation` is the conversion that unwraps a name and a content.
@@ -37,7 +42,7 @@ pub(super) fn boot<P: Wrapped>(config: &P::Config, durable: &Files<Member>) -> P
             own.insert(file, content);
         }
     }
-    P::boot(config, &own)
+    own
 }
 
 /// Passes an input to a node of the kind `P`, and wraps its effects for the world. An input for another kind only leaves a note.
@@ -111,7 +116,15 @@ macro_rules! kinds {
         )]
         pub enum Member { $($(#[$doc])* $kind($node),)+ }
 
-        kinds!(@each Config, MemberConfig, "The configuration of a node of any kind.", [] $($kind($node))+);
+        /// The configuration of a node of any kind.
+        #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+        #[allow(missing_docs, clippy::large_enum_variant, reason = "one variant for each kind of node")]
+        pub enum MemberConfig {
+            $($kind(<$node as Node>::Config),)+
+            /// A client that runs the `Clerk` of a user's own service.
+            GuestClient(kv::clerk::Config, #[serde(skip)] kv::Guests),
+        }
+
         kinds!(@each Timer, Timer, "A timer.", [Copy, PartialOrd, Ord, Deserialize] $($kind($node))+);
         kinds!(@each Request, Request, "A request of a user or a tester to a node.", [Deserialize] $($kind($node))+);
         kinds!(@each Output, Output, "An output of a node to a user or a tester.", [] $($kind($node))+);
@@ -164,7 +177,12 @@ macro_rules! kinds {
 
             /// Boots a node of the kind that the configuration is for.
             fn boot(config: &MemberConfig, durable: &Files<Member>) -> Member {
-                match config { $(MemberConfig::$kind(config) => Member::$kind(wrap::boot(config, durable)),)+ }
+                match config {
+                    $(MemberConfig::$kind(config) => Member::$kind(wrap::boot(config, durable)),)+
+                    MemberConfig::GuestClient(config, guests) => {
+                        Member::Client(kv::Clerk::boot_with_guest(config, guests, &wrap::files::<kv::Clerk>(durable)))
+                    }
+                }
             }
 
             fn handle(&mut self, at: Time, input: Input<Member>, out: &mut impl Outbox<Member>) {
@@ -236,7 +254,10 @@ macro_rules! kinds {
         impl MemberConfig {
             /// Returns the names of the rules that are off in this configuration.
             pub fn rules_off(&self) -> Vec<&'static str> {
-                match self { $(MemberConfig::$kind(config) => <$node>::rules_off(config),)+ }
+                match self {
+                    $(MemberConfig::$kind(config) => <$node>::rules_off(config),)+
+                    MemberConfig::GuestClient(config, _) => kv::Clerk::rules_off(config),
+                }
             }
         }
 

@@ -6,6 +6,9 @@
 //! A *session* is one life of the client, from a start to a crash; its operations are numbered. A *lock* is a key whose value names the
 //! session that holds it; the client takes and releases it with gets and puts.
 
+mod guest;
+
+use super::guest::Guest;
 use super::history::{History, Returned};
 use super::load::Mix;
 use super::lock::{Known, Lock};
@@ -19,6 +22,8 @@ use super::view::{ClerkView, Load, Pending};
 use crate::base::time::{Span, Time};
 use crate::base::tree::Tree;
 use crate::node::{self, FileOp, Files, Input, Node, NodeId, Outbox};
+use crate::protocols::raft;
+use alloc::boxed::Box;
 use alloc::collections::BTreeSet;
 use alloc::format;
 use alloc::rc::Rc;
@@ -46,6 +51,8 @@ pub struct Clerk {
     /// When the pause of the load ends. Operations on locks do not make it longer.
     load_paused_until: Time,
     history: History,
+    /// The `Clerk` of a user's own service, if that makes the requests in place of this code.
+    guest: Option<Box<dyn Guest>>,
 }
 
 /// An item in the client's queue.
@@ -188,6 +195,7 @@ impl Node for Clerk {
             load: None,
             load_paused_until: Time::ZERO,
             history: History::default(),
+            guest: None,
         }
     }
 
@@ -200,6 +208,12 @@ impl Node for Clerk {
                 out.write(vec![FileOp::Put(File::Incarnation, Incarnation(self.session.incarnation))]);
             }
             Input::Call { request, key } => self.handle_request(at, request, key, out),
+            Input::Timer(Timer::Retry) if self.guest.is_some() => {
+                self.step_guest(at, Input::Timer(raft::Timer::Wake), out)
+            }
+            Input::Message { from, body: Message::Raft(body) } if self.guest.is_some() => {
+                self.step_guest(at, Input::Message { from, body }, out);
+            }
             Input::Timer(Timer::Retry) => self.handle_retry_timer(out),
             Input::Timer(Timer::Load) => self.handle_load_timer(at, out),
             Input::Timer(Timer::Lock) => self.handle_lock_timer(at, out),
@@ -355,7 +369,7 @@ impl Clerk {
             Some(Pending { number, op, sent_as: number, since: at, attempt: 0, to, pausing: false });
         self.requests_in_round = 0;
         self.unresponsive.clear();
-        self.send_request(out);
+        if self.guest.is_some() { self.ask_guest(at, out) } else { self.send_request(out) }
     }
 
     /// Takes the next operation to send: one that a lock needs, which is then marked as `asked`, or else the first in the queue. Lock
@@ -489,7 +503,7 @@ impl Clerk {
         // If a put with a version was sent twice and is refused, its other copy may have taken effect. The
         // client cannot know, so it answers `Maybe`.
         let is_refused = matches!((&op, &reply), (Op::PutAt { .. }, Reply::NotEqual | Reply::Value(None)));
-        let is_unclear = attempt > 1 && is_refused;
+        let is_unclear = attempt > 1 && is_refused && self.guest.is_none();
         let reply =
             if is_unclear && self.config.rules.has(Rule::MaybeAfterRetry) { Reply::Maybe } else { reply };
         self.history.push(Returned {
@@ -500,7 +514,10 @@ impl Clerk {
             returned_at: at,
             attempts: attempt,
         });
-        out.cancel_timer(Timer::Retry);
+        // A guest still needs its timer, and decides itself when to answer `Maybe`.
+        if self.guest.is_none() {
+            out.cancel_timer(Timer::Retry);
+        }
         // `asked` marks the lock for which this operation was sent. Only other operations start the load's pause.
         if self.locks.iter().any(|lock| lock.asked) {
             self.update_lock(&op, &reply, out);

@@ -4,6 +4,7 @@
 //! engine for our own Raft alone stays small.
 
 use super::session::Command;
+use super::store::{Op, Reply};
 use crate::base::time::Time;
 use crate::node::{Effect, Files, Input, Node as _, NodeId, Outbox};
 use crate::protocols::raft::guest::GuestOptions;
@@ -34,6 +35,12 @@ pub trait Guest: Debug {
     /// Returns the last two texts that the guest printed, each with its [`chain`](Guest::chain) after printing.
     fn printed(&self) -> &[(u64, Rc<str>)] {
         &[]
+    }
+    /// As a client of a user's own service, begins an operation. `boots` counts the client's boots from 1.
+    fn ask(&mut self, _at: Time, _boots: u64, _op: &Op, _out: &mut Vec<Effect<Raft<Command>>>) {}
+    /// Returns the reply to `op`, the operation that was asked last, once; none while the guest has not returned from it.
+    fn take_reply(&mut self, _op: &Op) -> Option<Reply> {
+        None
     }
 }
 
@@ -69,6 +76,18 @@ impl Guests {
     #[must_use]
     pub fn with_seating(self, options: GuestOptions) -> Guests {
         Guests { options, ..self }
+    }
+
+    /// Returns the options with which each guest is run.
+    pub fn seating(&self) -> GuestOptions {
+        self.options
+    }
+
+    /// Boots the guest of the node that `config` describes, from its saved state `durable`, if any.
+    pub(super) fn boot(&self, config: &raft::Config, durable: Option<&HardState<Command>>) -> Box<dyn Guest> {
+        let mut guest = self.program.boot(config, self.seed, durable);
+        guest.seat(self.options);
+        guest
     }
 
     /// Returns the hash of the program's file.
@@ -124,11 +143,7 @@ impl AnyRaft {
         durable: &Files<Raft<Command>>,
     ) -> AnyRaft {
         match guests {
-            Some(Guests { program, seed, options }) => {
-                let mut guest = program.boot(config, *seed, durable.get(&File::State));
-                guest.seat(*options);
-                AnyRaft::Guest(guest)
-            }
+            Some(guests) => AnyRaft::Guest(guests.boot(config, durable.get(&File::State))),
             None => AnyRaft::Ours(Raft::boot(config, durable)),
         }
     }

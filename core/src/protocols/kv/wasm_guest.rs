@@ -4,8 +4,11 @@
 
 use super::guest::{Guest, Program};
 use super::session::Command;
+use super::store::{Op, Reply};
+use super::text::Text;
 use crate::base::time::Time;
 use crate::node::{Effect, Input};
+use crate::protocols::raft::guest::service::{Asked, Method, Returned};
 use crate::protocols::raft::guest::{self, GuestOptions, WasmGuest};
 use crate::protocols::raft::{Config, HardState, Raft, View};
 use alloc::boxed::Box;
@@ -54,6 +57,32 @@ impl Guest for WasmGuest<Command> {
     /// Returns the last two texts that the guest printed, each with the hash of its inputs up to then.
     fn printed(&self) -> &[(u64, Rc<str>)] {
         &self.printed
+    }
+
+    /// Calls the method of the user's `Clerk` for this operation. MIT's clerks have none for a compare-and-set or a delete, so a cluster
+    /// with a user's service refuses these before they come here.
+    fn ask(&mut self, at: Time, boots: u64, op: &Op, out: &mut Vec<Effect<Raft<Command>>>) {
+        let (method, version) = match op {
+            Op::Get { .. } => (Method::Get, 0),
+            Op::Put { .. } => (Method::Put, 0),
+            Op::PutAt { version, .. } => (Method::Put, *version),
+            Op::Append { .. } => (Method::Append, 0),
+            Op::Cas { .. } | Op::Delete { .. } => return,
+        };
+        let (key, value) = (op.key().as_str(), op.value().map_or("", Text::as_str));
+        self.ask(at, boots, &Asked { method, key, value, version }, out);
+    }
+
+    /// Converts what the user's `Clerk` has returned. A clerk without versions gives version 0, and reads a missing key as an empty text.
+    fn take_reply(&mut self, op: &Op) -> Option<Reply> {
+        Some(match self.returned.take()? {
+            Returned::Ok(..) if !op.is_read() => Reply::Done,
+            Returned::Ok(value, 0) => Reply::Value(Some(value.into())),
+            Returned::Ok(value, version) => Reply::Versioned(value.into(), version),
+            Returned::NoKey => Reply::Value(None),
+            Returned::OtherVersion => Reply::NotEqual,
+            Returned::Maybe => Reply::Maybe,
+        })
     }
 
     /// Clones the guest into a new trait object.

@@ -89,6 +89,14 @@ pub(super) fn tell_call(
         let text = format!("{name} {did} {from_name} its vote for term {term}.");
         return Sentence::new(Topic::Election, "§5.2", text);
     }
+    if call.sort == Sort::Call && call.term.0 == 0 {
+        // A call without a term is no part of Raft: it is a client's request to a user's own service.
+        return Sentence::new(
+            Topic::Client,
+            "§8",
+            format!("{name} got “{}” from {from_name}.", call.describe()),
+        );
+    }
     tell_change(turn, &name).unwrap_or_else(|| {
         let what = Message::<kv::Command>::Guest(call.clone());
         Sentence::plain(

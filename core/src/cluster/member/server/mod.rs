@@ -46,13 +46,10 @@ impl Part for Server {
             lease_drift: (config.reads == Reads::Lease).then_some(config.lease_drift),
             rules: setup.rules(),
         };
-        let (max_raft_state, reads, host) = (config.max_raft_state, config.reads, config.host);
-        // `seating` has the options with which the user's program is run.
-        let guests = config
-            .program
-            .as_ref()
-            .and(config.guests.as_ref())
-            .map(|guests| guests.with_seed(config.seed).with_seating(config.seating));
+        let (max_raft_state, reads, guests) = (config.max_raft_state, config.reads, config.seated_guests());
+        // A user's own service executes its commands itself, so ours must do as little as it does for a tester.
+        let host =
+            if config.seating.service { crate::protocols::kv::server::Host::Tester } else { config.host };
         ServerConfig {
             raft,
             max_raft_state,

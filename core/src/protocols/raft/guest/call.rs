@@ -69,7 +69,14 @@ impl Call {
 
     /// Creates the reply to this call, with the gob-encoded result `body`.
     pub(super) fn reply(&self, body: Bytes) -> Call {
-        Call::decode(self.caller, self.number, self.method.clone(), body, Some(self.term))
+        let reply = Call::decode(self.caller, self.number, self.method.clone(), body, Some(self.term));
+        if self.sort == Sort::Call && reply.sort != Sort::Reply { reply.outside_raft() } else { reply }
+    }
+
+    /// Returns this message as one of the service and not of Raft: nothing in it counts as a vote, an entry or a term.
+    pub(super) fn outside_raft(self) -> Call {
+        let sort = if self.sort.is_reply() { Sort::Reply } else { Sort::Call };
+        Call { sort, term: Term(0), ..self }
     }
 
     /// Creates a call or a reply: decodes `body`, and guesses the message's kind and term from the names in it. `request_term` is none for
@@ -126,11 +133,7 @@ fn guess_sort(method: &str, fields: &[Field], is_reply: bool) -> Sort {
         (false, method) if method.contains("vote") => Sort::VoteRequest,
         (true, method) if method.contains("vote") => {
             // Users name their fields freely. These are parts of the usual names, such as `VoteGranted`; "entr" below finds `Entries`.
-            if any_is_true(&["grant", "vote", "success", "ok"]) {
-                Sort::Vote
-            } else {
-                Sort::RefusedVote
-            }
+            if any_is_true(&["grant", "vote", "success", "ok"]) { Sort::Vote } else { Sort::RefusedVote }
         }
         (false, method) if method.contains("snapshot") => Sort::Snapshot,
         (true, method) if method.contains("snapshot") => Sort::SnapshotReply,

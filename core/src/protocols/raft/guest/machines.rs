@@ -15,6 +15,7 @@ use super::record::{Record, decode};
 use crate::base::bytes::Bytes;
 use crate::base::fingerprint::fingerprint;
 use crate::base::time::{Span, Time};
+use crate::node::NodeId;
 use alloc::boxed::Box;
 use alloc::collections::{BTreeMap, VecDeque};
 use alloc::rc::Rc;
@@ -62,10 +63,12 @@ struct Cache {
     /// The answers in the order in which they were given, with their sizes.
     answer_sizes: VecDeque<(u64, u64)>,
     answer_bytes: u64,
+    /// The highest number of a node that has started a process.
+    last_node: usize,
 }
 
-/// At most this many instances are kept running. A dropped one is recreated when it is needed.
-const MOST_RUNNING: usize = 10;
+/// This many instances are kept running besides one for each node. A dropped one is recreated when it is needed.
+const SPARE_RUNNING: usize = 5;
 
 /// A process is copied whenever its time passes a multiple of this span.
 const SAVE_EVERY: Span = Span::secs(5);
@@ -86,6 +89,12 @@ impl Program {
     /// Returns the hash of the program's file.
     pub fn hash(&self) -> &str {
         &self.hash
+    }
+
+    /// Lets the cache keep a running instance for each node up to this one.
+    pub(super) fn make_room_for(&self, node: NodeId) {
+        let mut cache = self.cache.borrow_mut();
+        cache.last_node = cache.last_node.max(node.index());
     }
 
     /// Returns the first `chain` of a process with this seed, before any event.
@@ -156,7 +165,7 @@ impl Cache {
 
     /// Caches a running instance in the state `chain`, and drops the least recently used one if there are too many.
     fn add_running(&mut self, chain: u64, instance: Box<dyn Instance>) {
-        if self.running.len() == MOST_RUNNING {
+        if self.running.len() > self.last_node + SPARE_RUNNING {
             self.running.remove(0);
         }
         self.running.push((chain, instance));

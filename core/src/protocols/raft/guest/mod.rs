@@ -21,6 +21,7 @@ pub mod machines;
 mod process;
 mod record;
 mod seen;
+pub(crate) mod service;
 
 pub use call::{Call, Sort};
 pub use machines::Program;
@@ -58,12 +59,18 @@ pub struct GuestOptions {
     pub dates_apart: bool,
     /// True if `Snapshot` is called by the goroutine that reads the `applyCh`, between two commands, as in MIT's tests.
     pub snapshots_between: bool,
+    /// True if the program is a whole key/value service: the servers run its server, and the clients its `Clerk`.
+    #[serde(skip_serializing_if = "core::ops::Not::not")]
+    pub service: bool,
+    /// The size of Raft's state near which such a service is asked to take a snapshot. It is copied from the cluster's configuration.
+    #[serde(skip)]
+    pub(crate) max_raft_state: Option<u64>,
 }
 
 impl GuestOptions {
     /// Returns the options for a new run. `snapshots` is true if the service takes snapshots.
     pub fn new(snapshots: bool) -> GuestOptions {
-        GuestOptions { dates_apart: true, snapshots_between: snapshots }
+        GuestOptions { dates_apart: true, snapshots_between: snapshots, ..GuestOptions::default() }
     }
 
     /// Returns true for the default options, which a saved run omits.
@@ -96,6 +103,8 @@ pub struct WasmGuest<C: Command> {
     pub(crate) options: GuestOptions,
     /// The last two texts that it printed, each with the hash of the process after it. A step has at most two events.
     pub(crate) printed: Vec<(u64, Rc<str>)>,
+    /// What the user's `Clerk` has returned, until the client takes it.
+    pub(crate) returned: Option<service::Returned>,
 }
 
 /// The bytes that a guest has given to the `Persister` of MIT's labs.
@@ -176,6 +185,7 @@ impl<C: Command> WasmGuest<C> {
             started: Vec::new(),
             options: GuestOptions::default(),
             printed: Vec::new(),
+            returned: None,
         }
     }
 
@@ -239,6 +249,11 @@ impl<C: Command> WasmGuest<C> {
             // A guest has its time-outs and rules in its own code, and does not understand the messages of our Raft.
             Input::Configure(_) | Input::Timer(_) | Input::Message { .. } => return,
         };
+        self.feed(at, event, out);
+    }
+
+    /// Runs the program on an encoded event, and carries out its answer.
+    fn feed(&mut self, at: Time, event: Bytes, out: &mut impl Outbox<Raft<C>>) {
         let answer = self.process.feed(at, event);
         self.carry_out(at, &answer, out);
     }
@@ -272,8 +287,20 @@ impl<C: Command> WasmGuest<C> {
         }
     }
 
-    /// Starts a new process with its options, and returns the event that boots it from the saved state.
+    /// Starts a new process, and returns the event that boots it from the saved state.
     fn start(&mut self, at: Time) -> Bytes {
+        self.start_process(at);
+        if self.options.service {
+            return self.boot_event_of_service();
+        }
+        let Saved { state, snapshot } = &self.saved;
+        let (id, servers, state_length) = (i64::from(self.id.0), self.peers.len() as i64, state.len() as i64);
+        encode(event::BOOT, [id, servers, state_length], &[state.as_slice(), snapshot.as_slice()])
+    }
+
+    /// Replaces the process with a new one, which has its options but has run no code yet.
+    fn start_process(&mut self, at: Time) {
+        self.process.program().make_room_for(self.id);
         let seed = fingerprint(&(self.seed, self.id, at)) as u32;
         (self.process, self.boot_id) = (Process::new(self.process.program(), seed), seed.into());
         // With the default options no `OPTIONS` event is sent, so that saved runs without options replay as before.
@@ -285,9 +312,6 @@ impl<C: Command> WasmGuest<C> {
             self.process
                 .feed(at, encode(event::OPTIONS, [ahead, self.options.snapshots_between.into(), 0], &[]));
         }
-        let Saved { state, snapshot } = &self.saved;
-        let (id, servers, state_length) = (i64::from(self.id.0), self.peers.len() as i64, state.len() as i64);
-        encode(event::BOOT, [id, servers, state_length], &[state.as_slice(), snapshot.as_slice()])
     }
 
     /// Updates the view from an incoming call or reply, and returns the event for the program. A call is remembered in `unanswered_calls`
@@ -318,7 +342,13 @@ impl<C: Command> WasmGuest<C> {
                 let method_end = record.data.as_slice().iter().position(|byte| *byte == 0)? as u64;
                 let method = record.data.slice(0, method_end).text().as_ref().into();
                 let body = record.data.slice(method_end + 1, record.data.len());
-                let call = Call::new(self.boot_id, record.b as u64, method, body);
+                let mut call = Call::new(self.boot_id, record.b as u64, method, body);
+                // A client is not among the peers. Its calls are no part of Raft, even if their names sound so, as `PutAppend` does.
+                if self.options.service
+                    && (!self.peers.contains(&self.id) || call.method.starts_with("KVServer."))
+                {
+                    call = call.outside_raft();
+                }
                 let to = NodeId(u16::try_from(record.a).ok()?);
                 self.update_view_on_send(to, &call);
                 Effect::Send { to, body: Message::Guest(Rc::new(call)) }
@@ -353,6 +383,9 @@ impl<C: Command> WasmGuest<C> {
             // A `SAVED` record follows, which writes the snapshot and the state together.
             deed::SAVED_SNAPSHOT => {
                 self.saved.snapshot = record.data.clone();
+                if self.options.service {
+                    self.show_saved_snapshot();
+                }
                 return None;
             }
             // The guest's own bytes go to the disk in the `snapshot` field of a `HardState`, marked by `SAVED_BY_GUEST`.
@@ -368,6 +401,10 @@ impl<C: Command> WasmGuest<C> {
                 };
                 let state = HardState { current_term, voted_for, log, snapshot: Some(Rc::new(file)) };
                 Effect::Write(vec![FileOp::Put(File::State, state)])
+            }
+            deed::RETURNED => {
+                self.returned = service::Returned::of(record);
+                return None;
             }
             _ => return None,
         })

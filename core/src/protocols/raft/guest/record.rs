@@ -38,6 +38,12 @@ pub(super) mod event {
     pub(crate) const SNAPSHOT: u8 = 5;
     /// Describe your state and the stack of each goroutine. This is sent only to a copy of the process.
     pub(crate) const TELL: u8 = 6;
+    /// Like `BOOT`, for a server of a key/value service. The data begins with the limit of Raft's state, in eight bytes.
+    pub(crate) const BOOT_SERVICE: u8 = 7;
+    /// Start as a client of `b` servers. Make `a` clerks before the one that is used.
+    pub(crate) const BOOT_CLERK: u8 = 8;
+    /// Call the clerk's method number `a`, with the version `b`. The data is the key, `c` bytes long, and then the value.
+    pub(crate) const ASK: u8 = 9;
     /// For the Go runtime, before the start: the date is `a` microseconds ahead, and snapshots come between two commands if `b` is 1.
     pub(crate) const OPTIONS: u8 = 200;
 }
@@ -64,6 +70,8 @@ pub(super) mod deed {
     pub(crate) const LOG: u8 = 9;
     /// Its state (`a` is 0) or its goroutines (`a` is 1) in words.
     pub(crate) const TOLD: u8 = 10;
+    /// The clerk's method has returned the error number `a`, the version `b`, and the value in the data.
+    pub(crate) const RETURNED: u8 = 11;
     /// It wants to go on at the time `a`, in microseconds.
     pub(crate) const TIMER: u8 = 200;
     /// It ended with the code `a`.

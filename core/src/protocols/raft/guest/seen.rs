@@ -142,6 +142,12 @@ impl<C: Command> WasmGuest<C> {
         if let Some(commit) = value("commit").and_then(|index| index.parse().ok()) {
             self.view.commit_index = commit;
         }
+        // A service's own code takes the deliveries, so only its Raft's field tells how far they are.
+        if let Some(applied) =
+            value("applied").and_then(|index| index.parse().ok()).filter(|_| self.options.service)
+        {
+            self.view.last_applied = applied;
+        }
         let leads = record.b == 1;
         if leads {
             // The guest's `nextIndex` and `matchIndex` (Figure 2).

@@ -1,0 +1,193 @@
+//! The tests for a user's own key/value service, whose servers and clerks take the places of ours.
+//!
+//! Besides MIT's tests there is one that MIT's labs do not have. In it three users work on the same keys, and faults *strike* at the moments
+//! at which a service most often goes wrong. Only what can happen in MIT's tests happens: messages are lost, links are cut and servers
+//! restart, but no request arrives twice or after its caller has given up.
+
+use super::service::ServiceTester;
+use super::stage::{Try, id};
+use super::user::{Work, key};
+use super::{Program, ServiceLab, Test, putter};
+use alloc::format;
+use alloc::vec::Vec;
+use splitbrain::base::time::Span;
+use splitbrain::cluster::Member;
+use splitbrain::node::NodeId;
+use splitbrain::protocols::kv::{Op, Service, Text};
+use splitbrain::sim::{Fault, Flight, FlightAction};
+
+/// The form that a user's service has, which depends on the year and the lab.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Form {
+    /// Replicated, with `Get`, `Put` and `Append`: the course until 2024.
+    Sessions,
+    /// Replicated, with a version for each key: lab 4 since 2025.
+    Versions,
+    /// One server without Raft, with a version for each key: lab 2 since 2025.
+    Single,
+}
+
+impl Form {
+    /// Returns MIT's tests that judge a service of this form.
+    pub fn tests(self) -> impl Iterator<Item = &'static Test> {
+        let (suites, service): (&[&str], _) = match self {
+            Form::Sessions => (&["3A", "3B"], Service::Sessions),
+            Form::Versions => (&["4B", "4C"], Service::Versions),
+            Form::Single => (&["2"], Service::Versions),
+        };
+        // The other tests of lab 2 would judge our lock, or measure the memory of our server.
+        let of_lab_2 = ["TestReliablePut", "TestPutConcurrentReliable", "TestUnreliableNet"];
+        super::all().filter(move |test| {
+            let has_service = matches!(test.program, Program::Service { lab, .. } | Program::Users { lab, .. } if lab.service == service);
+            has_service && suites.contains(&test.suite) && (self != Form::Single || of_lab_2.contains(&test.function))
+        })
+    }
+
+    /// Returns the test with faults at the worst moments for this seed. With two seeds of three, the servers are asked to take snapshots.
+    pub fn worst_moments(self, seed: u64) -> Test {
+        let limit = (self != Form::Single && !seed.is_multiple_of(3)).then_some(1_000);
+        let (lab, servers) = match self {
+            Form::Sessions => (ServiceLab::of("3B", limit), 3),
+            Form::Versions => (ServiceLab::of("4C", limit).versions(), 3),
+            Form::Single => (ServiceLab::of("2", limit).versions(), 1),
+        };
+        lab.test("Faults at the worst moments", "WorstMoments", USERS as u16 + 1, worst_moments)
+            .servers(servers)
+    }
+}
+
+/// The number of users. They have the first clients; one more client only reads.
+const USERS: u32 = 3;
+
+/// The number of strikes in one run.
+const STRIKES: u32 = 6;
+
+/// Long enough for an election, and for the others to write enough for a snapshot.
+const A_WHILE: Span = Span::millis(1_800);
+
+/// How long the clients may take to finish once all faults are over.
+const PATIENCE: Span = Span::secs(20);
+
+/// Lets the users work while faults strike, and judges their history after each strike.
+fn worst_moments(t: &mut ServiceTester) -> Try<()> {
+    let has_versions = t.config().service == Service::Versions;
+    t.begin_users(USERS, if has_versions { Work::Put(1) } else { Work::AnyKey(1) })?;
+    let shared = if has_versions { putter::key(0) } else { key(0) };
+    for _ in 0..STRIKES {
+        let pause = Span::millis(300 + u64::from(t.draw(600)));
+        t.sleep(pause)?;
+        match if t.servers() == 1 { 0 } else { t.draw(7) } {
+            0 => lose_an_answer(t).map(drop)?,
+            1 => lose_an_answer_and_the_leader(t)?,
+            2 => lose_an_answer_and_restart_all(t)?,
+            3 | 4 => cut_off_the_leader(t, &shared)?,
+            5 => crash_the_leader_at_a_request(t)?,
+            _ => let_a_follower_catch_up(t)?,
+        }
+        heal(t)?;
+        t.judge_so_far()?;
+    }
+    t.clients_stop = true;
+    let are_done = t.wait_until(t.now() + PATIENCE, ServiceTester::is_idle)?;
+    t.expect(are_done, || t.stalled(&format!("a client is not answered {PATIENCE} after the last fault")))?;
+    t.get(t.client(USERS), shared).map(drop)
+}
+
+/// Starts all servers that are down, and connects everything.
+fn heal(t: &mut ServiceTester) -> Try<()> {
+    let all: Vec<usize> = (0..t.servers()).collect();
+    for &server in &all {
+        if !t.is_up(server) {
+            t.act(Fault::Restart { node: id(server) })?;
+        }
+    }
+    t.connect_all()?;
+    (0..=USERS).try_for_each(|client| t.client_of(client, &all).map(drop))
+}
+
+/// Waits for a short while until a message is on its way for which `is_wanted` is true, and returns it; none if there is no such message.
+fn next_message(
+    t: &mut ServiceTester,
+    is_wanted: impl Fn(&ServiceTester, NodeId, NodeId) -> bool,
+) -> Try<Option<Flight<Member>>> {
+    let find = |t: &ServiceTester| {
+        t.world()
+            .flights_in_order()
+            .find(|flight| !flight.lost && is_wanted(t, flight.from, flight.to))
+            .cloned()
+    };
+    t.wait_until(t.now() + A_WHILE, |t| find(t).is_some())?;
+    Ok(find(t))
+}
+
+/// Returns true if this node is a server that executes requests: a leader, or the only server.
+fn is_in_charge(t: &ServiceTester, node: NodeId) -> bool {
+    node.index() < t.servers() && (t.servers() == 1 || t.leads(node.index()))
+}
+
+/// Drops the leader's next answer to a write, so that its client sends the write again. Returns that client, if there was an answer.
+fn lose_an_answer(t: &mut ServiceTester) -> Try<Option<NodeId>> {
+    let writes = |t: &ServiceTester, client| t.last(client).is_some_and(|last| !last.op.is_read());
+    let Some(answer) = next_message(t, |t, from, to| is_in_charge(t, from) && writes(t, to))? else {
+        return Ok(None);
+    };
+    t.act(Fault::Flight { flight: answer.id, fate: FlightAction::Drop })?;
+    Ok(Some(answer.to))
+}
+
+/// Like [`lose_an_answer`], but the second request reaches another leader.
+fn lose_an_answer_and_the_leader(t: &mut ServiceTester) -> Try<()> {
+    lose_an_answer(t)?;
+    t.leader().map_or(Ok(()), |leader| t.end(leader))?;
+    t.sleep(A_WHILE)
+}
+
+/// Like [`lose_an_answer`], but the second request reaches servers that have restarted, from a snapshot that has the write if they take any.
+fn lose_an_answer_and_restart_all(t: &mut ServiceTester) -> Try<()> {
+    if let Some(client) = lose_an_answer(t)? {
+        t.connect_client(client, &[])?;
+    }
+    t.sleep(A_WHILE)?;
+    t.shut_down_all()?;
+    t.start_all()?;
+    t.sleep(A_WHILE)
+}
+
+/// Cuts the leader off from the other servers, together with one user and the reader. The reader asks it for the `shared` key after the others
+/// have written that. The partition ends just after a request has reached the old leader, so that another entry replaces the request's.
+fn cut_off_the_leader(t: &mut ServiceTester, shared: &Text) -> Try<()> {
+    let Some(leader) = t.leader() else { return Ok(()) };
+    let others: Vec<usize> = (0..t.servers()).filter(|&server| server != leader).collect();
+    t.partition(&[leader], &others)?;
+    let left_behind = t.draw(USERS);
+    for user in 0..USERS {
+        t.client_of(user, if user == left_behind { core::slice::from_ref(&leader) } else { &others })?;
+    }
+    t.sleep(A_WHILE)?;
+    let reader = t.client_of(USERS, &[leader])?;
+    if t.last(reader).is_none() || t.answer(reader).is_some() {
+        t.begin(reader, Op::Get { key: shared.clone() })?;
+    }
+    t.sleep(Span::millis(500))?;
+    let writer = t.client(left_behind);
+    next_message(t, |_, from, to| from == writer && to == id(leader))?;
+    t.sleep(Span::millis(15))
+}
+
+/// Crashes the leader a moment after a client has sent it a request: the request is then in its log, and perhaps in others.
+fn crash_the_leader_at_a_request(t: &mut ServiceTester) -> Try<()> {
+    let request = next_message(t, |t, from, to| from.index() >= t.servers() && is_in_charge(t, to))?;
+    let moment = Span::millis(5 + u64::from(t.draw(20)));
+    t.sleep(moment)?;
+    request.map_or(Ok(()), |request| t.end(request.to.index()))?;
+    t.sleep(A_WHILE)
+}
+
+/// Lets a follower fall so far behind that it needs a snapshot, brings it back, and then crashes the leader.
+fn let_a_follower_catch_up(t: &mut ServiceTester) -> Try<()> {
+    let Some(leader) = t.leader() else { return Ok(()) };
+    t.end((leader + 1) % t.servers())?;
+    t.sleep(A_WHILE)?;
+    heal(t)?;
+    lose_an_answer_and_the_leader(t)
+}

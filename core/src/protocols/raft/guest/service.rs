@@ -1,0 +1,105 @@
+//! A guest that is a whole key/value service: a server runs the user's server with its Raft inside, and a client runs the user's `Clerk`.
+//!
+//! The server's Raft delivers its commands to the user's own code, so the engine sees no deliveries. Such a service is judged by what its
+//! clients are told. A *record* is what the guest writes about one thing that it did: an operation code, three numbers and data.
+
+use super::record::{Record, deed, encode, event};
+use super::{GuestOptions, WasmGuest};
+use crate::base::bytes::Bytes;
+use crate::base::time::Time;
+use crate::node::Outbox;
+use crate::protocols::raft::log::{Command, Term};
+use crate::protocols::raft::node::Raft;
+use crate::protocols::raft::snapshot::Snapshot;
+use crate::protocols::raft::view::View;
+use alloc::rc::Rc;
+use alloc::string::String;
+
+/// A method of the user's `Clerk`. The numbers are those that the Go side knows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Method {
+    Get = 0,
+    Put = 1,
+    Append = 2,
+}
+
+/// A call of the user's `Clerk`.
+pub(crate) struct Asked<'a> {
+    pub(crate) method: Method,
+    pub(crate) key: &'a str,
+    pub(crate) value: &'a str,
+    /// The version that a put names; 0 where keys have none.
+    pub(crate) version: u64,
+}
+
+/// What a method of the user's `Clerk` has returned.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Returned {
+    /// `OK`, with the value and the version that a get has read.
+    Ok(String, u64),
+    /// `ErrNoKey`.
+    NoKey,
+    /// `ErrVersion`.
+    OtherVersion,
+    /// `ErrMaybe`.
+    Maybe,
+}
+
+/// More than a cluster has clients.
+const MOST_CLIENTS: u64 = 32;
+
+impl GuestOptions {
+    /// Returns the options for a new run in which the guest is a whole key/value service.
+    pub fn of_service() -> GuestOptions {
+        GuestOptions { service: true, ..GuestOptions::new(false) }
+    }
+}
+
+impl<C: Command> WasmGuest<C> {
+    /// Returns the event that boots a server of the service from its saved state.
+    pub(super) fn boot_event_of_service(&mut self) -> Bytes {
+        // Only a snapshot of our own service begins with its index, so what `boot` has read there is dropped.
+        self.view = View::default();
+        self.show_saved_snapshot();
+        let (state, snapshot) = (self.saved.state.as_slice(), self.saved.snapshot.as_slice());
+        // As in MIT's labs, -1 tells the server to take no snapshots.
+        let limit = self.options.max_raft_state.map_or(-1, u64::cast_signed).to_le_bytes();
+        let numbers = [self.id.0.into(), self.peers.len() as i64, state.len() as i64];
+        encode(event::BOOT_SERVICE, numbers, &[&limit, state, snapshot])
+    }
+
+    /// Puts the snapshot that the service has saved into the view. Its bytes are the user's own, so it is taken to end where the log begins.
+    pub(super) fn show_saved_snapshot(&mut self) {
+        let (index, data) = (self.view.log.base_index(), self.saved.snapshot.clone());
+        let snapshot = Snapshot { index, term: Term(0), chain: 0, members: None, data };
+        self.view.snapshot = Some(snapshot).filter(|snapshot| !snapshot.data.is_empty()).map(Rc::new);
+    }
+
+    /// Calls a method of the user's `Clerk`, and starts its process first if this is the client's first call since it booted. `boots` counts
+    /// the client's boots from 1.
+    pub(crate) fn ask(&mut self, at: Time, boots: u64, asked: &Asked<'_>, out: &mut impl Outbox<Raft<C>>) {
+        if self.process.past.is_empty() {
+            self.start_process(at);
+            // In MIT's tests all clerks share a process, so a counter in a global variable gives each its own id. To keep that true, the
+            // guest first makes a number of unused clerks that is different for each client and boot.
+            let client = u64::from(self.id.0) - self.peers.len() as u64;
+            let unused = client + MOST_CLIENTS * boots.saturating_sub(1);
+            let boot = encode(event::BOOT_CLERK, [unused as i64, self.peers.len() as i64, 0], &[]);
+            self.feed(at, boot, out);
+        }
+        let numbers = [asked.method as i64, asked.version.cast_signed(), asked.key.len() as i64];
+        self.feed(at, encode(event::ASK, numbers, &[asked.key.as_bytes(), asked.value.as_bytes()]), out);
+    }
+}
+
+impl Returned {
+    /// Reads the record in which the guest says what its `Clerk` has returned; none for any other record.
+    pub(super) fn of(record: &Record) -> Option<Returned> {
+        (record.op == deed::RETURNED).then(|| match record.a {
+            0 => Returned::Ok(record.data.text().into_owned(), record.b.cast_unsigned()),
+            1 => Returned::NoKey,
+            2 => Returned::OtherVersion,
+            _ => Returned::Maybe,
+        })
+    }
+}

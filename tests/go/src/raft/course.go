@@ -41,3 +41,16 @@ func (ps *Persister) ReadSnapshot() []byte {
 	defer ps.mu.Unlock()
 	return append([]byte{}, ps.snapshot...)
 }
+
+func (ps *Persister) RaftStateSize() int {
+	ps.mu.Lock()
+	defer ps.mu.Unlock()
+	return len(ps.raftstate)
+}
+
+// Copy returns another disk with the same contents.
+func (ps *Persister) Copy() *Persister {
+	ps.mu.Lock()
+	defer ps.mu.Unlock()
+	return &Persister{raftstate: ps.raftstate, snapshot: ps.snapshot}
+}

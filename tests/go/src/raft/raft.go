@@ -465,6 +465,13 @@ func (rf *Raft) InstallSnapshot(args *InstallSnapshotArgs, reply *InstallSnapsho
 	rf.commit(args.LastIncludedIndex)
 }
 
+// Kill quiets a server that a test has cut off for good: it no longer leads or starts elections.
+func (rf *Raft) Kill() {
+	rf.mu.Lock()
+	defer rf.mu.Unlock()
+	rf.role, rf.electionDeadline = Follower, time.Now().Add(time.Hour)
+}
+
 func min(a int, b int) int {
 	if a < b {
 		return a

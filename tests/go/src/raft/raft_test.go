@@ -17,7 +17,7 @@ type server interface {
 
 type cluster struct {
 	*testing.T
-	network *labrpc.Network
+	hosts   []*labrpc.Host
 	servers []server
 	applied []chan ApplyMsg
 	disks   []*Persister
@@ -25,11 +25,13 @@ type cluster struct {
 
 func start(t *testing.T, disks ...*Persister) *cluster {
 	size := len(disks)
-	c := &cluster{t, labrpc.MakeNetwork(), make([]server, size), make([]chan ApplyMsg, size), disks}
+	c := &cluster{t, make([]*labrpc.Host, size), make([]server, size), make([]chan ApplyMsg, size), disks}
+	network, names := labrpc.MakeNetwork(), []string{"0", "1", "2"}
 	for i, disk := range disks {
+		c.hosts[i] = network.AddHost(names[i])
 		c.applied[i] = make(chan ApplyMsg, 100)
-		c.servers[i] = Make(c.network.MakeEnds(i, size), i, disk, c.applied[i])
-		c.network.Connect(i, c.servers[i])
+		c.servers[i] = Make(c.hosts[i].MakeEnds(names), i, disk, c.applied[i])
+		c.hosts[i].Serve(c.servers[i])
 	}
 	return c
 }
@@ -39,10 +41,8 @@ func start(t *testing.T, disks ...*Persister) *cluster {
 func (c *cluster) restart() *cluster {
 	disks := []*Persister{}
 	for i, old := range c.disks {
-		c.network.Connect(i, nil)
-		disk := &Persister{}
-		disk.Save(old.ReadRaftState(), old.ReadSnapshot())
-		disks = append(disks, disk)
+		c.hosts[i].Connect(false)
+		disks = append(disks, old.Copy())
 	}
 	return start(c.T, disks...)
 }
@@ -87,7 +87,7 @@ func (c *cluster) next(i int) ApplyMsg {
 func TestInitialElection3A(t *testing.T) {
 	c := start(t, &Persister{}, &Persister{}, &Persister{})
 	first := c.leader(-1)
-	c.network.Connect(first, nil)
+	c.hosts[first].Connect(false)
 	c.leader(first)
 }
 

@@ -1,0 +1,60 @@
+// The programs that build.mjs can build, by name: the packages in src as they are, and versions of them.
+
+import * as raft from "./bugs.mjs";
+import * as hidden from "./hidden-bugs.mjs";
+import * as service from "./service-bugs.mjs";
+
+/**
+ * @typedef {object} Version A package of src, perhaps with changes. Paths start at src.
+ * @property {string} folder The package that is built.
+ * @property {string} [what] What is different about it.
+ * @property {string} [file] The file that is edited.
+ * @property {string} [find] A text that the file must have exactly once.
+ * @property {string} [replace] The text that takes its place.
+ * @property {[string, string][]} [more] More such pairs.
+ * @property {Record<string, string>} [files] Files that are replaced by others, or removed if the other is "".
+ * @property {string} [line] A text in the line of the edited file that a failure must name.
+ */
+
+const endOf2026 = { "labrpc/end.go": "../2026/end.go" };
+
+/** Our Raft and its versions. */
+const rafts = Object.entries({
+  raft: {},
+  2026: {
+    files: endOf2026,
+    find: "applyCh chan ApplyMsg) *Raft {",
+    replace: "applyCh chan ApplyMsg) server {",
+  },
+  unsuitable: {
+    find: "me int, persister *Persister, applyCh chan ApplyMsg) *Raft {",
+    replace: "id interface{}, persister *Persister, applyCh chan ApplyMsg) *Raft {\n\tme := id.(int)",
+  },
+  ...raft.bugs,
+  ...raft.habits,
+  // The tests beside the Raft need all of its methods.
+  2020: { ...raft.habits[2020], files: { "raft/raft_test.go": "" } },
+}).map(([name, version]) => [name, { folder: "raft", file: "raft/raft.go", ...version }]);
+
+/** @type {Record<string, Version>} */
+export const programs = {
+  ...Object.fromEntries(rafts),
+  kvsrv1: { folder: "kvsrv1" },
+  kvraft: { folder: "kvraft" },
+  kvraft1: { folder: "kvraft1" },
+  "kvraft-2026": {
+    folder: "kvraft1",
+    file: "kvraft1/server.go",
+    // The tests beside the service need the ClientEnd and the result of 2025.
+    files: { ...endOf2026, "kvraft1/kvraft_test.go": "" },
+    find: "maxraftstate int) []tester.IService {",
+    replace: "maxraftstate int) []interface{} {",
+    more: [["return []tester.IService{", "return []interface{}{"]],
+  },
+  ...service.bugs,
+  ...service.habits,
+  ...hidden.bugs,
+};
+
+/** The names of the programs that `make test` and the page need. */
+export const usual = [...rafts.map(([name]) => name), "kvraft", "kvraft1", "no-sessions", "no-maybe"];

@@ -9,14 +9,21 @@ import { execFileSync } from "node:child_process";
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { serviceFile } from "../../www/go/compose.mjs";
 import { programs, usual } from "./programs.mjs";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 const source = join(root, "tests/go/src");
 const out = join(root, "target/go");
 
+const ours = (file) => readFileSync(join(root, "www/go", file), "utf8");
+
 /** Returns the text of splitbrain_test.go for the package in a folder of src, or null if it gets none. */
-const hostFile = (folder) => (folder === "raft" ? readFileSync(join(root, "www/go/splitbrain_test.go"), "utf8") : null);
+function hostFile(folder) {
+  if (folder === "raft") return ours("splitbrain_test.go");
+  const [, service] = /^(kvraft|kvsrv)1?$/.exec(folder) ?? [];
+  return service ? serviceFile(service, ours("splitbrain_test.go"), ours("service.go.txt")) : null;
+}
 
 /** Returns the text of a program's file after its edits. */
 const edited = ({ file, find, replace, more = [] }) =>

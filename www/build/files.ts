@@ -5,6 +5,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { deflateRawSync } from "node:zlib";
 import type { Plugin } from "vite";
+import { serviceFile } from "../go/compose.mjs";
 import { course } from "./course.js";
 import { shelf } from "./shelf.js";
 import { addresses, chapters } from "./texts.js";
@@ -17,6 +18,9 @@ const ENGINES = ["splitbrain", "labs", "script"];
 
 const json = (make: () => unknown) => () => JSON.stringify(make());
 const copy = (path: string) => () => readFileSync(join(import.meta.dirname, path));
+/** Makes the file that users save beside their key/value service, for the Go package `name`. */
+const serviceShim = (name: string) => () =>
+  serviceFile(name, copy("../go/splitbrain_test.go")().toString(), copy("../go/service.go.txt")().toString());
 
 /** Files that are made while building. What only the laboratory needs is left out of the package. */
 const MADE: Record<string, { file: string; make: () => string | Uint8Array; isLarge: boolean }> = {
@@ -25,6 +29,8 @@ const MADE: Record<string, { file: string; make: () => string | Uint8Array; isLa
   "moby-dick": { file: "texts/moby-dick.json", make: json(chapters), isLarge: true },
   addresses: { file: "texts/addresses.json", make: json(addresses), isLarge: true },
   shim: { file: "go/splitbrain_test.go", make: copy("../go/splitbrain_test.go"), isLarge: true },
+  "shim-kvraft": { file: "go/kvraft/splitbrain_test.go", make: serviceShim("kvraft"), isLarge: true },
+  "shim-kvsrv": { file: "go/kvsrv/splitbrain_test.go", make: serviceShim("kvsrv"), isLarge: true },
   example: { file: "go/raft.wasm", make: copy("../../target/go/lost-vote.wasm"), isLarge: true },
 };
 

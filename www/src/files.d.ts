@@ -9,6 +9,8 @@ declare module "virtual:files" {
     | "moby-dick"
     | "addresses"
     | "shim"
+    | "shim-kvraft"
+    | "shim-kvsrv"
     | "example";
   /** Returns the address of a file that is fetched when it is first needed, if this page has it. */
   export function address(name: Name): Promise<string | undefined>;

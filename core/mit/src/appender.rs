@@ -56,8 +56,9 @@ impl Appender {
             Work::Append(times) => (self.written < times).then(|| self.append("k".into())),
             _ if tester.clients_stop => None,
             // One of `keys` shared keys, at random: 50% appends, 5% puts and 45% reads.
-            Work::AnyKey(keys) => {
-                let key = key(tester.draw(keys));
+            Work::AnyKey(_) | Work::OneKey => {
+                let key =
+                    if let Work::AnyKey(keys) = self.work { key(tester.draw(keys)) } else { "k".into() };
                 Some(match tester.draw(1_000) {
                     0..500 => self.append(key),
                     500..550 => Op::Put { key, value: self.next_text() },
@@ -82,7 +83,10 @@ impl Appender {
 
     /// Returns the next text to write, counts it, and adds it to the expected value of the user's own key.
     fn next_text(&mut self) -> Text {
-        let text = appends::text(self.me, self.written);
+        let text = match self.work {
+            Work::OneKey => format!("[C{}#{}]", self.me + 1, self.written),
+            _ => appends::text(self.me, self.written),
+        };
         self.written += 1;
         if let Some(expected) = &mut self.expected {
             expected.push_str(&text);

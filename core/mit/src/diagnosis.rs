@@ -9,7 +9,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use splitbrain::base::time::Time;
 use splitbrain::cluster::Roster;
-use splitbrain::cluster::member::client::{op, reply};
+use splitbrain::cluster::member::client::{op, reply, short};
 use splitbrain::protocols::kv::{Op, Reply};
 
 /// The operations on the blamed operation's key that were called before it returned.
@@ -29,11 +29,20 @@ pub(super) fn explain(all: &[Operation], blamed: &Operation, roster: Roster) -> 
         other.op.key() == blamed.op.key() && other.called <= answer.1 && !core::ptr::eq(*other, blamed)
     };
     let case = Case { blamed, answer, others: all.iter().filter(is_related).collect(), roster };
-    let mistakes = [Case::done_twice, Case::misses_write, Case::refused_but_done, Case::version_used_twice];
-    let told = format!("At {} {} returns {}", answer.1, case.name(blamed), case.result());
+    let mistakes = [
+        Case::done_twice,
+        Case::seen_elsewhere,
+        Case::misses_write,
+        Case::refused_but_done,
+        Case::version_used_twice,
+    ];
+    let told = format!("At {} {} returns {}", answer.1, case.name(blamed), result(blamed));
     Some(match mistakes.iter().find_map(|mistake| mistake(&case)) {
         Some(cause) => format!("{told}. {cause}"),
-        None => format!("{told}, which no order of the operations on that key explains"),
+        None => format!(
+            "{told}, which no order of the operations on that key explains{}",
+            case.last_read().unwrap_or_default()
+        ),
     })
 }
 
@@ -43,27 +52,13 @@ impl Case<'_> {
         format!("{}'s “{}”", self.roster.name(operation.client), op(&operation.op))
     }
 
-    /// Formats the blamed answer, with the names that MIT's labs have for errors. Of a long value it shows the end, where appends go.
-    fn result(&self) -> String {
-        const SHOWN: usize = 40;
-        match (&self.blamed.op, &self.answer.0) {
-            (Op::PutAt { .. }, Reply::Done) => "OK".into(),
-            (_, Reply::NotEqual) => "ErrVersion".into(),
-            (Op::PutAt { .. }, Reply::Value(None)) => "ErrNoKey".into(),
-            (_, Reply::Value(Some(value))) => {
-                let cut = value.as_str().char_indices().rev().nth(SHOWN).map_or(0, |(at, _)| at);
-                format!("“{}{}”", if cut > 0 { "…" } else { "" }, &value.as_str()[cut..])
-            }
-            (_, answer) => reply(answer),
-        }
-    }
-
-    /// Returns the text and the version that the blamed operation has read; none if it is no read. A missing key is empty at version 0.
+    /// Returns the text and the version that the blamed operation has read; none if it is no read, nor a put that found no key. A missing key is empty at version 0.
     fn read(&self) -> Option<(&str, u64)> {
         match (&self.blamed.op, &self.answer.0) {
             (Op::Get { .. }, Reply::Value(value)) => {
                 Some((value.as_ref().map_or("", |text| text.as_str()), 0))
             }
+            (Op::PutAt { .. }, Reply::Value(None)) => Some(("", 0)),
             (Op::Get { .. }, Reply::Versioned(value, version)) => Some((value.as_str(), *version)),
             _ => None,
         }
@@ -95,6 +90,38 @@ impl Case<'_> {
         Some(format!("{}, called at {}, took effect twice", self.name(twice), twice.called))
     }
 
+    /// Finds an append that was called once, and that follows another text in the read than in an earlier read.
+    fn seen_elsewhere(&self) -> Option<String> {
+        let (read, _) = self.read()?;
+        let is_only = |text: &str| {
+            self.others
+                .iter()
+                .filter(|any| any.op.value().is_some_and(|value| value.as_str().contains(text)))
+                .count()
+                == 1
+        };
+        self.others.iter().find_map(|write| {
+            let Op::Append { value, .. } = &write.op else { return None };
+            let (ahead, _) = read.split_once(value.as_str()).filter(|_| is_only(value.as_str()))?;
+            let earlier = self.others.iter().find(|other| match &other.returned {
+                Some((Reply::Value(Some(seen)), at)) if *at < self.answer.1 => {
+                    seen.as_str().split_once(value.as_str()).is_some_and(|(ahead_then, _)| ahead_then != ahead)
+                }
+                _ => false,
+            })?;
+            let (name, reader, (_, at)) = (self.name(write), self.name(earlier), earlier.returned.as_ref()?);
+            Some(format!("The text of {name}, called at {}, stood at another place when {reader} returned at {at}: it took effect twice, or the servers differ", write.called))
+        })
+    }
+
+    /// Describes the last read that returned before the blamed operation was called, as a further sentence.
+    fn last_read(&self) -> Option<String> {
+        let reads = self.others.iter().filter(|other| other.op.is_read());
+        let timed = reads.filter_map(|read| Some((read.returned.as_ref()?.1, read)));
+        let (at, read) = timed.filter(|(at, _)| *at < self.blamed.called).max_by_key(|(at, _)| *at)?;
+        Some(format!(". Before it began, {} returned {} at {at}", self.name(read), result(read)))
+    }
+
     /// Finds a write that was confirmed before the read began, and that the read does not show.
     fn misses_write(&self) -> Option<String> {
         let (read, read_version) = self.read()?;
@@ -109,7 +136,7 @@ impl Case<'_> {
             self.others.iter().filter(|write| is_confirmed_by(write, self.blamed.called)).find(is_missing)?;
         let (name, (_, at)) = (self.name(missing), missing.returned.as_ref()?);
         Some(format!(
-            "That lacks {name}, which was confirmed at {at}, before the read began: the read is stale, or the write is lost"
+            "That lacks {name}, which was confirmed at {at}, before this began: the answer is stale, or the write is lost"
         ))
     }
 
@@ -142,6 +169,23 @@ impl Case<'_> {
             self.name(other),
             other.called
         ))
+    }
+}
+
+/// Formats an operation's answer, with the names that MIT's labs have for errors. Of a long value it shows the end, where appends go.
+fn result(operation: &Operation) -> String {
+    const SHOWN: usize = 32;
+    let Some((answer, _)) = &operation.returned else { return String::new() };
+    match (&operation.op, answer) {
+        (Op::PutAt { .. }, Reply::Done) => "OK".into(),
+        (_, Reply::NotEqual) => "ErrVersion".into(),
+        (_, Reply::Value(None)) => "ErrNoKey".into(),
+        (_, Reply::Value(Some(value))) => {
+            let cut = value.as_str().char_indices().rev().nth(SHOWN - 1).map_or(0, |(at, _)| at);
+            format!("“{}{}”", if cut > 0 { "…" } else { "" }, &value.as_str()[cut..])
+        }
+        (_, Reply::Versioned(value, version)) => format!("“{}” at version {version}", short(value.as_str())),
+        _ => reply(answer),
     }
 }
 
@@ -220,6 +264,18 @@ mod tests {
             (
                 &[append("a"), append("a"), get("aab")],
                 "which no order of the operations on that key explains",
+            ),
+            (
+                &[put_at("a", 0, Reply::Done), put_at("b", 1, Reply::Value(None))],
+                "returns ErrNoKey. That lacks C1's “put x a at 0”",
+            ),
+            (
+                &[append("a"), append("b"), get("ab"), get("ba")],
+                "stood at another place when C3's “get x” returned at 2.001 s",
+            ),
+            (
+                &[append("a"), get("a"), get("az")],
+                "explains. Before it began, C2's “get x” returned “a” at 1.001 s",
             ),
         ] {
             let why = explained(history);

@@ -1,19 +1,19 @@
 //! The tests for a user's own key/value service, whose servers and clerks take the places of ours.
 //!
-//! Besides MIT's tests there is one that MIT's labs do not have. In it three users work on the same keys, and faults *strike* at the moments
+//! Besides MIT's tests there is one that MIT's labs do not have. In it three users work on the same key, and faults *strike* at the moments
 //! at which a service most often goes wrong. Only what can happen in MIT's tests happens: messages are lost, links are cut and servers
 //! restart, but no request arrives twice or after its caller has given up.
 
 use super::service::ServiceTester;
 use super::stage::{Try, id};
-use super::user::{Work, key};
-use super::{Program, ServiceLab, Test, putter};
+use super::user::Work;
+use super::{Program, ServiceLab, Test};
 use alloc::format;
 use alloc::vec::Vec;
 use splitbrain::base::time::Span;
 use splitbrain::cluster::Member;
 use splitbrain::node::NodeId;
-use splitbrain::protocols::kv::{Op, Service, Text};
+use splitbrain::protocols::kv::{Op, Service};
 use splitbrain::sim::{Fault, Flight, FlightAction};
 
 /// The form that a user's service has, which depends on the year and the lab.
@@ -59,38 +59,52 @@ impl Form {
 /// The number of users. They have the first clients; one more client only reads.
 const USERS: u32 = 3;
 
+/// The key on which all users work.
+const KEY: &str = "k";
+
 /// The number of strikes in one run.
 const STRIKES: u32 = 6;
 
 /// Long enough for an election, and for the others to write enough for a snapshot.
 const A_WHILE: Span = Span::millis(1_800);
 
-/// How long the clients may take to finish once all faults are over.
+/// How long the clients may wait for an answer while a majority is connected.
 const PATIENCE: Span = Span::secs(20);
 
 /// Lets the users work while faults strike, and judges their history after each strike.
 fn worst_moments(t: &mut ServiceTester) -> Try<()> {
     let has_versions = t.config().service == Service::Versions;
-    t.begin_users(USERS, if has_versions { Work::Put(1) } else { Work::AnyKey(1) })?;
-    let shared = if has_versions { putter::key(0) } else { key(0) };
+    t.begin_users(USERS, if has_versions { Work::Put(1) } else { Work::OneKey })?;
     for _ in 0..STRIKES {
         let pause = Span::millis(300 + u64::from(t.draw(600)));
         t.sleep(pause)?;
-        match if t.servers() == 1 { 0 } else { t.draw(7) } {
+        match if t.servers() == 1 { 0 } else { t.draw(9) } {
             0 => lose_an_answer(t).map(drop)?,
             1 => lose_an_answer_and_the_leader(t)?,
             2 => lose_an_answer_and_restart_all(t)?,
-            3 | 4 => cut_off_the_leader(t, &shared)?,
+            3 | 4 => cut_off_the_leader(t)?,
             5 => crash_the_leader_at_a_request(t)?,
+            6 | 7 => let_two_new_leaders_take_one_index(t)?,
             _ => let_a_follower_catch_up(t)?,
         }
         heal(t)?;
+        expect_progress(t)?;
         t.judge_so_far()?;
     }
     t.clients_stop = true;
     let are_done = t.wait_until(t.now() + PATIENCE, ServiceTester::is_idle)?;
     t.expect(are_done, || t.stalled(&format!("a client is not answered {PATIENCE} after the last fault")))?;
-    t.get(t.client(USERS), shared).map(drop)
+    t.get(t.client(USERS), KEY).map(drop)
+}
+
+/// Fails the test unless some client is answered in time. A majority of the servers must be up and connected.
+fn expect_progress(t: &mut ServiceTester) -> Try<()> {
+    // The answers that are on their way already prove nothing.
+    let enough = t.figures().commits + u64::from(USERS) + 2;
+    let goes_on = t.wait_until(t.now() + PATIENCE, |t| t.figures().commits >= enough)?;
+    t.expect(goes_on, || {
+        t.stalled(&format!("a majority is connected, but no client is answered for {PATIENCE}"))
+    })
 }
 
 /// Starts all servers that are down, and connects everything.
@@ -153,9 +167,9 @@ fn lose_an_answer_and_restart_all(t: &mut ServiceTester) -> Try<()> {
     t.sleep(A_WHILE)
 }
 
-/// Cuts the leader off from the other servers, together with one user and the reader. The reader asks it for the `shared` key after the others
+/// Cuts the leader off from the other servers, together with one user and the reader. The reader asks it for the key after the others
 /// have written that. The partition ends just after a request has reached the old leader, so that another entry replaces the request's.
-fn cut_off_the_leader(t: &mut ServiceTester, shared: &Text) -> Try<()> {
+fn cut_off_the_leader(t: &mut ServiceTester) -> Try<()> {
     let Some(leader) = t.leader() else { return Ok(()) };
     let others: Vec<usize> = (0..t.servers()).filter(|&server| server != leader).collect();
     t.partition(&[leader], &others)?;
@@ -166,11 +180,35 @@ fn cut_off_the_leader(t: &mut ServiceTester, shared: &Text) -> Try<()> {
     t.sleep(A_WHILE)?;
     let reader = t.client_of(USERS, &[leader])?;
     if t.last(reader).is_none() || t.answer(reader).is_some() {
-        t.begin(reader, Op::Get { key: shared.clone() })?;
+        t.begin(reader, Op::Get { key: KEY.into() })?;
     }
     t.sleep(Span::millis(500))?;
     let writer = t.client(left_behind);
     next_message(t, |_, from, to| from == writer && to == id(leader))?;
+    t.sleep(Span::millis(15))?;
+    heal(t)?;
+    // Whatever this has done to the old leader shows only if it leads again.
+    t.sleep(Span::secs(1))?;
+    t.leader().filter(|&new| new != leader).map_or(Ok(()), |new| t.end(new))?;
+    expect_progress(t)
+}
+
+/// Restarts all servers, and lets the first two leaders each put their first request at the same index. Whatever they count in memory to
+/// tell requests apart is then equal. The first leader gets its request last, and rejoins the others at once, while that still waits.
+fn let_two_new_leaders_take_one_index(t: &mut ServiceTester) -> Try<()> {
+    (0..=USERS).try_for_each(|client| t.client_of(client, &[]).map(drop))?;
+    t.shut_down_all()?;
+    t.start_all()?;
+    t.wait_until(t.now() + PATIENCE, |t| t.leader().is_some())?;
+    let Some(first) = t.leader() else { return Ok(()) };
+    let others: Vec<usize> = (0..t.servers()).filter(|&server| server != first).collect();
+    t.partition(&[first], &others)?;
+    let user = t.draw(USERS);
+    let answers = t.figures().commits;
+    t.client_of(user, &others)?;
+    t.wait_until(t.now() + PATIENCE, |t| t.figures().commits > answers)?;
+    let late = t.client_of((user + 1) % USERS, &[first])?;
+    next_message(t, |_, from, to| from == late && to == id(first))?;
     t.sleep(Span::millis(15))
 }
 

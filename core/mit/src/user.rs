@@ -30,6 +30,8 @@ pub(super) enum Work {
     OwnKey,
     /// Appends to one of this number of keys, replaces its value or reads it.
     AnyKey(u32),
+    /// Like `AnyKey` with the one key `k`, and with texts that name their client for a reader: `[C2#17]`.
+    OneKey,
     /// Appends this number of times to a single key.
     Append(u32),
     /// Puts one of this number of keys at its version, and reads it.
@@ -78,7 +80,9 @@ impl User {
     /// Creates the user with the number `me`, which does `work` through the client node `clerk`, beginning at `now`.
     pub(super) fn new(me: u32, clerk: NodeId, work: Work, now: Time) -> User {
         let worker = match work {
-            Work::OwnKey | Work::AnyKey(_) | Work::Append(_) => Worker::Appends(Appender::new(me, work)),
+            Work::OwnKey | Work::AnyKey(_) | Work::OneKey | Work::Append(_) => {
+                Worker::Appends(Appender::new(me, work))
+            }
             Work::Put(keys) => Worker::Puts(Putter::new(me, keys)),
             Work::Lock => Worker::Locks(Locker::new(me)),
         };

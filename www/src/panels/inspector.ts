@@ -178,7 +178,7 @@ export class Inspector extends Panel {
         ${allowed?.some("wipe") ? this.#wipe(node) : nothing}
         ${isAllowed("cut", "open", "hold") ? this.#links(node) : nothing}
         ${isAllowed("drop", "duplicate", "deliver", "release", "delay") ? this.#messages(node, allowed !== null) : nothing}
-        ${this.view.config.program && node.kind === "server" ? this.#drawGoDetails(node) : nothing}
+        ${this.view.config.program && (node.kind === "server" || this.view.config.seating?.service) ? this.#drawGoDetails(node) : nothing}
         ${protocol ? nothing : html`<details ?open=${hasRoom}><summary>What ${node.name} knows</summary>${this.#facts(node)}</details>`}`,
     );
   }

@@ -3,6 +3,7 @@
 
 import type { Ahead, Config, Frame, Mark, ToldStep } from "splitbrain";
 import type * as exported from "splitbrain/extras";
+import type { LabTest, ServiceForm } from "splitbrain/extras";
 import type { View } from "../view-model/view.js";
 import type { additions } from "./extras.js";
 
@@ -116,6 +117,8 @@ export interface Abilities {
   readonly startsProcesses: boolean;
   /** Whether its Raft is of a year without the lab on snapshots. */
   readonly lacksSnapshots?: boolean;
+  /** Set if it is a whole key/value service: its form, and the course's tests for that form. */
+  readonly service?: { readonly form: ServiceForm; readonly tests: readonly LabTest[] };
 }
 
 // ── Traps ──────────────────────────────────────────────────────────────────────────────────────────────────────────

@@ -24,6 +24,11 @@ export async function guestAbilities(): Promise<Abilities> {
   const program = await readProgram();
   const { serves, startsProcesses } = program;
   const tests = program.tests && !startsProcesses ? (await import("../go-runtime/suite.js")).testsIn(program) : [];
+  if (program.service) {
+    await loadGuest();
+    const service = { form: program.service, tests: (await loadExtras()).serviceTests() };
+    return { serves, tests, startsProcesses, service };
+  }
   const lacksSnapshots = serves && !(await import("../go-runtime/probe.js")).probe(program).snapshots;
   return { serves, tests, startsProcesses, lacksSnapshots };
 }

@@ -54,3 +54,22 @@ export const interruption = (): Promise<number> =>
     for (const signal of ["SIGINT", "SIGTERM"] as const)
       process.once(signal, () => resolve(128 + constants.signals[signal]));
   });
+
+/**
+ * Runs `work` with a signal that aborts at an interruption. `work` then returns what it has so far, or throws the signal's reason. In both
+ * cases the exit code is that of the interruption.
+ */
+export async function interruptible(work: (signal: AbortSignal) => Promise<Outcome>): Promise<Outcome> {
+  const interrupted = new AbortController();
+  const { signal } = interrupted;
+  const exitCode = interruption().finally(() => interrupted.abort());
+  const outcome = await work(signal).catch((error: unknown) => {
+    if (!signal.aborted) throw error;
+    return { text: "Interrupted.", exitCode: 0 };
+  });
+  return signal.aborted ? { text: outcome.text, exitCode: await exitCode } : outcome;
+}
+
+/** Reads the version number from the npm package's package.json. */
+export const version = (): string =>
+  JSON.parse(readFileSync(new URL("../package.json", import.meta.url), "utf8")).version;

@@ -5,6 +5,7 @@ import type { Worker } from "node:worker_threads";
 import { errorText } from "../parse-and-format/format.js";
 import type { Result } from "./perform.js";
 import type { Run } from "./tests.js";
+import type { Request } from "./worker.js";
 
 export interface Crew {
   readonly size: number;
@@ -12,45 +13,77 @@ export interface Crew {
   readonly timeout: number;
   /** Starts a new worker thread. */
   readonly hire: () => Worker;
+  /** Ends all workers when it aborts. */
+  readonly signal?: AbortSignal;
 }
 
 /**
- * Performs all runs in `size` workers, and passes each result to `onResult`. If a worker crashes or hangs, its run fails and the worker is
- * replaced.
+ * Performs all runs in `size` workers, and passes each result to `onResult`. If a worker crashes or hangs, its run fails as unfinished and
+ * the worker is replaced. When the signal aborts or `onResult` throws, all workers end, and runs in progress have no result.
  */
 export async function performAll(
   runs: Iterable<Run>,
-  { size, timeout, hire }: Crew,
+  { size, timeout, hire, signal }: Crew,
   onResult: (run: Run, result: Result) => void,
 ): Promise<void> {
   // Each worker that is free takes the next run from here.
   const queue = runs[Symbol.iterator]();
+  const finished = new AbortController();
+  const stop = signal ? AbortSignal.any([signal, finished.signal]) : finished.signal;
   // Keeps one worker busy until the queue is empty, and replaces it after a crash or a time-out.
   const keepWorkerBusy = async () => {
     let worker: Worker | null = null;
-    for (let next = queue.next(); !next.done; next = queue.next()) {
-      worker ??= hire();
-      const result = await runInWorker(worker, next.value, timeout);
-      if (typeof result === "string") {
-        await worker.terminate();
-        worker = null;
-        onResult(next.value, { verdict: "failed", figures: [], failure: { why: result, at: null, kept: null } });
-      } else onResult(next.value, result);
+    try {
+      for (let next = queue.next(); !next.done && !stop.aborted; next = queue.next()) {
+        worker ??= hire();
+        const result = await ask<Result>(worker, next.value, timeout, stop);
+        if (stop.aborted) return;
+        if (typeof result === "string") {
+          await worker.terminate();
+          worker = null;
+        }
+        onResult(next.value, typeof result === "string" ? unfinished(result) : result);
+      }
+    } finally {
+      await worker?.terminate();
     }
-    await worker?.terminate();
   };
-  await Promise.all(Array.from({ length: size }, keepWorkerBusy));
+  await Promise.all(Array.from({ length: size }, keepWorkerBusy)).finally(() => finished.abort());
 }
 
-/** Sends a run to a worker and waits at most `timeout` seconds. Returns the result, or an error message. */
-async function runInWorker(worker: Worker, run: Run, timeout: number): Promise<Result | string> {
-  const signal = AbortSignal.timeout(timeout * 1000);
+/** Sends a request to a worker and waits at most `timeout` seconds, or until `stop` aborts. Returns the answer, or an error message. */
+export async function ask<Answer extends object>(
+  worker: Worker,
+  request: Request,
+  timeout: number,
+  stop: AbortSignal,
+): Promise<Answer | string> {
+  const limit = timeLimit(timeout);
   try {
-    worker.postMessage(run);
+    worker.postMessage(request);
     // This also ends with an error of the worker.
-    const [result] = await once(worker, "message", { signal });
-    return result;
+    const [answer] = await once(worker, "message", { signal: AbortSignal.any([limit.signal, stop]) });
+    return answer;
   } catch (error) {
-    return signal.aborted ? `The run was stopped after ${timeout} seconds of real time.` : errorText(error);
+    return limit.signal.aborted ? `The run was stopped after ${timeout} seconds of real time.` : errorText(error);
+  } finally {
+    limit.cancel();
   }
 }
+
+/** The longest wait of a timer, in milliseconds. A longer one would end at once. */
+const LONGEST_TIMER = 2 ** 31 - 1;
+
+/** Returns a signal that aborts after `seconds`. Node 20 can lose the timer of `AbortSignal.timeout` inside `AbortSignal.any`. */
+export function timeLimit(seconds: number): { signal: AbortSignal; cancel: () => void } {
+  const limit = new AbortController();
+  const timer = setTimeout(() => limit.abort(), Math.min(seconds * 1000, LONGEST_TIMER));
+  return { signal: limit.signal, cancel: () => clearTimeout(timer) };
+}
+
+/** The result of a run whose worker crashed or was stopped, for the reason `why`. */
+const unfinished = (why: string): Result => ({
+  verdict: "failed",
+  figures: [],
+  failure: { why, at: null, kept: null, isUnfinished: true },
+});

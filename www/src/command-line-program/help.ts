@@ -1,14 +1,18 @@
 // What the command line says of itself.
 
-import { DEFAULT } from "./options.js";
+import { LABS } from "./labs.js";
+import { DEFAULT, GRADING } from "./options.js";
 
 export const BUILD = "GOOS=js GOARCH=wasm go test -c -o raft.wasm";
 
 export const OVERVIEW = `Splitbrain: a distributed-systems laboratory
 
   splitbrain play               serve the laboratory on this machine; it needs no network
-  splitbrain test raft.wasm     judge your own Raft in Go (MIT 6.5840, formerly 6.824)
+  splitbrain test src/raft      build and judge your lab in Go (MIT 6.5840, formerly 6.824); with --watch, at each save
+  splitbrain test raft.wasm     judge a lab that you have built yourself
   splitbrain file               write splitbrain_test.go, which your Raft needs for that
+  splitbrain grade class/       grade the labs of a whole class
+  splitbrain merge shards/*     join the shards of such a grading
   splitbrain check history.edn  judge whether a history of operations is linearizable
   splitbrain story lesson.txt   run a story, and print its beats and its link
 
@@ -17,10 +21,15 @@ export const OVERVIEW = `Splitbrain: a distributed-systems laboratory
 
 The npm package is a library too: see its README.`;
 
-const TEST = `Usage: splitbrain test <program> [options]
+const TEST = `Usage: splitbrain test <folder or program> [options]
 
-Judges your Raft in Go: it runs the servers of a simulated cluster, in which the seed decides every delay, loss and crash.
-The same seed gives the same run. In the directory of your raft.go, type:
+Judges your lab in Go. Your Raft runs the servers of a simulated cluster, in which the seed decides every delay, loss and crash.
+The same seed gives the same run. A lab for which we have no tests is judged by the Go tests in its folder, as with --own.
+
+  splitbrain test src/raft           builds the folder with the Go on your PATH, and changes none of your files
+  splitbrain test --watch src/raft   does so at each save; a failure comes with a link that opens it in the page
+
+In a folder, what failed last time runs first. To build the program yourself, type in the directory of your raft.go:
 
   splitbrain file
   ${BUILD}
@@ -29,7 +38,7 @@ The same seed gives the same run. In the directory of your raft.go, type:
 The labs until 2020 have no go.mod: put GO111MODULE=off GOFLAGS=-vet=off GOPATH="$(cd ../.. && pwd)" before the second line.
 
 What to run
-  --suite 3A,3B      the labs: 3A election, 3B log, 3C persistence, 3D snapshots (until 2023: 2A to 2D); default: all four
+  --suite 3A,3B      the labs: 3A election, 3B log, 3C persistence, 3D snapshots (until 2023: 2A to 2D); default: all
   --run <regex>      only the tests whose name matches, in upper or lower case
   --seeds <n>        seeds 1 to n (default: ${DEFAULT.seeds}), or a range: 501-1000; 7-7 is seed 7 alone
   --no-adversary     without the random faults, which otherwise follow the tests of 3C: they need servers that survive a crash
@@ -37,6 +46,8 @@ What to run
   --year <year>      name the labs as in this year: 3A to 3D since 2024, 2A to 2D before (default: ${DEFAULT.year})
 
 How
+  --watch            build and judge the folder again whenever a Go file that it depends on is saved
+  --port <n>         where --watch serves the page, on 127.0.0.1 (default: any free port)
   --jobs <n>         runs at the same time (default: one for each core; each takes about 300 MB of memory)
   --timeout <s>      stop a run after so many seconds of real time (default: ${DEFAULT.timeout})
   --out <folder>     where the runs that failed are kept (default: ${DEFAULT.out})
@@ -44,7 +55,45 @@ How
 
 To see a failure, type “splitbrain play”, and drop your program and the file of the failure on the page.
 A file .log beside it has what the servers printed last, and the whole trace of a panic, a loop or a deadlock.
-Exit codes: 0 all passed, 1 something failed, 2 wrong use or not a suitable program, 130 or 143 interrupted.`;
+Exit codes: 0 all passed, 1 something failed, 2 wrong use, a compile error or not a suitable program, 130 or 143 interrupted.`;
+
+const GRADE = `Usage: splitbrain grade <folder> [options]
+
+Grades a class. Each subfolder (a student's repository) and each .wasm file in the folder is a submission. The same submissions, options
+and Go give the same bytes. After an interruption, the same command goes on where it was cut off.
+
+What counts
+  --lab <names>      100 points for each of these labs (default: ${GRADING.lab}): ${LABS.map(({ name }) => name).join(", ")}
+  --rubric <file>    your own points instead: [{ "name": "Election", "lab": "raft", "suite": "3A", "points": 20 }, …]
+                     An item can also have "run": "<regex>", "own": true and "adversary": false, as “splitbrain test” has.
+                     Its points are shared equally among its tests. A test must fail with none of the seeds.
+  --seeds <n>        seeds 1 to n (default: ${GRADING.seeds}), or a range that only the staff knows: 730211-730215
+  --tests <folder>   your copies of the test files, laid out as src is. Without it, a student can edit the tests in their folder
+  --year <year>      the year of the course, which names the labs (default: ${DEFAULT.year})
+
+How
+  --shard <i/n>      grade only the ith of n shares, from 1/n to n/n; “splitbrain merge” joins them
+  --jobs <n>         runs at the same time (default: one for each core)
+  --timeout <s>      the real seconds for one run (default: ${DEFAULT.timeout})
+  --limit <s>        the real seconds for one submission, with its build (default: ${GRADING.limit})
+  --memory <MiB>     for the output and the records of one run (default: ${GRADING.memory}); each Go process has 256 MiB besides
+  --out <folder>     where the results go (default: ${GRADING.out})
+
+What reaches one of these three limits is “not judged”, which is no failure. The results are:
+  class.txt, class.csv, rules.csv   the points of each student, and which rule broke how often
+  students/<name>/                  feedback.txt, results.json for Gradescope, classroom.json for GitHub Classroom; no seeds
+  staff/<name>/                     sheet.json with the seeds, and each failure's file with its program
+
+Exit codes: 0 all are judged or the shard is done, 1 a submission is not judged, 2 wrong use, 130 or 143 interrupted.`;
+
+const MERGE = `Usage: splitbrain merge <folder>... [options]
+
+Joins the folders that “splitbrain grade --shard” wrote. The result has the same bytes as one grading of the whole class.
+It refuses if a shard is missing, is there twice, or had other submissions, options or versions.
+
+  --out <folder>     where the results go (default: ${GRADING.out}); it can be the folder of the shards
+
+Exit codes: 0 all are judged, 1 a submission is not judged, 2 wrong use or shards that do not fit.`;
 
 const PLAY = `Usage: splitbrain play [options]
 
@@ -85,4 +134,4 @@ Runs a story, and prints what its reader is told and its link. The tab Stories o
 
 Exit codes: 0 the story holds, 1 it has a mistake or the run goes another way, 2 wrong use.`;
 
-export const HELP = { play: PLAY, test: TEST, file: FILE, check: CHECK, story: STORY };
+export const HELP = { play: PLAY, test: TEST, grade: GRADE, merge: MERGE, file: FILE, check: CHECK, story: STORY };

@@ -1,9 +1,8 @@
 #!/usr/bin/env node
 // The command `splitbrain`.
 
-import { readFileSync } from "node:fs";
-import { NotAProgram } from "../go-runtime/program.js";
-import { Misuse, type Outcome } from "./command.js";
+import { NotAProgram } from "../go-runtime/refusal.js";
+import { Misuse, type Outcome, version } from "./command.js";
 import { HELP, OVERVIEW } from "./help.js";
 
 type Name = keyof typeof HELP;
@@ -12,6 +11,8 @@ type Name = keyof typeof HELP;
 const COMMANDS: Record<Name, () => Promise<{ run: (args: readonly string[]) => Outcome | Promise<Outcome> }>> = {
   play: () => import("./play.js"),
   test: () => import("./test.js"),
+  grade: () => import("./grade.js"),
+  merge: () => import("./merge.js"),
   file: () => import("./file.js"),
   check: () => import("./check.js"),
   story: () => import("./story.js"),
@@ -20,8 +21,6 @@ const COMMANDS: Record<Name, () => Promise<{ run: (args: readonly string[]) => O
 const isCommand = (word = ""): word is Name => Object.hasOwn(COMMANDS, word);
 /** A successful outcome that prints `text`. */
 const success = (text: string): Outcome => ({ text, exitCode: 0 });
-/** Reads the version number from the npm package's package.json. */
-const version = (): string => JSON.parse(readFileSync(new URL("../package.json", import.meta.url), "utf8")).version;
 
 /** Runs the command that the command-line arguments `argv` name, or returns the help or the version. */
 async function run(argv: readonly string[]): Promise<Outcome> {

@@ -1,4 +1,4 @@
-// Runs one test with one seed on a student's Raft, and returns the result. A *script* is a saved run, as JSON.
+// Runs one test with one seed on a student's program, and returns the result. A *script* is a saved run, as JSON.
 
 import { run, trial } from "splitbrain/extras";
 import type { Program } from "../go-runtime/program.js";
@@ -12,6 +12,10 @@ export interface Failure {
   readonly at: number | null;
   /** What is kept of the run, with the ending of the file's name: a run that the page opens, or the program's output. */
   readonly kept: { readonly ending: "json" | "txt"; readonly text: string } | null;
+  /** The property that broke, in words, if it was one. */
+  readonly rule?: string | undefined;
+  /** True if the run has no verdict: it reached a limit of this computer, or the engine failed. */
+  readonly isUnfinished?: boolean;
 }
 
 export interface Result {
@@ -45,7 +49,8 @@ function runCourseTest(name: string, seed: number, file: string): Result {
   const figures = [took / SECOND, servers, rpcs, bytes ?? 0, commits];
   if (report.verdict.kind === "passed") return { verdict: "passed", figures, failure: null };
   const { why, at } = report.verdict.failure;
-  const failure: Failure = { why, at: at / SECOND, kept: { ending: "json", text: script } };
+  const rule = /^the property “(.+?)” broke/.exec(why)?.[1];
+  const failure: Failure = { why, rule, at: at / SECOND, kept: { ending: "json", text: script } };
   return { verdict: report.verdict.kind, figures, failure };
 }
 
@@ -60,7 +65,12 @@ function runUnderFaults(seed: number, file: string): Result {
   return {
     verdict: "failed",
     figures,
-    failure: { why, at: broken.at / SECOND, kept: { ending: "json", text: script } },
+    failure: {
+      why,
+      rule: rule ? inWords(rule.name) : undefined,
+      at: broken.at / SECOND,
+      kept: { ending: "json", text: script },
+    },
   };
 }
 

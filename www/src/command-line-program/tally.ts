@@ -4,7 +4,7 @@ import type { Failure, Result } from "./perform.js";
 import type { Test } from "./tests.js";
 
 /** A failure as it is reported. What was kept of the run is in a file by now. */
-export interface Reported extends Omit<Failure, "kept"> {
+export interface Reported extends Pick<Failure, "why" | "at"> {
   readonly seed: number;
   readonly file: string | null;
 }

@@ -1,7 +1,9 @@
 // The tests to run: the course's as the engine has them, a run under faults, or those in the student's program.
 
 import type { LabTest } from "splitbrain/extras";
-import { LABS, named, type Options, type Seeds } from "./options.js";
+import { partOf, RAFT } from "./labs.js";
+import type { Offer } from "./offer.js";
+import type { Choice, Seeds } from "./options.js";
 
 export interface Test {
   readonly kind: "course" | "faults" | "own";
@@ -19,33 +21,44 @@ export interface Run {
 
 const FAULTS: Test = { kind: "faults", name: "faults", title: "Faults at the worst moments" };
 
-/** The lab that adds persistence. Before it a server cannot survive a crash, so random faults would always fail. */
-const PERSISTENCE_LAB = "2C";
+/** The suites that random faults follow. Before Raft's persistence a server cannot survive a crash, so such faults would always fail. */
+const SURVIVE_CRASHES = ["2C"];
 
-/** Returns the tests among `known` that the options select, followed by the run under random faults if that is selected too. */
-export function courseTests(known: readonly LabTest[], { labs, run, year, adversary }: Options): Test[] {
-  // `suite` is a test's lab, and `function` its name in Go. `named` renumbers the lab in a name for that year's course.
-  const tests = known
-    .filter(({ suite }) => labs.includes(suite))
-    .map(({ name, function: code }) => ({ name, title: named(name, year), code: named(code, year) }))
+/** Returns the chosen tests among those that a program can take. */
+export function chosenTests({ ours, lacks, own }: Offer, choice: Choice): Test[] {
+  const possible = ours.filter(({ suite }) => suite !== lacks?.suite);
+  return choice.own ? ownTests(own, choice) : courseTests(possible, choice);
+}
+
+/** Returns the chosen tests among `known`, followed by the run under random faults if that is chosen too. */
+export function courseTests(known: readonly LabTest[], { labs, run, year, adversary }: Choice): Test[] {
+  // `suite` is the engine's name for a test's lab, and `function` the test's name in Go. Both names of a test contain the suite.
+  const inYear = (name: string, suite: string) => name.replace(new RegExp(`${suite}\\b`), partOf(suite, year));
+  const chosen = known.filter(({ suite }) => labs.includes(suite));
+  const tests = chosen
+    .map(({ name, suite, function: code }) => ({ name, title: inYear(name, suite), code: inYear(code, suite) }))
     .filter(({ title, code }) => run.test(title) || run.test(code))
     .map(({ name, title }): Test => ({ kind: "course", name, title }));
-  const includesFaults = adversary && labs.includes(PERSISTENCE_LAB) && run.test(FAULTS.title);
-  return includesFaults ? [...tests, FAULTS] : tests;
+  const includesFaults = adversary && chosen.some(({ suite }) => SURVIVE_CRASHES.includes(suite));
+  return includesFaults && run.test(FAULTS.title) ? [...tests, FAULTS] : tests;
 }
 
 /**
- * Returns the program's own Go tests that the options select. A test whose name does not end in a lab, such as `3A`, runs only if all labs
- * are selected.
+ * Returns the chosen ones among the program's own Go tests. The name of a test ends in its part, such as `3A`. A test without a part runs
+ * only if no part is named, or all of Raft's are.
  */
-export function ownTests(names: readonly string[], { labs, run }: Options): Test[] {
-  const isWanted = (name: string) => {
-    // The Raft labs were 2A to 2D until 2023, and are 3A to 3D since. `labs` always has the earlier names.
-    const [, part] = /[23]([A-D])$/.exec(name) ?? [];
-    const isInLab = part === undefined ? LABS.every((lab) => labs.includes(lab)) : labs.includes(`2${part}`);
-    return isInLab && run.test(name);
+export function ownTests(names: readonly string[], { parts, run }: Choice): Test[] {
+  // Raft's parts were 2A to 2D until 2023, and are 3A to 3D since. Either name chooses both.
+  const earlier = (part: string) => part.replace(/^3(?=[A-D])/, "2");
+  const wanted = parts?.map(earlier);
+  const isInParts = (name: string) => {
+    if (wanted === undefined) return true;
+    const [part] = /\d[A-D]$/.exec(name) ?? [];
+    // A lab's number chooses all its parts, and tests such as `TestBasic2`.
+    if (wanted.some((number) => (part ?? name.slice(-1)).startsWith(number))) return true;
+    return part === undefined ? RAFT.suites.every((suite) => wanted.includes(suite)) : wanted.includes(earlier(part));
   };
-  return names.filter(isWanted).map((name) => ({ kind: "own", name, title: name }));
+  return names.filter((name) => isInParts(name) && run.test(name)).map((name) => ({ kind: "own", name, title: name }));
 }
 
 /**

@@ -1,12 +1,17 @@
-// A worker: it performs one run after another, each when it is asked to.
+// A worker: it holds one program, and answers one request after another. A request is a run to perform, or the question which tests the
+// program can take.
 
 import { parentPort, workerData } from "node:worker_threads";
 import init, { setGuestProgram } from "splitbrain/extras";
 import { Program } from "../go-runtime/program.js";
 import { errorText } from "../parse-and-format/format.js";
 import type { GuestFile } from "../worker/contract.js";
+import { offerOf } from "./offer.js";
 import { perform } from "./perform.js";
 import type { Run } from "./tests.js";
+
+/** `own` asks for the Go tests in the program, or for ours. */
+export type Request = Run | { readonly own: boolean };
 
 const { name, hash, bytes }: GuestFile = workerData;
 
@@ -21,9 +26,9 @@ await init();
 const program = Program.read(bytes);
 setGuestProgram(hash, program);
 
-parentPort?.on("message", (run: Run) => {
+parentPort?.on("message", (request: Request) => {
   try {
-    parentPort?.postMessage(perform(run, program, name));
+    parentPort?.postMessage("own" in request ? offerOf(program, request.own) : perform(request, program, name));
   } catch (error) {
     // The engine cannot go on after that, so the worker ends with this error.
     throw new Error(firstConsoleError ?? errorText(error));

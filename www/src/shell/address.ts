@@ -1,7 +1,8 @@
-// Reads the URL fragment, which can hold a saved run (`PREFIX`), a story (`STORY`: a narrated run, written as text) or the name of a
-// protocol.
+// Reads the URL fragment, which can hold a saved run (`PREFIX`), a story (`STORY`: a narrated run, written as text), the name of a
+// protocol, or a failure that `splitbrain test --watch` serves (`FAILURE`).
 
 import type { Connection } from "../connection/connection.js";
+import { FAILURE } from "../view-model/failure-link.js";
 import { decode, PREFIX, STORY } from "../view-model/share.js";
 import { loadBench, loadLater, NOT_FETCHED } from "./load-later.js";
 
@@ -11,8 +12,8 @@ export const OWN_RAFT = "#your-raft";
 /** The beginning of a fragment that names a protocol: `#protocol=paxos`. */
 export const PROTOCOL = "#protocol=";
 
-/** Whether a fragment names or holds a run, a story or a protocol. */
-export const isLink = (hash: string) => [PREFIX, STORY, PROTOCOL].some((kind) => hash.startsWith(kind));
+/** Whether a fragment names or holds a run, a story, a protocol or a failure. */
+export const isLink = (hash: string) => [PREFIX, STORY, PROTOCOL, FAILURE].some((kind) => hash.startsWith(kind));
 
 /**
  * Converts the attribute `story` to a URL fragment. The attribute is a name (`raft/election`), a file (`lost-leader.txt`), a
@@ -35,6 +36,7 @@ export function linkIn(element: Element): string {
 export async function openLink(connection: Connection, hash: string): Promise<void> {
   if (hash.startsWith(PREFIX)) return connection.openScript(await decode(hash.slice(PREFIX.length)));
   if (hash.startsWith(PROTOCOL)) return (await loadBench()).openNamed(connection, hash.slice(PROTOCOL.length));
+  if (hash.startsWith(FAILURE)) return (await import("./served-failure.js")).openServedFailure(hash);
   // The code for stories is in the part of the page that is imported on demand.
   const later = await loadLater();
   if (!later) throw new Error(NOT_FETCHED);

@@ -1,0 +1,102 @@
+// Builds the folder of a lab into a program for WebAssembly. An *overlay* tells Go to read some files from elsewhere, so nothing is
+// written into the student's folder.
+
+import { existsSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { basename, dirname, isAbsolute, join, relative, sep } from "node:path";
+import { go } from "./go.js";
+import { goFilesIn, moduleOf, packageIn } from "./repository.js";
+
+export interface Recipe {
+  /** The real path of the lab's folder. */
+  readonly folder: string;
+  /** The real path of the student's repository, if it is known. A go.mod above it is not the student's. */
+  readonly repository?: string;
+  /** Go files to add to the folder, by their names. They get the name of the folder's package. */
+  readonly hostFiles: Readonly<Record<string, string>>;
+  /** For a path in the repository, the file that takes its place. An empty string removes the file. */
+  readonly replaced?: Readonly<Record<string, string>>;
+}
+
+/** A build that gave no program. The message is what Go printed, or a sentence. */
+export class NotBuilt extends Error {
+  /** `isInCode` is true if the student's code is wrong for certain, and false if the cause may be this computer or our host file. */
+  constructor(
+    message: string,
+    readonly isInCode: boolean,
+  ) {
+    super(message);
+  }
+}
+
+const MISSING_MODULE = /GOPROXY=off/;
+/** What Go says if this computer lacks something. */
+const LACKING = /GOPROXY=off|requires go1?\b|signal: |no space left|permission denied|out of memory|cannot allocate/;
+
+/** Builds the folder with its tests, and returns the program. The same sources and the same Go give the same bytes. Throws `NotBuilt`. */
+export async function build(recipe: Recipe, signal: AbortSignal): Promise<Uint8Array<ArrayBuffer>> {
+  const { folder } = recipe;
+  const scratch = realpathSync(mkdtempSync(join(tmpdir(), "splitbrain-")));
+  try {
+    const program = join(scratch, "program.wasm");
+    // With one compiler at a time, errors come in a fixed order. The vet of an older Go ignores overlays.
+    const flags = ["-p=1", "-trimpath", "-vet=off", "-overlay", writeOverlay(recipe, scratch), "-o", program];
+    const settings = { ...layoutOf(recipe), GOTMPDIR: scratch };
+    const { succeeded, output } = await go(["test", "-c", ...flags, "."], { folder, settings, signal });
+    if (!succeeded) throw errorOf(withTrueNames(output, recipe, scratch), recipe);
+    if (!existsSync(program)) throw new NotBuilt(`The folder ${basename(folder)} has no Go tests to run.`, false);
+    return new Uint8Array(readFileSync(program));
+  } finally {
+    rmSync(scratch, { recursive: true, force: true, maxRetries: 3 });
+  }
+}
+
+/** Returns the folders that the build reads, without Go's own library: the lab's, that of go.mod, and those of imported packages. */
+export async function foldersOf(recipe: Recipe, signal: AbortSignal): Promise<string[]> {
+  const { folder, repository } = recipe;
+  // With -e, Go lists what it can although a file has an error.
+  const args = ["list", "-e", "-deps", "-test", "-f", "{{if not .Standard}}{{.Dir}}{{end}}", "."];
+  const { output } = await go(args, { folder, settings: layoutOf(recipe), signal });
+  return [...new Set([folder, moduleOf(folder, repository) ?? folder, ...output.split(/\r?\n/).filter(isAbsolute)])];
+}
+
+/** Returns the settings with which Go finds the other packages. The labs until 2020 have no go.mod: their repository is a GOPATH. */
+function layoutOf({ folder, repository }: Recipe): Record<string, string> {
+  if (moduleOf(folder, repository) !== undefined) return { GO111MODULE: "on" };
+  return { GO111MODULE: "off", GOPATH: dirname(dirname(folder)) };
+}
+
+/** Writes the host files and the overlay into the folder `scratch`, and returns the overlay's path. */
+function writeOverlay({ folder, hostFiles, replaced }: Recipe, scratch: string): string {
+  const files = { ...replaced };
+  const goPackage = packageIn(folder);
+  for (const [name, code] of Object.entries(hostFiles)) {
+    writeFileSync(join(scratch, name), goPackage ? code.replace(/^package \w+/m, `package ${goPackage}`) : code);
+    files[join(folder, name)] = join(scratch, name);
+  }
+  const overlay = join(scratch, "overlay.json");
+  writeFileSync(overlay, JSON.stringify({ Replace: files }));
+  return overlay;
+}
+
+/** Makes Go's output name each file of the overlay by its place in the repository, and the repository by no path of this computer. */
+function withTrueNames(output: string, { folder, repository, hostFiles, replaced }: Recipe, scratch: string): string {
+  const hosts = Object.keys(hostFiles).map((name) => [join(folder, name), join(scratch, name)] as const);
+  let text = output;
+  // Go prints the shorter of a file's two paths.
+  for (const [place, file] of [...Object.entries(replaced ?? {}), ...hosts].filter(([, file]) => file !== ""))
+    for (const path of [relative(folder, file), file]) text = text.replaceAll(path, relative(folder, place));
+  text = text.replaceAll(scratch, "");
+  return repository === undefined ? text : text.replaceAll(repository + sep, "").replaceAll(repository, ".");
+}
+
+/** Turns the output of a build that failed into an error, which says whether the student's code is the cause. */
+function errorOf(output: string, { folder, hostFiles }: Recipe): NotBuilt {
+  if (goFilesIn(folder).length === 0) return new NotBuilt(`The folder ${basename(folder)} has no Go files.`, false);
+  if (MISSING_MODULE.test(output))
+    return new NotBuilt(`${output}\nSplitbrain fetches nothing. Type “go mod download” beside go.mod, once.`, false);
+  // An error begins with a place, as in `./raft.go:12:3: undefined: x`.
+  const files = [...output.matchAll(/^\s*(\S+\.(?:go|mod)):\d+/gm)].map(([, path = ""]) => basename(path));
+  const isInCode = !LACKING.test(output) && files.some((name) => !Object.hasOwn(hostFiles, name));
+  return new NotBuilt(output || "Go ended without a word.", isInCode);
+}

@@ -1,0 +1,146 @@
+// `splitbrain grade`: grades the submissions of a class, or one shard of them. A submission that is done in the gradebook (the folder of
+// results) and has not changed is not graded again, so the same command goes on where it was cut off.
+
+import { relative, resolve, sep } from "node:path";
+import { count } from "../parse-and-format/format.js";
+import { interruptible, Misuse, type Outcome, oneFile, parsed, text, version } from "./command.js";
+import { type Exam, examine } from "./examine.js";
+import { goVersion } from "./go.js";
+import { basisOf, Gradebook, type Receipt, type Shard, shareOf } from "./gradebook.js";
+import { isJudged, type Sheet } from "./marks.js";
+import { DEFAULT, GRADING, jobsOf, positiveInteger, seedsOf } from "./options.js";
+import { Progress } from "./progress.js";
+import { digestOf } from "./repository.js";
+import { defaultRubric, rubricIn } from "./rubric.js";
+import { type Submission, staffTestsIn, submissionsIn } from "./submissions.js";
+
+const KNOWN = {
+  rubric: text,
+  lab: text,
+  year: { ...text, default: DEFAULT.year },
+  seeds: { ...text, default: GRADING.seeds },
+  tests: text,
+  shard: text,
+  jobs: text,
+  timeout: { ...text, default: DEFAULT.timeout },
+  limit: { ...text, default: GRADING.limit },
+  memory: { ...text, default: GRADING.memory },
+  out: { ...text, default: GRADING.out },
+} as const;
+
+type Values = ReturnType<typeof parsed<typeof KNOWN>>["values"];
+
+/** A grading in progress. `exam.jobs` is the number of workers for all submissions together. */
+interface Grading {
+  readonly exam: Exam;
+  readonly settings: Receipt["settings"];
+  readonly gradebook: Gradebook;
+}
+
+/** Grades the folder that the command-line arguments `args` name. Returns the table of the class, or a sentence about the shard. */
+export async function run(args: readonly string[]): Promise<Outcome> {
+  const { values, positionals } = parsed(args, KNOWN);
+  const folder = oneFile(positionals, "class", "grade submissions/");
+  const exam = examOf(values);
+  const shard = values.shard === undefined ? null : shardOf(values.shard);
+  const all = submissionsIn(folder);
+  if (contains(folder, values.out) || contains(values.out, folder))
+    throw new Misuse(`The results would mix with the submissions. Give --out a folder beside ${folder}.`);
+  const settings = await settingsOf(exam, all);
+  const gradebook = new Gradebook(values.out);
+  gradebook.begin(shard);
+
+  const share = shard ? shareOf(all, shard) : all;
+  return interruptible(async (signal) => {
+    const sheets = await gradeAll(share, { exam, settings, gradebook }, signal);
+    const done = `${sheets.length} of ${count(share.length, "submission")}`;
+    if (signal.aborted) return { text: `Interrupted after ${done}. The same command goes on from there.`, exitCode: 0 };
+    if (!shard) return gradebook.close(sheets);
+    gradebook.sign({ shard, settings, entrants: all.map(({ student, digest }) => ({ student, digest })) });
+    return { text: `Shard ${values.shard} is done: ${done}. “splitbrain merge” joins the shards.`, exitCode: 0 };
+  });
+}
+
+/** Checks the options that are the same for all submissions. */
+function examOf(values: Values): Exam {
+  const { rubric, lab, tests } = values;
+  if (rubric !== undefined && lab !== undefined)
+    throw new Misuse("A rubric names its labs. Leave out --lab, or --rubric.");
+  const year = positiveInteger("year", values.year);
+  return {
+    rubric: rubric === undefined ? defaultRubric((lab ?? GRADING.lab).split(","), year) : rubricIn(rubric, year),
+    seeds: seedsOf(values.seeds),
+    staffTests: tests === undefined ? undefined : staffTestsIn(tests),
+    timeout: positiveInteger("timeout", values.timeout),
+    limit: positiveInteger("limit", values.limit),
+    memory: positiveInteger("memory", values.memory),
+    jobs: jobsOf(values.jobs),
+  };
+}
+
+/** Parses the value of `--shard`, such as `2/3`. */
+function shardOf(given: string): Shard {
+  const [, index, of] = (/^([1-9]\d{0,3})\/([1-9]\d{0,3})$/.exec(given) ?? []).map(Number);
+  if (index === undefined || of === undefined || index > of)
+    throw new Misuse(`--shard is i/n with i from 1 to n, such as 2/3, not “${given}”.`);
+  return { index, of };
+}
+
+/** Returns true if `path` is `folder` or lies in it. */
+function contains(folder: string, path: string): boolean {
+  const way = relative(folder, path);
+  return way.split(sep)[0] !== ".." && resolve(way) !== way;
+}
+
+/** Returns all that decides marks except the submissions. The limits do not: a submission that reaches one is not judged. */
+async function settingsOf(
+  { rubric, seeds, staffTests }: Exam,
+  all: readonly Submission[],
+): Promise<Receipt["settings"]> {
+  const items = rubric.map(({ lab, choice, ...item }) => ({
+    ...item,
+    ...choice,
+    lab: lab.name,
+    run: choice.run.source,
+  }));
+  return {
+    "versions of Splitbrain": version(),
+    "versions of Go": all.some(({ isRepository }) => isRepository) ? await goVersion() : "none",
+    "rubrics or years": JSON.stringify(items),
+    seeds: `${seeds.from}-${seeds.to}`,
+    "tests of the staff": staffTests === undefined ? "none" : digestOf(staffTests),
+  };
+}
+
+/** Grades the submissions that are not done, several at a time. Returns the sheets of all that are done then, in the same order. */
+async function gradeAll(submissions: readonly Submission[], grading: Grading, signal: AbortSignal): Promise<Sheet[]> {
+  const { exam, settings, gradebook } = grading;
+  const sheets = new Map<Submission, Sheet>();
+  for (const submission of submissions) {
+    const sheet = gradebook.sheetOf(submission.student, basisOf(settings, submission));
+    if (sheet?.items.every(isJudged)) sheets.set(submission, sheet);
+  }
+  const waiting = submissions.filter((submission) => !sheets.has(submission));
+  const line = () => `${sheets.size} of ${count(submissions.length, "submission")}`;
+  const progress = new Progress(line());
+  if (sheets.size > 0) progress.note(`Done before, and unchanged: ${line()}.`);
+
+  // With fewer submissions than jobs, each gets several workers.
+  const atOnce = Math.min(exam.jobs, waiting.length);
+  const each = { ...exam, jobs: Math.floor(exam.jobs / atOnce) };
+  const gradeWaiting = async () => {
+    for (let next = waiting.shift(); next && !signal.aborted; next = waiting.shift()) {
+      const { student } = next;
+      const items = await examine(next, each, gradebook.clear(student), signal).catch((error: unknown) => {
+        if (!signal.aborted) throw error;
+      });
+      if (!items) return;
+      const sheet = { student, basis: basisOf(settings, next), items };
+      gradebook.enter(sheet);
+      sheets.set(next, sheet);
+      progress.show(line());
+    }
+  };
+  await Promise.all(Array.from({ length: atOnce }, gradeWaiting)).finally(() => progress.end());
+  return submissions.flatMap((submission) => sheets.get(submission) ?? []);
+}

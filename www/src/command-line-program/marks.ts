@@ -1,0 +1,48 @@
+// What grading finds out about one submission. A *mark* is the verdict of one test over all seeds, and a *sheet* has all marks of a
+// submission, by the items of the rubric. A sheet holds nothing that depends on the computer or on the time of day.
+
+import { rounded } from "./rubric.js";
+
+export interface Mark {
+  /** The test's title, or the step before the tests that went wrong. */
+  readonly test: string;
+  /** “Not judged” is no statement about the student's code: a limit of this computer struck, or the program could not be run here. */
+  readonly verdict: "passed" | "failed" | "skipped" | "not judged";
+  readonly why?: string;
+  /** What broke, for the table of the class. */
+  readonly rule?: string;
+  /** The lowest seed that did not pass. Only the staff sees it. */
+  readonly seed?: number;
+  /** The name of the failure's file beside the sheet. Only the staff sees it. */
+  readonly file?: string;
+}
+
+/** An item of the rubric with the marks of its tests. `points` is what it gives at most. */
+export interface MarkedItem {
+  readonly name: string;
+  readonly points: number;
+  readonly marks: readonly Mark[];
+}
+
+export interface Sheet {
+  readonly student: string;
+  /** A hash of all that decides the marks: the submission's sources, the rubric, the seeds, and the versions of Splitbrain and Go. */
+  readonly basis: string;
+  readonly items: readonly MarkedItem[];
+}
+
+/** Returns the points that an item has earned: the share of its tests that passed. A skipped test does not count. */
+export function earned({ points, marks }: MarkedItem): number {
+  const counted = marks.filter(({ verdict }) => verdict !== "skipped");
+  const passed = counted.filter(({ verdict }) => verdict === "passed");
+  return passed.length === 0 ? 0 : rounded((points * passed.length) / counted.length);
+}
+
+/** Returns true if each test of the item has a verdict. Otherwise its points are only a lower bound. */
+export const isJudged = ({ marks }: MarkedItem): boolean => marks.every(({ verdict }) => verdict !== "not judged");
+
+/** Returns the points that a sheet has earned, and those that it could have. */
+export function totalOf({ items }: Sheet): { score: number; most: number } {
+  const sum = (numbers: number[]) => rounded(numbers.reduce((total, number) => total + number, 0));
+  return { score: sum(items.map(earned)), most: sum(items.map(({ points }) => rounded(points))) };
+}

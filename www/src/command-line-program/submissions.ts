@@ -1,0 +1,107 @@
+// The submissions of a class, and how each becomes a program. A *submission* is a subfolder, which is a student's repository, or a
+// .wasm file that is built already.
+
+import { readFileSync, realpathSync } from "node:fs";
+import { basename, join } from "node:path";
+import { errorText } from "../parse-and-format/format.js";
+import { build, NotBuilt } from "./build.js";
+import { Misuse } from "./command.js";
+import { LABS, type Lab } from "./labs.js";
+import { digestOf, goFilesIn, isFolder, namesIn, type Place, placeOf, sourcesIn } from "./repository.js";
+
+export interface Submission {
+  /** The name of the folder, or of the file without its ending. */
+  readonly student: string;
+  readonly path: string;
+  readonly isRepository: boolean;
+  /** A hash of its contents. */
+  readonly digest: string;
+}
+
+/** What to build of a submission. */
+export interface Target {
+  readonly lab: Lab;
+  /** Whether it is for the Go tests in the folder, which need no host file. */
+  readonly own: boolean;
+  readonly year: number;
+  /** The folder with the staff's copies of the test files, which is laid out as `src` is. */
+  readonly staffTests: string | undefined;
+}
+
+/** Lists the submissions in a folder, sorted by name. Throws `Misuse` if there are none, or two of one name. */
+export function submissionsIn(folder: string): Submission[] {
+  if (!isFolder(folder))
+    throw new Misuse(`${folder} is no folder. Name the one that has a subfolder for each student.`);
+  const submissions = namesIn(folder).flatMap((name): Submission[] => {
+    const path = join(folder, name);
+    const isRepository = isFolder(path);
+    if (!isRepository && !name.endsWith(".wasm")) return [];
+    return [
+      { student: isRepository ? name : basename(name, ".wasm"), path, isRepository, digest: digestIfReadable(path) },
+    ];
+  });
+  if (submissions.length === 0) throw new Misuse(`${folder} has no submissions: neither a subfolder nor a .wasm file.`);
+  // Some file systems would put the results of “Ann” and “ann” into one folder.
+  const names = submissions.map(({ student }) => student.toLowerCase());
+  const twice = names.find((name, i) => names.indexOf(name) !== i);
+  if (twice !== undefined) throw new Misuse(`${folder} has two submissions of “${twice}”. Rename or remove one.`);
+  return submissions;
+}
+
+/** Returns the hash of a submission. One that cannot be read must not stop the others: its build says what is wrong. */
+function digestIfReadable(path: string): string {
+  try {
+    return digestOf(path);
+  } catch {
+    return "unreadable";
+  }
+}
+
+/** Checks the value of `--tests`, and returns the real path of its folder that is laid out as `src` is. */
+export function staffTestsIn(given: string): string {
+  const folder = isFolder(join(given, "src")) ? join(given, "src") : given;
+  const sources = isFolder(folder) ? sourcesIn(folder) : [];
+  if (!sources.some((path) => path.includes("/")))
+    throw new Misuse(
+      `--tests names a folder with Go files at their places in a repository, such as ${given}/raft1/raft_test.go.`,
+    );
+  const work = LABS.flatMap((lab) => lab.folders.map((name) => `${name}/${lab.work}`)).find((path) =>
+    sources.includes(path),
+  );
+  if (work !== undefined)
+    throw new Misuse(
+      `${join(folder, work)} would replace each student's own work. Keep only the tests' files in ${given}.`,
+    );
+  return realpathSync(folder);
+}
+
+/** Returns the program of a submission, built if it is a repository. Throws `NotBuilt`. */
+export async function programOf(
+  { path, isRepository }: Submission,
+  { lab, own, year, staffTests }: Target,
+  signal: AbortSignal,
+): Promise<Uint8Array<ArrayBuffer>> {
+  try {
+    if (!isRepository && own && staffTests !== undefined)
+      throw new NotBuilt("This program is built already, so the staff's tests cannot be put into it.", false);
+    if (!isRepository) return new Uint8Array(readFileSync(path));
+    const repository = realpathSync(path);
+    const place = placeOf(lab, repository, year);
+    if (!place) throw new NotBuilt(`There are no Go files in src/${lab.folders.join(" or src/")}.`, false);
+    const replaced = staffTests === undefined ? {} : replacements(place, staffTests);
+    return await build({ folder: place.folder, repository, hostFiles: own ? {} : lab.hostFiles, replaced }, signal);
+  } catch (error) {
+    const { syscall, code } = error as NodeJS.ErrnoException;
+    // The system's own message has a path of this computer.
+    throw syscall ? new NotBuilt(`A file cannot be read or written (${code ?? errorText(error)}).`, false) : error;
+  }
+}
+
+/** Returns the overlay that removes the student's test files from the lab's folder, and puts each of the staff's files at its place. */
+function replacements({ root, folder }: Place, staffTests: string): Record<string, string> {
+  const theirs = goFilesIn(folder).filter((name) => name.endsWith("_test.go"));
+  return Object.fromEntries([
+    ...theirs.map((name) => [join(folder, name), ""]),
+    ...sourcesIn(staffTests).map((path) => [join(root, path), join(staffTests, path)]),
+  ]);
+}

@@ -5,6 +5,7 @@ import { existsSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileS
 import { tmpdir } from "node:os";
 import { basename, dirname, isAbsolute, join, relative, sep } from "node:path";
 import { go } from "./go.js";
+import { withoutLocalImports } from "./local-imports.js";
 import { goFilesIn, moduleOf, packageIn } from "./repository.js";
 
 export interface Recipe {
@@ -33,31 +34,55 @@ const MISSING_MODULE = /GOPROXY=off/;
 /** What Go says if this computer lacks something. */
 const LACKING = /GOPROXY=off|requires go1?\b|signal: |no space left|permission denied|out of memory|cannot allocate/;
 
+/** What Go needs to read a recipe: the flags and the environment, and for a path in the repository the file that takes its place. */
+interface Prepared {
+  /** A temporary folder. */
+  readonly scratch: string;
+  readonly overlay: Readonly<Record<string, string>>;
+  readonly flags: readonly string[];
+  readonly settings: Readonly<Record<string, string>>;
+}
+
 /** Builds the folder with its tests, and returns the program. The same sources and the same Go give the same bytes. Throws `NotBuilt`. */
-export async function build(recipe: Recipe, signal: AbortSignal): Promise<Uint8Array<ArrayBuffer>> {
-  const { folder } = recipe;
-  const scratch = realpathSync(mkdtempSync(join(tmpdir(), "splitbrain-")));
-  try {
+export const build = (recipe: Recipe, signal: AbortSignal): Promise<Uint8Array<ArrayBuffer>> =>
+  withOverlay(recipe, async (prepared) => {
+    const { folder } = recipe;
+    const { scratch, flags, settings } = prepared;
     const program = join(scratch, "program.wasm");
     // With one compiler at a time, errors come in a fixed order. The vet of an older Go ignores overlays.
-    const flags = ["-p=1", "-trimpath", "-vet=off", "-overlay", writeOverlay(recipe, scratch), "-o", program];
-    const settings = { ...layoutOf(recipe), GOTMPDIR: scratch };
-    const { succeeded, output } = await go(["test", "-c", ...flags, "."], { folder, settings, signal });
-    if (!succeeded) throw errorOf(withTrueNames(output, recipe, scratch), recipe);
+    const args = ["test", "-c", "-p=1", "-trimpath", "-vet=off", ...flags, "-o", program, "."];
+    const { succeeded, output } = await go(args, { folder, settings, signal });
+    if (!succeeded) throw errorOf(withTrueNames(output, recipe, prepared), recipe);
     if (!existsSync(program)) throw new NotBuilt(`The folder ${basename(folder)} has no Go tests to run.`, false);
     return new Uint8Array(readFileSync(program));
+  });
+
+/** Returns the folders that the build reads, without Go's own library: the lab's, that of go.mod, and those of imported packages. */
+export const foldersOf = (recipe: Recipe, signal: AbortSignal): Promise<string[]> =>
+  withOverlay(recipe, async ({ flags, settings }) => {
+    const { folder, repository } = recipe;
+    // With -e, Go lists what it can although a file has an error.
+    const args = ["list", "-e", "-deps", "-test", ...flags, "-f", "{{if not .Standard}}{{.Dir}}{{end}}", "."];
+    const { output } = await go(args, { folder, settings, signal });
+    return [...new Set([folder, moduleOf(folder, repository) ?? folder, ...output.split(/\r?\n/).filter(isAbsolute)])];
+  });
+
+/** Writes the overlay of a recipe into a temporary folder, which exists while `use` runs. */
+async function withOverlay<Value>(recipe: Recipe, use: (prepared: Prepared) => Promise<Value>): Promise<Value> {
+  const scratch = realpathSync(mkdtempSync(join(tmpdir(), "splitbrain-")));
+  try {
+    const overlay = { ...recipe.replaced };
+    for (const [i, [path, code]] of [...textsOf(recipe)].entries()) {
+      overlay[path] = join(scratch, `${i}-${basename(path)}`);
+      writeFileSync(overlay[path], code);
+    }
+    const file = join(scratch, "overlay.json");
+    writeFileSync(file, JSON.stringify({ Replace: overlay }));
+    const settings = { ...layoutOf(recipe), GOTMPDIR: scratch };
+    return await use({ scratch, overlay, flags: ["-overlay", file], settings });
   } finally {
     rmSync(scratch, { recursive: true, force: true, maxRetries: 3 });
   }
-}
-
-/** Returns the folders that the build reads, without Go's own library: the lab's, that of go.mod, and those of imported packages. */
-export async function foldersOf(recipe: Recipe, signal: AbortSignal): Promise<string[]> {
-  const { folder, repository } = recipe;
-  // With -e, Go lists what it can although a file has an error.
-  const args = ["list", "-e", "-deps", "-test", "-f", "{{if not .Standard}}{{.Dir}}{{end}}", "."];
-  const { output } = await go(args, { folder, settings: layoutOf(recipe), signal });
-  return [...new Set([folder, moduleOf(folder, repository) ?? folder, ...output.split(/\r?\n/).filter(isAbsolute)])];
 }
 
 /** Returns the settings with which Go finds the other packages. The labs until 2020 have no go.mod: their repository is a GOPATH. */
@@ -66,25 +91,21 @@ function layoutOf({ folder, repository }: Recipe): Record<string, string> {
   return { GO111MODULE: "off", GOPATH: dirname(dirname(folder)) };
 }
 
-/** Writes the host files and the overlay into the folder `scratch`, and returns the overlay's path. */
-function writeOverlay({ folder, hostFiles, replaced }: Recipe, scratch: string): string {
-  const files = { ...replaced };
+/** Returns the files that the build reads in a form of ours, by their paths in the repository: sources of 2020, and the host files. */
+function textsOf({ folder, repository, hostFiles, replaced = {} }: Recipe): Map<string, string> {
+  const isModule = moduleOf(folder, repository) !== undefined;
+  const texts = isModule ? new Map<string, string>() : withoutLocalImports(folder, replaced);
   const goPackage = packageIn(folder);
-  for (const [name, code] of Object.entries(hostFiles)) {
-    writeFileSync(join(scratch, name), goPackage ? code.replace(/^package \w+/m, `package ${goPackage}`) : code);
-    files[join(folder, name)] = join(scratch, name);
-  }
-  const overlay = join(scratch, "overlay.json");
-  writeFileSync(overlay, JSON.stringify({ Replace: files }));
-  return overlay;
+  for (const [name, code] of Object.entries(hostFiles))
+    texts.set(join(folder, name), goPackage ? code.replace(/^package \w+/m, `package ${goPackage}`) : code);
+  return texts;
 }
 
 /** Makes Go's output name each file of the overlay by its place in the repository, and the repository by no path of this computer. */
-function withTrueNames(output: string, { folder, repository, hostFiles, replaced }: Recipe, scratch: string): string {
-  const hosts = Object.keys(hostFiles).map((name) => [join(folder, name), join(scratch, name)] as const);
+function withTrueNames(output: string, { folder, repository }: Recipe, { overlay, scratch }: Prepared): string {
   let text = output;
   // Go prints the shorter of a file's two paths.
-  for (const [place, file] of [...Object.entries(replaced ?? {}), ...hosts].filter(([, file]) => file !== ""))
+  for (const [place, file] of Object.entries(overlay).filter(([, file]) => file !== ""))
     for (const path of [relative(folder, file), file]) text = text.replaceAll(path, relative(folder, place));
   text = text.replaceAll(scratch, "");
   return repository === undefined ? text : text.replaceAll(repository + sep, "").replaceAll(repository, ".");

@@ -36,6 +36,7 @@ In a folder, what failed last time runs first. To build the program yourself, ty
   splitbrain test raft.wasm
 
 The labs until 2020 have no go.mod: put GO111MODULE=off GOFLAGS=-vet=off GOPATH="$(cd ../.. && pwd)" before the second line.
+Leave out GOPATH if they import "../labrpc".
 
 What to run
   --suite 3A,3B      the labs: 3A election, 3B log, 3C persistence, 3D snapshots (until 2023: 2A to 2D); default: all

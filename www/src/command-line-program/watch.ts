@@ -20,10 +20,14 @@ export const watch = (options: Options): Promise<Outcome> =>
   interruptible(async (interrupted) => {
     const gallery = await Gallery.open(options.port);
     const recipe = recipeOf(options);
+    let folders = [options.file];
     try {
       while (!interrupted.aborted) {
         // An edit can add an import, so the folders are listed anew.
-        const folders = await foldersOf(recipe, interrupted);
+        folders = await foldersOf(recipe, interrupted).catch((error: unknown) => {
+          if (!isFileGone(error)) throw error;
+          return folders;
+        });
         const outdated = new AbortController();
         const saved = nextSave(folders, interrupted).finally(() => outdated.abort());
         await Promise.all([saved, judge(options, gallery, outdated.signal)]);
@@ -41,8 +45,7 @@ async function judge(options: Options, gallery: Gallery, outdated: AbortSignal):
     ({ tallies, path }) => summary(tallies, path, false),
     (error: unknown) => {
       if (error instanceof Misuse || error instanceof NotAProgram) return error.message;
-      // An editor may replace a file while it is read. The next round begins then anyway.
-      if (outdated.aborted || (error as NodeJS.ErrnoException).code === "ENOENT") return "A file is gone.";
+      if (outdated.aborted || isFileGone(error)) return "A file is gone.";
       throw error;
     },
   );
@@ -70,3 +73,6 @@ const stateOf = (folders: readonly string[]): string =>
       return `${path} ${found?.ino} ${found?.size} ${found?.mtimeMs}`;
     })
     .join("\n");
+
+/** Returns true for the error of a missing file. An editor may replace a file while it is read; the next round begins then anyway. */
+const isFileGone = (error: unknown): boolean => (error as NodeJS.ErrnoException).code === "ENOENT";

@@ -1,0 +1,48 @@
+// Runs the tests of lab 1 on the versions of our MapReduce, in Node.
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
+import { buildSync } from "esbuild";
+import { build } from "./mapreduce-build.mjs";
+import { mistakes } from "./mapreduce-versions.mjs";
+
+const { outputFiles } = buildSync({
+  stdin: {
+    contents: 'export * from "./go-mapreduce/tests.ts"; export { Program } from "./go-runtime/program.ts";',
+    resolveDir: fileURLToPath(new URL("../../www/src", import.meta.url)),
+  },
+  bundle: true,
+  format: "esm",
+  write: false,
+});
+const code = Buffer.from(`${outputFiles[0].text}\n//# sourceURL=go-mapreduce.js`).toString("base64");
+export const { MAPREDUCE_TESTS, Program, runMapReduceTest } = await import(`data:text/javascript;base64,${code}`);
+
+/** Builds a version if it is stale, and reads it. */
+export const read = (name) => Program.read(readFileSync(build([name])[0]));
+
+/** Throws unless the program passes these tests with the seeds from 1 to `seeds`. */
+export function assertPasses(program, seeds, tests = MAPREDUCE_TESTS.map(({ name }) => name)) {
+  for (const test of tests)
+    for (let seed = 1; seed <= seeds; seed++) {
+      const { verdict, why } = runMapReduceTest(program, test, seed);
+      assert.equal(verdict, "passed", `${test}, seed ${seed}: ${why}`);
+    }
+}
+
+/** In how many seeds each mistake must be found. */
+const SEEDS = 20;
+
+/** Throws unless the first failure of a version with a mistake has the right sentence. Returns that failure. */
+export function assertFound(name) {
+  const { test, says } = mistakes[name];
+  const program = read(name);
+  for (let seed = 1; seed <= SEEDS; seed++) {
+    const result = runMapReduceTest(program, test, seed);
+    if (result.verdict === "passed") continue;
+    assert.match(result.why, says);
+    return { seed, ...result };
+  }
+  assert.fail(`${name} passes ${test} with ${SEEDS} seeds`);
+}

@@ -1,0 +1,120 @@
+// Versions of the MapReduce in src/mr. Each has `edits`: a file, a text in it, and what replaces that text everywhere.
+
+/** Versions that are right, and must pass every test. */
+export const correct = {
+  mr: { edits: [] },
+  "mr-2020": {
+    edits: [
+      ["coordinator.go", "Coordinator", "Master"],
+      ["worker.go", '"Coordinator."', '"Master."'],
+      ["splitbrain_test.go", "= MakeCoordinator", "= MakeMaster"],
+    ],
+  },
+  "mr-2026": {
+    edits: [
+      ["coordinator.go", "MakeCoordinator(files", "MakeCoordinator(socket string, files"],
+      ["worker.go", "func Worker(", "func Worker(name string, "],
+      ["worker.go", "\tfor {\n\t\tvar task", "\tsocket = name\n\tfor {\n\t\tvar task"],
+    ],
+  },
+  // Its workers end as those of the course's skeleton do: with log.Fatal, when they cannot reach the coordinator.
+  "mr-stays": {
+    edits: [
+      ["coordinator.go", "task.Kind = Exit", "task.Kind = Wait"],
+      ["worker.go", "\tif err != nil {\n\t\treturn false\n\t}\n", "\tcheck(err)\n"],
+    ],
+  },
+  // It asks for work without a pause, and has its temporary files in /tmp.
+  "mr-restless": {
+    edits: [
+      ["worker.go", "500 * time.Millisecond", "0"],
+      ["worker.go", 'CreateTemp(".",', 'CreateTemp("",'],
+    ],
+  },
+};
+
+const LATE = "\t\treturn nil // The report is late.\n";
+
+/** Versions with a mistake. `test` must find it, with a sentence that matches `says`. */
+export const mistakes = {
+  "mr-no-timeout": {
+    edits: [["coordinator.go", "time.Since(task.givenAt) > patience", "task.givenAt.IsZero()"]],
+    test: "crash",
+    says: /W\d+ crashed at [\d.]+ s .*the map of \S+, and that task was never given out again/,
+  },
+  "mr-in-place": {
+    edits: [
+      ["worker.go", 'os.CreateTemp(".", "unfinished-")', "os.Create(name)"],
+      ["worker.go", "\tcheck(os.Rename(file.Name(), name))\n", ""],
+    ],
+    test: "worst-moments",
+    says: /mr-\w+-\d .*half written: W\d+ /,
+  },
+  "mr-early-reduce": {
+    edits: [["coordinator.go", "c.maps.left > 0", "false"]],
+    test: "wc",
+    says: /“\w+”.* W\d began .* before any worker had finished the map of /,
+  },
+  "mr-counts-twice": {
+    edits: [["coordinator.go", LATE, "\t\tp.left--\n\t\treturn nil\n"]],
+    test: "worst-moments",
+    says: /before any worker had finished .* was finished twice, by W\d+ at .* and by W\d+ at /,
+  },
+  "mr-early-done": {
+    edits: [
+      [
+        "coordinator.go",
+        "return c.reduces.left <= 0",
+        "return !c.reduces.tasks[len(c.reduces.tasks)-1].givenAt.IsZero()",
+      ],
+    ],
+    test: "early-exit",
+    says: /Done\(\) returned true at [\d.]+ s, before any worker had finished the reduce of /,
+  },
+  "mr-early-exit": {
+    edits: [["coordinator.go", "} else if c.reduces.left <= 0 {", "} else {"]],
+    test: "early-exit",
+    says: /^W\d exited at [\d.]+ s, before the output was complete/,
+  },
+  "mr-impatient": {
+    edits: [["coordinator.go", "10 * time.Second", "2 * time.Second"]],
+    test: "job-count",
+    says: /^Map was called \d+ times for 8 files.* by W\d at .* and again by W\d at /,
+  },
+  "mr-one-at-a-time": {
+    edits: [
+      [
+        "coordinator.go",
+        "\t\tif !task.done && overdue {",
+        "\t\tif !task.done && !overdue {\n\t\t\tbreak\n\t\t}\n\t\tif !task.done {",
+      ],
+    ],
+    test: "map-parallelism",
+    says: /^No two workers were in map at the same time/,
+  },
+  "mr-panic": {
+    edits: [["worker.go", "values := map[string][]string{}", "var values map[string][]string"]],
+    test: "wc",
+    says: /W\d panicked at [\d.]+ s in worker\.go:66: assignment to entry in nil map/,
+  },
+  "mr-fatal": {
+    edits: [["coordinator.go", LATE, '\t\tlog.Fatal("reported twice")\n']],
+    test: "worst-moments",
+    says: /^The coordinator called log\.Fatal at [\d.]+ s in coordinator\.go:72: .*reported twice/,
+  },
+  "mr-deadlock": {
+    edits: [["coordinator.go", "c.reduces.left <= 0 {", "c.Done() {"]],
+    test: "wc",
+    says: /coordinator waits for a lock in coordinator\.go:81, called from coordinator\.go:57/,
+  },
+  "mr-endless": {
+    edits: [["coordinator.go", "c.maps.left > 0 {\n", "c.maps.left > 0 {\n\t\tfor c.maps.left > 0 {\n\t\t}\n"]],
+    test: "wc",
+    says: /^The coordinator .* loop in coordinator\.go:5[45] that never waits/,
+  },
+  "mr-unsuitable": {
+    edits: [["coordinator.go", "nReduce int) *Coordinator", "nReduce int, _ bool) *Coordinator"]],
+    test: "wc",
+    says: /^Splitbrain cannot run this MapReduce: MakeCoordinator\(files \[\]string, nReduce int\) is the course's form/,
+  },
+};

@@ -1,0 +1,34 @@
+// Our MapReduce in Go under the tests of lab 1. The other versions and many more seeds are in proofs/mapreduce.mjs.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { assertFound, assertPasses, read, runMapReduceTest } from "./mapreduce-support.mjs";
+
+const program = read("mr");
+
+test("a correct MapReduce passes every test", () => assertPasses(program, 1));
+
+test("a seed gives the same run again, whatever ran in between", () => {
+  const first = runMapReduceTest(program, "worst-moments", 2);
+  assert.notDeepEqual(runMapReduceTest(program, "worst-moments", 3).trace, first.trace);
+  assert.deepEqual(runMapReduceTest(program, "worst-moments", 2), first);
+});
+
+test("the trace has calls with their fields, files and crashes, and the attempts say how each ended", () => {
+  const { trace, attempts } = runMapReduceTest(program, "crash", 1);
+  const text = trace.join("\n");
+  assert.match(text, /calls Coordinator\.Assign \{Worker: 400\d\} and gets \{Kind: "map", Number: 0, File: "\.\.\/pg-/);
+  assert.match(text, /and gets \{Kind: "wait".* \(\d+ times, until /);
+  assert.match(text, /W\d+ renames unfinished-\d+ to mr-out-9\n/);
+  const crashed = attempts.find(({ ending }) => ending === "crashed");
+  assert.match(text, new RegExp(`${crashed.worker} crashed in a call of the application`));
+  const again = attempts.find(({ subjects, from }) => subjects[0] === crashed.subjects[0] && from > crashed.from);
+  assert.ok(again.from - crashed.from > 9_900_000);
+});
+
+test("an unknown test is refused with the names of the tests", () => {
+  assert.throws(() => runMapReduceTest(program, "grep", 1), /no test “grep”\. Its tests are wc, indexer, /);
+});
+
+for (const name of ["mr-in-place", "mr-fatal"])
+  test(`the mistake of ${name} is found and named`, () => void assertFound(name));

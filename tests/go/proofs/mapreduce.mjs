@@ -1,0 +1,38 @@
+// What is claimed of the tests of lab 1: they find each planted mistake and name its cause, and they pass a correct MapReduce.
+
+import assert from "node:assert/strict";
+import { assertFound, assertPasses, MAPREDUCE_TESTS, read, runMapReduceTest } from "../mapreduce-support.mjs";
+import { correct, mistakes } from "../mapreduce-versions.mjs";
+
+const SHORT_TESTS = ["map-parallelism", "reduce-parallelism", "job-count", "early-exit"];
+
+export default [
+  ...Object.keys(mistakes).map((name) => ({
+    claim: `lab 1: the mistake of ${name} is found, and its cause is named`,
+    run: () => void assertFound(name),
+  })),
+  ...MAPREDUCE_TESTS.map(({ name, title }) => {
+    const seeds = SHORT_TESTS.includes(name) ? 200 : 20;
+    return {
+      claim: `lab 1: a correct MapReduce passes “${title}” with ${seeds} seeds`,
+      run: () => assertPasses(read("mr"), seeds, [name]),
+    };
+  }),
+  ...Object.keys(correct)
+    .filter((name) => name !== "mr")
+    .map((name) => ({
+      claim: `lab 1: ${name} passes every test with 2 seeds`,
+      run: () => assertPasses(read(name), 2),
+    })),
+  {
+    claim: "lab 1: a worker's dial is refused after the coordinator has exited",
+    run() {
+      const { trace } = runMapReduceTest(read("mr-stays"), "early-exit", 1);
+      const afterwards = trace.slice(trace.findIndex((line) => line.endsWith("coordinator exited")));
+      assert.match(
+        afterwards.join("\n"),
+        /W\d called log\.Fatal in coordinator\.go:\d+, .*dial unix .*onnection refused/,
+      );
+    },
+  },
+];

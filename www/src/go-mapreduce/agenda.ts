@@ -1,0 +1,72 @@
+// Virtual time and chance, which all processes of a job share. Times are whole microseconds since the coordinator's start.
+
+export const MILLISECOND = 1_000;
+export const SECOND = 1_000_000;
+
+/** Writes a time as “1.234 s”. */
+export const inSeconds = (time: number): string => `${(time / SECOND).toFixed(3)} s`;
+
+/** What is going to happen, in order of time. */
+export class Agenda {
+  now = 0;
+  /** The number of things that have happened. */
+  steps = 0;
+  /** The next thing is the last in this list. */
+  readonly #planned: { readonly at: number; readonly act: () => void }[] = [];
+
+  /** Plans `act` for a time. Things with the same time happen in the order in which they were planned. */
+  at(time: number, act: () => void): void {
+    const at = Math.max(time, this.now);
+    let place = this.#planned.length;
+    while ((this.#planned[place - 1]?.at ?? Number.POSITIVE_INFINITY) <= at) place--;
+    this.#planned.splice(place, 0, { at, act });
+  }
+
+  after(delay: number, act: () => void): void {
+    this.at(this.now + delay, act);
+  }
+
+  /** Does the next thing. If there is none until `limit`, moves the time there and returns false. */
+  step(limit: number): boolean {
+    const next = this.#planned.at(-1);
+    if (next === undefined || next.at > limit) {
+      this.now = Math.max(this.now, limit);
+      return false;
+    }
+    this.#planned.pop();
+    this.now = next.at;
+    this.steps++;
+    next.act();
+    return true;
+  }
+}
+
+/** Random numbers that follow from a seed (the generator “splitmix32”). */
+export class Chance {
+  #state: number;
+
+  constructor(seed: number) {
+    this.#state = seed | 0;
+  }
+
+  /** Returns 32 random bits. */
+  bits(): number {
+    this.#state = (this.#state + 0x9e3779b9) | 0;
+    let bits = Math.imul(this.#state ^ (this.#state >>> 16), 0x21f0aaad);
+    bits = Math.imul(bits ^ (bits >>> 15), 0x735a2d97);
+    return (bits ^ (bits >>> 15)) >>> 0;
+  }
+
+  /** Returns a whole number from `least` to `most`, both included. */
+  between(least: number, most: number): number {
+    return least + (this.bits() % (most - least + 1));
+  }
+
+  oneIn(count: number): boolean {
+    return this.bits() % count === 0;
+  }
+
+  pick<T>(items: readonly [T, ...T[]]): T {
+    return items[this.bits() % items.length] ?? items[0];
+  }
+}

@@ -29,6 +29,7 @@ const MADE: Record<string, { file: string; make: () => string | Uint8Array; isLa
   "moby-dick": { file: "texts/moby-dick.json", make: json(chapters), isLarge: true },
   addresses: { file: "texts/addresses.json", make: json(addresses), isLarge: true },
   shim: { file: "go/splitbrain_test.go", make: copy("../go/splitbrain_test.go"), isLarge: true },
+  "shim-mr": { file: "go/mr/splitbrain_test.go", make: copy("../go/mapreduce_test.go"), isLarge: true },
   "shim-kvraft": { file: "go/kvraft/splitbrain_test.go", make: serviceShim("kvraft"), isLarge: true },
   "shim-kvsrv": { file: "go/kvsrv/splitbrain_test.go", make: serviceShim("kvsrv"), isLarge: true },
   example: { file: "go/raft.wasm", make: copy("../../target/go/lost-vote.wasm"), isLarge: true },

@@ -9,6 +9,7 @@ declare module "virtual:files" {
     | "moby-dick"
     | "addresses"
     | "shim"
+    | "shim-mr"
     | "shim-kvraft"
     | "shim-kvsrv"
     | "example";

@@ -64,6 +64,11 @@ fn frame<'a>(call: &'a str, place: &'a str) -> Option<Frame<'a>> {
 }
 
 impl Goroutine<'_> {
+    /// Returns the name of the file of the innermost frame.
+    fn file(&self) -> Option<&str> {
+        self.frames.first()?.place.split(':').next()
+    }
+
     /// Describes the two innermost frames: `termAt (raft.go:101), called from replicate (raft.go:280)`.
     fn whereabouts(&self) -> String {
         let told = self.frames.iter().take(2).map(|Frame { name, place }| format!("{name} ({place})"));
@@ -96,7 +101,9 @@ pub fn blocked(text: &str) -> Option<String> {
     // Go does not record who holds a lock. A call from outside that waits deep in the code tells most: it may hold the lock itself.
     let waiting = all.iter().rev().filter(|one| one.waits.contains("Mutex") || one.waits == "semacquire");
     let first = waiting.max_by_key(|one| (one.is_called, one.frames.len()))?;
-    let sender = all.iter().find(|one| one.waits.starts_with("chan send"));
+    // A service and its Raft each have a lock. A goroutine that holds this one is most likely in the same file as the one that waits.
+    let senders = all.iter().filter(|one| one.waits.starts_with("chan send"));
+    let sender = senders.min_by_key(|one| one.file() != first.file());
     let sends = sender.map(|one| format!(", while it waits to send on a channel in {}", one.whereabouts()));
     Some(format!("waits for a lock in {}{}", first.whereabouts(), sends.unwrap_or_default()))
 }

@@ -11,9 +11,9 @@ import { mit } from "./mit.js";
 import { Search } from "./search.js";
 import { EngineLost, GivenUp, Trapped } from "./watchdog.js";
 
-/** One run: one of MIT's tests by its name, a test of the program's own, or a run under faults. */
+/** One run: one of MIT's tests by its name, a test of MapReduce by its title, a test of the program's own, or a run under faults. */
 export interface Task {
-  readonly kind: "test" | "own" | "trial";
+  readonly kind: "test" | "job" | "own" | "trial";
   readonly name: string;
   readonly seed: number;
 }
@@ -99,7 +99,7 @@ async function runTask(extras: Extras, program: string, task: Task): Promise<Fin
   const { kind, name, seed } = task;
   try {
     // `loadGuest` makes the guest the program of the simulated servers. The guest's own tests do not use those servers.
-    if (kind !== "own") await extras.loadGuest();
+    if (kind === "test" || kind === "trial") await extras.loadGuest();
     switch (kind) {
       case "test": {
         // The empty lists are the rules to switch off and the input texts for MapReduce.
@@ -110,6 +110,10 @@ async function runTask(extras: Extras, program: string, task: Task): Promise<Fin
       case "trial": {
         const { broken, script } = await extras.trial(seed, program, TRIAL_SECONDS);
         return broken ? { task, why: broken.why, rule: broken.rule, script } : null;
+      }
+      case "job": {
+        const { why, trace } = await extras.runGuestJob(name, seed);
+        return why === null ? null : { task, why, output: trace.join("\n") };
       }
       case "own": {
         const result = await extras.runGuestTest(name, seed);

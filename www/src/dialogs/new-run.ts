@@ -126,7 +126,9 @@ function initialConfig(defaults: Config, last: Config | null): Config {
     return value !== undefined && !(typeof value === "number" && max !== undefined && value > max);
   });
   // `program` names the user's Raft, and `seating` has the options with which a new run runs it.
-  const ownRaft = last.program ? { program: last.program, host: last.host, seating: SEATING } : {};
+  const ownRaft = last.program
+    ? { program: last.program, host: last.host, seating: last.seating?.service ? last.seating : SEATING }
+    : {};
   return { ...base, ...Object.fromEntries(copied.map(([name]) => [name, last[name as keyof Config]])), ...ownRaft };
 }
 

@@ -1,12 +1,12 @@
 // A student's Go program, checked and prepared for the cluster. It is built from the package of their Raft with our file in it.
 
 import type { ServiceForm } from "splitbrain/extras";
-import { probe } from "./probe.js";
 import { sectionsOf } from "./binary.js";
 import { nameSection } from "./crash.js";
 import { Instance, type Saved } from "./instance.js";
 import { Lines } from "./lines.js";
 import { type Contents, Machine } from "./machine.js";
+import { probe } from "./probe.js";
 import { BUILD, cutShort, NotAProgram, refuseForeign, refuseOthers } from "./refusal.js";
 import { importsOf, type Rewritten, rewrite } from "./rewrite.js";
 
@@ -20,12 +20,17 @@ const STARTS_PROCESSES = "tester1.runDaemon";
 /** A function that only our file for a key/value service has. */
 const OF_A_SERVICE = ".splitbrainForm";
 
+/** The same for our file for MapReduce. */
+const OF_MAPREDUCE = "splitbrainMapReduce";
+
 /** A machine with a larger memory is not kept for the next process, since a memory cannot shrink. */
 const MOST_KEPT = 64 * 1024 * 1024;
 
 export class Program {
   /** Whether it can be a server of the cluster, because it has our file in it. */
   readonly serves: boolean;
+  /** Whether it has our file for lab 1 in it, so that it can be a coordinator and workers. */
+  readonly isMapReduce: boolean;
   /** Whether it has Go tests. */
   readonly tests: boolean;
   /** Whether its tests start each server as a process of its own. Here there is only one process, so they cannot run. */
@@ -70,11 +75,12 @@ export class Program {
     const modules = new Set(importsOf(sections).map(({ module }) => module));
     refuseForeign(modules);
     // Our file splitbrain_test.go imports the host's functions from the module `lab`.
-    this.serves = modules.has("lab");
+    this.isMapReduce = modules.has("lab") && contains(bytes, OF_MAPREDUCE, "M");
+    this.serves = modules.has("lab") && !this.isMapReduce;
     this.#hasClerk = this.serves && contains(bytes, OF_A_SERVICE, "F");
     this.tests = contains(bytes, RUNS_TESTS, "*");
     this.startsProcesses = contains(bytes, STARTS_PROCESSES, "D");
-    if (!this.serves && !this.tests)
+    if (!modules.has("lab") && !this.tests)
       throw new NotAProgram(
         `This Go program has neither the file “splitbrain_test.go” nor tests in it. Save that file in the directory of your Raft, and build there with “${BUILD}”.`,
       );

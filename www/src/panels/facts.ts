@@ -150,11 +150,13 @@ export class Facts extends Panel {
       ${
         server.role === "candidate"
           ? fact("votes", (s) => `${s.votes.filter((one) => one.vote === "granted").length} granted`)
-          : fact("waiting", (s) =>
-              s.waiting.length === 0
-                ? "nobody"
-                : s.waiting.map((one) => `${nameIn(frame, one.client)} #${one.number}`).join(", "),
-            )
+          : view.config.seating?.service
+            ? nothing // Only a user's own service knows which clients wait for it.
+            : fact("waiting", (s) =>
+                s.waiting.length === 0
+                  ? "nobody"
+                  : s.waiting.map((one) => `${nameIn(frame, one.client)} #${one.number}`).join(", "),
+              )
       }
       ${server.base > 0 ? fact("snapshot", (s) => `${bytes(s.snapshotBytes)}, of term ${s.baseTerm}`) : nothing}
       ${server.receiving === null ? nothing : fact("receiving", (s) => `${bytes(s.receiving ?? 0)} so far`)}

@@ -1,7 +1,7 @@
-// The guest, a user's own Raft, in the panel Labs: open the program, run it as the servers, and test it.
+// The guest, a user's own lab in Go, in the panel Labs: open the program, run it as the servers, and test it.
 // `guest.raft` is the open program file, and `guest.can` says what it is able to do. `guestTests` runs tasks, each of which is one test on
 // one seed, and collects the failures as findings.
-// A seed fixes a run's random choices. A task's kind is `trial` (a run under faults), `test` (a test of MIT's course) or `own` (a Go
+// A seed fixes a run's random choices. A task's kind is `trial` (a run under faults), `test` (a test of MIT's course), `job` (one of MapReduce) or `own` (a Go
 // test from the user's folder).
 
 import { address } from "virtual:files";
@@ -10,7 +10,7 @@ import { customElement, property, state } from "lit/decorators.js";
 import type { LabTest } from "splitbrain/extras";
 import type { Connection } from "../connection/connection.js";
 import { ExtrasWorker } from "../connection/extras.js";
-import { guest, guestFile, SEATING } from "../connection/guest.js";
+import { guest, guestFile, seatsFor } from "../connection/guest.js";
 import { type Finding, guestTests, restoreGuest, storeGuest, type Task } from "../connection/guest-tests.js";
 import { mit } from "../connection/mit.js";
 import { textOf } from "../dom/dom.js";
@@ -18,13 +18,14 @@ import { bytes, count, errorText, sentence } from "../parse-and-format/format.js
 import { findingStyle, statusOf } from "../search/panel.js";
 import { chosenFiles, dropped } from "../shell/drops.js";
 import { controls } from "../style/controls.js";
-import { raftIn } from "../view-model/saved.js";
+import { jobIn, raftIn } from "../view-model/saved.js";
 import { WITHOUT_SNAPSHOTS } from "../view-model/unsuitable.js";
 import { inYears, type Years } from "../view-model/years.js";
+import type { Abilities } from "../worker/contract.js";
+import { buildCommand, drawInstructions, type GoLab, RAFT_LAB } from "./guest-instructions.js";
 
-/** The name of the runs under faults among the results. */
-const TRIALS = "Faults at the worst moments";
-const COMMAND = "GOOS=js GOARCH=wasm go test -c -o raft.wasm";
+/** The runs under faults, with their name among the results. */
+const TROUBLE = { kind: "trial", name: "Faults at the worst moments" } as const;
 /** How much of a run is played before its failure, in microseconds. */
 const REPLAY_LEAD = 300_000;
 /** A larger file is no Go program of a student. */
@@ -43,6 +44,24 @@ const HELP: Readonly<Record<string, string>> = {
   "leader-in-time": "never-settles",
   "answer-in-time": "no-commit",
 };
+
+/** Says in a sentence or two how a program runs here. */
+function whatItRunsAs({ serves, service, jobs }: Abilities): string {
+  const question = "Is it right? Each seed tries it under other faults.";
+  if (jobs)
+    return `Your coordinator and workers run as processes with a shared folder, apart from the cluster on the stage. ${question}`;
+  if (service)
+    return `Your program runs as the ${service.form === "single" ? "server" : "servers"} and the clients of the cluster. ${question}`;
+  if (serves) return `Your program runs as the servers of the cluster. ${question}`;
+  return "It cannot be a server, because the file “splitbrain_test.go” was not beside it when it was built. Its own tests can run.";
+}
+
+/** Divides the tests of MapReduce, by their titles, into the one under the worst faults and those of the course. */
+function tasksOfJobs(titles: readonly string[]): [trouble: Omit<Task, "seed">[], course: Omit<Task, "seed">[]] {
+  const tasks = titles.map((name) => ({ kind: "job", name }) as const);
+  const isTrouble = ({ name }: { name: string }) => name.toLowerCase() === TROUBLE.name.toLowerCase();
+  return [tasks.filter(isTrouble), tasks.filter((task) => !isTrouble(task))];
+}
 
 /** Returns true if the file is a saved run, and not a compiled program. */
 const isRun = ({ name }: File) => /\.json$/i.test(name);
@@ -159,8 +178,8 @@ export class GuestView extends LitElement {
   @state() private reading = false;
   /** The files that were chosen together, such as the test programs of all labs. */
   @state() private files: readonly File[] = [];
-  /** The URL of `splitbrain_test.go`, which the user builds into the program. */
-  @state() private shimUrl: string | undefined;
+  /** The lab whose instructions are shown. */
+  @state() private lab = RAFT_LAB;
   /** The URL of our example program. */
   @state() private exampleUrl: string | undefined;
   /** The JSON of a saved run that waits until the user opens its program. */
@@ -174,7 +193,7 @@ export class GuestView extends LitElement {
 
   /**
    * Opens files that are dropped on the page, also those dropped before this panel was shown. Restores the program of an earlier visit, and
-   * fetches the list of the course's tests and the addresses of the two downloads.
+   * fetches the list of the course's tests and the address of the example.
    */
   override connectedCallback() {
     super.connectedCallback();
@@ -184,8 +203,7 @@ export class GuestView extends LitElement {
     };
     dropped.arrived();
     void Promise.all([mit.list(), restoreGuest()]).then(() => this.requestUpdate());
-    void Promise.all([address("shim"), address("example")]).then(([shim, example]) => {
-      this.shimUrl = shim;
+    void address("example").then((example) => {
       this.exampleUrl = example;
     });
   }
@@ -209,28 +227,17 @@ export class GuestView extends LitElement {
 
   /** Draws the instructions for building and opening a program, while none is open. */
   #drawInstructions() {
-    return html`<section>
-      <h2>Test your own Raft</h2>
-      <p>It finds the crash, the split or the lost message that breaks the Raft that you wrote for the course's labs, in Go. Nothing leaves this computer.</p>
-      <ol>
-        <li>Save ${
-          this.shimUrl
-            ? html`<a href=${this.shimUrl} download="splitbrain_test.go" title="The file through which this page runs your Raft">splitbrain_test.go</a>`
-            : html`splitbrain_test.go`
-        } beside your <code>raft.go</code>. In that folder, type <code>${COMMAND}</code>
-          (<a href="learn/your-raft.html#year" target="_blank">labs until 2020</a>)</li>
-        <li>Drop <code>raft.wasm</code> on this page, or choose it.
-          ${this.#fileChoice(
-            "Choose raft.wasm",
-            this.exampleUrl
-              ? html`<button title="A small Raft of ours in Go. It forgets something when it crashes"
-                ?disabled=${this.reading} @click=${this.#tryExample}>Try one of ours, which has a bug</button>`
-              : nothing,
-          )}</li>
-        <li>Your program takes the seats of the servers. Click “Look for trouble”, and a run that breaks it opens at the step where it broke.</li>
-      </ol>
-      <p class="soft"><a href="learn/your-raft.html" target="_blank">What it finds, what it cannot, and help</a></p>
-    </section>`;
+    const example = html`<button title="A small Raft of ours in Go. It forgets something when it crashes"
+      ?disabled=${this.reading} @click=${this.#tryExample}>Try one of ours, which has a bug</button>`;
+    const hasExample = this.exampleUrl && this.lab === RAFT_LAB;
+    const choose = (lab: GoLab) => {
+      this.lab = lab;
+    };
+    return drawInstructions(
+      this.lab,
+      choose,
+      this.#fileChoice(`Choose ${this.lab.program}`, hasExample ? example : nothing),
+    );
   }
 
   /** Draws the file chooser with the label `choose`, and the content `beside` next to it. */
@@ -268,14 +275,18 @@ export class GuestView extends LitElement {
     this.problem = isMissing
       ? `This run needs ${wanted.name}, as it was built when it failed. Drop that file too, and the run opens.`
       : null;
-    if (!isMissing) await this.connection.openScript(json).catch(() => {});
+    if (isMissing) return;
+    // A job of MapReduce is no run of the cluster. Its file says which test and seed to run again.
+    const job = jobIn(json);
+    if (job) this.#runTasks([{ kind: "job", ...job }]);
+    else await this.connection.openScript(json).catch(() => {});
   }
 
   /** Opens a file that the user chose or dropped: a saved run, or a compiled Go program. */
   async #openFile(file: File) {
     if (isRun(file)) return this.#openRun(await file.text());
     if (file.size > LARGEST) {
-      this.problem = `${file.name} has ${bytes(file.size)}, which is too much for a Raft. Build it with “${COMMAND}”.`;
+      this.problem = `${file.name} has ${bytes(file.size)}, which is too much for a lab. Build it with “${buildCommand(this.lab)}”.`;
       return;
     }
     await this.#loadProgram(file.name, () => file.arrayBuffer());
@@ -320,11 +331,9 @@ export class GuestView extends LitElement {
     const { name, hash } = guest.raft;
     const config = {
       ...(await this.connection.defaults()),
-      servers: this.servers,
       workers: 0,
       program: { name, hash },
-      // Options for running the program: the servers' dates differ, and `Snapshot` is called between two commands, as in MIT's tests.
-      seating: SEATING,
+      ...seatsFor(guest.can, this.servers),
     };
     await this.connection.open(config).catch(() => {});
   };
@@ -334,29 +343,28 @@ export class GuestView extends LitElement {
   /** Draws the test buttons and the results for the open program, whose file has this name and `size` in bytes. */
   #drawOpenProgram(name: string, size: number) {
     const { isRunning } = guestTests;
-    const { serves, startsProcesses, lacksSnapshots, tests: ownTests } = guest.can;
-    // The engine names the Raft labs 2A to 2D. 2D is log compaction, which needs snapshots.
-    const tests = mit.tests.filter(({ suite }) => (lacksSnapshots ? /^2[A-C]$/ : /^2[A-D]$/).test(suite));
+    const { serves, service, jobs, startsProcesses, lacksSnapshots, tests: ownTests } = guest.can;
+    const tests =
+      service?.tests ?? mit.tests.filter(({ suite }) => (lacksSnapshots ? /^2[A-C]$/ : /^2[A-D]$/).test(suite));
+    const [trouble, course] = jobs
+      ? tasksOfJobs(jobs)
+      : [[TROUBLE], tests.map(({ name }) => ({ kind: "test", name }) as const)];
     return html`<section>
         <h2>${name} <span class="soft">${bytes(size)}</span></h2>
-        <p>${
-          serves
-            ? "Your program runs as the servers of the cluster. Is it right? Each seed tries it under other faults."
-            : "It cannot be a server, because the file “splitbrain_test.go” was not beside it when it was built. Its own tests can run."
-        }</p>
+        <p>${whatItRunsAs(guest.can)}</p>
         <div class="row">
           ${
-            serves
+            serves || jobs
               ? html`<button class="primary" ?disabled=${isRunning}
-                title="Crashes, partitions and lost messages right after votes, elections and writes: each seed is another run"
-                @click=${() => this.#runOnSeeds([{ kind: "trial", name: TRIALS }])}>Look for trouble</button>
-                <button ?disabled=${isRunning} title="The course's tests of Raft, in virtual time"
-                  @click=${() => this.#runOnSeeds(tests.map(({ name }) => ({ kind: "test", name })))}>Run the course's tests</button>`
+                title="Crashes and other faults at the worst moments: each seed is another run"
+                @click=${() => this.#runOnSeeds(trouble)}>Look for trouble</button>
+                <button ?disabled=${isRunning} title="The course's tests of this lab, in virtual time"
+                  @click=${() => this.#runOnSeeds(course)}>Run the course's tests</button>`
               : nothing
           }
           ${
             ownTests.length > 0
-              ? html`<button ?disabled=${isRunning} title="The ${ownTests.length} tests in the folder of your Raft, just as they are, in virtual time"
+              ? html`<button ?disabled=${isRunning} title="The ${ownTests.length} tests in the folder of your lab, just as they are, in virtual time"
                 @click=${() => this.#runOnSeeds(ownTests.map((name) => ({ kind: "own", name })))}>Run the tests in your folder</button>`
               : nothing
           }
@@ -378,7 +386,7 @@ export class GuestView extends LitElement {
       </section>
       <section>
         <div class="row">
-          ${serves ? this.#serversChoice() : nothing}
+          ${serves ? this.#serversChoice(service?.form === "single") : nothing}
           <button title="Forget this program; the run stays as it is" @click=${this.#close}>Close it</button>
         </div>
         ${this.#fileChoice("Built it anew? Choose it, or drop it here")}
@@ -391,8 +399,10 @@ export class GuestView extends LitElement {
   }
 
   /** Draws the choice of the number of servers, and the button that starts a run with the user's program on them. */
-  #serversChoice() {
-    return html`<label class="row">Servers <select aria-label="Number of servers" @change=${(event: Event) => {
+  #serversChoice(hasOneServer: boolean) {
+    return html`<label class="row" ?hidden=${hasOneServer}>Servers <select aria-label="Number of servers" @change=${(
+      event: Event,
+    ) => {
       this.servers = Number(textOf(event));
     }}>${[3, 5, 7].map((n) => html`<option ?selected=${n === this.servers}>${n}</option>`)}</select></label>
       <button title="Start a run whose servers are this program" @click=${this.#startRun}>Start a run with it</button>`;
@@ -459,7 +469,7 @@ export class GuestView extends LitElement {
           ? html`<p class="soft"><a href="learn/lost-entry.html#${help}" target="_blank">What usually causes this, and which lines to check</a></p>`
           : nothing
       }
-      ${output ? html`<details><summary>Output</summary><pre tabindex="0">${output}</pre></details>` : nothing}
+      ${output ? html`<details><summary>${task.kind === "job" ? "What happened, in order" : "Output"}</summary><pre tabindex="0">${output}</pre></details>` : nothing}
     </div>`;
   }
 

@@ -28,6 +28,12 @@ export function failureIn(json: string): { why: string; trace: string[] } | null
 /** The user's Raft that runs as the servers of this run, if there is one. */
 export const raftIn = (json: string) => fieldsOf(json).config?.program as { name: string; hash: string } | undefined;
 
+/** The test of a user's MapReduce, by its title, and the seed on which it failed; null if the file is no record of such a failure. */
+export function jobIn(json: string): { name: string; seed: number } | null {
+  const { name, seed } = fieldsOf(json).job ?? {};
+  return typeof name === "string" && typeof seed === "number" ? { name, seed } : null;
+}
+
 /** The user's protocol that the nodes of this run follow, if there is one. */
 export const protocolIn = (json: string) => fieldsOf(json).config?.protocol as Config["protocol"];
 

@@ -117,6 +117,8 @@ export interface Abilities {
   readonly startsProcesses: boolean;
   /** Whether its Raft is of a year without the lab on snapshots. */
   readonly lacksSnapshots?: boolean;
+  /** Set if it is a MapReduce: the titles of our tests of it. */
+  readonly jobs?: readonly string[];
   /** Set if it is a whole key/value service: its form, and the course's tests for that form. */
   readonly service?: { readonly form: ServiceForm; readonly tests: readonly LabTest[] };
 }

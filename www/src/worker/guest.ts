@@ -24,6 +24,10 @@ export async function guestAbilities(): Promise<Abilities> {
   const program = await readProgram();
   const { serves, startsProcesses } = program;
   const tests = program.tests && !startsProcesses ? (await import("../go-runtime/suite.js")).testsIn(program) : [];
+  if (program.isMapReduce) {
+    const { MAPREDUCE_TESTS } = await import("../go-mapreduce/tests.js");
+    return { serves, tests: [], startsProcesses: false, jobs: MAPREDUCE_TESTS.map(({ title }) => title) };
+  }
   if (program.service) {
     await loadGuest();
     const service = { form: program.service, tests: (await loadExtras()).serviceTests() };
@@ -40,6 +44,13 @@ export async function runGuestTest(test: string, seed: number) {
   // `step` takes a budget of real time, and returns true when the test is done.
   while (!suite.step(Number.POSITIVE_INFINITY));
   return suite.results[0];
+}
+
+/** Runs the test of MapReduce that has this title on the guest. Returns its result. */
+export async function runGuestJob(title: string, seed: number) {
+  const { MAPREDUCE_TESTS, runMapReduceTest } = await import("../go-mapreduce/tests.js");
+  const name = MAPREDUCE_TESTS.find((test) => test.title === title)?.name ?? title;
+  return runMapReduceTest(await readProgram(), name, seed);
 }
 
 /**

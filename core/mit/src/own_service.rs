@@ -14,7 +14,7 @@ use splitbrain::base::time::Span;
 use splitbrain::cluster::Member;
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::{Op, Service};
-use splitbrain::sim::{Fault, Flight, FlightAction};
+use splitbrain::sim::{Fault, Flight, FlightAction, Gate};
 
 /// The form that a user's service has, which depends on the year and the lab.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -78,13 +78,14 @@ fn worst_moments(t: &mut ServiceTester) -> Try<()> {
     for _ in 0..STRIKES {
         let pause = Span::millis(300 + u64::from(t.draw(600)));
         t.sleep(pause)?;
-        match if t.servers() == 1 { 0 } else { t.draw(9) } {
+        match if t.servers() == 1 { 0 } else { t.draw(11) } {
             0 => lose_an_answer(t).map(drop)?,
             1 => lose_an_answer_and_the_leader(t)?,
             2 => lose_an_answer_and_restart_all(t)?,
             3 | 4 => cut_off_the_leader(t)?,
             5 => crash_the_leader_at_a_request(t)?,
             6 | 7 => let_two_new_leaders_take_one_index(t)?,
+            8 | 9 => depose_the_leader_while_a_write_waits(t)?,
             _ => let_a_follower_catch_up(t)?,
         }
         heal(t)?;
@@ -139,10 +140,14 @@ fn is_in_charge(t: &ServiceTester, node: NodeId) -> bool {
     node.index() < t.servers() && (t.servers() == 1 || t.leads(node.index()))
 }
 
+/// Returns true if this node is a client whose last operation is a write.
+fn is_writing(t: &ServiceTester, node: NodeId) -> bool {
+    t.last(node).is_some_and(|last| !last.op.is_read())
+}
+
 /// Drops the leader's next answer to a write, so that its client sends the write again. Returns that client, if there was an answer.
 fn lose_an_answer(t: &mut ServiceTester) -> Try<Option<NodeId>> {
-    let writes = |t: &ServiceTester, client| t.last(client).is_some_and(|last| !last.op.is_read());
-    let Some(answer) = next_message(t, |t, from, to| is_in_charge(t, from) && writes(t, to))? else {
+    let Some(answer) = next_message(t, |t, from, to| is_in_charge(t, from) && is_writing(t, to))? else {
         return Ok(None);
     };
     t.act(Fault::Flight { flight: answer.id, fate: FlightAction::Drop })?;
@@ -210,6 +215,27 @@ fn let_two_new_leaders_take_one_index(t: &mut ServiceTester) -> Try<()> {
     let late = t.client_of((user + 1) % USERS, &[first])?;
     next_message(t, |_, from, to| from == late && to == id(first))?;
     t.sleep(Span::millis(15))
+}
+
+/// Cuts the leader off when it has sent a write to its followers but has not heard from them. The next leader commits the write, while its
+/// client still waits for the old one, which may tell it that it does not lead.
+fn depose_the_leader_while_a_write_waits(t: &mut ServiceTester) -> Try<()> {
+    let Some(request) = next_message(t, |t, from, to| is_writing(t, from) && is_in_charge(t, to))? else {
+        return Ok(());
+    };
+    let (client, leader) = (request.from, request.to);
+    let others: Vec<usize> = (0..t.servers()).filter(|&server| id(server) != leader).collect();
+    t.sleep(request.arrives_at.map_or(Span::ZERO, |at| at.since(t.now())))?;
+    for &follower in &others {
+        t.act(Fault::Link { from: id(follower), to: leader, state: Gate::Cut })?;
+    }
+    // In MIT's tests a call waits as long as the server takes. Here it gives up when the client's only timer runs out.
+    if t.world().timers(client).next().is_some() {
+        t.act(Fault::Postpone { node: client, timer: "retry".into(), by: A_WHILE })?;
+    }
+    t.sleep(Span::millis(120))?;
+    t.partition(&[leader.index()], &others)?;
+    t.sleep(A_WHILE)
 }
 
 /// Crashes the leader a moment after a client has sent it a request: the request is then in its log, and perhaps in others.

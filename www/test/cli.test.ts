@@ -6,12 +6,14 @@ import type { LabTest } from "splitbrain/extras";
 import { expect, test } from "vitest";
 import { performAll } from "../src/command-line-program/crew.js";
 import { plain } from "../src/command-line-program/keep.js";
+import { failedFirst } from "../src/command-line-program/last-failures.js";
 import { optionsOf } from "../src/command-line-program/options.js";
 import { type Result, reasonIn } from "../src/command-line-program/perform.js";
 import { line } from "../src/command-line-program/progress.js";
 import { summary } from "../src/command-line-program/summary.js";
 import { Tally } from "../src/command-line-program/tally.js";
 import { courseTests, ownTests, type Run, runsOf, type Test } from "../src/command-line-program/tests.js";
+import { failureLink, servedFailureIn } from "../src/view-model/failure-link.js";
 
 const options = (words = "") => optionsOf(["raft.wasm", ...words.split(" ").filter((word) => word !== "")]);
 
@@ -71,6 +73,26 @@ test("the tests in a program are chosen by their lab, whatever the year", () => 
   const titles = (words: string) => ownTests(names, options(words)).map(({ title }) => title);
   expect(titles("")).toEqual(names);
   expect(titles("--suite 3B")).toEqual(["TestBasicAgree2B", "TestBasicAgree3B"]);
+});
+
+test("the tests in a program of any lab all run, unless a part is named", () => {
+  const names = ["TestBasic2", "TestBasic4A", "TestSnapshotRPC4B", "TestConcurrent1_5B", "TestMulti"];
+  const titles = (words: string) => ownTests(names, options(`--own ${words}`)).map(({ title }) => title);
+  expect(titles("")).toEqual(names);
+  expect(titles("--suite 4b,5B")).toEqual(["TestSnapshotRPC4B", "TestConcurrent1_5B"]);
+  expect(titles("--suite 4")).toEqual(["TestBasic4A", "TestSnapshotRPC4B"]);
+});
+
+test("what failed last time runs first, then the other seeds of its test, and each run once", () => {
+  const runs = failedFirst([{ test: B, seed: 2 }], [A, B], { from: 1, to: 2 });
+  expect([...runs].map(({ test, seed }) => test.name + seed)).toEqual(["b2", "b1", "a1", "a2"]);
+});
+
+test("a link to a failure names only files beside the page", () => {
+  const failure = { hash: "0123456789abcdef", program: "raft.wasm", run: "3B-basic-agreement-1.json" };
+  expect(servedFailureIn(failureLink(failure))).toEqual(failure);
+  expect(servedFailureIn(failureLink({ ...failure, program: "../raft.wasm" }))).toBeNull();
+  expect(servedFailureIn(failureLink({ ...failure, hash: "//elsewhere.test" }))).toBeNull();
 });
 
 test.each([

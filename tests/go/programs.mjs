@@ -3,6 +3,7 @@
 import * as raft from "./bugs.mjs";
 import * as hidden from "./hidden-bugs.mjs";
 import * as service from "./service-bugs.mjs";
+import * as shard from "./shard-bugs.mjs";
 
 /**
  * @typedef {object} Version A package of src, perhaps with changes. Paths start at src.
@@ -51,10 +52,13 @@ export const programs = {
     replace: "maxraftstate int) []interface{} {",
     more: [["return []tester.IService{", "return []interface{}{"]],
   },
+  shardkv1: { folder: "shardkv1" },
+  pace: { folder: "pace" },
+  ...shard.bugs,
   ...service.bugs,
   ...service.habits,
   ...hidden.bugs,
 };
 
 /** The names of the programs that `make test` and the page need. */
-export const usual = [...rafts.map(([name]) => name), "kvraft", "kvraft1", "no-sessions", "no-maybe"];
+export const usual = [...rafts.map(([name]) => name), "kvraft", "kvraft1", "pace", "no-sessions", "no-maybe"];

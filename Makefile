@@ -58,9 +58,9 @@ $(CLI): $(PAGE_SETUP) $(PAGE_SOURCES) tools/serve.mjs
 	@echo "▸ the command line"
 	@$(BIN)/vite build www --config www/cli.config.ts
 
-$(GO): $(call files,tests/go) www/go/splitbrain_test.go | $(NPM)
+$(GO): $(call files,tests/go www/go) | $(NPM)
 	@tools/setup.sh go
-	@echo "▸ our Raft in Go, as WebAssembly"
+	@echo "▸ our labs in Go, as WebAssembly"
 	@node tests/go/build.mjs
 	@touch $@
 
@@ -169,8 +169,8 @@ $(OUT)/protocols.ok: $(WASM) $(RUST)
 		cargo build --locked --quiet --workspace --bin protocol; \
 		PROTOCOL=$${CARGO_TARGET_DIR:-target}/debug/protocol SEEDS=3 CHROME="$$(tools/browser.sh --headless)" node --test --test-reporter=spec tests/protocols'
 
-$(OUT)/go.ok: $(GO) $(WASM) $(CLI)
-	@$(stage) "a Raft in Go runs as the servers, and its mistakes are found" sh -ec '\
+$(OUT)/go.ok: $(GO) $(WASM) $(CLI) $(PAGE)
+	@$(stage) "the labs in Go run as the nodes, and their mistakes are found" sh -ec '\
 		cd tests/go/src && GOTOOLCHAIN=local "$$(../../../tools/go.sh)" test ./... && cd ../../..; \
 		CHROME="$$(tools/browser.sh)" node --test --test-reporter=spec tests/go'
 
@@ -210,7 +210,7 @@ test-hosts: $(ELEMENT) $(HOSTS) ## the element in a notebook of JupyterLab and i
 
 # ---- make proofs ---------------------------------------------------------------------------------------------------------------
 
-proofs: $(GO) $(WASM) $(DIST) ## what takes longer than a test may: hundreds of seeds of the protocols and of our Raft in Go, every hostile program in the page, installing from git
+proofs: $(GO) $(WASM) $(CLI) $(PAGE) ## what takes longer than a test may: hundreds of seeds of the protocols and of our labs in Go, every hostile program in the page, installing from git
 	@tools/setup.sh browser
 	@cargo sweep --profile endings --from 1 --count 5000 --seconds 20
 	@cargo build --locked --quiet --release --package splitbrain-tests --bin protocol

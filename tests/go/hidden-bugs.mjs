@@ -19,6 +19,7 @@ export const bugs = {
 	index, _, leads := kv.rf.Start(op)`,
       ],
     ],
+    says: /took effect twice/,
   },
   "hidden-2": {
     what: "The clerk takes ErrWrongLeader to mean that its Put had no effect, but the next leader may commit it.",
@@ -26,6 +27,7 @@ export const bugs = {
     file: "kvraft1/client.go",
     find: "repeated = true",
     replace: "repeated = repeated || !answered",
+    says: /must return ErrMaybe/,
   },
   "hidden-3": {
     what: "A candidate counts votes that come late, for an election before its current one (§5.2).",
@@ -33,5 +35,6 @@ export const bugs = {
     file: "raft/raft.go",
     find: "rf.role == Candidate && rf.currentTerm == args.Term",
     replace: "rf.role == Candidate",
+    says: /servers voted for it in that term|had already led/,
   },
 };

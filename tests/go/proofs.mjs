@@ -1,37 +1,61 @@
-// Longer proofs than `make test` has time for: prints their figures.
+// Runs the proofs in the folder `proofs`, which take longer than a test may. A proof that has passed is not run again until the engine or a
+// source changes, so this goes on where it was cut off.
 //
-//   CHROME=… node tests/go/proofs.mjs
+//   CHROME=… node tests/go/proofs.mjs [regular expression for the claims]
 
-import assert from "node:assert/strict";
-import { fingerprintsInChromium } from "./support/browser.mjs";
-import { failures, seat, trial } from "./support/cluster.mjs";
+import { createHash } from "node:crypto";
+import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
 
-const cpu = () => {
-  const { user, system } = process.cpuUsage();
-  return (user + system) / 1e6;
-};
+const root = fileURLToPath(new URL("../..", import.meta.url));
 
-async function proof(claim, work) {
-  const before = cpu();
-  await work();
-  console.log(`${claim}: ${(cpu() - before).toFixed(0)} s of CPU`);
+/** All that a proof depends on. */
+const INPUTS = [
+  "web/pkg/labs_bg.wasm",
+  "tests/go",
+  "www/go",
+  "www/src/go-runtime",
+  "www/src/go-mapreduce",
+  "www/src/command-line-program",
+];
+
+/** Returns the file at `path`, or all files below that folder, in a fixed order. */
+const filesAt = (path) =>
+  statSync(path).isDirectory()
+    ? readdirSync(path)
+        .sort()
+        .flatMap((name) => filesAt(join(path, name)))
+    : [path];
+
+/** Returns the file that lists the claims which have passed with the inputs as they are now. */
+function ledger() {
+  const hash = createHash("sha256");
+  for (const file of INPUTS.flatMap((input) => filesAt(join(root, input)))) hash.update(readFileSync(file));
+  mkdirSync(join(root, "target/proofs"), { recursive: true });
+  return join(root, "target/proofs", `${hash.digest("hex").slice(0, 16)}.txt`);
 }
 
-const seeds = Array.from({ length: 50 }, (_, i) => i + 1);
-const fingerprints = () => seeds.map((seed) => JSON.parse(trial(seed, 10).script).fingerprint);
+const file = ledger();
+const hasPassed = (claim) => existsSync(file) && readFileSync(file, "utf8").split("\n").includes(claim);
+const wanted = new RegExp(process.argv[2] ?? "");
 
-seat("raft");
-await proof("50 seeds of 10 s have the same fingerprints twice, and in Chromium", async () => {
-  const first = fingerprints();
-  assert.equal(new Set(first).size, seeds.length);
-  assert.deepEqual(fingerprints(), first);
-  assert.deepEqual(await fingerprintsInChromium(seeds, 10), first);
-});
-await proof("500 seeds of 20 s have no failure", () => {
-  for (let seed = 1; seed <= 500; seed++) assert.equal(trial(seed, 20).broken, null, `seed ${seed}`);
-});
-for (const name of ["second", "millisecond", "nanosecond"])
-  await proof(`chance that is seeded by the ${name} raises no alarm on 100 seeds of the lab on elections`, () => {
-    seat(name);
-    assert.deepEqual(failures(/^Test \(2A\)/, 100), []);
-  });
+for (const module of readdirSync(join(root, "tests/go/proofs")).sort()) {
+  const { default: proofs } = await import(`./proofs/${module}`);
+  for (const { claim, run } of proofs.filter(({ claim }) => wanted.test(claim))) {
+    if (hasPassed(claim)) {
+      console.log(`✓ ${claim} (earlier)`);
+      continue;
+    }
+    const before = process.cpuUsage();
+    try {
+      await run();
+      appendFileSync(file, `${claim}\n`);
+      const { user, system } = process.cpuUsage(before);
+      console.log(`✓ ${claim}: ${((user + system) / 1e6).toFixed(0)} s of CPU in this process`);
+    } catch (error) {
+      console.log(`✗ ${claim}\n${error.message}`);
+      process.exitCode = 1;
+    }
+  }
+}

@@ -6,7 +6,7 @@ const rsm = { folder: "kvraft1", file: "kvraft1/rsm/rsm.go" };
 
 /**
  * The broken ones. A failure must match `says`.
- * @type {Record<string, import("./programs.mjs").Version & { says: RegExp | null }>}
+ * @type {Record<string, import("./programs.mjs").Version & { says: RegExp }>}
  */
 export const bugs = {
   "no-sessions": {
@@ -14,14 +14,14 @@ export const bugs = {
     ...sessions,
     find: " && op.Id.Number > kv.sessions[op.Id.Client]",
     replace: "",
-    says: null,
+    says: /took effect twice/,
   },
   "lost-sessions": {
     what: "The sessions are not in the snapshot, so a server that starts from one does a repeated Append again.",
     ...sessions,
     find: "state{kv.store, kv.sessions}",
     replace: "state{Store: kv.store}",
-    says: null,
+    says: /took effect twice/,
   },
   "local-read": {
     what: "A server that believes that it leads answers a Get from its own store, which may be out of date.",
@@ -33,7 +33,7 @@ export const bugs = {
 	if _, leads := kv.rf.GetState(); leads {
 		reply.Value, reply.Err = kv.store[args.Key], OK
 	}`,
-    says: null,
+    says: /the answer is stale|Before it began/,
   },
   "any-command": {
     what: "A request waits for its index however long it takes, and is answered by whichever command got that index.",
@@ -41,14 +41,14 @@ export const bugs = {
     find: "if applied.id == op.Id {\n\t\t\treturn applied.value, OK\n\t\t}",
     replace: "return applied.value, OK",
     more: [["patience = 500 * time.Millisecond", "patience = time.Hour"]],
-    says: null,
+    says: /That lacks|no order of the operations/,
   },
   "early-answer": {
     what: "A write is answered right after Start, although its command may still be lost.",
     ...sessions,
     find: "done := make(chan result, 1)",
     replace: 'if op.Kind != "Get" {\n\t\tkv.mu.Unlock()\n\t\treturn "", OK\n\t}\n\tdone := make(chan result, 1)',
-    says: null,
+    says: /the write is lost|no order of the operations/,
   },
   "locked-answer": {
     what: "The applier holds the lock while it sends a result to a request that has given up, and so waits for ever.",
@@ -56,7 +56,7 @@ export const bugs = {
     find: "make(chan result, 1)",
     replace: "make(chan result)",
     more: [["\tdefer kv.stopWaiting(index, done)\n", ""]],
-    says: null,
+    says: /waits for a lock in .* while it waits to send on a channel/,
     line: "done <- result",
   },
   "no-restore": {
@@ -64,7 +64,7 @@ export const bugs = {
     ...rsm,
     find: "\t\tsm.Restore(snapshot)\n",
     replace: "",
-    says: null,
+    says: /the write is lost/,
   },
   "no-maybe": {
     what: "The clerk reports ErrVersion for a repeated Put, although its first request may have taken effect.",
@@ -72,7 +72,7 @@ export const bugs = {
     file: "kvraft1/client.go",
     find: "return rpc.ErrMaybe",
     replace: "return rpc.ErrVersion",
-    says: null,
+    says: /must return ErrMaybe/,
   },
   "single-no-maybe": {
     what: "The clerk of the single server reports ErrVersion for a repeated Put that may have taken effect.",
@@ -80,7 +80,7 @@ export const bugs = {
     file: "kvsrv1/client.go",
     find: "return rpc.ErrMaybe",
     replace: "return rpc.ErrVersion",
-    says: null,
+    says: /must return ErrMaybe/,
   },
   "single-old-version": {
     what: "The single server accepts a Put with an older version, so a repeated Put undoes later ones.",
@@ -88,7 +88,7 @@ export const bugs = {
     file: "kvsrv1/server.go",
     find: "stored.Version == args.Version",
     replace: "stored.Version >= args.Version",
-    says: null,
+    says: /only one put can replace a version/,
   },
 };
 

@@ -5,6 +5,7 @@
 //	GOOS=js GOARCH=wasm go test -c -o raft.wasm
 //
 // The labs until 2020 have no go.mod: put GO111MODULE=off GOFLAGS=-vet=off GOPATH="$(cd ../.. && pwd)" before that command.
+// Leave out GOPATH if your files import "../labrpc".
 //
 // Then open raft.wasm on Splitbrain's page. You change none of your own files, and your normal tests never see this
 // file: the line `go:build` below excludes it from them. It uses no network and no files. It calls your Make with the

@@ -10,7 +10,7 @@ export const OVERVIEW = `Splitbrain: a distributed-systems laboratory
   splitbrain play               serve the laboratory on this machine; it needs no network
   splitbrain test src/raft      build and judge your lab in Go (MIT 6.5840, formerly 6.824); with --watch, at each save
   splitbrain test raft.wasm     judge a lab that you have built yourself
-  splitbrain file               write splitbrain_test.go, which your Raft needs for that
+  splitbrain file               write splitbrain_test.go, which your lab needs for that
   splitbrain grade class/       grade the labs of a whole class
   splitbrain merge shards/*     join the shards of such a grading
   splitbrain check history.edn  judge whether a history of operations is linearizable
@@ -23,13 +23,13 @@ The npm package is a library too: see its README.`;
 
 const TEST = `Usage: splitbrain test <folder or program> [options]
 
-Judges your lab in Go. Your Raft runs the servers of a simulated cluster, in which the seed decides every delay, loss and crash.
-The same seed gives the same run. A lab for which we have no tests is judged by the Go tests in its folder, as with --own.
+Judges your lab in Go. Your MapReduce, Raft or key/value service runs as the nodes of a simulated cluster, in which the seed decides
+every delay, loss and crash. The same seed gives the same run. A lab for which we have no tests is judged by the Go tests in its folder, as with --own.
 
   splitbrain test src/raft           builds the folder with the Go on your PATH, and changes none of your files
   splitbrain test --watch src/raft   does so at each save; a failure comes with a link that opens it in the page
 
-In a folder, what failed last time runs first. To build the program yourself, type in the directory of your raft.go:
+In a folder, what failed last time runs first. To build the program yourself, type in the folder of your lab:
 
   splitbrain file
   ${BUILD}
@@ -39,10 +39,10 @@ The labs until 2020 have no go.mod: put GO111MODULE=off GOFLAGS=-vet=off GOPATH=
 Leave out GOPATH if they import "../labrpc".
 
 What to run
-  --suite 3A,3B      the labs: 3A election, 3B log, 3C persistence, 3D snapshots (until 2023: 2A to 2D); default: all
+  --suite 3A,3B      the labs: 3A election, 3B log, 3C persistence, 3D snapshots (until 2023: 2A to 2D); 1, 2, 4B and 4C likewise; default: all
   --run <regex>      only the tests whose name matches, in upper or lower case
   --seeds <n>        seeds 1 to n (default: ${DEFAULT.seeds}), or a range: 501-1000; 7-7 is seed 7 alone
-  --no-adversary     without the random faults, which otherwise follow the tests of 3C: they need servers that survive a crash
+  --no-adversary     without the faults at the worst moments, which Raft otherwise gets with 3C: they need servers that survive a crash
   --own              run the tests in your program instead, in simulated time (the course's own ones until 2025)
   --year <year>      name the labs as in this year: 3A to 3D since 2024, 2A to 2D before (default: ${DEFAULT.year})
 
@@ -105,7 +105,8 @@ Serves the laboratory and its tutorials, and prints the address to open. It need
 
 const FILE = `Usage: splitbrain file
 
-Writes splitbrain_test.go into this folder, which should be that of your raft.go. Your normal tests never see the file.`;
+Writes splitbrain_test.go into this folder, which should be that of your lab: mr, kvsrv1, raft, raft1, kvraft or kvraft1.
+Your normal tests never see the file.`;
 
 const CHECK = `Usage: splitbrain check <history> [options]
 

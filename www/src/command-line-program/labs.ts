@@ -2,6 +2,9 @@
 // A *part* is a section of a lab under the name that students know, such as 3A. That name depends on the year. A *suite* is the engine's
 // name for our tests of a part, which is the same in all years.
 
+import { serviceFile } from "../../go/compose.mjs";
+import mapReduceHost from "../../go/mapreduce_test.go?raw";
+import serviceHost from "../../go/service.go.txt?raw";
 import raftHost from "../../go/splitbrain_test.go?raw";
 import { labsOf, type Years, yearsWith } from "../view-model/years.js";
 
@@ -20,6 +23,8 @@ export interface Lab {
   readonly suites: readonly string[];
 }
 
+export const HOST_FILE = "splitbrain_test.go";
+
 const OWN_TESTS = { hostFiles: {}, suites: [] };
 
 export const RAFT: Lab = {
@@ -27,7 +32,7 @@ export const RAFT: Lab = {
   folders: ["raft", "raft1"],
   work: "raft.go",
   numbers: { "until-2023": "2", "in-2024": "3", "since-2025": "3" },
-  hostFiles: { "splitbrain_test.go": raftHost },
+  hostFiles: { [HOST_FILE]: raftHost },
   suites: ["2A", "2B", "2C", "2D"],
 };
 
@@ -37,15 +42,18 @@ export const LABS: readonly Lab[] = [
     folders: ["mr"],
     work: "worker.go",
     numbers: { "until-2023": "1", "in-2024": "1", "since-2025": "1" },
-    ...OWN_TESTS,
+    hostFiles: { [HOST_FILE]: mapReduceHost },
+    suites: ["1"],
   },
   {
     name: "kvsrv",
-    folders: ["kvsrv", "kvsrv1"],
+    folders: ["kvsrv1"],
     work: "server.go",
-    numbers: { "in-2024": "2", "since-2025": "2" },
-    ...OWN_TESTS,
+    numbers: { "since-2025": "2" },
+    hostFiles: { [HOST_FILE]: serviceFile("kvsrv", raftHost, serviceHost) },
+    suites: ["2"],
   },
+  { name: "kvsrv-2024", folders: ["kvsrv"], work: "server.go", numbers: { "in-2024": "2" }, ...OWN_TESTS },
   { name: "lock", folders: ["kvsrv1/lock"], work: "lock.go", numbers: { "since-2025": "2" }, ...OWN_TESTS },
   RAFT,
   { name: "rsm", folders: ["kvraft1/rsm"], work: "rsm.go", numbers: { "since-2025": "4A" }, ...OWN_TESTS },
@@ -54,7 +62,8 @@ export const LABS: readonly Lab[] = [
     folders: ["kvraft", "kvraft1"],
     work: "server.go",
     numbers: { "until-2023": "3", "in-2024": "4", "since-2025": "4" },
-    ...OWN_TESTS,
+    hostFiles: { [HOST_FILE]: serviceFile("kvraft", raftHost, serviceHost) },
+    suites: ["3A", "3B", "4B", "4C"],
   },
   {
     name: "shardctrler",

@@ -1,6 +1,7 @@
 // Finds out by which tests a program can be judged: its *offer*. That starts the student's code, so only a worker does it.
 
-import { tests as engineTests, type LabTest } from "splitbrain/extras";
+import { tests as engineTests, type LabTest, serviceTests } from "splitbrain/extras";
+import { MAPREDUCE_TESTS } from "../go-mapreduce/tests.js";
 import { probe } from "../go-runtime/probe.js";
 import { NotAProgram, type Program } from "../go-runtime/program.js";
 import { testsIn } from "../go-runtime/suite.js";
@@ -25,13 +26,15 @@ function goTestNames(program: Program): string[] {
   if (!program.tests) throw new NotAProgram("This program has no Go tests. Build it with “go test -c”.");
   if (program.startsProcesses)
     throw new NotAProgram(
-      "The course's own tests start each server as a process since 2026, which is not possible here. Without --own, our tests judge your Raft.",
+      "The course's own tests start each server as a process since 2026, which is not possible here. Without --own, our tests judge your MapReduce, Raft or key/value service.",
     );
   return testsIn(program);
 }
 
 /** Returns our tests of the lab that the program's host file serves. Throws if the program cannot be a server. */
 function ourTests(program: Program): Omit<Offer, "own"> {
+  if (program.isMapReduce) return { ours: MAPREDUCE_TESTS.map(asLabTest), lacks: null };
+  if (program.service) return { ours: serviceTests(), lacks: null };
   if (!program.serves)
     throw new NotAProgram(
       "This program cannot be a server, because the file “splitbrain_test.go” is not in it. " +
@@ -41,6 +44,14 @@ function ourTests(program: Program): Omit<Offer, "own"> {
   // 2D is the suite on snapshots.
   return { ours: testsOfSuites(RAFT.suites), lacks: snapshots ? null : { suite: "2D", why: WITHOUT_SNAPSHOTS } };
 }
+
+/** Lists a test of MapReduce, which the engine does not run, in the same form as the engine's tests. */
+const asLabTest = ({ name, title }: (typeof MAPREDUCE_TESTS)[number]): LabTest => ({
+  suite: "1",
+  name: title,
+  function: name,
+  handout: null,
+});
 
 /** Returns the engine's tests of these suites, in the course's order. */
 const testsOfSuites = (suites: readonly string[]): LabTest[] =>

@@ -1,6 +1,7 @@
 // Runs one test with one seed on a student's program, and returns the result. A *script* is a saved run, as JSON.
 
 import { run, trial } from "splitbrain/extras";
+import { MAPREDUCE_TESTS, runMapReduceTest } from "../go-mapreduce/tests.js";
 import type { Program } from "../go-runtime/program.js";
 import { Suite } from "../go-runtime/suite.js";
 import { inWords } from "../parse-and-format/format.js";
@@ -30,10 +31,11 @@ export interface Result {
 const UNDER_FAULTS = 20;
 const SECOND = 1_000_000;
 
-/** Runs one test with one seed on the student's program. `file` is the program's file name. */
-export function perform({ test, seed }: Run, program: Program, file: string): Result {
+/** Runs one test with one seed on the student's program. `file` is the program's file name, and `hash` that file's hash. */
+export function perform({ test, seed }: Run, program: Program, file: string, hash: string): Result {
   const runners: Record<Test["kind"], () => Result> = {
     course: () => runCourseTest(test.name, seed, file),
+    job: () => runJob(test.name, seed, program, { name: file, hash }),
     faults: () => runUnderFaults(seed, file),
     own: () => runOwnTest(test.name, seed, program),
   };
@@ -49,9 +51,24 @@ function runCourseTest(name: string, seed: number, file: string): Result {
   const figures = [took / SECOND, servers, rpcs, bytes ?? 0, commits];
   if (report.verdict.kind === "passed") return { verdict: "passed", figures, failure: null };
   const { why, at } = report.verdict.failure;
-  const rule = /^the property “(.+?)” broke/.exec(why)?.[1];
+  const rule = ruleIn(why);
   const failure: Failure = { why, rule, at: at / SECOND, kept: { ending: "json", text: script } };
   return { verdict: report.verdict.kind, figures, failure };
+}
+
+/** Returns the property that the engine's sentence about a failure is about; undefined if it is about another condition of a test. */
+function ruleIn(why: string): string | undefined {
+  // A wrong answer of a service is told as “At 1.245 s C1's “get k” returns …”.
+  return /^At [\d.]+ s C\d+'s /.test(why) ? "linearizability" : /^the property “(.+?)” broke/.exec(why)?.[1];
+}
+
+/** Runs the test of MapReduce that has this title. The file of a failure names the program's `file`, and lets the page run the test again. */
+function runJob(title: string, seed: number, program: Program, file: { name: string; hash: string }): Result {
+  const name = MAPREDUCE_TESTS.find((test) => test.title === title)?.name ?? title;
+  const { verdict, why, seconds, trace } = runMapReduceTest(program, name, seed);
+  if (why === null) return { verdict, figures: [seconds], failure: null };
+  const text = JSON.stringify({ config: { program: file }, job: { name: title, seed }, failure: { why, trace } });
+  return { verdict, figures: [seconds], failure: { why, at: seconds, kept: { ending: "json", text } } };
 }
 
 /** Runs the program whose file name is `file` under random faults. The run fails if a check breaks. */
@@ -67,7 +84,7 @@ function runUnderFaults(seed: number, file: string): Result {
     figures,
     failure: {
       why,
-      rule: rule ? inWords(rule.name) : undefined,
+      rule: rule ? inWords(rule.name) : ruleIn(why),
       at: broken.at / SECOND,
       kept: { ending: "json", text: script },
     },

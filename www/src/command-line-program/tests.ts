@@ -6,7 +6,7 @@ import type { Offer } from "./offer.js";
 import type { Choice, Seeds } from "./options.js";
 
 export interface Test {
-  readonly kind: "course" | "faults" | "own";
+  readonly kind: "course" | "job" | "faults" | "own";
   /** The name by which the engine or the program knows it. */
   readonly name: string;
   /** The name for people, as it is in their year. */
@@ -22,7 +22,7 @@ export interface Run {
 const FAULTS: Test = { kind: "faults", name: "faults", title: "Faults at the worst moments" };
 
 /** The suites that random faults follow. Before Raft's persistence a server cannot survive a crash, so such faults would always fail. */
-const SURVIVE_CRASHES = ["2C"];
+const SURVIVE_CRASHES = ["2C", "3A", "3B", "2", "4B", "4C"];
 
 /** Returns the chosen tests among those that a program can take. */
 export function chosenTests({ ours, lacks, own }: Offer, choice: Choice): Test[] {
@@ -36,9 +36,11 @@ export function courseTests(known: readonly LabTest[], { labs, run, year, advers
   const inYear = (name: string, suite: string) => name.replace(new RegExp(`${suite}\\b`), partOf(suite, year));
   const chosen = known.filter(({ suite }) => labs.includes(suite));
   const tests = chosen
-    .map(({ name, suite, function: code }) => ({ name, title: inYear(name, suite), code: inYear(code, suite) }))
+    .map(({ name, suite, function: code }) => ({ name, suite, title: inYear(name, suite), code: inYear(code, suite) }))
     .filter(({ title, code }) => run.test(title) || run.test(code))
-    .map(({ name, title }): Test => ({ kind: "course", name, title }));
+    // Lab 1, MapReduce, has its faults at the worst moments among its tests.
+    .filter(({ title }) => adversary || title.toLowerCase() !== FAULTS.title.toLowerCase())
+    .map(({ name, suite, title }): Test => ({ kind: suite === "1" ? "job" : "course", name, title }));
   const includesFaults = adversary && chosen.some(({ suite }) => SURVIVE_CRASHES.includes(suite));
   return includesFaults && run.test(FAULTS.title) ? [...tests, FAULTS] : tests;
 }

@@ -28,7 +28,7 @@ setGuestProgram(hash, program);
 
 parentPort?.on("message", (request: Request) => {
   try {
-    parentPort?.postMessage("own" in request ? offerOf(program, request.own) : perform(request, program, name));
+    parentPort?.postMessage("own" in request ? offerOf(program, request.own) : perform(request, program, name, hash));
   } catch (error) {
     // The engine cannot go on after that, so the worker ends with this error.
     throw new Error(firstConsoleError ?? errorText(error));

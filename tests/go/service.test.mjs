@@ -1,0 +1,30 @@
+// Our key/value services in Go as the servers and the clients of the cluster. It needs the programs of build.mjs.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { serviceTests } from "splitbrain/extras";
+import { bugs } from "./service-bugs.mjs";
+import { assertFound, assertPasses, assertSurvives, open, seek } from "./support/cluster.mjs";
+
+for (const [name, suites] of [
+  ["kvraft", ["3A", "3B"]],
+  ["kvraft1", ["4B", "4C"]],
+])
+  test(`${name} is known by its form, and passes the tests of partitions and of sending snapshots`, () => {
+    assertPasses(name, () => serviceTests().filter((one) => /OnePartition|SnapshotRPC/.test(one.function)), [1]);
+    assert.deepEqual([...new Set(serviceTests().map(({ suite }) => suite))], suites);
+  });
+
+test("a correct service survives the faults at the worst moments", () => assertSurvives("kvraft", [1]));
+
+test(`found: ${bugs["no-maybe"].what}`, () => void assertFound("no-maybe", bugs["no-maybe"], 10));
+
+test("an append that is done twice is found, and its saved run opens at the read that shows it", () => {
+  const script = assertFound("no-sessions", bugs["no-sessions"], 10);
+  const { saved, fingerprint } = JSON.parse(script);
+  const run = open(script);
+  seek(run, saved);
+  assert.equal(run.fingerprint(), fingerprint);
+  assert.match(run.stepsSince(saved.step - 1, 1)[0].text, /^C\d got .* Its “get k” returns/);
+  assert.throws(() => run.act({ do: "delete", client: 3, key: "k" }), /your Clerk has no method/);
+});
